@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 
 use cpu_time::ProcessTime;
 
-use flotilla::scenario::hunt::Hunt;
+use flotilla::hunt::Hunt;
 
 const SEEDS: u64 = 500;
 const REPETITIONS: usize = 7;

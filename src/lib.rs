@@ -13,13 +13,21 @@
 //! | [`check`] | safety checks, liveness and linearizability |
 //! | [`why`] | explanations of a node's state and of waiting requests |
 //! | [`measure`] | counters and latencies of a run |
-//! | [`scenario`] | scenario files, their runner and report |
+//! | [`words`] | events as sentences: the event log and the narration |
+//! | [`scenario`] | scenario files and lessons, their runner and report |
+//! | [`export`] | a run as JSON lines, or as a log for ShiViz |
+//! | [`trace`] | logs of real clusters, read and played as runs |
+//! | [`experiment`] | measurements of one scenario over many seeds |
+//! | [`hunt`] | the search for a short scenario that violates a property |
 //! | [`timeline`] | any moment of a run, branches, links |
 //! | [`inspect`] | all fields of one item, and their changes |
 //! | `ui` | the page, only built for the browser |
 
 pub mod catalogue;
 pub mod check;
+pub mod experiment;
+pub mod export;
+pub mod hunt;
 pub mod inspect;
 pub mod kv;
 pub mod measure;
@@ -29,9 +37,11 @@ pub mod scenario;
 pub mod sim;
 mod sorted;
 pub mod timeline;
+pub mod trace;
 #[cfg(target_arch = "wasm32")]
 pub mod ui;
 pub mod why;
+pub mod words;
 
 // The browser tests share code with `tests`, which uses this library by its name.
 #[cfg(all(test, target_arch = "wasm32"))]

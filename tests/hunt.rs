@@ -5,8 +5,8 @@ use std::ops::RangeInclusive;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
+use flotilla::hunt::{Find, Hunt};
 use flotilla::raft::{Mutant, Policy};
-use flotilla::scenario::hunt::{Find, Hunt};
 use flotilla::scenario::{Run, parse};
 
 /// How many schedules find nothing in the right core; many more are hunted by hand.

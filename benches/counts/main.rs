@@ -15,8 +15,8 @@ mod work;
 
 use std::alloc::System;
 
+use flotilla::hunt::Hunt;
 use flotilla::raft::Time;
-use flotilla::scenario::hunt::Hunt;
 use flotilla::scenario::{Advance, Run};
 use stats_alloc::{INSTRUMENTED_SYSTEM, Region, StatsAlloc};
 

@@ -3,7 +3,8 @@
 
 #![no_main]
 
-use flotilla::scenario::{Run, trace};
+use flotilla::scenario::Run;
+use flotilla::trace;
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(|text: &str| {

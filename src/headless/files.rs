@@ -5,7 +5,7 @@ use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
 
 use flotilla::scenario::Error;
-use flotilla::scenario::trace::{decode, undecoded};
+use flotilla::trace::{decode, undecoded};
 
 const STANDARD: &str = "-";
 

@@ -9,9 +9,9 @@ use std::time::{Duration, Instant};
 use clap::ArgGroup;
 use clap::builder::PossibleValuesParser;
 use clap::builder::TypedValueParser;
+use flotilla::hunt::{Find, Hunt};
 use flotilla::raft::{Mutant, Policy};
 use flotilla::scenario::MAX_VOTERS;
-use flotilla::scenario::hunt::{Find, Hunt};
 use indicatif::ProgressBar;
 use serde::Serialize;
 

@@ -4,10 +4,11 @@
 use std::io::{self, BufWriter, Write};
 use std::path::Path;
 
+use flotilla::export::Exporter;
 use flotilla::measure::{Metrics, course_csv};
-use flotilla::scenario::export::Exporter;
-use flotilla::scenario::trace::{MAX_TRACE_BYTES, MAX_TRACE_LINES, Recorder};
-use flotilla::scenario::{Advance, Run, words};
+use flotilla::scenario::{Advance, Run};
+use flotilla::trace::{MAX_TRACE_BYTES, MAX_TRACE_LINES, Recorder};
+use flotilla::words;
 
 use super::files;
 

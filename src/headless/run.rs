@@ -7,10 +7,10 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use flotilla::check::Linearizability;
-use flotilla::scenario::export::{Exporter, Format};
+use flotilla::export::{Exporter, Format};
 use flotilla::scenario::lesson::{self, Lesson};
-use flotilla::scenario::trace::{MAX_TRACE_BYTES, MAX_TRACE_LINES, Recorder};
 use flotilla::scenario::{self, Failure, FailureReport, MAX_FILE_BYTES, Report, Run, Scenario};
+use flotilla::trace::{MAX_TRACE_BYTES, MAX_TRACE_LINES, Recorder};
 use indicatif::ProgressBar;
 use rayon::prelude::*;
 use serde_json::json;

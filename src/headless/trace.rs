@@ -3,8 +3,8 @@
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use flotilla::scenario::trace::{self, MAX_TRACE_BYTES, Trace};
 use flotilla::scenario::{self, Report, Run};
+use flotilla::trace::{self, MAX_TRACE_BYTES, Trace};
 
 use super::record::{self, Record, RecordFormat};
 use super::{FAILED, OK, UNREADABLE, is_unread, say};

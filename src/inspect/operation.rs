@@ -8,8 +8,7 @@ use crate::why::{Answer, OperationState, Subject, Witness, why};
 use super::value::{Field, FieldGroup, FieldValue, GroupName};
 
 pub(super) fn groups(world: &World, witness: &Witness, number: u64) -> Option<Vec<FieldGroup>> {
-    let place = usize::try_from(number.checked_sub(1)?).ok()?;
-    let record = world.operations().get(place)?;
+    let record = world.operation(number)?;
     let client = world.client(record.client);
     let request = vec![
         Field::new("number", record.number),

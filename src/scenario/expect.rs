@@ -119,7 +119,7 @@ pub(super) fn check(fact: &Fact, world: &World, monitor: &Monitor) -> Result<(),
 
 /// Whether all of it is so. What means reading logs is asked last: what is awaited is
 /// asked after every event.
-pub(super) fn all_hold(items: &[ExpectedFact], world: &World, monitor: &Monitor) -> bool {
+pub(crate) fn all_hold(items: &[ExpectedFact], world: &World, monitor: &Monitor) -> bool {
     let holds = |item: &ExpectedFact| check(&item.fact, world, monitor).is_ok();
     let reads_much = |item: &&ExpectedFact| matches!(item.fact, Fact::Agree);
     items.iter().filter(|item| !reads_much(item)).all(holds)

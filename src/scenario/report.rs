@@ -9,7 +9,6 @@ use crate::raft::{NodeId, Term};
 use crate::sim::{Server, Tally};
 
 use super::expect::{log_terms, role};
-use super::export::json;
 use super::runner::{Failure, Run};
 
 /// A run, as told in JSON.
@@ -148,7 +147,7 @@ impl Report {
 
     /// As one line of JSON.
     pub fn to_json(&self) -> String {
-        json(self)
+        serde_json::to_string(self).expect("all keys are strings")
     }
 }
 

@@ -18,10 +18,9 @@ use crate::measure::Tallies;
 use crate::raft::Time;
 use crate::sim::{Action, ActionError, Config, World};
 use crate::why::Witness;
+use crate::words::narration::Narration;
 
-use super::narration::Narration;
 use super::script::{Scenario, Step, Verb};
-use super::trace::Trace;
 
 use expecting::PendingExpectation;
 use goal::Goal;
@@ -86,24 +85,7 @@ impl Run {
         Self::begin(scenario, world)
     }
 
-    /// Replays a cluster that was recorded elsewhere. Nobody can act on it.
-    pub fn of_trace(trace: &Trace) -> Self {
-        let world = World::observed(trace.recording().clone());
-        let scenario = Scenario {
-            title: "A trace".into(),
-            seed: world.seed(),
-            config: world.config().clone(),
-            steps: Vec::new(),
-            card_steps: Vec::new(),
-            until: trace.end(),
-            clients: vec!["c1".into()],
-            lesson: None,
-            measures: Vec::new(),
-        };
-        Self::begin(Arc::new(scenario), world)
-    }
-
-    fn begin(scenario: Arc<Scenario>, mut world: World) -> Self {
+    pub(crate) fn begin(scenario: Arc<Scenario>, mut world: World) -> Self {
         for name in &scenario.clients {
             world.client_named(name);
         }

@@ -11,6 +11,7 @@ use crate::sim::{
     Action, Activity, ClockRate, Heal, LoadConfig, NetworkChange, NodeChange, ReadFrom, Server,
     World,
 };
+use crate::words::Told;
 
 use super::resolve::{filter, links, one, runs, several, those_who};
 use super::script::{Expectation, InFlight, Links, NodeSelector, Selector};
@@ -176,7 +177,7 @@ impl Verb {
     ///
     /// # Errors
     /// When nobody is meant.
-    pub(super) fn actions(&self, world: &World) -> Result<Vec<Action>, Obstacle> {
+    pub(crate) fn actions(&self, world: &World) -> Result<Vec<Action>, Obstacle> {
         let each = |nodes: &Selector, fits: fn(&Server) -> bool, act: fn(NodeId) -> Action| {
             Ok(those_who(nodes, world, fits)?.iter().map(act).collect())
         };
@@ -476,7 +477,13 @@ impl Verb {
     }
 }
 
-/// In English.
+impl Told {
+    /// The line of the event log for a step.
+    pub fn of_act(verb: &Verb) -> Self {
+        Self::of_texts(|lang| verb.text(lang))
+    }
+}
+
 impl fmt::Display for Verb {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.text(Lang::English))

@@ -12,6 +12,7 @@ mod digest;
 mod disk;
 mod disruption;
 mod event;
+mod host;
 mod intervals;
 mod legs;
 mod load;
@@ -44,6 +45,8 @@ pub use event::{
     EventId, Happening, LossCause, MessageHead, NetworkConditions, OperationStep, Says,
     SnapshotHead,
 };
+pub use host::Host;
+pub(crate) use host::nodes;
 pub use legs::{Leg, LegEnd, LegLoad, OperationAnswer};
 pub use network::Flight;
 pub use proxy::{DeclineReason, DeclinedHint};

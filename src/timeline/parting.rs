@@ -2,8 +2,8 @@
 
 use crate::catalogue::Lang;
 use crate::raft::Time;
-use crate::scenario::words::{self, Told};
 use crate::scenario::{Advance, Run};
+use crate::words::{self, Told};
 
 use super::branch::{Branch, BranchId};
 use super::compare::Pair;

@@ -7,7 +7,7 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 
-use crate::scenario::experiment::Experiment;
+use crate::experiment::Experiment;
 use crate::scenario::{self, Scenario};
 
 /// How many seeds there are.

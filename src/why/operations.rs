@@ -174,8 +174,7 @@ pub enum Unknown {
 
 /// Explains the operation of that number.
 pub(super) fn operation_why(world: &World, witness: &Witness, number: u64) -> Option<OperationWhy> {
-    let place = usize::try_from(number.checked_sub(1)?).ok()?;
-    let record = world.operations().get(place)?;
+    let record = world.operation(number)?;
     let past = witness.operation_past(number);
     let state = match &record.outcome {
         Outcome::Pending => with_entry(pending(world, record, past), world, witness, record, past),
@@ -212,8 +211,7 @@ pub(super) fn operation_why(world: &World, witness: &Witness, number: u64) -> Op
 
 /// The reason for which the operation of that number waits; `None` if it does not.
 pub fn waiting(world: &World, witness: &Witness, number: u64) -> Option<OperationWait> {
-    let place = usize::try_from(number.checked_sub(1)?).ok()?;
-    let record = world.operations().get(place)?;
+    let record = world.operation(number)?;
     if record.outcome != Outcome::Pending {
         return None;
     }

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use flotilla::export::{Exporter, Format};
 use flotilla::scenario::Run;
-use flotilla::scenario::export::{Exporter, Format};
 use flotilla::sim::{Happening, Leg, LegEnd, World};
 use proptest::prelude::*;
 use serde_json::Value;

@@ -7,11 +7,11 @@ use flotilla::catalogue::Lang;
 use flotilla::check::Property;
 use flotilla::raft::{Mutant, Time};
 use flotilla::scenario::lesson::{COURSE, Phrase, Task, about, check, deal, open};
-use flotilla::scenario::words::describe;
 use flotilla::scenario::{Run, Scenario, Verb, parse, write};
 use flotilla::sim::Server;
 use flotilla::timeline::share::{Shared, decode, encode};
 use flotilla::timeline::{Progress, Timeline};
+use flotilla::words::describe;
 
 use super::given::{FOREVER, run, s, scenario, watch};
 

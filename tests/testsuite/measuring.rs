@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
+use flotilla::experiment::{Experiment, QUANTITIES, Quantity, for_any_seed};
 use flotilla::raft::Rule;
-use flotilla::scenario::experiment::{Experiment, QUANTITIES, Quantity, for_any_seed};
 use flotilla::scenario::{Run, Scenario, Verb};
 use flotilla::sim::{Config, Happening};
 

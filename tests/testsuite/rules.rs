@@ -6,9 +6,10 @@ use std::collections::BTreeSet;
 
 use flotilla::catalogue::Lang;
 use flotilla::raft::{Rule, VoteRefusal};
-use flotilla::scenario::{Run, words};
+use flotilla::scenario::Run;
 use flotilla::sim::{Happening, World};
 use flotilla::why::rule_sentence;
+use flotilla::words;
 
 use super::given::{FOREVER, file, names, watch};
 

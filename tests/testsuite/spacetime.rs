@@ -4,8 +4,8 @@
 use std::collections::BTreeMap;
 
 use flotilla::raft::Time;
-use flotilla::scenario::{Advance, Host};
-use flotilla::sim::{Happening, LegEnd, World};
+use flotilla::scenario::Advance;
+use flotilla::sim::{Happening, Host, LegEnd, World};
 use flotilla::timeline::spacetime::{Cargo, End, Line, Sign, SpaceTime};
 use flotilla::timeline::{Granularity, Timeline};
 use proptest::prelude::*;

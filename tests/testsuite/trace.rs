@@ -8,14 +8,14 @@ use std::sync::Arc;
 use serde_json::{Map, Value};
 
 use flotilla::check::{Falls, Property, falls};
+use flotilla::export::{Exporter, Format};
 use flotilla::raft::{
     Configuration, HardState, LogIndex, Mutant, NodeId, ObservedRole, Term, Time,
 };
-use flotilla::scenario::export::{Exporter, Format};
-use flotilla::scenario::trace::{self, Recorder, Trace};
 use flotilla::scenario::{Advance, Run, Scenario, Selector, Verb};
 use flotilla::sim::{Action, Server, Stream, World};
 use flotilla::timeline::{Played, Progress, Timeline};
+use flotilla::trace::{self, Recorder, Trace};
 
 use super::given;
 

@@ -8,13 +8,14 @@ use flotilla::raft::{
     Configuration, CountedIn, LogIndex, MessageKind, Mutant, NodeId, NodeSet, Rule, Term,
     VoteRefusal,
 };
-use flotilla::scenario::trace::{self, Recorder};
-use flotilla::scenario::{Advance, Run, words};
+use flotilla::scenario::{Advance, Run};
 use flotilla::sim::{Action, Happening, LossCause, OperationStep, Outcome, Says, Server, World};
+use flotilla::trace::{self, Recorder};
 use flotilla::why::{
     ChangeWait, Count, EntryStatus, Explanation, LeaderWhy, MessageFate, MessageWhy, NodeWhy,
     OperationState, Subject, Uncommitted, VoteWhy, Why, rule_sentence, waiting,
 };
+use flotilla::words;
 
 use super::given::{at_millis, file, names, run, run_of, s, set};
 

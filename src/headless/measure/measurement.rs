@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use flotilla::scenario::experiment::{Distribution, Experiment, QUANTITIES, Unit};
+use flotilla::experiment::{Distribution, Experiment, QUANTITIES, Unit};
 use flotilla::scenario::{Scenario, parse, write};
 use flotilla::timeline::share::{Shared, encode};
 use serde::{Deserialize, Serialize};

@@ -12,7 +12,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use flotilla::scenario::experiment::Experiment;
+use flotilla::experiment::Experiment;
 use flotilla::scenario::{self, MAX_FILE_BYTES, Run, Scenario};
 use indicatif::{ParallelProgressIterator, ProgressBar};
 use rayon::prelude::*;

@@ -2,8 +2,8 @@
 
 use std::io::{self, Write};
 
+use flotilla::experiment::Unit;
 use flotilla::raft::Span;
-use flotilla::scenario::experiment::Unit;
 use serde::Serialize;
 
 use super::measurement::{Measured, Measurement};

@@ -38,7 +38,7 @@ mod write;
 pub use duration::duration;
 pub use error::Error;
 pub use reader::decimal;
-pub(super) use values::{probability, text as quoted};
+pub(crate) use values::{probability, text as quoted};
 pub use verbs::verb_name;
 pub use write::write;
 

@@ -10,7 +10,7 @@ use crate::sim::{Probability, SpanRange};
 use super::reader::MAX_INTEGER;
 
 /// A string in quotes, valid in TOML and in JSON.
-pub(in crate::scenario) fn text(text: &str) -> String {
+pub(crate) fn text(text: &str) -> String {
     let mut out = String::from("\"");
     for c in text.chars() {
         match c {
@@ -60,7 +60,7 @@ fn bare_duration(span: Span) -> String {
 }
 
 /// A probability with as few digits as identify it.
-pub(in crate::scenario) fn probability(p: Probability) -> String {
+pub(crate) fn probability(p: Probability) -> String {
     let (numerator, one) = (p.numerator().into(), Probability::ONE.into());
     decimal(numerator, one, |parts, of| {
         rounded(parts * one, of) == numerator

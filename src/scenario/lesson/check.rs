@@ -7,8 +7,8 @@ use std::sync::Arc;
 use crate::catalogue::Lang;
 use crate::raft::Time;
 use crate::scenario::script::Expectation;
-use crate::scenario::words::on_one_line;
 use crate::scenario::{Failure, Run, Scenario, expect};
+use crate::words::on_one_line;
 
 use super::grade::refused;
 use super::{Answer, Card, Task, achieved, deal, open, reached, settle, solve};

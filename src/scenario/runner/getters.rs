@@ -5,10 +5,10 @@ use std::sync::Arc;
 use crate::check::{Monitor, Violation};
 use crate::measure::Tallies;
 use crate::raft::Time;
-use crate::scenario::narration::Narration;
 use crate::scenario::script::{Fact, Scenario, Verb};
 use crate::sim::{Activity, ENDLESS, World};
 use crate::why::{self, Answer, Subject, Why, Witness};
+use crate::words::narration::Narration;
 
 use super::{Failure, Run};
 

@@ -176,6 +176,12 @@ impl World {
         self.clients.records()
     }
 
+    /// Returns the record of an operation, if it is still kept. Numbers begin at 1.
+    pub fn operation(&self, number: u64) -> Option<&OperationRecord> {
+        let place = usize::try_from(number.checked_sub(1)?).ok()?;
+        self.operations().get(place)
+    }
+
     /// Returns the numbers of operations by outcome.
     pub const fn tally(&self) -> Tally {
         self.clients.tally()

@@ -12,8 +12,8 @@ mod seen;
 
 use crate::catalogue::Lang;
 use crate::raft::{MessageKind, Term, Time};
-use crate::scenario::{Advance, Host, Run};
-use crate::sim::LossCause;
+use crate::scenario::{Advance, Run};
+use crate::sim::{Host, LossCause};
 
 use super::branch::Branch;
 

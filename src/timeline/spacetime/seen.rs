@@ -2,12 +2,12 @@
 
 use crate::catalogue::Lang;
 use crate::raft::Rule;
-use crate::scenario::{Host, words};
 use crate::sim::{
-    Flight, Happening, Leg, LegEnd, LegLoad, MessageHead, OperationStep, Says, Server, World,
+    Flight, Happening, Host, Leg, LegEnd, LegLoad, MessageHead, OperationStep, Says, Server, World,
 };
 use crate::sorted::SortedMap;
 use crate::why::Say;
+use crate::words;
 
 use super::{Cargo, End, Line, Point, Sign};
 

@@ -5,11 +5,11 @@ use std::sync::Arc;
 
 use crate::raft::{NodeId, Time};
 use crate::scenario::lesson::May;
-use crate::scenario::trace::Trace;
 use crate::scenario::{Expectation, Scenario, Verb};
 use crate::sim::Config;
 use crate::timeline::share::{Presentation, Shared};
 use crate::timeline::{BranchId, Moment, Wanted};
+use crate::trace::Trace;
 
 /// The run of a lesson's card at the moment when the card opens.
 #[derive(Clone, PartialEq, Debug)]

@@ -2,9 +2,9 @@
 
 use proptest::prelude::*;
 
+use crate::hunt::Hunt;
 use crate::kv::{ClientId, Operation};
 use crate::raft::{Mutant, Policy};
-use crate::scenario::hunt::Hunt;
 use crate::scenario::{Run, Step, Verb};
 use crate::timeline::BranchId;
 

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use super::name;
 use super::texts::EditorTexts;
-use crate::scenario::export::{Exporter, Format};
+use crate::export::{Exporter, Format};
 use crate::scenario::{Advance, Run};
 use crate::timeline::Moment;
 use crate::ui::session::Session;

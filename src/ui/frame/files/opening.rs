@@ -14,8 +14,8 @@ use super::note::Note;
 use super::own::Own;
 use super::work::Work;
 
-use crate::scenario::trace::{self, MAX_TRACE_BYTES, Trace};
 use crate::scenario::{self, Error, MAX_FILE_BYTES, Scenario};
+use crate::trace::{self, MAX_TRACE_BYTES, Trace};
 use crate::ui::session::act::Act;
 use crate::ui::widgets::hooks::Store;
 

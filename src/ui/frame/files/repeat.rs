@@ -10,10 +10,8 @@ use yew::prelude::*;
 
 use super::texts::{EditorTexts, RepeatTexts};
 use crate::catalogue::Lang;
+use crate::experiment::{Distribution, Experiment, QUANTITIES, Quantity, Unit, for_any_seed};
 use crate::raft::Span;
-use crate::scenario::experiment::{
-    Distribution, Experiment, QUANTITIES, Quantity, Unit, for_any_seed,
-};
 use crate::scenario::{Scenario, write};
 use crate::ui::repeating::SEEDS;
 use crate::ui::session::Session;

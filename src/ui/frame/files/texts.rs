@@ -2,8 +2,8 @@
 
 use crate::catalogue::catalogue;
 use crate::scenario::MAX_FILE_BYTES;
-use crate::scenario::trace::MAX_TRACE_BYTES;
 use crate::timeline::share::{Limit, MAX_LINK_CHARS, ShareError};
+use crate::trace::MAX_TRACE_BYTES;
 
 catalogue! {
     /// The run with many seeds.

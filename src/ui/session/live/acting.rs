@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use crate::obstacle::Obstacle;
 use crate::scenario::lesson::May;
-use crate::scenario::words::Told;
 use crate::scenario::{Run, Scenario, Verb, verb_name};
 use crate::sim::World;
 use crate::timeline::BranchId;
+use crate::words::Told;
 
 use super::comparing::Comparing;
 use super::pace::Pace;

@@ -3,8 +3,8 @@
 use std::cell::RefCell;
 use std::collections::VecDeque;
 
-use crate::scenario::words;
 use crate::sim::World;
+use crate::words;
 
 use crate::ui::session::view::{EventLine, EventLog};
 

@@ -4,9 +4,10 @@ use std::rc::Rc;
 
 use crate::check::Violation;
 use crate::raft::{Configuration, LogIndex, NodeId, Term};
-use crate::scenario::{Narration, Run};
+use crate::scenario::Run;
 use crate::sim::{Happening, Server, World};
 use crate::timeline::OPERATIONS_MAX;
+use crate::words::narration::Narration;
 
 use super::standing::{cuts, nodes, operations, own_conditions};
 use crate::ui::session::view::{LogView, SafetyView, StateView, View};

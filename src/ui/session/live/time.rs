@@ -2,9 +2,9 @@
 
 use crate::raft::{NodeSet, Time};
 use crate::scenario::Step;
-use crate::scenario::words::Told;
 use crate::sim::Config;
 use crate::timeline::{Branch, LaneChange, Mark, Timeline};
+use crate::words::Told;
 
 use super::Live;
 use crate::ui::session::view::{BranchView, Change, Said, Strip, TimeView};

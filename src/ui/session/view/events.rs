@@ -1,7 +1,7 @@
 //! The event log, line by line.
 
 use crate::raft::Time;
-use crate::scenario::words::Told;
+use crate::words::Told;
 
 /// One line of the event log.
 #[derive(Clone, PartialEq, Debug)]

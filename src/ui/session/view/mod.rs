@@ -18,11 +18,11 @@ use crate::check::{Linearizability, Violation};
 use crate::inspect::{self, Fate, Inspection, Milestones, Stop};
 use crate::kv::SharedCommand;
 use crate::raft::{Configuration, Log, LogIndex, NodeId, NodeSet, Span, Term, Time};
-use crate::scenario::Narration;
 use crate::sim::{ClockRate, NetworkChange, OperationFailure, SpanRange};
 use crate::why::{Waiting, Why};
+use crate::words::narration::Narration;
 
-pub use crate::scenario::words::EventKind;
+pub use crate::words::EventKind;
 pub use events::{EventLine, EventLog};
 pub use figure2::{FigureView, FiredView, ServerView};
 pub use metrics::MetricsView;

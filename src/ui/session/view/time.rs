@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use super::{View, axis};
 use crate::raft::{NodeSet, Time};
-use crate::scenario::words::Told;
 use crate::sim::Config;
 use crate::timeline::{BranchId, Differences, LaneChange, Mark, Parted};
 use crate::ui::widgets::shared::Shared;
+use crate::words::Told;
 
 /// Where in time the page is, and where it could be.
 #[derive(Clone, PartialEq, Debug)]

@@ -9,7 +9,7 @@ pub(crate) use comparison::Comparison;
 pub(crate) use panel::{Branches, BranchesProps};
 use texts::BranchesTexts;
 
-use crate::scenario::words::Told;
+use crate::words::Told;
 
 /// What a branch is called: what was done where it begins.
 fn name_of(name: &Option<Told>, texts: BranchesTexts) -> String {

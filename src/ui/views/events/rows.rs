@@ -135,8 +135,8 @@ mod tests {
 
     use super::*;
     use crate::raft::Time;
-    use crate::scenario::words;
     use crate::sim::{Config, Happening, World};
+    use crate::words;
 
     /// A log that keeps its last four lines.
     #[derive(Default)]

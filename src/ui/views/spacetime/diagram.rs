@@ -11,7 +11,7 @@ use super::store::Store;
 use super::texts::SpaceTimeTexts;
 use crate::catalogue::fill;
 use crate::raft::Time;
-use crate::scenario::Host;
+use crate::sim::Host;
 use crate::timeline::spacetime::{Cargo, Cone, End, SpaceTime as Stretch};
 use crate::timeline::{Moment, Timeline};
 use crate::ui::session::selection::Selection;

@@ -9,7 +9,7 @@ use super::SpaceTimeProps;
 use super::diagram::{Diagram, Key, Step};
 use super::lanes::{Lane, Thing};
 use crate::raft::Time;
-use crate::scenario::Host;
+use crate::sim::Host;
 use crate::timeline::spacetime::{Cargo, End, Line, SpaceTime as Stretch};
 use crate::ui::session::act::Act;
 use crate::ui::session::selection::Selection;

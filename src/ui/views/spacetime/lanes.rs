@@ -1,7 +1,7 @@
 //! Where everything is in the diagram: a lane a host, time running right.
 
 use crate::raft::{NodeId, NodeSet};
-use crate::scenario::Host;
+use crate::sim::Host;
 use crate::timeline::spacetime::{End, Line, Point, SpaceTime};
 use crate::ui::widgets::axis::Window;
 

@@ -1,0 +1,254 @@
+//! When something was seen.
+
+use serde_json::Value;
+
+use crate::raft::Time;
+use crate::scenario::Error;
+
+use super::event::Event;
+use super::json::Fields;
+use super::{error, longest};
+
+/// Where a line may have it.
+const KEYS: [&str; 4] = ["ts", "time", "timestamp", "@timestamp"];
+
+/// A time as it is written.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(super) enum Stamp {
+    /// A whole number.
+    Whole(u64),
+    /// A number with a fraction.
+    Fraction(f64),
+    /// A date: microseconds since 1970.
+    Date(u64),
+}
+
+impl Stamp {
+    /// That of a line with an event, if it has one.
+    pub(super) fn read(line: Fields<'_>, event: Fields<'_>) -> Result<Option<Self>, Error> {
+        let of_object = |fields: Fields<'_>| {
+            let told = KEYS.iter().find_map(|key| Some((*key, fields.get(key)?)));
+            let stamp = told.map(|(key, value)| {
+                let right = "a time: a number or a date such as \"2024-06-13T09:41:12.969Z\"";
+                Self::of(value).ok_or_else(|| fields.wrong(key, right))
+            });
+            stamp.transpose()
+        };
+        match of_object(line)? {
+            None => of_object(event),
+            stamp => Ok(stamp),
+        }
+    }
+
+    /// The date in the text before an event, as loggers write it there.
+    pub(super) fn before(text: &str) -> Option<Self> {
+        // It is at the beginning of the line.
+        let words = text[..text.floor_char_boundary(256)].split_whitespace();
+        let words: Vec<&str> = words.map(|word| word.trim_matches(['[', ']'])).collect();
+        let one = words.iter().find_map(|word| date(word));
+        let in_two = || words.windows(2).find_map(|pair| date(&pair.join(" ")));
+        one.or_else(in_two).map(Self::Date)
+    }
+
+    fn of(value: &Value) -> Option<Self> {
+        let fraction = |seconds: f64| (seconds.is_finite() && seconds >= 0.0).then_some(seconds);
+        match value {
+            Value::String(text) => match (text.parse(), text.parse()) {
+                (Ok(whole), _) => Some(Self::Whole(whole)),
+                (_, Ok(number)) => fraction(number).map(Self::Fraction),
+                _ => date(text).map(Self::Date),
+            },
+            _ => match value.as_u64() {
+                Some(whole) => Some(Self::Whole(whole)),
+                None => fraction(value.as_f64()?).map(Self::Fraction),
+            },
+        }
+    }
+
+    /// The number as it is written.
+    const fn number(self) -> Option<f64> {
+        match self {
+            Self::Whole(number) => Some(number as f64),
+            Self::Fraction(number) => Some(number),
+            Self::Date(_) => None,
+        }
+    }
+
+    /// In microseconds, where so many of its units are a second.
+    fn micros(self, unit: u64) -> u64 {
+        // Out of range it is the nearest that there is.
+        match self {
+            Self::Date(micros) => micros,
+            Self::Whole(whole) => {
+                let micros = u128::from(whole) * 1_000_000 / u128::from(unit);
+                u64::try_from(micros).unwrap_or(u64::MAX)
+            }
+            Self::Fraction(number) => (number * (1e6 / unit as f64)).round() as u64,
+        }
+    }
+}
+
+/// How many units of the numbers in a file are a second. Numbers since 1970 tell it by how large they are.
+/// Others count from a start: with fractions they are seconds, and without them microseconds.
+fn unit(stamps: impl Iterator<Item = Stamp> + Clone) -> u64 {
+    let numbers = stamps.clone().filter_map(Stamp::number);
+    let least = numbers.clone().fold(f64::INFINITY, f64::min);
+    let most = numbers.fold(0.0, f64::max);
+    let has_fractions = stamps
+        .into_iter()
+        .any(|stamp| matches!(stamp, Stamp::Fraction(_)));
+    // So many microseconds after a start would be less than a tenth of a second.
+    let are_seconds = least >= 1e9 && most - least <= longest().as_micros() as f64 / 1e6;
+    match least {
+        1e17.. => 1_000_000_000,
+        1e14.. => 1_000_000,
+        1e11.. => 1_000,
+        _ if has_fractions || are_seconds => 1,
+        _ => 1_000_000,
+    }
+}
+
+/// When each event was, from the first on. The events of each file are together; `files` has where they end.
+pub(super) fn times(events: &[Event], files: &[usize]) -> Result<Vec<Time>, Error> {
+    let mut all = Vec::with_capacity(events.len());
+    for &end in files {
+        let of_file = &events[all.len()..end];
+        let stamps = of_file.iter().map(|event| event.at);
+        let unit = unit(stamps.clone().flatten());
+        // Lines without a time are of that of the line before; at the beginning, of the first that tells.
+        let first = stamps.clone().flatten().next();
+        if first.is_none()
+            && files.len() > 1
+            && let Some(event) = of_file.first()
+        {
+            let message = "no event of this file has a time, `ts`; the files of a cluster need it";
+            return Err(error(event.line, message.to_owned()));
+        }
+        let mut last = first.map_or(0, |stamp| stamp.micros(unit));
+        all.extend(stamps.map(|stamp| {
+            last = stamp.map_or(last, |stamp| stamp.micros(unit));
+            last
+        }));
+    }
+    let first = all.iter().copied().min().unwrap_or(0);
+    let longest = longest();
+    let times = all.iter().zip(events).map(|(&micros, event)| {
+        let since = micros - first;
+        if since > longest.as_micros() {
+            return Err(error(
+                event.line,
+                format!("this is more than {longest} after the first event; cut the trace"),
+            ));
+        }
+        Ok(Time(since))
+    });
+    times.collect()
+}
+
+/// Microseconds since 1970 of a date as RFC 3339 writes it, and as loggers do: with slashes, with a comma
+/// before the fraction, with an offset without a colon. Without an offset it is of that of Greenwich.
+fn date(text: &str) -> Option<u64> {
+    let (day, rest) = text.split_once(['T', ' '])?;
+    let zone = rest.find(['Z', 'z', '+', '-']).unwrap_or(rest.len());
+    let (clock, zone) = rest.split_at(zone);
+    let [year, month, day] = parts(day, ['-', '/'])?;
+    let (whole, fraction) = clock.split_once(['.', ',']).unwrap_or((clock, ""));
+    let [hour, minute, second] = parts(whole, [':'; 2])?;
+    let is_right = (1970..=9999).contains(&year)
+        && (1..=12).contains(&month)
+        && (1..=31).contains(&day)
+        && hour < 24
+        && minute < 60
+        && second <= 60;
+    if !is_right {
+        return None;
+    }
+    let seconds =
+        ((days(year, month, day) * 24 + hour) * 60 + minute) * 60 + second - offset(zone)?;
+    let micros = u64::try_from(seconds).ok()?.checked_mul(1_000_000)?;
+    micros.checked_add(micros_of(fraction)?)
+}
+
+fn parts(text: &str, separators: [char; 2]) -> Option<[i64; 3]> {
+    let mut parts = text.split(separators).map(digits);
+    let three = [parts.next()??, parts.next()??, parts.next()??];
+    parts.next().is_none().then_some(three)
+}
+
+fn digits(text: &str) -> Option<i64> {
+    let are_digits = (1..=4).contains(&text.len()) && text.bytes().all(|b| b.is_ascii_digit());
+    are_digits.then(|| text.parse().ok())?
+}
+
+/// The seconds that a zone is ahead.
+fn offset(zone: &str) -> Option<i64> {
+    let sign = match zone.as_bytes().first() {
+        None => return Some(0),
+        Some(b'+') => 1,
+        Some(b'-') => -1,
+        _ => return (zone.len() == 1).then_some(0),
+    };
+    let digits: String = zone[1..].chars().filter(|&c| c != ':').collect();
+    let number: i64 = (digits.len() == 4).then(|| self::digits(&digits))??;
+    Some(sign * (number / 100 * 60 + number % 100) * 60)
+}
+
+/// The microseconds that the digits after the point mean.
+fn micros_of(fraction: &str) -> Option<u64> {
+    let mut micros = 0;
+    for place in 0..6 {
+        let digit = fraction.as_bytes().get(place).copied().unwrap_or(b'0');
+        if !digit.is_ascii_digit() {
+            return None;
+        }
+        micros = micros * 10 + u64::from(digit - b'0');
+    }
+    Some(micros)
+}
+
+/// Days since 1970, counted from March on, so that the leap day is the last of its year.
+fn days(year: i64, month: i64, day: i64) -> i64 {
+    let year = if month <= 2 { year - 1 } else { year };
+    let month = (month + 9) % 12;
+    let of_years = 365 * year + year / 4 - year / 100 + year / 400;
+    of_years + (month * 306 + 5) / 10 + day - 1 - 719_468
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn dates_are_microseconds_since_1970() {
+        for (text, micros) in [
+            ("1970-01-01T00:00:00Z", 0),
+            ("1970-01-01T00:00:00.000001Z", 1),
+            ("2000-03-01T00:00:00Z", 951_868_800_000_000),
+            ("2024-02-29T23:59:59.5Z", 1_709_251_199_500_000),
+            ("2024-06-13T09:41:12.969499999Z", 1_718_271_672_969_499),
+            ("2024-06-13T11:41:12.969+02:00", 1_718_271_672_969_000),
+            ("2024-06-13T05:41:12.969-0400", 1_718_271_672_969_000),
+            ("2024-06-13 09:41:12,969", 1_718_271_672_969_000),
+            ("2024/06/13 09:41:12", 1_718_271_672_000_000),
+        ] {
+            assert_eq!(date(text), Some(micros), "{text}");
+        }
+    }
+
+    #[test]
+    fn what_is_no_date_is_none() {
+        for text in [
+            "",
+            "yesterday",
+            "2024-06-13",
+            "2024-13-01T00:00:00Z",
+            "2024-06-13T09:41:12é",
+            "2024-06-13T09:41:12+é0:0",
+            "2024-06-13T09:41:12.1x3Z",
+            "1960-06-13T09:41:12Z",
+            "-2024-06-13T09:41:12Z",
+        ] {
+            assert_eq!(date(text), None, "{text}");
+        }
+    }
+}

@@ -1,0 +1,598 @@
+//! The narration: one sentence about the latest important event of a run, for somebody who is new to Raft.
+
+use std::sync::Arc;
+
+use crate::catalogue::catalogue;
+use crate::kv::{Operation, Response, SharedCommand};
+use crate::raft::{LogIndex, NodeId, NodeSet, Payload, Role, Rule, Term, Time};
+use crate::sim::{
+    Happening, LossCause, MessageHead, OperationRecord, OperationStep, Outcome, Says, Server, World,
+};
+use crate::why::{Taken, Witness};
+
+use super::on_one_line;
+
+/// The search for a client's command reads at most this many log entries.
+const ENTRIES_MAX: u64 = 64;
+/// The search for the operation of a removed entry reads at most this many of the latest operations.
+const OPERATIONS_MAX: usize = 64;
+
+catalogue! {
+    /// A line of the narration. `to_string()` says it in English.
+    pub enum Line {
+        NobodyLeads:
+            "No server leads yet. The one whose timer runs out first asks for votes.",
+            "Ningún servidor lidera aún. El primero cuyo temporizador se agote pedirá votos.",
+            "Nenhum servidor lidera ainda. O primeiro cujo temporizador acabar pedirá votos.";
+        Campaigns(node: NodeId, term: Term):
+            "{node}'s timer ran out first. It asks the others for their votes, to lead term {term}.",
+            "El temporizador de {node} se agotó primero. Pide a los demás su voto para liderar el mandato (term) {term}.",
+            "O temporizador de {node} acabou primeiro. Ele pede o voto dos outros para liderar o mandato (term) {term}.";
+        CampaignsNext(node: NodeId, term: Term):
+            "{node}'s timer ran out. It asks the others for their votes, to lead term {term}.",
+            "El temporizador de {node} se agotó. Pide a los demás su voto para liderar el mandato (term) {term}.",
+            "O temporizador de {node} acabou. Ele pede o voto dos outros para liderar o mandato (term) {term}.";
+        CampaignsToo(node: NodeId, other: NodeId):
+            "{node}'s timer ran out too. Now {node} and {other} both ask for votes.",
+            "El temporizador de {node} también se agotó. Ahora {node} y {other} piden votos a la vez.",
+            "O temporizador de {node} também acabou. Agora {node} e {other} pedem votos ao mesmo tempo.";
+        CampaignsInVain(node: NodeId, reach: usize, voters: usize):
+            "{node} asks for votes, but it reaches only {reach} of {voters} servers.",
+            "{node} pide votos, pero solo alcanza a {reach} de {voters} servidores.",
+            "{node} pede votos, mas só alcança {reach} de {voters} servidores.";
+        CampaignInTurn(nodes: NodeSet):
+            "{nodes} ask for votes in turn, but none of them reaches a majority.",
+            "{nodes} piden votos por turnos, pero ninguno alcanza a una mayoría.",
+            "{nodes} pedem votos um após o outro, mas nenhum alcança uma maioria.";
+        AsksFirst(node: NodeId):
+            "{node}'s timer ran out. It asks whether the others would vote for it.",
+            "El temporizador de {node} se agotó. Pregunta si los demás votarían por él.",
+            "O temporizador de {node} acabou. Ele pergunta se os outros votariam nele.";
+        CampaignsOutside(node: NodeId):
+            "{node} asks for votes, but it was removed from the cluster.",
+            "{node} pide votos, pero fue quitado del clúster.",
+            "{node} pede votos, mas foi removido do cluster.";
+        TakesOver(node: NodeId, from: NodeId):
+            "{from} hands over to {node}, which asks for votes at once.",
+            "{from} cede el liderazgo a {node}, que pide votos de inmediato.",
+            "{from} passa a liderança a {node}, que pede votos de imediato.";
+        Leads(node: NodeId, votes: usize, voters: usize, term: Term):
+            "{node} has {votes} of {voters} votes: it leads term {term}.",
+            "{node} tiene {votes} de {voters} votos: lidera el mandato {term}.",
+            "{node} tem {votes} de {voters} votos: lidera o mandato {term}.";
+        StepsDown(node: NodeId, term: Term):
+            "{node} hears that term {term} has begun, and stops leading.",
+            "{node} se entera de que ha empezado el mandato {term}, y deja de liderar.",
+            "{node} fica sabendo que o mandato {term} começou, e deixa de liderar.";
+        LosesMajority(node: NodeId):
+            "{node} hears from too few servers, and stops leading.",
+            "{node} tiene noticias de muy pocos servidores, y deja de liderar.",
+            "{node} tem notícias de poucos servidores, e deixa de liderar.";
+        Asks(client: String, what: String):
+            "Client {client} asks: {what}.",
+            "El cliente {client} pide: {what}.",
+            "O cliente {client} pede: {what}.";
+        Committed(what: String, count: usize, members: usize):
+            "{what} is on {count} of {members} servers: committed.",
+            "{what} está en {count} de {members} servidores: confirmado.",
+            "{what} está em {count} de {members} servidores: confirmado.";
+        CommittedWith(what: String, node: NodeId, term: Term):
+            "{what} is committed, too: {node} has an entry of its own term {term} on a majority.",
+            "{what} también queda confirmado: {node} tiene en una mayoría una entrada de su propio mandato {term}.",
+            "{what} também é confirmado: {node} tem em uma maioria uma entrada do seu próprio mandato {term}.";
+        Reads(client: String, key: String, value: String, node: NodeId):
+            "Client {client} reads {key} from {node}: {value}.",
+            "El cliente {client} lee {key} de {node}: {value}.",
+            "O cliente {client} lê {key} de {node}: {value}.";
+        ReadsNothing(client: String, key: String, node: NodeId):
+            "Client {client} reads {key} from {node}: there is no value.",
+            "El cliente {client} lee {key} de {node}: no hay ningún valor.",
+            "O cliente {client} lê {key} de {node}: não há nenhum valor.";
+        NoAnswer(node: NodeId, what: String):
+            "{node} does not answer. The proxy sends {what} to another server.",
+            "{node} no responde. El proxy envía {what} a otro servidor.",
+            "{node} não responde. O proxy envia {what} a outro servidor.";
+        CrashedMeanwhile(node: NodeId, what: String):
+            "{node} crashed before it had answered. The proxy sends {what} to another server.",
+            "{node} se cayó antes de responder. El proxy envía {what} a otro servidor.",
+            "{node} caiu antes de responder. O proxy envia {what} a outro servidor.";
+        Refuses(node: NodeId, what: String):
+            "{node} is down and refuses the connection. The proxy sends {what} to another server.",
+            "{node} está caído y rechaza la conexión. El proxy envía {what} a otro servidor.",
+            "{node} está caído e recusa a conexão. O proxy envia {what} a outro servidor.";
+        OutcomeUnknown(client: String, what: String):
+            "Client {client} got no answer: {what} may have been done, or not.",
+            "El cliente {client} no recibió respuesta: {what} puede haberse hecho, o no.",
+            "O cliente {client} não recebeu resposta: {what} pode ter sido feito, ou não.";
+        Removed(node: NodeId, count: u64):
+            "{node} removes {count} of its entries and takes the new leader's instead.",
+            "{node} borra {count} de sus entradas y toma en su lugar las del nuevo líder.",
+            "{node} apaga {count} das suas entradas e fica com as do novo líder no lugar delas.";
+        RemovedWrite(node: NodeId, what: String):
+            "{node} removes {what}: the new leader does not have it.",
+            "{node} borra {what}: el nuevo líder no lo tiene.",
+            "{node} apaga {what}: o novo líder não o tem.";
+        RemovedAndSentAgain(node: NodeId, what: String, other: NodeId):
+            "{node} removes its {what}, which was never committed. The proxy has sent it again, to {other}.",
+            "{node} borra su {what}, que nunca se confirmó. El proxy lo ha enviado otra vez, a {other}.",
+            "{node} apaga o seu {what}, que nunca foi confirmado. O proxy o enviou outra vez, a {other}.";
+        LeaderCrashed(node: NodeId):
+            "{node}, the leader, has crashed. The others notice when its messages stop.",
+            "{node}, el líder, se ha caído. Los demás lo notan cuando dejan de llegar sus mensajes.",
+            "{node}, o líder, caiu. Os outros percebem quando as suas mensagens param.";
+        Crashed(node: NodeId, left: usize, members: usize):
+            "{node} has crashed. {left} of {members} servers are left, enough to go on.",
+            "{node} se ha caído. Quedan {left} de {members} servidores, suficientes para seguir.",
+            "{node} caiu. Restam {left} de {members} servidores, o suficiente para continuar.";
+        CrashedTooMany(node: NodeId, left: usize, members: usize):
+            "{node} has crashed. That leaves only {left} of {members} servers: without a majority nothing can be decided.",
+            "{node} se ha caído. Eso deja solo {left} de {members} servidores: sin mayoría no se puede decidir nada.",
+            "{node} caiu. Isso deixa só {left} de {members} servidores: sem maioria nada pode ser decidido.";
+        CrashedLast(node: NodeId):
+            "{node} has crashed. No server runs: nothing happens until one restarts.",
+            "{node} se ha caído. No funciona ningún servidor: no pasa nada hasta que uno se reinicie.",
+            "{node} caiu. Nenhum servidor funciona: nada acontece até que um reinicie.";
+        Restarted(node: NodeId):
+            "{node} is back, with what its disk has kept.",
+            "{node} ha vuelto, con lo que guardó su disco.",
+            "{node} voltou, com o que o seu disco guardou.";
+        Paused(node: NodeId):
+            "{node} is paused: it does nothing until it resumes.",
+            "{node} está en pausa: no hace nada hasta que se reanude.",
+            "{node} está em pausa: não faz nada até ser retomado.";
+        Resumed(node: NodeId):
+            "{node} goes on where it was paused.",
+            "{node} sigue donde quedó en pausa.",
+            "{node} continua de onde parou.";
+        DiskHangs(node: NodeId):
+            "The disk of {node} hangs. {node} still sends and hears messages, but stores nothing.",
+            "El disco de {node} se cuelga. {node} aún envía y oye mensajes, pero no guarda nada.",
+            "O disco de {node} trava. {node} ainda envia e ouve mensagens, mas não guarda nada.";
+        DiskGoesOn(node: NodeId):
+            "The disk of {node} works again, and stores what was waiting.",
+            "El disco de {node} vuelve a funcionar, y guarda lo que esperaba.",
+            "O disco de {node} volta a funcionar, e guarda o que esperava.";
+        Isolated(node: NodeId):
+            "{node} is cut off: no message gets from it or to it.",
+            "{node} queda aislado: no sale ni le llega ningún mensaje.",
+            "{node} fica isolado: nenhuma mensagem sai dele nem chega a ele.";
+        Partitioned(groups: String):
+            "The network splits: {groups}. Messages get through only within a group.",
+            "La red se divide: {groups}. Los mensajes solo pasan dentro de un grupo.",
+            "A rede se divide: {groups}. As mensagens só passam dentro de um grupo.";
+        Cut(links: String):
+            "The network is cut at {links}: no message gets through there.",
+            "La red está cortada en {links}: ahí no pasa ningún mensaje.",
+            "A rede está cortada em {links}: ali não passa nenhuma mensagem.";
+        Mended(links: String):
+            "The network is mended at {links}: messages get through again.",
+            "La red está reparada en {links}: los mensajes vuelven a pasar.",
+            "A rede está reparada em {links}: as mensagens voltam a passar.";
+        Lost(what: String, from: NodeId, to: NodeId):
+            "{what} does not get from {from} to {to}: the network is cut there.",
+            "{what} no llega de {from} a {to}: la red está cortada ahí.",
+            "{what} não chega de {from} a {to}: a rede está cortada ali.";
+        Healed:
+            "The network is whole again: no link is cut any more.",
+            "La red vuelve a estar entera: ya no hay ningún enlace cortado.",
+            "A rede está inteira de novo: já não há nenhum enlace cortado.";
+        Members(members: NodeSet):
+            "The members change: {members} decide from now on.",
+            "Cambian los miembros: desde ahora deciden {members}.",
+            "Os membros mudam: a partir de agora decidem {members}.";
+        Chaos:
+            "Chaos begins: servers crash, and the network fails at random.",
+            "Empieza el caos: los servidores se caen y la red falla al azar.",
+            "O caos começa: os servidores caem e a rede falha ao acaso.";
+        ChaosEnds:
+            "The chaos is over, and everything is repaired.",
+            "El caos ha terminado, y todo se repara.",
+            "O caos terminou, e tudo é reparado.";
+    }
+}
+
+impl Line {
+    /// `true` for a result that concerns the whole cluster, such as a new leader or a commit.
+    pub(crate) const fn is_outcome(&self) -> bool {
+        matches!(
+            self,
+            Self::Leads(..)
+                | Self::Committed(..)
+                | Self::CommittedWith(..)
+                | Self::Lost(..)
+                | Self::CampaignsInVain(..)
+                | Self::CampaignInTurn(_)
+                | Self::CampaignsOutside(_)
+                | Self::Removed(..)
+                | Self::RemovedWrite(..)
+                | Self::RemovedAndSentAgain(..)
+        )
+    }
+}
+
+/// The latest line of a run's narration.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Narration {
+    pub line: Arc<Line>,
+    pub at: Time,
+    /// The number of the line's event, or 0 at the start.
+    pub event: u64,
+    shown: AlreadyShown,
+    /// The leader after the last event: a server that has crashed no longer knows that it led.
+    leader: Option<NodeId>,
+}
+
+/// Lines that would repeat. Each is shown once, until a server or a link fails or recovers.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+struct AlreadyShown {
+    /// A write was lost on a cut link.
+    loss: bool,
+    /// Candidates that cannot win.
+    in_vain: NodeSet,
+    /// A client's write was removed. Later lines about other removed entries would hide that.
+    removed_write: bool,
+}
+
+impl AlreadyShown {
+    /// Returns the line to show, or `None` for a repetition.
+    fn filter(&mut self, line: Line) -> Option<Line> {
+        let is_new = match line {
+            Line::Lost(..) => !std::mem::replace(&mut self.loss, true),
+            Line::CampaignsOutside(node) => self.in_vain.insert(node),
+            Line::CampaignsInVain(node, ..) => {
+                let is_new = self.in_vain.insert(node);
+                if is_new && self.in_vain.len() > 1 {
+                    return Some(Line::CampaignInTurn(self.in_vain));
+                }
+                is_new
+            }
+            Line::RemovedWrite(..) | Line::RemovedAndSentAgain(..) => {
+                self.removed_write = true;
+                true
+            }
+            Line::Removed(..) => !self.removed_write,
+            _ => true,
+        };
+        is_new.then_some(line)
+    }
+}
+
+const fn changes_connectivity(happening: &Happening) -> bool {
+    matches!(
+        happening,
+        Happening::Crashed(_)
+            | Happening::Restarted(_)
+            | Happening::Paused(_)
+            | Happening::Resumed(_)
+            | Happening::LinkCut(..)
+            | Happening::LinkHealed(..)
+    )
+}
+
+impl Default for Narration {
+    fn default() -> Self {
+        Self {
+            line: Arc::new(Line::NobodyLeads),
+            at: Time::ZERO,
+            event: 0,
+            shown: AlreadyShown::default(),
+            leader: None,
+        }
+    }
+}
+
+impl Narration {
+    /// Replaces the line if the world's last event was important.
+    pub(crate) fn observe(&mut self, world: &World, witness: &Witness) {
+        if world.happenings().iter().any(changes_connectivity) {
+            self.shown = AlreadyShown::default();
+        }
+        let lines = world.happenings().iter().rev();
+        let mut lines = lines.filter_map(|happening| match *happening {
+            Happening::Crashed(node) => Some(crashed(node, self.leader == Some(node), world)),
+            _ => of_happening(happening, world, witness),
+        });
+        if let Some(line) = lines.find_map(|line| self.shown.filter(line)) {
+            self.line = Arc::new(line);
+            self.at = world.now();
+            self.event = world.events();
+        }
+        self.leader = world.leader();
+    }
+}
+
+fn of_happening(happening: &Happening, world: &World, witness: &Witness) -> Option<Line> {
+    match *happening {
+        Happening::Rule(node, Rule::TruncateConflict { first, last }) => {
+            Some(removed(node, (first, last), world, witness))
+        }
+        Happening::Rule(node, ref rule) => of_rule(node, rule, world, witness),
+        Happening::Operation { number, step } if !world.under_load() => {
+            of_operation(world.operation(number)?, step, world)
+        }
+        Happening::Restarted(node) => Some(Line::Restarted(node)),
+        Happening::Paused(node) => Some(Line::Paused(node)),
+        Happening::Resumed(node) => Some(Line::Resumed(node)),
+        Happening::Node { node, change } => {
+            let hangs = change?.disk_hangs?;
+            hangs.then_some(Line::DiskHangs(node))
+        }
+        Happening::DiskGoesOn(node) => Some(Line::DiskGoesOn(node)),
+        Happening::Isolated(node) => Some(Line::Isolated(node)),
+        Happening::Partitioned(ref groups) => {
+            let groups: Vec<String> = groups.iter().map(NodeSet::to_string).collect();
+            Some(Line::Partitioned(groups.join(" | ")))
+        }
+        Happening::AllHealed => Some(Line::Healed),
+        Happening::LinkCut(..) => links(world, true).map(Line::Cut),
+        Happening::LinkHealed(..) => links(world, false).map(Line::Mended),
+        Happening::Lost(ref head, LossCause::Cut) if !world.under_load() => lost(head, world),
+        Happening::ChaosBegan => Some(Line::Chaos),
+        Happening::ChaosEnded => Some(Line::ChaosEnds),
+        _ => None,
+    }
+}
+
+fn of_rule(node: NodeId, rule: &Rule, world: &World, witness: &Witness) -> Option<Line> {
+    match *rule {
+        Rule::StartPreVote { .. } => Some(in_vain(node, world).unwrap_or(Line::AsksFirst(node))),
+        Rule::TakeOver { from } => Some(Line::TakesOver(node, from)),
+        Rule::StartElection { .. } if takes_over(node, world) => None,
+        Rule::StartElection { term } => {
+            if let Some(line) = in_vain(node, world) {
+                return Some(line);
+            }
+            let others = { world.servers().iter() }
+                .filter_map(Server::node)
+                .filter(|other| {
+                    other.id() != node && matches!(other.role(), Role::Candidate { .. })
+                });
+            let rival = others.max_by_key(|other| other.current_term());
+            Some(match rival {
+                Some(rival) if rival.current_term() == term => Line::CampaignsToo(node, rival.id()),
+                None if witness.late_elections().is_none() => Line::Campaigns(node, term),
+                _ => Line::CampaignsNext(node, term),
+            })
+        }
+        Rule::BecomeLeader { term } => {
+            let voters = world.configuration_of(world.server(node)?).electorate();
+            let votes = world
+                .happenings()
+                .iter()
+                .find_map(|happening| match happening {
+                    Happening::Rule(_, Rule::CountVote { votes, .. }) => {
+                        // A node that the candidate's configuration no longer has may have voted, too.
+                        Some(votes.intersection(voters).len())
+                    }
+                    _ => None,
+                });
+            Some(Line::Leads(node, votes?, voters.len(), term))
+        }
+        Rule::StepDown { led } => {
+            let term = world.server(node)?.hard_state().current_term;
+            // A leader that was removed, or hears from too few, stops in its own term.
+            (term > led).then_some(Line::StepsDown(node, term))
+        }
+        Rule::QuorumLost { .. } => Some(Line::LosesMajority(node)),
+        Rule::LeaderCommit { old, new } if !world.under_load() => {
+            committed(node, (old, new), world, witness)
+        }
+        Rule::UseConfiguration { configuration, .. } if world.server(node)?.is_leader() => {
+            Some(Line::Members(configuration.electorate()))
+        }
+        _ => None,
+    }
+}
+
+/// `true` if the node campaigns because its leader has just told it to.
+fn takes_over(node: NodeId, world: &World) -> bool {
+    let is_told = |happening: &Happening| matches!(happening, Happening::Rule(id, Rule::TakeOver { .. }) if *id == node);
+    world.happenings().iter().any(is_told)
+}
+
+/// The running voters that can exchange messages with `node`.
+fn reach(node: NodeId, voters: NodeSet, world: &World) -> NodeSet {
+    let reaches = |id: &NodeId| {
+        let server = world.server(*id);
+        server.is_some_and(|server| server.is_up() && !server.is_paused())
+            && (*id == node || world.carries(node, *id) && world.carries(*id, node))
+    };
+    voters.iter().filter(reaches).collect()
+}
+
+/// The line for a candidate that cannot win, because it was removed or reaches too few voters.
+fn in_vain(node: NodeId, world: &World) -> Option<Line> {
+    let leader = world.leader().and_then(|id| world.server(id));
+    let is_outside = |leader| !world.configuration_of(leader).is_voter(node);
+    if leader.is_some_and(is_outside) {
+        return Some(Line::CampaignsOutside(node));
+    }
+    let configuration = world.configuration_of(world.server(node)?);
+    let voters = configuration.electorate();
+    let reach = reach(node, voters, world);
+    (!configuration.is_quorum(reach))
+        .then(|| Line::CampaignsInVain(node, reach.len(), voters.len()))
+}
+
+/// The links that somebody has just cut, or mended: `S1 ↔ S2, S3 → S4`. `None`: the cut is part of a
+/// partition, an isolation or chaos, which has a line of its own.
+fn links(world: &World, cut: bool) -> Option<String> {
+    let mut ways = Vec::new();
+    for happening in world.happenings() {
+        match *happening {
+            Happening::Partitioned(_)
+            | Happening::Isolated(_)
+            | Happening::AllHealed
+            | Happening::ChaosBegan
+            | Happening::ChaosEnded => return None,
+            Happening::LinkCut(from, to) if cut => ways.push((from, to)),
+            Happening::LinkHealed(from, to) if !cut => ways.push((from, to)),
+            _ => {}
+        }
+    }
+    let both = |&(from, to): &(NodeId, NodeId)| ways.contains(&(to, from));
+    let told = ways.iter().filter(|way| !both(way) || way.0 < way.1);
+    let told = told.map(|way| {
+        let arrow = if both(way) { '↔' } else { '→' };
+        format!("{} {arrow} {}", way.0, way.1)
+    });
+    Some(told.collect::<Vec<_>>().join(", "))
+}
+
+/// The line for a client's write that is lost on a link that was already cut.
+fn lost(head: &MessageHead, world: &World) -> Option<Line> {
+    let Says::AppendEntries {
+        previous, entries, ..
+    } = head.says
+    else {
+        return None;
+    };
+    let is_cut = |happening: &Happening| matches!(happening, Happening::LinkCut(..));
+    if world.happenings().iter().any(is_cut) {
+        return None;
+    }
+    let log = world.server(head.from)?.log();
+    let newest_first = (previous.0.0 + 1..=previous.0.0 + entries).rev();
+    let mut newest_first = newest_first.take(ENTRIES_MAX as usize);
+    newest_first.find_map(|index| match &log.get(LogIndex(index))?.payload {
+        Payload::Command(command) => {
+            let what = short_form(&command.operation);
+            Some(Line::Lost(what, head.from, head.to))
+        }
+        _ => None,
+    })
+}
+
+/// Says that a node has removed these entries. If one of them is a client's write that the node took when it led,
+/// the line names that write.
+fn removed(
+    node: NodeId,
+    (first, last): (LogIndex, LogIndex),
+    world: &World,
+    witness: &Witness,
+) -> Line {
+    let is_removed = |taken: &Taken| taken.node == node && (first..=last).contains(&taken.index);
+    let newest_first = world.operations().iter().rev().take(OPERATIONS_MAX);
+    let told = newest_first.into_iter().find_map(|record| {
+        let taken: Vec<Taken> = witness.taken_of(record.number).flatten().collect();
+        taken.iter().find(|taken| is_removed(taken))?;
+        let what = short_form(&record.operation);
+        let again = taken.first().filter(|newest| newest.node != node);
+        Some(match again.map(|newest| newest.node).or(record.asked_of) {
+            Some(other) if other != node => Line::RemovedAndSentAgain(node, what, other),
+            _ => Line::RemovedWrite(node, what),
+        })
+    });
+    told.unwrap_or(Line::Removed(node, last.0 - first.0 + 1))
+}
+
+/// The line for the last command that the cluster has just committed. It skips commands that an earlier leader
+/// committed, and retries that the log already has.
+fn committed(
+    node: NodeId,
+    (old, new): (LogIndex, LogIndex),
+    world: &World,
+    witness: &Witness,
+) -> Option<Line> {
+    let log = world.server(node)?.log();
+    let term = log.get(new)?.term;
+    let command_at = |index| match &log.get(index)?.payload {
+        Payload::Command(command) => Some(command),
+        _ => None,
+    };
+    let is_new = |index: &LogIndex| {
+        let commit = witness.commit(*index);
+        commit.is_some_and(|commit| (commit.leader, commit.at) == (node, world.now()))
+    };
+    let newest_first = (old.0 + 1..=new.0).rev().take(ENTRIES_MAX as usize);
+    let mut newest_first = newest_first.map(LogIndex).take_while(is_new);
+    newest_first.find_map(|index| {
+        let (entry, command) = (log.get(index)?, command_at(index)?);
+        let mut before = (index.0.saturating_sub(ENTRIES_MAX)..index.0).map(LogIndex);
+        let is_same = |other: &SharedCommand| other.session == command.session;
+        if command.session.is_some() && before.any(|index| command_at(index).is_some_and(is_same)) {
+            return None;
+        }
+        let what = short_form(&command.operation);
+        if entry.term < term {
+            // A leader does not count the copies of an entry from an earlier term (§5.4.2).
+            return Some(Line::CommittedWith(what, node, term));
+        }
+        let members = world.configuration_of(world.server(node)?).electorate();
+        let has = |id: &NodeId| {
+            let server = world.server(*id);
+            server.is_some_and(|server| server.keeps(index, entry.term))
+        };
+        let count = members.iter().filter(has).count();
+        Some(Line::Committed(what, count, members.len()))
+    })
+}
+
+/// `x=1` for a put, and the usual text for other operations.
+fn short_form(operation: &Operation) -> String {
+    on_one_line(&match operation {
+        Operation::Put { key, value } => format!("{key}={value}"),
+        other => other.to_string(),
+    })
+}
+
+fn of_operation(record: &OperationRecord, step: OperationStep, world: &World) -> Option<Line> {
+    let client = || Some(on_one_line(world.client(record.client)?.name()));
+    let what = || on_one_line(&record.operation);
+    let has_another = world.servers().len() > 1;
+    match step {
+        OperationStep::Asked(_) => Some(Line::Asks(client()?, what())),
+        OperationStep::TimedOut(_)
+        | OperationStep::ConnectionRefused(_)
+        | OperationStep::ConnectionReset(_)
+            if !has_another =>
+        {
+            None
+        }
+        OperationStep::TimedOut(node) if record.direct.is_none() => {
+            Some(Line::NoAnswer(node, what()))
+        }
+        // The proxy asks around until somebody leads. Its first round tells enough.
+        OperationStep::ConnectionRefused(node) => {
+            let is_first_round = record.tries as usize <= world.servers().len();
+            is_first_round.then(|| Line::Refuses(node, what()))
+        }
+        OperationStep::ConnectionReset(node) => Some(Line::CrashedMeanwhile(node, what())),
+        // The outcome of a read changes nothing.
+        OperationStep::Unknown if matches!(record.operation, Operation::Get { .. }) => None,
+        OperationStep::Unknown => Some(Line::OutcomeUnknown(client()?, what())),
+        OperationStep::Ok => {
+            let Outcome::Ok(Response::Value(value)) = &record.outcome else {
+                return None;
+            };
+            let (key, node) = (on_one_line(record.operation.key()), record.answered_by?);
+            Some(match value {
+                Some(value) => Line::Reads(client()?, key, on_one_line(value), node),
+                None => Line::ReadsNothing(client()?, key, node),
+            })
+        }
+        _ => None,
+    }
+}
+
+fn crashed(node: NodeId, led: bool, world: &World) -> Line {
+    let configuration = world.configuration();
+    let runs = |id: &NodeId| world.server(*id).is_some_and(|server| server.is_up());
+    if !configuration.members().iter().any(|id| runs(&id)) {
+        return Line::CrashedLast(node);
+    }
+    let members = configuration.electorate();
+    let groups = members.iter().map(|id| reach(id, members, world));
+    let left = groups.max_by_key(|group| group.len()).unwrap_or_default();
+    if !configuration.is_quorum(left) {
+        return Line::CrashedTooMany(node, left.len(), members.len());
+    }
+    let term = |server: &Server| server.hard_state().current_term;
+    let led_term = world.server(node).map(term);
+    // The others may already be in a later term.
+    let mut others = world.servers().iter().filter(|other| other.is_up());
+    match led && others.any(|other| Some(term(other)) <= led_term) {
+        true => Line::LeaderCrashed(node),
+        false => Line::Crashed(node, left.len(), members.len()),
+    }
+}
