@@ -1,4 +1,5 @@
-//! A second branch, at the time of the playhead: to compare two futures.
+//! Runs a second branch beside the shown one, at the time of the playhead, so that the user can
+//! compare two futures.
 
 use std::sync::Arc;
 
@@ -8,7 +9,6 @@ use super::branch::{Branch, BranchId};
 use super::mark::Before;
 use super::timelines::{Timeline, is_too_large};
 
-/// The branch beside the one that is shown, and its run.
 #[derive(Clone, Debug)]
 pub(super) struct Beside {
     branch: BranchId,
@@ -16,16 +16,17 @@ pub(super) struct Beside {
 }
 
 impl Timeline {
-    /// Puts that branch beside the one that is shown, or none.
+    /// Chooses the branch to compare with; `None` ends the comparison. [`Timeline::keep_beside`]
+    /// then brings it to the playhead's time.
     pub fn put_beside(&mut self, id: Option<BranchId>) {
         let branch = id.and_then(|id| self.branches.iter().find(|branch| branch.id == id));
         self.beside = branch.map(|branch| Beside {
             branch: branch.id,
-            run: branch.at_time(self.run.world().now()),
+            run: branch.restore_before_time(self.run.world().now()),
         });
     }
 
-    /// The branch beside the one that is shown, and its run.
+    /// The compared branch, and its run.
     pub fn beside(&self) -> Option<(&Branch, &Run)> {
         let beside = self.beside.as_ref()?;
         let branch = self
@@ -35,9 +36,10 @@ impl Timeline {
         Some((branch?, &beside.run))
     }
 
-    /// Brings the branch beside to the time of the playhead, or to its end if that comes first, by so
-    /// many things at the most; says whether it is there. It is run on beyond what has been seen of it.
-    pub fn keep_beside(&mut self, most: usize) -> bool {
+    /// Moves the compared branch towards the playhead's time by at most `max_ticks`, even beyond
+    /// its simulated part. Returns `false` if it needs another call, and `true` once it has reached
+    /// that time, its end or its memory limit.
+    pub fn keep_beside(&mut self, max_ticks: usize) -> bool {
         let now = self.run.world().now();
         self.keep_to_budget(self.run.ticks());
         let Some(beside) = &mut self.beside else {
@@ -48,29 +50,28 @@ impl Timeline {
             self.beside = None;
             return true;
         };
-        let is_older = !Arc::ptr_eq(beside.run.script(), &branch.script);
-        if is_older || beside.run.world().now() > now {
-            beside.run = branch.at_time(now);
+        let has_old_script = !Arc::ptr_eq(beside.run.script(), &branch.script);
+        if has_old_script || beside.run.world().now() > now {
+            beside.run = branch.restore_before_time(now);
         }
-        for _ in 0..most {
+        for _ in 0..max_ticks {
             if is_too_large(&beside.run) {
                 return true;
             }
             let before = Before::of(&beside.run);
             if beside.run.advance(now) == Advance::Idle {
                 beside.run.rest_until(now);
-                branch.rest(&beside.run, before);
+                branch.observe_rest(&beside.run, before);
                 return true;
             }
-            branch.visit(&beside.run, before);
+            branch.observe_tick(&beside.run, before);
         }
         false
     }
 }
 
 impl Branch {
-    /// Its last checkpoint that is not after that time.
-    fn at_time(&self, at: crate::raft::Time) -> Run {
-        self.restored(self.checkpoints.before_time(at))
+    fn restore_before_time(&self, at: crate::raft::Time) -> Run {
+        self.restore(self.checkpoints.before_time(at))
     }
 }

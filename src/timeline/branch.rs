@@ -1,4 +1,5 @@
-//! One of the futures of a run.
+//! One possible course of a run: a script, and a record of the part that has been simulated. The
+//! record has checkpoints, a search index, and the data that the page draws along its time axis.
 
 use std::sync::Arc;
 
@@ -12,42 +13,40 @@ use super::mark::{Before, Kind, Mark, all, each_line, each_mark};
 use super::moment::Moment;
 use super::segments::Segments;
 
-/// A branch of a timeline; no two ever have the same.
+/// Unique within a timeline, even after a branch is discarded.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct BranchId(pub u32);
 
-/// A step that was taken.
+/// A step of the script that the run has taken.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Done {
-    /// Its place in the script.
+pub struct TakenStep {
+    /// Index in the script.
     pub step: usize,
-    /// Just after the first thing that it does.
+    /// The first tick of the step. A step with several actions takes several ticks.
     pub tick: u64,
-    /// When.
     pub at: Time,
 }
 
-/// Where a branch parts from its parent.
+/// The point at which the script of a branch leaves that of its parent.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default, Debug)]
-pub struct Begin {
-    /// So many steps of its script are its parent's, too; the next is what was done here.
+pub struct ForkPoint {
+    /// Number of steps that both scripts share, and thus the index of the first different step.
     pub step: usize,
-    /// When.
     pub at: Time,
 }
 
-/// A branch: a script, how far it has been run, and what is kept of that.
+/// A script, and a record of the part that has been simulated.
 #[derive(Clone, Debug)]
 pub struct Branch {
     pub(super) id: BranchId,
     pub(super) parent: Option<BranchId>,
-    pub(super) begin: Begin,
+    pub(super) begin: ForkPoint,
     pub(super) script: Arc<Scenario>,
     pub(super) goes_on: bool,
     end: Moment,
-    /// How far a link says that it has been run, when that is further.
-    told: Moment,
-    done: Vec<Done>,
+    /// The end that a link reported, until `end` catches up with it. Otherwise the default.
+    linked_end: Moment,
+    done: Vec<TakenStep>,
     pub(super) checkpoints: Checkpoints,
     pub(super) segments: Segments,
     lanes: Lanes,
@@ -55,16 +54,16 @@ pub struct Branch {
 }
 
 impl Branch {
-    /// The first branch, of a run at its start.
+    /// A branch without a parent. `run` must be at its start.
     pub(super) fn first(id: BranchId, run: &Run) -> Self {
         Self {
             id,
             parent: None,
-            begin: Begin::default(),
+            begin: ForkPoint::default(),
             script: run.script().clone(),
             goes_on: run.goes_on(),
             end: Moment::of(run),
-            told: Moment::default(),
+            linked_end: Moment::default(),
             done: Vec::new(),
             lanes: Lanes::of(run),
             metrics: Metrics::of(run.world(), run.tallies()),
@@ -73,13 +72,13 @@ impl Branch {
         }
     }
 
-    /// Of this branch, of which nothing has been run yet, more or less will be kept.
-    pub(super) fn keep(&mut self, granularity: Granularity) {
+    /// Resets checkpoints and segments, so nothing may have been simulated yet.
+    pub(super) fn set_granularity(&mut self, granularity: Granularity) {
         self.checkpoints = Checkpoints::of(self.start(), granularity);
         self.segments = Segments::of(granularity.segment);
     }
 
-    /// A branch of which only the script is known: it is run as far as somebody goes to it.
+    /// A branch that has not been simulated yet. Its parent is chosen among `others`.
     pub(super) fn of_script(id: BranchId, script: Arc<Scenario>, others: &[Self]) -> Self {
         let (seed, goes_on) = (script.seed, script.is_live());
         let mut run = Run::new(script, seed);
@@ -87,43 +86,43 @@ impl Branch {
             run.extend();
         }
         let branch = Self::first(id, &run);
-        // The one that is the same for longest, and of those the first: the others part from it there or later.
+        // The parent shares the longest prefix. `rev` lets the oldest branch win a tie.
         let parent = others
             .iter()
             .rev()
-            .max_by_key(|other| branch.begin_beside(other));
+            .max_by_key(|other| branch.fork_point_from(other));
         Self {
             parent: parent.map(|parent| parent.id),
-            begin: parent.map_or_else(Begin::default, |parent| branch.begin_beside(parent)),
+            begin: parent.map_or_else(ForkPoint::default, |parent| branch.fork_point_from(parent)),
             ..branch
         }
     }
 
-    /// Where its script parts from another's.
-    fn begin_beside(&self, other: &Self) -> Begin {
+    fn fork_point_from(&self, other: &Self) -> ForkPoint {
         let (ours, others) = (&self.script.steps, &other.script.steps);
         let both = ours.iter().zip(others);
-        let step = both.take_while(|(one, other)| is_same(one, other)).count();
+        let step = both.take_while(|(one, other)| is_same_step(one, other)).count();
         let next = [ours, others].map(|steps| steps.get(step).map(|step| step.at));
         let at = next.into_iter().flatten().min();
         let at = at.unwrap_or(self.script.until);
-        Begin { step, at }
+        ForkPoint { step, at }
     }
 
-    /// Another future from the moment at which the run is, which is one of the branch that it parts from.
+    /// Copies this branch up to the moment of `run`, which must lie on it. `parent` may be an
+    /// ancestor of this branch.
     pub(super) fn fork(&self, id: BranchId, parent: BranchId, run: &Run) -> Self {
         let end = Moment::of(run);
         let mut fork = Self {
             id,
             parent: Some(parent),
-            begin: Begin {
+            begin: ForkPoint {
                 step: run.steps_taken(),
                 at: end.at,
             },
             script: run.script().clone(),
             goes_on: run.goes_on(),
             end,
-            told: Moment::default(),
+            linked_end: Moment::default(),
             ..self.clone()
         };
         fork.done.retain(|done| done.tick <= end.tick);
@@ -134,17 +133,19 @@ impl Branch {
         fork
     }
 
-    /// The run has done something, or time has passed: what is new is kept.
-    pub(super) fn visit(&mut self, run: &Run, before: Before) {
+    /// Call this after every tick of a run on this branch. A tick is recorded only the first time,
+    /// but a replay can bring back a dropped checkpoint.
+    pub(super) fn observe_tick(&mut self, run: &Run, before: Before) {
         if run.ticks() > self.end.tick {
-            self.record(run, before);
+            self.record_new_tick(run, before);
         }
-        self.come_to(Moment::of(run));
+        self.extend_end(Moment::of(run));
         self.checkpoints.offer(run, self.end.tick);
     }
 
-    /// Time has passed, and nothing was done. At the end of a scenario that may violate a property.
-    pub(super) fn rest(&mut self, run: &Run, before: Before) {
+    /// Call this after a run has rested. The checks at the end of a scenario can find a violation
+    /// even then.
+    pub(super) fn observe_rest(&mut self, run: &Run, before: Before) {
         let moment = Moment::of(run);
         if moment > self.end && before.had_violation(run) {
             let (kind, nodes) = (Kind::Violation, all(run));
@@ -158,32 +159,32 @@ impl Branch {
                 nodes,
             });
         }
-        self.come_to(moment);
+        self.extend_end(moment);
     }
 
-    fn come_to(&mut self, moment: Moment) {
+    fn extend_end(&mut self, moment: Moment) {
         self.end = self.end.max(moment);
-        // Beyond its time, what was told is known better.
-        if self.end.at > self.told.at || self.end >= self.told {
-            self.told = Moment::default();
+        // The simulation has reached or passed the reported end, and is more reliable.
+        if self.end.at > self.linked_end.at || self.end >= self.linked_end {
+            self.linked_end = Moment::default();
         }
     }
 
-    /// A link says that it has been run as far as that. Who goes there will see.
-    pub(super) fn tell(&mut self, told: Moment) {
-        self.told = told;
+    /// Notes the end that a link reports. It stays unverified until a journey goes there.
+    pub(super) fn set_linked_end(&mut self, linked_end: Moment) {
+        self.linked_end = linked_end;
         if !self.goes_on {
-            self.told.at = told.at.min(self.script.until);
+            self.linked_end.at = linked_end.at.min(self.script.until);
         }
-        self.come_to(self.end);
+        self.extend_end(self.end);
     }
 
-    fn record(&mut self, run: &Run, before: Before) {
+    fn record_new_tick(&mut self, run: &Run, before: Before) {
         let (tick, at) = (run.ticks(), run.world().now());
         let mut last = None;
         each_mark(run, before, |kind, nodes| {
             self.segments.note(tick, kind, nodes);
-            // A partition cuts many links: one mark tells it.
+            // A partition cuts many links, but needs only one mark.
             let nodes = match kind {
                 Kind::Network => NodeSet::EMPTY,
                 _ => nodes,
@@ -199,7 +200,7 @@ impl Branch {
             }
             if kind == Kind::Act {
                 let step = run.steps_taken() - 1;
-                self.done.push(Done { step, tick, at });
+                self.done.push(TakenStep { step, tick, at });
             }
         });
         each_line(run, before, |line, node| {
@@ -211,14 +212,15 @@ impl Branch {
         self.lanes.record(run);
     }
 
-    /// The run of a checkpoint of it, as this branch goes on from there.
-    pub(super) fn restored(&self, checkpoint: &Run) -> Run {
-        let mut run = self.checkpoints.remembering(checkpoint);
+    /// Clones a checkpoint into a complete run that continues on this branch.
+    pub(super) fn restore(&self, checkpoint: &Run) -> Run {
+        let mut run = self.checkpoints.with_records(checkpoint);
         self.lead(&mut run);
         run
     }
 
-    /// The run of a moment of it goes on as this branch does.
+    /// Makes `run` continue on this branch. It may carry an older script: checkpoints keep the
+    /// script of their time, without later acts.
     pub(super) fn lead(&self, run: &mut Run) {
         if !Arc::ptr_eq(run.script(), &self.script) {
             run.follow(self.script.clone());
@@ -230,17 +232,16 @@ impl Branch {
 }
 
 impl Branch {
-    /// The run at its start.
     pub(super) fn start(&self) -> Run {
-        self.restored(self.checkpoints.before(0))
+        self.restore(self.checkpoints.before(0))
     }
 
-    /// Whether somebody acts on it after so many of its steps.
+    /// `true` if the script has an act at index `step` or later.
     pub(super) fn has_acts_after(&self, step: usize) -> bool {
-        self.script.steps[step..].iter().any(|step| step.line == 0)
+        self.script.steps[step..].iter().any(is_act)
     }
 
-    /// The branch as a link has it: a cluster for somebody to act on stays one.
+    /// The scenario to put into a link. Unlike in [`Branch::saved`], a live script stays live.
     pub fn shared(&self) -> Scenario {
         match self.script.is_live() {
             true => Scenario::clone(&self.script),
@@ -248,7 +249,8 @@ impl Branch {
         }
     }
 
-    /// The branch as a file has it: up to where it has been run, when it goes on beyond its end.
+    /// The scenario to save as a file. If the branch [goes on](Branch::goes_on), the scenario lasts
+    /// as long as the branch has been simulated.
     pub fn saved(&self) -> Scenario {
         let mut scenario = Scenario::clone(&self.script);
         if self.goes_on {
@@ -258,7 +260,7 @@ impl Branch {
             } else {
                 self.script.until
             };
-            // A file can say no more than a day.
+            // A scenario file lasts at most a day.
             let latest = Time::ZERO + MAX_DURATION;
             scenario.until = last.max(self.known().at).max(end).min(latest);
         }
@@ -266,93 +268,96 @@ impl Branch {
     }
 }
 
-/// What can be seen of a branch.
 impl Branch {
-    /// Which it is.
     pub const fn id(&self) -> BranchId {
         self.id
     }
 
-    /// The branch that it parts from; none: it is the first.
+    /// `None` for the root of the tree of branches.
     pub const fn parent(&self) -> Option<BranchId> {
         self.parent
     }
 
-    /// Where it parts from that.
-    pub const fn begin(&self) -> Begin {
+    /// The point at which the branch leaves its parent.
+    pub const fn begin(&self) -> ForkPoint {
         self.begin
     }
 
-    /// What somebody did where it parts from its parent; none: it is the first.
+    /// The act that forked this branch, or else its first own step. `None` without a parent.
     pub fn act(&self) -> Option<&Step> {
         self.parent?;
         let own = self.script.steps.get(self.begin.step..)?;
-        own.iter().find(|step| step.line == 0).or(own.first())
+        own.iter().find(|step| is_act(step)).or(own.first())
     }
 
-    /// How far it has been run here.
+    /// The latest moment that this timeline has simulated.
     pub const fn end(&self) -> Moment {
         self.end
     }
 
-    /// How far it has been run, here or where the link was made that it is from.
+    /// The same as [`Branch::end`], or the later end that a link reported.
     pub fn known(&self) -> Moment {
-        match self.told == Moment::default() {
+        match self.linked_end == Moment::default() {
             true => self.end,
-            false => self.told,
+            false => self.linked_end,
         }
     }
 
-    /// How far it is known to go: to where it has been run, or to the last step of its script if that
-    /// is somebody's.
+    /// The time of [`Branch::known`], or that of the script's last step if it is an act and comes
+    /// later.
     pub fn known_until(&self) -> Time {
         let (last, known) = (self.script.steps.last(), self.known().at);
-        last.filter(|step| step.line == 0)
+        last.filter(|step| is_act(step))
             .map_or(known, |step| step.at.max(known))
     }
 
-    /// Everything that has been done on it and is still to be done.
+    /// All steps, both taken and still to come.
     pub const fn script(&self) -> &Arc<Scenario> {
         &self.script
     }
 
-    /// Whether it goes on beyond the end of its script.
+    /// `true` if the branch continues after the end of its script.
     pub const fn goes_on(&self) -> bool {
         self.goes_on
     }
 
-    /// The steps that were taken, in order.
-    pub fn done(&self) -> &[Done] {
+    /// The steps taken up to [`Branch::end`], in order.
+    pub fn done(&self) -> &[TakenStep] {
         &self.done
     }
 
-    /// What the nodes were, the oldest change first: the latest 65,536, or half as many.
+    /// The changes of the nodes' roles, oldest first. At 65,536 changes, the older half is dropped.
     pub fn lanes(&self) -> &[LaneChange] {
         self.lanes.changes()
     }
 
-    /// The rare events, the oldest first: the latest 65,536, or half as many.
+    /// The rare events, oldest first. At 65,536 marks, the older half is dropped.
     pub fn marks(&self) -> &[Mark] {
         self.lanes.marks()
     }
 
-    /// What is counted of it, in the course of time.
+    /// Counters and latencies over time.
     pub const fn metrics(&self) -> &Metrics {
         &self.metrics
     }
 
-    /// The nodes that there have been on it: each has a lane.
+    /// Every node that has existed on this branch.
     pub fn nodes(&self) -> NodeSet {
         self.lanes.nodes()
     }
 
-    /// How many worlds are kept of it.
+    /// The number of checkpoints.
     pub fn checkpoints(&self) -> usize {
         self.checkpoints.len()
     }
 }
 
-/// Whether two steps do the same at the same moment, wherever they were written.
-fn is_same(one: &Step, other: &Step) -> bool {
+/// `true` if the user added the step: it then has no line in a file.
+pub(super) const fn is_act(step: &Step) -> bool {
+    step.line == 0
+}
+
+/// Ignores line numbers, which links do not keep.
+fn is_same_step(one: &Step, other: &Step) -> bool {
     (one.at, one.after_events, &one.verb) == (other.at, other.after_events, &other.verb)
 }

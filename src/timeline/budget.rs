@@ -1,22 +1,24 @@
-//! What all branches together may take of memory: each run is bounded by itself, but there may be many.
+//! Limits the memory that the checkpoints of all branches take together. Dropping a checkpoint
+//! changes no result: journeys to that part of the branch only take longer.
 
 use super::branch::Branch;
 use super::timelines::Timeline;
 
-/// So many segments are run between two looks at what the checkpoints weigh.
-const WEIGHED_EVERY: u64 = 32;
-/// The old checkpoints of a branch may take such a part of what all together may: in the page, some 30 MB.
-const OLD_PART: usize = 20;
+const SEGMENTS_BETWEEN_WEIGHINGS: u64 = 32;
+/// The old checkpoints of one branch may take the budget divided by this: about 30 MB in the page.
+const OLD_DIVISOR: usize = 20;
 
 impl Timeline {
-    /// Forgets checkpoints of branches that are not shown, from their ends, when there is more of them
-    /// than there should be: going there takes longer then, and leads to the same. The run that goes on has done
-    /// so many things.
+    /// Thins out old checkpoints, then drops the later checkpoints of hidden branches until the
+    /// rest fit into [`Granularity::weight`](super::Granularity::weight).
+    ///
+    /// `ticks` is the position of the run that is advancing. Weighing visits every checkpoint, so
+    /// most calls return at once.
     pub(super) fn keep_to_budget(&mut self, ticks: u64) {
         let granularity = self.branch().checkpoints.granularity;
         let beside = self.beside().map_or(0, |(_, run)| run.ticks());
         let ticks = ticks + beside;
-        if ticks.abs_diff(self.weighed_at) < WEIGHED_EVERY * granularity.segment {
+        if ticks.abs_diff(self.weighed_at) < SEGMENTS_BETWEEN_WEIGHINGS * granularity.segment {
             return;
         }
         self.weighed_at = ticks;
@@ -25,16 +27,16 @@ impl Timeline {
             let end = branch.end().tick;
             branch
                 .checkpoints
-                .keep_to(granularity.weight / OLD_PART, end);
+                .limit_old_weight(granularity.weight / OLD_DIVISOR, end);
         }
         while self.weight() > granularity.weight
-            && let Some(branch) = self.next_to_thin()
+            && let Some(branch) = self.next_to_shrink()
         {
-            branch.checkpoints.halve();
+            branch.checkpoints.drop_later_half();
         }
     }
 
-    /// About how much memory the checkpoints of all branches take, in things of a hundred bytes or so.
+    /// Estimates the memory of all checkpoints, in units of about 100 bytes.
     pub fn weight(&self) -> usize {
         let weights = self
             .branches
@@ -43,9 +45,9 @@ impl Timeline {
         weights.sum()
     }
 
-    /// The branch that has most for itself, of those that have anything to forget; the one beside only
-    /// when no other has, and the one that is shown never.
-    fn next_to_thin(&mut self) -> Option<&mut Branch> {
+    /// The branch with the most unshared weight among those with a checkpoint to drop. The branch
+    /// beside comes last, and the shown branch never.
+    fn next_to_shrink(&mut self) -> Option<&mut Branch> {
         let (shown, beside) = (self.branch().id, self.beside().map(|(branch, _)| branch.id));
         let others = self.branches.iter_mut();
         let others = others.filter(|branch| branch.id != shown && branch.checkpoints.len() > 1);

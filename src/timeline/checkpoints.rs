@@ -1,26 +1,28 @@
-//! The worlds that are kept: many of late, fewer of long ago.
+//! Stored clones of a run, from which the timeline simulates forward to any moment. Recent
+//! checkpoints are dense and old ones sparse, so their number grows only logarithmically with the
+//! length of the run.
 
 use std::sync::Arc;
 
 use crate::raft::Time;
 use crate::scenario::Run;
 
-/// How finely the past of a timeline is kept.
+/// Trades memory for the speed of journeys.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Granularity {
-    /// How many ticks a segment has, and how far checkpoints are apart at the least: so few that
-    /// running through one takes a part of a frame. 1 at least.
+    /// Ticks per segment, and the least distance between checkpoints. Simulating that many ticks
+    /// should take a fraction of a frame. At least 1.
     pub segment: u64,
-    /// So many checkpoints are kept of the last so many segments, and half as many more each time
-    /// the age doubles. 1 at least.
+    /// Number of segments at the end of a branch that count as recent and keep all their
+    /// checkpoints. Each doubling of the age adds half as many checkpoints. At least 1.
     pub per_doubling: u64,
-    /// How much the checkpoints of all branches may weigh together, in things of a hundred bytes or so,
-    /// before those of branches that are not shown are forgotten.
+    /// Budget for the checkpoints of all branches, in units of about 100 bytes. Above it, hidden
+    /// branches lose checkpoints.
     pub weight: usize,
 }
 
 impl Granularity {
-    /// That of the page.
+    /// The values that the web page uses.
     pub const PAGE: Self = Self {
         segment: 2_048,
         per_doubling: 512,
@@ -28,104 +30,106 @@ impl Granularity {
     };
 }
 
-/// How often those of long ago may be made to be twice as far apart.
-const THINNED_MAX: u32 = 16;
+const THINNINGS_MAX: u32 = 16;
 
-/// How much may be under way in a world of which every checkpoint is kept.
-const UNDER_WAY: u64 = 2_000;
+/// Each such number of messages and queued events in a world adds a segment to the distance between
+/// its checkpoints.
+const UNDER_WAY_PER_SEGMENT: u64 = 2_000;
 
-/// What a checkpoint has for itself, in things of a hundred bytes.
-const CHECKPOINT: usize = 500;
+/// The fixed weight of every checkpoint.
+const CHECKPOINT_WEIGHT: usize = 500;
 
-/// Checkpoints in order of time. A clone shares them.
+/// The checkpoints of one branch. The first is the start of the run, and is never dropped.
 ///
-/// Those of late share nearly all of what they remember. Those of long ago would have it each for
-/// itself: they keep only what is needed to go on, and remember the rest as the latest does.
+/// Recent checkpoints share most records of finished client operations. Old ones would each hold
+/// their own copy, so they drop these records ([`Run::forget`]) and get them back from `latest`
+/// when they are restored.
 #[derive(Clone, Debug)]
 pub(super) struct Checkpoints {
+    /// In order of ticks. A fork shares them with its parent.
     kept: Vec<Arc<Run>>,
-    /// The place of the first that has not forgotten what it remembered.
-    whole: usize,
-    /// The last that came after all others: of a fork that has none of its own yet, one of its parent's,
-    /// which is the same up to those that it has.
+    /// Index in `kept`. The checkpoints before it have dropped their records.
+    first_complete: usize,
+    /// The last checkpoint that was appended. A new fork still has its parent's, which may lie
+    /// after the fork point: the records up to that point are the same.
     latest: Arc<Run>,
-    /// How often those of long ago have been made to be twice as far apart.
-    thinned: u32,
+    /// Number of times that the distance between old checkpoints was doubled to save memory.
+    thinnings: u32,
     pub(super) granularity: Granularity,
 }
 
 impl Checkpoints {
-    /// Those of a run at its start, which is kept always.
     pub(super) fn of(start: Run, granularity: Granularity) -> Self {
         let start = Arc::new(start);
         Self {
             kept: vec![start.clone()],
-            whole: 0,
+            first_complete: 0,
             latest: start,
-            thinned: 0,
+            thinnings: 0,
             granularity,
         }
     }
 
-    /// Keeps the run as it is now, when that is worth it on a branch that has come to the tick `end`.
+    /// Stores a clone of `run` if a checkpoint belongs at its tick and is missing. `end` is the
+    /// last tick of the branch.
     pub(super) fn offer(&mut self, run: &Run, end: u64) {
         let tick = run.ticks();
         let granularity = self.granularity;
-        let keeps = || granularity.keeps(tick, end.max(tick), self.thinned);
+        let keeps = || granularity.keeps(tick, end.max(tick), self.thinnings);
         if !tick.is_multiple_of(granularity.segment) || !keeps() {
             return;
         }
-        // What is under way is copied: where there is much of it, checkpoints are further apart.
-        let apart = apart(run.world().under_way() as u64);
-        if !(tick / granularity.segment).is_multiple_of(apart) {
+        // A clone copies the messages in flight, so a busy world gets fewer checkpoints.
+        let spacing = spacing_under_load(run.world().under_way() as u64);
+        if !(tick / granularity.segment).is_multiple_of(spacing) {
             return;
         }
-        let place = self.kept.partition_point(|kept| kept.ticks() < tick);
-        if self.kept.get(place).is_none_or(|kept| kept.ticks() > tick) {
+        let index = self.kept.partition_point(|kept| kept.ticks() < tick);
+        if self.kept.get(index).is_none_or(|kept| kept.ticks() > tick) {
             let mut run = Arc::new(run.clone());
-            if place == self.kept.len() {
+            if index == self.kept.len() {
                 self.latest = run.clone();
             }
-            if place < self.whole {
+            if index < self.first_complete {
                 Arc::make_mut(&mut run).forget();
-                self.whole += 1;
+                self.first_complete += 1;
             }
-            self.kept.insert(place, run);
+            self.kept.insert(index, run);
             self.thin(end.max(tick));
         }
     }
 
-    /// A checkpoint as it was, with all that is remembered of its past.
-    pub(super) fn remembering(&self, kept: &Run) -> Run {
+    /// Clones a checkpoint, and gives it back the records that it has dropped.
+    pub(super) fn with_records(&self, kept: &Run) -> Run {
         let mut run = kept.clone();
         run.recall(&self.latest);
         run
     }
 
-    /// Sees to it that those of long ago weigh no more than that together, in things of a hundred bytes
-    /// or so, on a branch that has come to the tick `end`.
-    pub(super) fn keep_to(&mut self, most: usize, end: u64) {
-        while self.weight_of_old() > most && self.thinned < THINNED_MAX {
-            self.thinned += 1;
+    /// Thins out the old checkpoints until they weigh at most `max_weight`. `end` is the last tick
+    /// of the branch.
+    pub(super) fn limit_old_weight(&mut self, max_weight: usize, end: u64) {
+        while self.weight_of_old() > max_weight && self.thinnings < THINNINGS_MAX {
+            self.thinnings += 1;
             self.thin(end);
         }
     }
 
     fn weight_of_old(&self) -> usize {
         let later = self.kept.iter().skip(1);
-        let pairs = self.kept.iter().zip(later).take(self.whole);
+        let pairs = self.kept.iter().zip(later).take(self.first_complete);
         pairs
-            .map(|(kept, later)| kept.world().weight_before(later.world()) + CHECKPOINT)
+            .map(|(kept, later)| kept.world().weight_before(later.world()) + CHECKPOINT_WEIGHT)
             .sum()
     }
 
-    /// About how much memory they take, in things of a hundred bytes or so; of what several branches
-    /// have, each has its share. And how much of that no other branch has.
+    /// Returns two weights. The first splits each shared checkpoint evenly among its branches. The
+    /// second counts only checkpoints that no other branch has.
     pub(super) fn weight(&self) -> (usize, usize) {
         let (mut all, mut own, mut before) = (0, 0, 0);
         for run in &self.kept {
             let weight = run.world().weight();
-            let more = weight.saturating_sub(before) + CHECKPOINT;
+            let more = weight.saturating_sub(before) + CHECKPOINT_WEIGHT;
             before = weight;
             let sharers = Arc::strong_count(run);
             all += more / sharers;
@@ -134,91 +138,93 @@ impl Checkpoints {
         (all, own)
     }
 
-    /// The later half is forgotten, but never the start.
-    pub(super) fn halve(&mut self) {
+    pub(super) fn drop_later_half(&mut self) {
         self.kept.truncate(self.kept.len().div_ceil(2));
-        self.whole = self.whole.min(self.kept.len());
+        self.first_complete = self.first_complete.min(self.kept.len());
     }
 
+    /// Drops the checkpoints that are too dense for their age, and the records of those that have
+    /// become old.
     fn thin(&mut self, end: u64) {
-        let (granularity, thinned) = (self.granularity, self.thinned);
-        let (mut place, mut whole) = (0, 0);
+        let (granularity, thinnings) = (self.granularity, self.thinnings);
+        let (mut index, mut first_complete) = (0, 0);
         self.kept.retain(|kept| {
-            let keeps = granularity.keeps(kept.ticks(), end, thinned);
-            whole += usize::from(keeps && place < self.whole);
-            place += 1;
+            let keeps = granularity.keeps(kept.ticks(), end, thinnings);
+            first_complete += usize::from(keeps && index < self.first_complete);
+            index += 1;
             keeps
         });
-        self.whole = whole;
-        while let Some(kept) = (self.kept.get_mut(self.whole))
+        self.first_complete = first_complete;
+        while let Some(kept) = (self.kept.get_mut(self.first_complete))
             .filter(|kept| granularity.doublings(kept.ticks(), end) > 0)
         {
             Arc::make_mut(kept).forget();
-            self.whole += 1;
+            self.first_complete += 1;
         }
     }
 
-    /// The last one in which at most so many things have been done.
+    /// The last checkpoint at or before `tick`.
     pub(super) fn before(&self, tick: u64) -> &Arc<Run> {
         let after = self.kept.partition_point(|kept| kept.ticks() <= tick);
         &self.kept[after.max(1) - 1]
     }
 
-    /// Those in which at most so many things have been done.
+    /// All checkpoints at or before `tick`.
     pub(super) fn up_to(&self, tick: u64) -> &[Arc<Run>] {
         &self.kept[..self.kept.partition_point(|kept| kept.ticks() <= tick)]
     }
 
-    /// The first one in which more has been done.
+    /// The first checkpoint strictly after `tick`.
     pub(super) fn after(&self, tick: u64) -> Option<&Arc<Run>> {
         self.kept.get(self.up_to(tick).len())
     }
 
-    /// The last one whose time is not after `at`.
+    /// The last checkpoint at or before `at`.
     pub(super) fn before_time(&self, at: Time) -> &Arc<Run> {
         let after = self.kept.partition_point(|kept| kept.world().now() <= at);
         &self.kept[after.max(1) - 1]
     }
 
-    /// The first one whose time is `at` or later.
+    /// The first checkpoint at or after `at`.
     pub(super) fn after_time(&self, at: Time) -> Option<&Arc<Run>> {
         let before = self.kept.partition_point(|kept| kept.world().now() < at);
         self.kept.get(before)
     }
 
-    /// The last one before the step at that place of the script.
-    pub(super) fn before_step(&self, place: usize) -> &Arc<Run> {
+    /// The last checkpoint that has not taken the step with this index.
+    pub(super) fn before_step(&self, index: usize) -> &Arc<Run> {
         let after = self
             .kept
-            .partition_point(|kept| kept.steps_taken() <= place);
+            .partition_point(|kept| kept.steps_taken() <= index);
         &self.kept[after.max(1) - 1]
     }
 
-    /// What comes after that tick is forgotten.
+    /// Drops the checkpoints after `tick`.
     pub(super) fn truncate(&mut self, tick: u64) {
         self.kept.retain(|kept| kept.ticks() <= tick);
-        self.whole = self.whole.min(self.kept.len());
+        self.first_complete = self.first_complete.min(self.kept.len());
     }
 
-    /// How many there are.
     pub(super) fn len(&self) -> usize {
         self.kept.len()
     }
 }
 
 impl Granularity {
-    /// Whether a branch that has reached `end` keeps its checkpoint at `tick`. It keeps all recent ones. Each
-    /// time the age of a checkpoint doubles, half of its neighbours go: every second stays, then every fourth,
-    /// and so on. Each `thinned` halves the old ones once more, to save memory.
-    const fn keeps(self, tick: u64, end: u64, thinned: u32) -> bool {
-        let apart = match self.doublings(tick, end) {
+    /// `true` if a branch that has reached `end` keeps its checkpoint at `tick`. It keeps all
+    /// recent ones. Each time the age doubles, so does the distance: every second checkpoint stays,
+    /// then every fourth, and so on. Each of the `thinnings` doubles the distance between old ones
+    /// again.
+    const fn keeps(self, tick: u64, end: u64, thinnings: u32) -> bool {
+        let spacing = match self.doublings(tick, end) {
             0 => 1,
-            doublings => 1 << (doublings + thinned),
+            doublings => 1 << (doublings + thinnings),
         };
-        (tick / self.segment).is_multiple_of(apart)
+        (tick / self.segment).is_multiple_of(spacing)
     }
 
-    /// How many times the age of `tick` has doubled on a branch that has reached `end`; 0: it is recent.
+    /// 0 if `tick` is recent, and 1 more for each doubling of its age. Age is the distance from
+    /// `end`.
     const fn doublings(self, tick: u64, end: u64) -> u32 {
         match (end - tick) / self.segment / self.per_doubling {
             0 => 0,
@@ -227,11 +233,11 @@ impl Granularity {
     }
 }
 
-/// The distance between checkpoints, in segments, for a world with that many messages and operations under
-/// way: the more there are, the larger is a checkpoint. It is a power of two, like the distances that thinning
-/// leaves.
-const fn apart(under_way: u64) -> u64 {
-    (1 + under_way / UNDER_WAY).next_power_of_two()
+/// The distance between checkpoints in segments, given
+/// [`World::under_way`](crate::sim::World::under_way). It is a power of two like the distances that
+/// thinning leaves, so that both rules keep the same checkpoints.
+const fn spacing_under_load(under_way: u64) -> u64 {
+    (1 + under_way / UNDER_WAY_PER_SEGMENT).next_power_of_two()
 }
 
 #[cfg(test)]
@@ -242,15 +248,15 @@ mod tests {
     const SEGMENT: u64 = PAGE.segment;
     const PER_DOUBLING: u64 = PAGE.per_doubling;
 
-    /// How many checkpoints a branch has that has come to that tick.
+    /// Number of checkpoints on a branch that ends at this tick.
     fn count(end: u64) -> u64 {
         (0..=end / SEGMENT)
-            .filter(|place| PAGE.keeps(place * SEGMENT, end, 0))
+            .filter(|index| PAGE.keeps(index * SEGMENT, end, 0))
             .count() as u64
     }
 
     #[test]
-    fn there_are_few_more_however_long_the_run() {
+    fn the_number_of_checkpoints_grows_logarithmically() {
         assert_eq!(count(0), 1);
         assert!(count(1_000_000) <= PER_DOUBLING);
         assert!(count(10_000_000) <= 3 * PER_DOUBLING);
@@ -258,25 +264,25 @@ mod tests {
     }
 
     #[test]
-    fn once_forgotten_a_checkpoint_is_never_wanted_again() {
-        for place in 0..2_000 {
+    fn a_dropped_checkpoint_is_never_wanted_again() {
+        for index in 0..2_000 {
             let wanted =
-                |end: u64| PAGE.keeps(place * SEGMENT, end * SEGMENT, (end / 1_000) as u32);
+                |end: u64| PAGE.keeps(index * SEGMENT, end * SEGMENT, (end / 1_000) as u32);
             let mut before = true;
-            for end in place..4_000 {
-                assert!(before || !wanted(end), "{place} at {end}");
+            for end in index..4_000 {
+                assert!(before || !wanted(end), "{index} at {end}");
                 before = wanted(end);
             }
         }
     }
 
     #[test]
-    fn where_much_is_under_way_as_many_old_checkpoints_are_left_as_elsewhere() {
+    fn a_busy_world_keeps_as_many_old_checkpoints_as_a_calm_one() {
         let end = 10_000;
         let left = |under_way: u64| {
-            let kept = |place: &u64| {
-                place.is_multiple_of(apart(under_way))
-                    && PAGE.keeps(place * SEGMENT, end * SEGMENT, 0)
+            let kept = |index: &u64| {
+                index.is_multiple_of(spacing_under_load(under_way))
+                    && PAGE.keeps(index * SEGMENT, end * SEGMENT, 0)
             };
             (0..=end / 2).filter(kept).count()
         };
@@ -287,6 +293,6 @@ mod tests {
 
     #[test]
     fn the_start_is_kept_always() {
-        assert!(PAGE.keeps(0, u64::MAX, THINNED_MAX));
+        assert!(PAGE.keeps(0, u64::MAX, THINNINGS_MAX));
     }
 }

@@ -1,53 +1,50 @@
-//! What differs between two worlds.
+//! Lists the differences between two simulated clusters, usually two branches at the same time: in
+//! the leader, in each node, and in the results of client operations.
 
 use std::sync::Arc;
 
 use crate::raft::{LogIndex, NodeId};
 use crate::sim::{OperationRecord, Server, World};
 
-/// The most keys told of one node, and the most operations.
-const TOLD_MAX: usize = 50;
-/// How many operations are shown and compared, from the newest: those before are over.
+/// Limits the listed keys of one node, and the listed operations.
+const LISTED_MAX: usize = 50;
+/// Only this many of the newest operations are shown and compared: older ones are over.
 pub const OPERATIONS_MAX: usize = 200;
 
-/// Two of something.
+/// One value for each of two compared branches.
 pub type Pair<T> = [T; 2];
 
-/// What differs between two worlds.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Differences {
-    /// Who leads, when it is not the same.
+    /// The leader of each world, if they differ.
     pub leader: Option<Pair<Option<NodeId>>>,
-    /// The nodes in which something differs, in order of their numbers.
+    /// Only nodes that differ, in order of their ids.
     pub nodes: Vec<NodeDifferences>,
-    /// The numbers of operations that were not the same or did not come out the same, the newest
-    /// first, at most 50.
+    /// The numbers of operations with a different client, request or outcome. Newest first, at most
+    /// 50.
     pub operations: Vec<u64>,
 }
 
 impl Differences {
-    /// Whether nothing differs.
     pub fn is_empty(&self) -> bool {
         *self == Self::default()
     }
 }
 
-/// What differs in one node.
+/// Each flag is `true` if the node differs in that respect.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct NodeDifferences {
-    /// Which.
     pub id: NodeId,
-    /// Whether it is there in the one and not in the other.
+    /// The node exists in only one world. Nothing else is compared then.
     pub only_in_one: bool,
-    /// Whether it is not the same: leader, down, …
+    /// Being down or paused counts as a role, too.
     pub role: bool,
-    /// Whether its term differs.
     pub term: bool,
-    /// Whether its commit index differs.
+    /// The commit index.
     pub commit: bool,
-    /// The first index at which the logs have not the same entry.
+    /// The first index at which the logs differ.
     pub log: Option<LogIndex>,
-    /// The keys that have not the same value, in order, at most 50.
+    /// The keys with different values, sorted, at most 50.
     pub keys: Vec<Arc<str>>,
 }
 
@@ -58,7 +55,6 @@ impl NodeDifferences {
     }
 }
 
-/// What differs between two worlds.
 pub fn differences(one: &World, other: &World) -> Differences {
     let leaders = [one.leader(), other.leader()];
     let all = one.servers().iter().chain(other.servers());
@@ -66,14 +62,14 @@ pub fn differences(one: &World, other: &World) -> Differences {
     Differences {
         leader: (leaders[0] != leaders[1]).then_some(leaders),
         nodes: (ids.iter())
-            .map(|id| node(id, one.server(id), other.server(id)))
+            .map(|id| node_differences(id, one.server(id), other.server(id)))
             .filter(NodeDifferences::any)
             .collect(),
-        operations: operations(one, other),
+        operations: differing_operations(one, other),
     }
 }
 
-fn node(id: NodeId, one: Option<&Server>, other: Option<&Server>) -> NodeDifferences {
+fn node_differences(id: NodeId, one: Option<&Server>, other: Option<&Server>) -> NodeDifferences {
     let mut found = NodeDifferences {
         id,
         only_in_one: true,
@@ -88,23 +84,23 @@ fn node(id: NodeId, one: Option<&Server>, other: Option<&Server>) -> NodeDiffere
         found.role = role(one) != role(other);
         found.term = one.hard_state().current_term != other.hard_state().current_term;
         found.commit = one.commit_index() != other.commit_index();
-        found.log = log(one, other);
-        found.keys = keys(one, other);
+        found.log = first_log_difference(one, other);
+        found.keys = differing_keys(one, other);
     }
     found
 }
 
-/// What a node is: whether it is up, paused, and its role in the core.
+/// `None` if the server is down. The flag is `true` if it is paused.
 fn role(server: &Server) -> Option<(bool, std::mem::Discriminant<crate::raft::Role>)> {
     let node = server.node()?;
     Some((server.is_paused(), std::mem::discriminant(node.role())))
 }
 
-/// What a compacted log has no more is not compared.
-fn log(one: &Server, other: &Server) -> Option<LogIndex> {
+/// Ignores entries that either log has compacted.
+fn first_log_difference(one: &Server, other: &Server) -> Option<LogIndex> {
     let (one, other) = (one.log(), other.log());
     let first = one.first_index().max(other.first_index());
-    // Branches share what was before they parted, however long that is.
+    // Skip the prefix that both logs share in memory, which can be very long.
     let first = first.max(one.shared_with(other).next());
     let mut pairs = (one.iter_from(first)).zip(other.iter_from(first));
     let conflict = pairs.find(|((_, a), (_, b))| a != b);
@@ -115,10 +111,10 @@ fn log(one: &Server, other: &Server) -> Option<LogIndex> {
     }
 }
 
-fn keys(one: &Server, other: &Server) -> Vec<Arc<str>> {
+fn differing_keys(one: &Server, other: &Server) -> Vec<Arc<str>> {
     let [mut a, mut b] = [one, other].map(|server| server.store().iter().peekable());
     let mut found = Vec::new();
-    while found.len() < TOLD_MAX {
+    while found.len() < LISTED_MAX {
         match (a.peek(), b.peek()) {
             (None, None) => break,
             (Some((key, _)), None) => {
@@ -151,11 +147,11 @@ fn keys(one: &Server, other: &Server) -> Vec<Arc<str>> {
     found
 }
 
-fn operations(one: &World, other: &World) -> Vec<u64> {
+fn differing_operations(one: &World, other: &World) -> Vec<u64> {
     let (one, other) = (one.operations(), other.operations());
-    let most = one.len().max(other.len());
-    let places = (0..most).rev().take(OPERATIONS_MAX);
-    let told = |record: &OperationRecord| {
+    let count = one.len().max(other.len());
+    let indices = (0..count).rev().take(OPERATIONS_MAX);
+    let compared_part = |record: &OperationRecord| {
         let OperationRecord {
             client,
             operation,
@@ -164,7 +160,7 @@ fn operations(one: &World, other: &World) -> Vec<u64> {
         } = record;
         (*client, operation.clone(), outcome.clone())
     };
-    let differs = |&place: &usize| one.get(place).map(told) != other.get(place).map(told);
-    let numbers = places.filter(differs).map(|place| place as u64 + 1);
-    numbers.take(TOLD_MAX).collect()
+    let differs = |&index: &usize| one.get(index).map(compared_part) != other.get(index).map(compared_part);
+    let numbers = indices.filter(differs).map(|index| index as u64 + 1);
+    numbers.take(LISTED_MAX).collect()
 }

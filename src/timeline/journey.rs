@@ -1,6 +1,12 @@
-//! The way to a moment that is not the next: by the nearest checkpoint before it, then forward.
+//! Takes a run to another moment of its branch: restores the nearest earlier checkpoint, then
+//! simulates forward in portions. A journey has its own run, so the playhead stays in place until
+//! it arrives.
+//!
+//! A search for an event is a journey, too. A forward search stops at the first match. A run cannot
+//! go backwards, so a backward search replays the last segment that may contain a match, notes the
+//! last match in it, and then travels there. Without a match, it tries an earlier segment.
 
-use crate::measure::Line;
+use crate::measure::FigureLine;
 use crate::raft::{NodeId, Time};
 use crate::scenario::{Advance, Run};
 
@@ -9,92 +15,87 @@ use super::mark::{Before, Kind, Kinds, each_line, each_mark};
 use super::moment::Moment;
 use super::timelines::is_too_large;
 
-/// What is looked for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Sought {
-    /// An event of one of these kinds.
+pub enum SearchTarget {
+    /// An event of any of these kinds.
     Kinds(Kinds),
-    /// One in which that line of Figure 2 fired, or blocked.
-    Line(Line),
+    /// An event in which this line of the Raft paper's Figure 2 fired or blocked.
+    Line(FigureLine),
 }
 
-impl Sought {
+impl SearchTarget {
     fn has(self, kind: Kind) -> bool {
         matches!(self, Self::Kinds(kinds) if kinds.contains(kind))
     }
 }
 
-/// Which events are looked for.
+/// Selects the events at which a search stops.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Wanted {
-    /// What is looked for.
-    pub sought: Sought,
-    /// About this node, if one is given.
+pub struct EventFilter {
+    pub sought: SearchTarget,
+    /// Only events that concern this node; `None` accepts all.
     pub node: Option<NodeId>,
 }
 
-/// Where to look.
+/// The direction of a search, from the playhead.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Direction {
-    /// Before the playhead.
     Back,
-    /// After it: beyond what has been run and beyond the end of a scenario, too, up to that time.
+    /// Searches up to `until`, even beyond the simulated part and the end of the scenario.
     Forward {
-        /// The time.
         until: Time,
     },
 }
 
-/// How far a journey has come.
+/// The result of [`Timeline::work`](super::Timeline::work).
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub enum Progress {
-    /// There is none.
+pub enum JourneyProgress {
+    /// There is no journey.
     Idle,
-    /// So much of the way is done, from 0 to 1; `None`: who knows where it ends.
+    /// Progress from 0 to 1, or `None` if the distance is unknown.
     UnderWay(Option<f32>),
-    /// The playhead is where it was to go.
     Arrived,
-    /// What was looked for is not there; the playhead is where it was.
+    /// The search found no match. The playhead has not moved.
     NotFound,
-    /// The run has come to be so large that it does not go on; the playhead is where that was.
+    /// The run has reached its memory limit. The playhead is at that moment.
     TooLarge,
 }
 
-/// Where a journey goes.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Aim {
-    /// That moment, or as far as there is something to do by its time.
+pub(super) enum Destination {
+    /// Stops early if the run reaches the time with fewer ticks.
     Moment(Moment),
-    /// Just after so many things, which have all been done before.
+    /// Just after this tick, which has been simulated before.
     Tick(u64),
-    /// That time, with everything done that is due by then.
+    /// After all ticks that are due by this time.
     Time(Time),
-    /// Just after the event of that number.
+    /// Just after the event with this number.
     Event(u64),
-    /// Just after everything that the step at that place does, at that time.
+    /// Just after the last action of the step with this index and time.
     Step(usize, Time),
-    /// The next event that is wanted, up to that time.
-    Next(Wanted, Time),
-    /// The last event that is wanted before a tick.
-    Last(Wanted, u64),
+    /// The next matching event, up to this time.
+    Next(EventFilter, Time),
+    /// The last matching event before this tick.
+    Last(EventFilter, u64),
 }
 
-/// A journey under way.
 #[derive(Clone, Debug)]
 pub(super) struct Journey {
     pub(super) run: Run,
-    aim: Aim,
-    /// Where it began, for telling how far it has come.
+    destination: Destination,
+    /// The starting point, for measuring progress.
     from: Moment,
-    /// Going back: where the segment ends that is searched, and the last that was found in it.
-    segment: (u64, Option<u64>),
-    /// Looking for something later: the branch, run on as far as that. It takes the place of the one that is shown
-    /// when something is found.
-    pub(super) ahead: Option<Branch>,
+    /// In a backward search, the last tick to examine in the current segment.
+    search_end: u64,
+    /// The tick of the latest match so far.
+    last_match: Option<u64>,
+    /// A forward search records new ticks in this copy of the branch, so that a failed search
+    /// leaves the branch unchanged. The copy replaces the branch when the playhead moves.
+    pub(super) branch_copy: Option<Branch>,
 }
 
-/// What became of a part of a journey.
-pub(super) enum Outcome {
+/// The result of one portion of a journey.
+pub(super) enum WorkResult {
     UnderWay,
     Arrived,
     NotFound,
@@ -102,266 +103,267 @@ pub(super) enum Outcome {
 }
 
 impl Journey {
-    /// From `here` on the branch, or from a checkpoint if that is nearer, or the only way.
-    pub(super) fn new(branch: &Branch, here: Option<&Run>, aim: Aim) -> Option<Self> {
-        if let Aim::Last(wanted, before) = aim {
-            return Self::search(branch, wanted, before);
+    /// Starts at `here`, the run at the playhead, unless a checkpoint is nearer or the destination
+    /// lies before it. Returns `None` for a backward search if no segment can contain a match.
+    pub(super) fn new(branch: &Branch, here: Option<&Run>, destination: Destination) -> Option<Self> {
+        if let Destination::Last(filter, before) = destination {
+            return Self::search_back(branch, filter, before);
         }
-        if let Aim::Next(wanted, until) = aim
+        if let Destination::Next(filter, until) = destination
             && let Some(here) = here
         {
-            return Some(Self::search_on(branch, here, wanted, until));
+            return Some(Self::search_forward(branch, here, filter, until));
         }
-        let kept = match aim {
-            Aim::Moment(Moment { tick, .. }) | Aim::Tick(tick) => branch.checkpoints.before(tick),
-            Aim::Time(at) => branch.checkpoints.before_time(at),
-            Aim::Event(number) => branch.checkpoints.before(number),
-            Aim::Step(place, _) => branch.checkpoints.before_step(place),
-            Aim::Next(..) | Aim::Last(..) => branch.checkpoints.before(u64::MAX),
+        let checkpoint = match destination {
+            Destination::Moment(Moment { tick, .. }) | Destination::Tick(tick) => branch.checkpoints.before(tick),
+            Destination::Time(at) => branch.checkpoints.before_time(at),
+            Destination::Event(number) => branch.checkpoints.before(number),
+            Destination::Step(index, _) => branch.checkpoints.before_step(index),
+            Destination::Next(..) | Destination::Last(..) => branch.checkpoints.before(u64::MAX),
         };
-        let near = here.filter(|run| leads_to(run, aim));
-        let run = match near.filter(|run| is_nearer(run, kept, aim)) {
+        let near = here.filter(|run| can_reach(run, destination));
+        let run = match near.filter(|run| is_nearer(run, checkpoint, destination)) {
             Some(run) => run.clone(),
-            None => branch.restored(kept),
+            None => branch.restore(checkpoint),
         };
         Some(Self {
             from: Moment::of(&run),
             run,
-            aim,
-            segment: (0, None),
-            ahead: None,
+            destination,
+            search_end: 0, last_match: None,
+            branch_copy: None,
         })
     }
 
-    /// On from `here`.
-    fn search_on(branch: &Branch, here: &Run, wanted: Wanted, until: Time) -> Self {
+    fn search_forward(branch: &Branch, here: &Run, filter: EventFilter, until: Time) -> Self {
         let mut journey = Self {
             from: Moment::of(here),
             run: here.clone(),
-            aim: Aim::Next(wanted, until),
-            segment: (0, None),
-            ahead: Some(branch.clone()),
+            destination: Destination::Next(filter, until),
+            search_end: 0, last_match: None,
+            branch_copy: Some(branch.clone()),
         };
-        journey.leap(branch);
+        journey.skip_segments(branch);
         journey
     }
 
-    /// Looking for something later: over what is known not to have it.
-    fn leap(&mut self, branch: &Branch) {
-        let Aim::Next(wanted, until) = self.aim else {
+    /// In a forward search, jumps to a checkpoint beyond the segments that contain no match.
+    fn skip_segments(&mut self, branch: &Branch) {
+        let Destination::Next(filter, until) = self.destination else {
             return;
         };
-        let begin = match branch.segments.first_after(self.run.ticks(), wanted) {
-            Some(place) => branch.segments.before(place),
+        let begin = match branch.segments.first_after(self.run.ticks(), filter) {
+            Some(index) => branch.segments.tick_before(index),
             None => branch.end().tick,
         };
-        let kept = branch.checkpoints.before(begin);
-        let too_late = kept.world().now() > until;
-        let kept = match too_late {
+        let checkpoint = branch.checkpoints.before(begin);
+        let too_late = checkpoint.world().now() > until;
+        let checkpoint = match too_late {
             true => branch.checkpoints.before_time(until),
-            false => kept,
+            false => checkpoint,
         };
-        if kept.ticks() > self.run.ticks() {
-            self.run = branch.restored(kept);
+        if checkpoint.ticks() > self.run.ticks() {
+            self.run = branch.restore(checkpoint);
         }
     }
 
-    /// Through the last segment that may have what is wanted before that tick.
-    fn search(branch: &Branch, wanted: Wanted, before: u64) -> Option<Self> {
-        let place = branch.segments.last_before(before, wanted)?;
-        let begin = branch.segments.before(place);
-        let run = branch.restored(branch.checkpoints.before(begin));
+    /// Starts a replay of the last segment that may contain a match before the tick `before`.
+    fn search_back(branch: &Branch, filter: EventFilter, before: u64) -> Option<Self> {
+        let index = branch.segments.last_before(before, filter)?;
+        let begin = branch.segments.tick_before(index);
+        let run = branch.restore(branch.checkpoints.before(begin));
         Some(Self {
             from: Moment::of(&run),
             run,
-            aim: Aim::Last(wanted, before),
-            segment: ((begin + branch.segments.length).min(before - 1), None),
-            ahead: None,
+            destination: Destination::Last(filter, before),
+            search_end: (begin + branch.segments.length).min(before - 1), last_match: None,
+            branch_copy: None,
         })
     }
 
-    /// Does so many things at the most.
+    /// Simulates at most `max_ticks`, and calls `on_event` after each event.
     pub(super) fn work(
         &mut self,
         branch: &mut Branch,
-        most: usize,
-        seen: &mut dyn FnMut(&Run),
-    ) -> Outcome {
-        for _ in 0..most {
-            if self.is_there() {
+        max_ticks: usize,
+        on_event: &mut dyn FnMut(&Run),
+    ) -> WorkResult {
+        for _ in 0..max_ticks {
+            if self.needs_no_tick() {
                 return self.arrive(branch);
             }
             if is_too_large(&self.run) {
-                return Outcome::TooLarge;
+                return WorkResult::TooLarge;
             }
             let before = Before::of(&self.run);
-            match self.run.advance(self.until()) {
-                Advance::Idle => return self.end(branch),
-                Advance::Event => seen(&self.run),
+            match self.run.advance(self.time_limit()) {
+                Advance::Idle => return self.on_idle(branch),
+                Advance::Event => on_event(&self.run),
                 Advance::Script => {}
             }
-            branch.visit(&self.run, before);
-            if self.has_found(before) {
+            branch.observe_tick(&self.run, before);
+            if self.note_match(before) {
                 return self.arrive(branch);
             }
             if self.run.ticks().is_multiple_of(branch.segments.length) {
-                self.leap(branch);
+                self.skip_segments(branch);
             }
         }
-        Outcome::UnderWay
+        WorkResult::UnderWay
     }
 
-    fn until(&self) -> Time {
-        match self.aim {
-            Aim::Time(at) | Aim::Step(_, at) | Aim::Next(_, at) => at,
-            // No moment has more things done than its time allows, though a link may say so.
-            Aim::Moment(Moment { at, .. }) => at,
-            Aim::Tick(_) | Aim::Event(_) | Aim::Last(..) => Time(u64::MAX),
+    fn time_limit(&self) -> Time {
+        match self.destination {
+            Destination::Time(at) | Destination::Step(_, at) | Destination::Next(_, at) => at,
+            // The time is a limit too, because a link can claim more ticks than fit before it.
+            Destination::Moment(Moment { at, .. }) => at,
+            Destination::Tick(_) | Destination::Event(_) | Destination::Last(..) => Time(u64::MAX),
         }
     }
 
-    /// Whether nothing more is to be done, but to let time pass.
-    fn is_there(&self) -> bool {
-        match self.aim {
-            Aim::Moment(Moment { tick, .. }) | Aim::Tick(tick) => self.run.ticks() >= tick,
-            Aim::Event(number) => self.run.world().events() >= number,
-            Aim::Step(place, _) => self.run.steps_taken() > place && !self.run.is_within_step(),
-            Aim::Last(..) => self.run.ticks() >= self.segment.0,
-            Aim::Time(_) | Aim::Next(..) => false,
+    /// `true` if the destination needs no further tick. The clock may still have to advance.
+    fn needs_no_tick(&self) -> bool {
+        match self.destination {
+            Destination::Moment(Moment { tick, .. }) | Destination::Tick(tick) => self.run.ticks() >= tick,
+            Destination::Event(number) => self.run.world().events() >= number,
+            Destination::Step(index, _) => self.run.steps_taken() > index && !self.run.is_within_step(),
+            Destination::Last(..) => self.run.ticks() >= self.search_end,
+            Destination::Time(_) | Destination::Next(..) => false,
         }
     }
 
-    /// Whether the last thing done is what is looked for.
-    fn has_found(&mut self, before: Before) -> bool {
-        let (Aim::Next(wanted, _) | Aim::Last(wanted, _)) = self.aim else {
+    /// Notes the last tick if it matches the search. Returns `true` if that ends the search.
+    fn note_match(&mut self, before: Before) -> bool {
+        let (Destination::Next(filter, _) | Destination::Last(filter, _)) = self.destination else {
             return false;
         };
-        if !is_wanted(&self.run, before, wanted) {
+        if !matches_filter(&self.run, before, filter) {
             return false;
         }
-        self.segment.1 = Some(self.run.ticks());
-        matches!(self.aim, Aim::Next(..))
+        self.last_match = Some(self.run.ticks());
+        matches!(self.destination, Destination::Next(..))
     }
 
-    /// There is nothing more to do by then.
-    fn end(&mut self, branch: &mut Branch) -> Outcome {
-        match self.aim {
-            Aim::Next(wanted, at) => {
+    /// Continues after the run has found nothing more to do by its time limit.
+    fn on_idle(&mut self, branch: &mut Branch) -> WorkResult {
+        match self.destination {
+            Destination::Next(filter, at) => {
                 let before = Before::of(&self.run);
                 self.rest(branch, at);
-                if before.had_violation(&self.run) && wanted.sought.has(Kind::Violation) {
-                    return Outcome::Arrived;
+                if before.had_violation(&self.run) && filter.sought.has(Kind::Violation) {
+                    return WorkResult::Arrived;
                 }
+                // Only the end of the scenario is no reason to stop: the search continues beyond
+                // it.
                 if !self.run.has_ended() {
-                    return Outcome::NotFound;
+                    return WorkResult::NotFound;
                 }
                 self.run.extend();
                 branch.goes_on = true;
-                Outcome::UnderWay
+                WorkResult::UnderWay
             }
-            Aim::Time(at) => {
+            Destination::Time(at) => {
                 self.rest(branch, at);
-                Outcome::Arrived
+                WorkResult::Arrived
             }
-            Aim::Moment(_) | Aim::Tick(_) | Aim::Event(_) | Aim::Step(..) | Aim::Last(..) => {
+            Destination::Moment(_) | Destination::Tick(_) | Destination::Event(_) | Destination::Step(..) | Destination::Last(..) => {
                 self.arrive(branch)
             }
         }
     }
 
-    fn arrive(&mut self, branch: &mut Branch) -> Outcome {
-        match self.aim {
-            Aim::Moment(moment) => self.rest(branch, moment.at),
-            Aim::Last(wanted, _) => return self.go_to_last(branch, wanted),
-            Aim::Tick(_) | Aim::Time(_) | Aim::Event(_) | Aim::Step(..) | Aim::Next(..) => {}
+    fn arrive(&mut self, branch: &mut Branch) -> WorkResult {
+        match self.destination {
+            Destination::Moment(moment) => self.rest(branch, moment.at),
+            Destination::Last(filter, _) => return self.go_to_last(branch, filter),
+            Destination::Tick(_) | Destination::Time(_) | Destination::Event(_) | Destination::Step(..) | Destination::Next(..) => {}
         }
-        Outcome::Arrived
+        WorkResult::Arrived
     }
 
-    /// Lets time pass to `at`, but never over what is due: a link may name a moment that there is not.
+    /// Advances the clock to `at`, but not past the next tick: a link can name a moment that does
+    /// not exist.
     fn rest(&mut self, branch: &mut Branch, at: Time) {
         let at = self.run.next_time().map_or(at, |next| at.min(next));
         if at > self.run.world().now() {
             let before = Before::of(&self.run);
             self.run.rest_until(at);
-            branch.rest(&self.run, before);
+            branch.observe_rest(&self.run, before);
         }
     }
 
-    /// The segment has been searched: to what was found, or on to an earlier segment.
-    fn go_to_last(&mut self, branch: &Branch, wanted: Wanted) -> Outcome {
-        let next = match self.segment {
-            (_, Some(tick)) => Self::new(branch, None, Aim::Tick(tick)),
-            (end, None) => {
-                // Not the same segment again: its first tick is the last that could be before it.
+    /// Ends the replay of a segment: travels to its last match, or searches an earlier segment.
+    fn go_to_last(&mut self, branch: &Branch, filter: EventFilter) -> WorkResult {
+        let next = match self.last_match {
+            Some(tick) => Self::new(branch, None, Destination::Tick(tick)),
+            None => {
+                // Search before the first tick of this segment, which is `begin + 1`.
                 let length = branch.segments.length;
-                let begin = end.saturating_sub(1) / length * length;
-                Self::search(branch, wanted, begin + 1)
+                let begin = self.search_end.saturating_sub(1) / length * length;
+                Self::search_back(branch, filter, begin + 1)
             }
         };
         match next {
             Some(next) => {
                 *self = next;
-                Outcome::UnderWay
+                WorkResult::UnderWay
             }
-            None => Outcome::NotFound,
+            None => WorkResult::NotFound,
         }
     }
 
-    /// How much of the way is done.
     pub(super) fn progress(&self) -> Option<f32> {
         let now = Moment::of(&self.run);
         let part = |from: u64, now: u64, to: u64| {
             let way = to.saturating_sub(from).max(1) as f32;
             (now.saturating_sub(from) as f32 / way).min(1.0)
         };
-        match self.aim {
-            Aim::Moment(Moment { tick, .. }) | Aim::Tick(tick) => {
+        match self.destination {
+            Destination::Moment(Moment { tick, .. }) | Destination::Tick(tick) => {
                 Some(part(self.from.tick, now.tick, tick))
             }
-            Aim::Time(at) | Aim::Step(_, at) => Some(part(self.from.at.0, now.at.0, at.0)),
-            Aim::Event(_) | Aim::Next(..) | Aim::Last(..) => None,
+            Destination::Time(at) | Destination::Step(_, at) => Some(part(self.from.at.0, now.at.0, at.0)),
+            Destination::Event(_) | Destination::Next(..) | Destination::Last(..) => None,
         }
     }
 
-    /// Whether the run's place is lost when the journey is given up.
     pub(super) const fn is_search_back(&self) -> bool {
-        matches!(self.aim, Aim::Last(..))
+        matches!(self.destination, Destination::Last(..))
     }
 }
 
-/// Whether what the run last did is wanted.
-fn is_wanted(run: &Run, before: Before, wanted: Wanted) -> bool {
+/// `true` if the last tick of `run` matches the filter.
+fn matches_filter(run: &Run, before: Before, filter: EventFilter) -> bool {
     let mut found = false;
-    match wanted.sought {
-        Sought::Kinds(kinds) => each_mark(run, before, |kind, nodes| {
-            let is_about = wanted.node.is_none_or(|node| nodes.contains(node));
+    match filter.sought {
+        SearchTarget::Kinds(kinds) => each_mark(run, before, |kind, nodes| {
+            let is_about = filter.node.is_none_or(|node| nodes.contains(node));
             found |= kinds.contains(kind) && is_about;
         }),
-        Sought::Line(sought) => each_line(run, before, |line, node| {
-            found |= line == sought && wanted.node.is_none_or(|wanted| wanted == node);
+        SearchTarget::Line(sought) => each_line(run, before, |line, node| {
+            found |= line == sought && filter.node.is_none_or(|only| only == node);
         }),
     }
     found
 }
 
-/// Whether one can go there from where the run is.
-fn leads_to(run: &Run, aim: Aim) -> bool {
+/// `true` if `run` can reach the destination by going forward.
+fn can_reach(run: &Run, destination: Destination) -> bool {
     let here = Moment::of(run);
-    match aim {
-        Aim::Moment(there) => {
+    match destination {
+        Destination::Moment(there) => {
             here.tick < there.tick || here.tick == there.tick && here.at <= there.at
         }
-        Aim::Tick(tick) => here.tick <= tick && here.at == run.last_tick(),
-        Aim::Time(at) => here.at <= at,
-        Aim::Event(number) => run.world().events() < number,
-        Aim::Step(place, _) => run.steps_taken() <= place,
-        Aim::Next(..) => true,
-        Aim::Last(..) => false,
+        Destination::Tick(tick) => here.tick <= tick && here.at == run.last_tick(),
+        Destination::Time(at) => here.at <= at,
+        Destination::Event(number) => run.world().events() < number,
+        Destination::Step(index, _) => run.steps_taken() <= index,
+        Destination::Next(..) => true,
+        Destination::Last(..) => false,
     }
 }
 
-/// Whether the run is further on the way than the checkpoint.
-fn is_nearer(run: &Run, kept: &Run, aim: Aim) -> bool {
-    matches!(aim, Aim::Next(..)) || run.ticks() >= kept.ticks()
+/// `true` if `run` is a better starting point than the checkpoint.
+fn is_nearer(run: &Run, checkpoint: &Run, destination: Destination) -> bool {
+    matches!(destination, Destination::Next(..)) || run.ticks() >= checkpoint.ticks()
 }

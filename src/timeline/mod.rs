@@ -1,30 +1,51 @@
-//! Time belongs to the user: any moment of a run, forward and back, and other futures.
+//! Time travel in a simulated Raft cluster: a user can go to any moment of a run, change something
+//! there, and compare the two futures. Runs are deterministic, so a [`Timeline`] stores only
+//! occasional copies of a run, and reaches any other moment by simulating forward from one of them.
 //!
-//! A [`Timeline`] owns the branches of a run and the [`Run`](crate::scenario::Run) at the playhead.
-//! A branch is a script: the scenario that it began with, and what somebody did since, each at its
-//! exact moment. What is kept of the past is little: checkpoints, which thin out with age, and a
-//! summary of each segment. A moment is reached by cloning the nearest checkpoint before it (a
-//! clone shares nearly all of its structure) and running forward.
+//! # Words
 //!
-//! Acting in the past forks: the old future stays, as a branch. Long ways are gone a bounded number
-//! of events at a time ([`Timeline::work`]), so that whoever waits can show how far it has come.
+//! - A **run** ([`Run`](crate::scenario::Run)) is a simulated cluster, its **world**, that follows
+//!   a **script** ([`Scenario`](crate::scenario::Scenario)): settings, a seed, and timed **steps**
+//!   such as "crash S1". A **live** script has no end.
+//! - An **act** is a step that the user added, as opposed to a step from a scenario file.
+//! - An **event** is one change of the world, such as a delivery, a timeout or a crash.
+//! - A **tick** is one advance of a run: an event, or a step that leaves the world unchanged. Ticks
+//!   count from 1, and "at tick 5" means just after the fifth. They are no unit of time: between
+//!   ticks the run **rests**, and only its clock moves.
+//! - A [**moment**](Moment) is a tick and a simulated time.
+//! - A [**branch**](Branch) is one script, with a record of the part that has been simulated. An
+//!   act in the past **forks** a new branch, and the old one keeps its future.
+//! - The **playhead** is the current moment of the **shown** branch. A second branch can run
+//!   **beside** it for comparison.
+//! - A **checkpoint** is a stored clone of a run. Clones share most of their memory.
+//! - A **segment** is a fixed number of ticks. Searches skip segments without a matching event.
+//! - A **journey** takes the playhead to another moment. [`Timeline::seek`] and similar methods
+//!   only start it; the caller then repeats [`Timeline::work`], which simulates a limited number of
+//!   ticks, so that the page stays responsive and can show progress.
+//! - **Weight** estimates memory, in units of about 100 bytes.
 //!
-//! | file | what it is |
+//! # Files
+//!
+//! Start with `timelines`, `branch` and `journey`.
+//!
+//! | file | content |
 //! | --- | --- |
-//! | `moment` | the exact address of a moment |
-//! | `mark` | the events that matter |
-//! | `segments` | what was in each segment of a branch |
-//! | `lanes` | what each node was, when |
-//! | `checkpoints` | the worlds that are kept |
-//! | `budget` | what those of all branches may take |
-//! | `branch` | one of the futures |
-//! | `beside`, `compare` | a second branch at the same time, and what differs |
-//! | `parting` | the first moment at which two branches part |
-//! | `timelines`, `moves` | the timeline, and moving its playhead |
-//! | `journey` | the way to a moment, or to the next event of some kind |
-//! | `tempo` | how fast time passes when nobody sets its speed |
-//! | `spacetime` | what happened in a stretch of a branch, and what led to what |
-//! | `share` | links that hold a whole run |
+//! | `timelines` | [`Timeline`]: playing, acting, forking, switching branches |
+//! | `moves` | its methods that start, continue and stop a journey |
+//! | `journey` | the simulation towards a moment, and the search for an event |
+//! | `moment` | [`Moment`] |
+//! | `branch` | [`Branch`], which records every new tick |
+//! | `checkpoints` | the checkpoints of one branch, which thin out with age |
+//! | `budget` | the memory limit for the checkpoints of all branches |
+//! | `mark` | the kinds of events that a user can search for |
+//! | `segments` | the search index of a branch |
+//! | `lanes` | the role of each node over time |
+//! | `beside` | the branch that runs beside the shown one |
+//! | `compare` | the differences between two worlds |
+//! | `parting` | the search for the first difference between two branches |
+//! | `tempo` | the automatic playback speed |
+//! | [`spacetime`] | the data of a space-time diagram |
+//! | [`share`] | links that contain a whole run |
 
 mod beside;
 mod branch;
@@ -43,13 +64,17 @@ pub mod spacetime;
 mod tempo;
 mod timelines;
 
-pub use branch::{Begin, Branch, BranchId, Done};
+pub use branch::{ForkPoint, Branch, BranchId, TakenStep};
 pub use checkpoints::Granularity;
 pub use compare::{Differences, NodeDifferences, OPERATIONS_MAX, Pair, differences};
-pub use journey::{Direction, Progress, Sought, Wanted};
+pub use journey::{Direction, JourneyProgress, SearchTarget, EventFilter};
 pub use lanes::{LaneChange, LaneState};
 pub use mark::{Kind, Kinds, Mark};
 pub use moment::Moment;
-pub use parting::{Parted, Parting, PartingSearch};
+pub use parting::{PartingStatus, Parting, PartingSearch};
 pub use tempo::Tempo;
 pub use timelines::{BRANCHES_MAX, Played, Timeline};
+
+// Former names.
+#[doc(hidden)]
+pub use self::{EventFilter as Wanted, ForkPoint as Begin, JourneyProgress as Progress, PartingStatus as Parted, SearchTarget as Sought, TakenStep as Done};

@@ -1,20 +1,17 @@
-//! The address of a moment.
+//! A position in a run, exact even if several events happen at the same simulated time.
 
 use crate::raft::Time;
 use crate::scenario::Run;
 
-/// A moment of a branch: so many things have been done ([`Run::ticks`]), and time has come to `at`,
-/// which is that of the last of them or later.
+/// A tick, and a time from that tick up to the next.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Debug)]
 pub struct Moment {
-    /// How many things have been done.
+    /// The number of ticks so far: [`Run::ticks`].
     pub tick: u64,
-    /// The simulated time.
     pub at: Time,
 }
 
 impl Moment {
-    /// Where a run is.
     pub const fn of(run: &Run) -> Self {
         Self {
             tick: run.ticks(),

@@ -1,112 +1,113 @@
-//! Moving the playhead of a timeline.
+//! Moves the playhead of a [`Timeline`]: seeking, searching, undo and redo. Each move only starts a
+//! journey, which the caller continues with [`Timeline::work`] until it ends.
 
 use crate::raft::Time;
 use crate::scenario::{Run, Step};
 
-use super::branch::{Branch, Done};
-use super::journey::{Aim, Direction, Journey, Outcome, Progress, Wanted};
+use super::branch::{Branch, TakenStep, is_act};
+use super::journey::{Destination, Direction, Journey, WorkResult, JourneyProgress, EventFilter};
 use super::moment::Moment;
 use super::timelines::Timeline;
 
-/// Each of these begins a journey, which [`Timeline::work`] takes on.
 impl Timeline {
-    /// To that time, with everything done that is due by then; beyond what has been run, too.
+    /// Goes to `at`, after all ticks that are due by then. The time may lie beyond the simulated
+    /// part.
     pub fn seek(&mut self, at: Time) {
-        self.go(Aim::Time(at));
+        self.start_journey(Destination::Time(at));
     }
 
-    /// To that moment of the branch.
     pub fn seek_moment(&mut self, moment: Moment) {
-        self.go(Aim::Moment(moment));
+        self.start_journey(Destination::Moment(moment));
     }
 
-    /// To the moment at which a link opens. Nobody can act before it is there.
+    /// Goes to the moment at which a link opens. Acts are refused until the playhead arrives.
     pub fn open_at(&mut self, moment: Moment) {
         self.seek_moment(moment);
         self.switching = true;
     }
 
-    /// To just after the event of that number; when there are fewer, to after all of them.
+    /// Goes to just after the event with this number, or after the last event if there are fewer.
     pub fn seek_event(&mut self, number: u64) {
-        self.go(Aim::Event(number));
+        self.start_journey(Destination::Event(number));
     }
 
-    /// As far as the branch is known to go.
+    /// Goes to [`Branch::known_until`].
     pub fn seek_end(&mut self) {
-        self.go(last(self.branch()));
+        self.start_journey(known_end(self.branch()));
     }
 
-    /// To just after the last event, when time has passed since; else to just after the one before.
+    /// Goes back to just after the last event. If the playhead is already there, goes to the event
+    /// before.
     pub fn step_back(&mut self) {
         let number = self.run.world().events();
         if self.is_resting() {
-            self.go(Aim::Event(number));
+            self.start_journey(Destination::Event(number));
         } else if number > 0 {
-            self.go(Aim::Event(number - 1));
+            self.start_journey(Destination::Event(number - 1));
         }
     }
 
-    /// Whether time has passed since the last event.
+    /// `true` if time has passed since the last event.
     pub fn is_resting(&self) -> bool {
         let world = self.run.world();
         world.now() > world.last_event()
     }
 
-    /// To the next or last event that is wanted.
-    pub fn find(&mut self, wanted: Wanted, direction: Direction) {
-        // When time has passed since the last thing was done, that one is before the playhead too.
+    /// Goes to the nearest event that matches the filter.
+    pub fn find(&mut self, filter: EventFilter, direction: Direction) {
+        // If time has passed since the last tick, that tick lies before the playhead too.
         let is_resting = self.run.world().now() > self.run.last_tick();
-        self.go(match direction {
-            Direction::Back => Aim::Last(wanted, self.run.ticks() + u64::from(is_resting)),
-            Direction::Forward { until } => Aim::Next(wanted, until),
+        self.start_journey(match direction {
+            Direction::Back => Destination::Last(filter, self.run.ticks() + u64::from(is_resting)),
+            Direction::Forward { until } => Destination::Next(filter, until),
         });
     }
 
-    /// To just before the last act of somebody, which is given; none: nobody has acted.
+    /// Goes to just before the last act, and returns it. The act stays in the script. `None` if no
+    /// act lies before the playhead.
     pub fn undo(&mut self) -> Option<Step> {
         let done = self.last_act()?;
-        self.go(Aim::Moment(Moment {
+        self.start_journey(Destination::Moment(Moment {
             tick: done.tick - 1,
             at: done.at,
         }));
         Some(self.branch().script.steps[done.step].clone())
     }
 
-    /// To just after the next act of somebody, which is given; none: nobody acts any more.
+    /// Goes to just after the next act, and returns it. `None` if no act lies after the playhead.
     pub fn redo(&mut self) -> Option<Step> {
-        let place = self.next_act()?;
-        let step = self.branch().script.steps[place].clone();
-        self.go(Aim::Step(place, step.at));
+        let index = self.next_act()?;
+        let step = self.branch().script.steps[index].clone();
+        self.start_journey(Destination::Step(index, step.at));
         Some(step)
     }
 
-    /// What [`Timeline::undo`] would undo.
+    /// The act that [`Timeline::undo`] would return.
     pub fn undoable(&self) -> Option<&Step> {
         let done = self.last_act()?;
         self.branch().script.steps.get(done.step)
     }
 
-    /// What [`Timeline::redo`] would do again.
+    /// The act that [`Timeline::redo`] would return.
     pub fn redoable(&self) -> Option<&Step> {
         self.branch().script.steps.get(self.next_act()?)
     }
 
-    fn last_act(&self) -> Option<Done> {
+    fn last_act(&self) -> Option<TakenStep> {
         let (done, tick) = (self.branch().done(), self.run.ticks());
         let before = &done[..done.partition_point(|done| done.tick <= tick)];
         let steps = &self.branch().script.steps;
         before
             .iter()
-            .rfind(|done| steps[done.step].line == 0)
+            .rfind(|done| is_act(&steps[done.step]))
             .copied()
     }
 
-    /// The place of the next step that somebody took rather than a file, on a branch of a link perhaps
-    /// beyond what has been run.
+    /// An index in the script. On a branch from a link, the act may not have been simulated yet.
     fn next_act(&self) -> Option<usize> {
         let taken = self.run.steps_taken();
         let later = &self.branch().script.steps[taken..];
-        Some(taken + later.iter().position(|step| step.line == 0)?)
+        Some(taken + later.iter().position(is_act)?)
     }
 
     pub(super) fn leave_journey(&mut self) {
@@ -114,65 +115,66 @@ impl Timeline {
         self.switching = false;
     }
 
-    fn go(&mut self, aim: Aim) {
+    fn start_journey(&mut self, destination: Destination) {
         let branch = &self.branches[self.shown];
-        self.journey = Journey::new(branch, Some(&self.run), aim);
+        self.journey = Journey::new(branch, Some(&self.run), destination);
         self.switching &= self.journey.is_some();
     }
 
-    /// Takes the journey on by so many things at the most; what it does is shown to `seen`.
-    pub fn work(&mut self, most: usize, seen: &mut dyn FnMut(&Run)) -> Progress {
+    /// Continues the journey by at most `max_ticks`, and calls `on_event` after each event. The
+    /// playhead moves only when the journey ends.
+    pub fn work(&mut self, max_ticks: usize, on_event: &mut dyn FnMut(&Run)) -> JourneyProgress {
         let Some(mut journey) = self.journey.take() else {
-            return Progress::Idle;
+            return JourneyProgress::Idle;
         };
         self.keep_to_budget(journey.run.ticks());
-        let mut ahead = journey.ahead.take();
-        let branch = ahead.as_mut().unwrap_or(&mut self.branches[self.shown]);
-        let outcome = journey.work(branch, most, seen);
-        journey.ahead = ahead;
+        let mut branch_copy = journey.branch_copy.take();
+        let branch = branch_copy.as_mut().unwrap_or(&mut self.branches[self.shown]);
+        let outcome = journey.work(branch, max_ticks, on_event);
+        journey.branch_copy = branch_copy;
         match outcome {
-            Outcome::UnderWay => {
+            WorkResult::UnderWay => {
                 let progress = journey.progress();
                 self.journey = Some(journey);
-                Progress::UnderWay(progress)
+                JourneyProgress::UnderWay(progress)
             }
-            Outcome::NotFound => {
+            WorkResult::NotFound => {
                 self.switching = false;
-                Progress::NotFound
+                JourneyProgress::NotFound
             }
-            Outcome::TooLarge => self.end_at(journey, Progress::TooLarge),
-            Outcome::Arrived => self.end_at(journey, Progress::Arrived),
+            WorkResult::TooLarge => self.end_at(journey, JourneyProgress::TooLarge),
+            WorkResult::Arrived => self.end_at(journey, JourneyProgress::Arrived),
         }
     }
 
-    /// The playhead is where the journey has come to, which is over.
-    fn end_at(&mut self, journey: Journey, progress: Progress) -> Progress {
+    /// Ends the journey, and moves the playhead to the moment that it has reached.
+    fn end_at(&mut self, journey: Journey, progress: JourneyProgress) -> JourneyProgress {
         self.switching = false;
         self.run = journey.run;
-        if let Some(ahead) = journey.ahead {
+        if let Some(branch_copy) = journey.branch_copy {
             let shown = &mut self.branches[self.shown];
-            let before = std::mem::replace(shown, ahead);
-            // Discarding another branch may have changed them meanwhile.
+            let before = std::mem::replace(shown, branch_copy);
+            // A discard during the search may have given the branch another parent.
             (shown.parent, shown.begin) = (before.parent, before.begin);
         }
         progress
     }
 
-    /// Gives the journey up; a playhead that went forward is where it had come to.
+    /// Ends the journey early. The playhead moves to the moment reached so far, unless a backward
+    /// search is still looking for its match.
     pub fn stop(&mut self) {
         self.switching = false;
         if let Some(journey) = self.journey.take()
             && !journey.is_search_back()
         {
-            self.end_at(journey, Progress::Arrived);
+            self.end_at(journey, JourneyProgress::Arrived);
         }
     }
 }
 
-/// The way to where the branch is known to go.
-pub(super) fn last(branch: &Branch) -> Aim {
+pub(super) fn known_end(branch: &Branch) -> Destination {
     match branch.known_until() {
-        until if until > branch.known().at => Aim::Time(until),
-        _ => Aim::Moment(branch.known()),
+        until if until > branch.known().at => Destination::Time(until),
+        _ => Destination::Moment(branch.known()),
     }
 }

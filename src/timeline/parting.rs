@@ -1,4 +1,5 @@
-//! Where two branches part.
+//! Finds the first tick at which two branches differ. The search replays both side by side and
+//! compares the digests (hashes) of their worlds.
 
 use crate::catalogue::Lang;
 use crate::raft::Time;
@@ -9,42 +10,40 @@ use super::branch::{Branch, BranchId};
 use super::compare::Pair;
 use super::moment::Moment;
 
-/// Where two branches part.
+/// The first difference between two branches.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Parting {
-    /// The last moment that they share.
+    /// The last moment that both share.
     pub last: Moment,
-    /// What comes next in each of them: when, and in English words.
+    /// The time and an English description of the next tick in each branch.
     pub next: Pair<(Time, String)>,
-    /// The same, to be said in any language; `None`: somebody acted.
+    /// The same descriptions, for any language. `None` if there are no words for the tick.
     pub happened: Box<Pair<Option<Told>>>,
 }
 
-/// What a search for the parting of two branches has come to.
 #[derive(Clone, PartialEq, Debug)]
-pub enum Parted {
-    /// So much of the way is done, from 0 to 1.
+pub enum PartingStatus {
+    /// Progress from 0 to 1.
     UnderWay(f32),
-    /// As far as both have been run, they are the same.
+    /// The branches are equal as far as both have been simulated.
     NotYet,
-    /// They part.
     At(Parting),
 }
 
-/// The search for the first moment at which two branches part. It goes a bounded number of things at
-/// a time, and on from there when more of both has been run.
+/// A search that works in portions. After [`PartingStatus::NotYet`], it can continue when both
+/// branches have grown.
 #[derive(Clone, Debug)]
 pub struct PartingSearch {
     branches: Pair<BranchId>,
-    /// Both at the last moment up to which they are known to be the same.
+    /// The branches are equal up to these runs, until the search finds the parting.
     runs: Pair<Run>,
-    /// Where the search began, for telling how far it has come.
+    /// The starting tick, for measuring progress.
     from: u64,
-    parted: Parted,
+    parted: PartingStatus,
 }
 
 impl PartingSearch {
-    /// Begins at the last checkpoint that both have.
+    /// Starts at the last checkpoint that is equal in both branches.
     pub fn new(one: &Branch, other: &Branch) -> Self {
         let mut tick = one.end().tick.min(other.end().tick);
         let runs = loop {
@@ -52,7 +51,7 @@ impl PartingSearch {
             let [a, b] = kept.map(|run| run.ticks());
             let same = a == b && kept[0].world().digest() == kept[1].world().digest();
             if same || a.max(b) == 0 {
-                break [one.restored(kept[0]), other.restored(kept[1])];
+                break [one.restore(kept[0]), other.restore(kept[1])];
             }
             tick = if a == b { a - 1 } else { a.min(b) };
         };
@@ -60,58 +59,55 @@ impl PartingSearch {
             branches: [one.id(), other.id()],
             from: runs[0].ticks(),
             runs,
-            parted: Parted::UnderWay(0.0),
+            parted: PartingStatus::UnderWay(0.0),
         }
     }
 
-    /// The branches.
     pub const fn branches(&self) -> Pair<BranchId> {
         self.branches
     }
 
-    /// What it has come to.
-    pub const fn parted(&self) -> &Parted {
+    pub const fn parted(&self) -> &PartingStatus {
         &self.parted
     }
 
-    /// The same of the other branch and the one.
+    /// Swaps the two branches.
     pub fn turn(&mut self) {
         self.branches.reverse();
         self.runs.reverse();
-        if let Parted::At(parting) = &mut self.parted {
+        if let PartingStatus::At(parting) = &mut self.parted {
             parting.next.reverse();
             parting.happened.reverse();
         }
     }
 
-    /// Goes on with the search in these branches, as they are now, by so many things in each at the
-    /// most.
+    /// Continues the search by at most `max_ticks` in each branch.
     ///
     /// # Panics
-    /// When they are not its branches.
-    pub fn work(&mut self, one: &Branch, other: &Branch, most: usize) -> &Parted {
+    /// If `one` and `other` are not [`PartingSearch::branches`], in that order.
+    pub fn work(&mut self, one: &Branch, other: &Branch, max_ticks: usize) -> &PartingStatus {
         assert_eq!(self.branches, [one.id(), other.id()], "its branches");
-        if !matches!(self.parted, Parted::At(_)) {
+        if !matches!(self.parted, PartingStatus::At(_)) {
             for (run, branch) in self.runs.iter_mut().zip([one, other]) {
                 branch.lead(run);
             }
-            self.parted = self.look(one.end().tick.min(other.end().tick), most);
+            self.parted = self.compare_up_to(one.end().tick.min(other.end().tick), max_ticks);
         }
         &self.parted
     }
 
-    fn look(&mut self, last: u64, most: usize) -> Parted {
-        let mut left = most;
+    fn compare_up_to(&mut self, last: u64, max_ticks: usize) -> PartingStatus {
+        let mut left = max_ticks;
         loop {
             let shared = Moment::of(&self.runs[0]);
             if shared.tick >= last {
-                // What comes later is another way.
+                // Progress starts at 0 again when the branches grow.
                 self.from = last;
-                return Parted::NotYet;
+                return PartingStatus::NotYet;
             }
             if left == 0 {
-                let (done, way) = (shared.tick - self.from, last - self.from);
-                return Parted::UnderWay(done as f32 / way as f32);
+                let (done, total) = (shared.tick - self.from, last - self.from);
+                return PartingStatus::UnderWay(done as f32 / total as f32);
             }
             left -= 1;
             for run in &mut self.runs {
@@ -120,8 +116,8 @@ impl PartingSearch {
             }
             let [one, other] = &self.runs;
             if one.world().digest() != other.world().digest() {
-                let [(one, of_one), (other, of_other)] = [one, other].map(next);
-                return Parted::At(Parting {
+                let [(one, of_one), (other, of_other)] = [one, other].map(describe_last_tick);
+                return PartingStatus::At(Parting {
                     last: shared,
                     next: [one, other],
                     happened: Box::new([of_one, of_other]),
@@ -131,8 +127,8 @@ impl PartingSearch {
     }
 }
 
-/// What the run last did: when, in English words, and to be said in any language.
-fn next(run: &Run) -> ((Time, String), Option<Told>) {
+/// Returns the entries of [`Parting::next`] and [`Parting::happened`] for the last tick of `run`.
+fn describe_last_tick(run: &Run) -> ((Time, String), Option<Told>) {
     let world = run.world();
     let last = run.steps_taken().checked_sub(1);
     let step = last.and_then(|last| run.scenario().steps.get(last));

@@ -1,18 +1,20 @@
-//! What was in each segment of a branch: enough to skip those that do not have what is looked for.
+//! The search index of a branch. It divides the ticks into segments of equal length and notes the
+//! kinds of events in each, so that a search replays only segments that may contain a match.
 
-use crate::measure::Line;
+use crate::measure::FigureLine;
 use crate::raft::{NodeId, NodeSet};
 
-use super::journey::{Sought, Wanted};
+use super::journey::{SearchTarget, EventFilter};
 use super::mark::Kind;
 
-/// The kinds of event in one segment, and the lines of Figure 2 that fired, and the nodes they were about.
 #[derive(Clone, Copy, Debug)]
 struct Segment {
+    /// For each kind of event, the nodes that it concerned.
     nodes: [NodeSet; Kind::COUNT],
-    /// The kinds that were there at all, with or without a node.
+    /// One bit for each kind that occurred, with or without a node.
     kinds: u32,
-    lines: [NodeSet; Line::COUNT],
+    /// For each line of the Raft paper's Figure 2, the nodes on which it fired or blocked.
+    lines: [NodeSet; FigureLine::COUNT],
 }
 
 impl Default for Segment {
@@ -20,24 +22,23 @@ impl Default for Segment {
         Self {
             nodes: [NodeSet::EMPTY; Kind::COUNT],
             kinds: 0,
-            lines: [NodeSet::EMPTY; Line::COUNT],
+            lines: [NodeSet::EMPTY; FigureLine::COUNT],
         }
     }
 }
 
-/// So many segments are kept at the most: when there are more, two become one.
-const KEPT_MAX: usize = 1 << 13;
+/// Beyond this number, neighbours merge into segments of twice the length.
+const SEGMENTS_MAX: usize = 1 << 13;
 
-/// The segments of a branch, from its first tick.
+/// Segment `i` covers the ticks from `i * length + 1` to `(i + 1) * length`.
 #[derive(Clone, Debug)]
 pub(super) struct Segments {
     all: Vec<Segment>,
-    /// How many ticks each has.
+    /// Ticks per segment.
     pub(super) length: u64,
 }
 
 impl Segments {
-    /// None yet, of so many ticks each.
     pub(super) const fn of(length: u64) -> Self {
         Self {
             all: Vec::new(),
@@ -45,17 +46,14 @@ impl Segments {
         }
     }
 
-    /// The segment that a tick belongs to: the tick from 1 on.
-    const fn place(&self, tick: u64) -> usize {
+    const fn index_of(&self, tick: u64) -> usize {
         (tick.saturating_sub(1) / self.length) as usize
     }
 
-    /// The last tick before that of the segment at `place`.
-    pub(super) const fn before(&self, place: usize) -> u64 {
-        place as u64 * self.length
+    pub(super) const fn tick_before(&self, index: usize) -> u64 {
+        index as u64 * self.length
     }
 
-    /// Notes an event of that kind.
     pub(super) fn note(&mut self, tick: u64, kind: Kind, nodes: NodeSet) {
         let segment = self.segment_mut(tick);
         segment.kinds |= 1 << kind.place();
@@ -63,24 +61,23 @@ impl Segments {
         *known = known.union(nodes);
     }
 
-    /// Notes that a line of Figure 2 has fired, or blocked.
-    pub(super) fn note_line(&mut self, tick: u64, line: Line, node: NodeId) {
+    /// Notes that a line of the Raft paper's Figure 2 fired or blocked on `node`.
+    pub(super) fn note_line(&mut self, tick: u64, line: FigureLine, node: NodeId) {
         self.segment_mut(tick).lines[line as usize].insert(node);
     }
 
     fn segment_mut(&mut self, tick: u64) -> &mut Segment {
-        while self.place(tick) >= KEPT_MAX {
-            self.double();
+        while self.index_of(tick) >= SEGMENTS_MAX {
+            self.merge_pairs();
         }
-        let place = self.place(tick);
-        if place >= self.all.len() {
-            self.all.resize_with(place + 1, Segment::default);
+        let index = self.index_of(tick);
+        if index >= self.all.len() {
+            self.all.resize_with(index + 1, Segment::default);
         }
-        &mut self.all[place]
+        &mut self.all[index]
     }
 
-    /// Each two become one.
-    fn double(&mut self) {
+    fn merge_pairs(&mut self) {
         self.length *= 2;
         let pairs = self.all.chunks(2);
         self.all = pairs
@@ -88,39 +85,40 @@ impl Segments {
                 let [one, others @ ..] = pair else {
                     return Segment::default();
                 };
-                others.iter().fold(*one, |one, other| one.with(other))
+                others.iter().fold(*one, |one, other| one.union(other))
             })
             .collect();
     }
 
-    /// The last segment with a tick before `tick` that may have what is wanted.
-    pub(super) fn last_before(&self, tick: u64, wanted: Wanted) -> Option<usize> {
+    /// The index of the last segment that has a tick before `tick` and may contain a match.
+    pub(super) fn last_before(&self, tick: u64, filter: EventFilter) -> Option<usize> {
         let end = match tick {
             0 | 1 => return None,
-            _ => (self.place(tick - 1) + 1).min(self.all.len()),
+            _ => (self.index_of(tick - 1) + 1).min(self.all.len()),
         };
-        (0..end).rev().find(|&place| self.all[place].has(wanted))
+        (0..end).rev().find(|&index| self.all[index].may_match(filter))
     }
 
-    /// The first segment with a tick after `tick` that may have what is wanted, of those there are.
-    pub(super) fn first_after(&self, tick: u64, wanted: Wanted) -> Option<usize> {
-        let begin = self.place(tick + 1);
-        (begin..self.all.len()).find(|&place| self.all[place].has(wanted))
+    /// The index of the first recorded segment that has a tick after `tick` and may contain a
+    /// match.
+    pub(super) fn first_after(&self, tick: u64, filter: EventFilter) -> Option<usize> {
+        let begin = self.index_of(tick + 1);
+        (begin..self.all.len()).find(|&index| self.all[index].may_match(filter))
     }
 
-    /// What comes after that tick is forgotten; what was in its segment after it may still be noted.
+    /// Drops the segments after that of `tick`. That one keeps its notes of later ticks, so a
+    /// search may replay it in vain.
     pub(super) fn truncate(&mut self, tick: u64) {
         let kept = match tick {
             0 => 0,
-            _ => self.place(tick) + 1,
+            _ => self.index_of(tick) + 1,
         };
         self.all.truncate(kept);
     }
 }
 
 impl Segment {
-    /// What was in this one or the other.
-    fn with(mut self, other: &Self) -> Self {
+    fn union(mut self, other: &Self) -> Self {
         self.kinds |= other.kinds;
         let nodes = self.nodes.iter_mut().zip(&other.nodes);
         for (own, other) in nodes.chain(self.lines.iter_mut().zip(&other.lines)) {
@@ -129,16 +127,16 @@ impl Segment {
         self
     }
 
-    fn has(&self, wanted: Wanted) -> bool {
-        let is_about = |nodes: NodeSet| wanted.node.is_none_or(|node| nodes.contains(node));
-        match wanted.sought {
-            Sought::Kinds(kinds) => Kind::all().any(|kind| {
-                let place = kind.place();
+    fn may_match(&self, filter: EventFilter) -> bool {
+        let is_about = |nodes: NodeSet| filter.node.is_none_or(|node| nodes.contains(node));
+        match filter.sought {
+            SearchTarget::Kinds(kinds) => Kind::all().any(|kind| {
+                let index = kind.place();
                 kinds.contains(kind)
-                    && self.kinds & (1 << place) != 0
-                    && is_about(self.nodes[place])
+                    && self.kinds & (1 << index) != 0
+                    && is_about(self.nodes[index])
             }),
-            Sought::Line(line) => {
+            SearchTarget::Line(line) => {
                 let nodes = self.lines[line as usize];
                 !nodes.is_empty() && is_about(nodes)
             }
@@ -151,24 +149,24 @@ mod tests {
     use super::*;
 
     #[test]
-    fn of_a_long_run_segments_become_longer_not_more_and_what_was_in_them_is_still_found() {
+    fn a_long_run_merges_segments_and_still_finds_their_events() {
         let mut segments = Segments::of(8);
         let node = NodeId::from_index(1);
         let nodes: NodeSet = std::iter::once(node).collect();
-        let ticks: Vec<u64> = (1..60).map(|place| place * 12_345).collect();
+        let ticks: Vec<u64> = (1..60).map(|index| index * 12_345).collect();
         for &tick in &ticks {
             segments.note(tick, Kind::Leader, nodes);
         }
-        assert!(segments.all.len() <= KEPT_MAX);
+        assert!(segments.all.len() <= SEGMENTS_MAX);
         assert!(segments.length > 8);
-        let wanted = Wanted {
-            sought: Sought::Kinds(std::iter::once(Kind::Leader).collect()),
+        let filter = EventFilter {
+            sought: SearchTarget::Kinds(std::iter::once(Kind::Leader).collect()),
             node: Some(node),
         };
         for &tick in &ticks {
-            let place = segments.first_after(tick - 1, wanted);
-            assert_eq!(place, Some(segments.place(tick)));
-            assert_eq!(segments.last_before(tick + 1, wanted), place);
+            let index = segments.first_after(tick - 1, filter);
+            assert_eq!(index, Some(segments.index_of(tick)));
+            assert_eq!(segments.last_before(tick + 1, filter), index);
         }
     }
 }

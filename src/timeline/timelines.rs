@@ -1,4 +1,5 @@
-//! The timeline: branches, a playhead, and acts at it.
+//! The [`Timeline`] owns the branches of a run and the playhead. This file plays the run forward,
+//! carries out the user's acts, and switches between branches.
 
 use std::sync::Arc;
 
@@ -7,67 +8,69 @@ use crate::raft::Time;
 use crate::scenario::{Advance, Run, Scenario, Verb};
 
 use super::beside::Beside;
-use super::branch::{Begin, Branch, BranchId};
+use super::branch::{ForkPoint, Branch, BranchId, is_act};
 use super::checkpoints::Granularity;
-use super::journey::{Aim, Journey};
+use super::journey::{Destination, Journey};
 use super::mark::Before;
 use super::moment::Moment;
-use super::moves::last;
+use super::moves::known_end;
 
-/// The most branches kept.
 pub const BRANCHES_MAX: usize = 32;
-/// The most that a run may weigh ([`World::weight`](crate::sim::World::weight)) to go on: ten million
-/// events of an ordinary load, in some 400 MB.
+/// A run stops above this [`World::weight`](crate::sim::World::weight): about ten million events of
+/// an ordinary load, or 400 MB.
 const WEIGHT_MAX: usize = 4_000_000;
-/// The most of that which may be under way: a message takes more than an entry that is kept.
+/// A lower limit for [`World::under_way`](crate::sim::World::under_way), because a message takes
+/// more memory than a log entry.
 const UNDER_WAY_MAX: usize = 1_000_000;
-/// How many things are done between two looks at the weight.
-const WEIGHED_EVERY: u64 = 512;
+const TICKS_BETWEEN_WEIGHINGS: u64 = 512;
 
-/// Whether a run has come to be more than memory is sure to hold.
+/// `true` if the run must stop before memory runs out. Only some ticks are checked; a stopped run
+/// stays at such a tick.
 pub(super) fn is_too_large(run: &Run) -> bool {
     let world = run.world();
-    run.ticks().is_multiple_of(WEIGHED_EVERY)
+    run.ticks().is_multiple_of(TICKS_BETWEEN_WEIGHINGS)
         && (world.under_way() > UNDER_WAY_MAX || world.weight() > WEIGHT_MAX)
 }
 
-/// How far [`Timeline::play`] has come.
+/// The result of [`Timeline::play`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Played {
-    /// Everything due has been done, and time has come to where it should.
+    /// The playhead has reached the requested time, or the end of the scenario.
     All,
-    /// There is more to do.
+    /// The limit of ticks came first: call again.
     Part,
-    /// The run has come to be so large that it does not go on: more of it than memory is sure to hold.
+    /// The run has reached its memory limit and cannot continue.
     TooLarge,
 }
 
-/// A run whose time can be gone through, forward and back.
+/// A run with its branches, and a playhead that can move to any of their moments.
 #[derive(Clone, Debug)]
 pub struct Timeline {
-    /// In the order in which they were made; one at least.
+    /// Oldest first. Never empty.
     pub(super) branches: Vec<Branch>,
-    /// The place of the branch that is shown.
+    /// Index in `branches`.
     pub(super) shown: usize,
-    /// How many branches there have ever been.
-    made: u32,
-    /// The run at the playhead.
+    /// Counts discarded branches too, and thus gives the next id.
+    branches_made: u32,
+    /// The run at the playhead. It is always on the shown branch.
     pub(super) run: Run,
     pub(super) journey: Option<Journey>,
-    /// Whether the journey leads to a branch that is not there yet, or to where a link opens.
+    /// `true` during the journey to a newly shown branch, or to the moment at which a link opens.
+    /// Acts are refused meanwhile.
     pub(super) switching: bool,
     pub(super) beside: Option<Beside>,
-    /// How far the runs had come when the checkpoints were last weighed.
+    /// The sum of the ticks of the advancing run and the run beside, when the checkpoints were last
+    /// weighed.
     pub(super) weighed_at: u64,
 }
 
 impl Timeline {
-    /// The timeline of a run that is at its start.
+    /// `run` must be at its start.
     pub fn new(run: Run) -> Self {
         Self {
             branches: vec![Branch::first(BranchId(0), &run)],
             shown: 0,
-            made: 1,
+            branches_made: 1,
             run,
             journey: None,
             switching: false,
@@ -76,10 +79,11 @@ impl Timeline {
         }
     }
 
-    /// The timeline of branches of which only the scripts are known, at its start. Each is run when
-    /// it is gone to, and no further. `None`: they are not branches of one run, which begin with the
-    /// same cluster and seed and are one at least and [`BRANCHES_MAX`] at the most, or none is at
-    /// the place `shown`.
+    /// Builds a timeline from the scripts in a link, with the playhead at the start. A branch is
+    /// simulated only as far as the playhead goes on it.
+    ///
+    /// Returns `None` if the scripts differ in seed or settings, if there are none or more than
+    /// [`BRANCHES_MAX`], or if `shown` is not the index of one.
     pub fn of_branches(scripts: Vec<Arc<Scenario>>, shown: usize) -> Option<Self> {
         let first = scripts.first()?;
         let is_of_run =
@@ -95,7 +99,7 @@ impl Timeline {
         let branch = branches.get(shown)?;
         Some(Self {
             run: branch.start(),
-            made: branches.len() as u32,
+            branches_made: branches.len() as u32,
             branches,
             shown,
             journey: None,
@@ -105,38 +109,38 @@ impl Timeline {
         })
     }
 
-    /// Says how far the branches had been run where their scripts are from, in their order. Nothing
-    /// is run for that.
+    /// Notes the end that a link reports for each branch, in the order of [`Timeline::branches`].
+    /// Simulates nothing.
     pub fn tell_ends(&mut self, ends: &[Moment]) {
         for (branch, &end) in self.branches.iter_mut().zip(ends) {
-            branch.tell(end);
+            branch.set_linked_end(end);
         }
     }
 
-    /// Keeps its past more finely than the page does, or less.
+    /// Replaces the default, [`Granularity::PAGE`].
     ///
     /// # Panics
-    /// When something has been run already.
+    /// If a tick has already been simulated.
     #[must_use]
     pub fn keeping(mut self, granularity: Granularity) -> Self {
         for branch in &mut self.branches {
             assert_eq!(branch.end().tick, 0, "the past is kept already");
-            branch.keep(granularity);
+            branch.set_granularity(granularity);
         }
         self
     }
 
-    /// Does what is due by then, at most so many things; says how far that was. What is done is shown
-    /// to `seen`, event by event.
-    pub fn play(&mut self, until: Time, most: usize, seen: &mut dyn FnMut(&Run)) -> Played {
-        for thing in 0..most as u64 {
-            if thing.is_multiple_of(WEIGHED_EVERY) {
+    /// Moves the playhead forward to `until`, by at most `max_ticks`. Calls `on_event` after each
+    /// event.
+    pub fn play(&mut self, until: Time, max_ticks: usize, on_event: &mut dyn FnMut(&Run)) -> Played {
+        for tick in 0..max_ticks as u64 {
+            if tick.is_multiple_of(TICKS_BETWEEN_WEIGHINGS) {
                 self.keep_to_budget(self.run.ticks());
             }
             if is_too_large(&self.run) {
                 return Played::TooLarge;
             }
-            if self.advance(until, seen) == Advance::Idle {
+            if self.advance(until, on_event) == Advance::Idle {
                 self.rest_until(until);
                 return Played::All;
             }
@@ -144,11 +148,12 @@ impl Timeline {
         Played::Part
     }
 
-    /// Takes the next event; after the last one of a scenario, time passes to its end.
-    pub fn step(&mut self, seen: &mut dyn FnMut(&Run)) {
+    /// Cancels any journey and moves to the next event. After the last event of a scenario, moves
+    /// to its end.
+    pub fn step(&mut self, on_event: &mut dyn FnMut(&Run)) {
         self.leave_journey();
         loop {
-            match self.advance(Time(u64::MAX), seen) {
+            match self.advance(Time(u64::MAX), on_event) {
                 Advance::Script => {}
                 Advance::Idle if !self.run.goes_on() => return self.rest_until(Time(u64::MAX)),
                 Advance::Event | Advance::Idle => return,
@@ -156,33 +161,35 @@ impl Timeline {
         }
     }
 
-    fn advance(&mut self, until: Time, seen: &mut dyn FnMut(&Run)) -> Advance {
+    fn advance(&mut self, until: Time, on_event: &mut dyn FnMut(&Run)) -> Advance {
         let before = Before::of(&self.run);
         let advance = self.run.advance(until);
         if advance == Advance::Event {
-            seen(&self.run);
+            on_event(&self.run);
         }
         if advance != Advance::Idle {
-            self.branches[self.shown].visit(&self.run, before);
+            self.branches[self.shown].observe_tick(&self.run, before);
         }
         advance
     }
 
-    /// Lets time pass to `until`, before which nothing is left to be done.
+    /// Advances the clock to `until`. Nothing may be due before that.
     pub fn rest_until(&mut self, until: Time) {
         let before = Before::of(&self.run);
         self.run.rest_until(until);
-        self.branches[self.shown].rest(&self.run, before);
+        self.branches[self.shown].observe_rest(&self.run, before);
     }
 
-    /// The branch goes on beyond the end of its scenario.
+    /// Lets the shown branch continue after the end of its scenario.
     pub fn extend(&mut self) {
         self.run.extend();
         self.branches[self.shown].goes_on = true;
     }
 
-    /// Continues the shown branch with the steps that a task has left to the cards of its lesson. If the branch has
-    /// been run past the first of them, they stay with the cards: half of a script can make no sense.
+    /// Appends [`Scenario::card_steps`] to the script of the shown branch: the steps that a lesson
+    /// holds back while the user solves a task. Does nothing during a journey, or if the branch has
+    /// reached the time of the first such step, because the remaining steps may make no sense
+    /// without it.
     pub fn continue_script(&mut self) {
         let branch = &mut self.branches[self.shown];
         let first = branch.script.card_steps.first();
@@ -194,10 +201,10 @@ impl Timeline {
         }
     }
 
-    /// Whether somebody can do that, at the playhead.
+    /// Checks that the user can do `verb` at the playhead.
     ///
     /// # Errors
-    /// What stands in the way.
+    /// The reason why that is impossible.
     pub fn check(&self, verb: &Verb) -> Result<(), Obstacle> {
         if self.acts_in_the_past() && self.branches.len() == BRANCHES_MAX {
             return Err(Obstacle::TooManyBranches(BRANCHES_MAX));
@@ -208,26 +215,29 @@ impl Timeline {
         self.run.check(verb)
     }
 
-    /// Whether an act at the playhead begins a branch.
+    /// `true` if the branch has simulated ticks or acts after the playhead, so that a new act must
+    /// fork.
     fn acts_in_the_past(&self) -> bool {
         let branch = &self.branches[self.shown];
         self.run.ticks() < branch.known().tick || branch.has_acts_after(self.run.steps_taken())
     }
 
-    /// Somebody acts, at the playhead. Where the future has been seen already, that stays as it was,
-    /// and this begins a branch; of the script, what is still to come stays in both.
+    /// Carries out the user's act at the playhead, and adds it to the script.
+    ///
+    /// In the past, the act forks a new branch and shows it. The old branch stays unchanged. The
+    /// new one keeps the later steps of the scenario file, but not the later acts.
     ///
     /// # Errors
-    /// When it cannot be done, with the reason; then nothing has happened.
+    /// The reason why the act is impossible. Nothing has changed then.
     pub fn act(&mut self, verb: Verb) -> Result<(), String> {
         self.act_seen(verb, &mut |_| {})
     }
 
-    /// The same; each thing that it does is shown to `seen`.
+    /// Like [`Timeline::act`], and calls `on_event` after each event that the act causes.
     ///
     /// # Errors
-    /// When it cannot be done, with the reason; then nothing has happened.
-    pub fn act_seen(&mut self, verb: Verb, seen: &mut dyn FnMut(&Run)) -> Result<(), String> {
+    /// The same as those of [`Timeline::act`].
+    pub fn act_seen(&mut self, verb: Verb, on_event: &mut dyn FnMut(&Run)) -> Result<(), String> {
         self.check(&verb)?;
         let is_past = self.acts_in_the_past();
         let branch = &self.branches[self.shown];
@@ -238,17 +248,17 @@ impl Timeline {
         }
         self.journey = None;
         if is_past {
-            let fork = branch.fork(BranchId(self.made), self.origin(&run), &run);
-            self.made += 1;
+            let fork = branch.fork(BranchId(self.branches_made), self.parent_for_fork(&run), &run);
+            self.branches_made += 1;
             self.branches.push(fork);
             self.shown = self.branches.len() - 1;
         }
         let branch = &mut self.branches[self.shown];
         let mut before = Before::of(&run);
         run.improvise_seen(verb, &mut |run| {
-            branch.visit(run, before);
+            branch.observe_tick(run, before);
             before = Before::of(run);
-            seen(run);
+            on_event(run);
         })?;
         branch.script = run.script().clone();
         branch.goes_on = run.goes_on();
@@ -257,70 +267,69 @@ impl Timeline {
     }
 }
 
-/// Branches.
 impl Timeline {
-    /// The branch that a run is on which has followed the one that is shown: where that has not yet parted from
-    /// another, it is the other one.
-    fn origin(&self, run: &Run) -> BranchId {
+    /// The shown branch, or its ancestor if `run` is still in the past that they share.
+    fn parent_for_fork(&self, run: &Run) -> BranchId {
         let mut branch = &self.branches[self.shown];
         while run.steps_taken() <= branch.begin.step
             && run.world().now() <= branch.begin.at
-            && let Some(place) = branch.parent.and_then(|id| self.place(id))
+            && let Some(index) = branch.parent.and_then(|id| self.index_of(id))
         {
-            branch = &self.branches[place];
+            branch = &self.branches[index];
         }
         branch.id
     }
 
-    /// Shows another branch at the same time, or at its end if that is earlier.
+    /// Switches to another branch, and starts a journey to the current time on it, or to its end if
+    /// that is earlier.
     pub fn show(&mut self, id: BranchId) {
-        let Some(place) = self.place(id) else {
+        let Some(index) = self.index_of(id) else {
             return;
         };
-        if place == self.shown {
+        if index == self.shown {
             return;
         }
-        self.shown = place;
-        let branch = &self.branches[place];
-        let aim = match self.run.world().now() {
-            at if at < branch.known_until() => Aim::Time(at),
-            _ => last(branch),
+        self.shown = index;
+        let branch = &self.branches[index];
+        let destination = match self.run.world().now() {
+            at if at < branch.known_until() => Destination::Time(at),
+            _ => known_end(branch),
         };
-        self.journey = Journey::new(branch, None, aim);
-        // The run at the playhead is of the branch that is shown, always.
+        self.journey = Journey::new(branch, None, destination);
+        // The old run belongs to the other branch, so the playhead waits at the journey's start.
         if let Some(journey) = &self.journey {
             self.run = journey.run.clone();
             self.switching = true;
         }
     }
 
-    /// Forgets a branch; those that part from it part from its parent then.
+    /// Removes a branch. Its parent adopts its children.
     ///
     /// # Errors
-    /// When it is the one that is shown.
+    /// If the branch is shown.
     pub fn discard(&mut self, id: BranchId) -> Result<(), String> {
         if id == self.branch().id {
             return Err(Obstacle::BranchShown.into());
         }
-        if let Some(place) = self.place(id) {
-            let gone = self.branches.remove(place);
-            if place < self.shown {
+        if let Some(index) = self.index_of(id) {
+            let removed = self.branches.remove(index);
+            if index < self.shown {
                 self.shown -= 1;
             }
-            self.adopt(&gone);
+            self.reparent_children(&removed);
         }
         Ok(())
     }
 
-    /// Those that part from a branch that is gone part from its parent; of the first branch, from the
-    /// oldest of them, which is the first now.
-    fn adopt(&mut self, gone: &Branch) {
-        let (mut parent, mut begin) = (gone.parent, gone.begin);
+    /// Attaches the children of a removed branch to its parent. If it was the root, the oldest
+    /// child becomes the root and adopts the others.
+    fn reparent_children(&mut self, removed: &Branch) {
+        let (mut parent, mut begin) = (removed.parent, removed.begin);
         let children = self.branches.iter_mut();
-        for branch in children.filter(|branch| branch.parent == Some(gone.id)) {
+        for branch in children.filter(|branch| branch.parent == Some(removed.id)) {
             if parent.is_none() {
                 (parent, begin) = (Some(branch.id), branch.begin);
-                (branch.parent, branch.begin) = (None, Begin::default());
+                (branch.parent, branch.begin) = (None, ForkPoint::default());
             } else {
                 branch.parent = parent;
                 branch.begin = branch.begin.min(begin);
@@ -328,79 +337,79 @@ impl Timeline {
         }
     }
 
-    fn place(&self, id: BranchId) -> Option<usize> {
+    fn index_of(&self, id: BranchId) -> Option<usize> {
         self.branches.iter().position(|branch| branch.id == id)
     }
 }
 
-/// What can be seen of a timeline.
 impl Timeline {
     /// The run at the playhead.
     pub const fn run(&self) -> &Run {
         &self.run
     }
 
-    /// The run of the branch that is shown, at its start.
+    /// The run at the start of the shown branch.
     pub fn start(&self) -> Run {
         self.branch().start()
     }
 
-    /// The shown branch at its last checkpoint before that event, or at its start. The playhead stays where
-    /// it is.
+    /// The run at a checkpoint of the shown branch before the event with this number, or at its
+    /// start. The playhead does not move.
     pub fn run_before(&self, event: u64) -> Run {
         let branch = self.branch();
         // A tick is an event or a step of the script, so an event never has a higher number than its tick.
-        branch.restored(branch.checkpoints.before(event.saturating_sub(1)))
+        branch.restore(branch.checkpoints.before(event.saturating_sub(1)))
     }
 
-    /// The shown branch at its last checkpoint before the playhead for which `is_so` is false, or at its
-    /// start. The search for the moment when something became true begins there.
+    /// The run at the last checkpoint up to the playhead for which `is_so` is false, or at the
+    /// start. A search for the moment when something became true begins there.
     pub fn last_kept_without(&self, is_so: &dyn Fn(&Run) -> bool) -> Run {
         let branch = self.branch();
         let kept = branch.checkpoints.up_to(self.run.ticks());
         let last = kept.iter().rev().find(|kept| !is_so(kept));
-        branch.restored(last.unwrap_or_else(|| branch.checkpoints.before(0)))
+        branch.restore(last.unwrap_or_else(|| branch.checkpoints.before(0)))
     }
 
-    /// The first checkpoint of the shown branch after that tick. Pass a clone of it to [`Timeline::lead`] before
-    /// it runs on.
+    /// The first checkpoint of the shown branch after `tick`. Pass a clone of it to
+    /// [`Timeline::lead`] before advancing it.
     pub fn kept_after(&self, tick: u64) -> Option<&Run> {
         self.branch().checkpoints.after(tick).map(|kept| &**kept)
     }
 
-    /// Gives a run of the shown branch the branch's current script, so that it continues as the branch does.
+    /// Gives `run`, a past moment of the shown branch, the branch's current script with all later
+    /// acts.
     pub fn lead(&self, run: &mut Run) {
         self.branch().lead(run);
     }
 
-    /// Where the playhead is.
+    /// The position of the playhead.
     pub const fn moment(&self) -> Moment {
         Moment::of(&self.run)
     }
 
-    /// The branch that is shown.
+    /// The shown branch.
     pub fn branch(&self) -> &Branch {
         &self.branches[self.shown]
     }
 
-    /// Every branch, in the order in which they were made.
+    /// Oldest first.
     pub fn branches(&self) -> &[Branch] {
         &self.branches
     }
 
-    /// Whether a journey is under way.
+    /// `true` during a journey.
     pub const fn is_under_way(&self) -> bool {
         self.journey.is_some()
     }
 }
 
-/// The script with the first so many steps, and of the others only those of a file.
+/// Keeps the first `taken` steps, and the later steps that come from the scenario file.
 fn without_later_acts(script: &Scenario, taken: usize) -> Scenario {
     let mut script = script.clone();
-    let mut place = 0;
+    let mut index = 0;
     script.steps.retain(|step| {
-        place += 1;
-        place <= taken || step.line > 0
+        index += 1;
+        index <= taken || !is_act(step)
     });
     script
 }

@@ -65,10 +65,11 @@ impl fmt::Display for Limit {
     }
 }
 
-/// Refuses branches that exceed a limit. `runs` gives the time that each branch, by its index, has reached.
+/// Refuses branches that exceed a limit. `reached` gives the time that each branch has reached, by
+/// index.
 pub(super) fn check<S: Borrow<Scenario>>(
     branches: &[S],
-    runs: impl Fn(usize) -> Time,
+    reached: impl Fn(usize) -> Time,
 ) -> Result<(), ShareError> {
     let too_much = |limit| Err(ShareError::TooMuch(limit));
     if branches.len() > MAX_BRANCHES {
@@ -84,14 +85,14 @@ pub(super) fn check<S: Borrow<Scenario>>(
     }
     let exceeded = { branches.iter() }
         .enumerate()
-        .find_map(|(place, branch)| exceeded(branch, runs(place)));
+        .find_map(|(place, branch)| exceeded(branch, reached(place)));
     exceeded.map_or(Ok(()), too_much)
 }
 
-/// The first limit that a branch exceeds, if any. The branch has reached the time `run`.
-fn exceeded(branch: &Scenario, run: Time) -> Option<Limit> {
+/// The first limit that a branch exceeds when it has run until `reached`.
+fn exceeded(branch: &Scenario, reached: Time) -> Option<Limit> {
     let raft = branch.config.raft;
-    let (clients, entries) = loads(branch, run);
+    let (clients, entries) = loads(branch, reached);
     let started = branch
         .config
         .start
@@ -115,9 +116,9 @@ fn exceeded(branch: &Scenario, run: Time) -> Option<Limit> {
     .find_map(|(exceeds, limit)| exceeds.then_some(limit))
 }
 
-/// The clients of all loads, and the entries that these add to all logs if every operation is a write. A load without
-/// an end counts until `run`, the time that the branch has reached: the user can stop it after that.
-fn loads(scenario: &Scenario, run: Time) -> (u64, u64) {
+/// The clients of all loads, and the entries that these add to all logs if every operation is a
+/// write. A load without an end counts until `reached`: the user can stop it after that.
+fn loads(scenario: &Scenario, reached: Time) -> (u64, u64) {
     let mut nodes = scenario.config.nodes;
     for step in &scenario.steps {
         let verb = match &step.verb {
@@ -137,7 +138,7 @@ fn loads(scenario: &Scenario, run: Time) -> (u64, u64) {
     });
     loads.fold((0, 0), |(clients, entries), (begin, load)| {
         let end = match load.until {
-            ENDLESS => run,
+            ENDLESS => reached,
             until => until,
         };
         let end = end.min(scenario.until).min(stopped(scenario, begin));
@@ -154,4 +155,5 @@ fn stopped(scenario: &Scenario, begin: Time) -> Time {
     stops.next().map_or(ENDLESS, |step| step.at)
 }
 
+/// The latest time that a link can name: one simulated day.
 pub(super) const LATEST: Time = Time(MAX_DURATION.as_micros());

@@ -1,12 +1,13 @@
-//! Share links: a whole run, with what its user looks at, in the fragment of a URL.
+//! Encodes a whole run and the user's view of it in the fragment of a URL, so that sharing needs no
+//! server. Runs are deterministic, so a link needs only the script of each branch.
 //!
-//! The fragment is `1.` and, in base64url, a checksum, the length of a text and the packed text. The text
-//! has the view, a line for each key and its value, and then each branch as a scenario file behind a zero
-//! byte. The parser of scenario files thus checks what strangers put into a link. Nothing is unpacked
-//! before its checksum is right, and no text is longer than [`MAX_TEXT_BYTES`].
+//! The fragment is `1.` followed by base64url of a checksum, the length of a text, and the
+//! compressed text. The text begins with the view, one `key = value` per line. Each branch follows
+//! as a scenario file after a zero byte, so the scenario parser validates untrusted links. Nothing
+//! is unpacked before its checksum is verified, and no text is longer than [`MAX_TEXT_BYTES`].
 //!
-//! Every later page opens the links of this one: it ignores unknown keys of the view, and anything that
-//! needs more than a new key is a new [`VERSION`].
+//! Later versions of the page must open today's links. Readers ignore unknown keys of the view; any
+//! change beyond a new key needs a new [`VERSION`].
 
 mod base64;
 mod error;
@@ -39,7 +40,7 @@ pub const VERSION: u32 = 1;
 /// The speed that stands for the automatic pace. Pages without an automatic pace run at this speed.
 pub const AUTOMATIC: f64 = 1.0 / 80.0;
 
-/// The title of a branch that has none: a file must have one.
+/// Replaces an empty title, because a scenario file must have one.
 const UNTITLED: &str = "Flotilla";
 /// Precedes each branch. No branch contains it, because scenario files escape it.
 const SEPARATOR: char = '\0';
@@ -55,7 +56,7 @@ pub struct Shared {
     pub ends: Vec<Moment>,
     /// Index of the shown branch.
     pub shown: usize,
-    /// Number of events and steps before the shown moment, which can lie after the end of the run.
+    /// The tick of the shown moment, which can lie after the end of the run.
     pub tick: u64,
     /// The shown simulated time.
     pub at: Time,
@@ -89,7 +90,7 @@ impl Shared {
 /// # Errors
 /// The run exceeds a [`Limit`] or makes the link too long.
 pub fn encode(shared: &Shared) -> Result<String, ShareError> {
-    let branches: Vec<_> = shared.branches.iter().map(endable).collect();
+    let branches: Vec<_> = shared.branches.iter().map(with_title_and_end).collect();
     check(shared, &branches)?;
     let mut text = view::write(shared);
     for (place, branch) in branches.iter().enumerate() {
@@ -128,8 +129,8 @@ fn check<S: Borrow<Scenario>>(shared: &Shared, branches: &[S]) -> Result<(), Sha
     }
 }
 
-/// The scenario with a title and an end, which a file must have.
-fn endable(scenario: &Scenario) -> Cow<'_, Scenario> {
+/// A scenario file must have both.
+fn with_title_and_end(scenario: &Scenario) -> Cow<'_, Scenario> {
     let untitled = scenario.title.is_empty();
     if scenario.until <= LATEST && !untitled {
         return Cow::Borrowed(scenario);

@@ -1,4 +1,5 @@
-//! Writes a presentation into the view of a link, and reads it: its title, the view beside the cluster, and its stops.
+//! A presentation is a run that a lecturer has prepared for an audience. This file writes it into
+//! the view of a link and reads it back.
 
 use crate::raft::Time;
 use crate::timeline::{BranchId, Moment};

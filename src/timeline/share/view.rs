@@ -7,8 +7,7 @@ use crate::scenario::{Scenario, Step};
 use super::limits::{LATEST, Limit};
 use super::{Moment, ShareError, Shared, number};
 
-/// Limits the name of a student.
-const MAX_NAME_CHARS: usize = 100;
+const MAX_STUDENT_CHARS: usize = 100;
 
 pub(super) fn write(shared: &Shared) -> String {
     let mut text = format!(
@@ -23,7 +22,7 @@ pub(super) fn write(shared: &Shared) -> String {
         text.push_str(&format!("selected = {}\n", node.number()));
     }
     let student = shared.student.as_deref();
-    if let Some(student) = student.and_then(|student| one_line(student, MAX_NAME_CHARS)) {
+    if let Some(student) = student.and_then(|student| one_line(student, MAX_STUDENT_CHARS)) {
         text.push_str(&format!("student = {student}\n"));
     }
     if let Some(presentation) = &shared.presentation {
@@ -48,12 +47,12 @@ pub(super) fn write(shared: &Shared) -> String {
     text
 }
 
-/// Joins the words of a text to one line of at most `most` characters, without control characters. `None` if there are no
+/// Joins the words of a text to one line of at most `max_chars` characters, without control characters. `None` if there are no
 /// words.
-pub(super) fn one_line(text: &str, most: usize) -> Option<String> {
+pub(super) fn one_line(text: &str, max_chars: usize) -> Option<String> {
     let words = text.split(|c: char| c.is_whitespace() || c.is_control());
     let words: Vec<_> = words.filter(|word| !word.is_empty()).collect();
-    let line: String = words.join(" ").chars().take(most).collect();
+    let line: String = words.join(" ").chars().take(max_chars).collect();
     (!line.is_empty()).then_some(line)
 }
 
@@ -67,7 +66,8 @@ fn steps_of(branch: &Scenario) -> impl Iterator<Item = (bool, &Step)> {
 pub(super) struct BranchMarks {
     /// Indices of the steps that the user took. They count through all branches.
     acts: Vec<usize>,
-    /// Indices of the branches that really end after [`LATEST`]. Other branches with this end have none.
+    /// Indices of the branches that really end at [`LATEST`]. Other branches with this end are
+    /// live: they have no end.
     days: Vec<usize>,
 }
 
@@ -125,7 +125,7 @@ pub(super) fn read(text: &str) -> Result<(Shared, BranchMarks), ShareError> {
                 let node = u8::try_from(number()?).ok().and_then(NodeId::new);
                 shared.selected = Some(node.ok_or(ShareError::Damaged)?);
             }
-            "student" => shared.student = one_line(value, MAX_NAME_CHARS),
+            "student" => shared.student = one_line(value, MAX_STUDENT_CHARS),
             "presents" | "title" | "panel" | "stop" => {
                 let read = { shared.presentation.get_or_insert_default() }.read(name, value);
                 read.ok_or(ShareError::Damaged)?;

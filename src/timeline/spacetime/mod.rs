@@ -1,11 +1,10 @@
-//! What happened in a stretch of a branch, for a space-time diagram: to whom, when, and what led to
-//! what.
+//! Collects the data of a space-time diagram for a stretch of time on one branch, by replaying it
+//! from a checkpoint. A host is a node, a client or the proxy between them. A [`Point`] is the
+//! effect of one event on one host, and a [`Line`] is a message from one host to another.
 //!
-//! It is found by going through the stretch once more from the nearest checkpoint before it, a bounded
-//! number of events at a time. A [`Point`] is what one event did to one host, a [`Line`] what went from
-//! one to another. What led to what is Lamport's: a host's points follow each other, and what is
-//! received follows what was sent. Both lead from an earlier point to a later one, so what lies outside
-//! of the stretch never leads from one point in it to another: a [`Cone`] needs nothing else.
+//! Causality is Lamport's happened-before relation: each point of a host follows the previous one,
+//! and receiving follows sending. Both lead forward in time, so no causal path between two points
+//! of the stretch leaves it. A [`Cone`] therefore needs no data from outside.
 
 mod cone;
 mod seen;
@@ -21,41 +20,39 @@ pub use cone::Cone;
 
 use seen::Seen;
 
-/// What matters most of what an event did to a host; what matters more comes later.
+/// The symbol of a point, in ascending importance. If several apply, the point gets the most
+/// important.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Sign {
-    /// A disk had something written, and nobody else heard of it.
+    /// A write to disk, which no other host notices.
     Silent,
-    /// Something came or went, or something was done with what came.
+    /// A host sent, received or processed something.
     Plain,
     /// A timer fired.
     Timer,
     /// A node learned that something is committed.
     Learned,
-    /// A client asked for something.
+    /// A client began an operation.
     Asked,
-    /// A client knows what came of it.
+    /// A client learned the outcome of its operation.
     Answer,
-    /// A vote was granted.
+    /// A node granted a vote.
     Vote,
     /// A leader committed.
     Commit,
-    /// A leader stepped down.
     StepDown,
-    /// A node began an election, or asked whether it could win one.
+    /// A node began an election or a pre-vote.
     Election,
-    /// A node became leader.
     Leader,
-    /// A node was changed from outside: its clock, its disk, whether it stands still.
+    /// A node was paused or resumed, or its clock or disk was changed.
     Changed,
-    /// A node restarted, or was added.
+    /// A node restarted or was added.
     Restart,
-    /// A node crashed.
     Crash,
 }
 
 impl Sign {
-    /// All of them, what matters more later.
+    /// In ascending importance.
     pub const ALL: [Self; 14] = [
         Self::Silent,
         Self::Plain,
@@ -74,126 +71,114 @@ impl Sign {
     ];
 }
 
-/// What one event did to one host.
+/// The effect of one event on one host.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Point {
     /// The number of the event.
     pub event: u64,
-    /// When.
     pub at: Time,
-    /// To whom.
     pub host: Host,
-    /// What matters most of it.
     pub sign: Sign,
-    /// In words: sentences without a full stop, one after another; none of what is silent.
+    /// Clauses joined by semicolons, without a full stop. Silent effects add none.
     pub text: Box<str>,
-    /// The one before it of the same host, when that is in the stretch.
     before: Option<u32>,
 }
 
-/// What a line carries.
+/// The content of a line.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Cargo {
     /// A message between nodes.
     Message {
-        /// Its kind.
         kind: MessageKind,
         /// The sender's term.
         term: Term,
-        /// Whether it is an AppendEntries without entries.
+        /// `true` for an AppendEntries without entries.
         is_heartbeat: bool,
     },
     /// A client's operation, or the answer to it.
     Operation {
-        /// The operation's number.
         number: u64,
-        /// Whether it is the answer.
+        /// `false` for the request.
         answer: bool,
     },
 }
 
-/// What has become of what went from one host to another.
+/// The fate of a line.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum End {
-    /// It is under way, as far as the stretch is known, or waits at a node that stands still.
+    /// Still in flight as far as the stretch has been replayed, or waiting at a paused node.
     UnderWay,
-    /// It was received, at this point.
+    /// The index of the receiving point.
     Received(usize),
-    /// It was lost then; how, when it is known.
+    /// The time of the loss, and its cause if known.
     Lost(Time, Option<LossCause>),
 }
 
-/// What went from one host to another.
+/// A message between nodes, or one hop of a client's operation.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Line {
-    /// Its number, among messages or among what goes between clients, proxy and nodes.
+    /// Messages and hops are numbered separately.
     pub id: u64,
-    /// What it carries.
     pub cargo: Cargo,
-    /// From whom.
     pub from: Host,
-    /// To whom.
     pub to: Host,
-    /// When it left.
     pub sent: Time,
-    /// When it arrives, or would.
+    /// The time of arrival. For a lost line, the time at which it would have arrived.
     pub due: Time,
-    /// The point at which it left, when that is in the stretch; of a copy that somebody made, that at which
-    /// the first one left.
+    /// The index of the sending point, if that is in the stretch. A copy that the user made has
+    /// that of the original.
     pub departure: Option<usize>,
-    /// What became of it.
     pub end: End,
-    /// That it leaves, in words.
+    /// Describes the sending.
     pub text: Box<str>,
 }
 
-/// What happened in a stretch of a branch.
+/// The points and lines of a stretch, which grows with each call of [`SpaceTime::work`].
 #[derive(Clone, Debug)]
 pub struct SpaceTime {
+    /// The replay, which starts at a checkpoint before the stretch.
     run: Run,
-    /// What happened before is not told.
     from: Time,
-    /// Everything up to then is; none: the stretch is not reached yet.
     until: Option<Time>,
     seen: Seen,
 }
 
 impl SpaceTime {
-    /// Nothing yet, of what happened on the branch from then on.
+    /// An empty stretch that begins at `from`.
     pub fn from(branch: &Branch, from: Time) -> Self {
-        // What is due at that very time may be before a checkpoint of it.
+        // A checkpoint at exactly `from` could already have passed some events of that time.
         let checkpoint = match from {
             Time::ZERO => branch.checkpoints.before(0),
             Time(from) => branch.checkpoints.before_time(Time(from - 1)),
         };
         Self {
-            run: branch.restored(checkpoint),
+            run: branch.restore(checkpoint),
             from,
             until: None,
             seen: Seen::default(),
         }
     }
 
-    /// The same with its texts in that language; without it they are English.
+    /// Sets the language of the texts. The default is English.
     pub fn in_language(mut self, lang: Lang) -> Self {
         self.seen.lang = lang;
         self
     }
 
-    /// So many things have been done on the branch in that stretch at the least, at a glance.
+    /// A lower bound for the number of ticks between two times, from the checkpoints alone.
     pub fn at_least(branch: &Branch, from: Time, until: Time) -> u64 {
         let first = branch.checkpoints.after_time(from);
         let last = branch.checkpoints.before_time(until);
         first.map_or(0, |first| last.ticks().saturating_sub(first.ticks()))
     }
 
-    /// Goes on to what has happened by then, as far as the branch has been run, and does so many things
-    /// at the most; says whether all of it is there. It must be the same branch each time.
-    pub fn work(&mut self, branch: &Branch, until: Time, most: usize) -> bool {
+    /// Extends the stretch by at most `max_ticks` towards `until`, or towards the end of the branch
+    /// if that is earlier. Returns `true` once it is there. Pass the same branch in every call.
+    pub fn work(&mut self, branch: &Branch, until: Time, max_ticks: usize) -> bool {
         let end = branch.end();
         let until = until.min(end.at);
         branch.lead(&mut self.run);
-        for _ in 0..most {
+        for _ in 0..max_ticks {
             let is_over = self.run.ticks() >= end.tick;
             let next = self.run.next_time();
             let next = next.filter(|&next| !is_over && next <= until);
@@ -214,36 +199,35 @@ impl SpaceTime {
         false
     }
 
-    /// Where it begins.
     pub const fn begin(&self) -> Time {
         self.from
     }
 
-    /// Everything that happened up to then is there; none: nothing is yet.
+    /// The stretch is complete up to this time. `None` until the replay reaches the stretch.
     pub const fn until(&self) -> Option<Time> {
         self.until
     }
 
-    /// What happened to whom, in the order in which it did.
+    /// In order of events.
     pub fn points(&self) -> &[Point] {
         &self.seen.points
     }
 
-    /// What went from one to another, in the order in which it left.
+    /// In order of sending.
     pub fn lines(&self) -> &[Line] {
         &self.seen.lines
     }
 }
 
 impl Point {
-    /// The one before it of the same host, when that is in the stretch.
+    /// The index of the same host's previous point, if that is in the stretch.
     pub fn before(&self) -> Option<usize> {
         self.before.map(|before| before as usize)
     }
 }
 
 impl Line {
-    /// When it was received or lost; none: it is under way.
+    /// The time at which the line was received or lost; `None` while it is under way.
     pub fn ended(&self, points: &[Point]) -> Option<Time> {
         match self.end {
             End::UnderWay => None,

@@ -15,7 +15,7 @@ const CORPUS: &str = concat!(
     "/tests/hostile_links/corpus.txt"
 );
 /// The longest time to open one link, in a build without optimisation.
-const LOOK_MAX: Duration = Duration::from_secs(10);
+const OPENING_TIME_MAX: Duration = Duration::from_secs(10);
 /// Number of events to run from each link.
 const EVENTS: usize = 1_000;
 
@@ -359,7 +359,7 @@ fn every_hostile_link_is_refused_or_opened_soon_and_what_is_opened_runs() {
             }
         }
         most = most.max(begun.elapsed());
-        assert!(begun.elapsed() < LOOK_MAX, "{link}");
+        assert!(begun.elapsed() < OPENING_TIME_MAX, "{link}");
     }
     println!("{opened} are opened; the longest took {most:?}");
     assert!(opened > 20);
@@ -372,5 +372,5 @@ fn a_bomb_is_as_large_as_a_link_may_make_it() {
     assert!(packed.len() < 300, "{}", packed.len());
     let begun = Instant::now();
     assert_eq!(pack::unpack(&packed, MAX_TEXT_BYTES), text);
-    assert!(begun.elapsed() < LOOK_MAX);
+    assert!(begun.elapsed() < OPENING_TIME_MAX);
 }

@@ -41,15 +41,14 @@ fn small() -> Shared {
     )])
 }
 
-/// The reason for which a link is refused.
-fn refused(fragment: &str) -> ShareError {
+fn refusal(fragment: &str) -> ShareError {
     match decode(fragment) {
         Err(error) => error,
         Ok(shared) => panic!("{fragment} is opened: {shared:?}"),
     }
 }
 
-/// A link whose view and branches nobody has checked.
+/// Builds a link without checking its view and branches.
 fn forged(view: &str, branches: &[&str]) -> String {
     let mut text = view.to_owned();
     for branch in branches {
@@ -98,7 +97,7 @@ fn a_link_says_how_far_each_branch_has_been_run() {
     shared.ends = vec![moment(7, 1_000_000), moment(u64::MAX, 86_400_000_000)];
     let opened = decode(&encode(&shared).expect("it is small")).expect("it is whole");
     assert_eq!(opened.ends, shared.ends);
-    // A live run can have come further than a link can say.
+    // A live run can last longer than a link can express.
     shared.ends[0].at = Time(u64::MAX);
     let opened = decode(&encode(&shared).expect("it is small")).expect("it is whole");
     assert_eq!(opened.ends[0], moment(7, LATEST.0));
@@ -106,10 +105,10 @@ fn a_link_says_how_far_each_branch_has_been_run() {
     let opened = decode(&of("end = 1 2\nend = 3 4\n")).expect("it is whole");
     assert_eq!(opened.ends, [moment(1, 2)], "there is one branch");
     for damaged in ["end = 1\n", "end = 1 2 3\n", "end =  1\n", "end = -1 2\n"] {
-        assert_eq!(refused(&of(damaged)), ShareError::Damaged, "{damaged}");
+        assert_eq!(refusal(&of(damaged)), ShareError::Damaged, "{damaged}");
     }
     let late = of("end = 0 86400000001\n");
-    assert_eq!(refused(&late), ShareError::TooMuch(Limit::Time));
+    assert_eq!(refusal(&late), ShareError::TooMuch(Limit::Time));
 }
 
 #[test]
@@ -139,7 +138,7 @@ fn a_presentation_has_texts_of_one_line_and_of_limited_length() {
         "presents = \n",
     ] {
         assert_eq!(
-            refused(&forged(damaged, &["title = \"t\""])),
+            refusal(&forged(damaged, &["title = \"t\""])),
             ShareError::Damaged,
             "{damaged}"
         );
@@ -157,7 +156,7 @@ fn a_file_that_ends_after_a_day_is_not_taken_for_a_live_run() {
 }
 
 #[test]
-fn what_somebody_did_is_told_from_what_a_file_says() {
+fn a_link_tells_acts_from_the_steps_of_a_file() {
     let lines = |branch: &Scenario| -> Vec<bool> {
         branch.steps.iter().map(|step| step.line == 0).collect()
     };
@@ -173,7 +172,7 @@ fn what_somebody_did_is_told_from_what_a_file_says() {
         .collect();
     assert_eq!(told, [[false, false, false], [false, true, false]]);
 
-    // In a run that began without a file, everything is.
+    // In a live run, every step is an act.
     let live = Scenario {
         until: Time(u64::MAX),
         ..scenario(text)
@@ -181,7 +180,7 @@ fn what_somebody_did_is_told_from_what_a_file_says() {
     let opened = decode(&encode(&sharing(vec![live])).expect("it is small"));
     assert_eq!(lines(&opened.expect("it is whole").branches[0]), [true; 3]);
     let forged = forged("act = 99999999999999999999\n", &[text]);
-    assert_eq!(refused(&forged), ShareError::Damaged);
+    assert_eq!(refusal(&forged), ShareError::Damaged);
 }
 
 #[test]
@@ -209,18 +208,18 @@ fn a_new_link_ends_with_a_letter_or_a_digit() {
 fn a_link_of_a_newer_version_is_told_from_a_damaged_one() {
     let fragment = encode(&small()).expect("it is small");
     let newer = fragment.replacen("1.", "2.", 1);
-    assert_eq!(refused(&newer), ShareError::Newer(2));
-    assert_eq!(refused("#12.whatever it says"), ShareError::Newer(12));
-    assert!(refused(&newer).to_string().contains("newer Flotilla"));
+    assert_eq!(refusal(&newer), ShareError::Newer(2));
+    assert_eq!(refusal("#12.whatever it says"), ShareError::Newer(12));
+    assert!(refusal(&newer).to_string().contains("newer Flotilla"));
     for damaged in [
         "", "#", "1", "1.", "0.AA", "01.AA", "-1.AA", "+2.AA", "x.AA", ".", "2", "#lesson",
     ] {
-        assert_eq!(refused(damaged), ShareError::Damaged, "{damaged}");
+        assert_eq!(refusal(damaged), ShareError::Damaged, "{damaged}");
     }
 }
 
 #[test]
-fn what_a_later_minor_version_says_of_the_view_is_passed_over() {
+fn unknown_keys_of_the_view_are_ignored() {
     let link = forged(
         "tick = 5\ncolour of the sky = blue\nspeed = 4611686018427387904\n",
         &["title = \"t\""],
@@ -248,32 +247,32 @@ fn a_view_that_makes_no_sense_is_refused() {
         "selected = 257\n".to_owned(),
     ] {
         assert_eq!(
-            refused(&forged(&view, &[fine])),
+            refusal(&forged(&view, &[fine])),
             ShareError::Damaged,
             "{view}"
         );
     }
-    assert_eq!(refused(&forged("", &[])), ShareError::Damaged);
+    assert_eq!(refusal(&forged("", &[])), ShareError::Damaged);
     let late = forged("at = 86400000001\n", &[fine]);
-    assert_eq!(refused(&late), ShareError::TooMuch(Limit::Time));
+    assert_eq!(refusal(&late), ShareError::TooMuch(Limit::Time));
 }
 
 #[test]
 fn a_branch_that_is_no_scenario_is_refused_with_what_is_wrong() {
-    let error = refused(&forged(
+    let error = refusal(&forged(
         "",
         &["title = \"t\"", "title = \"t\"\nnodes = 52\n"],
     ));
     assert!(matches!(&error, ShareError::NotAScenario(errors) if errors.len() == 1));
     assert!(error.to_string().contains("2:9: "), "{error}");
     assert!(matches!(
-        refused(&forged("", &[""])),
+        refusal(&forged("", &[""])),
         ShareError::NotAScenario(_)
     ));
 }
 
 #[test]
-fn what_a_link_may_not_hold_is_refused_when_it_is_made_and_when_it_is_opened() {
+fn encoding_and_decoding_enforce_every_limit() {
     let step = "\n[[step]]\nheal = true\n";
     let steps = |count: usize| format!("title = \"t\"\n{}", step.repeat(count));
     let load_step = |clients: u64, rate: u64| {
@@ -354,8 +353,8 @@ fn what_a_link_may_not_hold_is_refused_when_it_is_made_and_when_it_is_opened() {
             |texts: &[String]| forged("", &texts.iter().map(String::as_str).collect::<Vec<_>>());
         let (within, beyond) = (within, beyond);
         assert!(decode(&link(&within)).is_ok(), "{limit:?}");
-        assert_eq!(refused(&link(&beyond)), ShareError::TooMuch(limit));
-        let message = refused(&link(&beyond)).to_string();
+        assert_eq!(refusal(&link(&beyond)), ShareError::TooMuch(limit));
+        let message = refusal(&link(&beyond)).to_string();
         assert!(message.contains(&limit.to_string()), "{message}");
         if limit != Limit::Bytes {
             let branches = beyond.iter().map(|text| scenario(text)).collect();
@@ -367,8 +366,8 @@ fn what_a_link_may_not_hold_is_refused_when_it_is_made_and_when_it_is_opened() {
 #[test]
 fn a_link_has_no_more_characters_than_it_may() {
     let long = format!("1.{}", "A".repeat(MAX_LINK_CHARS - 2));
-    assert_eq!(refused(&long), ShareError::Damaged);
-    assert_eq!(refused(&format!("{long}A")), ShareError::TooLong);
+    assert_eq!(refusal(&long), ShareError::Damaged);
+    assert_eq!(refusal(&format!("{long}A")), ShareError::TooLong);
     let mut random = crate::sim::Stream::new(1, "noise", 0);
     let mut noise = |_| char::from(b' ' + 3 + random.below(80) as u8);
     let value: String = (0..4_000).map(&mut noise).filter(|c| *c != '\\').collect();

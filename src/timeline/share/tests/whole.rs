@@ -150,7 +150,7 @@ fn a_link_with_any_bit_turned_is_refused() {
         for bit in 0..8 {
             let mut bytes = fragment.clone().into_bytes();
             bytes[place] ^= 1 << bit;
-            refused(&String::from_utf8_lossy(&bytes));
+            refusal(&String::from_utf8_lossy(&bytes));
         }
     }
 }
@@ -159,14 +159,14 @@ fn a_link_with_any_bit_turned_is_refused() {
 fn a_link_that_is_cut_anywhere_is_refused() {
     let fragment = encode(&small()).expect("it is small");
     for end in 0..fragment.len() {
-        assert_eq!(refused(&fragment[..end]), ShareError::Damaged, "{end}");
+        assert_eq!(refusal(&fragment[..end]), ShareError::Damaged, "{end}");
         assert_eq!(
-            refused(&fragment[fragment.len() - end..]),
+            refusal(&fragment[fragment.len() - end..]),
             ShareError::Damaged,
             "{end}"
         );
     }
     for more in ["A", ".", ")", " ", "%20", "\n"] {
-        assert_eq!(refused(&format!("{fragment}{more}")), ShareError::Damaged);
+        assert_eq!(refusal(&format!("{fragment}{more}")), ShareError::Damaged);
     }
 }
