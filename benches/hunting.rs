@@ -1,5 +1,4 @@
-//! Hunting: schedules a second, on one thread and on two; by the processor's time that they took, and
-//! by the clock.
+//! Measures how many random schedules `flotilla hunt` tries per second, on one thread and on two.
 //!
 //! `cargo bench --bench hunting`
 
@@ -15,8 +14,7 @@ const SEEDS: u64 = 500;
 const REPETITIONS: usize = 7;
 const THREADS: [usize; 2] = [1, 2];
 
-/// How long the schedules of all seeds took on so many threads: of the processors' time, and by the
-/// clock.
+/// Returns the processor time and the wall-clock time for all seeds.
 fn hunt(threads: usize) -> (Duration, Duration) {
     let next = AtomicU64::new(1);
     let (clock, processor) = (Instant::now(), ProcessTime::now());

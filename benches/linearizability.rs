@@ -1,12 +1,12 @@
-//! Checking client histories: operations a second, by how many clients there are and how long the
-//! history is; and how many times as long `stateright`'s tester takes for the same histories.
+//! Measures the linearizability checker in operations per second, by number of clients and length
+//! of the history, and compares it with `stateright`'s tester.
 //!
-//! `cargo bench --bench linearizability`, or with some words of the lines that are wanted:
-//! `cargo bench --bench linearizability -- clients=5`
+//! `cargo bench --bench linearizability`; words select lines of the output: `cargo bench --bench
+//! linearizability -- clients=5`
 //!
-//! Our checker looks at every event and knows after each how the history stands; the tester keeps the
-//! events and looks for an order once, at the end. It is given ever longer histories for as long as it
-//! takes under a second for one and not a thousand times as long as ours.
+//! Our checker has a verdict after every event. The tester stores the events and searches for an
+//! order once, at the end. It gets longer and longer histories until one takes it a second, or a
+//! thousand times as long as ours.
 
 #[path = "../tests/testsuite/linearizability/keys.rs"]
 mod keys;
@@ -14,8 +14,8 @@ mod keys;
 mod paired;
 #[path = "shared/timing.rs"]
 mod timing;
-#[path = "shared/wanted.rs"]
-mod wanted;
+#[path = "shared/line_filter.rs"]
+mod line_filter;
 #[path = "shared/work.rs"]
 mod work;
 
@@ -33,28 +33,28 @@ use flotilla::sim::{OperationFailure, OperationRecord, Outcome};
 use keys::Keys;
 use paired::Paired;
 use timing::{median, processor_time};
-use wanted::Wanted;
+use line_filter::LineFilter;
 use work::Work;
 
 const REPETITIONS: usize = 7;
 const KEYS: u32 = 5;
-/// So few that most are written again and again: what was read tells less of when.
+/// With few values, most are written repeatedly, so a read does not reveal which write it saw.
 const VALUES: u32 = 20;
-/// How long the histories are.
+/// Operations per history.
 const LENGTHS: [usize; 3] = [1_000, 10_000, 100_000];
-/// How long those are that the tester is given. It goes one call deeper for each operation.
+/// Operations per history for the tester, which recurses once per operation.
 const TESTED_LENGTHS: [usize; 12] = [16, 20, 24, 28, 32, 64, 128, 256, 512, 1024, 2048, 4096];
-const TESTER_TAKES_AT_MOST: Duration = Duration::from_secs(1);
-/// How many times as long as ours: four operations more can make it take hundreds of times as long again.
-const TESTER_TAKES_AT_MOST_AS_LONG: u32 = 1_000;
+const TESTER_TIME_MAX: Duration = Duration::from_secs(1);
+/// A multiple of our time. Four more operations can slow the tester down by a factor of hundreds.
+const TESTER_RATIO_MAX: u32 = 1_000;
 
 enum Event {
     Called(OperationRecord),
     Answered(OperationRecord, Response),
 }
 
-/// Clients that call one operation after another on a store; each step, one of them calls, has its
-/// operation take effect, or hears of it.
+/// Generates a history in which each client calls one operation after another. In each step, one
+/// client's operation is called, takes effect, or returns.
 fn play(clients: usize, operations: usize) -> Vec<Event> {
     let mut random = Pcg32::seed_from_u64(1);
     let mut store = Keys::default();
@@ -165,9 +165,9 @@ impl Work for Theirs<'_> {
     }
 }
 
-/// How fast ours is, and how much more an operation of longer histories costs: of the shorter ones as many
-/// are checked as make up the longest.
-fn tell_growth(clients: usize) {
+/// Prints our speed, and how the cost of an operation grows with the history. Short histories are
+/// repeated, so that all lengths check the same number of operations.
+fn print_growth(clients: usize) {
     let histories = LENGTHS.map(|length| play(clients, length));
     let longest = LENGTHS[LENGTHS.len() - 1];
     let all_of = |(history, length): (&Vec<Event>, usize)| -> Duration {
@@ -198,12 +198,12 @@ fn tell_growth(clients: usize) {
     }
 }
 
-/// How many times as long the tester takes, for ever longer histories.
-fn tell_ratios(clients: usize) {
+/// Prints the tester's time as a multiple of ours, for longer and longer histories.
+fn print_ratios(clients: usize) {
     for length in TESTED_LENGTHS {
         let history = play(clients, length);
         let took = processor_time(Theirs::of(&history));
-        if took > TESTER_TAKES_AT_MOST {
+        if took > TESTER_TIME_MAX {
             println!(
                 "ratio clients={clients} operations={length} the tester takes {took:.0?} for one"
             );
@@ -218,20 +218,20 @@ fn tell_ratios(clients: usize) {
             rate(ours),
             rate(theirs),
         );
-        if theirs > TESTER_TAKES_AT_MOST_AS_LONG * ours {
+        if theirs > TESTER_RATIO_MAX * ours {
             return;
         }
     }
 }
 
 fn main() {
-    let wanted = Wanted::from_args();
+    let filter = LineFilter::from_args();
     for clients in [1, 5, 20] {
-        if wanted.has(&format!("linearizability clients={clients}")) {
-            tell_growth(clients);
+        if filter.matches(&format!("linearizability clients={clients}")) {
+            print_growth(clients);
         }
-        if wanted.has(&format!("ratio clients={clients}")) {
-            tell_ratios(clients);
+        if filter.matches(&format!("ratio clients={clients}")) {
+            print_ratios(clients);
         }
     }
 }

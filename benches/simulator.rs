@@ -1,18 +1,22 @@
-//! The simulator's speed: events a second of the processor's time, and how many times as fast as real
-//! time that is; by load, by how many nodes there are, and by who watches: nobody, the oracles, all that
-//! a run has with it (the oracles, what is remembered for whoever asks why, and what is counted), as in
-//! `flotilla run` and while hunting, or a timeline (which keeps the run's history, too), as in the page.
-//! Then whether an event costs more when more has been committed.
+//! Measures the simulator in events per second of processor time, and as a multiple of real time.
+//! The lines differ in load, number of nodes, and observers:
 //!
-//! `cargo bench --bench simulator`, or with some words of the lines that are wanted:
-//! `cargo bench --bench simulator -- load=idle nodes=5`, `cargo bench --bench simulator -- growth`
+//! - `nobody`: the bare world.
+//! - `oracles`: with the safety checks.
+//! - `all`: also with explanations and counters, as in `flotilla run` and `flotilla hunt`.
+//! - `timeline`: also with the history of the run, as in the page.
+//!
+//! The `growth` lines show whether an event costs more after many commits.
+//!
+//! `cargo bench --bench simulator`; words select lines of the output: `cargo bench --bench
+//! simulator -- load=idle nodes=5`, `cargo bench --bench simulator -- growth`
 
 #[path = "shared/clusters.rs"]
 mod clusters;
 #[path = "shared/timing.rs"]
 mod timing;
-#[path = "shared/wanted.rs"]
-mod wanted;
+#[path = "shared/line_filter.rs"]
+mod line_filter;
 #[path = "shared/work.rs"]
 mod work;
 
@@ -26,7 +30,7 @@ use flotilla::timeline::{Played, Timeline};
 
 use clusters::Load;
 use timing::{median, processor_time};
-use wanted::Wanted;
+use line_filter::LineFilter;
 use work::Work;
 
 const EVENTS: u64 = 50_000;
@@ -41,9 +45,8 @@ const fn name(load: Load) -> &'static str {
     }
 }
 
-/// What is simulated, with whoever watches.
+/// A world with its observers.
 trait Watched: Clone {
-    /// Simulates so many events.
     fn simulate(&mut self, events: u64);
     fn world(&self) -> &World;
 }
@@ -60,7 +63,7 @@ impl Watched for World {
     }
 }
 
-/// With the oracles.
+/// A world with the safety checks.
 impl Watched for (World, Monitor) {
     fn simulate(&mut self, events: u64) {
         let (world, oracles) = self;
@@ -112,14 +115,14 @@ fn time_of(start: &impl Watched) -> Duration {
     processor_time(Events(start.clone()))
 }
 
-/// Sorted, of so many repetitions after one that does not count.
+/// The sorted times of all repetitions, after one for warming up.
 fn times_of(start: &impl Watched) -> Vec<Duration> {
     let mut times: Vec<_> = (0..=REPETITIONS).map(|_| time_of(start)).skip(1).collect();
     times.sort();
     times
 }
 
-fn tell(line: &str, start: &impl Watched) {
+fn print_speed(line: &str, start: &impl Watched) {
     let times = times_of(start);
     let rate = |time: Duration| EVENTS as f64 / time.as_secs_f64();
     let mut end = Events(start.clone());
@@ -136,8 +139,8 @@ fn tell(line: &str, start: &impl Watched) {
     );
 }
 
-/// The cost of an event after so many committed entries, against that after the fewest.
-fn tell_growth(snapshot_after: u64) {
+/// Prints the cost of an event after more and more commits, relative to the first measurement.
+fn print_growth(snapshot_after: u64) {
     let mut run = clusters::under(Load::Writes, 5, snapshot_after);
     let committed = [10_000, 100_000, 1_000_000];
     let starts = committed.map(|entries| {
@@ -169,7 +172,7 @@ fn tell_growth(snapshot_after: u64) {
 }
 
 fn main() {
-    let wanted = Wanted::from_args();
+    let filter = LineFilter::from_args();
     for load in [Load::Idle, Load::Writes, Load::Chaos] {
         for nodes in [1, 3, 5, 9, 25, 51] {
             let line = |watched| {
@@ -178,23 +181,23 @@ fn main() {
             };
             let start = clusters::under(load, nodes, 0);
             let world = start.world().clone();
-            if wanted.has(&line("nobody")) {
-                tell(&line("nobody"), &world);
+            if filter.matches(&line("nobody")) {
+                print_speed(&line("nobody"), &world);
             }
-            if wanted.has(&line("oracles")) {
-                tell(&line("oracles"), &(world, start.monitor().clone()));
+            if filter.matches(&line("oracles")) {
+                print_speed(&line("oracles"), &(world, start.monitor().clone()));
             }
-            if wanted.has(&line("all")) {
-                tell(&line("all"), &start);
+            if filter.matches(&line("all")) {
+                print_speed(&line("all"), &start);
             }
-            if wanted.has(&line("timeline")) {
-                tell(&line("timeline"), &Timeline::new(start));
+            if filter.matches(&line("timeline")) {
+                print_speed(&line("timeline"), &Timeline::new(start));
             }
         }
     }
     for snapshot_after in [0, 1_000] {
-        if wanted.has(&format!("growth snapshot_after={snapshot_after}")) {
-            tell_growth(snapshot_after);
+        if filter.matches(&format!("growth snapshot_after={snapshot_after}")) {
+            print_growth(snapshot_after);
         }
     }
 }

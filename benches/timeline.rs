@@ -1,10 +1,10 @@
-//! Going through the time of a long run: how long it takes to get to any moment of it, and what its
-//! history costs. Five nodes, 50 writes a second, the oracles on.
+//! Measures how long a jump to any moment of a long run takes, and the time and memory that its
+//! history costs. The run has five nodes, 50 writes per second, and the safety checks.
 //!
-//! `cargo bench --bench timeline`: of 1,000,000 events; of more, and with logs that are compacted:
-//! `cargo bench --bench timeline -- 10000000 1000` (events, and `snapshot_after`).
+//! `cargo bench --bench timeline` runs 1,000,000 events. The arguments set that number and
+//! `snapshot_after`: `cargo bench --bench timeline -- 10000000 1000`.
 //!
-//! Bytes are those that the allocator was asked for and has not got back.
+//! Memory counts the bytes that are allocated and not yet freed.
 
 use std::time::{Duration, Instant};
 
@@ -13,18 +13,17 @@ use peak_alloc::PeakAlloc;
 use flotilla::raft::{Span, Time};
 use flotilla::scenario::{Advance, Run};
 use flotilla::sim::{Action, Config, LoadConfig, Probability};
-use flotilla::timeline::{Played, Progress, Timeline};
+use flotilla::timeline::{Played, JourneyProgress, Timeline};
 
 #[global_allocator]
 static ALLOCATED: PeakAlloc = PeakAlloc;
 
-/// Events in the run, unless somebody says otherwise.
+/// The default length of the run.
 const EVENTS: u64 = 1_000_000;
-/// After so many events, and each time twice as many, bytes are told.
-const FIRST_TOLD: u64 = 250_000;
-/// Moments gone to.
+/// Memory is printed after this many events, and after each doubling.
+const FIRST_REPORT: u64 = 250_000;
 const SEEKS: usize = 1_000;
-/// Events in one of the pieces that are run with a history and without in turn.
+/// Events per turn when runs with and without a history alternate.
 const PIECE: u64 = 20_000;
 const FOREVER: Time = Time(u64::MAX);
 
@@ -33,14 +32,13 @@ fn main() {
     let events = numbers.next().unwrap_or(EVENTS);
     let snapshot_after = numbers.next().unwrap_or(0);
     println!("five nodes, 50 writes a second, snapshot_after = {snapshot_after}");
-    tell_price(&cluster(snapshot_after), events);
+    print_price(&cluster(snapshot_after), events);
     let before = allocated();
-    let mut timeline = tell_growth(cluster(snapshot_after), events);
-    tell_seeks(&mut timeline);
-    tell_parts(timeline, before);
+    let mut timeline = print_growth(cluster(snapshot_after), events);
+    print_seeks(&mut timeline);
+    print_parts(timeline, before);
 }
 
-/// A run with 50 writes a second.
 fn cluster(snapshot_after: u64) -> Run {
     let mut config = Config::default();
     config.raft.snapshot_after = snapshot_after;
@@ -57,8 +55,8 @@ fn cluster(snapshot_after: u64) -> Run {
     run
 }
 
-/// What keeping a history costs: the same pieces of the run in turn, with one and without.
-fn tell_price(start: &Run, events: u64) {
+/// Prints the time that a history costs, by running the same events in turns with and without one.
+fn print_price(start: &Run, events: u64) {
     let (mut run, mut timeline) = (start.clone(), Timeline::new(start.clone()));
     let (mut alone, mut kept, mut ratios) = (Duration::ZERO, Duration::ZERO, Vec::new());
     for _ in 0..events.min(EVENTS) / PIECE {
@@ -83,26 +81,26 @@ fn tell_price(start: &Run, events: u64) {
     );
 }
 
-/// What the run and its history take, as it grows.
-fn tell_growth(start: Run, events: u64) -> Timeline {
+/// Prints the memory of the run and its history as they grow.
+fn print_growth(start: Run, events: u64) -> Timeline {
     let before = allocated();
     let mut timeline = Timeline::new(start);
-    let mut told = FIRST_TOLD.min(events);
+    let mut next_report = FIRST_REPORT.min(events);
     loop {
-        let left = told - timeline.run().world().events();
+        let left = next_report - timeline.run().world().events();
         let played = timeline.play(FOREVER, left as usize, &mut |_| {});
-        tell_bytes(&timeline, allocated() - before);
+        print_bytes(&timeline, allocated() - before);
         if played == Played::TooLarge {
             println!("larger than a run may be: compact its logs");
         }
-        if told == events || played == Played::TooLarge {
+        if next_report == events || played == Played::TooLarge {
             return timeline;
         }
-        told = (2 * told).min(events);
+        next_report = (2 * next_report).min(events);
     }
 }
 
-fn tell_bytes(timeline: &Timeline, all: usize) {
+fn print_bytes(timeline: &Timeline, all: usize) {
     let world = timeline.run().world();
     let per_event = |bytes: usize| bytes as f64 / world.events() as f64;
     println!(
@@ -117,8 +115,8 @@ fn tell_bytes(timeline: &Timeline, all: usize) {
     );
 }
 
-/// Goes to moments at random, and tells how long it takes.
-fn tell_seeks(timeline: &mut Timeline) {
+/// Prints the time of jumps to random moments.
+fn print_seeks(timeline: &mut Timeline) {
     let end = timeline.branch().end().at.0;
     let mut random = Random(1);
     let mut took: Vec<Duration> = (0..SEEKS)
@@ -126,7 +124,7 @@ fn tell_seeks(timeline: &mut Timeline) {
             let at = Time(random.next() % (end + 1));
             time(|| {
                 timeline.seek(at);
-                assert_eq!(timeline.work(usize::MAX, &mut |_| {}), Progress::Arrived);
+                assert_eq!(timeline.work(usize::MAX, &mut |_| {}), JourneyProgress::Arrived);
             })
         })
         .collect();
@@ -139,8 +137,8 @@ fn tell_seeks(timeline: &mut Timeline) {
     );
 }
 
-/// What of all that is the run at its end, and what is there only to go back.
-fn tell_parts(mut timeline: Timeline, before: usize) {
+/// Prints how the memory divides between the run at its end and its history.
+fn print_parts(mut timeline: Timeline, before: usize) {
     timeline.seek_end();
     timeline.work(usize::MAX, &mut |_| {});
     let (run, all) = (timeline.run().clone(), allocated());
@@ -164,7 +162,7 @@ fn time(work: impl FnOnce()) -> Duration {
     clock.elapsed()
 }
 
-/// Numbers at random, the same each time: Marsaglia's xorshift.
+/// Marsaglia's xorshift, which gives the same numbers in every run.
 struct Random(u64);
 
 impl Random {

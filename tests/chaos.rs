@@ -1,6 +1,6 @@
-//! Four hundred seeds of chaos: crashes, pauses, partitions, loss and duplication under a load, with
-//! slow disks. No safety property falls, the cluster agrees once it is healed, and every write that
-//! was acknowledged is there exactly once.
+//! Runs a cluster with slow disks under load and chaos (crashes, pauses, partitions, loss and
+//! duplication) for 400 seeds. Every safety property must hold, the healed cluster must agree, and
+//! every acknowledged write must take effect exactly once.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -46,7 +46,7 @@ fn check(scenario: &Arc<Scenario>, seed: u64) {
     }
 }
 
-/// Applies a node's log anew, and counts which writes took effect.
+/// Replays a node's log, and counts how often each write took effect.
 fn acknowledged_writes_are_there_once(run: &Run, server: &Server, seed: u64) {
     let mut store = Store::default();
     let mut effects: BTreeMap<(ClientId, u64), u32> = BTreeMap::new();

@@ -1,5 +1,5 @@
-//! The same file and seed are the same run, event for event: natively, in debug and release, and in
-//! the browser (`tests/in_browser` compares with the same digests).
+//! The same scenario and seed give the same events in debug and release builds. `tests/in_browser`
+//! checks the same digests in the browser.
 
 mod digests;
 

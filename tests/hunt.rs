@@ -1,5 +1,5 @@
-//! Hunting: nothing is found in the right core, and every wrong rule that is, is shrunk to a scenario
-//! of a few steps that reproduces it.
+//! Tests the hunt, the random search for violations. It must find nothing in the correct core, and
+//! must shrink each find for a wrong rule to a short scenario that reproduces it.
 
 use std::ops::RangeInclusive;
 use std::sync::Arc;
@@ -9,19 +9,20 @@ use flotilla::hunt::{Find, Hunt};
 use flotilla::raft::{Mutant, Policy};
 use flotilla::scenario::{Run, parse};
 
-/// How many schedules find nothing in the right core; many more are hunted by hand.
+/// Number of schedules for the correct core. Longer hunts are started by hand.
 const SEEDS: u64 = 500;
 
-/// How many steps a find may have once it is shrunk.
+/// Limits the steps of a shrunk find.
 const STEPS_MAX: usize = 15;
 
-/// In how many seeds a wrong rule is found: most of them in a tenth of these.
+/// Every wrong rule must be found within this many seeds. Most need a tenth of them.
 const SOON_SEEDS: u64 = 2_000;
 
-/// In how many seeds from any one on, so that the first find was not luck.
+/// The same limit when the hunt starts at another seed, which shows that the first find was not
+/// luck.
 const LATE_SEEDS: u64 = 10_000;
 
-/// What the smallest of these seeds finds.
+/// The find with the smallest seed.
 fn first(hunt: &Hunt, seeds: RangeInclusive<u64>) -> Option<Find> {
     let (next, best) = (AtomicU64::new(*seeds.start()), AtomicU64::new(*seeds.end()));
     let work = || {

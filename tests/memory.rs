@@ -1,18 +1,18 @@
-//! However long a run is, it and its history take no more of the memory.
+//! The memory of a run and its history stops growing, however long the run lasts.
 
 use peak_alloc::PeakAlloc;
 
 use flotilla::raft::{NodeSet, Span, Time};
 use flotilla::scenario::Run;
 use flotilla::sim::{Action, Config, LoadConfig, OPERATIONS_KEPT, Probability};
-use flotilla::timeline::{Granularity, Played, Progress, Timeline};
+use flotilla::timeline::{Granularity, Played, JourneyProgress, Timeline};
 
 #[global_allocator]
 static ALLOCATED: PeakAlloc = PeakAlloc;
 
 const FOREVER: Time = Time(u64::MAX);
 
-/// A node whose log is compacted, under so much load that operations are most of what happens.
+/// One node with a compacted log, under a load so heavy that most events belong to operations.
 fn busy() -> Run {
     let mut config = Config {
         nodes: NodeSet::first(1),
@@ -32,7 +32,7 @@ fn busy() -> Run {
     run
 }
 
-/// Plays until so many operations have been asked, and gives the bytes in use.
+/// Plays until clients have begun this many operations, and returns the bytes in use.
 fn bytes_after(timeline: &mut Timeline, operations: usize) -> usize {
     while timeline.run().world().operations().len() < operations {
         let played = timeline.play(FOREVER, 1_000, &mut |_| {});
@@ -50,7 +50,8 @@ fn a_run_that_goes_on_takes_no_more() {
         weight: 200_000,
     };
     let mut timeline = Timeline::new(busy()).keeping(coarse);
-    // What is remembered is between once and twice as much: looked at is when it is as much again.
+    // The world keeps between one and two times `OPERATIONS_KEPT` records. Measure twice at the
+    // same point of that cycle.
     let long = bytes_after(&mut timeline, 4 * OPERATIONS_KEPT) - before;
     let longer = bytes_after(&mut timeline, 6 * OPERATIONS_KEPT) - before;
     let operations = timeline.run().world().operations();
@@ -84,7 +85,7 @@ fn long_ago_operations_are_remembered_as_the_latest_moment_does() {
         .collect();
     for event in [100, 5_000] {
         timeline.seek_event(event);
-        assert_eq!(timeline.work(usize::MAX, &mut |_| {}), Progress::Arrived);
+        assert_eq!(timeline.work(usize::MAX, &mut |_| {}), JourneyProgress::Arrived);
         let operations = timeline.run().world().operations();
         assert_eq!(operations.begin(), 0);
         let over = operations.iter().filter(|record| record.ended.is_some());

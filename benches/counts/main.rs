@@ -1,8 +1,9 @@
-//! Allocations of the core and the simulator, for fixed amounts of work: they are the same in every run, on
-//! a busy machine too.
+//! Counts the allocations of the core and the simulator for fixed amounts of work. Unlike times,
+//! these counts are the same in every run, even on a busy machine.
 //!
-//! `cargo bench --bench counts -- CASE …` runs the named cases, or all of them. To count instructions as well,
-//! run the program under `valgrind --tool=callgrind --toggle-collect='*counted_work*'`.
+//! `cargo bench --bench counts -- CASE …` runs the named cases, or all of them. To count
+//! instructions as well, run the program under `valgrind --tool=callgrind
+//! --toggle-collect='*counted_work*'`.
 
 #[path = "../shared/clusters.rs"]
 mod clusters;
@@ -30,9 +31,9 @@ static ALLOCATOR: &StatsAlloc<System> = &INSTRUMENTED_SYSTEM;
 
 const EVENTS: u64 = 20_000;
 
-/// Work, and how much of it there is.
+/// The work, and its number of units.
 type Prepared = (Box<dyn Work>, u64);
-/// A name, what is counted, and what prepares it.
+/// The name of a case, its unit of work, and the function that prepares it.
 type Counted = (&'static str, &'static str, fn() -> Prepared);
 
 const ALL: [Counted; 10] = [
@@ -65,7 +66,7 @@ const ALL: [Counted; 10] = [
 ];
 
 fn main() {
-    // Cargo itself says `--bench`.
+    // Cargo adds `--bench`.
     let wanted: Vec<String> = std::env::args()
         .skip(1)
         .filter(|word| word != "--bench")
@@ -85,13 +86,13 @@ fn main() {
     }
 }
 
-/// Instructions are counted from here until it returns.
+/// Callgrind counts the instructions inside this function.
 #[inline(never)]
 fn counted_work(work: &mut dyn Work) {
     work.run();
 }
 
-/// The core alone, of that line of `cargo bench --bench versus_raft_rs`.
+/// The core alone, in the case that `cargo bench --bench versus_raft_rs` prints as `line`.
 fn core(line: &str) -> Prepared {
     let case = Case::all()
         .into_iter()
@@ -100,7 +101,7 @@ fn core(line: &str) -> Prepared {
     (Box::new(Cluster::<Flotilla>::new(case)), case.commands())
 }
 
-/// Events of the simulator, with all that a run has with it, after so many writes.
+/// Events of a whole run with all its checks, starting after `after` successful operations.
 fn simulator(load: Load, nodes: usize, after: u64) -> Prepared {
     let mut run = clusters::under(load, nodes, 0);
     while run.world().tally().ok < after {

@@ -1,23 +1,22 @@
-//! Simulated clusters with something going on in them.
+//! Simulated clusters under different loads, for the benchmarks.
 
 use flotilla::raft::{NodeSet, Span, Time};
 use flotilla::scenario::Run;
 use flotilla::sim::{Action, Config, LoadConfig, Probability};
 
-/// Simulated time before anything is asked of a cluster, for the first election.
+/// Leaves time for the first election before the load begins.
 const WARM_UP: Time = Time(2_000_000);
 
-/// What goes on in a cluster.
 #[derive(Clone, Copy)]
 pub enum Load {
     Idle,
-    /// 50 a second.
+    /// 50 writes per second.
     Writes,
-    /// Crashes, partitions, pauses, loss, under the same load.
+    /// The same writes, with crashes, partitions, pauses and loss.
     Chaos,
 }
 
-/// A cluster of so many nodes with the defaults of the scenario format, under that load from now on.
+/// A warmed-up cluster with default settings, whose load is just beginning.
 pub fn under(load: Load, nodes: usize, snapshot_after: u64) -> Run {
     let mut config = Config {
         nodes: NodeSet::first(nodes),

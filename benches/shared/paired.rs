@@ -1,22 +1,22 @@
-//! Honest comparisons on a machine that others use too: what is compared runs by turns in one process,
-//! and is told as the ratio of each pair.
+//! Compares two pieces of work on a shared machine. They run in turns in one process, so that other
+//! programs disturb both alike, and the result is the ratio within each pair.
 
 use std::time::Duration;
 
 use crate::timing::{median, processor_time};
 use crate::work::Work;
 
-/// What the repetitions of a comparison gave, each sorted.
+/// The measurements of a comparison. Each list is sorted on its own.
 pub struct Paired {
-    /// How many times as long the other took, pair by pair.
+    /// Their time divided by ours, for each pair.
     ratios: Vec<f64>,
     ours: Vec<Duration>,
     theirs: Vec<Duration>,
 }
 
 impl Paired {
-    /// Times both so many times, after once untimed; who begins changes from pair to pair. Each makes
-    /// ready what it needs and returns the work that is timed.
+    /// Times both after one untimed pair, and alternates which runs first. `ours` and `theirs`
+    /// prepare the work and return it; the preparation is not timed.
     pub fn measure<A, B>(repetitions: usize, ours: impl Fn() -> A, theirs: impl Fn() -> B) -> Self
     where
         A: Work,
@@ -45,13 +45,13 @@ impl Paired {
         paired
     }
 
-    /// The median of the ratios, and between which they lie: `2.31 (1.90..2.64)`.
+    /// The median ratio and the range of all ratios: `2.31 (1.90..2.64)`.
     pub fn ratio(&self) -> String {
         let (least, most) = (self.ratios[0], self.ratios[self.ratios.len() - 1]);
         format!("{:.2} ({least:.2}..{most:.2})", median(&self.ratios))
     }
 
-    /// The medians of both.
+    /// Ours, then theirs.
     pub fn medians(&self) -> (Duration, Duration) {
         (median(&self.ours), median(&self.theirs))
     }

@@ -1,4 +1,5 @@
-//! Time as it is told on a machine that others use too: what the thread got of the processor.
+//! Measures the processor time of a thread, which other programs on the machine disturb less than
+//! wall-clock time.
 
 use std::time::Duration;
 
@@ -6,14 +7,12 @@ use cpu_time::ThreadTime;
 
 use crate::work::Work;
 
-/// What the thread got of the processor for it.
 pub fn processor_time(mut work: impl Work) -> Duration {
     let start = ThreadTime::now();
     work.run();
     start.elapsed()
 }
 
-/// The middle one, of those sorted.
 pub fn median<T: Copy>(sorted: &[T]) -> T {
     sorted[sorted.len() / 2]
 }

@@ -1,12 +1,10 @@
-//! What is measured.
+//! Separates the measured work of a benchmark from its preparation.
 
-/// Work that has been prepared. What it leaves behind is dropped unmeasured.
+/// Prepared work. Dropping it afterwards is not measured.
 pub trait Work {
-    /// Does it.
     fn run(&mut self);
 }
 
-/// One after another.
 impl<W: Work> Work for Vec<W> {
     fn run(&mut self) {
         self.iter_mut().for_each(W::run);

@@ -1,39 +1,40 @@
-//! What drives either core: nodes, a network between them, and a client.
+//! Drives either Raft core in the same way: a cluster of nodes, an in-memory network, and one
+//! client.
 
 use std::collections::VecDeque;
 use std::fmt;
 
 use crate::work::Work;
 
-/// The number of the node that leads.
+/// The index of the leader.
 const LEADER: usize = 0;
 
-/// How both cores are set up. No time passes while they are measured: the election and the last
-/// heartbeat are asked for, so that it makes no difference how long they are waited for.
+/// The settings of both cores. There are no timeouts: no time passes during a measurement, and the
+/// driver triggers the election and the last heartbeat itself.
 #[derive(Clone, Copy)]
 pub struct Setup {
     pub nodes: usize,
     pub habits: Habits,
 }
 
-/// Where the two cores differ by themselves, and can be set to do alike.
+/// Settings that remove a difference between the defaults of the two cores.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Habits {
-    /// Each as it is by itself.
+    /// Each core keeps its defaults.
     Own,
-    /// The crate tells followers of a commit with what they are sent next, as our core does.
+    /// The crate announces a commit with the next message to a follower, as our core does.
     CommitsCarried,
-    /// Proposals that wait together are replicated together: the crate adds them to a message that has
-    /// not been sent yet (`batch_append`); for our core, its host makes them one proposal.
+    /// Waiting proposals are replicated together. The crate appends them to an unsent message
+    /// (`batch_append`); for our core, the host merges them into one proposal.
     AppendsBatched,
 }
 
 impl Setup {
-    /// AppendEntries under way to one follower.
+    /// Limits the unanswered AppendEntries to one follower.
     pub const MAX_INFLIGHT: usize = 256;
-    /// Entries in one AppendEntries: more than a batch has.
+    /// Limits the entries in one AppendEntries. It exceeds every batch.
     pub const MAX_ENTRIES: usize = 1024;
-    /// Both as they are run in earnest.
+    /// Both options are on, as in production.
     pub const PRE_VOTE: bool = true;
     pub const CHECK_QUORUM: bool = true;
 }
@@ -42,7 +43,7 @@ impl Setup {
 pub trait Peer {
     type Message;
 
-    /// A node that has just started, of so many.
+    /// Starts the node with this index.
     fn start(place: usize, setup: Setup) -> Self;
 
     fn campaign(&mut self);
@@ -53,27 +54,26 @@ pub trait Peer {
 
     fn propose(&mut self, command: &[u8]);
 
-    /// The same in one proposal.
+    /// Proposes all commands as one proposal.
     fn propose_together<'a>(&mut self, commands: impl Iterator<Item = &'a [u8]>);
 
-    /// Does all that the node wants done by now: its writes, its messages, what it applies.
+    /// Carries out the node's pending writes, messages and applications.
     fn carry_out(&mut self, outside: &mut Outside<Self::Message>);
 }
 
-/// What is around a node.
+/// Collects the output of a node.
 pub struct Outside<M> {
-    /// What it has sent, and where to.
+    /// Messages, each with the index of its recipient.
     pub sent: Vec<(usize, M)>,
     pub applied: Applied,
 }
 
-/// What a state machine remembers of the commands that it has applied: enough to see that two have
-/// applied the same.
+/// A summary of the applied commands: enough to check that two nodes have applied the same.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct Applied {
     commands: u64,
     bytes: u64,
-    /// Of their numbers, in order.
+    /// Hashes the numbers of the commands, in order.
     hash: u64,
 }
 
@@ -90,25 +90,25 @@ impl Applied {
     }
 }
 
-/// How commands are proposed.
+/// The number of commands that the client proposes at a time.
 #[derive(Clone, Copy)]
 pub enum Batch {
-    /// So many at a time, each for itself.
+    /// Each command is its own proposal.
     OneByOne(u64),
-    /// So many at a time, in one proposal.
+    /// All commands are one proposal.
     Together(u64),
 }
 
-/// What a node takes in before it is asked what it wants done.
+/// The input that a node gets before the driver collects its output.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Drive {
     /// One message, or one proposal.
     Event,
-    /// All that waits for it.
+    /// All waiting input.
     Drain,
 }
 
-/// What is measured.
+/// One line of the benchmark.
 #[derive(Clone, Copy)]
 pub struct Case {
     setup: Setup,
@@ -134,12 +134,13 @@ impl Case {
                 }
             }
         }
-        all.retain(Self::is_of_its_own);
+        all.retain(Self::is_distinct);
         all
     }
 
-    /// Whether its habits make a difference.
-    const fn is_of_its_own(&self) -> bool {
+    /// `false` if the habits change nothing for this batch and drive, so that the case repeats
+    /// another.
+    const fn is_distinct(&self) -> bool {
         match (self.setup.habits, self.batch, self.drive) {
             (Habits::Own | Habits::CommitsCarried, ..) => true,
             (Habits::AppendsBatched, Batch::OneByOne(size), Drive::Drain) => size > 1,
@@ -147,7 +148,7 @@ impl Case {
         }
     }
 
-    /// How many commands are proposed in all: a whole number of batches.
+    /// The total number of commands: a whole number of batches.
     pub fn commands(&self) -> u64 {
         match self.batch {
             Batch::OneByOne(1) => 10_000,
@@ -181,15 +182,15 @@ pub struct Cluster<P: Peer> {
     peers: Vec<(P, Outside<P::Message>)>,
     /// By recipient.
     inboxes: Vec<VecDeque<P::Message>>,
-    /// Whose turn it is to take from its inbox.
+    /// The nodes that receive next, in order.
     turns: VecDeque<usize>,
-    /// How many were sent.
+    /// Number of messages sent.
     pub messages: u64,
     proposed: u64,
 }
 
 impl<P: Peer> Cluster<P> {
-    /// A cluster whose first node leads and whose others know it.
+    /// A cluster whose first node leads, and whose other nodes know that.
     pub fn new(case: Case) -> Self {
         let outside = || Outside {
             sent: Vec::new(),
@@ -212,12 +213,12 @@ impl<P: Peer> Cluster<P> {
         cluster
     }
 
-    /// What every node has applied.
+    /// The leader's summary.
     pub fn applied(&self) -> Applied {
         self.peers[LEADER].1.applied
     }
 
-    /// All messages are delivered, and a heartbeat tells who does not know of the last commit.
+    /// Delivers all messages, then a heartbeat that announces the last commit.
     fn settle(&mut self) {
         while self.deliver() {}
         self.peers[LEADER].0.heartbeat();
@@ -225,7 +226,7 @@ impl<P: Peer> Cluster<P> {
         while self.deliver() {}
     }
 
-    /// Whoever's turn it is takes in what is for it; says whether there was anything.
+    /// Lets the next node receive. Returns `false` if no node has a message.
     fn deliver(&mut self) -> bool {
         let Some(place) = self.turns.pop_front() else {
             return false;
@@ -253,7 +254,7 @@ impl<P: Peer> Cluster<P> {
         }
     }
 
-    /// The client proposes a batch.
+    /// Proposes one batch.
     fn propose(&mut self) {
         match self.case.batch {
             Batch::OneByOne(size) => {

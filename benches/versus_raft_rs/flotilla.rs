@@ -16,7 +16,7 @@ pub struct Flotilla {
     out: Output<Command>,
     requests: u64,
     habits: Habits,
-    /// Proposals that wait to be taken in together.
+    /// Proposals that will be merged into one.
     waiting: Vec<(RequestId, Command)>,
 }
 
@@ -30,7 +30,7 @@ impl Flotilla {
         RequestId(self.requests)
     }
 
-    /// Does what the node wants done so far; returns the last write that it waits for.
+    /// Carries out the node's effects. Returns the last write, which the node waits for.
     fn do_effects(&mut self, outside: &mut Outside<Message<Command>>) -> Option<WriteSeq> {
         self.out.rules.clear();
         let mut written = None;
@@ -44,7 +44,7 @@ impl Flotilla {
                         outside.applied.apply(command);
                     }
                 }
-                // Nothing is read, compacted or refused, and no timer runs.
+                // The benchmark has no reads, snapshots, refusals or timers.
                 _ => {}
             }
         }
@@ -114,7 +114,7 @@ impl Peer for Flotilla {
             let proposals = std::mem::take(&mut self.waiting);
             self.takes(Input::ProposeAll { proposals });
         }
-        // The disk takes no time: what is written is durable, and the node goes on.
+        // The disk takes no time: every write is durable at once.
         while let Some(seq) = self.do_effects(outside) {
             self.takes(Input::Durable(seq));
         }

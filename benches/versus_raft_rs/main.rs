@@ -1,18 +1,18 @@
-//! The core against the `raft` crate: how many times as long that takes for the same commands, driven
-//! in the same way. A line a case: the median of the paired ratios, between which they lie, and how
-//! many messages a command takes and how many commands are applied a second, of ours and of theirs.
+//! Compares our Raft core with the `raft` crate, for the same commands driven in the same way. Each
+//! case prints the crate's time as a multiple of ours (median and range), and for both cores the
+//! messages per command and the commands per second.
 //!
-//! `cargo bench --bench versus_raft_rs`, or with some words of the lines that are wanted:
-//! `cargo bench --bench versus_raft_rs -- nodes=3 drive=event`
+//! `cargo bench --bench versus_raft_rs`; words select lines of the output: `cargo bench --bench
+//! versus_raft_rs -- nodes=3 drive=event`
 //!
-//! One thread; messages are passed in memory as they are, without encoding; disks take no time. Each
-//! core has the log that it comes with: ours its own, the crate its `MemStorage`. The client is a
-//! closed loop: it proposes the next batch when the leader has applied the last one. Both have the
-//! same settings: [`driver::Setup`].
+//! One thread passes the messages in memory, without encoding, and disks take no time. Each core
+//! uses its own log; that of the crate is `MemStorage`. The client is a closed loop: it proposes
+//! the next batch when the leader has applied the last one. Both cores get the same
+//! [`driver::Setup`].
 //!
-//! The crate tells followers of a commit at once, by messages of their own; our core with the next
-//! entries, or the next heartbeat, and so sends half as many. Lines that say `commits=carried` are of
-//! the crate doing as ours does; what `appends=batched` means, [`driver::Habits`] tells.
+//! The crate announces a commit at once, in separate messages. Our core waits for the next entries
+//! or heartbeat, and so sends half as many messages. In lines with `commits=carried`, the crate
+//! does the same. [`driver::Habits`] also explains `appends=batched`.
 
 mod driver;
 mod flotilla;
@@ -21,8 +21,8 @@ mod paired;
 mod raft_crate;
 #[path = "../shared/timing.rs"]
 mod timing;
-#[path = "../shared/wanted.rs"]
-mod wanted;
+#[path = "../shared/line_filter.rs"]
+mod line_filter;
 #[path = "../shared/work.rs"]
 mod work;
 
@@ -30,18 +30,18 @@ use driver::{Case, Cluster};
 use flotilla::Flotilla;
 use paired::Paired;
 use raft_crate::RaftCrate;
-use wanted::Wanted;
+use line_filter::LineFilter;
 use work::Work;
 
 const REPETITIONS: usize = 9;
 
 fn main() {
-    let wanted = Wanted::from_args();
+    let filter = LineFilter::from_args();
     println!(
         "how many times as long the raft crate 0.7 takes; {REPETITIONS} pairs: median (least..most)"
     );
     for case in Case::all() {
-        if wanted.has(&case.to_string()) {
+        if filter.matches(&case.to_string()) {
             measure(case);
         }
     }

@@ -1,4 +1,4 @@
-//! A node with the `raft` crate's core, driven as that one's documentation says.
+//! A node with the core of the `raft` crate, driven as its documentation describes.
 
 use raft::eraftpb::{Entry, Message, MessageType};
 use raft::storage::MemStorage;
@@ -6,7 +6,7 @@ use raft::{Config, RawNode};
 
 use crate::driver::{Habits, Outside, Peer, Setup};
 
-/// More than a batch has: the crate limits an AppendEntries by its bytes.
+/// The crate limits an AppendEntries in bytes. This exceeds every batch.
 const MAX_BYTES: u64 = 1 << 20;
 
 pub struct RaftCrate {
@@ -22,7 +22,7 @@ fn send(messages: Vec<Message>, outside: &mut Outside<Message>) {
 }
 
 fn apply(entries: &[Entry], outside: &mut Outside<Message>) {
-    // The entry with which a leader begins its term is empty.
+    // A leader begins its term with an empty entry.
     for entry in entries.iter().filter(|entry| !entry.data.is_empty()) {
         outside.applied.apply(&entry.data);
     }

@@ -1,12 +1,12 @@
-//! What the targets share.
+//! Checks that a scenario which a fuzz target has accepted runs deterministically.
 
 use flotilla::scenario::{Advance, Run, Scenario};
 
-/// Runs the scenario for so many things, twice the same.
-pub fn run(scenario: &Scenario, things: usize) {
+/// Runs the first `ticks` of the scenario twice, and compares the results.
+pub fn run(scenario: &Scenario, ticks: usize) {
     let digest = || {
         let mut run = Run::new(scenario.clone().into(), scenario.seed);
-        for _ in 0..things {
+        for _ in 0..ticks {
             if run.advance(scenario.until) == Advance::Idle {
                 break;
             }

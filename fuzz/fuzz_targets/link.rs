@@ -1,9 +1,10 @@
-//! Any link is refused or opened; what is opened comes back from another link of it, and runs.
+//! Fuzzes share links: each is refused or opens. An opened link must survive encoding and decoding,
+//! and must run.
 //!
-//! A right checksum, and after it a text packed so that it can be read, is not found by trying. So an
-//! input goes one of three ways: one that begins as a link does is one; one that begins with a byte that
-//! no text has is what stands behind a right checksum; any other is the text in a link, on which most
-//! time is well spent.
+//! A fuzzer cannot guess a checksum or validly compressed text, so the first bytes of an input
+//! choose how it is used. An input that begins like a link is a link. One that begins with a byte
+//! that no text contains gets a correct checksum. Any other is the unpacked text of a link, which
+//! deserves most of the time.
 
 #![no_main]
 
@@ -13,12 +14,12 @@ use flotilla::scenario::Scenario;
 use flotilla::timeline::share::{self, ShareError, Shared};
 use libfuzzer_sys::fuzz_target;
 
-/// How many things a run from a link does here: the target of scenarios plays on.
-const THINGS: usize = 60;
+/// Short, because the `scenario` target tests longer runs.
+const TICKS: usize = 60;
 
 fuzz_target!(|data: &[u8]| {
     if let Some((0xFF, body)) = data.split_first() {
-        // The bytes begin with a length, of which only a short one is tried often.
+        // The body begins with the length of the text. Keep it short, so that unpacking is quick.
         let mut body = body.to_vec();
         for (byte, most) in body.iter_mut().zip([0xFF, 0x07, 0]) {
             *byte &= most;
@@ -26,7 +27,7 @@ fuzz_target!(|data: &[u8]| {
         look(share::decode(&sealed(&body)));
     } else if let Ok(text) = std::str::from_utf8(data) {
         look(match text.starts_with("1.") {
-            // A file of one line ends it.
+            // A corpus file ends with a newline.
             true => share::decode(text.trim_end_matches('\n')),
             false => share::read(text),
         });
@@ -37,24 +38,24 @@ fn look(shared: Result<Shared, ShareError>) {
     match shared {
         Err(error) => assert!(!error.to_string().is_empty()),
         Ok(shared) => {
-            // What came in a text may be more than a link takes.
+            // The text may be too long for a link once it is written again.
             if let Ok(link) = share::encode(&shared) {
                 let again = share::decode(&link).expect("what was made is opened");
                 assert_eq!(without_lines(again), without_lines(shared.clone()));
             }
-            common::run(&shared.branches[shared.shown], THINGS);
+            common::run(&shared.branches[shared.shown], TICKS);
         }
     }
 }
 
-/// The same but for the lines, which are where a text has them.
+/// Drops line numbers, which depend on the layout of the text.
 fn without_lines(mut shared: Shared) -> Shared {
     let branches = shared.branches.into_iter();
     shared.branches = branches.map(Scenario::without_lines).collect();
     shared
 }
 
-/// The link with these bytes behind the checksum.
+/// Builds a link with the correct checksum for `body`.
 fn sealed(body: &[u8]) -> String {
     let sum = !body.iter().fold(!0_u32, |sum, &byte| {
         (0..8).fold(sum ^ u32::from(byte), |sum, _| {

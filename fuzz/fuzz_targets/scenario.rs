@@ -1,5 +1,5 @@
-//! Any text is refused with what is wrong at its place, or is a scenario, which is read again from what is
-//! written of it, and runs.
+//! Fuzzes the scenario parser. It must refuse a text with errors that have a position, or return a
+//! scenario that survives writing and parsing, and runs.
 
 #![no_main]
 
@@ -8,8 +8,7 @@ mod common;
 use flotilla::scenario::{parse, write};
 use libfuzzer_sys::fuzz_target;
 
-/// How many things a run does here.
-const THINGS: usize = 300;
+const TICKS: usize = 300;
 
 fuzz_target!(|text: &str| {
     match parse(text) {
@@ -17,7 +16,7 @@ fuzz_target!(|text: &str| {
         Ok(scenario) => {
             let again = parse(&write(&scenario)).expect("what is written is read");
             assert_eq!(again.without_lines(), scenario.clone().without_lines());
-            common::run(&scenario, THINGS);
+            common::run(&scenario, TICKS);
         }
     }
 });

@@ -1,5 +1,5 @@
-//! Any text is refused with what is wrong at its line, or is a trace, which plays to its end, twice the
-//! same.
+//! Fuzzes the reader of traces. It must refuse a text with errors that name a line, or return a
+//! trace that plays to its end with the same result twice.
 
 #![no_main]
 

@@ -1,13 +1,13 @@
-//! The digests of fifty runs of a chaotic scenario, and those on record.
+//! Computes the digests (hashes) of fifty chaotic runs, for comparison with the recorded ones.
 
 use std::sync::Arc;
 
 use flotilla::scenario::{Run, parse};
 
-/// One line a seed: the seed, the events, the digest.
+/// One line per seed: the seed, the number of events, the digest.
 pub const ON_RECORD: &str = include_str!("chaos.txt");
 
-/// The same for this build.
+/// The lines of [`ON_RECORD`] as this build computes them.
 pub fn of_fifty_runs() -> String {
     let scenario = parse(include_str!("../scenarios/chaos.toml")).expect("it is a scenario");
     let scenario = Arc::new(scenario);

@@ -1,5 +1,5 @@
-//! Runs in the browser are those of the machine that the core is tested on. Part of the library's own tests
-//! for the browser: so nothing is built twice for it.
+//! Checks that runs in the browser have the same digests as native runs. This file is part of the
+//! library's browser tests, so that nothing has to be built twice.
 
 #[path = "../digests/mod.rs"]
 mod digests;

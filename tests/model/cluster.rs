@@ -1,7 +1,8 @@
-//! The model: three servers, the messages that can still arrive, and all that can happen next.
+//! The model for the model checker: three servers, the messages that can still arrive, and every
+//! action that can happen next.
 //!
-//! A crash and the restart after it are one action: a server that is down does nothing, and a server
-//! that is up may do nothing as well, while what would have reached it is lost or late.
+//! A crash and its restart are one action. Downtime needs no state, because a server that is up may
+//! also do nothing while its messages are lost or late.
 
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -15,29 +16,28 @@ use stateright::{Model, Property};
 use crate::properties;
 use crate::server::{Command, Disk, NODES, Server, fingerprint};
 
-/// What becomes of messages. In any case they overtake each other at will.
+/// The faults of the network. Both kinds reorder messages freely.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Network {
-    /// The worst there is: a message once sent can arrive at any time, any number of times, or never.
-    /// What is lost, late or doubled needs no action of its own: a state is what the servers are and
-    /// what has been said.
+    /// The worst case: a sent message can arrive at any time, any number of times, or never. Loss,
+    /// delay and duplication then need no actions: a state is just the servers and the set of sent
+    /// messages.
     Anything,
-    /// A message arrives once or is lost, and at most so many are under way.
+    /// A message arrives once or is lost. The number limits the messages in flight.
     Once(usize),
 }
 
-/// How far the model goes.
+/// Limits that keep the number of states finite.
 #[derive(Clone, Copy, Debug)]
 pub struct Bounds {
-    /// Nobody campaigns beyond this term.
+    /// No node campaigns beyond this term.
     pub terms: u64,
-    /// So many commands are proposed.
     pub proposals: Command,
-    /// So many times a heartbeat is due.
+    /// Number of heartbeat timeouts.
     pub heartbeats: u8,
-    /// So many crashes, of whichever nodes.
+    /// Number of crashes of all nodes together.
     pub restarts: u8,
-    /// So many AppendEntries with entries are under way to one follower, at most.
+    /// Limits the unanswered AppendEntries with entries to one follower.
     pub window: usize,
     pub network: Network,
     pub disk: Disk,
@@ -46,13 +46,11 @@ pub struct Bounds {
     pub policy: Policy,
 }
 
-/// A cluster within these bounds.
 #[derive(Clone, Copy, Debug)]
 pub struct Cluster {
     pub bounds: Bounds,
 }
 
-/// Something that happens.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Action {
     Deliver(Arc<Message<Command>>),
@@ -60,7 +58,7 @@ pub enum Action {
     ElectionTimeout(NodeId),
     HeartbeatTimeout(NodeId),
     Propose(NodeId, Command),
-    /// The disk has done a write.
+    /// The server's oldest pending write becomes durable.
     Sync(NodeId),
     CrashAndRestart(NodeId),
 }
@@ -71,13 +69,13 @@ struct Sent {
     message: Arc<Message<Command>>,
 }
 
-/// An entry known to be committed, and the term of the first node that knew.
+/// A committed entry, and the term of the first node that knew of the commit.
 pub type Committed = (Entry<Command>, Term);
 
-/// What has happened, as far as the properties need to know.
+/// The facts about the past that the properties need.
 #[derive(Clone, PartialEq, Eq, Hash, Default, Debug)]
 pub struct History {
-    /// Who has led, by term.
+    /// The leaders of each term, indexed by term.
     pub leaders: Vec<NodeSet>,
     pub committed: Vec<Committed>,
 }
@@ -85,7 +83,7 @@ pub struct History {
 #[derive(Clone)]
 pub struct State {
     pub servers: [Arc<Server>; NODES],
-    /// What can still arrive: by fingerprint, each once.
+    /// The messages that can still arrive, sorted by fingerprint and without duplicates.
     sent: Arc<Vec<Sent>>,
     pub history: Arc<History>,
     proposed: Command,
@@ -108,8 +106,8 @@ impl State {
         }
     }
 
-    /// Whether nothing has happened yet: the nodes are still alike.
-    fn is_the_first(&self) -> bool {
+    /// `true` before the first action, while all nodes are alike.
+    fn is_initial(&self) -> bool {
         let fresh = |server: &Arc<Server>| {
             server.restarts() == 0 && server.node().current_term() == Term::ZERO
         };
@@ -158,14 +156,14 @@ impl Cluster {
             max_inflight: self.bounds.window,
             pre_vote: self.bounds.pre_vote,
             check_quorum: self.bounds.check_quorum,
-            // Nobody sticks to a leader: with time standing still they would for ever.
+            // Time stands still, so any other value would make nodes stick to their leader forever.
             election_timeout_min: Span::ZERO,
             policy: self.bounds.policy,
             ..Settings::default()
         }
     }
 
-    /// What follows when something happens to a server; nothing, when it changes nothing.
+    /// The state after `happens` on one server; `None` if nothing changes.
     fn after(
         &self,
         last: &State,
@@ -188,7 +186,7 @@ impl Cluster {
         (changed || said_anything_new).then_some(state)
     }
 
-    /// Says whether that is new.
+    /// Returns `true` if the message is new.
     fn send(&self, state: &mut State, message: Message<Command>) -> bool {
         if self.is_useless(state, &message) {
             return false;
@@ -207,7 +205,7 @@ impl Cluster {
         true
     }
 
-    /// Forgets the messages to and from a server that has changed which are of no use any more.
+    /// Drops the messages to and from `id` that its change has made useless.
     fn forget(&self, state: &mut State, id: NodeId) {
         let useless = |sent: &Sent| {
             let message = &*sent.message;
@@ -219,13 +217,13 @@ impl Cluster {
         }
     }
 
-    /// Whether a message can never have an effect again, whatever happens: it may then be forgotten,
-    /// so that states that differ in nothing else are one.
+    /// `true` if the message can never have an effect again. Dropping it merges states that differ
+    /// in nothing else.
     fn is_useless(&self, state: &State, message: &Message<Command>) -> bool {
         let receiver = &state.servers[message.to.index()];
         let sender = &state.servers[message.from.index()];
         let last_term = Term(self.bounds.terms);
-        // What a wrong rule makes of it, who knows.
+        // With a wrong rule, any message may have an effect.
         self.bounds.policy.is_correct()
             && (receiver.has_no_use_for(message)
                 || self.bounds.disk == Disk::Immediate
@@ -234,7 +232,7 @@ impl Cluster {
     }
 }
 
-/// Writes down who leads and what is committed.
+/// Adds the server's leadership and commits to the history.
 fn remember(state: &mut State, id: NodeId) {
     let node = state.servers[id.index()].node();
     let term = node.current_term();
@@ -278,13 +276,13 @@ impl Model for Cluster {
         let restarts: u8 = state.servers.iter().map(|server| server.restarts()).sum();
         for server in &state.servers {
             let (node, id) = (server.node(), server.node().id());
-            // A leader's election timer runs when it looks at its quorum.
+            // A leader uses its election timer only to check its quorum.
             let times_out = match node.is_leader() {
                 true => self.bounds.check_quorum,
                 false => node.current_term().0 < self.bounds.terms,
             };
-            // The nodes are alike: whoever campaigns first may be called S1.
-            if times_out && (id.number() == 1 || !state.is_the_first()) {
+            // The nodes are symmetric, so only S1 needs to campaign first.
+            if times_out && (id.number() == 1 || !state.is_initial()) {
                 actions.push(Action::ElectionTimeout(id));
             }
             if node.is_leader() {
@@ -298,7 +296,7 @@ impl Model for Cluster {
             if server.waits_for_its_disk() {
                 actions.push(Action::Sync(id));
             }
-            if restarts < self.bounds.restarts && !state.is_the_first() {
+            if restarts < self.bounds.restarts && !state.is_initial() {
                 actions.push(Action::CrashAndRestart(id));
             }
         }
@@ -308,7 +306,7 @@ impl Model for Cluster {
         let disk = self.bounds.disk;
         match action {
             Action::Deliver(message) => {
-                // What would have no effect now stays: it may have one later.
+                // A message without an effect stays in the network, because it may have one later.
                 let mut next = self.after(last, message.to, |server| {
                     server.takes(Input::Message((*message).clone()), disk)
                 })?;

@@ -1,7 +1,7 @@
-//! Every state that three nodes can reach within some bounds, looked at by a model checker: the nodes
-//! are the core itself, and whatever can happen happens, in every order.
+//! A model checker visits every state that three nodes can reach within some bounds. The nodes run
+//! the real core, and every possible action happens in every order.
 //!
-//! `cargo test --release --test model`; each check says how many states it has seen.
+//! `cargo test --release --test model`; each check prints its number of states.
 
 mod cluster;
 mod properties;
@@ -16,7 +16,7 @@ use stateright::{Checker, HasDiscoveries, Model};
 use crate::cluster::{Bounds, Cluster, Network};
 use crate::server::Disk;
 
-/// Somebody may campaign, once; nothing else happens.
+/// Only one term, without proposals, heartbeats or crashes.
 const ONE_ELECTION: Bounds = Bounds {
     terms: 1,
     proposals: 0,
@@ -30,7 +30,7 @@ const ONE_ELECTION: Bounds = Bounds {
     policy: Policy::CORRECT,
 };
 
-/// Looks at every state, and says how many there were.
+/// Checks the properties in every state, and prints the number of states.
 fn check(bounds: Bounds) {
     let start = Instant::now();
     let checker = Cluster { bounds }.checker().threads(2).spawn_bfs().join();
@@ -42,9 +42,9 @@ fn check(bounds: Bounds) {
     checker.assert_properties();
 }
 
-/// Says it also when what tests print is captured.
+/// Prints even when the test harness captures output.
 fn report(line: &str) {
-    // If it cannot be written, nobody is there to read it.
+    // A closed stderr has no reader, so the error does not matter.
     let _ = std::io::stderr().write_all(line.as_bytes());
 }
 
@@ -101,7 +101,7 @@ fn elections_in_two_terms_with_a_command_and_a_crash() {
     });
 }
 
-/// The checker can fail: with a wrong rule it finds the property that falls.
+/// Shows that the checker can fail.
 #[test]
 fn wrong_rules_are_found() {
     let two_terms = Bounds {

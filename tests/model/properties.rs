@@ -1,4 +1,5 @@
-//! What must hold in every state, and what must be possible at all.
+//! The properties that the model checker verifies: some must hold in every state, others in at
+//! least one.
 
 use flotilla::raft::{LogIndex, Node, Payload, Term};
 use stateright::Property;
@@ -6,8 +7,8 @@ use stateright::Property;
 use crate::cluster::{Cluster, State};
 use crate::server::Command;
 
-/// The properties of the paper's Figure 3 that can be told from a state, and, so that nothing holds
-/// for want of anything happening, what the bounds must leave room for.
+/// The safety properties of the paper's Figure 3 that one state can show. The other properties
+/// demand progress within the bounds, so that safety does not hold just because nothing happens.
 pub fn of(cluster: &Cluster) -> Vec<Property<Cluster>> {
     let bounds = cluster.bounds;
     let mut properties = vec![
@@ -29,7 +30,7 @@ pub fn of(cluster: &Cluster) -> Vec<Property<Cluster>> {
         ));
     }
     if bounds.proposals >= 2 {
-        let committed = |_: &Cluster, state: &State| commands(state) == 2;
+        let committed = |_: &Cluster, state: &State| committed_commands(state) == 2;
         properties.push(Property::sometimes("two commands are committed", committed));
     }
     if bounds.restarts >= 1 {
@@ -42,7 +43,7 @@ pub fn of(cluster: &Cluster) -> Vec<Property<Cluster>> {
     properties
 }
 
-/// At most one leader ever in a term.
+/// Each term has at most one leader.
 fn election_safety(state: &State) -> bool {
     state
         .history
@@ -83,7 +84,8 @@ fn leader_completeness(state: &State) -> bool {
     })
 }
 
-/// No two nodes ever apply different entries at an index: each has applied what was committed first.
+/// No two nodes apply different entries at an index: each applies the entry that was committed
+/// first.
 fn state_machine_safety(state: &State) -> bool {
     state.nodes().all(|node| {
         let applied = (1..=node.last_applied().0).zip(&state.history.committed);
@@ -99,8 +101,7 @@ fn leads_in(state: &State, term: Term) -> bool {
         .any(|node| node.is_leader() && node.current_term() == term)
 }
 
-/// How many commands are committed.
-fn commands(state: &State) -> usize {
+fn committed_commands(state: &State) -> usize {
     let entries = state.history.committed.iter();
     entries
         .filter(|(entry, _)| matches!(entry.payload, Payload::Command(_)))

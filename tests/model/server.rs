@@ -1,4 +1,4 @@
-//! One server of the model: the core, and what its disk holds.
+//! One server of the model: the Raft core and its disk.
 
 use std::collections::VecDeque;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -13,24 +13,22 @@ pub type Command = u8;
 
 pub const NODES: usize = 3;
 
-/// When a write is durable.
+/// The time that a write needs to become durable.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Disk {
-    /// At once.
     Immediate,
-    /// Some time later, in order; a crash before that loses it.
+    /// Writes become durable later, in order. A crash loses the pending ones.
     Slow,
 }
 
-/// A server, whole and as a number that stands for it.
+/// A node with its disk, and a fingerprint that stands for both when states are compared.
 #[derive(Clone, Debug)]
 pub struct Server {
     node: Node<Command>,
-    /// What its disk holds for certain, and the writes under way with what it will hold then. Of use
-    /// when the disk is slow: else it is what the node has.
+    /// The durable state, and below it the pending writes, each with the state that it will leave.
+    /// Only a slow disk needs them.
     durable: Persistent<Command>,
     unsynced: VecDeque<(WriteSeq, Persistent<Command>)>,
-    /// How often it has crashed and come back.
     restarts: u8,
     fingerprint: u64,
 }
@@ -77,7 +75,7 @@ impl Server {
         !self.unsynced.is_empty()
     }
 
-    /// Something happens; returns what it sends.
+    /// Gives the node an input, and returns the messages that it sends.
     pub fn takes(&mut self, input: Input<Command>, disk: Disk) -> Vec<Message<Command>> {
         let mut sent = Vec::new();
         self.step(input, &mut sent);
@@ -88,7 +86,7 @@ impl Server {
         sent
     }
 
-    /// The first of the writes under way is durable.
+    /// Makes the oldest pending write durable, and returns the messages that the node then sends.
     pub fn syncs(&mut self) -> Vec<Message<Command>> {
         let mut sent = Vec::new();
         self.sync(&mut sent);
@@ -96,7 +94,7 @@ impl Server {
         sent
     }
 
-    /// It crashes, and comes back with what its disk held.
+    /// Crashes, and restarts from the durable state.
     pub fn restarts_with(&mut self, settings: Settings) {
         let durable = std::mem::take(&mut self.durable);
         *self = Self::start(self.node.id(), settings, durable, self.restarts + 1);
@@ -112,8 +110,8 @@ impl Server {
 
     fn step(&mut self, input: Input<Command>, sent: &mut Vec<Message<Command>>) {
         let mut out = Output::default();
-        // Time stands still: what it decides in the core, whether a leader was heard lately, is left
-        // open by the settings.
+        // Time stands still. The core needs it only to decide whether it has heard a leader
+        // recently, and the settings switch that off.
         self.node.step(Time::ZERO, input, &mut out);
         for effect in out.effects {
             match effect {
@@ -129,8 +127,8 @@ impl Server {
                     };
                     self.unsynced.push_back((write.seq, holds));
                 }
-                // What is applied is seen from `last_applied`; timers fire whenever they may; no
-                // client waits for an answer, and nobody reads.
+                // The properties read `last_applied`, timers may fire at any time, and there are no
+                // waiting clients or reads.
                 _ => {}
             }
         }
@@ -141,7 +139,7 @@ impl Server {
         self.fingerprint = fingerprint(&(&self.node, &self.durable, unsynced, self.restarts));
     }
 
-    /// Its term as far as its disk holds it, which never falls.
+    /// The term on the disk, which never decreases.
     fn durable_term(&self) -> Term {
         match self.unsynced.front() {
             None => self.node.current_term(),
@@ -149,11 +147,11 @@ impl Server {
         }
     }
 
-    /// Whether an answer to it can never have an effect again.
+    /// `true` if this answer can never have an effect on the server again.
     ///
-    /// Those of a term before the node's are passed over. Those of the node's own term matter to the
-    /// candidate or the leader of that term alone, and nobody becomes that who is a follower of the
-    /// term already: who campaigns does so in a later one.
+    /// A node ignores answers of earlier terms. Answers of its own term matter only to a candidate
+    /// or leader of that term. A follower cannot become either, because campaigning begins a later
+    /// term.
     pub fn has_no_use_for(&self, answer: &Message<Command>) -> bool {
         let term = self.durable_term();
         let of_this_term = self.unsynced.is_empty() && answer.term == term;
@@ -177,9 +175,9 @@ impl Server {
         }
     }
 
-    /// Whether it will refuse a request whenever it comes, and do nothing else: in the last term, one
-    /// of an earlier term, and one for its vote when it has voted. (To whom it has granted it, it has
-    /// said so already.)
+    /// `true` if the server will only refuse this request, whenever it arrives. That holds in the
+    /// last term: for a request of an earlier term, and for a request for a vote that it has
+    /// already cast. (It has already answered the candidate that got the vote.)
     pub fn can_only_refuse(&self, request: &Message<Command>, last_term: Term) -> bool {
         self.durable_term() == last_term
             && self.unsynced.is_empty()
@@ -192,9 +190,9 @@ impl Server {
             }
     }
 
-    /// Whether the refusal of such a request has no effect on it, who sent it, whenever it comes: it is
-    /// in the last term, too, and, if it would take it for one of its present AppendEntries, it does
-    /// not lead and never will again.
+    /// `true` if a refusal of its `request` can never affect this server. The server must be in the
+    /// last term. It could take a refused AppendEntries for a current one, so in that case it must
+    /// also be unable to lead again.
     pub fn learns_nothing_from_refusals(
         &self,
         request: &Message<Command>,

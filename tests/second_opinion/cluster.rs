@@ -1,42 +1,43 @@
-//! A cluster of servers with either core, a network that does what the script says, and what must
-//! hold at every step.
+//! Runs a script on a cluster with either core, and checks Raft's guarantees after every step. The
+//! network delivers only what the script says.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::core::{Command, ELECTION_TICKS, Elections, Entry, Envelope, Options, Server};
 use crate::script::Act;
 
-/// More ticks than any cluster needs to recover: some ten elections.
+/// More ticks than any cluster needs to recover: about ten elections.
 const SETTLING_TICKS: u64 = 20 * ELECTION_TICKS;
-/// Enough for a leader to find out that it has lost its quorum, and for its followers to be sure.
+/// Enough for a leader to notice that it has lost its quorum, and for its followers to give up on
+/// it.
 const RESTING_TICKS: u64 = 3 * ELECTION_TICKS;
-/// More messages than any script can cause in one go.
+/// More messages than one step of any script can cause.
 const DELIVERIES: usize = 20_000;
 
-/// What a run of a script has come to.
+/// The result of a script.
 #[derive(Debug)]
 pub struct Outcome {
-    /// What is committed everywhere at the end.
+    /// The log that all nodes have committed at the end.
     pub committed: Vec<Entry>,
-    /// The commands that were applied, as committed, where they had been proposed.
+    /// The commands that were applied on the node that accepted them.
     pub acknowledged: BTreeSet<Command>,
-    /// Who led, by term.
+    /// The leader of each term.
     pub leaders: BTreeMap<u64, u8>,
-    /// What was to be seen each time when the cluster rested.
-    pub pictures: Vec<Picture>,
+    /// One for each time that the cluster came to rest.
+    pub resting_states: Vec<RestingState>,
 }
 
-/// What both cores must show alike. How far a node has applied is not in it: one of them keeps its
-/// commit index on the disk.
+/// The state that must be equal in both cores. It omits how far each node has applied, because only
+/// one core stores its commit index on the disk.
 #[derive(PartialEq, Eq, Debug)]
-pub struct Picture {
+pub struct RestingState {
     pub leaders: Vec<u8>,
     /// The commands that any node has ever applied.
     pub committed: Vec<Command>,
 }
 
 impl Outcome {
-    /// The commands that were committed, in order.
+    /// The committed commands, in order.
     pub fn commands(&self) -> Vec<Command> {
         commands(&self.committed)
     }
@@ -50,20 +51,20 @@ enum Slot<S: Server> {
 pub struct Cluster<S: Server> {
     options: Options,
     slots: Vec<Slot<S>>,
-    /// In the order in which they were sent.
+    /// In order of sending.
     in_flight: Vec<Envelope<S::Message>>,
     /// Pairs of nodes, the smaller number first.
     cut: BTreeSet<(u8, u8)>,
     proposed: Command,
 
-    /// What each node waits for: commands that it took since it started.
+    /// For each node, the commands that it has accepted since its start and not yet applied.
     waiting: Vec<BTreeSet<Command>>,
-    /// How far each node has applied since it started.
+    /// For each node, the last index that it has applied since its start.
     applied: Vec<u64>,
     leaders: BTreeMap<u64, u8>,
     committed: Vec<Entry>,
     acknowledged: BTreeSet<Command>,
-    pictures: Vec<Picture>,
+    resting_states: Vec<RestingState>,
 }
 
 impl<S: Server> Cluster<S> {
@@ -81,11 +82,11 @@ impl<S: Server> Cluster<S> {
             leaders: BTreeMap::new(),
             committed: Vec::new(),
             acknowledged: BTreeSet::new(),
-            pictures: Vec::new(),
+            resting_states: Vec::new(),
         }
     }
 
-    /// Does everything that the script says, heals everything, and waits until all nodes agree.
+    /// Runs the script, heals everything, and waits until all nodes agree.
     pub fn run(options: Options, script: &[Act]) -> Outcome {
         let mut cluster = Self::new(options);
         for act in script {
@@ -96,7 +97,7 @@ impl<S: Server> Cluster<S> {
             committed: cluster.committed,
             acknowledged: cluster.acknowledged,
             leaders: cluster.leaders,
-            pictures: cluster.pictures,
+            resting_states: cluster.resting_states,
         }
     }
 
@@ -149,16 +150,16 @@ impl<S: Server> Cluster<S> {
         }
     }
 
-    /// Something happens to a node, if it is up.
+    /// Calls `happens` on the node if it is up.
     fn at(&mut self, id: u8, happens: impl FnOnce(&mut S)) {
         if let Slot::Up(server) = &mut self.slots[place(id)] {
             happens(server);
-            self.look_at(id);
+            self.collect_output(id);
         }
     }
 
     fn propose(&mut self, at: u8) {
-        // A number is used up also where the command is refused: it is then the same in both cores.
+        // A refused command uses up a number too, so that both cores number alike.
         self.proposed += 1;
         let command = self.proposed;
         let mut took = false;
@@ -204,7 +205,7 @@ impl<S: Server> Cluster<S> {
             self.deliver_all();
         }
         let leads = |id: &u8| self.up(*id).is_some_and(S::is_leader);
-        self.pictures.push(Picture {
+        self.resting_states.push(RestingState {
             leaders: self.ids().filter(leads).collect(),
             committed: commands(&self.committed),
         });
@@ -224,12 +225,12 @@ impl<S: Server> Cluster<S> {
         let slot = &mut self.slots[place(id)];
         if let Slot::Down(disk) = slot {
             *slot = Slot::Up(S::start(id, self.options, disk.take()));
-            self.look_at(id);
+            self.collect_output(id);
         }
     }
 
-    /// Everything healed and every node up, one leader is found that all agree with, and it can
-    /// commit a command: no later than after some elections.
+    /// Heals the network and restarts all nodes. Within a few elections, they must agree on one
+    /// leader, and it must commit a new command.
     fn settle(&mut self) {
         self.act(&Act::Heal);
         self.ids().for_each(|id| self.restart(id));
@@ -241,7 +242,7 @@ impl<S: Server> Cluster<S> {
                 if self.proposed > script_ends && self.acknowledged.contains(&self.proposed) {
                     return;
                 }
-                // Also once more, if the one who took the last one was deposed over it.
+                // This repeats if the leader that accepted the last command was deposed.
                 self.propose(leader);
             }
         }
@@ -253,7 +254,7 @@ impl<S: Server> Cluster<S> {
         panic!("{}: no agreement: {states:?}", S::NAME);
     }
 
-    /// Who alone leads, when all logs are equal and applied to their end.
+    /// The only leader, once all logs are equal and fully applied.
     fn leader_of_all(&self) -> Option<u8> {
         let servers: Vec<(u8, &S)> =
             (self.ids().filter_map(|id| Some((id, self.up(id)?)))).collect();
@@ -266,8 +267,8 @@ impl<S: Server> Cluster<S> {
         (agree && leaders.next().is_none()).then_some(leader)
     }
 
-    /// What a node has said and done goes its way, and must be right.
-    fn look_at(&mut self, id: u8) {
+    /// Collects the node's messages and applied entries, and checks them.
+    fn collect_output(&mut self, id: u8) {
         let Slot::Up(server) = &mut self.slots[place(id)] else {
             return;
         };
@@ -303,9 +304,9 @@ impl<S: Server> Cluster<S> {
         }
     }
 
-    /// The first node to know it applies an entry: it follows on all that is committed. Terms never
-    /// fall along a log; and whoever leads a term proposed after all that it found in its log, so
-    /// that commands are committed in the order in which they were proposed.
+    /// Appends an entry when the first node applies it. Terms never decrease along a log. A leader
+    /// proposes only after the entries that it found in its log, so commands commit in the order of
+    /// their proposal.
     fn commit(&mut self, entry: Entry) {
         let terms = self.committed.last().map(|last| last.0);
         assert!(terms <= Some(entry.0), "{}: a term falls", S::NAME);

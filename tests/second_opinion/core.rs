@@ -1,18 +1,17 @@
-//! What both cores are asked to do, in the words of neither.
+//! The interface through which the scripts drive both Raft cores.
 
 /// A command: its number in the order of proposal, from 1.
 pub type Command = u64;
 
-/// An entry of a log: its term and what it carries; `None` is the no-op of a new leader.
+/// The term and the command of a log entry; `None` is the no-op of a new leader.
 pub type Entry = (u64, Option<Command>);
 
-/// Ticks after which a node that heard no leader may take it for gone, and a leader looks whether
-/// it still has its quorum.
+/// After this many ticks, a node may presume a silent leader dead, and a leader checks its quorum.
 pub const ELECTION_TICKS: u64 = 10;
 /// Ticks between heartbeats.
 pub const HEARTBEAT_TICKS: u64 = 2;
 
-/// What is switched on, on all nodes of a cluster.
+/// The settings of all nodes in a cluster.
 #[derive(Clone, Copy, Debug)]
 pub struct Options {
     pub voters: u8,
@@ -20,7 +19,7 @@ pub struct Options {
     pub check_quorum: bool,
 }
 
-/// A message under way, with the numbers of its sender and its receiver.
+/// A message in flight, with the numbers of its sender and its receiver.
 #[derive(Clone)]
 pub struct Envelope<M> {
     pub from: u8,
@@ -28,37 +27,37 @@ pub struct Envelope<M> {
     pub message: M,
 }
 
-/// Whether election timers run.
+/// Decides when election timers fire.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Elections {
-    /// Only the script lets them fire.
+    /// Only when the script says so.
     Forced,
-    /// They fire after [`patience`].
+    /// After [`patience`] ticks.
     Fair,
 }
 
-/// A server that runs one of the two cores, its writes durable at once. Numbers count from 1.
+/// A server with one of the two cores. Its writes are durable at once. Node numbers count from 1.
 pub trait Server: Sized {
-    /// How it is called in a failure.
+    /// Names the core in failure messages.
     const NAME: &'static str;
     type Message: Clone;
-    /// What survives a crash.
+    /// The state that survives a crash.
     type Disk;
 
     fn start(id: u8, options: Options, disk: Option<Self::Disk>) -> Self;
     fn crash(self) -> Self::Disk;
 
     fn receive(&mut self, message: Self::Message);
-    /// Whether it took the command; only a leader does.
+    /// Returns `true` if the node accepted the command, as only a leader does.
     fn propose(&mut self, command: Command) -> bool;
-    /// Its election timer fires: a leader looks whether it has its quorum, anyone else campaigns.
+    /// A leader checks its quorum; any other node campaigns.
     fn election_timeout(&mut self);
-    /// A tick of its clock passes.
     fn tick(&mut self, elections: Elections);
 
-    /// What it has sent since it was last asked.
+    /// The messages sent since the last call.
     fn take_sent(&mut self) -> Vec<Envelope<Self::Message>>;
-    /// What it has applied since it was last asked: in order, from index 1 in each of its lives.
+    /// The entries applied since the last call, with their indices. They begin at index 1 after
+    /// each start.
     fn take_applied(&mut self) -> Vec<(u64, Entry)>;
 
     fn term(&self) -> u64;
@@ -66,8 +65,8 @@ pub trait Server: Sized {
     fn log(&self) -> Vec<Entry>;
 }
 
-/// How many ticks a node waits for a leader in a term: different ones from node to node, and from
-/// term to term in a different order, so that none always comes first.
+/// The ticks that a node waits for a leader. They differ between nodes, and their order changes
+/// with the term, so that no node always comes first.
 pub fn patience(id: u8, term: u64) -> u64 {
     ELECTION_TICKS + (u64::from(id) + term) * 7 % 5 * 2
 }

@@ -11,7 +11,7 @@ use crate::core::{
 
 const TICK: Span = Span::from_millis(10);
 
-/// A timer that counts ticks, when it runs.
+/// The ticks since the timer was armed, or `None` if it is off.
 type Timer = Option<u64>;
 
 pub struct Flotilla {
@@ -33,7 +33,7 @@ impl Flotilla {
         }
     }
 
-    /// Does what the node wants done; returns the write that it waits for.
+    /// Returns the write that the node waits for.
     fn carry_out(&mut self, effects: Vec<Effect<Command>>) -> Option<WriteSeq> {
         let mut written = None;
         for effect in effects {
@@ -46,7 +46,7 @@ impl Flotilla {
                 Effect::DisarmElectionTimer => self.election = None,
                 Effect::ArmHeartbeatTimer => self.heartbeat = Some(0),
                 Effect::DisarmHeartbeatTimer => self.heartbeat = None,
-                // The scripts neither read nor compact logs nor change the members.
+                // The scripts have no reads, snapshots or changes of members.
                 _ => {}
             }
         }

@@ -1,10 +1,9 @@
-//! A second opinion on the core: the same random scripts of proposals, crashes, cuts, losses and
-//! timeouts are driven through it and through the `raft` crate's, and what both must agree on is
-//! compared.
+//! Runs the same random scripts of proposals, crashes, cuts, losses and timeouts through our Raft
+//! core and through that of the `raft` crate.
 //!
-//! The two never say the same things at the same moments: they differ in how they probe, batch and
-//! refuse. So each is checked on its own for what Raft promises whatever happens ([`cluster`]), and
-//! against the other for what follows from the script alone.
+//! Their messages differ, because they probe, batch and refuse differently. So [`cluster`] checks
+//! Raft's guarantees for each core alone, and the tests here compare only results that follow from
+//! the script.
 
 mod cluster;
 mod core;
@@ -44,8 +43,7 @@ fn stepwise_scripts() -> impl Strategy<Value = (Options, Vec<Act>)> {
     })
 }
 
-/// Nothing that was acknowledged is lost.
-fn keeps_its_word<S: Server>(outcome: &Outcome) {
+fn assert_keeps_acknowledged<S: Server>(outcome: &Outcome) {
     let commands = outcome.commands();
     for command in &outcome.acknowledged {
         assert!(commands.contains(command), "{}: lost {command}", S::NAME);
@@ -63,15 +61,16 @@ fn cases(cases: u32) -> ProptestConfig {
 proptest! {
     #![proptest_config(cases(5000))]
 
-    /// At most one leader a term, one history of commits, nothing acknowledged lost: at every step, in
-    /// either core. Once healed, either comes to one leader, equal logs and a fresh commit.
+    /// In both cores and at every step, a term has at most one leader, all nodes commit the same
+    /// entries, and no acknowledged command is lost. Once healed, both reach one leader, equal logs
+    /// and a new commit.
     #[test]
     fn whatever_is_done_both_cores_keep_what_raft_promises((options, script) in wild_scripts()) {
         let own = Cluster::<Flotilla>::run(options, &script);
         let other = Cluster::<RaftCrate>::run(options, &script);
-        keeps_its_word::<Flotilla>(&own);
-        keeps_its_word::<RaftCrate>(&other);
-        // What both acknowledged both have, in the same order.
+        assert_keeps_acknowledged::<Flotilla>(&own);
+        assert_keeps_acknowledged::<RaftCrate>(&other);
+        // Both cores commit the commands that both acknowledged, in the same order.
         let both = own.acknowledged.intersection(&other.acknowledged);
         let both: Vec<_> = both.copied().collect();
         for outcome in [&own, &other] {
@@ -85,7 +84,6 @@ proptest! {
 proptest! {
     #![proptest_config(cases(2000))]
 
-    /// Term by term and entry by entry.
     #[test]
     fn an_unchallenged_leader_commits_the_same_log_in_both_cores(
         options in options(2..=5u8),
@@ -97,7 +95,7 @@ proptest! {
         prop_assert_eq!(&own.acknowledged, &other.acknowledged);
         prop_assert_eq!(&own.leaders, &other.leaders);
         let proposed = script.iter().filter(|act| matches!(act, Act::Propose(_))).count();
-        // One more while it settled.
+        // Settling proposes one more command.
         prop_assert_eq!(own.commands().len(), proposed + 1);
     }
 }
@@ -105,16 +103,16 @@ proptest! {
 proptest! {
     #![proptest_config(cases(2000))]
 
-    /// The same node leads and the same commands are committed after every step. What was not committed by
-    /// the last may come to be afterwards, or not: that hangs on who is the first to lose patience.
+    /// After every step, the same node leads and the same commands are committed. The final logs
+    /// may differ: the fate of uncommitted entries depends on which node times out first.
     #[test]
     fn step_by_step_both_cores_elect_and_commit_the_same(
         (options, script) in stepwise_scripts(),
     ) {
         let own = Cluster::<Flotilla>::run(options, &script);
         let other = Cluster::<RaftCrate>::run(options, &script);
-        for (at, pictures) in own.pictures.iter().zip(&other.pictures).enumerate() {
-            prop_assert_eq!(pictures.0, pictures.1, "after step {}", at + 1);
+        for (at, resting_states) in own.resting_states.iter().zip(&other.resting_states).enumerate() {
+            prop_assert_eq!(resting_states.0, resting_states.1, "after step {}", at + 1);
         }
     }
 }

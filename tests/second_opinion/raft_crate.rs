@@ -16,7 +16,7 @@ pub struct RaftCrate {
 }
 
 impl RaftCrate {
-    /// Does what the node wants done: what it writes is durable before what depends on it is sent.
+    /// Handles each `Ready`. A write is durable before the messages that depend on it are sent.
     fn carry_out(&mut self) {
         while self.node.has_ready() {
             let mut ready = self.node.ready();
@@ -93,7 +93,7 @@ impl Server for RaftCrate {
     }
 
     fn propose(&mut self, command: Command) -> bool {
-        // A follower would pass it on.
+        // A follower would forward the proposal to the leader.
         let took = self.is_leader()
             && (self.node)
                 .propose(Vec::new(), command.to_le_bytes().to_vec())
@@ -118,7 +118,7 @@ impl Server for RaftCrate {
             Elections::Forced => NEVER_TICKS,
             Elections::Fair => patience(self.node.raft.id as u8, self.term()),
         };
-        // In place of the random one that it drew.
+        // Replaces the crate's random timeout.
         (self.node.raft).set_randomized_election_timeout(ticks as usize);
         self.node.tick();
         self.carry_out();

@@ -1,55 +1,52 @@
-//! The scripts: what is done to a cluster, in words that both cores understand.
+//! Generates random scripts of proposals and faults that work with both cores.
 
 use proptest::prelude::*;
 use proptest::sample::Index;
 
 use crate::core::{ELECTION_TICKS, HEARTBEAT_TICKS};
 
-/// One of the messages in flight.
+/// Selects one of the messages in flight.
 #[derive(Clone, Copy, Debug)]
-pub struct Which(Index);
+pub struct MessageChoice(Index);
 
-impl Which {
-    /// Its place among so many; `None` when there is none.
+impl MessageChoice {
+    /// The index of the selected message; `None` if there are no messages.
     pub fn place(self, messages: usize) -> Option<usize> {
         (messages > 0).then(|| self.0.index(messages))
     }
 }
 
-/// What is done to a cluster. What cannot be done (a node is down already, nothing is in flight)
-/// changes nothing.
+/// One step of a script. An impossible step, such as crashing a node that is down, changes nothing.
 #[derive(Clone, Copy, Debug)]
 pub enum Act {
-    /// A command is proposed at a node, leader or not.
+    /// Proposes a command at a node, leader or not.
     Propose(u8),
-    /// At whoever takes itself for the leader, a command each.
+    /// Proposes one command at each node that believes it leads.
     ProposeToLeaders,
     /// A node's election timer fires.
     Timeout(u8),
-    /// So many ticks pass at all nodes; nobody's election timer fires.
+    /// This many ticks pass on all nodes, but no election timer fires.
     Pass(u64),
-    /// One of the messages arrives.
-    Deliver(Which),
-    /// It arrives, and will arrive again.
-    Duplicate(Which),
-    /// It is lost.
-    Drop(Which),
-    /// All messages arrive, and all that are sent because of them, in the order of sending.
+    Deliver(MessageChoice),
+    /// Delivers the message, and keeps it in flight.
+    Duplicate(MessageChoice),
+    Drop(MessageChoice),
+    /// Delivers all messages, including those that they cause, in order of sending.
     DeliverAll,
-    /// Time passes, with all messages arriving, until nothing new happens of itself.
+    /// Lets time pass and delivers all messages until the cluster is stable.
     Rest,
     Crash(u8),
     Restart(u8),
-    /// Nothing that the two send to each other arrives.
+    /// Cuts the link in both directions.
     Cut(u8, u8),
-    /// All links carry messages again.
+    /// Restores all links.
     Heal,
 }
 
 /// Scripts in which anything may happen.
 pub fn wild(voters: u8) -> impl Strategy<Value = Vec<Act>> {
     let node = || 1..=voters;
-    let which = || any::<Index>().prop_map(Which);
+    let which = || any::<Index>().prop_map(MessageChoice);
     let act = prop_oneof![
         4 => node().prop_map(Act::Propose),
         10 => Just(Act::ProposeToLeaders),
@@ -68,14 +65,13 @@ pub fn wild(voters: u8) -> impl Strategy<Value = Vec<Act>> {
     proptest::collection::vec(act, 1..200)
 }
 
-/// Scripts whose outcome is no matter of chance: S1 is elected before anything else happens and is
-/// never challenged, and nothing is lost, whatever the order in which it arrives. Commands are
-/// proposed at S1 alone.
+/// Scripts with a predictable result: S1 is elected first, gets all proposals, and is never
+/// challenged. Messages arrive in any order, but none is lost.
 pub fn calm() -> impl Strategy<Value = Vec<Act>> {
-    let which = || any::<Index>().prop_map(Which);
+    let which = || any::<Index>().prop_map(MessageChoice);
     let acts = prop_oneof![
         6 => Just(vec![Act::Propose(1)]),
-        // No heartbeat is late for so long that anyone doubts the leader.
+        // Heartbeats arrive before any follower doubts the leader.
         1 => Just(vec![Act::DeliverAll, Act::Pass(HEARTBEAT_TICKS)]),
         8 => which().prop_map(|which| vec![Act::Deliver(which)]),
         2 => which().prop_map(|which| vec![Act::Duplicate(which)]),
@@ -91,17 +87,17 @@ pub fn calm() -> impl Strategy<Value = Vec<Act>> {
     })
 }
 
-/// Scripts in which everything that an act causes is over before the next, and the network falls
-/// into groups and no other way: who leads, and what is committed, is then decided by the logs.
+/// Scripts in which the cluster rests after each step, and the network only splits into whole
+/// groups. The logs then decide who leads and what is committed.
 ///
-/// With PreVote and CheckQuorum alone: without them a node that was cut off raises its term at
-/// will, and how soon that unseats a leader is each core's own affair.
+/// These need PreVote and CheckQuorum. Without them an isolated node keeps raising its term, and
+/// the cores differ in how soon that deposes a leader.
 pub fn stepwise(voters: u8) -> impl Strategy<Value = Vec<Act>> {
     let node = || 1..=voters;
     let step = prop_oneof![
         5 => node().prop_map(|id| vec![Act::Timeout(id), Act::DeliverAll, Act::Timeout(id)]),
         5 => Just(vec![Act::ProposeToLeaders]),
-        // Nobody hears of it before what follows.
+        // The node crashes before any message is delivered.
         1 => node().prop_map(|id| vec![Act::ProposeToLeaders, Act::Crash(id)]),
         2 => node().prop_map(|id| vec![Act::Crash(id)]),
         3 => node().prop_map(|id| vec![Act::Restart(id)]),

@@ -1,4 +1,4 @@
-//! What a person does to single messages, to single links, and to what goes on by itself.
+//! Tests a user's acts on single messages and links, and on running loads and chaos.
 
 use flotilla::raft::{MessageKind, Span, Time};
 use flotilla::scenario::{Advance, Run};
@@ -6,7 +6,7 @@ use flotilla::sim::{Activity, Happening, NetworkChange, SpanRange};
 
 use super::given::{FOREVER, run, s, scenario, watch};
 
-/// Which messages of that kind from S1 to S2 arrive, and when.
+/// The id and arrival time of each message of this kind from S1 to S2.
 fn arrivals(run: &mut Run, kind: MessageKind) -> Vec<(u64, Time)> {
     let mut arrivals = Vec::new();
     watch(run, FOREVER, |world| {
@@ -188,8 +188,7 @@ fn a_run_whose_links_are_too_slow_for_its_timeouts_is_not_judged_for_liveness() 
     assert!(healed.is_ok() && healed.world().leader().is_some());
 }
 
-/// Operations asked for in the whole run.
-fn asked(run: &Run) -> usize {
+fn operation_count(run: &Run) -> usize {
     run.world().operations().len()
 }
 
@@ -213,20 +212,20 @@ fn a_load_without_an_end_goes_on_until_it_is_stopped() {
             .happenings()
             .contains(&Happening::LoadStopped)
     );
-    let until_then = asked(&stopped);
+    let until_then = operation_count(&stopped);
     assert!(until_then > 100, "{until_then}");
     stopped.run_to_end();
-    assert_eq!(asked(&stopped), until_then, "nothing more is asked for");
+    assert_eq!(operation_count(&stopped), until_then, "nothing more is asked for");
     assert_eq!(
         stopped.world().tally().pending,
         0,
         "what was asked is answered"
     );
-    assert!(asked(&endless) > 2 * until_then);
+    assert!(operation_count(&endless) > 2 * until_then);
     assert!(stopped.is_ok());
 }
 
-/// When chaos struck and what it did.
+/// The time and description of each fault that chaos causes.
 fn strikes(run: &mut Run) -> Vec<(Time, String)> {
     let mut strikes = Vec::new();
     watch(run, FOREVER, |world| {
@@ -284,7 +283,7 @@ fn after_a_chaos_that_was_stopped_the_next_one_strikes_no_more_often_than_one_do
     );
     let mut times = Vec::new();
     watch(&mut run, FOREVER, |world| {
-        // What nobody outside did, and no node: chaos is caused by chaos.
+        // The script has no such steps, so these events come from chaos.
         let is_chaos = world.happenings().iter().any(|what| {
             matches!(
                 what,

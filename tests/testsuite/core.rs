@@ -1,5 +1,5 @@
-//! The rules of the core, one node at a time: what it is told, what it then says, and what it must
-//! not say before its disk is done. The other nodes are written by hand.
+//! Tests the rules of the Raft core on one node at a time: its answers to each input, and which of
+//! them must wait for the disk. The tests write the messages of the other nodes by hand.
 
 use flotilla::raft::{
     AppendResult, Body, Configuration, Effect, Entry, HardState, Input, Log, LogIndex, Message,
@@ -12,7 +12,7 @@ use super::given::s;
 type Command = u32;
 type Said = (NodeId, Body<Command>);
 
-/// What a client of the node hears.
+/// An answer of the node to its client.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Heard {
     Applied(LogIndex, Option<RequestId>),
@@ -20,7 +20,7 @@ enum Heard {
     Refused(RequestId, Refusal),
 }
 
-/// A node with a disk that is done when the test says so.
+/// A node whose writes become durable when the test says so.
 #[derive(Clone)]
 struct Server {
     node: Node<Command>,
@@ -43,7 +43,7 @@ impl Server {
         }
     }
 
-    /// One that has crashed with all its writes durable, and is back.
+    /// Crashes and restarts the node, with all its writes durable.
     fn restarted(self, nodes: usize) -> Self {
         let id = self.node.id().number();
         Self::start(id, nodes, self.node.into_persistent())
@@ -84,7 +84,7 @@ impl Server {
         }));
     }
 
-    /// Its disk has done all that it was given.
+    /// Makes all pending writes durable.
     fn syncs(&mut self) {
         while let Some(seq) = self.unsynced.take() {
             self.takes(Input::Durable(seq));
@@ -114,7 +114,7 @@ impl Server {
     }
 }
 
-/// A disk with these entries: the command of each is its index.
+/// A disk with entries of these terms. The command of each entry is its index.
 fn disk(term: u64, log: &[u64]) -> Persistent<Command> {
     Persistent {
         hard_state: HardState {
@@ -133,7 +133,7 @@ fn entry((index, term): (u32, &u64)) -> Entry<Command> {
     }
 }
 
-/// AppendEntries after an entry of that index and term.
+/// An AppendEntries whose entries follow the index and term `previous`.
 fn append(previous: (u64, u64), terms: &[u64], commit: u64) -> Body<Command> {
     Body::AppendEntries {
         prev_log_index: LogIndex(previous.0),
@@ -163,7 +163,7 @@ fn request_vote(last: (u64, u64)) -> Body<Command> {
 const GRANT: Body<Command> = Body::RequestVoteReply { granted: true };
 const REFUSE: Body<Command> = Body::RequestVoteReply { granted: false };
 
-/// S1, elected by all others in the term after `term`, its no-op on its disk.
+/// S1, elected unanimously in the term after `term`, with its no-op on the disk.
 fn leader(nodes: usize, term: u64, log: &[u64]) -> Server {
     let mut leader = Server::start(1, nodes, disk(term, log));
     leader.takes(Input::ElectionTimeout);
@@ -301,8 +301,8 @@ fn is_refusal(body: &Body<Command>) -> bool {
     matches!(result, AppendResult::Conflict { .. })
 }
 
-/// Carries messages between a leader and one follower until neither has anything to say to the
-/// other; returns how often the follower refused.
+/// Exchanges messages between a leader and one follower until both are silent. Returns the number
+/// of the follower's refusals.
 fn converge(leader: &mut Server, follower: &mut Server) -> usize {
     let term = leader.node.current_term().0;
     let to = follower.node.id();
@@ -329,7 +329,8 @@ fn converge(leader: &mut Server, follower: &mut Server) -> usize {
 #[test]
 fn the_followers_of_figure_7_are_found_out_in_a_round_a_term() {
     let log = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
-    // (a) to (f), and how many terms of theirs the leader does not have there, or that end early.
+    // The followers (a) to (f), each with its number of refusals: one for each conflicting term,
+    // and one for a log that is too short.
     let followers: [(&[u64], usize); 6] = [
         (&[1, 1, 1, 4, 4, 5, 5, 6, 6], 1),
         (&[1, 1, 1, 4], 1),
@@ -390,7 +391,7 @@ fn append_entries_that_overtake_each_other_are_refused_and_come_again() {
 
 #[test]
 fn a_follower_commits_only_what_a_message_has_verified() {
-    // Its entries 2 and 3 are of a term that the leader does not have.
+    // The follower's entries 2 and 3 have a term that the leader lacks.
     let mut follower = Server::start(2, 3, disk(3, &[1, 2, 2]));
     follower.hears(1, 3, append((1, 1), &[], 3));
     assert_eq!(follower.commit(), 1);
@@ -474,12 +475,12 @@ fn a_follower_that_does_not_answer_is_sent_entries_with_every_other_heartbeat() 
         });
         entries.collect::<Vec<_>>()
     };
-    // What was sent on the election asks for an answer first.
+    // The entries sent after the election are unanswered, so the first heartbeat is empty.
     assert_eq!(entries(), [0]);
     assert_eq!(entries(), [1]);
     assert_eq!(entries(), [0]);
     assert_eq!(entries(), [1]);
-    // Whoever answers gets them at once.
+    // A follower that answers gets the entries at once.
     leader.hears(2, 2, matched(2, 0));
     assert!(matches!(
         leader.says().as_slice(),

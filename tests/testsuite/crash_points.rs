@@ -1,5 +1,5 @@
-//! A crash at every point of a run with slow disks: after each single event, each node crashes, before
-//! and after its writes are durable, and starts again; what comes of it is watched to the end.
+//! Crashes each node after every single event of a run with slow disks, and thus before and after
+//! each write is durable. The node restarts, and the checks watch the rest of the run.
 
 use flotilla::check::Monitor;
 use flotilla::raft::{NodeId, NodeSet, Rule, Time};
@@ -8,15 +8,16 @@ use flotilla::sim::{Action, Happening, Heal, World};
 
 use super::given::run;
 
-/// Where the scripted part ends: an election, writes, a leader that is cut off, another election.
+/// The end of the script, which has an election, writes, an isolated leader and another election.
 const SCRIPT_MS: u64 = 1_400;
-/// How long a branch runs after the crash.
+/// The time that a branch runs after the crash.
 const BRANCH_MS: u64 = 12_000;
-/// How long a crashed node is down.
+/// The downtimes to try.
 const DOWN_MS: [u64; 2] = [0, 400];
 
 fn script(lose_unsynced: bool, snapshot_after: u64) -> Run {
-    // Only who has left entries behind sends a snapshot; so the cluster goes on without the old leader.
+    // A node sends a snapshot only after it has compacted entries, so the cluster must go on
+    // without the old leader.
     let new_leader = if snapshot_after > 0 {
         r#", node = "S2""#
     } else {
@@ -55,7 +56,7 @@ fn script(lose_unsynced: bool, snapshot_after: u64) -> Run {
     ))
 }
 
-/// Takes events to `until`, watched.
+/// Runs to `until`, and checks every event.
 fn run_to(world: &mut World, monitor: &mut Monitor, until: Time) {
     while world.next_time().is_some_and(|next| next <= until) {
         world.step();
@@ -70,7 +71,7 @@ fn act(world: &mut World, monitor: &mut Monitor, action: Action) {
     }
 }
 
-/// The other future, in which a node crashes now.
+/// Runs a copy of `run` in which `node` crashes now.
 fn branch(run: &Run, node: NodeId, down_ms: u64) -> Result<(), String> {
     let (mut world, mut monitor) = (run.world().clone(), run.monitor().clone());
     let crashed = world.now();
@@ -119,7 +120,7 @@ fn a_crash_at_every_point_of_a_write_breaks_nothing() {
     assert!(branches > 1_000, "{branches} branches");
 }
 
-/// The node that was cut off gets the log as a snapshot, in the place of what it has alone.
+/// The isolated node gets a snapshot, which replaces the entries that only it has.
 #[test]
 fn a_crash_at_every_point_of_a_snapshot_that_is_taken_or_installed_breaks_nothing() {
     let mut run = script(true, 2);

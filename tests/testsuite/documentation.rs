@@ -1,4 +1,5 @@
-//! Every scenario that the documentation shows is one, what it expects is so, and its links lead somewhere.
+//! Checks the Markdown documentation: every scenario in it parses and meets its expectations, and
+//! every link has a target.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -6,7 +7,7 @@ use std::sync::Arc;
 
 use flotilla::scenario::{Run, lesson, parse};
 
-/// Each document with its text.
+/// The path and text of each document.
 fn documents() -> Vec<(PathBuf, String)> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let files = |directory: PathBuf| {
@@ -23,7 +24,6 @@ fn documents() -> Vec<(PathBuf, String)> {
         .collect()
 }
 
-/// The blocks of a document that are marked as TOML.
 fn toml_blocks(document: &str) -> impl Iterator<Item = &str> {
     let after_marks = document.split("```toml\n").skip(1);
     after_marks.filter_map(|rest| rest.split("```").next())
@@ -50,7 +50,7 @@ fn every_scenario_in_the_documentation_holds() {
     assert!(count > 0, "the documentation shows no scenario");
 }
 
-/// The headings of a document as links name them.
+/// The link anchor of each heading.
 fn anchors(document: &str) -> Vec<String> {
     let headings = document.lines().filter(|line| line.starts_with('#'));
     let anchor = |heading: &str| {

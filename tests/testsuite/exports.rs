@@ -1,4 +1,4 @@
-//! What is exported of a run: JSON lines, and logs with vector clocks for ShiViz.
+//! Tests the exports of a run: JSON lines, and logs with vector clocks for ShiViz.
 
 use std::collections::BTreeMap;
 
@@ -55,7 +55,7 @@ fn a_small_run_is_exported_as_it_was() {
     }
 }
 
-/// Whoever has events, as the log names them.
+/// The name of a leg's end in the log.
 fn host(end: LegEnd, leg: &Leg, world: &World) -> String {
     match end {
         LegEnd::Node(node) => node.to_string(),
@@ -68,7 +68,7 @@ fn host(end: LegEnd, leg: &Leg, world: &World) -> String {
     }
 }
 
-/// Whether everything that the one knows is known to the other, and more.
+/// The strict order of vector clocks.
 fn is_before(one: &Clock, other: &Clock) -> bool {
     one != other
         && one
@@ -76,17 +76,17 @@ fn is_before(one: &Clock, other: &Clock) -> bool {
             .all(|(host, events)| other.get(host) >= Some(events))
 }
 
-/// What a log has said so far, and what is on its way.
+/// The latest clock of each host, and the clock that each message in flight was sent with.
 #[derive(Default)]
-struct Heard {
+struct LogReader {
     clocks: BTreeMap<String, Clock>,
     messages: BTreeMap<u64, Clock>,
     legs: BTreeMap<u64, Clock>,
     receipts: u64,
 }
 
-impl Heard {
-    /// Reads the lines of one event, checks each clock by itself, and gives them by host.
+impl LogReader {
+    /// Reads and checks the lines of one event, and returns the clocks by host.
     fn read(&mut self, lines: &str) -> BTreeMap<String, Clock> {
         let mut told = BTreeMap::new();
         let lines: Vec<&str> = lines.lines().collect();
@@ -114,7 +114,7 @@ impl Heard {
         told
     }
 
-    /// What is received comes after what was sent.
+    /// Checks that the clock of each receipt comes after that of the sending.
     fn check(&mut self, world: &World, told: &BTreeMap<String, Clock>) {
         for happening in world.happenings() {
             match happening {
@@ -157,7 +157,7 @@ proptest! {
         seed: u64,
     ) {
         let mut exporter = Exporter::new(Format::ShiViz);
-        let mut heard = Heard::default();
+        let mut heard = LogReader::default();
         watch(&mut Run::new(file(RUNS[run]), seed), FOREVER, |world| {
             let mut lines = String::new();
             exporter.event(world, &mut lines);
@@ -206,7 +206,7 @@ fn what_clients_write_is_data() {
     let log = export(HOSTILE, 1, Format::ShiViz);
     let (header, events) = log.split_once("\n\n").expect("a header of two lines");
     assert_eq!(header, r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)");
-    let mut heard = Heard::default();
+    let mut heard = LogReader::default();
     let lines: Vec<&str> = events.lines().collect();
     for pair in lines.chunks(2) {
         heard.read(&pair.join("\n"));

@@ -1,4 +1,4 @@
-//! What many of the tests begin with.
+//! Helpers that many tests share: node ids, scenarios, runs and random numbers.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -12,12 +12,11 @@ use flotilla::sim::World;
 /// Beyond the end of any run.
 pub const FOREVER: Time = Time(u64::MAX);
 
-/// The node of that number.
+/// `s(1)` is the node S1.
 pub fn s(number: u8) -> NodeId {
     NodeId::new(number).expect("a test's nodes are few")
 }
 
-/// The nodes of these numbers.
 pub fn set(numbers: &[u8]) -> NodeSet {
     numbers.iter().map(|&number| s(number)).collect()
 }
@@ -26,7 +25,6 @@ pub const fn at_millis(millis: u64) -> Time {
     Time(millis * 1_000)
 }
 
-/// The scenario that the text is.
 #[track_caller]
 pub fn scenario(text: &str) -> Arc<Scenario> {
     match parse(text) {
@@ -35,19 +33,18 @@ pub fn scenario(text: &str) -> Arc<Scenario> {
     }
 }
 
-/// Where the scenarios are.
 fn folder() -> PathBuf {
     PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/scenarios"))
 }
 
-/// The file of that name in `tests/scenarios`.
+/// Parses the scenario with this name in `tests/scenarios`.
 #[track_caller]
 pub fn file(name: &str) -> Arc<Scenario> {
     let text = fs::read_to_string(folder().join(name).with_extension("toml"));
     scenario(&text.unwrap_or_else(|error| panic!("{name}: {error}")))
 }
 
-/// The names of the files in a folder of `tests/scenarios`, or in itself.
+/// The names of the scenarios in a subfolder of `tests/scenarios`; `""` is that folder itself.
 pub fn names(of: &str) -> BTreeSet<String> {
     let entries = fs::read_dir(folder().join(of)).expect("the folder is there");
     let paths = entries.map(|entry| entry.expect("it can be listed").path());
@@ -59,19 +56,18 @@ pub fn names(of: &str) -> BTreeSet<String> {
     files.map(name).collect()
 }
 
-/// A run of a scenario, with its own seed.
+/// Uses the scenario's own seed.
 pub fn run_of(scenario: Arc<Scenario>) -> Run {
     let seed = scenario.seed;
     Run::new(scenario, seed)
 }
 
-/// A run of the scenario that the text is.
 #[track_caller]
 pub fn run(text: &str) -> Run {
     run_of(scenario(text))
 }
 
-/// Runs to `end` and looks at what happens in every event.
+/// Runs to `end`, and calls `look` after every event.
 pub fn watch(run: &mut Run, end: Time, mut look: impl FnMut(&World)) {
     loop {
         match run.advance(end) {
@@ -82,7 +78,7 @@ pub fn watch(run: &mut Run, end: Time, mut look: impl FnMut(&World)) {
     }
 }
 
-/// Numbers that only look random (SplitMix64), for what a test decides itself.
+/// SplitMix64, for a test's own reproducible choices.
 pub struct Random(pub u64);
 
 impl Random {

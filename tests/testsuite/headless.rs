@@ -1,4 +1,5 @@
-//! The `flotilla` program as its user runs it: what it prints, what it writes, and how it exits.
+//! Runs the `flotilla` program as a user does, and checks its output, its files and its exit
+//! status.
 
 use std::ffi::OsStr;
 use std::fs;
@@ -16,12 +17,12 @@ const OK: i32 = 0;
 const FAILED: i32 = 1;
 /// Nothing was run.
 const REFUSED: i32 = 2;
-/// Who reads the output stopped before all was told.
+/// The reader closed the output early.
 const UNREAD: i32 = 141;
-/// Somebody stopped the program.
+/// A signal stopped the program.
 const INTERRUPTED: i32 = 130;
 
-/// A write, and the sight of it; the step that expects something begins on line 7.
+/// A write and an expectation of it. The step with the expectation begins on line 7.
 const WRITE: &str = r#"title = "A write"
 [[step]]
 at = "1s"
@@ -31,14 +32,14 @@ after = "500ms"
 expect = { ops = { ok = 1 }, value = { all = { x = "1" } }, safe = true }
 "#;
 
-/// What is expected here is not so, and stands on line 4.
+/// Has a false expectation on line 4.
 const WRONG: &str = r#"title = "Nobody leads"
 [[step]]
 at = "1s"
 expect = { leader = "none" }
 "#;
 
-/// A folder with files for one test, gone when the test is.
+/// A temporary folder for one test. Dropping it removes the files.
 struct Folder(PathBuf);
 
 impl Folder {
@@ -61,12 +62,12 @@ impl Folder {
     }
 
     /// `flotilla run` in this folder.
-    fn run<A: AsRef<OsStr>>(&self, arguments: impl IntoIterator<Item = A>) -> Ran {
+    fn run<A: AsRef<OsStr>>(&self, arguments: impl IntoIterator<Item = A>) -> Finished {
         self.command("run", arguments)
     }
 
     /// `flotilla hunt` in this folder.
-    fn hunt<A: AsRef<OsStr>>(&self, arguments: impl IntoIterator<Item = A>) -> Ran {
+    fn hunt<A: AsRef<OsStr>>(&self, arguments: impl IntoIterator<Item = A>) -> Finished {
         self.command("hunt", arguments)
     }
 
@@ -74,10 +75,10 @@ impl Folder {
         &self,
         command: &str,
         arguments: impl IntoIterator<Item = A>,
-    ) -> Ran {
+    ) -> Finished {
         let mut program = Command::new(env!("CARGO_BIN_EXE_flotilla"));
         program.arg(command).args(arguments).current_dir(&self.0);
-        Ran::of(&program.output().expect("the program starts"))
+        Finished::of(&program.output().expect("the program starts"))
     }
 
     /// The JSON objects that `flotilla run --json` prints.
@@ -98,14 +99,14 @@ impl Drop for Folder {
     }
 }
 
-/// How the program ended.
-struct Ran {
+/// The exit status and output of the program.
+struct Finished {
     status: Option<i32>,
     out: String,
     err: String,
 }
 
-impl Ran {
+impl Finished {
     fn of(output: &Output) -> Self {
         let text = |bytes: &[u8]| String::from_utf8(bytes.to_vec()).expect("it speaks UTF-8");
         Self {
@@ -115,7 +116,7 @@ impl Ran {
         }
     }
 
-    /// Fails unless nothing was run, and the standard error has exactly these lines.
+    /// Asserts that nothing was run, and that the standard error has exactly these lines.
     #[track_caller]
     fn refused(&self, errors: &[&str]) {
         assert_eq!(self.err.lines().collect::<Vec<_>>(), errors);
@@ -242,12 +243,12 @@ fn a_hyphen_is_the_standard_input_or_output() {
     program.stdin(Stdio::piped()).stdout(Stdio::piped());
     let mut child = program.stderr(Stdio::piped()).spawn().expect("it starts");
     let mut input = child.stdin.take().expect("it is piped");
-    // As Notepad may save it.
+    // UTF-16 with a byte order mark and CRLF, as Notepad can save it.
     let units = format!("\u{feff}{WRITE}").replace('\n', "\r\n");
     let bytes: Vec<u8> = units.encode_utf16().flat_map(u16::to_le_bytes).collect();
     input.write_all(&bytes).expect("it listens");
     drop(input);
-    let ran = Ran::of(&child.wait_with_output().expect("it ends"));
+    let ran = Finished::of(&child.wait_with_output().expect("it ends"));
     assert_eq!(
         (ran.status, &*ran.err),
         (Some(OK), "A write: ok (seed 1)\n")
@@ -395,13 +396,13 @@ fn a_run_is_decided_by_its_seed() {
     assert_ne!(digest("1"), digest("2"));
 }
 
-/// The keys of an object, in the order of the alphabet.
+/// In alphabetical order.
 fn keys(object: &Value) -> Vec<&str> {
     let object = object.as_object().expect("an object");
     object.keys().map(String::as_str).collect()
 }
 
-/// Fails unless each of these keys has a value of that type.
+/// Asserts that `is_right` accepts the value of each key.
 #[track_caller]
 fn typed(object: &Value, keys: &[&str], is_right: fn(&Value) -> bool) {
     for key in keys {
@@ -525,7 +526,7 @@ fn a_report_tells_of_every_node() {
     }
 }
 
-/// Steps that do several things at once, one that cannot be done, and keys that are no words.
+/// Has steps with several actions, an impossible step, and keys with control characters.
 const MANY: &str = r#"title = "Many things"
 [[step]]
 at = "1s"
@@ -642,11 +643,11 @@ fn the_metrics_of_each_run_are_a_table_whose_last_line_has_all_that_was_committe
         let rows: Vec<Vec<&str>> = lines.map(|line| line.split(',').collect()).collect();
         let place = |name| names.iter().position(|of| *of == name);
         let of = |row: usize, name| rows[row][place(name).expect("it is there")];
-        // The no-op of the leader's term, and what was written.
+        // The no-op of the leader's term, and the write.
         let last = rows.len() - 1;
         assert_eq!(of(last, "committed"), "2");
         assert_eq!(of(last, "operations_ok"), "1");
-        // How long it took stands where it ended.
+        // A latency appears in the row in which its count grows.
         for (count, took) in [
             ("committed", "commit_p50_us"),
             ("operations_ok", "operation_p50_us"),
@@ -822,7 +823,7 @@ fn a_hunt_with_wrong_arguments_does_nothing() {
     }
 }
 
-/// What etcd's library would write of two leaders of one term.
+/// A trace in etcd's format with two leaders in one term.
 const TWO_LEADERS: &str = r#"{"ts":1.5,"event":{"name":"BecomeLeader","nid":"1","state":{"term":2,"vote":"1","commit":0},"role":"StateLeader","log":0,"conf":[["1","2"],[]]}}
 {"ts":1.75,"event":{"name":"BecomeLeader","nid":"2","state":{"term":2,"vote":"2","commit":0},"role":"StateLeader","log":0,"conf":[["1","2"],[]]}}
 "#;
@@ -837,7 +838,7 @@ fn a_trace_in_which_nothing_is_wrong_is_ok() {
     assert!(ran.out.starts_with("write.ndjson: ok ("), "{}", ran.out);
     let log = folder.text("log.txt");
     assert!(log.contains("becomes leader of term 1"));
-    // Of several, each is named.
+    // With several traces, the log names each one.
     folder.command(
         "trace",
         ["--log", "log.txt", "write.ndjson", "write.ndjson"],
@@ -909,7 +910,7 @@ fn a_scenario_and_a_trace_are_each_told_the_command_for_them() {
     }
 }
 
-/// The terminal of a program shows how far its runs are, although it prints none of them.
+/// The program shows its progress even though it prints no single run.
 #[cfg(unix)]
 #[test]
 fn a_quiet_run_shows_its_progress_on_a_terminal() {
@@ -931,10 +932,10 @@ fn a_quiet_run_shows_its_progress_on_a_terminal() {
         .stdout(Stdio::piped())
         .stderr(pair.slave);
     let child = program.spawn().expect("the program starts");
-    // While this has the other end of the terminal, it does not close.
+    // The terminal stays open as long as `program` holds its other end.
     drop(program);
     let mut shown = Vec::new();
-    // At its end, a terminal gives an error.
+    // Reading a closed terminal ends with an error.
     let _ = fs::File::from(pair.master).read_to_end(&mut shown);
     let ended = child.wait_with_output().expect("it ends");
     assert_eq!((ended.status.code(), &*ended.stdout), (Some(OK), &b""[..]));
@@ -1039,7 +1040,7 @@ fn many_runs_are_summed_up_for_people_and_for_build_servers() {
     assert_eq!(runs.count(), 1);
 }
 
-/// Who stops a command, or whose time is over, gets all that was done until then.
+/// Both a signal and a time limit leave the results of all finished runs.
 #[cfg(unix)]
 #[test]
 fn a_stopped_command_tells_every_finished_run() {
@@ -1056,7 +1057,7 @@ fn a_stopped_command_tells_every_finished_run() {
             .args([signal, &child.id().to_string()])
             .status();
         assert!(kill.expect("there is `kill`").success());
-        Ran::of(&child.wait_with_output().expect("it ends"))
+        Finished::of(&child.wait_with_output().expect("it ends"))
     };
 
     let ran = stopped("run --seeds 1..1000000 long.toml", "-INT");
@@ -1109,7 +1110,7 @@ fn what_was_measured_in_parts_is_merged_into_the_same_result() {
     }
     let merged = folder.command("merge", ["--json"].iter().chain(&parts));
     assert_eq!((merged.status, &merged.out), (Some(OK), &whole));
-    // As PowerShell writes the standard output and the standard error of all parts to one file.
+    // PowerShell collects both output streams of all parts in one UTF-16 file like this.
     let collected = parts
         .map(|part| format!("\u{feff}{}", folder.text(part)))
         .join("\r\ncrash.toml: a remark\r\n");

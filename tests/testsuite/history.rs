@@ -1,5 +1,5 @@
-//! What the page's history of the clients is drawn from: the operations of a stretch of time, and which
-//! of them do not fit.
+//! Tests the data behind the page's history of clients: the operations in a stretch of time, and
+//! those that break linearizability.
 
 use std::sync::Arc;
 
@@ -71,7 +71,7 @@ fn stale_reads_of_a_leader_that_asks_no_quorum_are_known_and_break_linearizabili
         .expect("there is such an operation")
         .sentence(Lang::English);
     assert!(said.contains("stale"), "{said}");
-    // Before that answer, everything fitted.
+    // The history was linearizable before that answer.
     let mut before = Run::new(run.script().clone(), run.scenario().seed);
     while before.world().events() + 1 < broken.event {
         before.advance(Time(u64::MAX));

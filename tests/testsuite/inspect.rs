@@ -1,10 +1,11 @@
-//! Inspecting: every field of one thing, what an event changed of it, and an entry's way.
+//! Tests the inspector: the fields of one item, their changes in an event, and the history of an
+//! entry or a message.
 
 use flotilla::inspect::{Change, Fate, Inspection, Name, Past, Stop, Value, Way, changes, inspect};
 use flotilla::raft::{LogIndex, NodeId, Term, Time};
 use flotilla::scenario::{Advance, Run};
 use flotilla::sim::{Happening, World};
-use flotilla::timeline::{Granularity, Progress, Timeline};
+use flotilla::timeline::{Granularity, JourneyProgress, Timeline};
 use flotilla::why::Subject;
 
 use super::given::{file, run, s};
@@ -20,7 +21,7 @@ fn of(run: &Run, subject: Subject) -> Option<Inspection> {
     inspect(run.world(), run.witness(), subject)
 }
 
-/// The value of a field, by its name and those of the fields that it is in.
+/// `path` is the name of a field, after those of its enclosing fields and separated by dots.
 #[track_caller]
 fn value(inspection: &Inspection, group: Name, path: &str) -> Value {
     let group = inspection.groups.iter().find(|found| found.name == group);
@@ -226,8 +227,8 @@ fn everything_has_json_that_says_the_same_each_time() {
     }
 }
 
-/// When the entry was first stored, durable, known to be committed and applied on each node, seen by
-/// watching event by event.
+/// Watches every event to find when each node first stored the entry, made it durable, knew of its
+/// commit, and applied it.
 fn watched(
     start: &Run,
     index: LogIndex,
@@ -346,13 +347,13 @@ fn a_node_that_loses_an_entry_in_a_crash_has_it_since_it_has_it_again() {
         .proposed
         .expect("S1 proposed it");
     assert!(proposed.0 == s(1) && proposed.1.at < first);
-    // Before the crash it is since the first time, which is found anew.
+    // Going back before the crash makes the history invalid: the first storing counts again.
     timeline.seek(Time(1_024_000));
-    while let Progress::UnderWay(_) = timeline.work(1_000, &mut |_| {}) {}
+    while let JourneyProgress::UnderWay(_) = timeline.work(1_000, &mut |_| {}) {}
     assert!(!way.is_of(&timeline, index, term));
 }
 
-/// The past of a message, followed up to the playhead.
+/// The history of a message up to the playhead.
 fn past(timeline: &Timeline, id: u64) -> Past {
     let mut past = Past::new(timeline, id);
     while !past.follow(timeline, 16) {}
@@ -365,7 +366,7 @@ fn what_a_message_was_and_what_became_of_it_is_found_once_more() {
         [[step]]\nat = \"10ms\"\ntimeout = \"S1\"\n\
         [[step]]\nat = \"30ms\"\ncrash = \"S5\"\n";
     let mut timeline = Timeline::new(run(text));
-    // Who sent what, by the run as it went.
+    // Collect the expected facts from a plain run.
     let (mut sent, mut delivered, mut lost) = (Vec::new(), Vec::new(), Vec::new());
     let mut run = timeline.start();
     while run.advance(Time(300_000)) != Advance::Idle {
@@ -401,7 +402,7 @@ fn what_a_message_was_and_what_became_of_it_is_found_once_more() {
             (None, None, None) => {}
             wrong => panic!("{id}: {wrong:?}"),
         }
-        // Before it was sent nothing is told of it.
+        // A message cannot be inspected before it is sent.
         assert_eq!(past.inspection(event - 1), None);
     }
     assert!(!lost.is_empty(), "what goes to S5 is lost");

@@ -1,5 +1,5 @@
-//! Leases under everything that can be done to a cluster at random: within the bound on clocks no
-//! stale read is answered, and beyond it some are.
+//! Tests lease reads under random faults. No read is stale while clock drift stays within its
+//! bound, and some are stale beyond it.
 
 use flotilla::kv::{ClientId, Operation};
 use flotilla::raft::{NodeId, NodeSet, Rule, Time};
@@ -12,26 +12,25 @@ const SEEDS: std::ops::RangeInclusive<u64> = 1..=75;
 const NODES: u64 = 5;
 const END_MS: u64 = 8_000;
 
-/// What became of a run.
 struct Outcome {
     lease_reads: u64,
     is_safe: bool,
     is_linearizable: bool,
 }
 
-/// Whoever does something to a cluster at random.
-struct Hand {
+/// Draws random actions.
+struct RandomUser {
     random: Random,
-    /// The leader that was isolated last, which may not know that it has been followed by another.
+    /// The leader that was isolated last. It may not know of its successor.
     left_behind: NodeId,
 }
 
-impl Hand {
+impl RandomUser {
     fn node(&mut self) -> NodeId {
         NodeId::from_index(self.random.below(NODES) as usize)
     }
 
-    /// Something that may be done to a cluster, with clocks that go at one of these rates.
+    /// Draws an action. A changed clock gets one of the `rates`.
     fn action(&mut self, rates: [f64; 2], run: &Run) -> Action {
         let node = self.node();
         let leader = run.world().leader().unwrap_or(node);
@@ -96,14 +95,14 @@ fn run(seed: u64, rates: [f64; 2]) -> Outcome {
         "#
     ));
     let mut run = Run::new(scenario, seed);
-    let mut hand = Hand {
+    let mut user = RandomUser {
         random: Random(seed),
         left_behind: NodeId::from_index(0),
     };
     let mut lease_reads = 0;
     let mut at = Time(0);
     while at < Time(END_MS * 1_000) {
-        at = Time(at.0 + 10_000 + hand.random.below(120_000));
+        at = Time(at.0 + 10_000 + user.random.below(120_000));
         loop {
             match run.advance(at) {
                 Advance::Idle => break,
@@ -116,8 +115,8 @@ fn run(seed: u64, rates: [f64; 2]) -> Outcome {
                 }
             }
         }
-        // What cannot be done as things are is not done.
-        let _ = run.act(hand.action(rates, &run));
+        // Skip impossible actions.
+        let _ = run.act(user.action(rates, &run));
     }
     Outcome {
         lease_reads,

@@ -1,4 +1,4 @@
-//! The course, and lessons that are wrong.
+//! Checks the lessons of the course, and that faulty lessons are refused.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -10,8 +10,8 @@ use flotilla::scenario::lesson::{COURSE, Phrase, Task, about, check, deal, open}
 use flotilla::scenario::{Run, Scenario, Verb, parse, write};
 use flotilla::sim::Server;
 use flotilla::timeline::share::{Shared, decode, encode};
-use flotilla::timeline::{Progress, Timeline};
 use flotilla::words::describe;
+use flotilla::timeline::{JourneyProgress, Timeline};
 
 use super::given::{FOREVER, run, s, scenario, watch};
 
@@ -24,7 +24,7 @@ fn lesson(id: &str) -> Scenario {
     parse(&text).unwrap_or_else(|errors| panic!("{id}: {errors:?}"))
 }
 
-/// How many words a text has in each language.
+/// The number of words in each language.
 fn words(phrases: &[&Phrase]) -> [usize; 3] {
     Lang::ALL.map(|lang| {
         let texts = phrases
@@ -173,7 +173,7 @@ fn the_event_log_says_what_a_wrong_rule_deletes() {
     assert_eq!(deleted.len(), 4, "each follower, once");
 }
 
-/// A task, a step of the author's after it, and a card that shows what the step does.
+/// A task, a later step of the lesson's author, and a card that shows the effect of that step.
 const LATER_STEP: &str = r#"title = "A step after the task"
 [[step]]
 at = "5s"
@@ -191,7 +191,7 @@ at = "6s"
 text = "S5 is paused."
 "#;
 
-/// The lab, opened from the first card after its reader has played to that time.
+/// The timeline of a reader who opens the first card in the lab and plays until `at`.
 fn lab(scenario: &Arc<Scenario>, at: Time) -> Timeline {
     let card = &scenario.lesson.as_ref().expect("a lesson").cards[0];
     let opened = open(scenario, 1, card).expect("it opens").run;
@@ -211,7 +211,8 @@ fn is_paused(run: &Run, node: u8) -> bool {
     run.world().server(s(node)).is_some_and(Server::is_paused)
 }
 
-/// Saves the branch that is shown as a file and as a link. In both, the second card shows that S5 is paused.
+/// Saves the shown branch as a file and as a link. In both, the second card must show that S5 is
+/// paused.
 fn assert_keeps_the_step(timeline: &Timeline) {
     let shared = Shared::of(timeline.branch().saved());
     let link = decode(&encode(&shared).expect("it is small")).expect("it is whole");
@@ -221,7 +222,7 @@ fn assert_keeps_the_step(timeline: &Timeline) {
         let cards = &saved.lesson.as_ref().expect("a lesson").cards;
         let shown = open(&saved, 1, &cards[1]).expect("it opens").run;
         assert!(is_paused(&shown, 5), "{}", write(&saved));
-        // The run itself is what it was.
+        // Saving does not change the run.
         let mut again = Run::new(saved, 1);
         again.extend();
         again.run_to(timeline.moment().at);
@@ -247,7 +248,7 @@ fn the_authors_later_steps_survive_what_readers_do_in_the_lab() {
     assert_keeps_the_step(&timeline);
     // Another branch has the step, too.
     timeline.undo().expect("something was done");
-    while let Progress::UnderWay(_) = timeline.work(usize::MAX, &mut |_| {}) {}
+    while let JourneyProgress::UnderWay(_) = timeline.work(usize::MAX, &mut |_| {}) {}
     crash(&mut timeline, 3);
     assert_eq!(timeline.branches().len(), 2);
     assert_keeps_the_step(&timeline);
@@ -306,7 +307,7 @@ fn explained(id: &str, card: &str) -> String {
 
 #[test]
 fn a_claim_about_another_cluster_than_the_lessons_own_is_true() {
-    // Whether a write is done while one of the cities is down.
+    // `true` if a write succeeds while the nodes of one city are down.
     let survives = |city: &str, nodes: u8| {
         let mut run = run(&format!(
             "title = \"One city is down\"\nnodes = {nodes}\n[[step]]\nat = \"1s\"\ncrash = [{city}]\n\
@@ -326,7 +327,7 @@ fn a_claim_about_another_cluster_than_the_lessons_own_is_true() {
         "{why}"
     );
 
-    // Nobody can make this core leave too early.
+    // This core has no wrong rule that makes a leader leave too early.
     let why = explained("the-leaving-leader", "when-it-steps-down");
     let slower = "the removal would take longer (dissertation §4.2.2).";
     assert!(why.ends_with(slower), "{why}");

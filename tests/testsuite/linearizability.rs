@@ -1,5 +1,5 @@
-//! The checker of client histories against another: `stateright`'s tester, which knows nothing of
-//! keys, of registers or of the page, and tries every order.
+//! Compares our linearizability checker with `stateright`'s tester, which has no shortcuts for keys
+//! or registers and tries every order.
 
 mod keys;
 
@@ -20,7 +20,6 @@ use flotilla::sim::{OperationFailure, OperationRecord, Outcome};
 
 use keys::Keys;
 
-/// What happens in a history.
 #[derive(Clone)]
 enum Event {
     Called(u64, Operation),
@@ -28,7 +27,7 @@ enum Event {
 }
 
 impl fmt::Debug for Event {
-    /// Short, for a failing history must be read.
+    /// Short, so that a failing history is readable.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Called(number, operation) => write!(f, "{number}: {operation}"),
@@ -37,9 +36,10 @@ impl fmt::Debug for Event {
     }
 }
 
-/// Whether `stateright` finds an order. An operation of unknown outcome stays in flight, so each
-/// operation is a thread of its own: which is the same, since a client's operations do not overlap.
-fn has_an_order(history: &[Event]) -> bool {
+/// `true` if `stateright` finds a linearization. An operation with an unknown outcome stays in
+/// flight, so each operation gets its own thread. That changes nothing, because a client's
+/// operations do not overlap.
+fn is_linearizable(history: &[Event]) -> bool {
     let refused: Vec<u64> = history
         .iter()
         .filter_map(|event| match event {
@@ -69,7 +69,7 @@ fn has_an_order(history: &[Event]) -> bool {
     tester.is_consistent()
 }
 
-/// The checker, told of one event after another.
+/// Feeds events to our checker, one at a time.
 #[derive(Clone, Default)]
 struct Checker {
     history: ClientHistory,
@@ -114,8 +114,8 @@ impl Checker {
     }
 }
 
-/// Of how many clients, keys and values a history is, and how often an answer in it is wrong, unknown
-/// or a refusal: of 32.
+/// The size of a random history. `lies`, `unknown` and `refused` are the chances of such answers,
+/// out of 32.
 #[derive(Clone, Copy, Debug)]
 struct Shape {
     clients: u8,
@@ -127,15 +127,15 @@ struct Shape {
     refused: u8,
 }
 
-/// An operation on its way.
+/// An operation that has been called and not yet answered.
 struct Flight {
     number: u64,
     operation: Operation,
     done: Option<Response>,
 }
 
-/// Plays clients on a true store by dice: each step, a client calls, has its operation take effect, or
-/// hears of it, mostly what is true.
+/// Generates a history on a correct store. With each throw of the dice, one client's operation is
+/// called, takes effect, or is answered, usually truthfully.
 fn play(shape: Shape, dice: &[[u8; 5]]) -> Vec<Event> {
     let mut store = Keys::default();
     let mut flights: BTreeMap<u8, Flight> = BTreeMap::new();
@@ -177,7 +177,7 @@ fn play(shape: Shape, dice: &[[u8; 5]]) -> Vec<Event> {
             }
             (Some(response), _) => Outcome::Ok(response.clone()),
         };
-        // What nobody knows of may yet take effect.
+        // An operation with an unknown outcome may still take effect.
         if outcome == Outcome::Unknown && flight.done.is_none() && value.is_multiple_of(2) {
             store.invoke(&flight.operation);
         }
@@ -221,7 +221,7 @@ fn lie(shape: Shape, operation: &Operation, value: u8) -> Outcome {
     }
 }
 
-/// Compares the two on that many histories, after every event of each; both verdicts must be frequent.
+/// Compares both checkers after every event of `cases` histories. Both verdicts must be frequent.
 fn compare(shape: Shape, cases: u32) {
     let (fits, breaks) = (Cell::new(0), Cell::new(0));
     let steps = shape.operations as usize * 3;
@@ -237,7 +237,7 @@ fn compare(shape: Shape, cases: u32) {
         let mut broken = false;
         for (place, event) in history.iter().enumerate() {
             let found = checker.take(event).verdict();
-            broken = broken || !has_an_order(&history[..=place]);
+            broken = broken || !is_linearizable(&history[..=place]);
             prop_assert_eq!(found, Some(!broken), "after {:?}, at {}", event, place);
             if broken {
                 break;
@@ -305,8 +305,9 @@ fn the_checker_agrees_with_stateright_where_many_are_at_once_and_values_come_aga
     compare(shape, 1_000);
 }
 
-/// The value that an operation brings, if it takes effect; `None`: none.
-fn brings(operation: &Operation) -> Option<Option<Arc<str>>> {
+/// The value that the operation writes if it takes effect: `Some(None)` for an absent key, `None`
+/// if it changes nothing.
+fn written_value(operation: &Operation) -> Option<Option<Arc<str>>> {
     let value = |text: &Arc<str>| Some(text.clone()).filter(|text| !text.is_empty());
     match operation {
         Operation::Get { .. } => None,
@@ -317,12 +318,13 @@ fn brings(operation: &Operation) -> Option<Option<Arc<str>>> {
     }
 }
 
-/// The value that an operation read, which changed nothing; `None`: it is no such operation.
-fn has_read(operation: &Operation, outcome: &Outcome) -> Option<Option<Arc<str>>> {
+/// The value that an operation read without changing it: `Some(None)` for an absent key, `None` for
+/// other operations.
+fn read_value(operation: &Operation, outcome: &Outcome) -> Option<Option<Arc<str>>> {
     let found = match (operation, outcome) {
         (Operation::Get { .. }, Outcome::Ok(Response::Value(found))) => found.clone(),
         (Operation::Cas { expect, .. }, Outcome::Failed(OperationFailure::Mismatch(found))) => {
-            // No store answers that it found what was expected.
+            // No store reports a mismatch with the expected value.
             let is_nonsense = found.as_deref().unwrap_or_default() == &**expect;
             return (!is_nonsense).then(|| found.clone().filter(|text| !text.is_empty()));
         }
@@ -334,16 +336,16 @@ fn has_read(operation: &Operation, outcome: &Outcome) -> Option<Option<Arc<str>>
     Some(found.filter(|text| !text.is_empty()))
 }
 
-/// An operation of a history, with the places of its call and its answer.
+/// An operation, with the indices of its call and its answer in the history.
 struct Done<'a> {
     called: usize,
     operation: &'a Operation,
     answered: Option<(usize, &'a Outcome)>,
 }
 
-/// Whether the last answer in the history is of a read whose value had been written over, by the words
-/// of the definition: when it was called a write was done, and every write that may have brought the
-/// value had been answered before that one was called.
+/// `true` if the last answer is a stale read, straight from the definition: some write had
+/// completed before the read was called, and every write that could have produced the value was
+/// answered before that write was called.
 fn is_stale(history: &[Event]) -> bool {
     let mut all: BTreeMap<u64, Done> = BTreeMap::new();
     for (place, event) in history.iter().enumerate() {
@@ -367,31 +369,31 @@ fn is_stale(history: &[Event]) -> bool {
         return false;
     };
     let read = &all[number];
-    let Some(value) = has_read(read.operation, outcome) else {
+    let Some(value) = read_value(read.operation, outcome) else {
         return false;
     };
     let of_key = || {
         let same = |done: &&Done| done.operation.key() == read.operation.key();
         all.values().filter(same)
     };
-    // When a write was surely done; none: it was not, or nobody knows.
+    // The index at which a write was confirmed; `None` if it failed or its outcome is unknown.
     let done_at = |done: &Done| match done.answered {
         Some((at, Outcome::Ok(_))) => Some(at),
         _ => None,
     };
     let is_refused = |done: &Done| matches!(done.answered, Some((_, Outcome::Failed(_))));
-    let mut writes = of_key().filter(|done| brings(done.operation).is_some());
+    let mut writes = of_key().filter(|done| written_value(done.operation).is_some());
     writes.any(|write| {
         done_at(write).is_some_and(|at| at < read.called)
             && of_key()
-                .filter(|done| brings(done.operation).as_ref() == Some(&value))
+                .filter(|done| written_value(done.operation).as_ref() == Some(&value))
                 .filter(|done| !is_refused(done))
                 .all(|done| done_at(done).is_some_and(|at| at < write.called))
     })
 }
 
-/// Compares the stale reads that are told with the definition, after every event of that many
-/// histories; there must be some, and each must break linearizability.
+/// Compares the reported stale reads with the definition, after every event of `cases` histories.
+/// There must be some, and each must break linearizability.
 fn compare_stale(shape: Shape, cases: u32) {
     let found = Cell::new(0);
     let steps = shape.operations as usize * 3;

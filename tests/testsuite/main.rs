@@ -1,6 +1,8 @@
-//! What the library and the `flotilla` program do, tested from outside. It is one program, which takes a
-//! fraction of what a program a file takes to build; what needs one of its own, or is run optimised too, is
-//! beside it. `cargo test --test testsuite why::` runs one file of it.
+//! Tests the library and the `flotilla` program from outside. All files form one test program,
+//! which builds much faster than one per file. Tests that need their own program, or also run
+//! optimised, are in `tests`.
+//!
+//! `cargo test --test testsuite why::` runs one file.
 
 mod by_hand;
 mod core;

@@ -1,5 +1,5 @@
-//! What is counted of a run is what happened in it, counted by walking through it event by event; and
-//! going back in time, and to other futures, goes back in it.
+//! Compares the counters and metrics of a run with a simple count of its events, also after going
+//! back in time and on other branches.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +10,7 @@ use flotilla::measure::{
 use flotilla::raft::{LogIndex, MessageKind, Node, NodeId, NodeSet, Role, Rule, Span, Term, Time};
 use flotilla::scenario::{Advance, Run, Verb};
 use flotilla::sim::{Action, Happening, MessageFilter, OperationStep, Server, World};
-use flotilla::timeline::{Played, Progress, Timeline};
+use flotilla::timeline::{Played, JourneyProgress, Timeline};
 use proptest::prelude::*;
 
 use super::given::{run, run_of};
@@ -26,7 +26,7 @@ fn wild(seed: u64) -> Run {
     ))
 }
 
-/// Who campaigns, or asks whether it could win.
+/// The candidates and pre-candidates.
 fn campaigning(world: &World) -> NodeSet {
     let campaigns = |server: &&Server| {
         let role = server.node().map(Node::role);
@@ -39,15 +39,15 @@ fn campaigning(world: &World) -> NodeSet {
     servers.map(Server::id).collect()
 }
 
-/// What happened in a run, written down as it came, by somebody who knows nothing of cells.
+/// A plain list of the events of a run, without the time cells of `Metrics`.
 #[derive(Default)]
 struct Witnessed {
     sent: Vec<(Time, MessageKind)>,
     lost: Vec<Time>,
-    /// How many entries had been committed.
+    /// The number of committed entries over time.
     committed: Vec<(Time, u64)>,
     answered: Vec<(Time, u64)>,
-    /// Term, leader, whether something can be committed, longest and shortest log.
+    /// Term, leader, whether a commit is possible, longest log and shortest log, over time.
     stood: Vec<(Time, [u64; 5])>,
     commits: Vec<(Time, u64)>,
     appended: BTreeMap<(LogIndex, Term), Time>,
@@ -129,7 +129,7 @@ impl Witnessed {
         self.stood.push((world.now(), stood));
     }
 
-    /// Whether all that is told of those cells is what was seen.
+    /// Asserts that the metrics of these cells match the listed events.
     fn assert_tells(&self, metrics: &Metrics, from: u32, to: u32) {
         let (begin, end) = (Metrics::begin(from), Metrics::begin(to));
         let within = |at: &Time| (begin..end).contains(at);
@@ -183,14 +183,14 @@ fn play(timeline: &mut Timeline, until: Time) {
 
 fn go(timeline: &mut Timeline, at: Time) {
     timeline.seek(at);
-    while let Progress::UnderWay(_) = timeline.work(500, &mut |_| {}) {}
+    while let JourneyProgress::UnderWay(_) = timeline.work(500, &mut |_| {}) {}
 }
 
-/// Crashes the node that leads, or else the first one.
+/// Crashes the leader, or S1 if there is none.
 fn crash(timeline: &mut Timeline) {
     let leader = timeline.run().world().leader();
     let node = leader.unwrap_or_else(|| NodeId::from_index(0));
-    // It may be down already: then nothing happens.
+    // The node may already be down.
     let _ = timeline.act(Verb::Crash(node.into()));
 }
 
@@ -249,7 +249,7 @@ proptest! {
             let all = tallies.all_traffic();
             prop_assert_eq!(all.sent as usize, witnessed.sent.len());
             prop_assert_eq!(all.lost as usize, witnessed.lost.len());
-            // What was doubled arrives twice, or is lost, or is still under way.
+            // A duplicate can also arrive, be lost, or still be in flight.
             let doubled = tallies.total(run.world(), Total::Doubled);
             prop_assert!(all.delivered + all.lost <= all.sent + doubled);
             prop_assert_eq!(tallies.can_commit(), can_commit(run.world()));
@@ -276,7 +276,7 @@ proptest! {
             let (last, before) = plot.bins().split_last().expect("there is a bin");
             let (near_last, near_before) = near.bins().split_last().expect("there is a bin");
             prop_assert_eq!(near_before, before);
-            // It lacks no more than a 64th of what there is of its time.
+            // The approximate last bin lacks at most a 64th of its time.
             let has = end % width;
             let missed = end - has / 64;
             let committed = near_last.value(Measure::Committed);
@@ -289,7 +289,7 @@ proptest! {
         while !near.make(metrics, 0..=end, end, Last::Exact) {}
         prop_assert_eq!(near.bins(), anew.bins());
         prop_assert_eq!(plot.bins(), anew.bins());
-        // A stretch of it has the same bins.
+        // A part of the plot has the same bins as the whole.
         let some = end / 3..=end / 2;
         while !plot.make(metrics, some.clone(), end, Last::Exact) {}
         let places = (some.start() / width) as usize..=(some.end() / width) as usize;
@@ -346,7 +346,7 @@ fn a_piece_of_a_snapshot_of_an_older_term_is_refused_in_the_box_of_snapshots() {
         kind: Some(MessageKind::InstallSnapshot),
         ..MessageFilter::default()
     };
-    // It comes when another leads.
+    // Delay the snapshot until another node leads.
     let acts = [
         Action::Delay(all, Span::from_millis(3_000)),
         Action::Crash(NodeId::from_index(0)),
@@ -441,7 +441,7 @@ fn the_texts_for_other_programs_have_a_line_for_everything() {
     assert!(times.is_sorted());
     let metrics = timeline.branch().metrics();
     for (row, time) in rows.iter().zip(&times) {
-        // A line is of the cell that ends then.
+        // A row describes the cell that ends at its time.
         let cell = (time * 50.0).round() as u32 - 1;
         for (measure, told) in Measure::all().zip(&row[1..]) {
             assert_eq!(**told, metrics.at(measure, cell).to_string(), "{measure:?}");

@@ -1,4 +1,4 @@
-//! What experiments measure is what the events of the runs say.
+//! Compares the quantities that an experiment measures with the events of its runs.
 
 use std::sync::Arc;
 
@@ -69,7 +69,7 @@ fn the_time_without_a_leader_is_that_between_the_events() {
         let found = leaderless
             .quantile(thousandths as u64)
             .expect("there are values");
-        // Three digits are told.
+        // Results have three significant digits.
         assert!(
             found <= exact && exact - found <= exact / 100,
             "{found} {exact}"

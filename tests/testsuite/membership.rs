@@ -1,5 +1,5 @@
-//! The members of the cluster change at random while chaos reigns: no property falls, and once it is
-//! healed the cluster works with whoever is a member then.
+//! Changes the members of a cluster at random during chaos. Every property must hold, and the
+//! healed cluster must work with its final members.
 
 use flotilla::check::{Linearizability, Monitor};
 use flotilla::raft::{MembershipChange, NodeId, NodeSet, Span, Time};
@@ -10,17 +10,17 @@ use flotilla::sim::{
 
 use super::given::{Random, file, run_of};
 
-/// More with `FLOTILLA_SEEDS=…`.
+/// `FLOTILLA_SEEDS` overrides this.
 const SEEDS: u64 = 200;
-/// Nodes that come and go: the first ones and some that are added.
+/// Counts the initial nodes and those that can be added.
 const NODES: u64 = 8;
 const CHAOS_ENDS: Time = Time(15_000_000);
 const RUN_ENDS: Time = Time(30_000_000);
 
-/// Whoever changes the members at random.
-struct Hand(Random);
+/// Draws random changes of the members.
+struct RandomUser(Random);
 
-impl Hand {
+impl RandomUser {
     fn node(&mut self) -> NodeId {
         NodeId::from_index(self.0.below(NODES) as usize)
     }
@@ -38,7 +38,7 @@ impl Hand {
     }
 }
 
-/// A world with its oracles.
+/// A world with its safety checks.
 struct Watched {
     world: World,
     monitor: Monitor,
@@ -57,7 +57,7 @@ impl Watched {
         (config.raft.pre_vote, config.raft.check_quorum) = (seed % 4 > 1, seed % 4 % 2 == 1);
         config.raft.reads =
             [ReadMode::ReadIndex, ReadMode::Lease, ReadMode::Log][seed as usize % 3];
-        // Whoever is added late gets the configuration by a snapshot only.
+        // With compaction, a node that joins late learns the configuration only from a snapshot.
         config.raft.snapshot_after = [0, 1, 3, 20, 3][seed as usize % 5];
         config.raft.snapshot_keeps = seed % 4;
         config.raft.write_before_send = seed % 5 > 2;
@@ -86,16 +86,16 @@ impl Watched {
     }
 }
 
-/// What is worth knowing of a run.
+/// Totals over all seeds, which show that the members really changed.
 #[derive(Default)]
-struct Seen {
+struct Totals {
     changes: u64,
-    /// How often the voters at the end were not those of the start.
+    /// Number of runs that ended with other voters than they began with.
     others: u64,
 }
 
-fn check(seed: u64, seen: &mut Seen) {
-    let mut hand = Hand(Random(seed));
+fn check(seed: u64, totals: &mut Totals) {
+    let mut user = RandomUser(Random(seed));
     let mut run = Watched::new(seed);
     run.run_to(Time(500_000));
     for client in ["a", "b", "c"] {
@@ -114,10 +114,10 @@ fn check(seed: u64, seen: &mut Seen) {
         seed: None
     }));
     while run.world.now() < CHAOS_ENDS {
-        let pause = Span::from_millis(20 + hand.0.below(700));
+        let pause = Span::from_millis(20 + user.0.below(700));
         let until = run.world.now() + pause;
         run.run_to(until.min(CHAOS_ENDS));
-        seen.changes += u64::from(run.act(Action::ChangeMembers(hand.change())));
+        totals.changes += u64::from(run.act(Action::ChangeMembers(user.change())));
     }
     run.run_to(RUN_ENDS);
     run.monitor.end(&run.world);
@@ -127,7 +127,7 @@ fn check(seed: u64, seen: &mut Seen) {
     let broken = matches!(history, Linearizability::Broken(_));
     assert!(!broken, "seed {seed}: {history:?}");
     let first = run.world.config().nodes;
-    seen.others += u64::from(run.world.configuration().voters() != first);
+    totals.others += u64::from(run.world.configuration().voters() != first);
     assert!(!run.world.configuration().is_joint(), "seed {seed}");
 }
 
@@ -138,27 +138,27 @@ fn members_that_change_at_random_under_chaos_break_nothing() {
     let threads = std::thread::available_parallelism().map_or(1, usize::from) as u64;
     let all = std::thread::scope(|scope| {
         let work = |thread| {
-            let mut seen = Seen::default();
+            let mut totals = Totals::default();
             (1 + thread..=seeds)
                 .step_by(threads as usize)
-                .for_each(|seed| check(seed, &mut seen));
-            seen
+                .for_each(|seed| check(seed, &mut totals));
+            totals
         };
         let threads: Vec<_> = (0..threads)
             .map(|thread| scope.spawn(move || work(thread)))
             .collect();
-        let seen = threads.into_iter().map(|thread| thread.join());
-        seen.map(|seen| seen.expect("no seed breaks anything"))
-            .fold(Seen::default(), |all, seen| Seen {
-                changes: all.changes + seen.changes,
-                others: all.others + seen.others,
+        let totals = threads.into_iter().map(|thread| thread.join());
+        totals.map(|totals| totals.expect("no seed breaks anything"))
+            .fold(Totals::default(), |all, totals| Totals {
+                changes: all.changes + totals.changes,
+                others: all.others + totals.others,
             })
     });
     assert!(all.changes > seeds * 5, "{} changes", all.changes);
     assert!(all.others > seeds / 2, "{} ended otherwise", all.others);
 }
 
-/// The file of that name, run to its end.
+/// Runs the scenario with this name in `tests/scenarios/mutants` to its end.
 fn ended(name: &str) -> Run {
     let mut run = run_of(file(&format!("mutants/{name}")));
     run.run_to_end();

@@ -1,5 +1,5 @@
-//! Every wrong rule is caught: in its scenario the property that it breaks falls, whatever the seed,
-//! and in the twin, where the rule is right and all else is the same, nothing does.
+//! The checks catch every mutant, a deliberately wrong rule of the core. Each has a scenario that
+//! violates its property with every seed, and a twin with the correct rule that violates none.
 
 use flotilla::check::{Falls, Property, falls};
 use flotilla::raft::{LogIndex, Mutant, Policy};
@@ -8,10 +8,10 @@ use flotilla::why::Subject;
 
 use super::given::{at_millis, file, names, run_of, s};
 
-/// Further seeds with which every scenario must hold too.
+/// Every scenario must hold with these seeds as well as its own.
 const SEEDS: std::ops::RangeInclusive<u64> = 1..=8;
 
-/// The wrong rules: every one has a scenario.
+/// Every mutant must have a scenario.
 fn mutants() -> impl Iterator<Item = Mutant> {
     Mutant::ALL.into_iter()
 }
@@ -24,7 +24,7 @@ fn twin_file(mutant: Mutant) -> String {
     format!("mutants/{mutant}_twin")
 }
 
-/// The scenario run to its end with its own seed and with others; every expectation holds.
+/// Runs the scenario to its end with each seed, and asserts that its expectations hold.
 fn runs(name: &str) -> impl Iterator<Item = Run> {
     let scenario = file(name);
     std::iter::once(scenario.seed)
@@ -77,7 +77,7 @@ fn with_the_right_rule_nothing_falls_with_any_seed() {
             let title = &run.scenario().title;
             assert!(run.monitor().is_safe(), "{title}");
             assert_eq!(linearizable(&run), Some(true), "{title}");
-            // That liveness holds says something only where it was judged.
+            // Liveness is only judged in a healthy cluster, so make sure that it was judged.
             if falls(mutant) == Falls::Property(Property::Liveness) {
                 assert_eq!(run.monitor().unhealthy(), None, "{title}");
             }

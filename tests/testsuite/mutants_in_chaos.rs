@@ -1,19 +1,19 @@
-//! Whatever rules are wrong and whatever happens, nothing panics: the oracles tell what falls.
+//! Runs chaos with deliberately wrong rules. The checks may report violations, but nothing may
+//! panic or run forever.
 
 use std::sync::Arc;
 
 use flotilla::raft::{Mutant, Policy, Time};
 use flotilla::scenario::{Advance, Run, Scenario, parse};
 
-/// Chaotic runs with one wrong rule each, and with two: in a longer hunt, as many as
-/// `FLOTILLA_HUNT` says.
+/// `FLOTILLA_HUNT` overrides this for a longer search.
 const RUNS: usize = 400;
 
-/// More than any run that ends takes.
+/// More ticks than any finite run needs.
 const STEPS: usize = 2_000_000;
 const END: Time = Time(15_000_000);
 
-/// A cluster in chaos, with a variant of everything that can be set.
+/// A cluster in chaos. `number` picks a value for every setting.
 fn chaos(number: usize) -> Scenario {
     let mut rest = (number as u64).wrapping_mul(0x9E37_79B9_7F4A_7C15) >> 20;
     let mut pick = |choices: &[&'static str]| {
@@ -87,7 +87,7 @@ fn chaos(number: usize) -> Scenario {
     parse(&text).unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
 }
 
-/// The wrong rules of a run: one of them, or two, each two of them in turn.
+/// One or two wrong rules. Successive numbers go through all pairs.
 fn policy(number: usize) -> Policy {
     let all = Mutant::ALL;
     let (one, turn) = (number % all.len(), number / all.len());
@@ -111,7 +111,7 @@ fn survives(number: usize) {
     scenario.config.raft.policy = policy(number);
     let mut run = Run::new(Arc::new(scenario), number as u64);
     let ended = std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| {
-        // Whether anything holds is not the question.
+        // Violations are allowed; the run only has to end.
         (0..STEPS).any(|_| run.advance(END) == Advance::Idle)
     }));
     let rules = policy(number);

@@ -1,10 +1,10 @@
-//! The narration: what somebody reads who sees Raft for the first time.
+//! Tests the narration: the sentence that explains the current state of a run to a newcomer.
 
 use flotilla::scenario::{Advance, Run};
 
 use super::given::{FOREVER, scenario};
 
-/// Every line that is told of a scenario, in order.
+/// The narration's lines for a scenario, in order and without immediate repetitions.
 fn lines(text: &str) -> Vec<String> {
     let mut run = Run::new(scenario(text), 1);
     let mut lines = vec![run.narration().line.to_string()];
@@ -254,7 +254,7 @@ restart = "S1"
             "S5 asks for votes, but it reaches only 2 of 5 servers.",
             "S4, S5 ask for votes in turn, but none of them reaches a majority.",
             "S1 is back, with what its disk has kept.",
-            // It is not the first since somebody led.
+            // Other timers have run out since the last leader, so the line does not say "first".
             "S5's timer ran out. It asks the others for their votes, to lead term 16.",
             "S5 has 3 of 5 votes: it leads term 16.",
         ]
@@ -328,7 +328,7 @@ crash = "S1"
         1,
         "{told:#?}"
     );
-    // Once after each change of the network or of a server.
+    // The line appears once after each change of the network or of a server.
     assert_eq!(
         count("S4 asks for votes, but it was removed from the cluster."),
         3,

@@ -1,6 +1,5 @@
-//! Every rule of the core fires somewhere in the scenarios, and every reason for which a vote can be
-//! refused is given: what never happens here is not tested by any of them. Everything that happens is
-//! told in every language.
+//! Checks that the scenarios cover the core: every rule fires, and every reason for refusing a vote
+//! occurs. Every event must also have a text in every language.
 
 use std::collections::BTreeSet;
 
@@ -13,10 +12,10 @@ use flotilla::words;
 
 use super::given::{FOREVER, file, names, watch};
 
-/// The seeds with which every scenario is run, beside its own.
+/// Every scenario runs with these seeds as well as its own.
 const SEEDS: std::ops::RangeInclusive<u64> = 1..=3;
 
-/// The names of what has fired.
+/// The names of the rules and refusals seen so far.
 #[derive(Default)]
 struct Fired {
     rules: BTreeSet<&'static str>,
@@ -28,7 +27,7 @@ impl Fired {
         if let Some(told) = words::tell(happening, world) {
             let [english, others @ ..] = Lang::ALL.map(|lang| told.text(lang));
             assert!(!english.is_empty(), "{happening:?}");
-            // "S1 guarda la entrada 2" is nearly Portuguese, but nothing is English.
+            // Spanish and Portuguese texts can be equal, but neither may equal the English one.
             let is_outcome = english.contains('→');
             assert!(is_outcome || !others.contains(&english), "{english}");
         }

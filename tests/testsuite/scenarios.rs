@@ -1,10 +1,10 @@
-//! Every file of `tests/scenarios` runs to its end, and everything it expects is so.
+//! Runs every file in `tests/scenarios` to its end, and checks its expectations.
 
 use flotilla::scenario::{Run, parse};
 
 use super::given::{file, names};
 
-/// Further seeds with which every scenario must hold too: none rests on its seed's luck.
+/// Every scenario must also hold with these seeds, so that none depends on luck.
 const SEEDS: std::ops::RangeInclusive<u64> = 1..=8;
 
 fn wrong(run: &Run) -> String {
@@ -35,7 +35,7 @@ fn a_run_taken_in_pieces_is_the_same_run() {
         let mut pieces = Run::new(scenario.clone(), 7);
         let mut at = 0;
         while !pieces.has_ended() {
-            // A clone goes on exactly like what it was cloned from.
+            // A clone continues exactly like its original.
             pieces = pieces.clone();
             at += 77_777;
             pieces.run_to(flotilla::raft::Time(at));
@@ -59,7 +59,7 @@ fn an_expectation_can_be_that_something_stays_true() {
         told.collect::<Vec<_>>()
     };
     assert_eq!(run(""), [""; 0]);
-    // It can begin again in time, but not after that.
+    // The `for` period can restart before `within` runs out, but not later.
     let crash = |at| {
         format!(
             "[[step]]\nat = \"{at}\"\ncrash = \"leader\"\n[[step]]\nafter = \"1ms\"\nrestart = \"all\"\n"

@@ -1,5 +1,5 @@
-//! Snapshots in the core, one node at a time: what it is told, what it then says, and what it keeps
-//! before its disk is done. The other nodes are written by hand.
+//! Tests snapshots in the Raft core on one node at a time: its answers to each input, and what it
+//! keeps until its disk is done. The tests write the messages of the other nodes by hand.
 
 use std::sync::Arc;
 
@@ -11,7 +11,7 @@ use flotilla::raft::{
 
 use super::given::s;
 
-/// A node with a disk that is done when the test says so, and a state machine that is a list.
+/// A node whose writes become durable when the test says so. Its state machine is a list.
 struct Server {
     node: Node<u8>,
     unsynced: Option<WriteSeq>,
@@ -84,13 +84,13 @@ impl Server {
         }
     }
 
-    /// What it has said since it was last asked.
+    /// The messages sent since the last call.
     fn says(&mut self) -> Vec<Body<u8>> {
         let said = std::mem::take(&mut self.said).into_iter();
         said.map(|(_, body)| body).collect()
     }
 
-    /// What it has answered to pieces of snapshots since it was last asked.
+    /// The answers to InstallSnapshot since the last call.
     fn answers(&mut self) -> Vec<(u64, InstallResult)> {
         let answer = |body| match body {
             Body::InstallSnapshotReply {
@@ -101,7 +101,7 @@ impl Server {
         self.says().into_iter().filter_map(answer).collect()
     }
 
-    /// The last index that its log's snapshot covers, and the terms of the entries after it.
+    /// The last index in the snapshot, and the terms of the entries after it.
     fn log(&self) -> (u64, Vec<u64>) {
         let log = self.node.log();
         let kept = log.iter_from(log.first_index());
@@ -119,8 +119,8 @@ fn entry(term: u64, command: u8) -> Entry<u8> {
     }
 }
 
-/// A disk with entries of these terms, the command of each its index, after a snapshot of the first
-/// `covered` of them.
+/// A disk with entries of these terms, of which the first `covered` are in a snapshot. The command
+/// of each entry is its index.
 fn disk(term: u64, log: &[u64], covered: u64) -> Persistent<u8> {
     let entries = (1u8..).zip(log);
     let mut disk = Persistent {
@@ -144,7 +144,8 @@ fn disk(term: u64, log: &[u64], covered: u64) -> Persistent<u8> {
     disk
 }
 
-/// A piece of the snapshot up to `last` of term 2, whose data are the numbers from 1 to `last`.
+/// A piece of a snapshot that ends at index `last` in term 2. Its data are the numbers from 1 to
+/// `last`.
 fn piece(last: u64, range: std::ops::Range<u64>) -> Body<u8> {
     let data: Arc<[u8]> = (range.start as u8 + 1..=range.end as u8).collect();
     let chunk = SnapshotChunk {
@@ -188,14 +189,14 @@ fn the_log_goes_when_the_snapshot_is_durable_and_not_before() {
     assert_eq!(alone.log(), (3, vec![]));
     let snapshot = alone.node.snapshot().expect("it was taken");
     assert_eq!((snapshot.last_index.0, &*snapshot.data), (3, &[7, 8][..]));
-    // It starts again from it.
+    // The node restarts from its snapshot.
     let again = Server::start(1, 1, alone.node.into_persistent());
     assert_eq!((again.node.commit_index().0, again.state), (3, vec![7, 8]));
 }
 
 #[test]
 fn who_knows_of_no_members_yet_takes_no_snapshot() {
-    // It was just added.
+    // A new node has no configuration yet.
     let mut added = Server::start(4, 0, Persistent::default());
     let mut configured = entry(1, 0);
     configured.payload = Payload::Configuration(Configuration::new(NodeSet::first(4)).into());
@@ -229,14 +230,14 @@ fn pieces_are_taken_in_order_each_once() {
         follower.hears(1, 2, piece(5, range));
         assert_eq!(follower.answers(), [(5, received(has))]);
     }
-    // Of an older snapshot that comes late.
+    // A late piece of an older snapshot.
     follower.hears(1, 2, piece(3, 0..2));
     assert_eq!(follower.answers(), [(3, received(0))]);
     assert_eq!(follower.node.commit_index(), LogIndex(0));
     follower.hears(1, 2, piece(5, 4..5));
     assert_eq!(follower.state, [1, 2, 3, 4, 5]);
     assert_eq!(follower.node.commit_index(), LogIndex(5));
-    // It says so when its disk has it.
+    // The follower answers once the snapshot is durable.
     assert_eq!(follower.answers(), []);
     follower.syncs();
     assert_eq!(follower.answers(), [(5, matched(5))]);
@@ -250,7 +251,7 @@ fn a_new_leader_begins_again() {
     follower.syncs();
     assert_eq!(follower.answers(), [(5, received(4)), (5, received(0))]);
     follower.hears(3, 3, piece(5, 0..5));
-    // The old one is no longer heard.
+    // The follower refuses the old leader.
     follower.hears(1, 2, piece(5, 4..5));
     follower.syncs();
     assert_eq!(
@@ -317,8 +318,8 @@ fn entries_that_a_snapshot_covers_count_as_matching() {
     assert_eq!(follower.log(), (3, vec![2, 2]));
 }
 
-/// A leader of three in term 3, its log compacted up to index 5, that has just sent the first two
-/// bytes of its snapshot to S2.
+/// A leader of three nodes in term 3, with its log compacted up to index 5. It has just sent the
+/// first two bytes of its snapshot to S2.
 fn sending() -> Server {
     let mut leader = Server::start(1, 3, disk(2, &[1, 1, 2, 2, 2], 5));
     leader.takes(Input::ElectionTimeout);
@@ -336,7 +337,7 @@ fn sending() -> Server {
     leader
 }
 
-/// The pieces of its snapshot that a leader has sent since it was last asked.
+/// The offset and `done` flag of each piece sent since the last call.
 fn pieces(leader: &mut Server) -> Vec<(u64, bool)> {
     let piece = |body| match body {
         Body::InstallSnapshot { chunk, .. } => Some((chunk.offset, chunk.done)),
@@ -366,12 +367,12 @@ fn one_piece_follows_another_and_an_answer_that_comes_twice_sends_none() {
         answer(&mut leader, 5, received(bytes));
         assert_eq!(pieces(&mut leader), sent, "{bytes}");
     }
-    // An answer about another snapshot says nothing of this one.
+    // The leader ignores an answer about another snapshot.
     answer(&mut leader, 4, received(0));
-    // What may be lost is sent again with the heartbeats.
+    // A heartbeat resends the piece that may be lost.
     leader.takes(Input::HeartbeatTimeout);
     assert_eq!(pieces(&mut leader), [(4, true)]);
-    // A follower that has crashed begins again.
+    // A follower that has crashed needs the snapshot from its start.
     answer(&mut leader, 5, received(0));
     assert_eq!(pieces(&mut leader), []);
     leader.takes(Input::HeartbeatTimeout);
@@ -381,7 +382,7 @@ fn one_piece_follows_another_and_an_answer_that_comes_twice_sends_none() {
 #[test]
 fn replication_goes_on_after_the_snapshot() {
     let mut leader = sending();
-    // A late answer from before it does not tell that it has arrived.
+    // A late answer to an earlier AppendEntries does not confirm the snapshot.
     let result = AppendResult::Matched {
         match_index: LogIndex(0),
     };
@@ -411,7 +412,7 @@ fn a_snapshot_under_way_is_sent_to_its_end_though_the_leader_takes_another() {
     leader.says();
     answer(&mut leader, 5, received(2));
     assert_eq!(pieces(&mut leader), [(2, false)]);
-    // What follows it is gone by now: the next one comes at once.
+    // The entries after the snapshot are compacted by now, so the next snapshot follows at once.
     answer(&mut leader, 5, matched(5));
     assert_eq!(pieces(&mut leader), [(0, false)]);
     let progress = leader.node.progress(s(2)).expect("it leads");

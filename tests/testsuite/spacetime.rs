@@ -1,5 +1,5 @@
-//! The space-time diagram of a stretch is that of the whole run, cut out: everything that left in it is
-//! there with what became of it, and what led to what is what vector clocks over all events say.
+//! Compares the space-time diagram of a stretch with a walk through the whole run. It must have
+//! every message with its fate, and its causality must agree with vector clocks.
 
 use std::collections::BTreeMap;
 
@@ -12,10 +12,10 @@ use proptest::prelude::*;
 
 use super::given::{run, run_of};
 
-/// How many things are done at once, as in one frame of the page.
+/// Ticks per call, as in one frame of the page.
 const FRAME: usize = 37;
 
-/// A cluster with clients, losses and chaos, and somebody who doubles messages and holds them up.
+/// A cluster with clients, losses and chaos, and steps that duplicate and delay messages.
 fn script(seed: u64, chaos: bool) -> String {
     let chaos = match chaos {
         true => {
@@ -37,7 +37,7 @@ fn script(seed: u64, chaos: bool) -> String {
     )
 }
 
-/// The whole run, on a timeline that keeps its past finely or not.
+/// A timeline that has played the whole run, with this many ticks per segment.
 fn timeline(text: &str, segment: u64) -> Timeline {
     let mut timeline = Timeline::new(run(text)).keeping(Granularity {
         segment,
@@ -54,7 +54,7 @@ fn stretch(timeline: &Timeline, from: Time, until: Time) -> SpaceTime {
     stretch
 }
 
-/// Calls `each` after everything that happens in the run, from its start.
+/// Replays the run from its start, and calls `each` after every event.
 fn walk(timeline: &Timeline, mut each: impl FnMut(&World)) {
     let mut run = run_of(timeline.branch().script().clone());
     while run.ticks() < timeline.branch().end().tick {
@@ -64,17 +64,17 @@ fn walk(timeline: &Timeline, mut each: impl FnMut(&World)) {
     }
 }
 
-/// What a message or a leg came to: when it left, when what it says was said, when it ended, and whether
-/// it was received.
-type Way = (Time, Time, Option<(Time, bool)>);
+/// For a message or a leg: the time of sending, that of the original if it is a copy, and the time
+/// of its end with `true` for a receipt.
+type Fate = (Time, Time, Option<(Time, bool)>);
 
-/// Everything that left in the run, by whether it is a message and its number.
-fn ways(timeline: &Timeline) -> BTreeMap<(bool, u64), Way> {
-    let mut ways: BTreeMap<(bool, u64), Way> = BTreeMap::new();
+/// All messages and legs of the run. The key is `true` for a message, and the number.
+fn fates(timeline: &Timeline) -> BTreeMap<(bool, u64), Fate> {
+    let mut fates: BTreeMap<(bool, u64), Fate> = BTreeMap::new();
     walk(timeline, |world| {
         let now = world.now();
         let mut end = |key, received| {
-            if let Some((.., ended)) = ways.get_mut(&key) {
+            if let Some((.., ended)) = fates.get_mut(&key) {
                 assert_eq!(ended.replace((now, received)), None, "{key:?} ends once");
             }
         };
@@ -97,18 +97,18 @@ fn ways(timeline: &Timeline) -> BTreeMap<(bool, u64), Way> {
                 let lost = world.happenings().iter().any(
                     |happening| matches!(happening, Happening::Lost(lost, _) if lost.id == head.id),
                 );
-                ways.insert((true, head.id), (now, now, lost.then_some((now, false))));
+                fates.insert((true, head.id), (now, now, lost.then_some((now, false))));
             }
             if let Happening::Copied(head, first) = happening {
-                let said = ways[&(true, *first)].1;
-                ways.insert((true, head.id), (now, said, None));
+                let said = fates[&(true, *first)].1;
+                fates.insert((true, head.id), (now, said, None));
             }
         }
         for leg in world.departed_legs() {
-            ways.insert((false, leg.id), (now, now, None));
+            fates.insert((false, leg.id), (now, now, None));
         }
     });
-    ways
+    fates
 }
 
 fn is_sent(world: &World, id: u64) -> bool {
@@ -121,12 +121,12 @@ fn key(line: &Line) -> (bool, u64) {
     (matches!(line.cargo, Cargo::Message { .. }), line.id)
 }
 
-/// A point, by its event and its host.
-type Place = (u64, Host);
+/// The event and the host of a point.
+type PointId = (u64, Host);
 type Clock = BTreeMap<Host, u64>;
 
 /// The vector clock of each point of the run.
-fn clocks(timeline: &Timeline) -> BTreeMap<Place, Clock> {
+fn clocks(timeline: &Timeline) -> BTreeMap<PointId, Clock> {
     let mut of_hosts: BTreeMap<Host, Clock> = BTreeMap::new();
     let mut on_the_way: BTreeMap<(bool, u64), Clock> = BTreeMap::new();
     let mut all = BTreeMap::new();
@@ -183,8 +183,8 @@ fn clocks(timeline: &Timeline) -> BTreeMap<Place, Clock> {
     all
 }
 
-/// Whether one point led to the other, or is it.
-fn leads(clocks: &BTreeMap<Place, Clock>, one: Place, other: Place) -> bool {
+/// `true` if `one` happened before `other`, or is the same point.
+fn leads(clocks: &BTreeMap<PointId, Clock>, one: PointId, other: PointId) -> bool {
     let count = clocks[&one][&one.1];
     clocks[&other]
         .get(&one.1)
@@ -209,7 +209,7 @@ proptest! {
         let stretch = stretch(&timeline, from, until);
         let mut lines: BTreeMap<_, _> = stretch.lines().iter().map(|line| (key(line), line)).collect();
         prop_assert_eq!(lines.len(), stretch.lines().len(), "each once");
-        for (way, (sent, said, ended)) in ways(&timeline) {
+        for (way, (sent, said, ended)) in fates(&timeline) {
             let over = ended.filter(|&(at, _)| at <= until);
             let is_in = sent <= until && over.is_none_or(|(at, _)| at >= from);
             let line = lines.remove(&way);
@@ -243,8 +243,8 @@ proptest! {
             (point.event, point.host)
         };
         let points = stretch.points();
-        let told: Vec<Place> = (0..points.len()).map(place).collect();
-        let walked: Vec<Place> = clocks.keys().copied().filter(|place| told.contains(place)).collect();
+        let told: Vec<PointId> = (0..points.len()).map(place).collect();
+        let walked: Vec<PointId> = clocks.keys().copied().filter(|place| told.contains(place)).collect();
         prop_assert_eq!(walked.len(), told.len(), "each point is one of the run");
         if points.is_empty() {
             return Ok(());

@@ -1,5 +1,5 @@
-//! The automatic pace, watched frame by frame: a reader has the time to see what happens, and never waits
-//! for long.
+//! Plays runs frame by frame at the automatic speed. A viewer must have time to follow each event,
+//! and must never wait long.
 
 use flotilla::kv::Operation;
 use flotilla::raft::{NodeId, Time};
@@ -9,16 +9,16 @@ use flotilla::timeline::Tempo;
 
 /// Seconds from one frame to the next.
 const FRAME: f64 = 1.0 / 30.0;
-/// Longer than anybody should wait for anything, in seconds.
+/// Limits every wait, in real seconds.
 const FOREVER: f64 = 60.0;
 
-/// Somebody who looks at a run and does not touch its speed.
+/// A user who watches a run and leaves its speed alone.
 struct Viewer {
     run: Run,
     tempo: Tempo,
-    /// The simulated time that is shown, in microseconds.
+    /// The shown simulated time in µs.
     drawn: f64,
-    /// Seconds since the page was opened.
+    /// Real seconds since the page was opened.
     clock: f64,
 }
 
@@ -32,7 +32,7 @@ impl Viewer {
         }
     }
 
-    /// Looks until something is so; returns how long that took, in seconds.
+    /// Plays until the condition holds, and returns the real seconds that took.
     fn watch(&mut self, until: impl Fn(&Run) -> bool) -> f64 {
         let begun = self.clock;
         while !until(&self.run) && self.clock < begun + FOREVER {
@@ -48,7 +48,7 @@ impl Viewer {
         self.tempo.forget();
     }
 
-    /// Writes; returns how long the answer took, in seconds.
+    /// Writes a value, and returns the real seconds until the answer.
     fn write(&mut self) -> f64 {
         let client = self.run.client_named("c1");
         let operation = Operation::Put {

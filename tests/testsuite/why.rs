@@ -1,5 +1,5 @@
-//! Why something is as it is: for each kind of answer a run in which it is the right one; and, over
-//! random runs, that there is an answer to everything and that what it claims is so.
+//! Tests the explanations of `why`. Each kind of answer has a run in which it is right. In random
+//! runs, every question must have an answer, and its claims must be true.
 
 use std::collections::BTreeSet;
 
@@ -19,7 +19,7 @@ use flotilla::words;
 
 use super::given::{at_millis, file, names, run, run_of, s, set};
 
-/// A scenario that needs no title.
+/// A run of a scenario text without a title.
 fn steps(text: &str) -> Run {
     run(&format!("title = \"Why\"\n{text}"))
 }
@@ -31,14 +31,14 @@ const fn entry(node: NodeId, index: u64) -> Subject {
     }
 }
 
-/// That this is the answer there, word for word.
+/// Asserts the exact English answer.
 #[track_caller]
 fn says(run: &Run, subject: Subject, sentence: &str) {
     let why = run.why(subject).expect("there is such a thing");
     assert_eq!(why.to_string(), sentence);
 }
 
-/// Takes event after event until the answer is such, and gives it.
+/// Runs until the answer satisfies `is_such`, and returns its text.
 #[track_caller]
 fn until(run: &mut Run, subject: Subject, is_such: impl Fn(&Explanation) -> bool) -> String {
     loop {
@@ -111,7 +111,7 @@ fn split_votes_are_told_with_each_candidates_count() {
         candidate: s(candidate),
         voter: s(voter),
     };
-    // S4 has never heard of it.
+    // S4 has never received S1's request.
     let sentence =
         "S4 would refuse its vote if S1 asked now, as it has voted for S3 in that term (§5.2)";
     says(&run, vote(1, 4), sentence);
@@ -198,7 +198,7 @@ fn a_leader_tells_who_voted_for_it_and_that_it_is_cut_off() {
     let operation = format!("waits at S1; entry 2 is {waits}");
     says(&run, Subject::Operation(1), &operation);
     run.run_to_end();
-    // Nobody has told S1 yet.
+    // S1 does not know yet.
     let said = run.why(Subject::Operation(1)).expect("it was asked");
     is_said_in_every_language(&said);
     let said = said.to_string();
@@ -218,7 +218,7 @@ fn an_entry_of_an_earlier_term_is_not_committed_by_counting_and_is_overwritten_i
          of its own term, now 4; it can be committed together with entry 3, which is stored on 1 of 5 so far \
          (§5.4.2)",
     );
-    // S5, which is down, has another one there.
+    // S5 is down, and has a different entry at that index.
     says(
         &run,
         entry(s(5), 2),
@@ -358,7 +358,7 @@ fn of_a_lost_message_it_is_told_what_mends_its_loss() {
             let Happening::Lost(head, _) = happening else {
                 continue;
             };
-            // A node that falls with all that waited for it loses more at once than is remembered.
+            // A crash can lose more waiting messages at once than the run remembers.
             let Some(why) = run.why(Subject::Message(head.id)) else {
                 continue;
             };
@@ -427,7 +427,7 @@ fn a_joint_configuration_is_counted_in_both_halves() {
     assert!(!Count::new(set(&[1, 4, 5]), joint).is_quorum());
 }
 
-/// What the rules say that fire on a node in a run until then.
+/// The sentences of the rules that fire on `node` before `until`, in ms.
 fn rules_said(run: &mut Run, node: NodeId, until: u64) -> Vec<String> {
     let mut said = Vec::new();
     while run.advance(at_millis(until)) != Advance::Idle {
@@ -442,7 +442,8 @@ fn rules_said(run: &mut Run, node: NodeId, until: u64) -> Vec<String> {
 
 #[test]
 fn only_those_who_have_a_vote_are_counted_whoever_else_is_heard() {
-    // S1 leads, and has removed itself: it campaigns and looks for its majority without a vote.
+    // S1 leads and has removed itself, so its own vote counts neither in elections nor in its
+    // quorum.
     let outside = |then: &str| {
         steps(&format!(
             "nodes = 4\n[raft]\nelection_timeout = \"200ms..400ms\"\ncheck_quorum = true\n\
@@ -465,7 +466,7 @@ fn only_those_who_have_a_vote_are_counted_whoever_else_is_heard() {
         candidate.and_then(|node| node.votes()),
         Some(NodeSet::EMPTY)
     );
-    // Of a joint configuration a majority of both halves is needed.
+    // A joint configuration needs a majority of both halves.
     let joint = CountedIn(Configuration::of(
         set(&[1, 2, 3, 4, 5]),
         set(&[1, 2, 3]),
@@ -508,7 +509,7 @@ fn what_became_of_an_operation_is_told_though_its_client_does_not_know() {
          done: its entry 2 of S1 was overwritten"
     );
     assert!(after.contains(" by S2, who led term "), "{overwritten}");
-    // The entry reaches the others, and no answer the client.
+    // The entry reaches the followers, but no answer reaches the client.
     let done = became(&format!(
         "cut = {{ from = [\"S2\", \"S3\"], to = \"S1\" }}\n{put}[[step]]\nat = \"1100ms\"\n\
          crash = \"S1\""
@@ -521,7 +522,7 @@ fn what_became_of_an_operation_is_told_though_its_client_does_not_know() {
         never,
         "unknown: 1 of 1 tries got no answer in time; it was not done: no leader has taken it (§8)"
     );
-    // As long as nobody has committed anything there, it is open.
+    // The outcome is open until some entry is committed at that index.
     let open = became(&format!("crash = [\"S2\", \"S3\"]\n{put}"));
     assert!(open.ends_with("may still do it (§8)"), "{open}");
 }
@@ -557,7 +558,7 @@ fn elections_that_take_longer_than_their_timeout_are_told_as_the_cause() {
         let said = leaderless(config, until);
         assert!(said.starts_with(expected), "{said}");
     }
-    // Where nobody reaches a majority, or votes are lost, it is not for want of time.
+    // Without a reachable majority, or with lost votes, the answer must not blame the timeouts.
     for config in [
         "nodes = 4\n[[step]]\npartition = [[\"S1\", \"S2\"], [\"S3\", \"S4\"]]\n\
          [[step]]\nat = \"5s\"\nheal = true",
@@ -665,7 +666,7 @@ fn an_operation_waits_for_an_earlier_one_for_a_leader_or_is_refused() {
 
 #[test]
 fn a_leader_that_is_named_in_vain_is_told_and_an_attentive_proxy_asks_it() {
-    // S1 leads until the others know that it has removed itself, which takes S3.
+    // S1 leads until its own removal is committed, which needs the isolated S3.
     let after = |until: u64, proxy: &str| {
         let mut run = steps(&format!(
             "nodes = 3\n{proxy}[[step]]\nat = \"10ms\"\ntimeout = \"S1\"\n\
@@ -697,7 +698,7 @@ fn a_leader_that_is_named_in_vain_is_told_and_an_attentive_proxy_asks_it() {
 
 #[test]
 fn a_proxy_that_detects_what_is_down_learns_it_after_a_round_trip() {
-    // The leader crashes: before it gets one operation, and while another waits at it.
+    // The leader fails while one operation waits at it and another is on its way.
     let run_with = |detects: bool, step: &str| {
         steps(&format!(
             "nodes = 3\n[proxy]\nlatency = \"2ms\"\ndetect_down = {detects}\n\
@@ -734,7 +735,7 @@ fn a_proxy_that_detects_what_is_down_learns_it_after_a_round_trip() {
     ] {
         assert!(answers.iter().any(|why| why == expected), "{answers:#?}");
     }
-    // Nobody is left who could know a leader.
+    // No node is left that could know a leader.
     run.act(Action::Crash(s(2))).expect("it is up");
     run.act(Action::Crash(s(3))).expect("it is up");
     let none = until(&mut run, Subject::Operation(2), |answer| {
@@ -745,7 +746,7 @@ fn a_proxy_that_detects_what_is_down_learns_it_after_a_round_trip() {
         none.contains("; S1, S2, S3 are down and refuse the connection; the proxy asks S"),
         "{none}"
     );
-    // A machine that stands still is silent in any case, and so is one that is down without the setting.
+    // A paused node never refuses a connection. A crashed one does so only with `detect_down`.
     let tries = |detects: bool, step: &str| {
         let mut run = run_with(detects, step);
         run.run_to(at_millis(900));
@@ -756,7 +757,7 @@ fn a_proxy_that_detects_what_is_down_learns_it_after_a_round_trip() {
 
 #[test]
 fn whoever_waits_reads_why_and_whom_the_proxy_asks_next_which_it_then_does() {
-    // S1 leads, and something becomes of it.
+    // S1 leads until the step `then`.
     let told = |config: &str, then: &str| {
         let mut run = steps(&format!(
             "nodes = 3\n[network]\nlatency = \"10ms\"\n{config}\n\
@@ -868,7 +869,7 @@ fn an_entry_for_which_another_was_committed_is_told_as_such_also_when_everybody_
     assert!(is_meant(&of.state), "{why}");
 }
 
-/// Writes x=1 through the leader S2, waits for the answer, and lets every node crash.
+/// Writes x=1 through the leader S2, waits for the answer, then crashes and restarts all nodes.
 const WRITTEN_AND_DOWN: &str = "nodes = 3\n[network]\nlatency = \"10ms\"\n\
      [[step]]\nat = \"10ms\"\ntimeout = \"S2\"\n\
      [[step]]\nat = \"500ms\"\nput = { key = \"x\", value = \"1\" }\n\
@@ -881,7 +882,7 @@ fn what_was_committed_stays_so_when_nobody_who_runs_knows() {
     run.run_to(at_millis(900));
     let outcome = &run.world().operations()[0].outcome;
     assert!(matches!(outcome, Outcome::Ok(_)), "{outcome:?}");
-    // With everybody down, and with everybody up again and no leader yet.
+    // First while all nodes are down, then after their restart and before an election.
     for now in [1_050, 1_120] {
         run.run_to(at_millis(now));
         let why = run.why(entry(s(1), 2)).expect("it is there");
@@ -1002,7 +1003,7 @@ fn a_refusal_on_its_way_tells_its_reason() {
             assert_ne!(run.advance(at_millis(60_000)), Advance::Idle);
         }
     };
-    // Also when the answer waits for the disk.
+    // The same holds if the answer waits for the disk.
     for disk in ["", "[disk]\nsync = \"3ms\""] {
         let (said, mut run, head) = refusal(disk, "timeout = [\"S1\", \"S2\"]");
         let expected = format!(
@@ -1132,7 +1133,7 @@ fn what_is_not_there_has_no_answer() {
     );
 }
 
-/// Asks about everything that there is, and holds each answer against the world.
+/// Asks about every subject, and checks each answer against the world.
 fn ask_everything(run: &Run, heard: &mut BTreeSet<String>) {
     every_subject(run, |subject| {
         let why = run.why(subject);
@@ -1144,7 +1145,7 @@ fn ask_everything(run: &Run, heard: &mut BTreeSet<String>) {
     });
 }
 
-/// Everything that can be asked about: of logs and operations the latest.
+/// Covers only the latest entries and operations.
 fn every_subject(run: &Run, mut ask: impl FnMut(Subject)) {
     let world = run.world();
     ask(Subject::Leader);
@@ -1169,8 +1170,8 @@ fn every_subject(run: &Run, mut ask: impl FnMut(Subject)) {
     }
 }
 
-/// Numbers, nodes and sections are the same in every language, in whatever order, and nothing is left
-/// to be filled in; nothing but numbers is said twice the same.
+/// Asserts that all languages have the same numbers, nodes and sections in any order, that no
+/// placeholder is left, and that no translation equals the English text.
 fn is_said_in_every_language(why: &Why) {
     let [english, spanish, portuguese] = Lang::ALL.map(|lang| why.sentence(lang));
     assert_eq!(english, why.to_string());
@@ -1185,7 +1186,7 @@ fn is_said_in_every_language(why: &Why) {
     }
 }
 
-/// The numbers of a sentence in order of their size, with what marks a section or a node.
+/// The numbers in a sentence, sorted, with the `§` of a section or the `S` of a node.
 fn numbers(said: &str) -> Vec<&str> {
     let is_other = |c: char| !c.is_ascii_digit() && !"§.S".contains(c);
     let parts = said.split(is_other).map(|part| part.trim_matches('.'));
@@ -1196,7 +1197,7 @@ fn numbers(said: &str) -> Vec<&str> {
     numbers
 }
 
-/// What an answer claims is so in the world.
+/// Asserts that the claims of the answer are true.
 fn holds(world: &World, subject: Subject, why: &Why) {
     match (&why.answer, subject) {
         (Explanation::Leader(leader), _) => leader_holds(world, leader),
@@ -1341,7 +1342,7 @@ fn waits(world: &World, (index, term): (LogIndex, Term), what: &Uncommitted) {
     }
 }
 
-/// What the message that arrives next is said to do.
+/// The rules that `why` predicts for each message that arrives next.
 fn foretold(run: &mut Run) -> Vec<(u64, Vec<Rule>)> {
     let Some(next) = run.next_time() else {
         return Vec::new();
@@ -1361,7 +1362,7 @@ fn foretold(run: &mut Run) -> Vec<(u64, Vec<Rule>)> {
     told.collect()
 }
 
-/// What was said to happen is what happens, as far as it happens in one event.
+/// Asserts that the predicted rules fire, as far as one event shows them.
 fn comes_true(run: &Run, told: &[(u64, Vec<Rule>)]) -> u64 {
     let happenings = run.world().happenings();
     let Some(Happening::Delivered(head)) = happenings.first() else {
@@ -1502,7 +1503,7 @@ crash = "S2"
     );
 }
 
-/// The answer in English, which the other languages match.
+/// The English answer, after checking the other languages against it.
 #[track_caller]
 fn told(run: &Run, subject: Subject) -> String {
     let why = run.why(subject).expect("there is such a thing");
@@ -1548,7 +1549,7 @@ fn a_leader_that_was_deposed_and_leads_again_is_told_as_both() {
 
 #[test]
 fn a_read_without_an_answer_is_told_with_what_its_leader_lacked_and_not_as_a_write() {
-    // The leader S1 is cut off, and asked so much later.
+    // The leader S1 is isolated, and gets a read `after` that.
     let read = |config: &str, after: &str| {
         let mut run = steps(&format!(
             "nodes = 3\n{config}\n[[step]]\nat = \"10ms\"\ntimeout = \"S1\"\n\
@@ -1583,7 +1584,7 @@ fn votes_that_will_always_be_split_are_told_as_such() {
         ));
         run.run_to(at_millis(until));
         let said = told(&run, Subject::Leader);
-        // What is said to be for ever holds for a minute.
+        // An answer that says "always" must hold for a minute.
         run.run_to(at_millis(60_000));
         let terms = run
             .world()

@@ -1,5 +1,6 @@
-//! The world around the core: disks, power, the network, clients, and that a run is one run however
-//! it is taken. And, whatever is done to five nodes, no property falls and they agree once healed.
+//! Tests the simulated world around the core: disks, power, network and clients. A run must not
+//! depend on how it is stepped or cloned. After random actions on five nodes, every property must
+//! hold, and the healed nodes must agree.
 
 use std::collections::BTreeMap;
 
@@ -23,7 +24,7 @@ fn terms(run: &Run, number: u8) -> Vec<u64> {
     entries.map(|(_, entry)| entry.term.0).collect()
 }
 
-/// Takes event after event until `is_so`.
+/// Runs until `is_so` holds.
 fn until(run: &mut Run, is_so: impl Fn(&Run) -> bool) {
     while !is_so(run) {
         assert_ne!(run.advance(at_millis(60_000)), Advance::Idle, "never so");
@@ -363,7 +364,7 @@ fn a_run_that_is_cloned_at_every_event_does_not_drift() {
     let end = at_millis(5_000);
     while whole.advance(end) != Advance::Idle {
         let mut next = cloned.clone();
-        // Whoever looks at what is due next changes nothing.
+        // Asking for the next time does not change the run.
         next.next_time();
         next.advance(end);
         cloned = next;
@@ -422,7 +423,7 @@ fn what_does_not_come_true_fails_at_its_deadline() {
     assert_eq!(found, [(8, at_millis(1_777)), (11, at_millis(3_000))]);
 }
 
-/// What is done to five nodes, if it can be.
+/// Random actions on five nodes. Some will be impossible.
 fn actions() -> impl Strategy<Value = Action> {
     let node = || (1..=5u8).prop_map(s);
     let link = || (node(), node()).prop_filter("two ends", |(a, b)| a != b);
@@ -525,7 +526,7 @@ fn actions() -> impl Strategy<Value = Action> {
     ]
 }
 
-/// Everything is as at the start, but for what was done.
+/// Removes every fault.
 fn heal(run: &mut Run) {
     let network = NetworkConfig::default();
     run.act(Action::Heal(Heal::All)).expect("it always can");
@@ -545,13 +546,13 @@ fn heal(run: &mut Run) {
         let (node, change) = (s(number), None);
         run.act(Action::Node { node, change })
             .expect("it always can");
-        // Those that are up, or run, are as they should be.
+        // These fail for a node that is already up or running.
         let _ = run.act(Action::Restart(s(number)));
         let _ = run.act(Action::Resume(s(number)));
     }
 }
 
-/// Whether one node leads, and whoever is a member of its cluster is where it is.
+/// `true` if one node leads, and all members of its cluster have caught up with it.
 fn agree(run: &Run) -> bool {
     let servers = run.world().servers();
     let leads = |server: &&Server| {
@@ -598,7 +599,7 @@ proptest! {
         for (pause, action) in script {
             at += pause;
             run.run_to(at_millis(at));
-            // What cannot be done is not done.
+            // Skip impossible actions.
             let _ = run.act(action);
         }
         heal(&mut run);
@@ -632,7 +633,7 @@ fn a_world_weighs_what_is_on_its_way_and_what_is_kept() {
         carried += entries(&flight.message().body);
     }
     assert!(messages > 50 && carried > 20, "{messages}, {carried}");
-    // Each message is also due.
+    // Each message also has an event in the queue.
     assert!(run.world().weight() >= kept(&run) + 2 * messages + carried);
     run.run_to_end();
     let rest = run.world().weight() - kept(&run);

@@ -1,4 +1,4 @@
-//! Flotilla's own commands, as `cargo xtask …`: serve the page, build it, test everything.
+//! The developer commands of `cargo xtask`: serve, build and package the page, and run all checks.
 
 mod process;
 mod site;
@@ -72,7 +72,7 @@ fn serve(trunk_arguments: &[String]) -> Result<()> {
     run(command("trunk").arg("serve").args(trunk_arguments))
 }
 
-/// Builds what `trunk build --release` builds, without the paths of this machine in it.
+/// Runs `trunk build --release`, and keeps the paths of this machine out of the result.
 fn build() -> Result<()> {
     tools::for_the_page()?;
     if let Err(error) = tools::npm_packages() {
@@ -86,7 +86,7 @@ fn build() -> Result<()> {
         let flag = format!("--remap-path-prefix={}=", sources.display());
         trunk.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", flag);
     }
-    // Any other way to give flags replaces those of .cargo/config.toml.
+    // These variables would replace the flags in .cargo/config.toml.
     for name in ["RUSTFLAGS", "CARGO_ENCODED_RUSTFLAGS"] {
         if env::var_os(name).is_some() {
             println!("ignoring {name}, which would replace the flags of .cargo/config.toml");

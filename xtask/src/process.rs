@@ -1,4 +1,5 @@
-//! Running other programs, always from the project's directory and without a terminal to ask.
+//! Runs other programs from the project's directory. They get no standard input, so none can wait
+//! for an answer.
 
 use std::env;
 use std::ffi::{OsStr, OsString};
@@ -16,12 +17,11 @@ pub fn root() -> PathBuf {
         .to_owned()
 }
 
-/// Where cargo builds.
 pub fn target_dir() -> PathBuf {
     root().join(env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()))
 }
 
-/// Where tools go when the user has another version of them.
+/// Holds the pinned tools if the user has other versions installed.
 pub fn own_tools() -> PathBuf {
     target_dir().join("tools")
 }
@@ -31,7 +31,7 @@ pub fn e2e() -> PathBuf {
     root().join("tests/e2e")
 }
 
-/// A program to run in the project's directory.
+/// Prepares `program` to run in the project's directory.
 pub fn command(program: impl AsRef<OsStr>) -> Command {
     let program = program.as_ref();
     let found = program.to_str().and_then(find);
@@ -55,7 +55,7 @@ pub fn find(program: &str) -> Option<PathBuf> {
         .find(|path| path.is_file())
 }
 
-/// Shows the command, runs it, and fails when it does.
+/// Prints the command and runs it. Fails if it does.
 pub fn run(command: &mut Command) -> Result<()> {
     let shown = show(command);
     println!("$ {shown}");
@@ -68,22 +68,21 @@ pub fn run(command: &mut Command) -> Result<()> {
     Ok(())
 }
 
-/// What the command writes to its standard output; `None` when it cannot be run or fails.
+/// The standard output of the command; `None` if it cannot start or fails.
 pub fn output(command: &mut Command) -> Option<String> {
     let output = command.stderr(Stdio::null()).output().ok()?;
     let text = String::from_utf8(output.stdout).ok()?;
     output.status.success().then(|| text.trim().to_owned())
 }
 
-/// Where cargo keeps its sources and installs programs.
 pub fn cargo_home() -> Option<PathBuf> {
     env::var_os("CARGO_HOME")
         .map(PathBuf::from)
         .or_else(|| Some(env::home_dir()?.join(".cargo")))
 }
 
-/// The project's own tools, then the user's PATH, then cargo's programs: a shell that was opened before
-/// rustup was installed does not have those on its PATH.
+/// The project's own tools, then the user's PATH, then cargo's programs. A shell that was opened
+/// before rustup was installed lacks the latter.
 fn search_path() -> OsString {
     let user = env::var_os("PATH").unwrap_or_default();
     let mut directories = vec![own_tools().join("bin")];

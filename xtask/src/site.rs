@@ -1,5 +1,5 @@
-//! What a published site has besides what trunk builds: a version, a worker that stores it for use without a network, and
-//! what makes it an npm package that serves itself.
+//! Completes the site that trunk has built. It adds a version, the data of the service worker that
+//! stores the site for offline use, and an npm package that serves it.
 
 use std::env;
 use std::fs;
@@ -29,7 +29,7 @@ pub fn finish() -> Result<()> {
     make_package(&site)
 }
 
-/// Adds the addresses of the files below a directory, which has the address `base`.
+/// Appends the URL of every file below `directory`, whose own URL is `base`.
 fn list(directory: &Path, base: &str, files: &mut Vec<String>) -> Result<()> {
     for entry in fs::read_dir(directory)? {
         let entry = entry?;
@@ -42,7 +42,7 @@ fn list(directory: &Path, base: &str, files: &mut Vec<String>) -> Result<()> {
     Ok(())
 }
 
-/// Another one for every site that differs in anything.
+/// A hash of the names and contents of all files.
 fn version(site: &Path, files: &[String]) -> Result<String> {
     let mut hasher = DefaultHasher::new();
     for file in files {
@@ -51,21 +51,21 @@ fn version(site: &Path, files: &[String]) -> Result<String> {
     Ok(format!("{:016x}", hasher.finish()))
 }
 
-/// Gives the worker the constants that it begins with.
+/// Prepends the constants that the worker's script needs.
 fn fill_worker(site: &Path, version: &str, page: &str, mut files: Vec<String>) -> Result<()> {
-    // The page is given as a text, and it never asks for the others.
+    // The worker gets the page as `PAGE`, and the page never requests these other files.
     let others = [".html", ".txt", "worker.js"];
     files.retain(|file| !others.iter().any(|end| file.ends_with(end)));
     let worker = site.join("worker.js");
     let rest = fs::read_to_string(&worker)?;
-    // Rust writes texts and lists as JavaScript does.
+    // Rust's `Debug` output of strings and lists is valid JavaScript.
     let constants = format!(
         "const VERSION = {version:?};\nconst PAGE = {page:?};\nconst FILES = {files:#?};\n\n"
     );
     Ok(fs::write(worker, constants + &rest)?)
 }
 
-/// Makes the site an npm package, whose program is a server for it.
+/// The package's program is a web server for the site.
 fn make_package(site: &Path) -> Result<()> {
     let version = env!("CARGO_PKG_VERSION");
     let package = format!(

@@ -1,4 +1,4 @@
-//! The stages of `cargo xtask test`, each of which can be run alone.
+//! The stages of `cargo xtask test`. Each can also run alone.
 
 use std::thread;
 use std::time::{Duration, Instant};
@@ -9,7 +9,7 @@ use clap::ValueEnum;
 use crate::process::{command, e2e, run, target_dir};
 use crate::tools::{self, WASM};
 
-/// The stages, in the order in which they run: the quickest to fail first.
+/// In running order: the quickest to fail comes first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, ValueEnum)]
 pub enum Stage {
     /// The formatting is rustfmt's.
@@ -44,7 +44,7 @@ impl Stage {
     }
 }
 
-/// The stages that the user means: those named, or all from one on, or all.
+/// The stages that `--only` and `--from` select; all without either.
 pub fn select(only: &[Stage], from: Option<Stage>) -> Vec<Stage> {
     Stage::value_variants()
         .iter()
@@ -54,10 +54,10 @@ pub fn select(only: &[Stage], from: Option<Stage>) -> Vec<Stage> {
         .collect()
 }
 
-/// Runs the stages up to the first that fails, and says how long each took.
+/// Runs the stages until one fails, and prints the time of each.
 ///
-/// Building the site keeps one core busy for minutes. So it begins with the native tests, and its own stage waits for
-/// the rest of it.
+/// Building the site keeps one core busy for minutes. It therefore starts together with the native
+/// tests, and its own stage only waits for it.
 pub fn run_all(stages: &[Stage]) -> Result<()> {
     let start = Instant::now();
     let mut outcome = Ok(());
@@ -68,7 +68,7 @@ pub fn run_all(stages: &[Stage]) -> Result<()> {
         println!("\n=== {name} ===");
         let stage_start = Instant::now();
         if *stage == Stage::Native && stages.contains(&Stage::Build) {
-            // So that no later stage installs the same tools at the same time.
+            // Install first, so that no later stage installs the same tools at the same time.
             tools::for_the_page()?;
             site = Some(thread::spawn(crate::build));
         }
@@ -83,7 +83,7 @@ pub fn run_all(stages: &[Stage]) -> Result<()> {
         }
     }
     if let Some(site) = site {
-        // A build that nobody waits for would go on after this program.
+        // Otherwise the build would outlive this program.
         let _ = site.join();
     }
     println!(
@@ -113,7 +113,7 @@ fn lint() -> Result<()> {
     run(command("cargo")
         .args(["clippy", "--target", WASM, "--lib", "--bins"])
         .args(deny))?;
-    // For the browser the library has all its modules.
+    // Only the browser target includes all modules of the library.
     run(command("cargo")
         .args(["doc", "--target", WASM, "--no-deps", "--lib"])
         .env("RUSTDOCFLAGS", "--deny warnings"))?;

@@ -1,5 +1,5 @@
-//! The tools that the other modules need. Each function installs its tool when it is missing, or says
-//! what to install.
+//! Provides the external tools for building and testing. Each function installs its tool if it is
+//! missing, or tells the user what to install.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -8,19 +8,18 @@ use anyhow::{Context, Result, bail};
 
 use crate::process::{command, e2e, find, output, own_tools, root, run, target_dir};
 
-/// What the page is compiled for.
 pub const WASM: &str = "wasm32-unknown-unknown";
 
 const TRUNK: &str = "0.21.14";
 
-/// Everything that `trunk serve` and `trunk build` need.
+/// Installs everything that `trunk serve` and `trunk build` need.
 pub fn for_the_page() -> Result<()> {
     wasm_target()?;
     wasm_bindgen()?;
     trunk()
 }
 
-/// The standard library for the browser.
+/// Installs the standard library for the browser.
 pub fn wasm_target() -> Result<()> {
     let libraries = output(command("rustc").args(["--print", "target-libdir", "--target", WASM]));
     if libraries.is_some_and(|directory| Path::new(&directory).is_dir()) {
@@ -29,7 +28,7 @@ pub fn wasm_target() -> Result<()> {
     rustup(&["target", "add", WASM])
 }
 
-/// The part of the Rust toolchain that `cargo NAME` runs.
+/// Installs the rustup component that provides `cargo_command`.
 pub fn component(cargo_command: &str, component: &str) -> Result<()> {
     match output(command("cargo").args([cargo_command, "--version"])) {
         Some(_) => Ok(()),
@@ -44,19 +43,19 @@ fn rustup(arguments: &[&str]) -> Result<()> {
     })
 }
 
-/// trunk, which bundles the page: the pinned version or a later patch of it.
+/// trunk bundles the page. A later patch of the pinned version is fine.
 fn trunk() -> Result<()> {
-    // All features but the question to the registry, at every start, whether there is a newer trunk.
+    // Leaves out only the update check, which asks the registry at every start.
     let options = ["--no-default-features", "--features", "rustls"];
     cargo_tool("trunk", "trunk", TRUNK, at_least, &options, "0")
 }
 
-/// wasm-bindgen, which joins wasm and JavaScript: exactly the version that the page is linked with.
+/// wasm-bindgen joins wasm and JavaScript. Its version must equal that of the crate in Cargo.lock.
 pub fn wasm_bindgen() -> Result<()> {
     let lock = fs::read_to_string(root().join("Cargo.lock")).context("cannot read Cargo.lock")?;
     let version = locked(&lock, "wasm-bindgen").context("Cargo.lock has no wasm-bindgen")?;
     let is_same = |found: &str, wanted: &str| found == wanted;
-    // It reads the whole program after each change, which takes much longer without optimisation.
+    // It reads the whole program after each change, so it needs some optimisation.
     cargo_tool(
         "wasm-bindgen-cli",
         "wasm-bindgen",
@@ -110,7 +109,7 @@ fn installed_version(program: &str) -> Option<String> {
     Some(said.split_whitespace().nth(1)?.to_owned())
 }
 
-/// Whether `found` is `wanted` or a later patch of the same minor version.
+/// `true` if `found` is `wanted` or a later patch of the same minor version.
 fn at_least(found: &str, wanted: &str) -> bool {
     fn split(version: &str) -> Option<(&str, u64)> {
         let (minor, patch) = version.rsplit_once('.')?;
@@ -132,7 +131,6 @@ fn locked<'a>(lock: &'a str, package: &str) -> Option<&'a str> {
     version.strip_suffix('"')
 }
 
-/// The browsers that the page is tested in, and the driver of the first.
 pub fn chromium() -> Result<PathBuf> {
     debian_program(
         &["chromium", "chromium-browser", "google-chrome"],
@@ -140,17 +138,15 @@ pub fn chromium() -> Result<PathBuf> {
     )
 }
 
-/// See [`chromium`].
 pub fn chromedriver() -> Result<PathBuf> {
     debian_program(&["chromedriver"], "chromium-driver")
 }
 
-/// See [`chromium`].
 pub fn firefox() -> Result<PathBuf> {
     debian_program(&["firefox-esr", "firefox"], "firefox-esr")
 }
 
-/// The first of these programs that is installed; root on Debian gets it installed.
+/// The first of `names` that is installed. For root on Debian, installs `package` if there is none.
 fn debian_program(names: &[&str], package: &str) -> Result<PathBuf> {
     let look = || names.iter().find_map(|name| find(name));
     let is_root = || output(command("id").arg("-u")).as_deref() == Some("0");
@@ -179,7 +175,7 @@ fn debian_program(names: &[&str], package: &str) -> Result<PathBuf> {
     })
 }
 
-/// The npm packages of the end-to-end tests, as their lock file says.
+/// Installs the npm packages of the end-to-end tests if their lock file has changed.
 pub fn npm_packages() -> Result<()> {
     if find("npm").is_none() {
         bail!("Node.js and npm are needed on PATH: install Node.js 20.19 or newer");

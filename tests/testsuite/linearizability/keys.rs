@@ -1,4 +1,4 @@
-//! The key-value store as `stateright` knows it.
+//! The specification of the key-value store for `stateright`.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -7,7 +7,6 @@ use stateright::semantics::SequentialSpec;
 
 use flotilla::kv::{Operation, Response};
 
-/// The keys and their values, as `stateright` is told what they do.
 #[derive(Clone, Default, Debug)]
 pub struct Keys(BTreeMap<Arc<str>, Arc<str>>);
 

@@ -1,4 +1,4 @@
-//! What a link says is as far as one can go, and what it says wrongly leads nowhere.
+//! A timeline from a link reaches the ends that the link reports, and a false end does no harm.
 
 use super::*;
 
@@ -12,10 +12,10 @@ fn play(timeline: &mut Timeline, until: u64) {
 
 fn go_to(timeline: &mut Timeline, at: u64) {
     timeline.seek(Time(at));
-    assert_eq!(arrive(timeline), Progress::Arrived);
+    assert_eq!(arrive(timeline), JourneyProgress::Arrived);
 }
 
-/// The timeline that a link of this one opens.
+/// Rebuilds the timeline as a link of it would.
 fn opened(timeline: &Timeline) -> Timeline {
     let (branches, shown) = (timeline.branches(), timeline.branch().id());
     let scripts = branches.iter().map(|branch| Arc::new(branch.shared()));
@@ -25,12 +25,12 @@ fn opened(timeline: &Timeline) -> Timeline {
     let ends: Vec<_> = branches.iter().map(Branch::known).collect();
     again.tell_ends(&ends);
     again.seek_moment(timeline.moment());
-    assert_eq!(arrive(&mut again), Progress::Arrived);
+    assert_eq!(arrive(&mut again), JourneyProgress::Arrived);
     assert_eq!(again.moment(), timeline.moment());
     again
 }
 
-/// Run to 4 s with a crash at 1 s, and from 2 s on otherwise, to 3 s.
+/// One branch has a crash at 1 s and lasts 4 s. The other forks at 2 s and lasts 3 s.
 fn forked() -> Timeline {
     let mut timeline = live();
     play(&mut timeline, 1_000_000);
@@ -74,7 +74,7 @@ fn acting_before_the_end_that_a_link_tells_of_begins_a_branch() {
         Time(3_000_000),
         "the old future stays"
     );
-    // At the end there is no other future.
+    // An act at the end does not fork.
     let mut again = opened(&forked());
     again.act(write(1)).expect("it can be asked");
     assert_eq!(again.branches().len(), 2);
@@ -92,7 +92,7 @@ fn what_was_done_on_a_branch_of_a_link_can_be_done_again_before_it_has_been_run(
     ] {
         assert_eq!(again.redoable().map(|step| &step.verb), Some(&step));
         assert_eq!(again.redo().map(|step| step.verb), Some(step));
-        assert_eq!(arrive(&mut again), Progress::Arrived);
+        assert_eq!(arrive(&mut again), JourneyProgress::Arrived);
         assert_eq!(again.moment().at, Time(at));
         assert_is_as_straight(&again);
     }
@@ -113,7 +113,7 @@ fn an_end_that_is_not_true_is_gone_to_in_parts_and_forgotten_there() {
         let before = timeline.moment();
         assert!(matches!(
             timeline.work(FRAME, &mut |_| {}),
-            Progress::UnderWay(_)
+            JourneyProgress::UnderWay(_)
         ));
         assert_eq!(timeline.moment(), before);
     }
@@ -124,14 +124,14 @@ fn an_end_that_is_not_true_is_gone_to_in_parts_and_forgotten_there() {
     let at = Time(2_000_000);
     timeline.tell_ends(&[Moment { tick: u64::MAX, at }]);
     timeline.seek_end();
-    assert_eq!(arrive(&mut timeline), Progress::Arrived);
+    assert_eq!(arrive(&mut timeline), JourneyProgress::Arrived);
     assert_eq!(timeline.moment().at, at);
     play(&mut timeline, 2_500_000);
     assert_eq!(timeline.branch().known(), timeline.moment());
     timeline.act(write(1)).expect("it can be asked");
     assert_eq!(timeline.branches().len(), 1);
 
-    // Nothing is done after the end of a file.
+    // A reported end cannot lie after the end of the scenario file.
     let mut timeline = wild_timeline(1);
     timeline.tell_ends(&[Moment { tick: 0, at: until }]);
     assert_eq!(timeline.branch().known_until(), Time(9_000_000));
@@ -145,7 +145,7 @@ fn a_moment_with_more_done_than_its_time_allows_is_bounded_by_its_time() {
             tick: u64::MAX,
             at: Time(at),
         });
-        assert_ne!(timeline.work(100_000, &mut |_| {}), Progress::Idle);
+        assert_ne!(timeline.work(100_000, &mut |_| {}), JourneyProgress::Idle);
         assert!(!timeline.is_under_way(), "it ends");
         assert_eq!(timeline.moment().at, Time(at));
     }

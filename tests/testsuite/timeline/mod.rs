@@ -1,5 +1,5 @@
-//! Going through time gives exactly the world that running there gives: whatever the run, whatever
-//! the moment, backwards, and across branches.
+//! Going to a moment of a timeline gives exactly the same world as running there from the start:
+//! forward, backward and across branches.
 
 mod link;
 mod walk;
@@ -10,8 +10,8 @@ use flotilla::measure::Line;
 use flotilla::raft::{NodeId, Time};
 use flotilla::scenario::{self, Run, Scenario, Selector, Verb};
 use flotilla::timeline::{
-    Branch, Direction, Granularity, Kind, Kinds, Moment, Parted, PartingSearch, Played, Progress,
-    Sought, Timeline, Wanted, differences,
+    Branch, Direction, Granularity, Kind, Kinds, Moment, PartingStatus, PartingSearch, Played, JourneyProgress,
+    SearchTarget, Timeline, EventFilter, differences,
 };
 use proptest::prelude::*;
 
@@ -19,13 +19,13 @@ use super::given::{run, run_of, s, scenario};
 
 use walk::{Target, parts_at, ticks_with, ticks_with_line};
 
-/// How many things are done at once, as in one frame of the page: few, so that journeys are in parts.
+/// Ticks per call, as in one frame of the page. It is small, so that journeys take several calls.
 const FRAME: usize = 701;
 
-fn arrive(timeline: &mut Timeline) -> Progress {
+fn arrive(timeline: &mut Timeline) -> JourneyProgress {
     loop {
         match timeline.work(FRAME, &mut |_| {}) {
-            Progress::UnderWay(part) => {
+            JourneyProgress::UnderWay(part) => {
                 assert!(part.is_none_or(|part| (0.0..=1.0).contains(&part)))
             }
             there => return there,
@@ -33,14 +33,15 @@ fn arrive(timeline: &mut Timeline) -> Progress {
     }
 }
 
-/// Everything there is in a run, but for what it has looked ahead.
-fn all(run: &Run) -> String {
+/// The whole state of a run as text. `next_time` tidies the queue of events, so call it first:
+/// two runs are then equal whether or not it was called before.
+fn full_state(run: &Run) -> String {
     let mut run = run.clone();
     run.next_time();
     format!("{run:?}")
 }
 
-/// The run of that script at that moment, gone to without a timeline.
+/// Runs the script to the moment without a timeline.
 fn straight(script: &Arc<Scenario>, goes_on: bool, moment: Moment) -> Run {
     let mut run = run_of(script.clone());
     if goes_on {
@@ -59,15 +60,15 @@ fn assert_is_as_straight(timeline: &Timeline) {
     let run = timeline.run();
     let straight = straight(timeline.branch().script(), run.goes_on(), timeline.moment());
     assert_eq!(run.world().digest(), straight.world().digest());
-    assert!(all(run) == all(&straight), "at {:?}", timeline.moment());
+    assert!(full_state(run) == full_state(&straight), "at {:?}", timeline.moment());
 }
 
-/// What a search comes to, a few things at a time, none of which are looked at twice.
-fn look(search: &mut PartingSearch, one: &Branch, other: &Branch) -> Parted {
+/// Finishes the search in small portions, and asserts that its progress never goes back.
+fn look(search: &mut PartingSearch, one: &Branch, other: &Branch) -> PartingStatus {
     let mut before = 0.0;
     loop {
         match search.work(one, other, 97) {
-            Parted::UnderWay(part) => {
+            PartingStatus::UnderWay(part) => {
                 assert!((before..=1.0).contains(part), "{part} after {before}");
                 before = *part;
             }
@@ -76,18 +77,18 @@ fn look(search: &mut PartingSearch, one: &Branch, other: &Branch) -> Parted {
     }
 }
 
-fn parted(one: &Branch, other: &Branch) -> Parted {
+fn parted(one: &Branch, other: &Branch) -> PartingStatus {
     let mut search = PartingSearch::new(one, other);
     let parted = look(&mut search, one, other);
     let last = match &parted {
-        Parted::At(parting) => Some(parting.last),
+        PartingStatus::At(parting) => Some(parting.last),
         _ => None,
     };
     assert_eq!(last, parts_at(one, other));
     parted
 }
 
-/// A timeline that was given what a link says of another.
+/// Rebuilds the timeline from its saved scripts and their ends.
 fn reopened(timeline: &Timeline) -> Timeline {
     let scripts = timeline
         .branches()
@@ -100,12 +101,12 @@ fn reopened(timeline: &Timeline) -> Timeline {
     again
 }
 
-/// A timeline of a wild run, of which little enough is kept that most of it is thinned out.
+/// A timeline of a wild run. For most seeds it thins out most of its checkpoints.
 fn wild_timeline(seed: u64) -> Timeline {
     Timeline::new(wild(seed)).keeping(coarse(seed))
 }
 
-/// From nearly nothing to what the page keeps.
+/// Varies with the seed, from very few checkpoints to those of the page.
 const fn coarse(seed: u64) -> Granularity {
     let (segment, per_doubling, weight) = match seed % 4 {
         0 => return Granularity::PAGE,
@@ -130,7 +131,7 @@ fn wild(seed: u64) -> Run {
     ))
 }
 
-/// What a person might do next.
+/// A user's next move or act.
 #[derive(Clone, Debug)]
 enum Act {
     Play(u64),
@@ -188,7 +189,7 @@ fn write(value: u8) -> Verb {
     scenario(&text).steps[0].verb.clone()
 }
 
-/// Does it, and goes where it leads, which is where a walk from the start leads.
+/// Performs `act`, and asserts that it arrives where a walk from the start does.
 fn perform(timeline: &mut Timeline, act: &Act) {
     let (target, before) = (Target::of(timeline, act), timeline.moment());
     go(timeline, act);
@@ -201,10 +202,10 @@ fn go(timeline: &mut Timeline, act: &Act) {
         branches[place % branches.len()].id()
     };
     let mut verb = |verb| {
-        // What cannot be done changes nothing.
-        let before = all(timeline.run());
+        // An impossible act changes nothing.
+        let before = full_state(timeline.run());
         if timeline.act(verb).is_err() {
-            assert_eq!(all(timeline.run()), before);
+            assert_eq!(full_state(timeline.run()), before);
         }
     };
     match *act {
@@ -230,13 +231,13 @@ fn go(timeline: &mut Timeline, act: &Act) {
         Act::Show(place) => timeline.show(id(place, timeline)),
         Act::Discard(place) => drop(timeline.discard(id(place, timeline))),
         Act::Find(back, kind) => {
-            let sought = Sought::Kinds(Kind::STATES[usize::from(kind)].into());
+            let sought = SearchTarget::Kinds(Kind::STATES[usize::from(kind)].into());
             let until = Time(timeline.moment().at.0 + 500_000);
             let direction = match back {
                 true => Direction::Back,
                 false => Direction::Forward { until },
             };
-            timeline.find(Wanted { sought, node: None }, direction);
+            timeline.find(EventFilter { sought, node: None }, direction);
         }
         Act::End => timeline.seek_end(),
         Act::Extend => timeline.extend(),
@@ -260,7 +261,7 @@ proptest! {
             assert_is_as_straight(&timeline);
             if let Some((branch, beside)) = timeline.beside() {
                 let straight = straight(branch.script(), beside.goes_on(), Moment::of(beside));
-                assert!(all(beside) == all(&straight));
+                assert!(full_state(beside) == full_state(&straight));
                 assert!(beside.world().now() == timeline.moment().at || beside.has_ended());
                 let same = branch.id() == timeline.branch().id() && beside.ticks() == timeline.moment().tick;
                 assert!(!same || differences(beside.world(), timeline.run().world()).is_empty());
@@ -283,8 +284,8 @@ proptest! {
                 continue;
             };
             match parted(branch, parent) {
-                Parted::At(parted) => prop_assert!(parted.next.iter().all(|(at, _)| *at >= branch.begin().at)),
-                // The very same was done again, or has not been done on both yet.
+                PartingStatus::At(parted) => prop_assert!(parted.next.iter().all(|(at, _)| *at >= branch.begin().at)),
+                // Both branches have the same act, or one of them has not reached it yet.
                 _ => {
                     let step = branch.begin().step;
                     let is_same = branch.script().steps.get(step) == parent.script().steps.get(step);
@@ -293,7 +294,7 @@ proptest! {
                     prop_assert!(is_same || taken.is_none_or(|done| end < done.tick));
                 }
             }
-            prop_assert_eq!(parted(branch, branch), Parted::NotYet);
+            prop_assert_eq!(parted(branch, branch), PartingStatus::NotYet);
         }
     }
 
@@ -307,7 +308,7 @@ proptest! {
         for act in &acts {
             perform(&mut timeline, act);
         }
-        // Each is as long as what has been run of it, which grows while one looks.
+        // Each branch starts unsimulated, and grows during the search.
         let scripts: Vec<_> = timeline.branches().iter().map(|branch| Arc::new(branch.saved())).collect();
         let last = scripts.len() - 1;
         let mut again = Timeline::of_branches(scripts, last).expect("they are of one run").keeping(coarse(seed));
@@ -330,7 +331,7 @@ proptest! {
                 search.turn();
             }
             let found = match look(&mut search, one, other) {
-                Parted::At(parting) => Some(parting.last),
+                PartingStatus::At(parting) => Some(parting.last),
                 _ => None,
             };
             prop_assert_eq!(found, parts_at(one, other));
@@ -401,7 +402,7 @@ proptest! {
             let there = straight(again.branch().script(), again.run().goes_on(), again.moment());
             prop_assert_eq!(again.run().world().digest(), there.world().digest());
         }
-        // What somebody did once is undone by nobody who goes back and acts.
+        // Acting in the past never removes an earlier act from every branch.
         for script in before {
             let acts = |script: &Scenario| script.steps.iter().filter(|step| step.line == 0).cloned().collect::<Vec<_>>();
             let was = acts(&script);
@@ -422,7 +423,8 @@ fn what_is_not_the_branches_of_one_run_is_no_timeline() {
     assert!(Timeline::of_branches(vec![script(1); 32], 31).is_some());
 }
 
-/// A run of two seconds, gone back to each of these times to crash that node, and on to its end again.
+/// A run of two seconds. For each pair, the user goes back to the time, crashes the node, and plays
+/// to the end.
 fn crashed(acts: [(u64, u8); 3]) -> Timeline {
     let mut timeline = Timeline::new(Run::live(Default::default(), 1));
     timeline.play(Time(2_000_000), usize::MAX, &mut |_| {});
@@ -484,7 +486,7 @@ fn a_branch_of_a_script_is_shown_as_far_as_somebody_acted_on_it() {
     assert_eq!(again.run().steps_taken(), 1);
 }
 
-/// Fifty-one nodes that send without end what never arrives.
+/// Fifty-one nodes keep sending messages that never arrive.
 const STORM: &str = r#"title = "storm"
 nodes = 51
 until = "60m"
@@ -512,9 +514,9 @@ fn one_can_act_where_a_branch_that_is_gone_to_has_grown_too_large() {
     let at = Time(200_000);
     timeline.tell_ends(&[Moment::default(), Moment { tick: 1, at }]);
     timeline.seek(Time(100_000));
-    assert_eq!(arrive(&mut timeline), Progress::Arrived);
+    assert_eq!(arrive(&mut timeline), JourneyProgress::Arrived);
     timeline.show(timeline.branches()[1].id());
-    assert_eq!(arrive(&mut timeline), Progress::TooLarge);
+    assert_eq!(arrive(&mut timeline), JourneyProgress::TooLarge);
     timeline.act(write(1)).expect("it is on its way no more");
 }
 
@@ -522,11 +524,11 @@ fn one_can_act_where_a_branch_that_is_gone_to_has_grown_too_large() {
 fn a_run_that_grows_without_end_stops_and_one_can_still_go_back() {
     let mut timeline = Timeline::new(run(STORM));
     timeline.seek(Time(3_600_000_000));
-    assert_eq!(arrive(&mut timeline), Progress::TooLarge);
+    assert_eq!(arrive(&mut timeline), JourneyProgress::TooLarge);
     let weight = timeline.run().world().weight();
     assert!((1_000_000..2_000_000).contains(&weight), "{weight}");
     timeline.seek_event(100);
-    assert_eq!(arrive(&mut timeline), Progress::Arrived);
+    assert_eq!(arrive(&mut timeline), JourneyProgress::Arrived);
     assert_eq!(timeline.run().world().events(), 100);
 }
 
@@ -537,7 +539,7 @@ fn a_moment_that_there_is_not_is_the_nearest_one_before_what_is_due() {
         tick: 0,
         at: Time(5_000_000),
     });
-    assert_eq!(arrive(&mut timeline), Progress::Arrived);
+    assert_eq!(arrive(&mut timeline), JourneyProgress::Arrived);
     assert_eq!(timeline.moment().tick, 0);
     assert_is_as_straight(&timeline);
 }
@@ -602,11 +604,11 @@ fn steps_lead_to_the_end_of_a_scenario() {
     assert_is_as_straight(&timeline);
 }
 
-/// Looks for the next event of that kind in the next minute.
-fn find_next(timeline: &mut Timeline, kind: Kind) -> Progress {
+/// Searches the next minute.
+fn find_next(timeline: &mut Timeline, kind: Kind) -> JourneyProgress {
     let until = Time(timeline.moment().at.0 + 60_000_000);
-    let sought = Sought::Kinds(kind.into());
-    timeline.find(Wanted { sought, node: None }, Direction::Forward { until });
+    let sought = SearchTarget::Kinds(kind.into());
+    timeline.find(EventFilter { sought, node: None }, Direction::Forward { until });
     arrive(timeline)
 }
 
@@ -618,7 +620,7 @@ fn a_search_in_vain_leaves_no_future() {
         arrive(&mut timeline);
         assert_eq!(
             find_next(&mut timeline, Kind::Violation),
-            Progress::NotFound
+            JourneyProgress::NotFound
         );
         assert_eq!(timeline.branch().end(), timeline.moment());
         assert!(!timeline.branch().goes_on());
@@ -634,7 +636,7 @@ fn a_search_goes_on_beyond_the_end_of_a_scenario_and_finds_what_is_judged_there(
     ));
     timeline.seek(Time(1_950_000));
     arrive(&mut timeline);
-    assert_eq!(find_next(&mut timeline, Kind::Leader), Progress::Arrived);
+    assert_eq!(find_next(&mut timeline, Kind::Leader), JourneyProgress::Arrived);
     assert!(timeline.moment().at > Time(2_000_000));
     assert_is_as_straight(&timeline);
 
@@ -644,35 +646,35 @@ fn a_search_goes_on_beyond_the_end_of_a_scenario_and_finds_what_is_judged_there(
         .steps
         .retain(|step| !matches!(step.verb, Verb::Expect(_)));
     let mut timeline = Timeline::new(run_of(Arc::new(wrong)));
-    assert_eq!(find_next(&mut timeline, Kind::Violation), Progress::Arrived);
+    assert_eq!(find_next(&mut timeline, Kind::Violation), JourneyProgress::Arrived);
     assert_eq!(timeline.moment().at, Time(2_000_000));
     assert_eq!(timeline.run().monitor().violations().len(), 1);
     assert_eq!(
         find_next(&mut timeline, Kind::Violation),
-        Progress::NotFound
+        JourneyProgress::NotFound
     );
     let mut marks = timeline.branch().marks().iter();
     assert!(marks.any(|mark| mark.kind == Kind::Violation));
-    // After the run has gone on, it is still found there.
+    // The search still finds the violation after the run has continued.
     timeline.extend();
     timeline.play(Time(5_000_000), usize::MAX, &mut |_| {});
-    let sought = Sought::Kinds(Kind::Violation.into());
-    timeline.find(Wanted { sought, node: None }, Direction::Back);
-    assert_eq!(arrive(&mut timeline), Progress::Arrived);
+    let sought = SearchTarget::Kinds(Kind::Violation.into());
+    timeline.find(EventFilter { sought, node: None }, Direction::Back);
+    assert_eq!(arrive(&mut timeline), JourneyProgress::Arrived);
     let found = timeline.moment();
     assert!(found.at < Time(2_100_000));
     timeline.seek(Time(1_000_000));
     arrive(&mut timeline);
-    assert_eq!(find_next(&mut timeline, Kind::Violation), Progress::Arrived);
+    assert_eq!(find_next(&mut timeline, Kind::Violation), JourneyProgress::Arrived);
     assert_eq!(timeline.moment(), found);
 }
 
-/// Goes from one to the next until there is none, and gives where each is.
-fn go_all(timeline: &mut Timeline, wanted: Wanted, direction: Direction) -> Vec<u64> {
+/// Repeats the search until it fails, and returns the tick of each match.
+fn go_all(timeline: &mut Timeline, wanted: EventFilter, direction: Direction) -> Vec<u64> {
     let mut found = Vec::new();
     loop {
         timeline.find(wanted, direction);
-        if arrive(timeline) != Progress::Arrived {
+        if arrive(timeline) != JourneyProgress::Arrived {
             return found;
         }
         let tick = timeline.moment().tick;
@@ -681,16 +683,16 @@ fn go_all(timeline: &mut Timeline, wanted: Wanted, direction: Direction) -> Vec<
     }
 }
 
-/// From the end of what has been run, all the way back and on again.
-fn assert_finds(timeline: &mut Timeline, wanted: Wanted, all: &[u64]) {
+/// Searches from the end back to the first match, and forward again. `all` has the expected ticks.
+fn assert_finds(timeline: &mut Timeline, wanted: EventFilter, all: &[u64]) {
     let end = timeline.moment();
     let mut back = go_all(timeline, wanted, Direction::Back);
     back.reverse();
     assert_eq!(back, all, "{wanted:?}, back");
     let on = go_all(timeline, wanted, Direction::Forward { until: end.at });
-    // From the first of them, or the end when there is none.
+    // The forward search starts at the first match, or at the end if there is none.
     assert_eq!(on, all.get(1..).unwrap_or_default(), "{wanted:?}");
-    // What is not there leaves the playhead where it was.
+    // A failed search leaves the playhead in place.
     let there = all.last().copied().unwrap_or(end.tick);
     assert_eq!(timeline.moment().tick, there, "{wanted:?}");
     timeline.seek_moment(end);
@@ -698,7 +700,7 @@ fn assert_finds(timeline: &mut Timeline, wanted: Wanted, all: &[u64]) {
     assert_eq!(timeline.moment(), end);
 }
 
-/// A wild run that has come to just after an expectation, with which nothing happens.
+/// A wild run just after an expectation: a tick without an event.
 fn run_to_an_expectation(segment: u64) -> Timeline {
     let granularity = Granularity {
         segment,
@@ -718,9 +720,9 @@ fn every_event_that_matters_is_found_going_back_and_going_on() {
         let until = timeline.moment().at;
         for kind in Kind::STATES {
             for node in [None, NodeId::new(2)] {
-                let sought = Sought::Kinds(kind.into());
+                let sought = SearchTarget::Kinds(kind.into());
                 let all = ticks_with(&wild(3), until, kind, node);
-                assert_finds(&mut timeline, Wanted { sought, node }, &all);
+                assert_finds(&mut timeline, EventFilter { sought, node }, &all);
             }
         }
     }
@@ -751,18 +753,18 @@ heal = true
 at = "4s"
 crash = "leader"
 "#));
-    let wanted = Wanted {
-        sought: Sought::Kinds(Kinds::of_cluster()),
+    let wanted = EventFilter {
+        sought: SearchTarget::Kinds(Kinds::of_cluster()),
         node: None,
     };
     let until = Time(6_000_000);
     let mut told = Vec::new();
     loop {
         timeline.find(wanted, Direction::Forward { until });
-        if arrive(&mut timeline) != Progress::Arrived {
+        if arrive(&mut timeline) != JourneyProgress::Arrived {
             break;
         }
-        // An answer, and the first entry of a leader, change nothing of what is told.
+        // An answer and a leader's first entry do not change the narration.
         let line = timeline.run().narration().line.to_string();
         if told.last() != Some(&line) {
             told.push(line);
@@ -786,15 +788,15 @@ crash = "leader"
             "S2 has 2 of 3 votes: it leads term 6.",
         ]
     );
-    // Whoever crashes a node has selected it. What comes of that is another leader.
+    // A user who crashes a node has selected it. The search must still stop at the next leader.
     timeline.seek(Time(4_000_000));
     arrive(&mut timeline);
-    let of_the_crashed = Wanted {
-        sought: Sought::Kinds(Kinds::of_node()),
+    let of_the_crashed = EventFilter {
+        sought: SearchTarget::Kinds(Kinds::of_node()),
         node: Some(s(3)),
     };
     timeline.find(of_the_crashed, Direction::Forward { until });
-    assert_eq!(arrive(&mut timeline), Progress::Arrived);
+    assert_eq!(arrive(&mut timeline), JourneyProgress::Arrived);
     assert_eq!(
         timeline.run().narration().line.to_string(),
         "S2 has 2 of 3 votes: it leads term 6."
@@ -808,10 +810,10 @@ fn every_firing_of_a_line_of_figure_2_is_found_going_back_and_going_on() {
     for &line in Line::ALL {
         for node in [None, NodeId::new(2)] {
             let all = ticks_with_line(&wild(3), until, line, node);
-            // Of what happens all the time, the first are enough.
+            // Skip lines that fire all the time.
             if all.len() <= 60 {
-                let sought = Sought::Line(line);
-                assert_finds(&mut timeline, Wanted { sought, node }, &all);
+                let sought = SearchTarget::Line(line);
+                assert_finds(&mut timeline, EventFilter { sought, node }, &all);
             }
         }
     }
@@ -831,17 +833,17 @@ fn what_is_far_ahead_is_found_without_going_through_what_is_between() {
     timeline.seek_moment(Moment::default());
     arrive(&mut timeline);
     let until = Time(9_000_000);
-    let sought = Sought::Line(line);
-    let mut things = 0;
+    let sought = SearchTarget::Line(line);
+    let mut ticks = 0;
     while timeline.moment().tick < last {
-        let wanted = Wanted { sought, node: None };
+        let wanted = EventFilter { sought, node: None };
         timeline.find(wanted, Direction::Forward { until });
-        while let Progress::UnderWay(_) = timeline.work(1, &mut |_| things += 1) {}
+        while let JourneyProgress::UnderWay(_) = timeline.work(1, &mut |_| ticks += 1) {}
     }
     assert_eq!(timeline.moment().tick, last);
     let elections = ticks_with_line(&wild(3), until, line, None).len();
-    // A segment for each, and one that is gone through for nothing.
-    assert!(things <= 32 * elections, "{things} for {elections}, {last}");
+    // Each search replays the segment with its match, and at most one more.
+    assert!(ticks <= 32 * elections, "{ticks} for {elections}, {last}");
 }
 
 #[test]
@@ -859,7 +861,7 @@ fn all_branches_together_have_a_bounded_past_and_that_of_the_one_shown_is_kept_l
         perform(&mut timeline, &Act::Play(300_000));
     }
     assert_eq!(timeline.branches().len(), 20);
-    // A look at it is due every 32 segments; until then as many more may be kept.
+    // Checkpoints are weighed every 32 segments, so that many more may exist in between.
     assert!(
         timeline.weight() <= weight + 33 * 600,
         "{}",
@@ -913,7 +915,7 @@ fn when_the_first_branch_is_discarded_the_oldest_of_those_that_part_from_it_is_t
     assert_eq!(parents, [None, Some(ids[1]), Some(ids[2])]);
     let begin = |place: usize| timeline.branches()[place].begin().at;
     assert_eq!([0, 1, 2].map(begin), [0, 500_000, 1_700_000].map(Time));
-    // From where it parts from that on, a branch is itself what others part from.
+    // After its own fork point, a branch is the parent of new forks.
     timeline.show(ids[2]);
     arrive(&mut timeline);
     timeline.seek(Time(800_000));
@@ -922,7 +924,7 @@ fn when_the_first_branch_is_discarded_the_oldest_of_those_that_part_from_it_is_t
     assert_eq!(timeline.branch().parent(), Some(ids[2]));
 }
 
-/// A live run from which two others part, and a third from the last of these.
+/// A live run with two forks, and a third fork from the second.
 fn live_with_forks() -> Timeline {
     let mut timeline = Timeline::new(Run::live(Default::default(), 1));
     let first = timeline.branch().id();

@@ -1,4 +1,5 @@
-//! Where a move must lead, found by walking there from the start, one thing after another.
+//! Computes where each move of a timeline must arrive, by running from the start tick by tick,
+//! without checkpoints or segments.
 
 use std::sync::Arc;
 
@@ -11,32 +12,31 @@ use flotilla::timeline::{Branch, Kind, Moment, Timeline};
 use super::Act;
 use crate::given::run_of;
 
-/// Where a move must lead.
+/// The expected destination of a move.
 #[derive(Debug)]
 pub enum Target {
-    /// To where it began.
+    /// The playhead does not move.
     Same,
-    /// To that time, with everything done that is due by then.
+    /// This time, after all ticks that are due by then.
     AllBy(Time),
-    /// To just after the thing of that number, and no later.
+    /// Just after this tick, before any time passes.
     JustAfter(u64),
-    /// To just before the first thing that the step at that place does, at its time.
+    /// Just before the step with this index, at its time.
     Before(usize),
-    /// To just after the last thing that the step at that place does.
+    /// Just after the last action of the step with this index.
     After(usize),
-    /// To that moment.
     Moment(Moment),
-    /// What somebody does is done where they are.
+    /// An act happens at the playhead.
     Act,
 }
 
-/// One thing that a run did, and what is so just after it.
+/// The run after one tick, and the kinds of events in that tick.
 struct Walked<'a> {
     run: &'a Run,
     kinds: Vec<(Kind, NodeSet)>,
 }
 
-/// Goes through the run from its start for as long as `each` says, and gives where that ends.
+/// Runs from the start while `each` returns `true`, and returns the run.
 fn walk(
     script: &Arc<Scenario>,
     goes_on: bool,
@@ -106,7 +106,7 @@ fn of_rule(rule: &Rule) -> Option<Kind> {
 }
 
 impl Target {
-    /// Where that act must lead from where the timeline is.
+    /// The target of `act` from the current playhead.
     pub fn of(timeline: &Timeline, act: &Act) -> Self {
         let (branch, run) = (timeline.branch(), timeline.run());
         let now = timeline.moment();
@@ -156,7 +156,7 @@ impl Target {
         }
     }
 
-    /// Whether the timeline is there.
+    /// Asserts that the playhead has arrived. `before` is its position before the move.
     pub fn assert_is(&self, timeline: &Timeline, before: Moment) {
         let (branch, now) = (timeline.branch(), timeline.moment());
         let (script, goes_on) = (branch.script(), branch.goes_on());
@@ -164,12 +164,6 @@ impl Target {
             Self::Same => before,
             Self::AllBy(at) => {
                 let at = if goes_on { at } else { at.min(script.until) };
-                // Nothing that is played goes back.
-                let at = if matches!(self, Self::AllBy(_)) {
-                    at
-                } else {
-                    now.at
-                };
                 let tick = walk(script, goes_on, at, |_| true).ticks();
                 Moment { tick, at }
             }
@@ -213,7 +207,7 @@ fn is_act(branch: &Branch, step: usize) -> bool {
     branch.script().steps[step].line == 0
 }
 
-/// To just after the event of that number; when there are fewer, everything is done that there is.
+/// Just after the event with this number, or after the last tick if there are fewer.
 fn after_event(branch: &Branch, now: Moment, number: u64) -> Target {
     let (script, goes_on) = (branch.script(), branch.goes_on());
     let run = walk(script, goes_on, Time(u64::MAX), |walked| {
@@ -228,7 +222,7 @@ fn after_event(branch: &Branch, now: Moment, number: u64) -> Target {
     }
 }
 
-/// Whether time has passed since the last event before that moment.
+/// `true` if time has passed between the last event and `now`.
 fn is_resting(branch: &Branch, now: Moment) -> bool {
     let (mut events, mut last) = (0, Time::ZERO);
     walk(
@@ -258,7 +252,7 @@ fn back_to(branch: &Branch, now: Moment, kind: Kind) -> Target {
     walk(branch.script(), branch.goes_on(), now.at, |walked| {
         let tick = walked.run.ticks();
         if walked.kinds.iter().any(|(of, _)| *of == kind) {
-            // Where somebody stands just after one, it is not before them.
+            // A match at the playhead does not count, so keep the one before it too.
             (found, last) = (last, Some((tick, walked.run.world().now())));
         }
         tick < now.tick
@@ -282,7 +276,7 @@ fn on_to(branch: &Branch, now: Moment, kind: Kind, until: Time) -> Target {
     found.map_or(Target::Same, Target::JustAfter)
 }
 
-/// The last moment that both have, when both have been run beyond it.
+/// The last shared moment, if both branches have been simulated beyond it.
 pub fn parts_at(one: &Branch, other: &Branch) -> Option<Moment> {
     let last = one.end().tick.min(other.end().tick);
     let mut digests = Vec::new();
@@ -302,7 +296,7 @@ pub fn parts_at(one: &Branch, other: &Branch) -> Option<Moment> {
     shared.filter(|moment| moment.tick < last)
 }
 
-/// Every tick up to that time at which there is something of that kind, about that node if one is given.
+/// The ticks up to `until` with an event of this kind. With a `node`, only events that concern it.
 pub fn ticks_with(run: &Run, until: Time, kind: Kind, node: Option<NodeId>) -> Vec<u64> {
     let mut ticks = Vec::new();
     walk(run.script(), run.goes_on(), until, |walked| {
@@ -317,14 +311,15 @@ pub fn ticks_with(run: &Run, until: Time, kind: Kind, node: Option<NodeId>) -> V
     ticks
 }
 
-/// Every tick up to that time in which a line of Figure 2 fired or blocked, on that node if one is given.
+/// The ticks up to `until` in which this line of Figure 2 fired or blocked. With a `node`, only on
+/// that node.
 pub fn ticks_with_line(run: &Run, until: Time, line: Line, node: Option<NodeId>) -> Vec<u64> {
     let (mut ticks, mut events) = (Vec::new(), 0);
     let mut campaigned = NodeSet::EMPTY;
     walk(run.script(), run.goes_on(), until, |walked| {
         let world = walked.run.world();
         let campaigned = std::mem::replace(&mut campaigned, campaigning(world));
-        // With what the script checks nothing happens.
+        // Skip ticks without an event, such as expectations.
         if std::mem::replace(&mut events, world.events()) < world.events() {
             let fired = world.happenings().iter().any(|happening| {
                 Line::of_happening(happening, world.happenings(), campaigned)
@@ -339,7 +334,7 @@ pub fn ticks_with_line(run: &Run, until: Time, line: Line, node: Option<NodeId>)
     ticks
 }
 
-/// Who campaigns, or asks whether it could win.
+/// The candidates and pre-candidates.
 fn campaigning(world: &World) -> NodeSet {
     let servers = world.servers().iter();
     let campaigning = servers.filter(|server| {

@@ -6,7 +6,7 @@ mod whole;
 
 use crate::raft::{NodeId, Time};
 use crate::scenario::{Scenario, parse};
-use crate::timeline::{BranchId, Progress, Timeline};
+use crate::timeline::{BranchId, JourneyProgress, Timeline};
 
 use super::*;
 
@@ -82,7 +82,7 @@ fn a_link_of_a_live_run_with_two_branches_made_by_the_first_version_is_opened_fo
         at: shared.at,
     };
     timeline.seek_moment(there);
-    while let Progress::UnderWay(_) = timeline.work(1_000, &mut |_| {}) {}
+    while let JourneyProgress::UnderWay(_) = timeline.work(1_000, &mut |_| {}) {}
     assert_eq!(timeline.moment(), there);
     assert_eq!(timeline.run().steps_taken(), 1);
     let digest = timeline.run().world().digest().to_string();
