@@ -10,12 +10,12 @@
 
 #[path = "../tests/testsuite/linearizability/keys.rs"]
 mod keys;
+#[path = "shared/line_filter.rs"]
+mod line_filter;
 #[path = "shared/paired.rs"]
 mod paired;
 #[path = "shared/timing.rs"]
 mod timing;
-#[path = "shared/line_filter.rs"]
-mod line_filter;
 #[path = "shared/work.rs"]
 mod work;
 
@@ -31,9 +31,9 @@ use flotilla::raft::Time;
 use flotilla::sim::{OperationFailure, OperationRecord, Outcome};
 
 use keys::Keys;
+use line_filter::LineFilter;
 use paired::Paired;
 use timing::{median, processor_time};
-use line_filter::LineFilter;
 use work::Work;
 
 const REPETITIONS: usize = 7;

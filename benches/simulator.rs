@@ -13,10 +13,10 @@
 
 #[path = "shared/clusters.rs"]
 mod clusters;
-#[path = "shared/timing.rs"]
-mod timing;
 #[path = "shared/line_filter.rs"]
 mod line_filter;
+#[path = "shared/timing.rs"]
+mod timing;
 #[path = "shared/work.rs"]
 mod work;
 
@@ -29,8 +29,8 @@ use flotilla::sim::World;
 use flotilla::timeline::{Played, Timeline};
 
 use clusters::Load;
-use timing::{median, processor_time};
 use line_filter::LineFilter;
+use timing::{median, processor_time};
 use work::Work;
 
 const EVENTS: u64 = 50_000;

@@ -13,7 +13,7 @@ use peak_alloc::PeakAlloc;
 use flotilla::raft::{Span, Time};
 use flotilla::scenario::{Advance, Run};
 use flotilla::sim::{Action, Config, LoadConfig, Probability};
-use flotilla::timeline::{Played, JourneyProgress, Timeline};
+use flotilla::timeline::{JourneyProgress, Played, Timeline};
 
 #[global_allocator]
 static ALLOCATED: PeakAlloc = PeakAlloc;
@@ -124,7 +124,10 @@ fn print_seeks(timeline: &mut Timeline) {
             let at = Time(random.next() % (end + 1));
             time(|| {
                 timeline.seek(at);
-                assert_eq!(timeline.work(usize::MAX, &mut |_| {}), JourneyProgress::Arrived);
+                assert_eq!(
+                    timeline.work(usize::MAX, &mut |_| {}),
+                    JourneyProgress::Arrived
+                );
             })
         })
         .collect();

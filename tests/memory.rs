@@ -5,7 +5,7 @@ use peak_alloc::PeakAlloc;
 use flotilla::raft::{NodeSet, Span, Time};
 use flotilla::scenario::Run;
 use flotilla::sim::{Action, Config, LoadConfig, OPERATIONS_KEPT, Probability};
-use flotilla::timeline::{Granularity, Played, JourneyProgress, Timeline};
+use flotilla::timeline::{Granularity, JourneyProgress, Played, Timeline};
 
 #[global_allocator]
 static ALLOCATED: PeakAlloc = PeakAlloc;
@@ -85,7 +85,10 @@ fn long_ago_operations_are_remembered_as_the_latest_moment_does() {
         .collect();
     for event in [100, 5_000] {
         timeline.seek_event(event);
-        assert_eq!(timeline.work(usize::MAX, &mut |_| {}), JourneyProgress::Arrived);
+        assert_eq!(
+            timeline.work(usize::MAX, &mut |_| {}),
+            JourneyProgress::Arrived
+        );
         let operations = timeline.run().world().operations();
         assert_eq!(operations.begin(), 0);
         let over = operations.iter().filter(|record| record.ended.is_some());

@@ -16,21 +16,21 @@
 
 mod driver;
 mod flotilla;
+#[path = "../shared/line_filter.rs"]
+mod line_filter;
 #[path = "../shared/paired.rs"]
 mod paired;
 mod raft_crate;
 #[path = "../shared/timing.rs"]
 mod timing;
-#[path = "../shared/line_filter.rs"]
-mod line_filter;
 #[path = "../shared/work.rs"]
 mod work;
 
 use driver::{Case, Cluster};
 use flotilla::Flotilla;
+use line_filter::LineFilter;
 use paired::Paired;
 use raft_crate::RaftCrate;
-use line_filter::LineFilter;
 use work::Work;
 
 const REPETITIONS: usize = 9;

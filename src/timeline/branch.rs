@@ -101,7 +101,9 @@ impl Branch {
     fn fork_point_from(&self, other: &Self) -> ForkPoint {
         let (ours, others) = (&self.script.steps, &other.script.steps);
         let both = ours.iter().zip(others);
-        let step = both.take_while(|(one, other)| is_same_step(one, other)).count();
+        let step = both
+            .take_while(|(one, other)| is_same_step(one, other))
+            .count();
         let next = [ours, others].map(|steps| steps.get(step).map(|step| step.at));
         let at = next.into_iter().flatten().min();
         let at = at.unwrap_or(self.script.until);

@@ -160,7 +160,8 @@ fn differing_operations(one: &World, other: &World) -> Vec<u64> {
         } = record;
         (*client, operation.clone(), outcome.clone())
     };
-    let differs = |&index: &usize| one.get(index).map(compared_part) != other.get(index).map(compared_part);
+    let differs =
+        |&index: &usize| one.get(index).map(compared_part) != other.get(index).map(compared_part);
     let numbers = indices.filter(differs).map(|index| index as u64 + 1);
     numbers.take(LISTED_MAX).collect()
 }

@@ -105,7 +105,11 @@ pub(super) enum WorkResult {
 impl Journey {
     /// Starts at `here`, the run at the playhead, unless a checkpoint is nearer or the destination
     /// lies before it. Returns `None` for a backward search if no segment can contain a match.
-    pub(super) fn new(branch: &Branch, here: Option<&Run>, destination: Destination) -> Option<Self> {
+    pub(super) fn new(
+        branch: &Branch,
+        here: Option<&Run>,
+        destination: Destination,
+    ) -> Option<Self> {
         if let Destination::Last(filter, before) = destination {
             return Self::search_back(branch, filter, before);
         }
@@ -115,7 +119,9 @@ impl Journey {
             return Some(Self::search_forward(branch, here, filter, until));
         }
         let checkpoint = match destination {
-            Destination::Moment(Moment { tick, .. }) | Destination::Tick(tick) => branch.checkpoints.before(tick),
+            Destination::Moment(Moment { tick, .. }) | Destination::Tick(tick) => {
+                branch.checkpoints.before(tick)
+            }
             Destination::Time(at) => branch.checkpoints.before_time(at),
             Destination::Event(number) => branch.checkpoints.before(number),
             Destination::Step(index, _) => branch.checkpoints.before_step(index),
@@ -130,7 +136,8 @@ impl Journey {
             from: Moment::of(&run),
             run,
             destination,
-            search_end: 0, last_match: None,
+            search_end: 0,
+            last_match: None,
             branch_copy: None,
         })
     }
@@ -140,7 +147,8 @@ impl Journey {
             from: Moment::of(here),
             run: here.clone(),
             destination: Destination::Next(filter, until),
-            search_end: 0, last_match: None,
+            search_end: 0,
+            last_match: None,
             branch_copy: Some(branch.clone()),
         };
         journey.skip_segments(branch);
@@ -176,7 +184,8 @@ impl Journey {
             from: Moment::of(&run),
             run,
             destination: Destination::Last(filter, before),
-            search_end: (begin + branch.segments.length).min(before - 1), last_match: None,
+            search_end: (begin + branch.segments.length).min(before - 1),
+            last_match: None,
             branch_copy: None,
         })
     }
@@ -224,9 +233,13 @@ impl Journey {
     /// `true` if the destination needs no further tick. The clock may still have to advance.
     fn needs_no_tick(&self) -> bool {
         match self.destination {
-            Destination::Moment(Moment { tick, .. }) | Destination::Tick(tick) => self.run.ticks() >= tick,
+            Destination::Moment(Moment { tick, .. }) | Destination::Tick(tick) => {
+                self.run.ticks() >= tick
+            }
             Destination::Event(number) => self.run.world().events() >= number,
-            Destination::Step(index, _) => self.run.steps_taken() > index && !self.run.is_within_step(),
+            Destination::Step(index, _) => {
+                self.run.steps_taken() > index && !self.run.is_within_step()
+            }
             Destination::Last(..) => self.run.ticks() >= self.search_end,
             Destination::Time(_) | Destination::Next(..) => false,
         }
@@ -253,8 +266,7 @@ impl Journey {
                 if before.had_violation(&self.run) && filter.sought.has(Kind::Violation) {
                     return WorkResult::Arrived;
                 }
-                // Only the end of the scenario is no reason to stop: the search continues beyond
-                // it.
+                // The time limit ends the search, but the end of the scenario does not.
                 if !self.run.has_ended() {
                     return WorkResult::NotFound;
                 }
@@ -266,9 +278,11 @@ impl Journey {
                 self.rest(branch, at);
                 WorkResult::Arrived
             }
-            Destination::Moment(_) | Destination::Tick(_) | Destination::Event(_) | Destination::Step(..) | Destination::Last(..) => {
-                self.arrive(branch)
-            }
+            Destination::Moment(_)
+            | Destination::Tick(_)
+            | Destination::Event(_)
+            | Destination::Step(..)
+            | Destination::Last(..) => self.arrive(branch),
         }
     }
 
@@ -276,7 +290,11 @@ impl Journey {
         match self.destination {
             Destination::Moment(moment) => self.rest(branch, moment.at),
             Destination::Last(filter, _) => return self.go_to_last(branch, filter),
-            Destination::Tick(_) | Destination::Time(_) | Destination::Event(_) | Destination::Step(..) | Destination::Next(..) => {}
+            Destination::Tick(_)
+            | Destination::Time(_)
+            | Destination::Event(_)
+            | Destination::Step(..)
+            | Destination::Next(..) => {}
         }
         WorkResult::Arrived
     }
@@ -322,7 +340,9 @@ impl Journey {
             Destination::Moment(Moment { tick, .. }) | Destination::Tick(tick) => {
                 Some(part(self.from.tick, now.tick, tick))
             }
-            Destination::Time(at) | Destination::Step(_, at) => Some(part(self.from.at.0, now.at.0, at.0)),
+            Destination::Time(at) | Destination::Step(_, at) => {
+                Some(part(self.from.at.0, now.at.0, at.0))
+            }
             Destination::Event(_) | Destination::Next(..) | Destination::Last(..) => None,
         }
     }

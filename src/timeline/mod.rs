@@ -64,17 +64,20 @@ pub mod spacetime;
 mod tempo;
 mod timelines;
 
-pub use branch::{ForkPoint, Branch, BranchId, TakenStep};
+pub use branch::{Branch, BranchId, ForkPoint, TakenStep};
 pub use checkpoints::Granularity;
 pub use compare::{Differences, NodeDifferences, OPERATIONS_MAX, Pair, differences};
-pub use journey::{Direction, JourneyProgress, SearchTarget, EventFilter};
+pub use journey::{Direction, EventFilter, JourneyProgress, SearchTarget};
 pub use lanes::{LaneChange, LaneState};
 pub use mark::{Kind, Kinds, Mark};
 pub use moment::Moment;
-pub use parting::{PartingStatus, Parting, PartingSearch};
+pub use parting::{Parting, PartingSearch, PartingStatus};
 pub use tempo::Tempo;
 pub use timelines::{BRANCHES_MAX, Played, Timeline};
 
 // Former names.
 #[doc(hidden)]
-pub use self::{EventFilter as Wanted, ForkPoint as Begin, JourneyProgress as Progress, PartingStatus as Parted, SearchTarget as Sought, TakenStep as Done};
+pub use self::{
+    EventFilter as Wanted, ForkPoint as Begin, JourneyProgress as Progress,
+    PartingStatus as Parted, SearchTarget as Sought, TakenStep as Done,
+};

@@ -5,7 +5,7 @@ use crate::raft::Time;
 use crate::scenario::{Run, Step};
 
 use super::branch::{Branch, TakenStep, is_act};
-use super::journey::{Destination, Direction, Journey, WorkResult, JourneyProgress, EventFilter};
+use super::journey::{Destination, Direction, EventFilter, Journey, JourneyProgress, WorkResult};
 use super::moment::Moment;
 use super::timelines::Timeline;
 
@@ -129,7 +129,9 @@ impl Timeline {
         };
         self.keep_to_budget(journey.run.ticks());
         let mut branch_copy = journey.branch_copy.take();
-        let branch = branch_copy.as_mut().unwrap_or(&mut self.branches[self.shown]);
+        let branch = branch_copy
+            .as_mut()
+            .unwrap_or(&mut self.branches[self.shown]);
         let outcome = journey.work(branch, max_ticks, on_event);
         journey.branch_copy = branch_copy;
         match outcome {

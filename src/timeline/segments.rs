@@ -4,7 +4,7 @@
 use crate::measure::FigureLine;
 use crate::raft::{NodeId, NodeSet};
 
-use super::journey::{SearchTarget, EventFilter};
+use super::journey::{EventFilter, SearchTarget};
 use super::mark::Kind;
 
 #[derive(Clone, Copy, Debug)]
@@ -96,7 +96,9 @@ impl Segments {
             0 | 1 => return None,
             _ => (self.index_of(tick - 1) + 1).min(self.all.len()),
         };
-        (0..end).rev().find(|&index| self.all[index].may_match(filter))
+        (0..end)
+            .rev()
+            .find(|&index| self.all[index].may_match(filter))
     }
 
     /// The index of the first recorded segment that has a tick after `tick` and may contain a

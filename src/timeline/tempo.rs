@@ -173,7 +173,10 @@ fn election_speed(world: &World) -> f64 {
         .iter()
         .map(|server| server.hard_state().current_term);
     let last_led_term = servers.iter().map(|server| server.log().last_term()).max();
-    let (term, last_led_term) = (terms.max().unwrap_or_default(), last_led_term.unwrap_or_default());
+    let (term, last_led_term) = (
+        terms.max().unwrap_or_default(),
+        last_led_term.unwrap_or_default(),
+    );
     let attempt = term.0.saturating_sub(last_led_term.0).max(1) as f64;
     attempt
         * match last_led_term {

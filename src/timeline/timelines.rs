@@ -8,7 +8,7 @@ use crate::raft::Time;
 use crate::scenario::{Advance, Run, Scenario, Verb};
 
 use super::beside::Beside;
-use super::branch::{ForkPoint, Branch, BranchId, is_act};
+use super::branch::{Branch, BranchId, ForkPoint, is_act};
 use super::checkpoints::Granularity;
 use super::journey::{Destination, Journey};
 use super::mark::Before;
@@ -132,7 +132,12 @@ impl Timeline {
 
     /// Moves the playhead forward to `until`, by at most `max_ticks`. Calls `on_event` after each
     /// event.
-    pub fn play(&mut self, until: Time, max_ticks: usize, on_event: &mut dyn FnMut(&Run)) -> Played {
+    pub fn play(
+        &mut self,
+        until: Time,
+        max_ticks: usize,
+        on_event: &mut dyn FnMut(&Run),
+    ) -> Played {
         for tick in 0..max_ticks as u64 {
             if tick.is_multiple_of(TICKS_BETWEEN_WEIGHINGS) {
                 self.keep_to_budget(self.run.ticks());
@@ -248,7 +253,11 @@ impl Timeline {
         }
         self.journey = None;
         if is_past {
-            let fork = branch.fork(BranchId(self.branches_made), self.parent_for_fork(&run), &run);
+            let fork = branch.fork(
+                BranchId(self.branches_made),
+                self.parent_for_fork(&run),
+                &run,
+            );
             self.branches_made += 1;
             self.branches.push(fork);
             self.shown = self.branches.len() - 1;

@@ -215,7 +215,11 @@ fn a_load_without_an_end_goes_on_until_it_is_stopped() {
     let until_then = operation_count(&stopped);
     assert!(until_then > 100, "{until_then}");
     stopped.run_to_end();
-    assert_eq!(operation_count(&stopped), until_then, "nothing more is asked for");
+    assert_eq!(
+        operation_count(&stopped),
+        until_then,
+        "nothing more is asked for"
+    );
     assert_eq!(
         stopped.world().tally().pending,
         0,

@@ -10,8 +10,8 @@ use flotilla::scenario::lesson::{COURSE, Phrase, Task, about, check, deal, open}
 use flotilla::scenario::{Run, Scenario, Verb, parse, write};
 use flotilla::sim::Server;
 use flotilla::timeline::share::{Shared, decode, encode};
-use flotilla::words::describe;
 use flotilla::timeline::{JourneyProgress, Timeline};
+use flotilla::words::describe;
 
 use super::given::{FOREVER, run, s, scenario, watch};
 

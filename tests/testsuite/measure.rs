@@ -10,7 +10,7 @@ use flotilla::measure::{
 use flotilla::raft::{LogIndex, MessageKind, Node, NodeId, NodeSet, Role, Rule, Span, Term, Time};
 use flotilla::scenario::{Advance, Run, Verb};
 use flotilla::sim::{Action, Happening, MessageFilter, OperationStep, Server, World};
-use flotilla::timeline::{Played, JourneyProgress, Timeline};
+use flotilla::timeline::{JourneyProgress, Played, Timeline};
 use proptest::prelude::*;
 
 use super::given::{run, run_of};

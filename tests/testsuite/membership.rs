@@ -148,7 +148,8 @@ fn members_that_change_at_random_under_chaos_break_nothing() {
             .map(|thread| scope.spawn(move || work(thread)))
             .collect();
         let totals = threads.into_iter().map(|thread| thread.join());
-        totals.map(|totals| totals.expect("no seed breaks anything"))
+        totals
+            .map(|totals| totals.expect("no seed breaks anything"))
             .fold(Totals::default(), |all, totals| Totals {
                 changes: all.changes + totals.changes,
                 others: all.others + totals.others,

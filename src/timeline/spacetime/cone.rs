@@ -90,7 +90,9 @@ impl SpaceTime {
         is_future[point] = true;
         let departure_of = |&(_, line): &(usize, &super::Line)| line.departure;
         let lines = self.lines().iter().enumerate();
-        let mut lines = lines.filter(|line| departure_of(line) >= Some(point)).peekable();
+        let mut lines = lines
+            .filter(|line| departure_of(line) >= Some(point))
+            .peekable();
         for at in point..points.len() {
             let before = points[at].before();
             is_future[at] |= before.is_some_and(|before| before >= point && is_future[before]);

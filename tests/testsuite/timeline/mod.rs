@@ -10,8 +10,8 @@ use flotilla::measure::Line;
 use flotilla::raft::{NodeId, Time};
 use flotilla::scenario::{self, Run, Scenario, Selector, Verb};
 use flotilla::timeline::{
-    Branch, Direction, Granularity, Kind, Kinds, Moment, PartingStatus, PartingSearch, Played, JourneyProgress,
-    SearchTarget, Timeline, EventFilter, differences,
+    Branch, Direction, EventFilter, Granularity, JourneyProgress, Kind, Kinds, Moment,
+    PartingSearch, PartingStatus, Played, SearchTarget, Timeline, differences,
 };
 use proptest::prelude::*;
 
@@ -60,7 +60,11 @@ fn assert_is_as_straight(timeline: &Timeline) {
     let run = timeline.run();
     let straight = straight(timeline.branch().script(), run.goes_on(), timeline.moment());
     assert_eq!(run.world().digest(), straight.world().digest());
-    assert!(full_state(run) == full_state(&straight), "at {:?}", timeline.moment());
+    assert!(
+        full_state(run) == full_state(&straight),
+        "at {:?}",
+        timeline.moment()
+    );
 }
 
 /// Finishes the search in small portions, and asserts that its progress never goes back.
@@ -608,7 +612,10 @@ fn steps_lead_to_the_end_of_a_scenario() {
 fn find_next(timeline: &mut Timeline, kind: Kind) -> JourneyProgress {
     let until = Time(timeline.moment().at.0 + 60_000_000);
     let sought = SearchTarget::Kinds(kind.into());
-    timeline.find(EventFilter { sought, node: None }, Direction::Forward { until });
+    timeline.find(
+        EventFilter { sought, node: None },
+        Direction::Forward { until },
+    );
     arrive(timeline)
 }
 
@@ -636,7 +643,10 @@ fn a_search_goes_on_beyond_the_end_of_a_scenario_and_finds_what_is_judged_there(
     ));
     timeline.seek(Time(1_950_000));
     arrive(&mut timeline);
-    assert_eq!(find_next(&mut timeline, Kind::Leader), JourneyProgress::Arrived);
+    assert_eq!(
+        find_next(&mut timeline, Kind::Leader),
+        JourneyProgress::Arrived
+    );
     assert!(timeline.moment().at > Time(2_000_000));
     assert_is_as_straight(&timeline);
 
@@ -646,7 +656,10 @@ fn a_search_goes_on_beyond_the_end_of_a_scenario_and_finds_what_is_judged_there(
         .steps
         .retain(|step| !matches!(step.verb, Verb::Expect(_)));
     let mut timeline = Timeline::new(run_of(Arc::new(wrong)));
-    assert_eq!(find_next(&mut timeline, Kind::Violation), JourneyProgress::Arrived);
+    assert_eq!(
+        find_next(&mut timeline, Kind::Violation),
+        JourneyProgress::Arrived
+    );
     assert_eq!(timeline.moment().at, Time(2_000_000));
     assert_eq!(timeline.run().monitor().violations().len(), 1);
     assert_eq!(
@@ -665,7 +678,10 @@ fn a_search_goes_on_beyond_the_end_of_a_scenario_and_finds_what_is_judged_there(
     assert!(found.at < Time(2_100_000));
     timeline.seek(Time(1_000_000));
     arrive(&mut timeline);
-    assert_eq!(find_next(&mut timeline, Kind::Violation), JourneyProgress::Arrived);
+    assert_eq!(
+        find_next(&mut timeline, Kind::Violation),
+        JourneyProgress::Arrived
+    );
     assert_eq!(timeline.moment(), found);
 }
 
