@@ -139,7 +139,7 @@ pub(super) fn read(text: &str) -> Result<(Shared, BranchMarks), ShareError> {
     }
 }
 
-/// Refuses a speed or a shown moment that no link can express. [`write`] shortens the ends of branches instead.
+/// Refuses a speed or a shown moment that no link can express. [`write()`] shortens the ends of branches instead.
 pub(super) fn check(shared: &Shared) -> Result<(), ShareError> {
     if !shared.speed.is_finite() || shared.speed <= 0.0 {
         return Err(ShareError::Damaged);
