@@ -8,6 +8,7 @@ use crate::raft::{NodeSet, Time};
 use crate::scenario::{MAX_DURATION, Run, Scenario, Step};
 
 use super::checkpoints::{Checkpoints, Granularity};
+use super::episodes::{self, Episode};
 use super::lanes::{LaneChange, Lanes};
 use super::mark::{Before, Kind, Mark, all, each_line, each_mark};
 use super::moment::Moment;
@@ -50,6 +51,7 @@ pub struct Branch {
     pub(super) checkpoints: Checkpoints,
     pub(super) segments: Segments,
     lanes: Lanes,
+    episodes: Vec<Episode>,
     metrics: Metrics,
 }
 
@@ -66,6 +68,7 @@ impl Branch {
             linked_end: Moment::default(),
             done: Vec::new(),
             lanes: Lanes::of(run),
+            episodes: Vec::new(),
             metrics: Metrics::of(run.world(), run.tallies()),
             checkpoints: Checkpoints::of(run.clone(), Granularity::PAGE),
             segments: Segments::of(Granularity::PAGE.segment),
@@ -129,6 +132,7 @@ impl Branch {
         };
         fork.done.retain(|done| done.tick <= end.tick);
         fork.lanes.truncate(end.tick, run.world());
+        fork.episodes.retain(|episode| episode.tick <= end.tick);
         fork.metrics.truncate(run.world(), run.tallies());
         fork.checkpoints.truncate(end.tick);
         fork.segments.truncate(end.tick);
@@ -212,6 +216,7 @@ impl Branch {
             self.metrics.observe(run.world(), run.tallies());
         }
         self.lanes.record(run);
+        episodes::record(&mut self.episodes, run);
     }
 
     /// Clones a checkpoint into a complete run that continues on this branch.
@@ -336,6 +341,11 @@ impl Branch {
     /// The rare events, oldest first. At 65,536 marks, the older half is dropped.
     pub fn marks(&self) -> &[Mark] {
         self.lanes.marks()
+    }
+
+    /// The oldest come first. A very long run loses its oldest episodes.
+    pub fn episodes(&self) -> &[Episode] {
+        &self.episodes
     }
 
     /// Counters and latencies over time.

@@ -40,6 +40,7 @@
 //! | `mark` | the kinds of events that a user can search for |
 //! | `segments` | the search index of a branch |
 //! | `lanes` | the role of each node over time |
+//! | `episodes` | the topics of the narration over time |
 //! | `beside` | the branch that runs beside the shown one |
 //! | `compare` | the differences between two worlds |
 //! | `parting` | the search for the first difference between two branches |
@@ -52,6 +53,7 @@ mod branch;
 mod budget;
 mod checkpoints;
 mod compare;
+mod episodes;
 mod journey;
 mod lanes;
 mod mark;
@@ -67,6 +69,7 @@ mod timelines;
 pub use branch::{Branch, BranchId, ForkPoint, TakenStep};
 pub use checkpoints::Granularity;
 pub use compare::{Differences, NodeDifferences, OPERATIONS_MAX, Pair, differences};
+pub use episodes::Episode;
 pub use journey::{Direction, EventFilter, JourneyProgress, SearchTarget};
 pub use lanes::{LaneChange, LaneState};
 pub use mark::{Kind, Kinds, Mark};

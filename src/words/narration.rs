@@ -60,6 +60,10 @@ catalogue! {
             "{node} has {votes} of {voters} votes: it leads term {term}.",
             "{node} tiene {votes} de {voters} votos: lidera el mandato {term}.",
             "{node} tem {votes} de {voters} votos: lidera o mandato {term}.";
+        LeadsToo(node: NodeId, votes: usize, voters: usize, term: Term):
+            "Two leaders, but only {node} has a majority: with {votes} of {voters} votes it leads term {term}.",
+            "Hay dos líderes, pero solo {node} tiene mayoría: con {votes} de {voters} votos lidera el mandato {term}.",
+            "Há dois líderes, mas só {node} tem maioria: com {votes} de {voters} votos lidera o mandato {term}.";
         StepsDown(node: NodeId, term: Term):
             "{node} hears that term {term} has begun, and stops leading.",
             "{node} se entera de que ha empezado el mandato {term}, y deja de liderar.",
@@ -72,6 +76,18 @@ catalogue! {
             "Client {client} asks: {what}.",
             "El cliente {client} pide: {what}.",
             "O cliente {client} pede: {what}.";
+        Appends(node: NodeId, what: String):
+            "{node} puts {what} in its log and sends the others a copy.",
+            "{node} pone {what} en su registro y envía una copia a los demás.",
+            "{node} põe {what} no seu registro e envia uma cópia aos outros.";
+        StaysOpen(what: String, reach: usize, voters: usize):
+            "Only {reach} of {voters} servers can get {what}, never a majority: it stays open.",
+            "Solo {reach} de {voters} servidores pueden recibir {what}, nunca una mayoría: queda sin confirmar.",
+            "Só {reach} de {voters} servidores podem receber {what}, nunca uma maioria: fica sem confirmar.";
+        Snapshot(node: NodeId):
+            "A snapshot replaces old entries of {node}: it keeps only the newest values.",
+            "Una instantánea sustituye entradas antiguas de {node}: guarda solo los últimos valores.",
+            "Um instantâneo substitui entradas antigas de {node}: guarda só os últimos valores.";
         Committed(what: String, count: usize, members: usize):
             "{what} is on {count} of {members} servers: committed.",
             "{what} está en {count} de {members} servidores: confirmado.",
@@ -191,12 +207,86 @@ catalogue! {
     }
 }
 
+catalogue! {
+    /// The subject of a line in one word.
+    pub enum Topic {
+        Election: "Election", "Elección", "Eleição";
+        Write: "Write", "Escritura", "Escrita";
+        Read: "Read", "Lectura", "Leitura";
+        Crash: "Crash", "Caída", "Queda";
+        Restart: "Restart", "Reinicio", "Reinício";
+        Pause: "Pause", "Pausa", "Pausa";
+        Disk: "Disk", "Disco", "Disco";
+        Partition: "Partition", "Partición", "Partição";
+        Cut: "Cut", "Corte", "Corte";
+        Healing: "Healing", "Reparación", "Reparo";
+        Members: "Members", "Miembros", "Membros";
+        Snapshot: "Snapshot", "Instantánea", "Instantâneo";
+        Chaos: "Chaos", "Caos", "Caos";
+    }
+}
+
+/// The state of an entry at the moment of the line that names it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum EntryFate {
+    /// The client has asked for it; no log has it yet.
+    Requested,
+    Stored,
+    Committed,
+    Removed,
+}
+
 impl Line {
+    /// Returns the command that the line names, as it stands in the sentence.
+    pub fn entry(&self) -> Option<(&str, EntryFate)> {
+        Some(match self {
+            Self::Asks(_, what) => (what.strip_prefix("put ")?, EntryFate::Requested),
+            Self::Appends(_, what) | Self::StaysOpen(what, ..) | Self::Lost(what, ..) => {
+                (what, EntryFate::Stored)
+            }
+            Self::Committed(what, ..) | Self::CommittedWith(what, ..) => {
+                (what, EntryFate::Committed)
+            }
+            Self::RemovedWrite(_, what) | Self::RemovedAndSentAgain(_, what, _) => {
+                (what, EntryFate::Removed)
+            }
+            _ => return None,
+        })
+    }
+
+    /// Returns `None` for a line that continues what is going on.
+    pub fn topic(&self) -> Option<Topic> {
+        Some(match self {
+            Self::Campaigns(..)
+            | Self::CampaignsNext(..)
+            | Self::AsksFirst(_)
+            | Self::TakesOver(..) => Topic::Election,
+            Self::Asks(_, what) if what.starts_with("get ") => Topic::Read,
+            Self::Asks(..) => Topic::Write,
+            Self::LeaderCrashed(_)
+            | Self::Crashed(..)
+            | Self::CrashedTooMany(..)
+            | Self::CrashedLast(_) => Topic::Crash,
+            Self::Restarted(_) => Topic::Restart,
+            Self::Paused(_) => Topic::Pause,
+            Self::DiskHangs(_) => Topic::Disk,
+            Self::Isolated(_) | Self::Partitioned(_) => Topic::Partition,
+            Self::Cut(_) => Topic::Cut,
+            Self::Mended(_) | Self::Healed | Self::ChaosEnds => Topic::Healing,
+            Self::Members(_) => Topic::Members,
+            Self::Snapshot(_) => Topic::Snapshot,
+            Self::Chaos => Topic::Chaos,
+            _ => return None,
+        })
+    }
+
     /// `true` for a result that concerns the whole cluster, such as a new leader or a commit.
     pub(crate) const fn is_outcome(&self) -> bool {
         matches!(
             self,
             Self::Leads(..)
+                | Self::LeadsToo(..)
+                | Self::StaysOpen(..)
                 | Self::Committed(..)
                 | Self::CommittedWith(..)
                 | Self::Lost(..)
@@ -217,6 +307,8 @@ pub struct Narration {
     pub at: Time,
     /// The number of the line's event, or 0 at the start.
     pub event: u64,
+    /// The term of the entry that the line names; 0 if no log has such an entry.
+    pub term: Term,
     shown: AlreadyShown,
     /// The leader after the last event: a server that has crashed no longer knows that it led.
     leader: Option<NodeId>,
@@ -237,7 +329,7 @@ impl AlreadyShown {
     /// Returns the line to show, or `None` for a repetition.
     fn filter(&mut self, line: Line) -> Option<Line> {
         let is_new = match line {
-            Line::Lost(..) => !std::mem::replace(&mut self.loss, true),
+            Line::Lost(..) | Line::StaysOpen(..) => !std::mem::replace(&mut self.loss, true),
             Line::CampaignsOutside(node) => self.in_vain.insert(node),
             Line::CampaignsInVain(node, ..) => {
                 let is_new = self.in_vain.insert(node);
@@ -275,6 +367,7 @@ impl Default for Narration {
             line: Arc::new(Line::NobodyLeads),
             at: Time::ZERO,
             event: 0,
+            term: Term::ZERO,
             shown: AlreadyShown::default(),
             leader: None,
         }
@@ -288,11 +381,28 @@ impl Narration {
             self.shown = AlreadyShown::default();
         }
         let lines = world.happenings().iter().rev();
-        let mut lines = lines.filter_map(|happening| match *happening {
-            Happening::Crashed(node) => Some(crashed(node, self.leader == Some(node), world)),
-            _ => of_happening(happening, world, witness),
+        let lines = lines.filter_map(|happening| match *happening {
+            Happening::Crashed(node) => {
+                Some((crashed(node, self.leader == Some(node), world), Term::ZERO))
+            }
+            _ => of_entry(happening, world, witness)
+                .or_else(|| Some((of_happening(happening, world, witness)?, Term::ZERO))),
         });
-        if let Some(line) = lines.find_map(|line| self.shown.filter(line)) {
+        // A snapshot often follows a commit in the same event, and the commit matters more.
+        let snapshots = world
+            .happenings()
+            .iter()
+            .filter_map(|happening| match *happening {
+                Happening::WroteSnapshot { node, .. } if !world.under_load() => {
+                    Some((Line::Snapshot(node), Term::ZERO))
+                }
+                _ => None,
+            });
+        let mut lines = lines.chain(snapshots);
+        if let Some((line, term)) =
+            lines.find_map(|(line, term)| Some((self.shown.filter(line)?, term)))
+        {
+            self.term = term;
             self.line = Arc::new(line);
             self.at = world.now();
             self.event = world.events();
@@ -301,11 +411,33 @@ impl Narration {
     }
 }
 
-fn of_happening(happening: &Happening, world: &World, witness: &Witness) -> Option<Line> {
+/// Returns a line about an entry, with the entry's term.
+fn of_entry(happening: &Happening, world: &World, witness: &Witness) -> Option<(Line, Term)> {
     match *happening {
         Happening::Rule(node, Rule::TruncateConflict { first, last }) => {
             Some(removed(node, (first, last), world, witness))
         }
+        _ if world.under_load() => None,
+        Happening::Rule(node, Rule::LeaderAppend { index }) if world.servers().len() > 1 => {
+            let entry = world.server(node)?.log().get(index)?;
+            let Payload::Command(command) = &entry.payload else {
+                return None;
+            };
+            Some((
+                Line::Appends(node, short_form(&command.operation)),
+                entry.term,
+            ))
+        }
+        Happening::Rule(node, Rule::LeaderCommit { old, new }) => {
+            committed(node, (old, new), world, witness)
+        }
+        Happening::Lost(ref head, LossCause::Cut) => lost(head, world),
+        _ => None,
+    }
+}
+
+fn of_happening(happening: &Happening, world: &World, witness: &Witness) -> Option<Line> {
+    match *happening {
         Happening::Rule(node, ref rule) => of_rule(node, rule, world, witness),
         Happening::Operation { number, step } if !world.under_load() => {
             of_operation(world.operation(number)?, step, world)
@@ -326,7 +458,6 @@ fn of_happening(happening: &Happening, world: &World, witness: &Witness) -> Opti
         Happening::AllHealed => Some(Line::Healed),
         Happening::LinkCut(..) => links(world, true).map(Line::Cut),
         Happening::LinkHealed(..) => links(world, false).map(Line::Mended),
-        Happening::Lost(ref head, LossCause::Cut) if !world.under_load() => lost(head, world),
         Happening::ChaosBegan => Some(Line::Chaos),
         Happening::ChaosEnded => Some(Line::ChaosEnds),
         _ => None,
@@ -366,7 +497,17 @@ fn of_rule(node: NodeId, rule: &Rule, world: &World, witness: &Witness) -> Optio
                     }
                     _ => None,
                 });
-            Some(Line::Leads(node, votes?, voters.len(), term))
+            let is_outdated = |other: &Server| {
+                other.is_leader()
+                    && other.hard_state().current_term < term
+                    && minority(other, world).is_some()
+            };
+            let line = if world.servers().iter().any(is_outdated) {
+                Line::LeadsToo
+            } else {
+                Line::Leads
+            };
+            Some(line(node, votes?, voters.len(), term))
         }
         Rule::StepDown { led } => {
             let term = world.server(node)?.hard_state().current_term;
@@ -374,9 +515,6 @@ fn of_rule(node: NodeId, rule: &Rule, world: &World, witness: &Witness) -> Optio
             (term > led).then_some(Line::StepsDown(node, term))
         }
         Rule::QuorumLost { .. } => Some(Line::LosesMajority(node)),
-        Rule::LeaderCommit { old, new } if !world.under_load() => {
-            committed(node, (old, new), world, witness)
-        }
         Rule::UseConfiguration { configuration, .. } if world.server(node)?.is_leader() => {
             Some(Line::Members(configuration.electorate()))
         }
@@ -407,11 +545,16 @@ fn in_vain(node: NodeId, world: &World) -> Option<Line> {
     if leader.is_some_and(is_outside) {
         return Some(Line::CampaignsOutside(node));
     }
-    let configuration = world.configuration_of(world.server(node)?);
+    let (reach, voters) = minority(world.server(node)?, world)?;
+    Some(Line::CampaignsInVain(node, reach, voters))
+}
+
+/// Returns the number of voters that a server reaches and the number of all voters, unless it reaches a majority.
+fn minority(server: &Server, world: &World) -> Option<(usize, usize)> {
+    let configuration = world.configuration_of(server);
     let voters = configuration.electorate();
-    let reach = reach(node, voters, world);
-    (!configuration.is_quorum(reach))
-        .then(|| Line::CampaignsInVain(node, reach.len(), voters.len()))
+    let reach = reach(server.id(), voters, world);
+    (!configuration.is_quorum(reach)).then_some((reach.len(), voters.len()))
 }
 
 /// The links that somebody has just cut, or mended: `S1 ↔ S2, S3 → S4`. `None`: the cut is part of a
@@ -440,7 +583,7 @@ fn links(world: &World, cut: bool) -> Option<String> {
 }
 
 /// The line for a client's write that is lost on a link that was already cut.
-fn lost(head: &MessageHead, world: &World) -> Option<Line> {
+fn lost(head: &MessageHead, world: &World) -> Option<(Line, Term)> {
     let Says::AppendEntries {
         previous, entries, ..
     } = head.says
@@ -451,15 +594,22 @@ fn lost(head: &MessageHead, world: &World) -> Option<Line> {
     if world.happenings().iter().any(is_cut) {
         return None;
     }
-    let log = world.server(head.from)?.log();
+    let sender = world.server(head.from)?;
     let newest_first = (previous.0.0 + 1..=previous.0.0 + entries).rev();
     let mut newest_first = newest_first.take(ENTRIES_MAX as usize);
-    newest_first.find_map(|index| match &log.get(LogIndex(index))?.payload {
-        Payload::Command(command) => {
-            let what = short_form(&command.operation);
-            Some(Line::Lost(what, head.from, head.to))
-        }
-        _ => None,
+    newest_first.find_map(|index| {
+        let entry = sender.log().get(LogIndex(index))?;
+        let Payload::Command(command) = &entry.payload else {
+            return None;
+        };
+        let what = short_form(&command.operation);
+        let line = match minority(sender, world) {
+            // The sentence would show a committed entry as open.
+            _ if LogIndex(index) <= sender.commit_index() => return None,
+            Some((reach, voters)) => Line::StaysOpen(what, reach, voters),
+            None => Line::Lost(what, head.from, head.to),
+        };
+        Some((line, entry.term))
     })
 }
 
@@ -470,20 +620,21 @@ fn removed(
     (first, last): (LogIndex, LogIndex),
     world: &World,
     witness: &Witness,
-) -> Line {
+) -> (Line, Term) {
     let is_removed = |taken: &Taken| taken.node == node && (first..=last).contains(&taken.index);
     let newest_first = world.operations().iter().rev().take(OPERATIONS_MAX);
     let told = newest_first.into_iter().find_map(|record| {
         let taken: Vec<Taken> = witness.taken_of(record.number).flatten().collect();
-        taken.iter().find(|taken| is_removed(taken))?;
+        let term = taken.iter().find(|taken| is_removed(taken))?.term;
         let what = short_form(&record.operation);
         let again = taken.first().filter(|newest| newest.node != node);
-        Some(match again.map(|newest| newest.node).or(record.asked_of) {
+        let line = match again.map(|newest| newest.node).or(record.asked_of) {
             Some(other) if other != node => Line::RemovedAndSentAgain(node, what, other),
             _ => Line::RemovedWrite(node, what),
-        })
+        };
+        Some((line, term))
     });
-    told.unwrap_or(Line::Removed(node, last.0 - first.0 + 1))
+    told.unwrap_or((Line::Removed(node, last.0 - first.0 + 1), Term::ZERO))
 }
 
 /// The line for the last command that the cluster has just committed. It skips commands that an earlier leader
@@ -493,7 +644,7 @@ fn committed(
     (old, new): (LogIndex, LogIndex),
     world: &World,
     witness: &Witness,
-) -> Option<Line> {
+) -> Option<(Line, Term)> {
     let log = world.server(node)?.log();
     let term = log.get(new)?.term;
     let command_at = |index| match &log.get(index)?.payload {
@@ -516,7 +667,7 @@ fn committed(
         let what = short_form(&command.operation);
         if entry.term < term {
             // A leader does not count the copies of an entry from an earlier term (§5.4.2).
-            return Some(Line::CommittedWith(what, node, term));
+            return Some((Line::CommittedWith(what, node, term), entry.term));
         }
         let members = world.configuration_of(world.server(node)?).electorate();
         let has = |id: &NodeId| {
@@ -524,7 +675,7 @@ fn committed(
             server.is_some_and(|server| server.keeps(index, entry.term))
         };
         let count = members.iter().filter(has).count();
-        Some(Line::Committed(what, count, members.len()))
+        Some((Line::Committed(what, count, members.len()), term))
     })
 }
 

@@ -341,6 +341,11 @@ export async function pressUntil(page, key, locator) {
  * browser's own bar. */
 export async function tabTo(page, locator) {
   await locator.first().waitFor();
+  if (await locator.first().evaluate((target) => target.matches("[data-node][tabindex='-1']"))) {
+    // The servers are one stop, and the arrows lead from one to the next.
+    await tabTo(page, page.locator("[data-node][tabindex='0']"));
+    return pressUntil(page, "ArrowRight", locator);
+  }
   const isBefore = await locator.first().evaluate((target) => {
     const { activeElement, body } = document;
     const order = target.compareDocumentPosition(activeElement);

@@ -98,7 +98,7 @@ pub fn App(props: &AppProps) -> Html {
     let on_key = use_callback(keys, |key, keys| keys.press(key));
     use_shortcut_keys(shortcuts, presented.is_some(), on_key);
 
-    let moving = MovingRef(session.moving());
+    let moving = MovingRef(session.clone());
     let panels = Panels {
         view: &view,
         run: &run,
@@ -228,7 +228,7 @@ pub fn App(props: &AppProps) -> Html {
                     hurries={run.hurries}
                     reached={run.reached}
                     time={time.clone()}
-                    strip={StripRef(session.strip())}
+                    strip={StripRef(session.clone())}
                     moving={moving.clone()}
                     {above}
                     events={view.events}

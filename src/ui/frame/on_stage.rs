@@ -9,6 +9,7 @@ use crate::ui::frame::texts::ShellTexts;
 use crate::ui::session::act::Act;
 use crate::ui::session::selection::Selection;
 use crate::ui::views::cluster::{Stage, cluster, hint};
+use crate::ui::views::stage::headline;
 use crate::ui::widgets::hooks::{CLUSTER, focus};
 use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::Lang;
@@ -67,7 +68,7 @@ impl OnStage<'_> {
         html! {
             <p class="narration" role="status">
                 <button type="button" title={ShellTexts::new(lang).narration()} {onclick}>
-                    { told.line.say(lang) }
+                    { headline(told, lang) }
                 </button>
             </p>
         }
@@ -99,13 +100,11 @@ impl OnStage<'_> {
                 nodes={Rc::clone(&view.nodes)}
                 cuts={Rc::clone(&view.cuts)}
                 groups={Rc::clone(&view.groups)}
-                operation={view.operations.first().cloned()}
                 network={run.network}
                 under_way={[run.under_load, run.in_chaos]}
                 config={Shared::new(&run.config)}
                 seed={run.seed}
                 moving={self.panels.moving.clone()}
-                running={run.playing}
                 still={self.panels.still}
                 selected={selecting.selected.and_then(Selection::node)}
                 on_select={selecting.on_node.clone()}

@@ -63,7 +63,7 @@ fn use_of_run(
         let is_gone = |selection: Selection| match selection.node() {
             // The run of a link may be on its way yet to where the node is.
             Some(node) => {
-                let is_there = session.strip().nodes().contains(node);
+                let is_there = session.view().nodes.iter().any(|there| there.id == node);
                 is_other && session.time().under_way.is_none() && !is_there
             }
             None => is_other || session.why(selection.into()).is_none(),

@@ -11,4 +11,5 @@ pub(crate) mod metrics;
 pub(crate) mod network;
 pub(crate) mod operations;
 pub(crate) mod spacetime;
+pub(crate) mod stage;
 pub(crate) mod state;

@@ -1,238 +1,208 @@
-//! What the painter draws with on a canvas.
+//! A thin layer over a canvas. A shape begins a path; `fill` and `stroke` then paint it.
 
 use std::cell::RefCell;
 use std::f64::consts::TAU;
 
-use wasm_bindgen::{JsCast, intern};
+use js_sys::Array;
+use wasm_bindgen::{JsCast, JsValue, intern};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
 use super::point::Point;
+use super::text::Decimal;
+use super::theme::Theme;
 
-/// From where text goes on.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Anchor {
-    /// Its left end is at the point.
-    Start,
-    /// Its middle is at the point.
-    Middle,
+/// A typeface with its size in pixels.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub enum Font {
+    Plain(f64),
+    Bold(f64),
+    Mono(f64),
 }
 
-/// A line of text.
-#[derive(Clone, Copy, Debug)]
-pub struct Words<'a> {
-    /// What it says.
-    pub text: &'a str,
-    /// Where.
-    pub at: Point,
-    /// From where it goes on.
-    pub anchor: Anchor,
-    /// The size of the font, in pixels.
-    pub size: u32,
-    /// In which colour.
-    pub ink: &'a str,
-    /// What it stands out from lines with.
-    pub halo: Option<&'a str>,
-}
-
-/// Texts of so many bytes, which are terms and counts, are few: the browser is told them once.
-const SHORT: usize = 3;
-
-/// Draws shapes: a path is begun, made, then filled and stroked. Angles count clockwise from the right.
+/// The canvas's methods fail only for arguments that no caller gives, such as a negative radius.
+/// So the pen ignores their results.
 pub struct Pen<'a> {
     ctx: &'a CanvasRenderingContext2d,
-    family: &'a str,
-    /// What is set, which costs more than to draw with it: not to be set again.
-    set: RefCell<Set>,
+    pub theme: &'a Theme,
+    /// Setting a style costs more than drawing with it, so the pen sets only those that change.
+    styles: RefCell<Styles>,
 }
 
-/// What a canvas draws with, as far as that is known.
 #[derive(Clone, Default)]
-struct Set {
-    /// The size of the font, 0 for none.
-    font: u32,
+struct Styles {
+    font: Option<Font>,
     fill: String,
     stroke: String,
     width: f64,
-    anchor: Option<Anchor>,
+    /// One minus the alpha, so that the default is opaque.
+    transparency: f64,
 }
 
 impl<'a> Pen<'a> {
-    /// A pen for one frame.
-    pub fn new(ctx: &'a CanvasRenderingContext2d, family: &'a str) -> Self {
+    pub fn new(ctx: &'a CanvasRenderingContext2d, theme: &'a Theme) -> Self {
         ctx.set_line_cap("round");
+        ctx.set_line_join("round");
         ctx.set_text_baseline("middle");
-        Self {
-            ctx,
-            family,
-            set: RefCell::default(),
+        ctx.set_text_align("center");
+        let styles = RefCell::default();
+        Self { ctx, theme, styles }
+    }
+
+    pub fn circle(&self, centre: Point, radius: f64) -> &Self {
+        self.arc(centre, radius, 0.0, 1.0)
+    }
+
+    /// `from` and `to` are parts of a turn, clockwise from the top.
+    pub fn arc(&self, centre: Point, radius: f64, from: f64, to: f64) -> &Self {
+        let [from, to] = [from, to].map(|turn| (turn - 0.25) * TAU);
+        self.ctx.begin_path();
+        let _ = self.ctx.arc(centre.x, centre.y, radius, from, to);
+        self
+    }
+
+    pub fn rounded(&self, middle: Point, (width, height): (f64, f64), corner: f64) -> &Self {
+        let Point { x, y } = middle.moved(-width / 2.0, -height / 2.0);
+        self.ctx.begin_path();
+        let _ = self.ctx.round_rect_with_f64(x, y, width, height, corner);
+        self
+    }
+
+    pub fn curve(&self, [from, control, to]: [Point; 3]) -> &Self {
+        self.line(&[from]);
+        (self.ctx).quadratic_curve_to(control.x, control.y, to.x, to.y);
+        self
+    }
+
+    pub fn line(&self, points: &[Point]) -> &Self {
+        self.shape(Point::default(), 1.0, points.iter().map(|it| (it.x, it.y)))
+    }
+
+    /// An open line through `corners`, which are scaled and counted from `origin`.
+    pub fn shape(
+        &self,
+        origin: Point,
+        scale: f64,
+        corners: impl IntoIterator<Item = (f64, f64)>,
+    ) -> &Self {
+        self.ctx.begin_path();
+        for (place, (x, y)) in corners.into_iter().enumerate() {
+            let Point { x, y } = origin.moved(x * scale, y * scale);
+            match place {
+                0 => self.ctx.move_to(x, y),
+                _ => self.ctx.line_to(x, y),
+            }
+        }
+        self
+    }
+
+    pub fn close(&self) -> &Self {
+        self.ctx.close_path();
+        self
+    }
+
+    pub fn fill(&self, colour: &str) -> &Self {
+        self.set_fill(colour);
+        self.ctx.fill();
+        self
+    }
+
+    pub fn stroke(&self, colour: &str, width: f64) -> &Self {
+        let mut styles = self.styles.borrow_mut();
+        if styles.stroke != colour {
+            colour.clone_into(&mut styles.stroke);
+            self.ctx.set_stroke_style_str(colour);
+        }
+        if std::mem::replace(&mut styles.width, width) != width {
+            self.ctx.set_line_width(width);
+        }
+        self.ctx.stroke();
+        self
+    }
+
+    /// `pattern` has the lengths of a dash and of a gap.
+    pub fn dashed(&self, colour: &str, width: f64, pattern: [f64; 2]) -> &Self {
+        let _ = (self.ctx).set_line_dash(&Array::from_iter(pattern.map(JsValue::from)));
+        self.stroke(colour, width);
+        let _ = self.ctx.set_line_dash(&Array::new());
+        self
+    }
+
+    /// Fills a rectangle in one call, which takes a browser half the time of a path.
+    pub fn block(&self, corner: Point, (width, height): (f64, f64), colour: &str) {
+        self.set_fill(colour);
+        self.ctx.fill_rect(corner.x, corner.y, width, height);
+    }
+
+    pub fn write(&self, text: &str, middle: Point, font: Font, colour: &str) {
+        self.set_font(font);
+        self.set_fill(colour);
+        let _ = self.ctx.fill_text(text, middle.x, middle.y + 0.5);
+    }
+
+    pub fn measure(&self, text: &str, font: Font) -> f64 {
+        self.set_font(font);
+        self.ctx.measure_text(text).map_or(0.0, |text| text.width())
+    }
+
+    pub fn faint(&self, alpha: f64, draw: &dyn Fn()) {
+        if alpha >= 1.0 {
+            draw();
+        } else if alpha > 0.0 {
+            let before = 1.0 - self.styles.borrow().transparency;
+            self.set_alpha(before * alpha);
+            draw();
+            self.set_alpha(before);
         }
     }
 
-    fn font(&self, size: u32) {
-        let mut set = self.set.borrow_mut();
-        if set.font != size {
-            set.font = size;
-            let family = self.family;
-            self.ctx.set_font(&format!("600 {size}px {family}"));
-        }
+    /// Draws with the origin moved to `origin` and the axes turned by `angle`.
+    pub fn transformed(&self, origin: Point, angle: f64, draw: &dyn Fn()) {
+        let before = self.styles.borrow().clone();
+        self.ctx.save();
+        let _ = self.ctx.translate(origin.x, origin.y);
+        let _ = self.ctx.rotate(angle);
+        draw();
+        self.ctx.restore();
+        self.styles.replace(before);
     }
 
-    fn anchor(&self, anchor: Anchor) {
-        let mut set = self.set.borrow_mut();
-        if set.anchor != Some(anchor) {
-            set.anchor = Some(anchor);
-            self.ctx.set_text_align(match anchor {
-                Anchor::Start => "left",
-                Anchor::Middle => "center",
-            });
-        }
+    /// Limits drawing to the path, until the surrounding [`Self::transformed`] ends.
+    pub fn clip(&self) {
+        self.ctx.clip();
     }
 
-    fn fill_style(&self, colour: &str) {
-        let mut set = self.set.borrow_mut();
-        if set.fill != colour {
-            colour.clone_into(&mut set.fill);
+    /// Like [`Self::clip`], for a rectangle at the origin.
+    pub fn clip_to(&self, (width, height): (f64, f64)) {
+        self.ctx.begin_path();
+        self.ctx.rect(0.0, 0.0, width, height);
+        self.clip();
+    }
+
+    fn set_alpha(&self, alpha: f64) {
+        self.styles.borrow_mut().transparency = 1.0 - alpha;
+        self.ctx.set_global_alpha(alpha);
+    }
+
+    fn set_fill(&self, colour: &str) {
+        let mut styles = self.styles.borrow_mut();
+        if styles.fill != colour {
+            colour.clone_into(&mut styles.fill);
             self.ctx.set_fill_style_str(colour);
         }
     }
 
-    fn stroke_style(&self, colour: &str, width: f64) {
-        let mut set = self.set.borrow_mut();
-        if set.stroke != colour {
-            colour.clone_into(&mut set.stroke);
-            self.ctx.set_stroke_style_str(colour);
+    fn set_font(&self, font: Font) {
+        if self.styles.borrow_mut().font.replace(font) == Some(font) {
+            return;
         }
-        if set.width != width {
-            set.width = width;
-            self.ctx.set_line_width(width);
-        }
-    }
-
-    /// Begins a path.
-    pub fn begin(&self) {
-        self.ctx.begin_path();
-    }
-
-    /// Goes to a point.
-    pub fn move_to(&self, x: f64, y: f64) {
-        self.ctx.move_to(x, y);
-    }
-
-    /// Draws a line to a point.
-    pub fn line_to(&self, x: f64, y: f64) {
-        self.ctx.line_to(x, y);
-    }
-
-    /// Draws a line to where it began.
-    pub fn close(&self) {
-        self.ctx.close_path();
-    }
-
-    /// Draws part of a circle clockwise.
-    pub fn arc(&self, centre: Point, radius: f64, from: f64, to: f64) {
-        // The only error is a negative radius.
-        let _ = self.ctx.arc(centre.x, centre.y, radius, from, to);
-    }
-
-    /// Draws a rectangle round a point, with round corners.
-    pub fn rounded(&self, middle: Point, (width, height): (f64, f64), corner: f64) {
-        let (left, top) = (middle.x - width / 2.0, middle.y - height / 2.0);
-        self.begin();
-        // The only error is a negative radius.
-        let _ = (self.ctx).round_rect_with_f64(left, top, width, height, corner);
-    }
-
-    /// Fills and outlines a rectangle round a point. A browser does that in half the time of a path.
-    pub fn rectangle(
-        &self,
-        middle: Point,
-        (width, height): (f64, f64),
-        fill: &str,
-        line: (&str, f64),
-    ) {
-        let (left, top) = (middle.x - width / 2.0, middle.y - height / 2.0);
-        self.fill_style(fill);
-        self.ctx.fill_rect(left, top, width, height);
-        self.stroke_style(line.0, line.1);
-        self.ctx.stroke_rect(left, top, width, height);
-    }
-
-    /// Fills the path.
-    pub fn fill(&self, colour: &str) {
-        self.fill_style(colour);
-        self.ctx.fill();
-    }
-
-    /// Draws along the path, with round ends.
-    pub fn stroke(&self, colour: &str, width: f64) {
-        self.stroke_style(colour, width);
-        self.ctx.stroke();
-    }
-
-    /// Writes.
-    pub fn words(&self, words: Words<'_>) {
-        let (ctx, Point { x, y }) = (self.ctx, words.at);
-        if words.text.len() <= SHORT {
-            intern(words.text);
-        }
-        self.font(words.size);
-        self.anchor(words.anchor);
-        // Writing without a width limit has no way to fail.
-        if let Some(halo) = words.halo {
-            self.stroke_style(halo, 4.0);
-            let _ = ctx.stroke_text(words.text, x, y + 0.75);
-        }
-        self.fill_style(words.ink);
-        let _ = ctx.fill_text(words.text, x, y + 0.75);
-    }
-
-    /// How wide a text is.
-    pub fn width(&self, text: &str, size: u32) -> f64 {
-        self.font(size);
-        self.ctx.measure_text(text).map_or(60.0, |m| m.width())
-    }
-
-    /// What is drawn is seen through as much as `alpha` is under 1.
-    pub fn faint(&self, alpha: f64, draw: &dyn Fn()) {
-        if alpha >= 1.0 {
-            return draw();
-        }
-        self.ctx.set_global_alpha(alpha);
-        draw();
-        self.ctx.set_global_alpha(1.0);
-    }
-
-    /// What is drawn round the origin stands at a point, turned, and is seen only within `corners`.
-    pub fn cut_out(&self, at: Point, turn: f64, corners: &[(f64, f64)], draw: &dyn Fn()) {
-        let ctx = self.ctx;
-        let before = self.set.borrow().clone();
-        ctx.save();
-        // The numbers are finite, and then none of these can fail.
-        let _ = ctx.translate(at.x, at.y);
-        let _ = ctx.rotate(turn);
-        self.polygon(corners);
-        ctx.clip();
-        draw();
-        ctx.restore();
-        self.set.replace(before);
-    }
-
-    /// Draws a circle.
-    pub fn circle(&self, centre: Point, radius: f64) {
-        self.begin();
-        self.arc(centre, radius, 0.0, TAU);
-    }
-
-    /// Draws through points and back.
-    pub fn polygon(&self, corners: &[(f64, f64)]) {
-        self.begin();
-        for (place, &(x, y)) in corners.iter().enumerate() {
-            match place {
-                0 => self.move_to(x, y),
-                _ => self.line_to(x, y),
-            }
-        }
-        self.close();
+        let (weight, size, family) = match font {
+            Font::Plain(size) => (400, size, &self.theme.sans),
+            Font::Bold(size) => (600, size, &self.theme.sans),
+            Font::Mono(size) => (400, size, &self.theme.mono),
+        };
+        // Half pixels keep the number of fonts small, for the browser's cache and for `intern`.
+        let size = Decimal((size * 2.0).round() / 2.0);
+        (self.ctx).set_font(intern(&format!("{weight} {size}px {family}")));
     }
 }
 

@@ -23,6 +23,10 @@ impl Point {
         Self { x, y }
     }
 
+    pub const fn moved(self, right: f64, down: f64) -> Self {
+        Self::new(self.x + right, self.y + down)
+    }
+
     /// The point at `fraction` of the way to `other`.
     pub fn towards(self, other: Self, fraction: f64) -> Self {
         Self::new(
@@ -33,7 +37,9 @@ impl Point {
 
     /// How far `other` is.
     pub fn distance(self, other: Self) -> f64 {
-        (other.x - self.x).hypot(other.y - self.y)
+        // `hypot` is several times slower in WebAssembly.
+        let (right, down) = (other.x - self.x, other.y - self.y);
+        (right * right + down * down).sqrt()
     }
 
     /// The point moved by `length` in the direction `angle`, which counts clockwise from the top.

@@ -18,6 +18,15 @@ use crate::raft::Term;
 pub struct Theme {
     /// The page.
     pub paper: String,
+    pub panel: String,
+    pub hairline: String,
+    pub good: String,
+    /// The fills of the terms for followers, mixed with the panel.
+    tints: [String; 7],
+    /// The colours of the terms for lines, mixed with the paper.
+    lines: [String; 7],
+    pub water: String,
+    pub bank: String,
     /// Ink.
     pub ink: String,
     /// Muted ink.
@@ -73,26 +82,58 @@ impl Theme {
         intern(ON_TERM);
         // Rust's own reading of such numbers is 14 KB of the page.
         let figure = Number::parse_float(&token("--unit"));
+        let (paper, panel, accent) = (token("--paper"), token("--panel"), token("--accent"));
+        let terms: [String; 7] = std::array::from_fn(|term| token(&format!("--term-{term}")));
         Self {
-            paper: token("--paper"),
+            hairline: token("--hairline"),
+            good: token("--good"),
+            tints: terms.each_ref().map(|term| mix(term, 30, &panel)),
+            lines: terms.each_ref().map(|term| mix(term, 55, &paper)),
+            water: mix(&accent, 12, &paper),
+            bank: mix(&accent, 70, &paper),
             ink: token("--ink"),
             muted: token("--muted"),
-            accent: token("--accent"),
             bad: token("--bad"),
-            terms: std::array::from_fn(|term| token(&format!("--term-{term}"))),
             sans: token("--font-sans"),
             mono: token("--font-mono"),
             figure: if figure > 0.0 { figure } else { 1.0 },
+            paper,
+            panel,
+            accent,
+            terms,
         }
     }
 
     /// The fill of a term.
     pub fn term(&self, term: Term) -> &str {
-        match term.0 {
-            0 => &self.paper,
-            term => &self.terms[((term - 1) % 7) as usize],
-        }
+        term_colour(term).map_or(&self.paper, |colour| &self.terms[colour])
     }
+
+    pub fn tint(&self, term: Term) -> &str {
+        term_colour(term).map_or(&self.panel, |colour| &self.tints[colour])
+    }
+
+    pub fn line(&self, term: Term) -> &str {
+        term_colour(term).map_or(&self.hairline, |colour| &self.lines[colour])
+    }
+}
+
+/// Returns the number in the term's token, such as `--term-0`. Term 0 has no colour.
+pub fn term_colour(term: Term) -> Option<usize> {
+    Some((term.0.checked_sub(1)? % 7) as usize)
+}
+
+/// Mixes two colours of the form `#rrggbb` or `#rgb`. A canvas would parse `color-mix()` anew at each use.
+fn mix(colour: &str, percent: u32, ground: &str) -> String {
+    let channel = |colour: &str, place: usize| {
+        let digits = colour.len() / 3;
+        let text = colour.get(1 + place * digits..1 + (place + 1) * digits);
+        let value = u32::from_str_radix(text.unwrap_or_default(), 16).unwrap_or_default();
+        if digits == 1 { value * 17 } else { value }
+    };
+    let mixed =
+        |place| (channel(colour, place) * percent + channel(ground, place) * (100 - percent)) / 100;
+    intern(&format!("rgb({},{},{})", mixed(0), mixed(1), mixed(2))).to_owned()
 }
 
 /// The theme, read again when the system's or the page's changes.

@@ -45,49 +45,12 @@ catalogue! {
         shortcuts: "Single-key shortcuts", "Atajos de una sola tecla", "Atalhos de uma só tecla";
         nodes: "Nodes", "Nodos", "Nós";
         nodes_hint:
-            "The colour is the term, and its number is written. A follower's ring is its election timer, which runs down. A crossed disk below a node means that its disk hangs.",
-            "El color es el mandato (term), cuyo número está escrito. El anillo de un seguidor es su temporizador de elección, que se agota. Un disco tachado bajo un nodo indica que su disco está colgado.",
-            "A cor é o mandato (term), cujo número está escrito. O anel de um seguidor é o seu temporizador de eleição, que se esgota. Um disco riscado abaixo de um nó indica que o seu disco está travado.";
+            "The colour is the term. Each server stands on its log.",
+            "El color es el mandato (term). Cada servidor está sobre su registro.",
+            "A cor é o mandato (term). Cada servidor está sobre o seu registro.";
+        trays: "Under a server", "Bajo un servidor", "Sob um servidor";
         messages: "Messages", "Mensajes", "Mensagens";
-        asks_pre: "would you vote for me? (PreVote)", "¿me votarías? (PreVote)", "você votaria em mim? (PreVote)";
-        asks: "vote for me (RequestVote)", "vótame (RequestVote)", "vote em mim (RequestVote)";
-        granted: "vote granted", "voto concedido", "voto concedido";
-        refused: "vote refused", "voto denegado", "voto recusado";
-        heartbeat: "heartbeat: AppendEntries without entries", "latido: AppendEntries sin entradas",
-            "batimento: AppendEntries sem entradas";
-        entries: "AppendEntries with the entries that it brings", "AppendEntries con las entradas que lleva",
-            "AppendEntries com as entradas que leva";
-        many: "with more than three", "con más de tres", "com mais de três";
-        acknowledged: "stored: an acknowledgement", "guardado: un acuse", "guardado: um reconhecimento (ack)";
-        mismatch: "refused: the log does not match, or the term is over",
-            "rechazado: el registro no coincide, o el mandato ha terminado",
-            "recusado: o registro não coincide, ou o mandato terminou";
-        read_index: "from which index may I answer a read? (ReadIndex)",
-            "¿desde qué índice puedo responder una lectura? (ReadIndex)",
-            "a partir de que índice posso responder uma leitura? (ReadIndex)";
-        timeout_now:
-            "ask for votes at once (TimeoutNow)",
-            "pide votos ya (TimeoutNow)",
-            "peça votos já (TimeoutNow)";
-        sheets: "a piece of a snapshot (InstallSnapshot)", "un trozo de una instantánea (InstallSnapshot)",
-            "um pedaço de um instantâneo (InstallSnapshot)";
-        operation: "a client's operation, by way of the proxy", "una operación de un cliente, por el proxy",
-            "uma operação de um cliente, pelo proxy";
-        answer: "the answer to it", "la respuesta", "a resposta";
-        read_at:
-            "answer it from this index on",
-            "respóndela desde este índice",
-            "responda a partir deste índice";
-        lost: "a message that is lost", "un mensaje que se pierde", "uma mensagem que se perde";
-        cut:
-            "a link that is cut, at the end that cannot send",
-            "un enlace cortado, en el extremo que no puede enviar",
-            "um enlace cortado, na ponta que não pode enviar";
-        partition:
-            "a partition: nothing crosses it",
-            "una partición: nada la cruza",
-            "uma partição: nada a atravessa";
-        marks: "Logs", "Registros", "Registros";
+        marks: "The table of logs", "La tabla de registros", "A tabela de registros";
         stored: "stored on this node", "guardada en este nodo", "guardada neste nó";
         volatile: "not yet on its disk", "aún no en su disco", "ainda não em seu disco";
         committed: "the node knows it is committed", "el nodo sabe que está confirmada",
@@ -113,12 +76,10 @@ catalogue! {
         matches: "match index: up to here the leader knows that it agrees",
             "índice coincidente: hasta aquí el líder sabe que coinciden",
             "índice coincidente: até aqui o líder sabe que coincidem";
-        strip: "Above the strip of time", "Sobre la franja del tiempo", "Sobre a faixa do tempo";
-        acted: "you act, or the script", "actúas tú, o el guion", "você age, ou o roteiro";
-        node: "a node crashes, restarts, pauses, goes on or is added",
-            "un nodo cae, reinicia, se pausa, sigue o se añade",
-            "um nó cai, reinicia, pausa, continua ou é adicionado";
-        network: "the network changes", "cambia la red", "a rede muda";
-        violation: "a property is violated", "se viola una propiedad", "uma propriedade é violada";
+        ribbon: "The ribbon", "La cinta", "A faixa";
+        ribbon_hint:
+            "Each server has a lane in the colour of its term: solid while it leads, thin while it asks for votes, empty while it is down. A blue wedge marks an act, a grey one a change of a server or the network, and a red line a violated property.",
+            "Cada servidor tiene un carril del color de su mandato: intenso mientras lidera, fino mientras pide votos, vacío mientras está caído. Una cuña azul marca una acción, una gris un cambio de un servidor o de la red, y una línea roja una propiedad violada.",
+            "Cada servidor tem uma pista na cor do seu mandato: forte enquanto lidera, fina enquanto pede votos, vazia enquanto está caído. Uma cunha azul marca uma ação, uma cinza uma mudança de um servidor ou da rede, e uma linha vermelha uma propriedade violada.";
     }
 }

@@ -2,7 +2,6 @@
 
 mod bar;
 mod clock;
-mod paint;
 mod said;
 mod speed;
 mod strip;

@@ -6,20 +6,17 @@ use std::rc::Rc;
 use web_sys::{Element, HtmlCanvasElement, HtmlElement};
 use yew::prelude::*;
 
-use super::paint::{Ground, Picture};
 use super::until::jump;
 use crate::raft::{NodeId, Time};
 use crate::ui::frame::transport::texts::TransportTexts;
 use crate::ui::session::act::Act;
 use crate::ui::session::view::{MovingRef, StripRef, TimeView};
+use crate::ui::views::stage::ribbon::Ribbon;
 use crate::ui::widgets::hooks::{After, use_frames, wake};
+use crate::ui::widgets::pen::{Pen, canvas_context};
 use crate::ui::widgets::text::Decimal;
 use crate::ui::widgets::text::use_lang;
 use crate::ui::widgets::theme::{use_size, use_theme};
-
-/// So many lanes are as high as their names, where there is room for it; with more, every second has
-/// its name.
-const ROOMY_LANES: usize = 6;
 
 /// Properties of [`Strip`].
 #[derive(Clone, Properties, PartialEq)]
@@ -47,7 +44,6 @@ pub(crate) fn Strip(props: &StripProps) -> Html {
     let fixed = use_state_eq(|| None::<Time>);
     let TimeView { now, end, .. } = props.time;
     let axis = fixed.unwrap_or_else(|| props.time.axis());
-    let nodes = props.strip.0.nodes();
     use_picture(props, &canvas, axis);
     let (drag, head) = use_playhead(props, axis);
     let pointer = Pointer {
@@ -84,34 +80,17 @@ pub(crate) fn Strip(props: &StripProps) -> Html {
         }
     };
     html! {
-        <div class={classes!("strip", (nodes.len() > ROOMY_LANES).then_some("many"))} style={format!("--lanes: {}", nodes.len())}
-            role="slider" tabindex="0" aria-label={texts.playhead()}
+        <div class="strip" role="slider" tabindex="0" aria-label={texts.playhead()}
             aria-valuemin="0" aria-valuemax={axis.0.to_string()} aria-valuenow={now.0.to_string()}
             aria-valuetext={texts.at(now, end)}
             {onpointerdown} {onpointermove} {onlostpointercapture} {onkeydown}>
-            <div class="strip-names" aria-hidden="true">
-                { for nodes.iter().map(|node| html! { <span>{ node.to_string() }</span> }) }
-            </div>
+            <canvas ref={canvas}></canvas>
             <div ref={track} class="strip-track">
-                <div class="strip-view">
-                    <canvas ref={canvas}></canvas>
-                    if let Some(style) = begin(&props.time, axis) {
-                        <div class="strip-begin" {style}></div>
-                    }
-                    <div ref={head} class="strip-head"></div>
-                </div>
+                <div class="strip-view"><div ref={head} class="strip-head"></div></div>
                 <span ref={tip} class="strip-tip" aria-hidden="true"></span>
             </div>
         </div>
     }
-}
-
-/// Where the branch begins that is shown, if it parts from another.
-fn begin(time: &TimeView, axis: Time) -> Option<String> {
-    let shown = time.branches.iter().find(|branch| branch.shown)?;
-    shown.parent?;
-    let part = shown.begin.0 as f64 / axis.0 as f64;
-    Some(format!("left: {}%", Decimal(part * 100.0)))
 }
 
 /// What a key does on the strip.
@@ -223,34 +202,32 @@ fn part(event: &PointerEvent, track: &Element) -> f64 {
     part.clamp(0.0, 1.0)
 }
 
-/// Draws the picture, again only when something in it has changed.
+/// Draws the ribbon when it changes. While time runs, that is when the run has grown by a pixel.
 #[hook]
 fn use_picture(props: &StripProps, canvas: &NodeRef, axis: Time) {
-    let theme = use_theme();
-    let size = use_size(canvas);
-    // A link may tell that it goes on, but not how.
-    let end = props.strip.0.until();
-    let shown = props.time.branches.iter().find(|branch| branch.shown);
-    // While time runs, only what is a pixel of the screen further is seen.
-    let pixels = size.map_or(0.0, |(width, _)| 2.0 * width);
-    let column = (end.0 as f64 / axis.0 as f64 * pixels) as u64;
-    let last = (!props.playing).then(|| (end, props.strip.0.changes()));
-    let ground = size.map(|size| Ground {
-        run: props.strip.0.run(),
-        branch: shown.map(|branch| branch.id),
-        nodes: props.strip.0.nodes(),
-        theme,
-        size,
-        axis,
+    let (theme, size, lang, session) = (
+        use_theme(),
+        use_size(canvas),
+        use_lang(),
+        props.strip.0.clone(),
+    );
+    let mut content = None;
+    session.timeline(&mut |timeline| {
+        let branch = timeline.branch();
+        let column = branch.end().at.0 as f64 / axis.0 as f64 * size.unwrap_or_default().0;
+        let changes = (!props.playing).then(|| (branch.end(), branch.marks().len()));
+        content = Some((branch.id(), column as u64, changes));
     });
-    let canvas = canvas.clone();
-    let picture = use_mut_ref(Picture::default);
+    let (canvas, run) = (canvas.cast::<HtmlCanvasElement>(), session.run_identity());
     use_effect_with(
-        (props.strip.clone(), ground, column, last),
-        move |(strip, ground, ..)| {
-            if let Some((canvas, ground)) = canvas.cast::<HtmlCanvasElement>().zip(ground.as_ref())
+        (size, theme, lang, axis, run, content),
+        move |(_, theme, ..)| {
+            if let Some((canvas, size)) = canvas.zip(size)
+                && let Some(ctx) = canvas_context(&canvas, size.0, size.1)
             {
-                picture.borrow_mut().draw(ground, &*strip.0, end, &canvas);
+                ctx.clear_rect(0.0, 0.0, size.0, size.1);
+                let (ribbon, pen) = (Ribbon { size, axis, lang }, Pen::new(&ctx, theme));
+                session.timeline(&mut |timeline| ribbon.draw(&pen, timeline));
             }
         },
     );

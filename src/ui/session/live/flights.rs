@@ -1,57 +1,25 @@
-//! What moves, as it is drawn.
+//! Makes the [`Flight`]s of the page from the messages and operations of the world.
 
-use crate::kv::SharedCommand;
-use crate::obstacle::Obstacle;
-use crate::raft::{Body, Entry, Message};
-use crate::scenario::Verb;
-use crate::sim::{self, LegEnd, LegLoad, OperationRecord, World};
+use super::scene::{chip, label};
+use crate::raft::{AppendResult, Body, Term};
+use crate::sim::{self, LegEnd, LegLoad, OperationAnswer, World};
+use crate::ui::session::view::{Flight, Freight, LostFlight, Place};
 
-use super::Live;
-use crate::ui::session::view::{Death, Flight, Look, Moving, Place, TimerView};
-
-impl Moving for Live {
-    fn now(&self) -> f64 {
-        self.0.borrow().drawn
-    }
-
-    fn flights(&self, each: &mut dyn FnMut(&Flight)) {
-        let state = self.0.borrow();
-        let world = state.timeline.run().world();
-        for flight in world.flights() {
-            each(&of_message(flight));
-        }
-        for leg in world.legs() {
-            if let Some(flight) = of_leg(leg, world) {
-                each(&flight);
-            }
-        }
-    }
-
-    fn deaths(&self, each: &mut dyn FnMut(&Death)) {
-        self.0.borrow().watch.deaths.iter().for_each(each);
-    }
-
-    fn timers(&self, each: &mut dyn FnMut(TimerView)) {
-        for server in self.0.borrow().timeline.run().world().servers() {
-            // What runs for a leader is the time in which it must hear from a majority.
-            let timer = server.election_timer().filter(|_| !server.is_leader());
-            if let Some(timer) = timer {
-                each(TimerView {
-                    id: server.id(),
-                    armed: timer.since,
-                    fires: timer.fires,
-                });
-            }
-        }
-    }
-
-    fn obstacle(&self, verb: &Verb) -> Option<Obstacle> {
-        self.0.borrow().timeline.run().check(verb).err()
-    }
+pub(super) fn all(world: &World) -> Vec<Flight> {
+    let messages = world.flights().map(|flight| of_message(flight, world));
+    let legs = world.legs().filter_map(|leg| of_leg(leg, world));
+    messages.chain(legs).collect()
 }
 
-/// A message between nodes.
-pub(crate) fn of_message(flight: &sim::Flight) -> Flight {
+/// Returns the messages that were lost in the last event.
+pub(super) fn lost(world: &World) -> impl Iterator<Item = LostFlight> {
+    world.lost().iter().map(|lost| LostFlight {
+        flight: of_message(lost, world),
+        at: world.last_event(),
+    })
+}
+
+fn of_message(flight: &sim::Flight, world: &World) -> Flight {
     let message = flight.message();
     Flight {
         id: flight.id(),
@@ -59,72 +27,83 @@ pub(crate) fn of_message(flight: &sim::Flight) -> Flight {
         to: Place::Node(message.to),
         kind: Some(message.kind()),
         term: message.term,
-        look: look(message),
+        freight: freight(flight, world),
         sent: flight.sent(),
         arrives: flight.arrives(),
     }
 }
 
-fn look(message: &Message<SharedCommand>) -> Look {
-    match &message.body {
-        Body::RequestVote { .. } => Look::RequestVote { pre: false },
-        Body::PreVote { .. } => Look::RequestVote { pre: true },
-        Body::RequestVoteReply { granted } => Look::Vote {
+fn freight(flight: &sim::Flight, world: &World) -> Freight {
+    let message = flight.message();
+    match message.body {
+        Body::RequestVote { .. } => Freight::RequestVote { pre: false },
+        Body::PreVote { .. } => Freight::RequestVote { pre: true },
+        Body::RequestVoteReply { granted } => Freight::Vote {
             pre: false,
-            granted: *granted,
+            granted,
         },
-        Body::PreVoteReply { granted, .. } => Look::Vote {
-            pre: true,
-            granted: *granted,
-        },
-        Body::AppendEntries { entries, .. } if entries.is_empty() => Look::Heartbeat,
-        Body::AppendEntries { entries, .. } => {
-            let term = |place: usize| {
-                entries
-                    .get(place)
-                    .map(|entry: &Entry<SharedCommand>| entry.term)
-            };
-            Look::Entries {
-                terms: [term(0), term(1), term(2)],
-                count: entries.len(),
-            }
+        Body::PreVoteReply { granted, .. } => Freight::Vote { pre: true, granted },
+        Body::AppendEntries { ref entries, .. } if entries.is_empty() => Freight::Heartbeat,
+        Body::AppendEntries {
+            ref entries,
+            prev_log_index,
+            leader_commit,
+            ..
+        } => {
+            let first = entries.len().saturating_sub(3);
+            let chips = std::array::from_fn(|place| {
+                let index = prev_log_index.0 + (first + place) as u64 + 1;
+                let (entry, sender) = (entries.get(first + place)?, world.server(message.from)?);
+                Some(chip(index, entry, index <= leader_commit.0, sender, world))
+            });
+            let count = entries.len();
+            Freight::Entries { chips, count }
         }
-        Body::AppendEntriesReply { result, .. } => Look::Appended(*result),
-        Body::ReadIndex { .. } => Look::ReadIndex { reply: false },
-        Body::TimeoutNow => Look::TimeoutNow,
-        Body::InstallSnapshot { chunk, .. } => Look::Snapshot {
+        Body::AppendEntriesReply { result, .. } => {
+            let leader = world.server(message.to).and_then(|server| server.node());
+            let known = leader.map(|leader| match leader.progress(message.from) {
+                Some(progress) => progress.match_index(),
+                None => leader.log().last_index(),
+            });
+            let is_news = match result {
+                AppendResult::Matched { match_index } => Some(match_index) > known,
+                AppendResult::Conflict { .. } => true,
+            };
+            Freight::Appended { result, is_news }
+        }
+        Body::ReadIndex { .. } => Freight::ReadIndex { reply: false },
+        Body::ReadIndexReply { .. } => Freight::ReadIndex { reply: true },
+        Body::TimeoutNow => Freight::TimeoutNow,
+        Body::InstallSnapshot { ref chunk, .. } => Freight::Snapshot {
             last_index: chunk.last_index,
             bytes: (chunk.offset, chunk.offset + chunk.data.len() as u64),
             done: chunk.done,
         },
-        Body::InstallSnapshotReply { result, .. } => Look::SnapshotReply(*result),
-        Body::ReadIndexReply { .. } => Look::ReadIndex { reply: true },
+        Body::InstallSnapshotReply { result, .. } => Freight::SnapshotReply(result),
     }
 }
 
-/// An operation or its answer.
 fn of_leg(leg: &sim::Leg, world: &World) -> Option<Flight> {
-    let record = record(leg.operation, world)?;
+    let record = world.operation(leg.operation)?;
+    let answer = match &leg.load {
+        LegLoad::Request => None,
+        LegLoad::Answer { answer, .. } => Some(matches!(answer, OperationAnswer::Response(_))),
+    };
     Some(Flight {
         id: leg.id,
         from: place(leg.from),
         to: place(leg.to),
         kind: None,
-        term: Default::default(),
-        look: Look::Operation {
-            reply: matches!(leg.load, LegLoad::Answer { .. }),
-            what: record.operation.to_string().into(),
+        term: Term::ZERO,
+        freight: Freight::Operation {
             number: record.number,
+            what: record.operation.to_string().into(),
+            label: label(&record.operation),
+            answer,
         },
         sent: leg.sent,
         arrives: leg.arrives,
     })
-}
-
-fn record(number: u64, world: &World) -> Option<&OperationRecord> {
-    world
-        .operations()
-        .get(usize::try_from(number).ok()?.checked_sub(1)?)
 }
 
 const fn place(end: LegEnd) -> Place {

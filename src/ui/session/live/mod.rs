@@ -17,6 +17,7 @@ mod metrics;
 mod pace;
 pub(crate) mod presenting;
 mod refill;
+mod scene;
 mod sections;
 mod standing;
 mod state;
@@ -32,7 +33,7 @@ use std::sync::Arc;
 
 use crate::obstacle::Obstacle;
 use crate::raft::{NodeId, Time};
-use crate::scenario::{self, Report, Run, Scenario};
+use crate::scenario::{self, Report, Run, Scenario, Verb};
 use crate::sim::Config;
 use crate::timeline::share::Shared;
 use crate::timeline::{Moment, Timeline};
@@ -41,7 +42,7 @@ use crate::why::{Subject, Why};
 use crate::ui::session::RunView;
 use crate::ui::session::act::Act;
 use crate::ui::session::view::{
-    ComparisonView, EventLog, FigureView, Inspected, MetricsView, Moving, Strip, TimeView, View,
+    ComparisonView, EventLog, FigureView, Flight, Inspected, MetricsView, Scene, TimeView, View,
 };
 use crate::ui::widgets::hooks::wake;
 pub(crate) use clock::Slice;
@@ -56,7 +57,6 @@ const FIRST_SEED: u64 = 1;
 #[derive(Clone)]
 pub struct Session {
     state: Rc<RefCell<State>>,
-    moving: Rc<Live>,
 }
 
 impl PartialEq for Session {
@@ -65,17 +65,11 @@ impl PartialEq for Session {
     }
 }
 
-/// What is drawn rather than rendered, read from the same state.
-struct Live(Rc<RefCell<State>>);
-
 impl Default for Session {
     fn default() -> Self {
         let state = State::live(Config::fresh(), FIRST_SEED);
         let state = Rc::new(RefCell::new(state));
-        Self {
-            moving: Rc::new(Live(state.clone())),
-            state,
-        }
+        Self { state }
     }
 }
 
@@ -222,9 +216,9 @@ impl Session {
         self.state.borrow().looking.found
     }
 
-    /// The strip of the branch that is shown.
-    pub fn strip(&self) -> Rc<dyn Strip> {
-        self.moving.clone()
+    /// Equal for all moments and branches of one run, and for no other run.
+    pub fn run_identity(&self) -> crate::ui::widgets::shared::Shared<Config> {
+        crate::ui::widgets::shared::Shared::new(&self.state.borrow().started_with.0)
     }
 
     /// The event log of the run; a new run has another one.
@@ -238,9 +232,27 @@ impl Session {
         look(&self.state.borrow().timeline);
     }
 
-    /// What moves between events.
-    pub fn moving(&self) -> Rc<dyn Moving> {
-        self.moving.clone()
+    /// Returns the simulated time in µs. It advances smoothly between events.
+    pub fn now(&self) -> f64 {
+        self.state.borrow().drawn
+    }
+
+    /// Returns the moment for the stage. `before` is the last scene, whose snapshots are reused.
+    pub fn scene(&self, before: Option<&Scene>) -> Scene {
+        self.state.borrow().scene(before)
+    }
+
+    pub fn is_playing(&self) -> bool {
+        self.state.borrow().playing
+    }
+
+    pub fn flights(&self) -> Vec<Flight> {
+        flights::all(self.state.borrow().timeline.run().world())
+    }
+
+    /// Returns the reason why the verb is impossible now, if there is one.
+    pub fn obstacle(&self, verb: &Verb) -> Option<Obstacle> {
+        self.state.borrow().timeline.run().check(verb).err()
     }
 
     /// Figure 2 at the moment that is shown, of that node or of all.

@@ -62,7 +62,7 @@ fn role(server: &Server, members: &Configuration) -> RoleView {
 }
 
 /// Every link, in each direction.
-fn links(world: &World) -> impl Iterator<Item = (NodeId, NodeId)> {
+pub(super) fn links(world: &World) -> impl Iterator<Item = (NodeId, NodeId)> {
     let all: NodeSet = world.servers().iter().map(Server::id).collect();
     all.iter()
         .flat_map(move |from| all.iter().map(move |to| (from, to)))

@@ -386,6 +386,7 @@ impl State {
         let leap = &mut |run: &Run| watch.leap(run);
         let played = self.timeline.play(until, usize::MAX, leap);
         self.played(played);
+        self.watch.take = Rc::new(());
         self.tempo.forget();
     }
 

@@ -49,10 +49,8 @@ fn rest(session: &Session) {
 }
 
 fn deaths(session: &Session) -> Vec<(u64, Time)> {
-    let mut deaths = Vec::new();
-    let moving = session.moving();
-    moving.deaths(&mut |death| deaths.push((death.flight.id, death.at)));
-    deaths
+    let lost = session.scene(None).lost;
+    lost.iter().map(|lost| (lost.flight.id, lost.at)).collect()
 }
 
 fn events(session: &Session) -> u64 {

@@ -1,14 +1,10 @@
 //! Where in time the page is, as it shows it.
 
-use crate::raft::{NodeSet, Time};
 use crate::scenario::Step;
-use crate::sim::Config;
-use crate::timeline::{Branch, LaneChange, Mark, Timeline};
+use crate::timeline::{Branch, Timeline};
 use crate::words::Told;
 
-use super::Live;
-use crate::ui::session::view::{BranchView, Change, Said, Strip, TimeView};
-use crate::ui::widgets::shared::Shared;
+use crate::ui::session::view::{BranchView, Change, Said, TimeView};
 
 /// What is shown of time, but for what is under way and what there is to say. Whether undoing, or doing
 /// again, leads to another run, `turns` says.
@@ -55,38 +51,4 @@ fn branches(timeline: &Timeline) -> impl Iterator<Item = BranchView> {
 /// What was done where the branch begins; the first branch begins with nothing.
 pub(crate) fn name(branch: &Branch) -> Option<Told> {
     branch.act().map(act)
-}
-
-impl Strip for Live {
-    fn run(&self) -> Shared<Config> {
-        Shared::new(&self.0.borrow().started_with.0)
-    }
-
-    fn lanes(&self, from: u64, each: &mut dyn FnMut(&LaneChange)) {
-        let state = self.0.borrow();
-        let lanes = state.timeline.branch().lanes();
-        let before = lanes.partition_point(|change| change.tick < from);
-        lanes[before..].iter().for_each(each);
-    }
-
-    fn until(&self) -> Time {
-        self.0.borrow().timeline.branch().end().at
-    }
-
-    fn nodes(&self) -> NodeSet {
-        self.0.borrow().timeline.branch().nodes()
-    }
-
-    fn changes(&self) -> usize {
-        let state = self.0.borrow();
-        let branch = state.timeline.branch();
-        branch.lanes().len() + branch.marks().len()
-    }
-
-    fn marks(&self, from: u64, each: &mut dyn FnMut(&Mark)) {
-        let state = self.0.borrow();
-        let marks = state.timeline.branch().marks();
-        let before = marks.partition_point(|mark| mark.tick < from);
-        marks[before..].iter().for_each(each);
-    }
 }

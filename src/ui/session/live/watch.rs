@@ -6,7 +6,6 @@ use std::rc::Rc;
 
 use crate::raft::{Span, Time};
 use crate::scenario::Run;
-use crate::sim::World;
 use crate::timeline::{BranchId, Timeline};
 
 use super::clock::Slice;
@@ -14,10 +13,10 @@ use super::flights;
 use super::log::LiveLog;
 use super::refill::{self, Refill};
 use super::sections::Sections;
-use crate::ui::session::view::Death;
+use crate::ui::session::view::LostFlight;
 
-/// For how much simulated time a lost message is still drawn.
-const DEATH_SHOWN: Span = Span::from_millis(30);
+/// A lost message is kept for this simulated time after it would have arrived, so that a frame sees it.
+const LOST_KEPT: Span = Span::from_millis(30);
 /// So many events on the way to the moment that will be shown are written into the log as they come. Of
 /// more, nearly all lines would be forgotten before anybody sees them: those that are looked at are found
 /// again afterwards.
@@ -28,8 +27,10 @@ const REFILL_SLICE: usize = 100;
 /// What is kept.
 pub(crate) struct Watch {
     pub(crate) parts: Sections,
-    /// What was lost in the last event, and as one came there, shortly before.
-    pub(crate) deaths: VecDeque<Death>,
+    /// Messages that were lost in the last event, or shortly before it if nobody has jumped since.
+    pub(crate) lost: VecDeque<LostFlight>,
+    /// Replaced at every jump; see [`Scene::take`](crate::ui::session::view::Scene::take).
+    pub(crate) take: Rc<()>,
     /// The log of each branch that has been shown.
     logs: Vec<(BranchId, Rc<LiveLog>)>,
     branch: BranchId,
@@ -45,7 +46,8 @@ impl Watch {
     pub(crate) fn new(run: &Run, branch: BranchId) -> Self {
         Self {
             parts: Sections::of(run),
-            deaths: VecDeque::new(),
+            lost: VecDeque::new(),
+            take: Rc::new(()),
             logs: vec![(branch, Rc::default())],
             branch,
             shown: run.world().events(),
@@ -78,8 +80,8 @@ impl Watch {
 
     fn see(&mut self, run: &Run) {
         let world = run.world();
-        self.deaths.extend(lost(world));
-        self.forget_deaths(world.now());
+        self.lost.extend(flights::lost(world));
+        self.forget_lost(world.now());
         self.parts.observe(world);
     }
 
@@ -121,9 +123,10 @@ impl Watch {
     pub(crate) fn moved(&mut self, run: &Run) {
         let world = run.world();
         self.parts.renew();
-        self.deaths.clear();
-        self.deaths.extend(lost(world));
-        self.forget_deaths(world.now());
+        self.take = Rc::new(());
+        self.lost.clear();
+        self.lost.extend(flights::lost(world));
+        self.forget_lost(world.now());
         self.look_back(world.events());
         self.settle(run);
     }
@@ -181,17 +184,8 @@ impl Watch {
         has_more
     }
 
-    fn forget_deaths(&mut self, now: Time) {
-        let is_over = |death: &mut Death| now.0.saturating_sub(death.at.0) > DEATH_SHOWN.0;
-        while self.deaths.pop_front_if(is_over).is_some() {}
+    fn forget_lost(&mut self, now: Time) {
+        let is_over = |lost: &mut LostFlight| lost.flight.arrives + LOST_KEPT < now;
+        while self.lost.pop_front_if(is_over).is_some() {}
     }
-}
-
-/// What was lost in the world's last event.
-fn lost(world: &World) -> impl Iterator<Item = Death> {
-    let at = world.last_event();
-    world.lost().iter().map(move |flight| Death {
-        flight: flights::of_message(flight),
-        at,
-    })
 }

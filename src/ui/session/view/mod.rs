@@ -2,14 +2,15 @@
 //! to the components, which know nothing else.
 //!
 //! What stands still is in [`View`], each part behind an `Rc` that is replaced only when the part has
-//! changed, so that a component is rendered again only then. What moves is in [`Moving`], which the
-//! canvas reads every frame.
+//! changed, so that a component is rendered again only then. The stage draws a new [`Scene`] in
+//! every frame.
 
 mod axis;
 mod events;
 pub(crate) mod figure2;
+mod flight;
 mod metrics;
-mod moving;
+mod scene;
 mod time;
 
 use std::rc::Rc;
@@ -25,9 +26,23 @@ use crate::words::narration::Narration;
 pub use crate::words::EventKind;
 pub use events::{EventLine, EventLog};
 pub use figure2::{FigureView, FiredView, ServerView};
+pub use flight::{Flight, FlightKey, Freight, LostFlight, Place};
 pub use metrics::MetricsView;
-pub use moving::{Death, Flight, Look, Moving, MovingRef, Place, Still, TimerView};
-pub use time::{BranchView, Change, ComparisonView, Said, SideView, Strip, StripRef, TimeView};
+pub use scene::{
+    CHIPS_MAX, Chip, Label, Lid, NewestOperation, Quorums, Scene, SceneClient, SceneServer,
+};
+pub use time::{BranchView, Change, ComparisonView, Said, SideView, TimeView};
+
+/// Identifies the moment while time stands: the branch, the time, and the number of events.
+pub type Still = (Option<crate::timeline::BranchId>, Time, u64);
+
+/// The session, for components that read it in every frame.
+#[derive(Clone, PartialEq)]
+pub struct MovingRef(pub super::Session);
+
+/// The session, for the ribbon.
+#[derive(Clone, PartialEq)]
+pub struct StripRef(pub super::Session);
 
 /// One moment of the run.
 #[derive(Clone, PartialEq)]

@@ -3,10 +3,8 @@
 use std::rc::Rc;
 
 use super::{View, axis};
-use crate::raft::{NodeSet, Time};
-use crate::sim::Config;
-use crate::timeline::{BranchId, Differences, LaneChange, Mark, Parted};
-use crate::ui::widgets::shared::Shared;
+use crate::raft::Time;
+use crate::timeline::{BranchId, Differences, Parted};
 use crate::words::Told;
 
 /// Where in time the page is, and where it could be.
@@ -124,30 +122,4 @@ pub enum Said {
     NewRunOfEquals,
     /// The run that was shown before is shown again.
     LastRun,
-}
-
-/// What the strip shows of a branch: read when it is drawn.
-pub trait Strip {
-    /// The run: what it was started with, which no other shares.
-    fn run(&self) -> Shared<Config>;
-    /// What the nodes were, the oldest change that is kept first, from that tick on.
-    fn lanes(&self, from: u64, each: &mut dyn FnMut(&LaneChange));
-    /// Until when it is known what they were.
-    fn until(&self) -> Time;
-    /// The nodes that have a lane.
-    fn nodes(&self) -> NodeSet;
-    /// A number that changes when there is another lane change or mark.
-    fn changes(&self) -> usize;
-    /// The rare events, the oldest that is kept first, from that tick on.
-    fn marks(&self, from: u64, each: &mut dyn FnMut(&Mark));
-}
-
-/// A [`Strip`] to hand to components: equal when it is the very same one.
-#[derive(Clone)]
-pub struct StripRef(pub Rc<dyn Strip>);
-
-impl PartialEq for StripRef {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-    }
 }

@@ -1,47 +1,32 @@
 //! The stage: the cluster as a figure, and what can be done to it with a click.
 //!
-//! What stands (nodes, links, bands, the client and the proxy) is SVG through Yew and is rendered
-//! when it changes; what moves is drawn on one canvas over it (`moves`). The page mounts [`Stage`],
-//! gives it what it shows, and hears of [`Act`]s.
+//! The picture itself is in `stage`. This module adds menus, notes and the choice of groups.
 
-mod band;
 mod choosing;
 mod conditions;
 mod course;
 pub(crate) mod course_texts;
 mod figure;
-mod geometry;
 mod grouping;
 mod hint;
-mod links;
 pub(crate) mod menu_text;
 mod menus;
-mod moves;
-mod node;
 mod note;
-mod outside;
-mod paint;
 mod popup;
-mod press;
 mod text;
 mod toolbar;
 
 use crate::ui::session::act::Act;
 use crate::ui::session::selection::Selection;
-use crate::ui::session::view::{MovingRef, NODES_MAX, NodeView, OperationView, RoleView, Still};
+use crate::ui::session::view::{MovingRef, NODES_MAX, NodeView, RoleView, Still};
 use crate::ui::widgets::hooks::{CLUSTER, focus_from};
 use crate::ui::widgets::menu::focus;
 use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::{Lang, use_lang};
-use crate::ui::widgets::theme::{use_size, use_theme};
 use choosing::{Choosing, ChoosingProps};
 use figure::Figure;
-use geometry::Layout;
-pub(crate) use geometry::Side;
 use grouping::Grouping;
 pub(crate) use hint::hint;
-pub(crate) use node::Node;
-pub(crate) use paint::Brush;
 use popup::Popup;
 pub use text::role;
 pub(crate) use text::{StageText, cluster, terms};
@@ -56,9 +41,6 @@ use crate::raft::{NodeId, NodeSet};
 use crate::scenario::Verb;
 use crate::sim::{Config, NetworkConfig};
 
-/// The figure's size before it has been measured.
-const UNMEASURED: (f64, f64) = (640.0, 480.0);
-
 /// Props of [`Stage`].
 #[derive(Properties, PartialEq)]
 pub struct StageProps {
@@ -68,9 +50,6 @@ pub struct StageProps {
     pub cuts: Rc<[(NodeId, NodeId)]>,
     /// The groups of the partition in force.
     pub groups: Rc<[NodeSet]>,
-    /// The newest operation of the clients.
-    #[prop_or_default]
-    pub operation: Option<OperationView>,
     /// The conditions of the network now.
     pub network: NetworkConfig,
     /// Whether a load is under way, and whether chaos reigns.
@@ -81,8 +60,6 @@ pub struct StageProps {
     pub seed: u64,
     /// What moves.
     pub moving: MovingRef,
-    /// Whether time runs: only then is a frame drawn after the other.
-    pub running: bool,
     /// The moment: at another one what moves is drawn anew though time stands.
     pub still: Still,
     /// The selected node.
@@ -104,16 +81,13 @@ pub struct StageProps {
 #[function_component]
 pub fn Stage(props: &StageProps) -> Html {
     let lang = use_lang();
-    let frame = use_node_ref();
     let partition = use_node_ref();
-    let (width, height) = use_size(&frame).unwrap_or(UNMEASURED);
     let draft = use_state_eq(|| None::<Grouping>);
     let popup = use_state_eq(|| None::<Popup>);
     // A new run may have other nodes.
     let choosing = (*draft)
         .clone()
         .filter(|draft| draft.is_about(&props.nodes));
-    let layout = use_layout(props, choosing.as_ref(), width, height);
     use_focus_back(&partition, choosing.is_some());
 
     // In another run or branch, the same number is of another message.
@@ -148,14 +122,12 @@ pub fn Stage(props: &StageProps) -> Html {
     let on_draft = use_callback(draft.setter(), |then: Grouping, draft| {
         draft.set(Some(then))
     });
-    // While time runs every frame is drawn anyway, and the figure need not hear of every event.
-    let still = (!props.running).then_some(props.still);
     html! {
         <section class="stage" tabindex="-1" aria-label={StageText::Cluster.get(lang)} onkeydown={on_key}>
-            <div ref={frame} class="stage-figure">
-                <Figure nodes={props.nodes.clone()} cuts={props.cuts.clone()} layout={layout.clone()}
-                    operation={props.operation.clone()} moving={props.moving.clone()}
-                    running={props.running} {still} selected={props.selected}
+            <div class="stage-figure">
+                <Figure nodes={props.nodes.clone()} cuts={props.cuts.clone()}
+                    moving={props.moving.clone()}
+                    selected={props.selected}
                     on_select={props.on_select.clone()} message={props.message}
                     on_flight={props.on_flight.clone()} on_act={props.on_act.clone()}
                     draft={choosing.clone()} on_draft={on_draft.clone()} popup={popup.clone()}
@@ -169,26 +141,6 @@ pub fn Stage(props: &StageProps) -> Html {
             }
         </section>
     }
-}
-
-/// The layout, worked out again only when what it depends on has changed.
-#[hook]
-fn use_layout(
-    props: &StageProps,
-    choosing: Option<&Grouping>,
-    width: f64,
-    height: f64,
-) -> Rc<Layout> {
-    let ids: Vec<NodeId> = props.nodes.iter().map(|node| node.id).collect();
-    let groups = match choosing {
-        Some(draft) => draft.groups(),
-        None => props.groups.to_vec(),
-    };
-    let scale = use_theme().figure;
-    use_memo(
-        (scale, (width, height), ids, groups),
-        |(scale, size, ids, groups)| Layout::scaled(*scale, *size, ids, groups),
-    )
 }
 
 /// Gives the focus back to the button `Partition` once the groups have been chosen or not.

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::menu_text::MenuText;
 use super::text::{StageText, terms};
 use crate::raft::{AppendResult, InstallResult};
-use crate::ui::session::view::{Flight, Look, Place};
+use crate::ui::session::view::{Flight, Freight, Place};
 use crate::ui::widgets::dialog::DialogTexts;
 use crate::ui::widgets::menu::{focus, place};
 use crate::ui::widgets::point::Point;
@@ -78,9 +78,14 @@ pub fn Note(props: &NoteProps) -> Html {
 }
 
 fn title(flight: &Flight, lang: Lang) -> String {
-    match (&flight.look, flight.kind) {
+    match (&flight.freight, flight.kind) {
         (_, Some(kind)) => kind.name().to_owned(),
-        (Look::Operation { reply: true, .. }, None) => MenuText::Answer.get(lang).to_owned(),
+        (
+            Freight::Operation {
+                answer: Some(_), ..
+            },
+            None,
+        ) => MenuText::Answer.get(lang).to_owned(),
         _ => MenuText::Request.get(lang).to_owned(),
     }
 }
@@ -108,13 +113,13 @@ fn when(flight: &Flight, lang: Lang) -> String {
 
 fn carries(flight: &Flight, lang: Lang) -> String {
     let text = |text: MenuText| text.get(lang).to_owned();
-    match &flight.look {
-        Look::RequestVote { pre: false } => text(MenuText::AsksForVote),
-        Look::RequestVote { pre: true } => text(MenuText::AsksForPreVote),
-        Look::Vote { granted: true, .. } => text(MenuText::Granted),
-        Look::Vote { granted: false, .. } => text(MenuText::Refused),
-        Look::TimeoutNow => text(MenuText::CampaignNow),
-        Look::Snapshot {
+    match &flight.freight {
+        Freight::RequestVote { pre: false } => text(MenuText::AsksForVote),
+        Freight::RequestVote { pre: true } => text(MenuText::AsksForPreVote),
+        Freight::Vote { granted: true, .. } => text(MenuText::Granted),
+        Freight::Vote { granted: false, .. } => text(MenuText::Refused),
+        Freight::TimeoutNow => text(MenuText::CampaignNow),
+        Freight::Snapshot {
             last_index,
             bytes: (from, to),
             done,
@@ -124,42 +129,51 @@ fn carries(flight: &Flight, lang: Lang) -> String {
             let last = if *done { last } else { String::new() };
             format!("{snapshot} {last_index}, {bytes} {from}–{to}{last}.")
         }
-        Look::SnapshotReply(InstallResult::Received { bytes }) => {
+        Freight::SnapshotReply(InstallResult::Received { bytes }) => {
             format!("{} {bytes}.", text(MenuText::BytesReceived))
         }
-        Look::SnapshotReply(InstallResult::Matched { match_index }) => {
+        Freight::SnapshotReply(InstallResult::Matched { match_index }) => {
             format!("{} {match_index}.", text(MenuText::MatchedUpTo))
         }
-        Look::SnapshotReply(InstallResult::Refused) => text(MenuText::TermOver),
-        Look::Heartbeat => text(MenuText::NoEntries),
-        Look::Entries {
-            terms: first,
-            count,
-        } => {
+        Freight::SnapshotReply(InstallResult::Refused) => text(MenuText::TermOver),
+        Freight::Heartbeat => text(MenuText::NoEntries),
+        Freight::Entries { chips, count } => {
             let entries = if *count == 1 {
                 MenuText::OneEntry
             } else {
                 MenuText::Entries
             };
-            let first = terms(first.iter().flatten().copied(), *count > 3);
+            let first = terms(chips.iter().flatten().map(|chip| chip.term), false);
+            let first = if *count > 3 {
+                format!("…, {first}")
+            } else {
+                first
+            };
             format!("{count} {} {first}.", text(entries))
         }
-        Look::Appended(AppendResult::Matched { match_index }) => {
+        Freight::Appended {
+            result: AppendResult::Matched { match_index },
+            ..
+        } => {
             format!("{} {match_index}.", text(MenuText::MatchedUpTo))
         }
-        Look::Appended(AppendResult::Conflict {
-            prev_log_index,
-            conflict_index,
+        Freight::Appended {
+            result:
+                AppendResult::Conflict {
+                    prev_log_index,
+                    conflict_index,
+                    ..
+                },
             ..
-        }) => {
+        } => {
             let back = text(MenuText::GoBackTo);
             format!(
                 "{} {prev_log_index}; {back} {conflict_index}.",
                 text(MenuText::Conflict)
             )
         }
-        Look::ReadIndex { reply: false } => text(MenuText::AsksReadIndex),
-        Look::ReadIndex { reply: true } => text(MenuText::AnswersReadIndex),
-        Look::Operation { what, .. } => what.to_string(),
+        Freight::ReadIndex { reply: false } => text(MenuText::AsksReadIndex),
+        Freight::ReadIndex { reply: true } => text(MenuText::AnswersReadIndex),
+        Freight::Operation { what, .. } => what.to_string(),
     }
 }

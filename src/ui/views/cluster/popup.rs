@@ -10,14 +10,13 @@ use yew::prelude::*;
 use super::conditions::{ConditionsProps, conditions};
 use super::course::CourseForm;
 use super::menus::{Choice, link_name, of_link, of_node_menu};
-use super::moves::{Number, number};
 use super::note::Note;
 use crate::raft::NodeId;
 use crate::scenario::{InFlight, Verb};
 use crate::sim::{Activity, NetworkConfig};
 use crate::ui::session::act::Act;
 use crate::ui::session::selection::Selection;
-use crate::ui::session::view::{Flight, Look, MovingRef, NodeView};
+use crate::ui::session::view::{Flight, FlightKey, Freight, MovingRef, NodeView};
 use crate::ui::widgets::hooks::{After, use_frames_while};
 use crate::ui::widgets::menu::{Item, Menu, focus};
 use crate::ui::widgets::point::Point;
@@ -47,9 +46,9 @@ pub enum Popup {
 
 impl Popup {
     /// The number of what it is a note of.
-    pub fn noted(&self) -> Option<Number> {
+    pub fn noted(&self) -> Option<FlightKey> {
         match self {
-            Self::Note { flight, .. } => Some(number(flight)),
+            Self::Note { flight, .. } => Some(flight.key()),
             _ => None,
         }
     }
@@ -57,8 +56,8 @@ impl Popup {
     /// The message between nodes whose note it is, or the operation.
     pub(crate) fn selection(&self) -> Option<Selection> {
         match self {
-            Self::Note { flight, .. } => Some(match flight.look {
-                Look::Operation { number, .. } => Selection::Operation(number),
+            Self::Note { flight, .. } => Some(match flight.freight {
+                Freight::Operation { number, .. } => Selection::Operation(number),
                 _ => Selection::Message(flight.id),
             }),
             _ => None,

@@ -9,13 +9,6 @@ catalogue! {
     /// A text of the stage.
     pub enum StageText {
         Cluster: "Cluster", "Clúster", "Cluster";
-        Nodes: "Ring", "Anillo", "Anel";
-        NodeHint:
-            "Click or Enter: crash, restart if down, resume if paused. Right click, long press or Shift+F10: menu.",
-            "Clic o Intro: hacer caer, reiniciar si está caído, reanudar si está en pausa. Clic derecho, pulsación larga o Mayús+F10: menú.",
-            "Clique ou Enter: derrubar, reiniciar se caído, retomar se em pausa. Clique direito, toque longo ou Shift+F10: menu.";
-        PartitionNodeHint: "Click or Enter: next group.",
-            "Clic o Intro: grupo siguiente.", "Clique ou Enter: próximo grupo.";
         Follower: "follower", "seguidor", "seguidor";
         PreCandidate: "pre-candidate", "precandidato", "pré-candidato";
         Candidate: "candidate", "candidato", "candidato";
@@ -47,7 +40,6 @@ catalogue! {
         Waiting: "waiting", "en espera", "em espera";
         Ok: "ok", "ok", "ok";
         Failed: "failed", "fallida", "falhou";
-        Unknown: "unknown", "desconocido", "desconhecido";
         Unanswered: "without an answer", "sin respuesta", "sem resposta";
         Absent: "absent", "ausente", "ausente";
         Learner: "learner", "aprendiz", "aprendiz";

@@ -95,7 +95,7 @@ impl Ledger {
         caption: &HtmlElement,
     ) {
         let session = &frame.props.looker.session;
-        let now = session.moving().now();
+        let now = session.now();
         session.timeline(&mut |timeline| {
             let run = timeline.run();
             self.end = now;

@@ -58,10 +58,7 @@ impl Message {
 
 /// Every message between nodes, those that arrive first first.
 pub(crate) fn between_nodes(moving: &MovingRef) -> Vec<Message> {
-    let mut messages = Vec::new();
-    moving
-        .0
-        .flights(&mut |flight| messages.extend(Message::of(flight)));
+    let mut messages = Vec::from_iter(moving.0.flights().iter().filter_map(Message::of));
     messages.sort_by_key(|message| (message.arrives, message.id));
     messages
 }

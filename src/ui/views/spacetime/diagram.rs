@@ -136,8 +136,8 @@ impl Diagram {
         caption: &HtmlElement,
     ) -> After {
         let session = &frame.props.looker.session;
-        let run = session.strip().run();
-        let now = session.moving().now();
+        let run = session.run_identity();
+        let now = session.now();
         let mut more = false;
         session.timeline(&mut |timeline| {
             let branch = timeline.branch();

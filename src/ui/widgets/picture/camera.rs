@@ -11,8 +11,7 @@ use super::svg::DATA;
 use super::{DRAW_AGAIN, document};
 
 /// What only a hand needs, or an eye in the page.
-const NOT_DRAWN: &str = ".stage-link-hit, .stage-node-button, .stage-node-mark, .quiet, .spacer, input, \
-                         select, progress, .stage-menu, .stage-note";
+const NOT_DRAWN: &str = ".stage-sheet > :not(canvas), .quiet, .spacer, input, select, progress";
 /// A cell that is left out when it is not in view as a whole.
 const CELL: &str = "td:not([colspan])";
 

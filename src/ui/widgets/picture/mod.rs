@@ -109,12 +109,16 @@ impl Part {
         self.element.remove_attribute(PICTURED)?;
         drawn?;
         let [left, top, right, bottom] = bounds(&svg::elements(&drawing, &real, &ground)?)?;
-        let bounds = [
-            left.max(0.0),
-            top.max(0.0),
-            right.min(whole.width()),
-            bottom.min(whole.height()),
-        ];
+        // The stage adds its sentence and the ribbon outside of its box.
+        let bounds = match self.element.matches(".stage-sheet")? {
+            true => [left, top, right, bottom],
+            false => [
+                left.max(0.0),
+                top.max(0.0),
+                right.min(whole.width()),
+                bottom.min(whole.height()),
+            ],
+        };
         Ok(Shot {
             drawing,
             bounds,

@@ -185,6 +185,12 @@ impl Writer<'_> {
             }
             "moveTo" => self.at = (self.now.place((x, y)), false),
             "lineTo" => self.line(self.now.place((x, y))),
+            "quadraticCurveTo" => {
+                self.go('M', self.at.0);
+                self.go('Q', self.now.place((x, y)));
+                self.at = (self.now.place((a, b)), true);
+                self.go(' ', self.at.0);
+            }
             "closePath" => self.close(),
             "rect" => self.rect([x, y, a, b], 0.0),
             "roundRect" => self.rect([x, y, a, b], c),

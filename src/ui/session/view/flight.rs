@@ -1,0 +1,93 @@
+//! Messages and operations on their way.
+
+use std::rc::Rc;
+
+use super::scene::{Chip, Label};
+use crate::raft::{AppendResult, InstallResult, LogIndex, MessageKind, NodeId, Term, Time};
+
+/// One end of a flight.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Place {
+    Node(NodeId),
+    Client,
+    Proxy,
+}
+
+/// The content of a flight, as far as the stage shows it.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Freight {
+    RequestVote {
+        pre: bool,
+    },
+    Vote {
+        pre: bool,
+        granted: bool,
+    },
+    Heartbeat,
+    Entries {
+        /// The last three entries, the oldest first.
+        chips: [Option<Chip>; 3],
+        count: usize,
+    },
+    Appended {
+        result: AppendResult,
+        /// `false` if the leader already knows that the follower has these entries.
+        is_news: bool,
+    },
+    ReadIndex {
+        reply: bool,
+    },
+    TimeoutNow,
+    Snapshot {
+        last_index: LogIndex,
+        /// The first byte of this part, and the byte after its last.
+        bytes: (u64, u64),
+        done: bool,
+    },
+    SnapshotReply(InstallResult),
+    Operation {
+        number: u64,
+        /// For example `put x=1`.
+        what: Rc<str>,
+        label: Label,
+        /// `None` on the way to a server; on the way back, `true` if the server did the operation.
+        answer: Option<bool>,
+    },
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct Flight {
+    /// Messages and operations are numbered separately; see [`Flight::key`].
+    pub id: u64,
+    pub from: Place,
+    pub to: Place,
+    /// `None` for an operation or its answer.
+    pub kind: Option<MessageKind>,
+    /// The sender's term; 0 for an operation.
+    pub term: Term,
+    pub freight: Freight,
+    pub sent: Time,
+    /// For a lost message, the time when it would have arrived.
+    pub arrives: Time,
+}
+
+/// Identifies a flight within a branch: `true` for a message between servers, and its number.
+pub type FlightKey = (bool, u64);
+
+impl Flight {
+    pub const fn key(&self) -> FlightKey {
+        (self.kind.is_some(), self.id)
+    }
+
+    /// Returns the part of its way, from 0 to 1, that the flight has covered at `now` µs.
+    pub fn progress(&self, now: f64) -> f64 {
+        let duration = self.arrives.since(self.sent).0.max(1) as f64;
+        ((now - self.sent.0 as f64) / duration).clamp(0.0, 1.0)
+    }
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct LostFlight {
+    pub flight: Flight,
+    pub at: Time,
+}

@@ -1,0 +1,378 @@
+//! One function, [`Frame::draw`], draws the whole stage. The page, saved pictures and print all use it.
+
+use super::layout::{Curve, FEW_SERVERS, Layout, group_of};
+use super::marks::Brush;
+use super::motion::{Motions, Mover, Origin, ease};
+use super::river::Rivers;
+use super::server::ServerBrush;
+use super::texts::client_lines;
+use crate::catalogue::Lang;
+use crate::raft::{NodeId, NodeSet};
+use crate::sim::Outcome;
+use crate::ui::session::view::{Flight, FlightKey, Freight, LostFlight, Place, Scene, SceneServer};
+use crate::ui::widgets::pen::{Font, Pen};
+use crate::ui::widgets::point::Point;
+
+/// With more flights, each is a plain dot: nobody could read them, and the frame stays cheap.
+const DETAILED_FLIGHTS_MAX: usize = 48;
+/// With more links that have their own latency, only the hovered link names it.
+const LATENCIES_MAX: usize = 3;
+/// The bar of a cut link stands at this part of the link, from the server that cannot send.
+const BAR: f64 = 0.16;
+
+/// The things that the reader points at or has chosen. Saved pictures have none of them.
+#[derive(Clone, PartialEq, Default)]
+pub(super) struct Attention {
+    pub selected: Option<NodeId>,
+    pub selected_flight: Option<FlightKey>,
+    pub hovered: Option<NodeId>,
+    pub hovered_link: Option<(NodeId, NodeId)>,
+    /// The groups of a partition while the reader chooses them; some may be empty.
+    pub draft: Option<Vec<NodeSet>>,
+}
+
+pub(super) struct Frame<'a> {
+    pub scene: &'a Scene,
+    pub layout: &'a Layout,
+    pub motions: &'a Motions,
+    pub attention: &'a Attention,
+    pub lang: Lang,
+}
+
+impl Frame<'_> {
+    pub fn draw(&self, pen: &Pen) {
+        let (scene, attention, theme) = (self.scene, self.attention, pen.theme);
+        let brush = Brush {
+            pen,
+            sizes: self.layout.sizes,
+        };
+        let arrival = |to, from: Option<NodeId>| {
+            self.way(from.map_or(Place::Proxy, Place::Node), Place::Node(to))
+                .at(1.0)
+        };
+        let server = |(server, &seat)| ServerBrush {
+            brush,
+            server,
+            seat,
+            motions: self.motions,
+            arrival: &arrival,
+            lang: self.lang,
+        };
+        let servers = Vec::from_iter(scene.servers.iter().zip(&self.layout.seats).map(server));
+
+        self.rivers(pen);
+        self.links(brush);
+        for server in &servers {
+            if attention.selected == Some(server.server.node.id) {
+                server.outline(&theme.accent, 2.5);
+            } else if attention.hovered == Some(server.server.node.id) {
+                server.outline(&theme.muted, 1.0);
+            }
+        }
+        let last = self.motions.towards(Mover::Logs, scene.last_index as f64);
+        servers.iter().for_each(|server| server.log(last));
+        servers.iter().for_each(ServerBrush::disc);
+        servers.iter().for_each(|server| server.words(true));
+        servers.iter().for_each(|server| server.words(false));
+        for (position, server) in servers.iter().enumerate() {
+            let letter =
+                |groups: &Vec<NodeSet>| char::from(b'A' + group_of(position, groups) as u8);
+            server.insignia(servers.len(), attention.draft.as_ref().map(letter));
+        }
+        self.flights(brush);
+        // Requests slide out from behind the pill.
+        self.client(pen);
+    }
+
+    fn size(&self, place: Place) -> f64 {
+        let server = self.scene.servers.get(self.layout.position(place));
+        server.map_or(0.0, |server| self.motions.size(server))
+    }
+
+    fn way(&self, from: Place, to: Place) -> Curve {
+        let layout = self.layout;
+        let straight = |from: Point, to| Curve([from, from.towards(to, 0.5), to]);
+        match (from, to) {
+            (Place::Client, Place::Proxy) => straight(layout.client, layout.proxy()),
+            (Place::Proxy, Place::Client) => straight(layout.proxy(), layout.client),
+            _ => layout.way(
+                layout.position(from),
+                layout.position(to),
+                (self.size(from), self.size(to)),
+            ),
+        }
+    }
+
+    pub fn link(&self, from: Place, to: Place) -> Curve {
+        let layout = self.layout;
+        layout.link(
+            layout.position(from),
+            layout.position(to),
+            (self.size(from), self.size(to)),
+        )
+    }
+
+    /// Returns the place of a flight at a part of its way. Answers keep to the right of requests.
+    pub fn spot(&self, flight: &Flight, progress: f64) -> Point {
+        let way = self.way(flight.from, flight.to);
+        let is_answer = matches!(
+            flight.freight,
+            Freight::Vote { .. } | Freight::Appended { .. } | Freight::SnapshotReply(_)
+        );
+        let aside = if is_answer {
+            7.0 * self.layout.sizes.unit
+        } else {
+            0.0
+        };
+        way.at(progress).along(way.direction(progress), 0.0, aside)
+    }
+
+    /// Returns the part of its way at which a lost message breaks: in the river, at the bar of a cut
+    /// link, or where the network lost it.
+    pub fn end_of(&self, LostFlight { flight, at }: &LostFlight) -> f64 {
+        let is_cut = |&(from, to): &(NodeId, NodeId)| {
+            (flight.from, flight.to) == (Place::Node(from), Place::Node(to))
+        };
+        let group = |place| group_of(self.layout.position(place), &self.scene.groups);
+        let barrier = match group(flight.from) == group(flight.to) {
+            true => self.scene.cuts.iter().any(is_cut).then_some(BAR / 2.0),
+            false => self
+                .layout
+                .rivers
+                .crossing(self.way(flight.from, flight.to)),
+        };
+        flight.progress(at.0 as f64).max(barrier.unwrap_or(0.0))
+    }
+
+    fn rivers(&self, pen: &Pen) {
+        let draw = |rivers: &Rivers, part: f64| {
+            // All banks lie under all water, so that two rivers join.
+            let width = rivers.width * part;
+            for (colour, width) in [
+                (&pen.theme.bank, width + 3.5 * part),
+                (&pen.theme.water, width),
+            ] {
+                for course in rivers.courses.iter().filter(|_| part > 0.02) {
+                    pen.line(course).stroke(colour, width);
+                }
+            }
+        };
+        let part = self.motions.eased(Mover::Seats);
+        if let Some((Origin::Layout(before), _)) = self.motions.get(Mover::Seats) {
+            draw(&before.rivers, (1.0 - part) * (1.0 - part));
+        }
+        // A river fills when the servers have nearly left its bed.
+        draw(&self.layout.rivers, part * part * part * part);
+    }
+
+    fn links(&self, brush: Brush) {
+        let (pen, scene, theme) = (brush.pen, self.scene, brush.pen.theme);
+        let link = |from, to| self.link(Place::Node(from), Place::Node(to));
+        let is_cut = |from, to| scene.cuts.contains(&(from, to));
+        let group = |id: NodeId| {
+            self.attention
+                .draft
+                .as_ref()
+                .map(|groups| group_of(id.index(), groups))
+        };
+        for SceneServer {
+            node, followers, ..
+        } in &scene.servers
+        {
+            let grown = self.motions.eased(Mover::Lines(node.id));
+            let width = if scene.servers.len() > FEW_SERVERS {
+                1.0
+            } else {
+                2.0
+            };
+            for follower in followers
+                .iter()
+                .filter(|&it| grown > 0.0 && group(it) == group(node.id))
+            {
+                pen.curve(link(node.id, follower).part(0.0, grown).0)
+                    .stroke(theme.line(node.term), width);
+            }
+        }
+        if let Some((one, other)) = self.attention.hovered_link {
+            pen.curve(link(one, other).0).stroke(&theme.accent, 2.0);
+        }
+        for &(from, to) in &scene.cuts {
+            let link = link(from, to);
+            pen.curve(link.part(0.0, BAR).0).stroke(&theme.muted, 1.25);
+            if !is_cut(to, from) {
+                pen.curve(link.part(1.6 * BAR, 1.0).0)
+                    .stroke(&theme.muted, 1.25);
+            } else if from < to {
+                pen.curve(link.part(BAR, 1.0 - BAR).0)
+                    .dashed(&theme.bad, 1.0, [2.0, 7.0]);
+            }
+            let end = |side: f64| {
+                link.at(BAR).along(
+                    link.direction(BAR),
+                    0.0,
+                    side * 9.0 * brush.sizes.unit.max(0.7),
+                )
+            };
+            pen.line(&[end(-1.0), end(1.0)]).stroke(&theme.bad, 3.0);
+        }
+        for &(from, to, latency) in &scene.latencies {
+            let is_hovered = self.attention.hovered_link == Some((from.min(to), from.max(to)));
+            if scene.latencies.len() <= LATENCIES_MAX || is_hovered {
+                pen.curve(link(from, to).0).stroke(&theme.muted, 1.0);
+                brush.badge(link(from, to).at(0.5), &latency.to_string(), &theme.muted);
+            }
+        }
+        let Some(client) = &scene.client else { return };
+        let waiting = client
+            .newest
+            .as_ref()
+            .filter(|it| it.record.outcome == Outcome::Pending);
+        if let Some(asked) = waiting.and_then(|newest| newest.record.asked_of) {
+            pen.curve(self.link(Place::Proxy, Place::Node(asked)).0)
+                .dashed(&theme.muted, 2.0, [0.1, 6.0]);
+        }
+    }
+
+    fn flights(&self, brush: Brush) {
+        let (pen, scene, unit) = (brush.pen, self.scene, brush.sizes.unit);
+        let doomed = scene
+            .lost
+            .iter()
+            .map(|lost| &lost.flight)
+            .filter(|it| !self.motions.has_broken(it.id));
+        let flights = Vec::from_iter(
+            scene
+                .flights
+                .iter()
+                .chain(doomed)
+                .map(|it| (it, it.progress(scene.now))),
+        );
+        if flights.len() > DETAILED_FLIGHTS_MAX {
+            self.dots(brush, &flights);
+        } else {
+            pen.faint(0.5, &|| {
+                flights
+                    .iter()
+                    .for_each(|&(flight, progress)| self.wake(brush, flight, progress))
+            });
+            for &(flight, progress) in &flights {
+                brush.freight(self.spot(flight, progress), &flight.freight, flight.term);
+            }
+        }
+        if let Some(&(flight, progress)) = flights
+            .iter()
+            .find(|it| Some(it.0.key()) == self.attention.selected_flight)
+        {
+            pen.circle(
+                self.spot(flight, progress),
+                0.6 * brush.sizes.chip.0 + 5.0 * unit,
+            )
+            .stroke(&pen.theme.accent, 2.5);
+        }
+        for (_, origin, progress) in self.motions.iter() {
+            if let Origin::Flight(flight, end) = origin {
+                brush.broken(
+                    self.spot(flight, *end),
+                    &flight.freight,
+                    flight.term,
+                    ease(progress),
+                );
+            }
+        }
+    }
+
+    /// Entries are large squares and everything else is small. All edges come first, so that the colour
+    /// seldom changes.
+    fn dots(&self, brush: Brush, flights: &[(&Flight, f64)]) {
+        let dot = |&(flight, progress): &(&Flight, f64)| {
+            let half = if matches!(flight.freight, Freight::Entries { .. }) {
+                5.0
+            } else {
+                2.5
+            };
+            (self.spot(flight, progress), half, flight.term)
+        };
+        let dots = Vec::from_iter(flights.iter().map(dot));
+        let square = |at: Point, half: f64, colour| {
+            brush
+                .pen
+                .block(at.moved(-half, -half), (2.0 * half, 2.0 * half), colour)
+        };
+        dots.iter()
+            .for_each(|&(at, half, _)| square(at, half + 1.0, &brush.pen.theme.ink));
+        dots.iter()
+            .for_each(|&(at, half, term)| square(at, half, brush.pen.theme.term(term)));
+    }
+
+    /// Draws a wedge behind a flight, so that a still picture shows its direction.
+    fn wake(&self, brush: Brush, flight: &Flight, progress: f64) {
+        let (unit, way) = (brush.sizes.unit, self.way(flight.from, flight.to));
+        let tail = progress - 56.0 * unit / way.at(0.0).distance(way.at(1.0)).max(1.0);
+        let (tail, head) = (
+            self.spot(flight, tail.max(0.0)),
+            self.spot(flight, progress),
+        );
+        let side = |side: f64| head.along(tail.direction(head), 0.0, side * 4.0 * unit);
+        let colour = match flight.freight {
+            Freight::Operation {
+                answer: Some(true), ..
+            } => &brush.pen.theme.good,
+            _ => brush.colour(flight.term),
+        };
+        brush
+            .pen
+            .line(&[tail, side(1.0), side(-1.0)])
+            .close()
+            .fill(colour);
+    }
+
+    /// The pill grows with its text, as far as the servers beside it allow.
+    fn client(&self, pen: &Pen) {
+        let Some(client) = &self.scene.client else {
+            return;
+        };
+        let (layout, theme) = (self.layout, pen.theme);
+        let ((narrow, height), small) = (layout.sizes.pill(), layout.sizes.small_text());
+        let is_free = |half: &f64| {
+            let corner = layout.client.moved(*half, -height / 3.0);
+            corner.x < layout.size.0 - 4.0
+                && (0..layout.seats.len()).all(|it| layout.distance(it, corner, 1.0) > 6.0)
+        };
+        let halves = (0..24).map(|step| narrow / 2.0 + 12.0 * f64::from(step));
+        let widest = 2.0 * halves.take_while(is_free).last().unwrap_or(narrow / 2.0);
+        let (title, state, is_good) = client_lines(client, self.lang);
+        let lines = [
+            (title, Font::Bold(small + 2.0)),
+            (state, Font::Plain(small)),
+        ];
+        let lines =
+            lines.map(|(text, font)| (shortened(pen, text, font, widest - height / 2.0), font));
+        let width = lines
+            .iter()
+            .map(|((_, width), _)| width + 0.7 * height)
+            .fold(narrow, f64::max);
+        pen.rounded(layout.client, (width.min(widest), height), height / 2.0)
+            .fill(&theme.panel)
+            .stroke(&theme.muted, 1.25);
+        let colours = [&theme.ink, if is_good { &theme.good } else { &theme.muted }];
+        for ((((text, _), font), colour), down) in lines.iter().zip(colours).zip([-0.17, 0.2]) {
+            pen.write(text, layout.client.moved(0.0, down * height), *font, colour);
+        }
+    }
+}
+
+/// Cuts a text to a width, and returns it with its own width.
+fn shortened(pen: &Pen, text: String, font: Font, room: f64) -> (String, f64) {
+    let width = pen.measure(&text, font);
+    if width <= room {
+        return (text, width);
+    }
+    let kept = (text.chars().count() as f64 * room / width) as usize;
+    (
+        text.chars()
+            .take(kept.saturating_sub(2))
+            .chain(['…'])
+            .collect(),
+        room,
+    )
+}

@@ -1,0 +1,227 @@
+//! Turns events of the pointer and the keyboard into [`Press`]es. All events reach one listener on
+//! the stage, from the canvas or from a server's button.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use gloo_timers::callback::Timeout;
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::Press;
+use super::player::{MOUSE_REACH, Player};
+use super::target::Target;
+use crate::raft::{LogIndex, NodeId};
+use crate::ui::widgets::hooks::wake;
+use crate::ui::widgets::menu::focus;
+use crate::ui::widgets::point::Point;
+
+/// A finger that rests this long on a server opens its menu.
+const LONG_PRESS_MS: u32 = 500;
+/// A pointer that moves further, in pixels, drags.
+const SLOP: f64 = 7.0;
+const FINGER_REACH: f64 = 24.0;
+
+#[derive(Clone)]
+pub(super) struct Gestures {
+    pub root: NodeRef,
+    pub player: Rc<RefCell<Player>>,
+    pub held: Rc<RefCell<Held>>,
+    pub can_drag: bool,
+    pub on_press: Callback<Press>,
+}
+
+/// A pointer that went down on a server.
+#[derive(Default)]
+pub(super) struct Held {
+    start: Option<(NodeId, Point)>,
+    /// Dropping the timer cancels the long press.
+    long_press: Option<Timeout>,
+    /// `true` if the next click only ends a long press or a drag.
+    swallows_click: bool,
+}
+
+impl Gestures {
+    /// Returns a listener that calls `handle`. Menus and notes inside the stage keep their own events.
+    pub fn on<E: AsRef<Event> + 'static>(&self, handle: fn(&Self, &E)) -> Callback<E> {
+        let gestures = self.clone();
+        Callback::from(move |event: E| {
+            if closest(event.as_ref(), ".stage-menu, .stage-note").is_none() {
+                handle(&gestures, &event);
+            }
+        })
+    }
+
+    fn point(&self, event: &MouseEvent) -> Point {
+        let corner = self
+            .root
+            .cast::<Element>()
+            .map(|root| root.get_bounding_client_rect());
+        let (left, top) = corner.map_or((0.0, 0.0), |corner| (corner.left(), corner.top()));
+        Point::new(
+            f64::from(event.client_x()) - left,
+            f64::from(event.client_y()) - top,
+        )
+    }
+
+    pub fn down(&self, event: &PointerEvent) {
+        let start = server_of(event)
+            .filter(|_| event.button() == 0)
+            .map(|(id, _)| (id, self.point(event)));
+        let is_long_press = event.pointer_type() != "mouse" && !self.can_drag;
+        let long_press =
+            start
+                .zip(server_of(event))
+                .filter(|_| is_long_press)
+                .map(|((id, at), (_, button))| {
+                    let gestures = self.clone();
+                    Timeout::new(LONG_PRESS_MS, move || {
+                        gestures.held.borrow_mut().swallows_click = true;
+                        // The menu returns the focus to the element that had it.
+                        focus(&button);
+                        gestures.on_press.emit(Press::Menu(id, at));
+                    })
+                });
+        self.held.replace(Held {
+            start,
+            long_press,
+            swallows_click: false,
+        });
+    }
+
+    pub fn moved(&self, event: &PointerEvent) {
+        let (at, mut held, mut player) = (
+            self.point(event),
+            self.held.borrow_mut(),
+            self.player.borrow_mut(),
+        );
+        player.mouse = (event.pointer_type() == "mouse").then_some(at);
+        wake();
+        let is_drag =
+            |&(_, start): &(NodeId, Point)| player.dragged.is_some() || start.distance(at) >= SLOP;
+        let Some((id, start)) = held.start.filter(is_drag) else {
+            return;
+        };
+        held.long_press = None;
+        if self.can_drag {
+            if let Some((_, button)) = server_of(event) {
+                // It fails only if the pointer is gone, and then the drag ends anyway.
+                let _ = button.set_pointer_capture(event.pointer_id());
+            }
+            player.dragged = Some((id, at.moved(-start.x, -start.y)));
+        }
+    }
+
+    /// The pointer is lifted or cancelled, or it leaves the stage.
+    pub fn ended(&self, event: &PointerEvent) {
+        let (mut held, mut player) = (self.held.borrow_mut(), self.player.borrow_mut());
+        let is_lifted = event.type_() == "pointerup";
+        let dropped = player.drop_dragged().filter(|_| is_lifted);
+        player.mouse = player.mouse.filter(|_| is_lifted);
+        (held.start, held.long_press) = (None, None);
+        held.swallows_click |= dropped.is_some();
+        drop((held, player));
+        wake();
+        if let Some((server, beside)) = dropped {
+            self.on_press.emit(Press::Dropped { server, beside });
+        }
+    }
+
+    /// After a touch the browser sends mouse events, which would take the focus from a menu and close it.
+    pub fn touch_ended(&self, event: &TouchEvent) {
+        if std::mem::take(&mut self.held.borrow_mut().swallows_click) {
+            event.prevent_default();
+        }
+    }
+
+    pub fn click(&self, event: &MouseEvent) {
+        if std::mem::take(&mut self.held.borrow_mut().swallows_click) {
+            return;
+        }
+        if let Some((id, _)) = server_of(event) {
+            return self.on_press.emit(Press::Server(id));
+        }
+        let is_finger = event
+            .dyn_ref::<PointerEvent>()
+            .is_some_and(|it| it.pointer_type() == "touch");
+        let at = self.point(event);
+        let target = self
+            .player
+            .borrow()
+            .target(at, if is_finger { FINGER_REACH } else { MOUSE_REACH });
+        self.on_press.emit(match target {
+            Some(Target::Server(id)) => Press::Server(id),
+            Some(Target::Log(id)) => Press::Log(id),
+            Some(Target::Entry(id, chip)) => Press::Entry(id, LogIndex(chip.index)),
+            Some(Target::Flight(flight, at)) => Press::Flight(flight, at),
+            Some(Target::Link(one, other)) => Press::Link(one, other, at),
+            Some(Target::Sign(_)) | None => Press::Ground,
+        });
+    }
+
+    pub fn context_menu(&self, event: &MouseEvent) {
+        if let Some((id, _)) = server_of(event) {
+            event.prevent_default();
+            // A finger's long press has opened the menu already.
+            if !self.held.borrow().swallows_click {
+                self.on_press.emit(Press::Menu(id, self.point(event)));
+            }
+        }
+    }
+
+    pub fn key(&self, event: &KeyboardEvent) {
+        let Some((id, button)) = server_of(event) else {
+            return;
+        };
+        // In a presentation the arrows turn the stops.
+        let has_arrows = closest(event, ".presentation").is_none();
+        let siblings = button.parent_element();
+        let next = match event.key().as_str() {
+            "Enter" if event.repeat() => None,
+            "ContextMenu" => self.menu_at(id, &button),
+            "F10" if event.shift_key() => self.menu_at(id, &button),
+            "ArrowRight" | "ArrowDown" if has_arrows => button
+                .next_element_sibling()
+                .or(siblings.and_then(|it| it.first_element_child())),
+            "ArrowLeft" | "ArrowUp" if has_arrows => button
+                .previous_element_sibling()
+                .or(siblings.and_then(|it| it.last_element_child())),
+            _ => return,
+        };
+        event.prevent_default();
+        event.stop_propagation();
+        next.inspect(focus);
+    }
+
+    /// Opens the menu in the middle of a button. The menu takes the focus, so no server gets it.
+    fn menu_at(&self, id: NodeId, button: &Element) -> Option<Element> {
+        let (root, button) = (
+            self.root.cast::<Element>()?.get_bounding_client_rect(),
+            button.get_bounding_client_rect(),
+        );
+        let at = Point::new(button.left() - root.left(), button.top() - root.top());
+        self.on_press.emit(Press::Menu(
+            id,
+            at.moved(button.width() / 2.0, button.height() / 2.0),
+        ));
+        None
+    }
+}
+
+fn closest(event: &Event, selector: &str) -> Option<Element> {
+    event
+        .target()?
+        .dyn_into::<Element>()
+        .ok()?
+        .closest(selector)
+        .ok()?
+}
+
+pub(super) fn server_of(event: &Event) -> Option<(NodeId, Element)> {
+    let button = closest(event, "[data-node]")?;
+    Some((
+        NodeId::new(button.get_attribute("data-node")?.parse().ok()?)?,
+        button,
+    ))
+}

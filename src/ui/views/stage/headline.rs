@@ -1,0 +1,26 @@
+//! The sentence above the stage. It shows the entry that it names as a chip.
+
+use yew::prelude::*;
+
+use crate::catalogue::Lang;
+use crate::ui::widgets::theme::term_colour;
+use crate::words::narration::{EntryFate, Narration};
+
+pub(crate) fn headline(narration: &Narration, lang: Lang) -> Html {
+    let sentence = narration.line.say(lang);
+    let named = narration.line.entry();
+    let Some(((before, after), (text, fate))) = named
+        .and_then(|(text, _)| sentence.split_once(text))
+        .zip(named)
+    else {
+        return html! { <span>{ sentence }</span> };
+    };
+    let class = match fate {
+        EntryFate::Requested => "is-requested",
+        EntryFate::Stored => "is-stored",
+        EntryFate::Committed => "is-committed",
+        EntryFate::Removed => "is-stored is-removed",
+    };
+    let style = term_colour(narration.term).map(|colour| format!("--term: var(--term-{colour})"));
+    html! { <span>{ before }<span class={classes!("chip", class)} {style}>{ text }</span>{ after }</span> }
+}

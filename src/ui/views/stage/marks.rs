@@ -1,0 +1,325 @@
+//! The small drawings of the stage. Squares carry data, diamonds carry votes, and circles say
+//! "I am here" or "I have it". The colour is always the term.
+
+use super::sizes::Sizes;
+use crate::raft::{AppendResult, InstallResult, Term};
+use crate::ui::session::view::{Chip, Freight, Label};
+use crate::ui::widgets::pen::{Font, Pen};
+use crate::ui::widgets::point::Point;
+use crate::ui::widgets::theme::ON_TERM;
+
+const STAR: [(f64, f64); 10] = [
+    (0.0, -10.0),
+    (2.9, -3.6),
+    (10.0, -3.0),
+    (4.7, 1.7),
+    (6.2, 8.5),
+    (0.0, 4.8),
+    (-6.2, 8.5),
+    (-4.7, 1.7),
+    (-10.0, -3.0),
+    (-2.9, -3.6),
+];
+const DIAMOND: [(f64, f64); 4] = [(0.0, -1.0), (1.0, 0.0), (0.0, 1.0), (-1.0, 0.0)];
+/// The width of a character of the mono font at size 1.
+const MONO_WIDTH: f64 = 0.6;
+
+#[derive(Clone, Copy)]
+pub(super) struct Brush<'a> {
+    pub pen: &'a Pen<'a>,
+    pub sizes: Sizes,
+}
+
+/// The outline of a mark that is counted or answers a question.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Token {
+    Vote,
+    Copy,
+}
+
+impl Brush<'_> {
+    /// Term 0 has no colour of its own.
+    pub fn colour(&self, term: Term) -> &str {
+        match term {
+            Term::ZERO => &self.pen.theme.muted,
+            _ => self.pen.theme.term(term),
+        }
+    }
+
+    /// Draws an entry. `filled` is 0 while it is only stored, and 1 when it is committed.
+    pub fn chip(&self, at: Point, chip: &Chip, filled: f64) {
+        let Self { pen, sizes } = self;
+        let (theme, text, height) = (pen.theme, chip.label.text(), sizes.chip.1);
+        let characters = text.chars().count() as f64;
+        // A term's first entry is a narrow tab that points to the entries after it.
+        let (width, tip) = match (chip.opens_term, sizes.chip_text) {
+            (true, Some(size)) => (
+                sizes.chip.0.min((1.2 + MONO_WIDTH * characters) * size),
+                0.22 * height,
+            ),
+            (true, None) => (0.65 * sizes.chip.0, 0.22 * height),
+            (false, _) => (sizes.chip.0, 0.0),
+        };
+        let at = at.moved((sizes.chip.0 - width) / 2.0, 0.0);
+        let plate = |inset: f64| {
+            let (x, y) = (width / 2.0 - inset, height / 2.0 - inset);
+            match chip.opens_term {
+                true => pen
+                    .shape(
+                        at,
+                        1.0,
+                        [(-x, -y), (x - tip, -y), (x, 0.0), (x - tip, y), (-x, y)],
+                    )
+                    .close(),
+                false => pen.rounded(at, (2.0 * x, 2.0 * y), (height / 7.0 - inset).max(1.0)),
+            }
+        };
+        let rim = height / 8.0;
+        if chip.term == Term::ZERO {
+            plate(0.0).fill(&theme.panel).stroke(&theme.ink, 1.0);
+        } else {
+            plate(0.0).fill(theme.term(chip.term)).stroke(ON_TERM, 1.0);
+            pen.faint(1.0 - filled, &|| _ = plate(rim).fill(&theme.panel));
+        }
+        if chip.differs {
+            plate(-0.8 * rim).dashed(&theme.bad, 1.5, [3.0, 3.0]);
+        }
+        if let Some(size) = sizes.chip_text.filter(|_| characters > 0.0) {
+            let size = size.min((width - 1.6 * rim) / MONO_WIDTH / characters);
+            let ink = if filled > 0.5 { ON_TERM } else { &theme.ink };
+            pen.write(&text, at.moved(-tip / 3.0, 0.0), Font::Mono(size), ink);
+        }
+    }
+
+    /// Draws the given part of the line through a removed entry.
+    pub fn strike(&self, at: Point, part: f64) {
+        let (x, y) = (self.sizes.chip.0 / 2.0 + 3.0, self.sizes.chip.1 / 2.0 - 3.0);
+        if part > 0.0 {
+            let line = [(-x, y), (x * (2.0 * part - 1.0), y * (1.0 - 2.0 * part))];
+            self.pen
+                .shape(at, 1.0, line)
+                .stroke(&self.pen.theme.bad, 3.0);
+        }
+    }
+
+    /// Draws a snapshot with as many whole `pairs` of its state as fit.
+    pub fn lid(&self, middle: Point, width: f64, term: Term, pairs: &[String]) {
+        let Self { pen, sizes } = self;
+        let height = sizes.chip.1;
+        let lid = pen.rounded(middle, (width, height), height / 7.0);
+        lid.fill(pen.theme.tint(term)).stroke(ON_TERM, 1.0);
+        for y in [-0.36 * height, 0.36 * height] {
+            let x = (width / 2.0 - height / 6.0).max(0.0);
+            pen.shape(middle, 1.0, [(-x, y), (x, y)])
+                .stroke(self.colour(term), height / 12.0);
+        }
+        let Some(size) = sizes.chip_text else { return };
+        let says = |count: usize| {
+            let more = (count < pairs.len()).then_some("…");
+            Vec::from_iter(pairs[..count].iter().map(String::as_str).chain(more)).join(" ")
+        };
+        let fits = |text: &String| text.chars().count() as f64 * MONO_WIDTH * size < width - 4.0;
+        if let Some(text) = (0..=pairs.len()).rev().map(says).find(fits) {
+            pen.write(&text, middle, Font::Mono(size), &pen.theme.ink);
+        }
+    }
+
+    pub fn star(&self, at: Point, scale: f64, is_hollow: bool) {
+        let (theme, star) = (self.pen.theme, self.pen.shape(at, scale, STAR).close());
+        match is_hollow {
+            true => star.stroke(&theme.ink, 2.0 * scale).fill(&theme.panel),
+            false => star.stroke(&theme.paper, 3.0 * scale).fill(&theme.ink),
+        };
+    }
+
+    fn outline(&self, token: Token, at: Point, radius: f64) -> &Pen<'_> {
+        match token {
+            Token::Vote => self.pen.shape(at, 1.2 * radius, DIAMOND).close(),
+            Token::Copy => self.pen.circle(at, radius),
+        }
+    }
+
+    /// Draws the place of a vote or copy that is still needed.
+    pub fn empty_token(&self, token: Token, at: Point, radius: f64) {
+        let theme = self.pen.theme;
+        let place = self.outline(token, at, radius).fill(&theme.panel);
+        place.dashed(&theme.muted, 1.25, [1.5, 3.0]);
+    }
+
+    pub fn full_token(&self, token: Token, at: Point, radius: f64, term: Term) {
+        self.outline(token, at, radius)
+            .fill(self.colour(term))
+            .stroke(ON_TERM, 1.0);
+        self.tick(at, radius, ON_TERM);
+    }
+
+    pub fn hollow_token(&self, token: Token, at: Point, radius: f64, term: Term) {
+        let outline = self.outline(token, at, radius).stroke(ON_TERM, 4.0);
+        outline
+            .fill(&self.pen.theme.panel)
+            .stroke(self.colour(term), 2.2);
+    }
+
+    pub fn tick(&self, at: Point, radius: f64, colour: &str) {
+        let corners = [(-0.42, 0.04), (-0.12, 0.35), (0.42, -0.3)];
+        self.pen
+            .shape(at, radius, corners)
+            .stroke(colour, (0.22 * radius).max(1.25));
+    }
+
+    fn cross(&self, at: Point, radius: f64) {
+        let corners = [
+            (-1.0, -1.0),
+            (1.0, 1.0),
+            (0.0, 0.0),
+            (1.0, -1.0),
+            (-1.0, 1.0),
+        ];
+        let cross = self.pen.shape(at, 0.33 * radius, corners);
+        cross.stroke(&self.pen.theme.ink, (0.2 * radius).max(1.25));
+    }
+
+    /// Draws a yes or no. The promise of a vote is hollow, because it binds nobody.
+    fn answer(
+        &self,
+        token: Token,
+        at: Point,
+        radius: f64,
+        term: Term,
+        [is_yes, is_promise]: [bool; 2],
+    ) {
+        if is_yes && !is_promise {
+            return self.full_token(token, at, radius, term);
+        }
+        self.hollow_token(token, at, radius, term);
+        match is_yes {
+            true => self.tick(at, radius, &self.pen.theme.ink),
+            false => self.cross(at, radius),
+        }
+    }
+
+    /// Draws a message or an operation with its middle at `at`.
+    pub fn freight(&self, at: Point, freight: &Freight, term: Term) {
+        let Self { pen, sizes } = self;
+        let (theme, unit) = (pen.theme, sizes.unit.max(0.7));
+        let ask = |token, radius: f64| {
+            self.hollow_token(token, at, radius, term);
+            if sizes.chip_text.is_some() {
+                pen.write("?", at, Font::Bold(1.4 * radius), &theme.ink);
+            }
+        };
+        let stored = |is_yes| self.answer(Token::Copy, at, 8.0 * unit, term, [is_yes, false]);
+        match *freight {
+            Freight::RequestVote { pre } => ask(Token::Vote, if pre { 8.0 } else { 10.0 } * unit),
+            Freight::Vote { pre, granted } => {
+                self.answer(Token::Vote, at, 9.0 * unit, term, [granted, pre])
+            }
+            Freight::Heartbeat => {
+                _ = pen
+                    .circle(at, 5.0 * unit)
+                    .fill(self.colour(term))
+                    .stroke(ON_TERM, 1.0)
+            }
+            Freight::Entries { ref chips, count } => self.stack(at, chips, count),
+            Freight::Appended { is_news: false, .. } => {
+                self.hollow_token(Token::Copy, at, 3.5 * unit, term)
+            }
+            Freight::Appended { result, .. } => {
+                stored(matches!(result, AppendResult::Matched { .. }))
+            }
+            Freight::ReadIndex { reply: false } => ask(Token::Copy, 8.0 * unit),
+            Freight::ReadIndex { reply: true } => {
+                self.answer(Token::Copy, at, 8.0 * unit, term, [true, true])
+            }
+            Freight::TimeoutNow => self.star(at, 1.1 * unit, true),
+            Freight::Snapshot { last_index, .. } => {
+                self.lid(at, 1.5 * sizes.chip.0, term, &[format!("1–{last_index}")])
+            }
+            Freight::SnapshotReply(result) => stored(result != InstallResult::Refused),
+            Freight::Operation {
+                answer: Some(true), ..
+            } => {
+                pen.circle(at, 10.0 * unit)
+                    .fill(&theme.good)
+                    .stroke(&theme.paper, 2.0);
+                self.tick(at, 10.0 * unit, &theme.paper);
+            }
+            Freight::Operation {
+                answer: Some(false),
+                ..
+            } => {
+                self.answer(Token::Copy, at, 8.0 * unit, Term::ZERO, [false, false]);
+            }
+            Freight::Operation { label, .. } => self.chip(
+                at,
+                &Chip {
+                    label,
+                    ..Chip::default()
+                },
+                0.0,
+            ),
+        }
+    }
+
+    /// Only the front chip has text. For more than three entries it gives their number.
+    fn stack(&self, at: Point, chips: &[Option<Chip>; 3], count: usize) {
+        let shown = count.min(3);
+        for (place, chip) in chips.iter().flatten().enumerate() {
+            let label = match place + 1 == shown {
+                true if count > 3 => Label::new(&["×", &count.to_string()]),
+                true => chip.label,
+                false => Label::default(),
+            };
+            let opens_term = chip.opens_term && count == 1;
+            let right = (place as f64 - (shown - 1) as f64 / 2.0) * 0.25 * self.sizes.chip.0;
+            let right = right - f64::from(opens_term) * 0.18 * self.sizes.chip.0;
+            self.chip(
+                at.moved(right, 0.0),
+                &Chip {
+                    label,
+                    opens_term,
+                    ..*chip
+                },
+                chip.is_committed.into(),
+            );
+        }
+    }
+
+    /// Draws a lost message in two halves that drift apart and sink. The halves have no text: readers
+    /// take a broken `y=7` for `y=-7`.
+    pub fn broken(&self, at: Point, freight: &Freight, term: Term, progress: f64) {
+        let sizes = Sizes {
+            chip_text: None,
+            ..self.sizes
+        };
+        let crack = [
+            (3.0, -60.0),
+            (-3.0, -6.0),
+            (3.0, -1.0),
+            (-3.0, 5.0),
+            (2.0, 60.0),
+        ];
+        for side in [-1.0, 1.0] {
+            let at = at.moved(side * (2.0 + 6.0 * progress), 6.0 * progress);
+            self.pen.transformed(at, side * 0.3 * progress, &|| {
+                let half = crack
+                    .into_iter()
+                    .chain([(60.0 * side, 60.0), (60.0 * side, -60.0)]);
+                self.pen.shape(Point::default(), 1.0, half).close().clip();
+                let draw = || Self { sizes, ..*self }.freight(Point::default(), freight, term);
+                self.pen.faint(1.0 - progress * progress, &draw);
+            });
+        }
+    }
+
+    /// Draws a short text in a capsule.
+    pub fn badge(&self, middle: Point, text: &str, colour: &str) {
+        let size = self.sizes.small_text();
+        let width = self.pen.measure(text, Font::Bold(size)) + 0.9 * size;
+        let capsule = self
+            .pen
+            .rounded(middle, (width.max(1.6 * size), 1.6 * size), 0.8 * size);
+        capsule.fill(&self.pen.theme.panel).stroke(colour, 1.25);
+        self.pen.write(text, middle, Font::Bold(size), colour);
+    }
+}

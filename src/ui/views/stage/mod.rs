@@ -1,0 +1,243 @@
+//! The stage: the picture of the cluster. A server stands on its log, a river parts servers that no
+//! message connects, the colour is the term, and entries fly, land and stay.
+//!
+//! In each frame the session makes a `Scene`. The `player` compares it with the last scene to start
+//! `motion`s, and `frame` draws it on one canvas, at the places of the `layout`. Transparent buttons
+//! over the canvas serve hands, keys and screen readers.
+
+mod frame;
+mod gestures;
+mod headline;
+mod layout;
+mod marks;
+mod motion;
+mod player;
+mod poster;
+pub(crate) mod ribbon;
+mod river;
+mod server;
+#[allow(dead_code)]
+mod signs;
+mod sizes;
+mod target;
+mod texts;
+
+use gloo_events::EventListener;
+use wasm_bindgen::JsCast;
+use web_sys::EventTarget;
+use yew::prelude::*;
+
+use crate::raft::{LogIndex, NodeId, NodeSet};
+use crate::ui::session::Session;
+use crate::ui::session::view::{Flight, FlightKey, NodeView, RoleView};
+use crate::ui::widgets::hooks::{After, use_frames, wake};
+use crate::ui::widgets::picture::use_drawn_again;
+use crate::ui::widgets::point::Point;
+use crate::ui::widgets::text::{Decimal, Lang, use_lang};
+use crate::ui::widgets::theme::{use_reduced_motion, use_size, use_theme};
+use frame::Attention;
+use gestures::{Gestures, Held, server_of};
+pub(crate) use headline::headline;
+use player::{Overlay, Player, ServerButton, Setting};
+#[allow(unused_imports)]
+pub(crate) use signs::{Key, legend};
+use texts::SceneTexts;
+
+/// With reduced motion, a running cluster is a series of still pictures of so many seconds each.
+const STILL_SECONDS: f64 = 0.5;
+
+/// Points are in pixels from the stage's corner.
+#[derive(Clone, PartialEq, Debug)]
+pub(crate) enum Press {
+    Server(NodeId),
+    Menu(NodeId, Point),
+    /// A server was dragged next to another one.
+    Dropped {
+        server: NodeId,
+        beside: NodeId,
+    },
+    Log(NodeId),
+    Entry(NodeId, LogIndex),
+    Flight(Flight, Point),
+    Link(NodeId, NodeId, Point),
+    /// A press on nothing in particular.
+    Ground,
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct StageCanvasProps {
+    pub session: Session,
+    pub selected: Option<NodeId>,
+    pub selected_flight: Option<FlightKey>,
+    /// The groups of a partition while the reader chooses them. Servers can then be dragged.
+    pub draft: Option<Vec<NodeSet>>,
+    /// Returns the name of a server's button.
+    pub name: Callback<NodeView, String>,
+    pub on_press: Callback<Press>,
+    /// Called with `true` when the selected flight ends, and with `false` when it is on its way again.
+    pub on_gone: Callback<bool>,
+    /// Menus and notes, placed from the stage's corner.
+    pub children: Html,
+}
+
+/// Fills the nearest positioned element around it.
+#[component]
+pub(crate) fn StageCanvas(props: &StageCanvasProps) -> Html {
+    let (root, canvas, lang, theme) = (use_node_ref(), use_node_ref(), use_lang(), use_theme());
+    let (size, reduced_motion) = (use_size(&root), use_reduced_motion());
+    let setting = size.map(|size| Setting {
+        session: props.session.clone(),
+        size,
+        theme,
+        lang,
+        reduced_motion,
+        attention: Attention {
+            selected: props.selected,
+            selected_flight: props.selected_flight,
+            draft: props.draft.clone(),
+            ..Attention::default()
+        },
+    });
+    let gestures = Gestures {
+        root: root.clone(),
+        player: use_mut_ref(Player::default),
+        held: use_mut_ref(Held::default),
+        can_drag: props.draft.is_some(),
+        on_press: props.on_press.clone(),
+    };
+    let overlay = use_drawing(&gestures, &canvas, setting.clone());
+    use_drawn_again(&canvas, 1.0, move |ctx| {
+        setting
+            .iter()
+            .for_each(|setting| poster::draw(ctx, setting))
+    });
+    use_effect_with(
+        (overlay.is_flight_gone, props.on_gone.clone()),
+        |(is_gone, on_gone)| on_gone.emit(*is_gone),
+    );
+
+    // The servers are one stop of the Tab key: the one that had the focus last.
+    let focused = use_state_eq(|| 0);
+    let stop = (*focused).min(overlay.buttons.len().saturating_sub(1));
+    let onfocusin = move |event: FocusEvent| {
+        server_of(&event)
+            .into_iter()
+            .for_each(|(id, _)| focused.set(id.index()))
+    };
+    let class = classes!(
+        "stage-sheet",
+        overlay.is_pointing.then_some("is-pointing"),
+        gestures.can_drag.then_some("is-choosing")
+    );
+    html! {
+        <div ref={root} {class} onclick={gestures.on(Gestures::click)} oncontextmenu={gestures.on(Gestures::context_menu)}
+            onpointerdown={gestures.on(Gestures::down)} onpointermove={gestures.on(Gestures::moved)}
+            onpointerup={gestures.on(Gestures::ended)} onpointercancel={gestures.on(Gestures::ended)}
+            onpointerleave={gestures.on(Gestures::ended)} ontouchend={gestures.on(Gestures::touch_ended)}
+            onkeydown={gestures.on(Gestures::key)}>
+            <canvas ref={canvas} aria-hidden="true" />
+            <div role="group" aria-label={SceneTexts::new(lang).servers()} {onfocusin}>
+                { for overlay.buttons.iter().map(|it| button(it, it.node.id.index() == stop, props, lang)) }
+            </div>
+            if let Some((middle, width, height, text)) = &overlay.client {
+                <div class="stage-client" role="img" aria-label={text.clone()} data-term="proxy" style={place(*middle, *width, *height)} />
+            }
+            if let Some(((text, at, is_instant), size)) = overlay.tip.as_ref().zip(size) {
+                <p key={text.clone()} class={classes!("stage-tip", is_instant.then_some("is-instant"))} aria-hidden="true"
+                    style={tip_place(*at, size)}>{ text }</p>
+            }
+            { props.children.clone() }
+        </div>
+    }
+}
+
+/// Draws in every frame, and at once when the setting changes. Returns the elements over the canvas.
+#[hook]
+fn use_drawing(
+    gestures: &Gestures,
+    canvas: &NodeRef,
+    setting: Option<Setting>,
+) -> UseStateHandle<Overlay> {
+    let overlay = use_state_eq(Overlay::default);
+    let (player, canvas, undrawn) = (gestures.player.clone(), canvas.clone(), use_mut_ref(|| 0.0));
+    let frame = use_callback(
+        (setting, overlay.setter()),
+        move |seconds: f64, (setting, overlay)| {
+            let (Some(setting), Some(canvas)) = (setting, canvas.cast()) else {
+                return After::Rest;
+            };
+            let (mut player, mut undrawn) = (player.borrow_mut(), undrawn.borrow_mut());
+            *undrawn += seconds;
+            let is_still = setting.reduced_motion && setting.session.is_playing() && seconds > 0.0;
+            if !is_still || *undrawn >= STILL_SECONDS {
+                player.advance(setting, std::mem::take(&mut undrawn));
+                player
+                    .draw(&canvas)
+                    .into_iter()
+                    .for_each(|drawn| overlay.set(drawn));
+            }
+            After::frame_if(player.is_moving())
+        },
+    );
+    use_frames(frame.clone());
+    use_effect_with(frame, |frame| _ = frame.emit(0.0));
+    // Text on a canvas does not change by itself when its font arrives.
+    use_effect_with((), |()| {
+        let document = web_sys::window().and_then(|window| window.document());
+        let fonts =
+            document.and_then(|document| js_sys::Reflect::get(&document, &"fonts".into()).ok());
+        let listener = fonts.map(|fonts| {
+            EventListener::new(fonts.unchecked_ref::<EventTarget>(), "loadingdone", |_| {
+                wake()
+            })
+        });
+        move || drop(listener)
+    });
+    overlay
+}
+
+fn button(button: &ServerButton, is_stop: bool, props: &StageCanvasProps, lang: Lang) -> Html {
+    let (node, texts) = (&button.node, SceneTexts::new(lang));
+    let keys = if props.draft.is_some() {
+        texts.draft_keys()
+    } else {
+        texts.keys()
+    };
+    let glossary_term = match node.role {
+        RoleView::Follower => Some("follower"),
+        RoleView::PreCandidate { .. } => Some("pre-candidate"),
+        RoleView::Candidate { .. } => Some("candidate"),
+        RoleView::Leader => Some("leader"),
+        RoleView::Learner => Some("learner"),
+        RoleView::Down | RoleView::Paused | RoleView::Outside => None,
+    };
+    html! {
+        <button type="button" class="stage-server" data-node={node.id.number().to_string()} tabindex={if is_stop { "0" } else { "-1" }}
+            aria-label={props.name.emit(node.clone())} aria-description={format!("{} {keys}", button.details)}
+            style={place(button.centre, 2.0 * button.radius, 2.0 * button.radius)}>
+            <span data-term={glossary_term} />
+        </button>
+    }
+}
+
+fn place(middle: Point, width: f64, height: f64) -> String {
+    let [left, top, width, height] = [
+        middle.x - width / 2.0,
+        middle.y - height / 2.0,
+        width,
+        height,
+    ]
+    .map(Decimal);
+    format!("left: {left}px; top: {top}px; width: {width}px; height: {height}px")
+}
+
+/// A tip opens towards the middle of the stage, and shifts sideways as much as its anchor is off centre.
+fn tip_place(anchor: Point, (width, height): (f64, f64)) -> String {
+    let down = if anchor.y < height / 2.0 {
+        "18px"
+    } else {
+        "calc(-100% - 12px)"
+    };
+    let [left, top, shift] = [anchor.x, anchor.y, -100.0 * anchor.x / width].map(Decimal);
+    format!("left: {left}px; top: {top}px; translate: {shift}% {down}")
+}

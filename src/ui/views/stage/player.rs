@@ -1,0 +1,273 @@
+//! Keeps the stage going from frame to frame: it takes a new scene from the session, starts motions
+//! for its differences to the last one, and draws.
+
+use std::rc::Rc;
+
+use web_sys::HtmlCanvasElement;
+
+use super::frame::{Attention, Frame};
+use super::layout::Layout;
+use super::motion::Motions;
+use super::target::Target;
+use super::texts::{SceneTexts, client_lines};
+use crate::catalogue::Lang;
+use crate::raft::{NodeId, NodeSet};
+use crate::ui::session::Session;
+use crate::ui::session::view::{NodeView, Scene};
+use crate::ui::widgets::pen::{Pen, canvas_context};
+use crate::ui::widgets::point::Point;
+use crate::ui::widgets::theme::Theme;
+
+/// The distance in pixels at which a mouse still hits a message.
+pub(super) const MOUSE_REACH: f64 = 14.0;
+
+/// The inputs of a frame that come from the page.
+#[derive(Clone, PartialEq)]
+pub(super) struct Setting {
+    pub session: Session,
+    pub size: (f64, f64),
+    pub theme: Rc<Theme>,
+    pub lang: Lang,
+    pub reduced_motion: bool,
+    pub attention: Attention,
+}
+
+/// The elements over the canvas, for hands, keys and screen readers. Places are in pixels of the page.
+#[derive(Clone, PartialEq, Default)]
+pub(super) struct Overlay {
+    pub buttons: Vec<ServerButton>,
+    /// The pill's middle, width, height and text.
+    pub client: Option<(Point, f64, f64, String)>,
+    /// A sentence, its anchor, and `true` if it appears at once.
+    pub tip: Option<(String, Point, bool)>,
+    pub is_pointing: bool,
+    /// `true` if the selected flight has arrived or was lost.
+    pub is_flight_gone: bool,
+}
+
+#[derive(Clone, PartialEq)]
+pub(super) struct ServerButton {
+    pub node: NodeView,
+    pub centre: Point,
+    pub radius: f64,
+    /// Empty while time runs: a screen reader would repeat it at every change.
+    pub details: String,
+}
+
+/// Points are in pixels of the page, from the stage's corner.
+#[derive(Default)]
+pub(super) struct Player {
+    shown: Option<Shown>,
+    motions: Motions,
+    pub mouse: Option<Point>,
+    /// A server that is dragged to another group, and its distance from its seat.
+    pub dragged: Option<(NodeId, Point)>,
+}
+
+struct Shown {
+    setting: Setting,
+    scene: Scene,
+    groups: Vec<NodeSet>,
+    layout: Layout,
+}
+
+impl Player {
+    pub fn is_moving(&self) -> bool {
+        !self.motions.is_empty()
+    }
+
+    /// Goes on to the session's moment, `seconds` after the last frame.
+    pub fn advance(&mut self, setting: &Setting, seconds: f64) {
+        let before = self.shown.take();
+        let scene = setting
+            .session
+            .scene(before.as_ref().map(|before| &before.scene));
+        let mut groups = setting
+            .attention
+            .draft
+            .as_ref()
+            .unwrap_or(&scene.groups)
+            .clone();
+        groups.retain(|group| !group.is_empty());
+        let count = scene.servers.len();
+        let before =
+            before.filter(|it| it.setting.size == setting.size && it.scene.servers.len() == count);
+        let has_jumped = before
+            .as_ref()
+            .is_none_or(|before| before.scene.take != scene.take);
+        self.motions.advance(seconds);
+        if has_jumped {
+            self.motions = Motions::default();
+        }
+        if let Some(before) = before.as_ref().filter(|_| !has_jumped) {
+            self.motions.follow(&before.scene, &scene);
+            if before.groups != groups {
+                self.motions.regroup(&before.layout);
+            }
+        }
+        let layout = before
+            .filter(|before| before.groups == groups)
+            .map(|before| before.layout);
+        let layout = layout.unwrap_or_else(|| Layout::fit(count, setting.size, &groups));
+        let shown = Shown {
+            setting: setting.clone(),
+            scene,
+            groups,
+            layout,
+        };
+        let frame = shown.frame(&shown.layout, &self.motions, &setting.attention);
+        let ends = Vec::from_iter(shown.scene.lost.iter().map(|lost| frame.end_of(lost)));
+        self.motions.break_lost(&shown.scene, &ends);
+        if has_jumped || setting.reduced_motion {
+            self.motions.finish();
+        }
+        self.shown = Some(shown);
+    }
+
+    pub fn draw(&self, canvas: &HtmlCanvasElement) -> Option<Overlay> {
+        let shown @ Shown {
+            setting,
+            scene,
+            layout,
+            ..
+        } = self.shown.as_ref()?;
+        let target = self.mouse.and_then(|mouse| self.target(mouse, MOUSE_REACH));
+        let mut attention = setting.attention.clone();
+        match target {
+            Some(Target::Server(id) | Target::Log(id)) => attention.hovered = Some(id),
+            Some(Target::Link(one, other)) => attention.hovered_link = Some((one, other)),
+            _ => {}
+        }
+        let dragging = self.dragged.and_then(|(id, by)| {
+            let mut seats = layout.seats.clone();
+            let seat = seats.get_mut(id.index())?;
+            *seat = seat.moved(by.x / layout.scale, by.y / layout.scale);
+            Some(layout.reseated(seats))
+        });
+        let moved = dragging.or_else(|| self.motions.gliding(layout));
+        let frame = shown.frame(moved.as_ref().unwrap_or(layout), &self.motions, &attention);
+        let ctx = canvas_context(canvas, setting.size.0, setting.size.1)?;
+        ctx.scale(layout.scale, layout.scale).ok()?;
+        ctx.clear_rect(0.0, 0.0, layout.size.0, layout.size.1);
+        frame.draw(&Pen::new(&ctx, &setting.theme));
+
+        let is_there = |key| scene.flights.iter().any(|flight| flight.key() == key);
+        let tip = target
+            .as_ref()
+            .filter(|_| self.dragged.is_none())
+            .and_then(|target| {
+                let anchor = match *target {
+                    Target::Server(id) => shown.beside(id)?,
+                    _ => self.mouse?,
+                };
+                Some((
+                    frame.explain(target)?,
+                    anchor,
+                    matches!(target, Target::Server(_)),
+                ))
+            });
+        Some(Overlay {
+            buttons: shown.buttons(),
+            client: scene.client.as_ref().map(|client| {
+                let ((title, state, _), (width, height)) =
+                    (client_lines(client, setting.lang), layout.sizes.pill());
+                // The number of waiting clients changes in every frame of a load.
+                let is_steady = client.newest.is_some() || !setting.session.is_playing();
+                let text = if is_steady {
+                    format!("{title}: {state}")
+                } else {
+                    title
+                };
+                (
+                    layout.client.times(layout.scale),
+                    width * layout.scale,
+                    height * layout.scale,
+                    text,
+                )
+            }),
+            tip,
+            is_pointing: target.is_some_and(|target| !matches!(target, Target::Sign(_))),
+            is_flight_gone: attention.selected_flight.is_some_and(|key| !is_there(key)),
+        })
+    }
+
+    /// Looks at the last picture, which can be half a second old with reduced motion.
+    pub fn target(&self, point: Point, reach: f64) -> Option<Target> {
+        let shown = self.shown.as_ref()?;
+        let (attention, scale) = (&shown.setting.attention, shown.layout.scale);
+        let frame = shown.frame(&shown.layout, &self.motions, attention);
+        match frame.target(point.times(1.0 / scale), reach / scale)? {
+            Target::Flight(flight, at) => Some(Target::Flight(flight, at.times(scale))),
+            Target::Link(..) if attention.draft.is_some() => None,
+            target => Some(target),
+        }
+    }
+
+    /// Ends a drag. Returns the dragged server and the other server that is nearest to it.
+    pub fn drop_dragged(&mut self) -> Option<(NodeId, NodeId)> {
+        let ((id, by), layout) = (self.dragged.take()?, &self.shown.as_ref()?.layout);
+        let at = layout
+            .seats
+            .get(id.index())?
+            .moved(by.x / layout.scale, by.y / layout.scale);
+        let others = layout
+            .seats
+            .iter()
+            .enumerate()
+            .filter(|seat| seat.0 != id.index());
+        let nearest =
+            others.min_by(|one, other| at.distance(*one.1).total_cmp(&at.distance(*other.1)));
+        Some((id, NodeId::from_index(nearest?.0)))
+    }
+}
+
+impl Shown {
+    fn frame<'a>(
+        &'a self,
+        layout: &'a Layout,
+        motions: &'a Motions,
+        attention: &'a Attention,
+    ) -> Frame<'a> {
+        Frame {
+            scene: &self.scene,
+            layout,
+            motions,
+            attention,
+            lang: self.setting.lang,
+        }
+    }
+
+    /// Returns a point next to a server, on the side of the stage's middle.
+    fn beside(&self, id: NodeId) -> Option<Point> {
+        let (layout, seat) = (&self.layout, *self.layout.seats.get(id.index())?);
+        let point = match seat.y < layout.size.1 / 2.0 {
+            true => seat.moved(0.0, layout.sizes.tray().1 - 8.0),
+            false => layout.sizes.crown(seat, 1.0),
+        };
+        Some(point.times(layout.scale))
+    }
+
+    fn buttons(&self) -> Vec<ServerButton> {
+        let (layout, texts) = (&self.layout, SceneTexts::new(self.setting.lang));
+        let (at_rest, is_playing) = (Motions::default(), self.setting.session.is_playing());
+        let buttons = self
+            .scene
+            .servers
+            .iter()
+            .zip(&layout.seats)
+            .map(|(server, &seat)| {
+                let size = at_rest.size(server);
+                ServerButton {
+                    node: server.node.clone(),
+                    centre: layout.sizes.disc(seat, size).times(layout.scale),
+                    radius: layout.sizes.outer_radius(size) * layout.scale,
+                    details: if is_playing {
+                        String::new()
+                    } else {
+                        texts.spoken(server, &self.scene)
+                    },
+                }
+            });
+        buttons.collect()
+    }
+}

@@ -1,0 +1,115 @@
+//! The stage for a saved picture or a printout: with the sentence above it and the ribbon below it, so
+//! that it explains itself.
+
+use web_sys::CanvasRenderingContext2d;
+
+use super::frame::{Attention, Frame};
+use super::layout::Layout;
+use super::marks::Brush;
+use super::motion::Motions;
+use super::player::Setting;
+use super::ribbon::{self, Ribbon};
+use super::sizes::Sizes;
+use crate::catalogue::Lang;
+use crate::ui::session::view::{Chip, Label};
+use crate::ui::widgets::pen::{Font, Pen};
+use crate::ui::widgets::point::Point;
+use crate::words::narration::{EntryFate, Narration};
+
+const RIBBON_HEIGHT: f64 = 84.0;
+const GAP: f64 = 12.0;
+
+/// The stage's corner is the origin, so the sentence has negative coordinates.
+pub(super) fn draw(ctx: &CanvasRenderingContext2d, setting: &Setting) {
+    let (session, lang) = (&setting.session, setting.lang);
+    let mut scene = session.scene(None);
+    scene.lost.clear();
+    let layout = &Layout::fit(scene.servers.len(), setting.size, &scene.groups);
+    let (width, height) = layout.size;
+    // It does not fail for finite numbers.
+    let _ = ctx.scale(layout.scale, layout.scale);
+    let pen = &Pen::new(ctx, &setting.theme);
+    sentence(pen, &session.view().narration, width, lang);
+    pen.transformed(Point::default(), 0.0, &|| {
+        pen.clip_to(layout.size);
+        let (motions, attention) = (&Motions::default(), &Attention::default());
+        Frame {
+            scene: &scene,
+            layout,
+            motions,
+            attention,
+            lang,
+        }
+        .draw(pen);
+    });
+    let axis = session.time().axis();
+    pen.transformed(Point::new(0.0, height + GAP), 0.0, &|| {
+        let ribbon = Ribbon {
+            size: (width, RIBBON_HEIGHT),
+            axis,
+            lang,
+        };
+        session.timeline(&mut |timeline| ribbon.draw(pen, timeline));
+        let x = ribbon::NAMES + (width - ribbon::NAMES - 2.0) * scene.now / axis.0 as f64;
+        pen.block(
+            Point::new(x, 0.0),
+            (2.0, RIBBON_HEIGHT - ribbon::EPISODES),
+            &pen.theme.ink,
+        );
+    });
+}
+
+/// Breaks the sentence into lines that end above the origin.
+fn sentence(pen: &Pen, narration: &Narration, width: f64, lang: Lang) {
+    let size = (width / 42.0).clamp(16.0, 26.0);
+    let (font, text) = (Font::Bold(size), narration.line.say(lang));
+    let brush = Brush {
+        pen,
+        sizes: Sizes::with_text(size / 22.0, 1),
+    };
+    // A chip has room for four characters; a longer command stays text.
+    let entry = narration
+        .line
+        .entry()
+        .filter(|(text, _)| Label::new(&[text]).text() == *text);
+    let (before, after) = entry
+        .and_then(|(entry, _)| text.split_once(entry))
+        .unwrap_or((&text, ""));
+    // A run of words is one text, so that programs with other fonts space it well. `None` is the chip.
+    let words = |text| str::split_inclusive(text, ' ').map(Some);
+    let mut runs: Vec<(Point, Option<String>)> = Vec::new();
+    let mut at = Point::default();
+    for word in words(before).chain(entry.map(|_| None)).chain(words(after)) {
+        let advance = word.map_or(brush.sizes.pitch(), |word| pen.measure(word, font));
+        if at.x > 0.0 && at.x + advance > width {
+            at = Point::new(0.0, at.y + 1.35 * size);
+        }
+        match (runs.last_mut(), word) {
+            (Some((start, Some(run))), Some(word)) if start.y == at.y => run.push_str(word),
+            _ => runs.push((at, word.map(str::to_owned))),
+        }
+        at.x += advance;
+    }
+    for (start, run) in runs {
+        let start = start.moved(0.0, -at.y - size / 2.0 - GAP);
+        match (run, entry) {
+            (Some(run), _) => pen.write(
+                &run,
+                start.moved(pen.measure(&run, font) / 2.0, 0.0),
+                font,
+                &pen.theme.ink,
+            ),
+            (None, Some((text, fate))) => {
+                let chip = Chip {
+                    term: narration.term,
+                    label: Label::new(&[text]),
+                    ..Chip::default()
+                };
+                let middle = start.moved(brush.sizes.pitch() / 2.0, 0.0);
+                brush.chip(middle, &chip, (fate == EntryFate::Committed).into());
+                brush.strike(middle, (fate == EntryFate::Removed).into());
+            }
+            (None, None) => {}
+        }
+    }
+}

@@ -1,0 +1,144 @@
+//! Draws the run as a ribbon: a lane for each server in the colour of its term, solid while it leads,
+//! and empty while it is down. Marks stand above the lanes, and the names of episodes below them.
+
+use crate::catalogue::Lang;
+use crate::raft::{NodeId, Term, Time};
+use crate::timeline::{Branch, Kind, LaneChange, LaneState, Timeline};
+use crate::ui::widgets::pen::{Font, Pen};
+use crate::ui::widgets::point::Point;
+
+/// The width of the column of the servers' names; the style sheet has the same.
+pub(super) const NAMES: f64 = 26.0;
+/// The height of the row of episodes.
+pub(super) const EPISODES: f64 = 20.0;
+/// The height of the row of marks, and the least distance between two marks.
+const MARKS: f64 = 8.0;
+/// A lower ribbon leaves out the episodes.
+const LOW: f64 = 60.0;
+
+pub(crate) struct Ribbon {
+    pub size: (f64, f64),
+    /// The time at the right edge.
+    pub axis: Time,
+    pub lang: Lang,
+}
+
+impl Ribbon {
+    pub(crate) fn draw(&self, pen: &Pen, timeline: &Timeline) {
+        let branch = timeline.branch();
+        let has_episodes = self.size.1 >= LOW;
+        let bottom = self.size.1 - if has_episodes { EPISODES } else { 0.0 };
+        self.lanes(pen, branch, bottom);
+        self.marks(pen, branch, bottom);
+        if branch.parent().is_some() {
+            pen.block(
+                Point::new(self.x(branch.begin().at), 0.0),
+                (1.0, bottom),
+                &pen.theme.accent,
+            );
+        }
+        let (font, mut free) = (Font::Plain(12.0), 0.0);
+        for episode in branch.episodes().iter().filter(|_| has_episodes) {
+            let (x, name) = (self.x(episode.at), episode.topic.get(self.lang));
+            if x < free {
+                continue;
+            }
+            let width = pen.measure(name, font);
+            let left = x.min(self.size.0 - width);
+            if left >= free {
+                pen.block(Point::new(x, bottom), (1.0, 4.0), &pen.theme.muted);
+                pen.write(
+                    name,
+                    Point::new(left + width / 2.0, bottom + 12.0),
+                    font,
+                    &pen.theme.muted,
+                );
+                free = left + width + 8.0;
+            }
+        }
+    }
+
+    /// Returns a whole pixel, so that the cost follows the width and not the length of the run.
+    fn x(&self, at: Time) -> f64 {
+        NAMES + (at.0 as f64 / self.axis.0 as f64 * (self.size.0 - NAMES)).floor()
+    }
+
+    fn lanes(&self, pen: &Pen, branch: &Branch, bottom: f64) {
+        let (theme, count) = (pen.theme, branch.nodes().len().max(1));
+        let pitch = ((bottom - MARKS) / count as f64).min(16.0);
+        let height = if pitch >= 5.0 {
+            pitch.floor() - 1.0
+        } else {
+            pitch
+        };
+        let top = |node: NodeId| bottom - (count - node.index().min(count - 1)) as f64 * pitch;
+        // A name is 9 px high, so low lanes share one.
+        for node in branch
+            .nodes()
+            .iter()
+            .step_by((8.5 / pitch).ceil().max(1.0) as usize)
+        {
+            let at = Point::new(
+                NAMES / 2.0 - 2.0,
+                (top(node) + height / 2.0).min(self.size.1 - 5.0),
+            );
+            pen.write(&node.to_string(), at, Font::Plain(10.0), &theme.muted);
+        }
+        let stretch = |lane: &LaneChange, until: Time| {
+            let (from, to, y) = (self.x(lane.at), self.x(until), top(lane.node));
+            let (colour, part) = match lane.state {
+                _ if from >= to => return,
+                LaneState::Down => return,
+                LaneState::Paused => (&*theme.muted, 0.25),
+                _ if lane.term == Term::ZERO => (&*theme.hairline, 1.0),
+                LaneState::Follows => (theme.tint(lane.term), 1.0),
+                LaneState::Campaigns => (theme.term(lane.term), 0.4),
+                LaneState::Leads => (theme.term(lane.term), 1.0),
+            };
+            let y = if pitch >= 5.0 { y.round() } else { y };
+            pen.block(
+                Point::new(from, y + height * (1.0 - part) / 2.0),
+                (to - from, height * part),
+                colour,
+            );
+        };
+        let mut lanes = [None; NodeId::MAX as usize];
+        for change in branch.lanes() {
+            lanes[change.node.index()]
+                .replace(change)
+                .inspect(|lane| stretch(lane, change.at));
+        }
+        lanes
+            .into_iter()
+            .flatten()
+            .for_each(|lane| stretch(lane, branch.end().at));
+        pen.block(
+            Point::new(NAMES, bottom),
+            (self.size.0 - NAMES, 1.0),
+            &theme.hairline,
+        );
+    }
+
+    /// The lanes show elections by themselves. A wedge marks what happens to the cluster from outside.
+    fn marks(&self, pen: &Pen, branch: &Branch, bottom: f64) {
+        let marks = |kinds: &'static [Kind]| {
+            let (marks, mut free) = (branch.marks().iter(), 0.0);
+            let places = marks
+                .filter(|mark| kinds.contains(&mark.kind))
+                .map(|mark| self.x(mark.at));
+            places.filter(move |&x| x >= free && std::mem::replace(&mut free, x + MARKS) <= x)
+        };
+        let wedge = |x: f64, colour| {
+            let at = Point::new(x.min(self.size.0 - 4.0), 0.0);
+            pen.shape(at, 1.0, [(-3.5, 0.5), (3.5, 0.5), (0.0, 6.5)])
+                .close()
+                .fill(colour);
+        };
+        marks(&[Kind::Node, Kind::Network]).for_each(|x| wedge(x, &pen.theme.muted));
+        marks(&[Kind::Act]).for_each(|x| wedge(x, &pen.theme.accent));
+        for x in marks(&[Kind::Violation]) {
+            wedge(x, &pen.theme.bad);
+            pen.block(Point::new(x - 1.0, 0.0), (2.0, bottom), &pen.theme.bad);
+        }
+    }
+}

@@ -1,0 +1,394 @@
+//! Draws one server: a disc that stands on the tray of its log.
+
+use std::f64::consts::TAU;
+
+use super::layout::FEW_SERVERS;
+use super::marks::{Brush, Token};
+use super::motion::{Motions, Mover, Origin, ease};
+use super::texts::SceneTexts;
+use crate::catalogue::Lang;
+use crate::raft::NodeId;
+use crate::sim::ClockRate;
+use crate::ui::session::view::{Quorums, RoleView, SceneServer};
+use crate::ui::widgets::pen::Font;
+use crate::ui::widgets::point::Point;
+use crate::ui::widgets::text::Decimal;
+use crate::ui::widgets::theme::ON_TERM;
+
+/// The average width of a letter at size 1. Measuring every word would slow the frame.
+const LETTER_WIDTH: f64 = 0.52;
+
+pub(super) struct ServerBrush<'a> {
+    pub brush: Brush<'a>,
+    pub server: &'a SceneServer,
+    pub seat: Point,
+    pub motions: &'a Motions,
+    /// Returns the end of the way from another server, or from the client, to this server.
+    pub arrival: &'a dyn Fn(NodeId, Option<NodeId>) -> Point,
+    pub lang: Lang,
+}
+
+impl ServerBrush<'_> {
+    fn id(&self) -> NodeId {
+        self.server.node.id
+    }
+
+    fn centre(&self) -> Point {
+        self.brush
+            .sizes
+            .disc(self.seat, self.motions.size(self.server))
+    }
+
+    fn arrival(&self, sender: Option<NodeId>) -> Point {
+        match sender == Some(self.id()) {
+            true => self.centre(),
+            false => (self.arrival)(self.id(), sender),
+        }
+    }
+
+    /// Draws an outline around disc and tray; their fills cover its inner part.
+    pub fn outline(&self, colour: &str, width: f64) {
+        let Brush { pen, sizes } = self.brush;
+        let radius = sizes.outer_radius(self.motions.size(self.server));
+        let (tray, middle) = (sizes.tray(), self.seat.moved(0.0, sizes.tray().1 / 2.0));
+        for (colour, width) in [(colour, 2.0 * (width + 2.5)), (&pen.theme.paper, 5.0)] {
+            pen.circle(self.centre(), radius).stroke(colour, width);
+            pen.rounded(middle, tray, 7.0 * sizes.unit)
+                .stroke(colour, width);
+        }
+    }
+
+    /// Draws the tray. All trays end with index `last`, so a missing entry is a gap in the same place.
+    pub fn log(&self, last: f64) {
+        let (Brush { pen, sizes }, server) = (self.brush, self.server);
+        let (theme, id, slots) = (pen.theme, self.id(), sizes.slots as f64);
+        let middle = self.seat.moved(0.0, sizes.tray().1 / 2.0);
+        let tray = pen
+            .rounded(middle, sizes.tray(), 7.0 * sizes.unit)
+            .fill(&theme.panel);
+        match server.node.disk.hangs {
+            true => tray.dashed(&theme.bad, 1.5, [4.0, 4.0]),
+            false => tray.stroke(&theme.hairline, 1.0),
+        };
+        let first = (last - slots).max(0.0) + 1.0;
+        let slot = |index: f64| sizes.slot(self.seat, index - first);
+        // Entries fade as they slide out of the tray.
+        let alpha = |index: f64| (1.0 + 2.0 * (index - first)).min(2.0 * (first + slots - index));
+        let lid = server.lid.as_ref().map(|lid| {
+            (
+                lid,
+                self.motions.towards(Mover::Lid(id), lid.last_index as f64),
+            )
+        });
+        let covered = lid.map_or(0.0, |(_, end)| end);
+        for chip in server
+            .chips
+            .iter()
+            .filter(|chip| chip.index as f64 > covered)
+        {
+            let mut at = slot(chip.index as f64).moved(
+                0.0,
+                if chip.is_pending {
+                    -4.0 * sizes.unit
+                } else {
+                    0.0
+                },
+            );
+            let mut alpha = alpha(chip.index as f64);
+            if let Some((&Origin::Sender(sender), progress)) =
+                self.motions.get(Mover::Landing(id, chip.index))
+            {
+                at = self.arrival(sender).towards(at, ease(progress));
+                alpha = if (chip.index as f64) < first {
+                    alpha
+                } else {
+                    1.0
+                };
+            }
+            let filled =
+                f64::from(chip.is_committed) * self.motions.eased(Mover::Filling(id, chip.index));
+            pen.faint(alpha, &|| self.brush.chip(at, chip, filled));
+        }
+        for (mover, origin, progress) in self.motions.iter() {
+            if let (Mover::Removal(owner, index), Origin::Chip(chip)) = (mover, origin)
+                && owner == id
+            {
+                // The entry is struck out, rests, and drops.
+                let (strike, drop) = ((4.0 * progress).min(1.0), (3.0 * progress - 2.0).max(0.0));
+                let at = slot(index as f64).moved(0.0, 14.0 * drop);
+                pen.faint(alpha(index as f64).min(1.0 - drop), &|| {
+                    self.brush.chip(at, chip, chip.is_committed.into());
+                    self.brush.strike(at, strike);
+                });
+            }
+        }
+        if let Some((lid, end)) = lid.filter(|&(_, end)| end > first - 0.7) {
+            let (left, right) = (
+                slot(first).x - sizes.chip.0 / 2.0,
+                slot(end.min(last)).x + sizes.chip.0 / 2.0,
+            );
+            self.brush.lid(
+                Point::new(left.midpoint(right), middle.y),
+                right - left,
+                lid.term,
+                &lid.pairs,
+            );
+        } else if first > 1.5 && server.last_index > 0 {
+            self.older_entries(middle, first);
+        }
+    }
+
+    /// Draws three dots beside the tray. A log that ends before the tray also gets its last index.
+    fn older_entries(&self, middle: Point, first: f64) {
+        let (Brush { pen, sizes }, last) = (self.brush, self.server.last_index);
+        let dot = (4.0 * sizes.unit).min(4.5);
+        let edge = middle.moved(-sizes.tray().0 / 2.0 - dot, 0.0);
+        for place in [0.0, 1.0, 2.0] {
+            pen.block(
+                edge.moved(-place * dot - 1.0, -1.0),
+                (2.0, 2.0),
+                &pen.theme.muted,
+            );
+        }
+        if let Some(size) = sizes.chip_text.filter(|_| (last as f64) < first - 0.5) {
+            let text = SceneTexts::new(self.lang).ends_at(last);
+            pen.write(&text, middle, Font::Plain(0.9 * size), &pen.theme.muted);
+        }
+    }
+
+    pub fn disc(&self) {
+        let (Brush { pen, sizes }, node) = (self.brush, &self.server.node);
+        let (theme, centre, size) = (pen.theme, self.centre(), self.motions.size(self.server));
+        let radius = sizes.radius(size);
+        let fill = |role, term| match role {
+            RoleView::Leader => theme.term(term),
+            RoleView::Down | RoleView::Outside => &theme.paper,
+            _ => theme.tint(term),
+        };
+        let disc = pen.circle(centre, radius);
+        if let Some((&Origin::Role(role, term), _)) = self.motions.get(Mover::Role(node.id)) {
+            disc.fill(fill(role, term));
+        }
+        pen.faint(self.motions.eased(Mover::Role(node.id)), &|| {
+            _ = disc.fill(fill(node.role, node.term))
+        });
+        match node.role {
+            RoleView::Leader => disc.stroke(&theme.ink, 2.5),
+            RoleView::Down => disc.dashed(
+                &theme.muted,
+                2.0,
+                [0.2 * TAU * radius, 0.133 * TAU * radius],
+            ),
+            RoleView::Outside => disc.dashed(&theme.muted, 1.25, [1.0, 5.0]),
+            RoleView::Learner => disc.stroke(&theme.muted, 1.25),
+            _ => {
+                let (ring, radius) = (sizes.ring(), radius + sizes.ring() / 2.0);
+                pen.circle(centre, radius).stroke(&theme.hairline, ring);
+                let rest = self.server.timer.map_or(0.0, |(rest, _)| {
+                    self.motions.towards(Mover::Timer(node.id), rest)
+                });
+                if rest > 0.004 {
+                    let arc = pen
+                        .arc(centre, radius, 0.0, rest)
+                        .stroke(ON_TERM, ring + 1.0);
+                    arc.stroke(self.brush.colour(node.term), (ring - 1.0).max(1.0));
+                }
+                pen
+            }
+        };
+    }
+
+    /// Returns the lines under the name that have room in the disc.
+    fn lines(&self) -> Vec<String> {
+        let (sizes, node, texts) = (
+            self.brush.sizes,
+            &self.server.node,
+            SceneTexts::new(self.lang),
+        );
+        let radius = sizes.radius(f64::from(node.role == RoleView::Leader));
+        let fits = |text: &String| {
+            text.chars().count() as f64 * LETTER_WIDTH * sizes.small_text() < 1.85 * radius
+        };
+        let role = Some(texts.role(node.role).to_owned()).filter(fits);
+        if radius < 14.0 || matches!(node.role, RoleView::Down | RoleView::Outside) {
+            return Vec::from_iter(role.filter(|_| radius >= 14.0));
+        }
+        let term = [texts.term(node.term), texts.short_term(node.term)]
+            .into_iter()
+            .find(fits);
+        role.filter(|_| radius >= 26.0)
+            .into_iter()
+            .chain(term)
+            .collect()
+    }
+
+    /// Writes either the name or the lines under it. All names come first, to save changes of the font.
+    pub fn words(&self, is_name: bool) {
+        let (Brush { pen, sizes }, server) = (self.brush, self.server);
+        let (size, lines) = (self.motions.size(server), self.lines());
+        let ink = match server.node.role {
+            RoleView::Down | RoleView::Outside => &pen.theme.muted,
+            RoleView::Leader if size > 0.5 => ON_TERM,
+            _ => &pen.theme.ink,
+        };
+        let widest = 1.9 * sizes.radius(size) / (0.62 * server.name.chars().count() as f64);
+        let name_size = ((17.0 + 6.0 * size) * sizes.unit).max(12.0).min(widest);
+        let step = 1.12 * sizes.small_text();
+        let name = self.centre().moved(0.0, -step * lines.len() as f64 / 2.0);
+        if is_name {
+            return pen.write(&server.name, name, Font::Bold(name_size), ink);
+        }
+        for (place, line) in lines.iter().enumerate() {
+            let at = name.moved(0.0, name_size / 2.0 + step * (place as f64 + 0.45));
+            pen.write(line, at, Font::Plain(sizes.small_text()), ink);
+        }
+    }
+
+    /// Draws everything around the disc. `group` is the server's letter while groups are chosen.
+    pub fn insignia(&self, servers: usize, group: Option<char>) {
+        let (Brush { pen, sizes }, server, id) = (self.brush, self.server, self.id());
+        let (size, leads) = (
+            self.motions.size(server),
+            server.node.role == RoleView::Leader,
+        );
+        let star = sizes.radius(1.0) / 32.0;
+        if let Some((_, progress)) = self.motions.get(Mover::Ring(id)) {
+            let ring = pen.circle(
+                self.centre(),
+                sizes.radius(1.0) * (1.0 + 0.34 * ease(progress)),
+            );
+            let width = 7.0 * sizes.unit * (1.0 - progress) + 1.0;
+            pen.faint(1.0 - progress, &|| {
+                _ = ring.stroke(self.brush.colour(server.node.term), width)
+            });
+        }
+        match (self.motions.get(Mover::FullRow(id)), server.count) {
+            (Some((&Origin::Row(count, true), _)), _) => {
+                self.row(count, Token::Vote, servers, Some(size))
+            }
+            (_, Some(count)) => self.row(
+                count,
+                if leads { Token::Copy } else { Token::Vote },
+                servers,
+                None,
+            ),
+            (Some((&Origin::Row(count, false), progress)), None) => {
+                self.row(
+                    count,
+                    Token::Copy,
+                    servers,
+                    Some(ease(4.0 * progress - 3.0)),
+                );
+            }
+            _ => {}
+        }
+        if leads && size > 0.0 {
+            self.brush.star(
+                sizes.crown(self.seat, size).moved(0.0, -1.0),
+                size * star,
+                server.is_stranded,
+            );
+        } else if let Some((_, progress)) = self.motions.get(Mover::Star(id)) {
+            // The star rests, then slides off.
+            let fall = (1.6 * progress - 0.6).max(0.0);
+            let at = self
+                .centre()
+                .polar(1.5 * fall, sizes.radius(size) + 12.0 * sizes.unit * fall);
+            pen.faint(1.0 - fall * fall, &|| self.brush.star(at, star, true));
+        }
+        self.badges(group);
+    }
+
+    /// Draws a place for each vote or copy that is needed. `vanished` goes from 0 to 1 once the row is full.
+    fn row(&self, count: Quorums, token: Token, servers: usize, vanished: Option<f64>) {
+        let (Brush { pen, sizes }, node) = (self.brush, &self.server.node);
+        let radius = (7.5 * sizes.unit).max(4.0);
+        let above = sizes
+            .crown(self.seat, 0.0)
+            .moved(0.0, -sizes.ring() - 1.2 * radius - 4.0);
+        let quorums = count
+            .each()
+            .map(|(counted, needed)| (if vanished.is_some() { needed } else { counted }, needed));
+        if servers > FEW_SERVERS || !count.outgoing.is_empty() {
+            let text =
+                Vec::from_iter(quorums.map(|(counted, needed)| format!("{counted}/{needed}")))
+                    .join(" + ");
+            let at = match token {
+                Token::Vote => above,
+                Token::Copy => self.seat.moved(0.0, sizes.tray().1 + sizes.small_text()),
+            };
+            return pen.faint(1.0 - vanished.unwrap_or(0.0), &|| {
+                self.brush.badge(at, &text, &pen.theme.ink)
+            });
+        }
+        let ((counted, needed), vanished) =
+            (quorums.last().unwrap_or_default(), vanished.unwrap_or(0.0));
+        for place in 0..needed {
+            let at = match token {
+                Token::Vote => {
+                    let at = above.moved(
+                        (place as f64 - (needed - 1) as f64 / 2.0) * (2.4 * radius + 3.0),
+                        0.0,
+                    );
+                    at.towards(sizes.crown(self.seat, 1.0), vanished)
+                }
+                // Copies climb the leader's right side, from its log on.
+                Token::Copy => {
+                    let far = sizes.radius(1.0) + 1.5 * radius;
+                    sizes
+                        .disc(self.seat, 1.0)
+                        .polar(2.2 - place as f64 * 2.27 * radius / far, far)
+                }
+            };
+            let (from, landed) = match self.motions.get(Mover::Mark(node.id, place)) {
+                Some((&Origin::Sender(sender), progress)) => (self.arrival(sender), ease(progress)),
+                _ => (at, 1.0),
+            };
+            if place >= counted || landed < 1.0 {
+                self.brush.empty_token(token, at, radius);
+            }
+            let (at, radius) = (from.towards(at, landed), radius * (1.0 - vanished));
+            if place < counted && matches!(node.role, RoleView::PreCandidate { .. }) {
+                self.brush.hollow_token(token, at, radius, node.term);
+                self.brush.tick(at, radius, &pen.theme.ink);
+            } else if place < counted {
+                self.brush.full_token(token, at, radius, node.term);
+            }
+        }
+    }
+
+    /// Badges stand on the left, because a leader counts its copies on the right.
+    fn badges(&self, group: Option<char>) {
+        let (Brush { pen, sizes }, node) = (self.brush, &self.server.node);
+        let (theme, texts) = (pen.theme, SceneTexts::new(self.lang));
+        let badges = [
+            group.map(|letter| (letter.to_string(), &theme.accent)),
+            node.disk
+                .hangs
+                .then(|| (texts.disk().to_owned(), &theme.bad)),
+            (node.clock != ClockRate::TRUE)
+                .then(|| (texts.clock(Decimal(node.clock.as_f64())), &theme.ink)),
+        ];
+        let size = sizes.small_text();
+        let radius = sizes.radius(self.motions.size(self.server));
+        for (place, (text, colour)) in badges.into_iter().flatten().enumerate() {
+            let half = text.chars().count() as f64 * LETTER_WIDTH * size / 2.0;
+            let at = self.centre().moved(
+                -0.95 * radius - half - 2.0,
+                1.8 * size * place as f64 - 0.7 * radius,
+            );
+            self.brush
+                .badge(Point::new(at.x.max(half + size), at.y), &text, colour);
+        }
+        if node.role == RoleView::Paused {
+            let at = sizes.crown(self.seat, 0.0).moved(0.0, -sizes.ring() / 2.0);
+            pen.circle(at, 0.85 * size)
+                .fill(&theme.panel)
+                .stroke(&theme.ink, 1.25);
+            for x in [-0.25, 0.25] {
+                pen.shape(at, size, [(x, -0.35), (x, 0.35)])
+                    .stroke(&theme.ink, 0.22 * size);
+            }
+        }
+    }
+}

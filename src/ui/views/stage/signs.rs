@@ -1,0 +1,395 @@
+//! The meaning of each mark on the stage: for the legend, the key beside the stage, and the sentence at
+//! the pointer. The samples are drawn by the stage's own brushes.
+
+use web_sys::HtmlCanvasElement;
+use yew::prelude::*;
+
+use super::marks::{Brush, Token};
+use super::motion::Motions;
+use super::server::ServerBrush;
+use super::sizes::Sizes;
+use crate::catalogue::{Lang, catalogue};
+use crate::raft::{AppendResult, LogIndex, NodeId, Term};
+use crate::sim::ClockRate;
+use crate::ui::session::Session;
+use crate::ui::session::view::{
+    Chip, DiskView, Freight, Label, NodeView, RoleView, Scene, SceneServer,
+};
+use crate::ui::widgets::hooks::{After, use_frames};
+use crate::ui::widgets::pen::{Pen, canvas_context};
+use crate::ui::widgets::point::Point;
+use crate::ui::widgets::text::use_lang;
+use crate::ui::widgets::theme::use_theme;
+
+/// The size of a sample in pixels.
+const SAMPLE: (f64, f64) = (52.0, 28.0);
+const KEY_SIGNS_MAX: usize = 4;
+/// The key changes at most once in so many seconds, so that there is time to read it.
+const KEY_SECONDS: f64 = 2.0;
+
+catalogue! {
+    pub(super) enum Sign {
+        Leader: "leads", "lidera", "lidera";
+        Stranded: "believes that it leads, but reaches no majority",
+            "cree que lidera, pero no alcanza a una mayoría", "acredita que lidera, mas não alcança uma maioria";
+        Timer: "timer: at 0 it asks for votes", "temporizador: en 0 pide votos", "temporizador: em 0 pede votos";
+        Down: "down: its log is kept", "caído: conserva su registro", "caído: conserva o seu registro";
+        Votes: "votes: given, and still needed", "votos: dados, y los que faltan", "votos: dados, e os que faltam";
+        Copies: "copies of the newest entry: stored, and still needed",
+            "copias de la última entrada: guardadas, y las que faltan",
+            "cópias da última entrada: guardadas, e as que faltam";
+        Open: "stored, not yet known to be committed",
+            "guardada, aún no se sabe confirmada", "guardada, ainda não se sabe confirmada";
+        Committed: "committed: it stays", "confirmada: se queda", "confirmada: fica";
+        OpensTerm: "a term begins (its leader's empty entry)",
+            "empieza un mandato (entrada vacía de su líder)", "começa um mandato (entrada vazia do seu líder)";
+        Differs: "differs from the leader's entry", "difiere de la entrada del líder", "difere da entrada do líder";
+        Lid: "a snapshot replaces old entries",
+            "una instantánea sustituye entradas antiguas", "um instantâneo substitui entradas antigas";
+        River: "no message crosses the river", "ningún mensaje cruza el río", "nenhuma mensagem atravessa o rio";
+        Cut: "a cut link, at the end that cannot send",
+            "un enlace cortado, en el extremo que no puede enviar", "um enlace cortado, na ponta que não pode enviar";
+        Lost: "a lost message", "un mensaje perdido", "uma mensagem perdida";
+        PreVote: "would you vote for me? (PreVote)", "¿me votarías? (PreVote)", "você votaria em mim? (PreVote)";
+        Promise: "I would vote for you", "te votaría", "eu votaria em você";
+        RequestVote: "vote for me (RequestVote)", "vótame (RequestVote)", "vote em mim (RequestVote)";
+        Granted: "vote granted", "voto concedido", "voto concedido";
+        Refused: "vote refused", "voto denegado", "voto recusado";
+        Heartbeat: "I still lead (heartbeat)", "sigo liderando (latido)", "continuo liderando (batimento)";
+        Echo: "I heard you", "te he oído", "eu ouvi você";
+        Entries: "store these entries (AppendEntries)",
+            "guarda estas entradas (AppendEntries)", "guarde estas entradas (AppendEntries)";
+        Stored: "I have stored it", "lo he guardado", "eu guardei";
+        Mismatch: "refused: the log does not match, or the term is over",
+            "rechazado: el registro no coincide, o el mandato ha terminado",
+            "recusado: o registro não coincide, ou o mandato terminou";
+        ReadIndex: "from which index may I answer a read? (ReadIndex)",
+            "¿desde qué índice puedo responder una lectura? (ReadIndex)",
+            "a partir de que índice posso responder uma leitura? (ReadIndex)";
+        ReadAt: "answer it from this index on", "respóndela desde este índice", "responda a partir deste índice";
+        TimeoutNow: "lead in my place (TimeoutNow)", "lidera en mi lugar (TimeoutNow)", "lidere no meu lugar (TimeoutNow)";
+        SnapshotPart: "a part of a snapshot (InstallSnapshot)",
+            "una parte de una instantánea (InstallSnapshot)", "uma parte de um instantâneo (InstallSnapshot)";
+        Request: "a client's request", "una petición de un cliente", "um pedido de um cliente";
+        Done: "done, says the answer to the client", "hecho, dice la respuesta al cliente", "feito, diz a resposta ao cliente";
+        Declined: "not done here; the proxy may ask another server",
+            "no se hizo aquí; el proxy puede preguntar a otro servidor",
+            "não foi feito aqui; o proxy pode perguntar a outro servidor";
+    }
+}
+
+impl Sign {
+    const SERVERS: [Self; 6] = [
+        Self::Leader,
+        Self::Stranded,
+        Self::Timer,
+        Self::Down,
+        Self::Votes,
+        Self::Copies,
+    ];
+    const LOGS: [Self; 5] = [
+        Self::Open,
+        Self::Committed,
+        Self::OpensTerm,
+        Self::Differs,
+        Self::Lid,
+    ];
+    const NETWORK: [Self; 3] = [Self::Lost, Self::Cut, Self::River];
+
+    pub(super) const fn of_chip(chip: &Chip) -> Self {
+        match chip {
+            Chip { differs: true, .. } => Self::Differs,
+            Chip {
+                opens_term: true, ..
+            } => Self::OpensTerm,
+            Chip {
+                is_committed: true, ..
+            } => Self::Committed,
+            Chip { .. } => Self::Open,
+        }
+    }
+
+    pub(super) const fn of_freight(freight: &Freight) -> Self {
+        use crate::raft::InstallResult;
+        match freight {
+            Freight::RequestVote { pre: true } => Self::PreVote,
+            Freight::RequestVote { pre: false } => Self::RequestVote,
+            Freight::Vote { granted: false, .. } => Self::Refused,
+            Freight::Vote { pre: true, .. } => Self::Promise,
+            Freight::Vote { pre: false, .. } => Self::Granted,
+            Freight::Heartbeat => Self::Heartbeat,
+            Freight::Entries { .. } => Self::Entries,
+            Freight::Appended { is_news: false, .. } => Self::Echo,
+            Freight::Appended {
+                result: AppendResult::Conflict { .. },
+                ..
+            }
+            | Freight::SnapshotReply(InstallResult::Refused) => Self::Mismatch,
+            Freight::Appended { .. } | Freight::SnapshotReply(_) => Self::Stored,
+            Freight::ReadIndex { reply: false } => Self::ReadIndex,
+            Freight::ReadIndex { reply: true } => Self::ReadAt,
+            Freight::TimeoutNow => Self::TimeoutNow,
+            Freight::Snapshot { .. } => Self::SnapshotPart,
+            Freight::Operation { answer: None, .. } => Self::Request,
+            Freight::Operation {
+                answer: Some(true), ..
+            } => Self::Done,
+            Freight::Operation {
+                answer: Some(false),
+                ..
+            } => Self::Declined,
+        }
+    }
+
+    /// Returns the signs in a scene, the rare and surprising ones first.
+    fn in_scene(scene: &Scene) -> impl Iterator<Item = Self> {
+        let any = |has: fn(&SceneServer) -> bool| scene.servers.iter().any(has);
+        let has_chip = |sign| {
+            { scene.servers.iter().flat_map(|it| &it.chips) }.any(|it| Self::of_chip(it) == sign)
+        };
+        let states = [
+            (Self::River, scene.groups.len() > 1),
+            (Self::Stranded, any(|it| it.is_stranded)),
+            (Self::Differs, has_chip(Self::Differs)),
+            (Self::Cut, !scene.cuts.is_empty()),
+            (
+                Self::Votes,
+                any(|it| it.count.is_some() && it.node.role != RoleView::Leader),
+            ),
+            (
+                Self::Copies,
+                any(|it| it.count.is_some() && it.node.role == RoleView::Leader),
+            ),
+            (Self::Open, has_chip(Self::Open)),
+            (Self::Committed, has_chip(Self::Committed)),
+            (Self::Lid, any(|it| it.lid.is_some())),
+            (Self::Leader, any(|it| it.node.role == RoleView::Leader)),
+            (Self::Timer, any(|it| it.timer.is_some())),
+            (Self::OpensTerm, has_chip(Self::OpensTerm)),
+        ];
+        let states = states
+            .into_iter()
+            .filter(|state| state.1)
+            .map(|state| state.0);
+        states.chain(
+            scene
+                .flights
+                .first()
+                .map(|it| Self::of_freight(&it.freight)),
+        )
+    }
+
+    fn draw(self, pen: &Pen, term: Term) {
+        let (at, theme) = (Point::new(SAMPLE.0 / 2.0, SAMPLE.1 / 2.0), pen.theme);
+        let brush = Brush {
+            pen,
+            sizes: Sizes::with_text(0.9, 1),
+        };
+        let chip = sample_chip(term);
+        let row = |token| {
+            brush.full_token(token, at.moved(-9.0, 0.0), 6.5, term);
+            brush.empty_token(token, at.moved(9.0, 0.0), 6.5);
+        };
+        let disc = |role| {
+            let node = NodeView {
+                id: NodeId::from_index(0),
+                role,
+                term,
+                clock: ClockRate::TRUE,
+                disk: DiskView::FAST,
+            };
+            let server = &SceneServer {
+                timer: Some((0.7, 0)),
+                ..SceneServer::bare(node)
+            };
+            let brush = Brush {
+                pen,
+                sizes: Sizes::without_text(0.33, 1),
+            };
+            let (motions, arrival) = (&Motions::default(), &|_, _| at);
+            ServerBrush {
+                brush,
+                server,
+                seat: at.moved(0.0, 14.0),
+                motions,
+                arrival,
+                lang: Lang::English,
+            }
+            .disc();
+        };
+        match self {
+            Self::Leader | Self::Stranded => brush.star(at, 1.0, self == Self::Stranded),
+            Self::Timer => disc(RoleView::Follower),
+            Self::Down => disc(RoleView::Down),
+            Self::Votes => row(Token::Vote),
+            Self::Copies => row(Token::Copy),
+            Self::Open | Self::Committed => brush.chip(at, &chip, (self == Self::Committed).into()),
+            Self::Differs => brush.chip(
+                at,
+                &Chip {
+                    differs: true,
+                    ..chip
+                },
+                0.0,
+            ),
+            Self::OpensTerm => {
+                let label = Label::new(&[&term.to_string()]);
+                brush.chip(
+                    at.moved(-5.0, 0.0),
+                    &Chip {
+                        label,
+                        opens_term: true,
+                        ..chip
+                    },
+                    1.0,
+                );
+            }
+            Self::Lid => brush.lid(at, SAMPLE.0 - 4.0, term, &["x=3".into(), "y=7".into()]),
+            Self::River => {
+                let river = pen.curve([
+                    at.moved(-17.0, 4.0),
+                    at.moved(0.0, -10.0),
+                    at.moved(17.0, 4.0),
+                ]);
+                river.stroke(&theme.bank, 14.0).stroke(&theme.water, 11.0);
+            }
+            Self::Cut => {
+                pen.shape(at, 1.0, [(-22.0, 0.0), (22.0, 0.0)])
+                    .stroke(&theme.muted, 1.25);
+                pen.shape(at, 1.0, [(-10.0, -8.0), (-10.0, 8.0)])
+                    .stroke(&theme.bad, 3.0);
+            }
+            Self::Lost => brush.broken(
+                at,
+                &Freight::Entries {
+                    chips: [Some(chip), None, None],
+                    count: 1,
+                },
+                term,
+                0.3,
+            ),
+            _ => {
+                if let Some(freight) = sample_freights(term).find(|it| Self::of_freight(it) == self)
+                {
+                    let is_operation = matches!(freight, Freight::Operation { .. });
+                    brush.freight(at, &freight, if is_operation { Term::ZERO } else { term });
+                }
+            }
+        }
+    }
+}
+
+fn sample_chip(term: Term) -> Chip {
+    Chip {
+        term,
+        label: Label::new(&["x=3"]),
+        ..Chip::default()
+    }
+}
+
+fn sample_freights(term: Term) -> impl Iterator<Item = Freight> {
+    let (chip, index) = (sample_chip(term), LogIndex(7));
+    let vote = |pre, granted| Freight::Vote { pre, granted };
+    let stored = |is_news| Freight::Appended {
+        result: AppendResult::Matched { match_index: index },
+        is_news,
+    };
+    let operation = |answer| Freight::Operation {
+        number: 1,
+        what: "".into(),
+        label: chip.label,
+        answer,
+    };
+    [
+        Freight::RequestVote { pre: false },
+        vote(false, true),
+        vote(false, false),
+        Freight::RequestVote { pre: true },
+        vote(true, true),
+        Freight::Heartbeat,
+        stored(false),
+        Freight::Entries {
+            chips: [Some(chip), Some(chip), None],
+            count: 2,
+        },
+        stored(true),
+        Freight::SnapshotReply(crate::raft::InstallResult::Refused),
+        Freight::ReadIndex { reply: false },
+        Freight::ReadIndex { reply: true },
+        Freight::TimeoutNow,
+        Freight::Snapshot {
+            last_index: index,
+            bytes: (0, 1),
+            done: true,
+        },
+        operation(None),
+        operation(Some(true)),
+        operation(Some(false)),
+    ]
+    .into_iter()
+}
+
+/// Returns three lists for the legend: the signs of servers, of logs, and of messages.
+pub(crate) fn legend(lang: Lang) -> [Html; 3] {
+    let messages = sample_freights(Term(2)).map(|freight| Sign::of_freight(&freight));
+    let messages = Vec::from_iter(messages.chain(Sign::NETWORK));
+    [&Sign::SERVERS[..], &Sign::LOGS, &messages].map(|signs| list(signs, Term(2), lang))
+}
+
+fn list(signs: &[Sign], term: Term, lang: Lang) -> Html {
+    let row =
+        |&sign: &Sign| html! { <><dt><Sample {sign} {term} /></dt><dd>{ sign.get(lang) }</dd></> };
+    html! { <dl class="signs">{ for signs.iter().map(row) }</dl> }
+}
+
+#[derive(Properties, PartialEq)]
+struct SampleProps {
+    sign: Sign,
+    term: Term,
+}
+
+#[component]
+fn Sample(&SampleProps { sign, term }: &SampleProps) -> Html {
+    let (canvas, theme) = (use_node_ref(), use_theme());
+    use_effect_with(
+        (canvas.clone(), theme, sign, term),
+        move |(canvas, theme, ..)| {
+            let canvas = canvas.cast::<HtmlCanvasElement>();
+            if let Some(ctx) = canvas.and_then(|canvas| canvas_context(&canvas, SAMPLE.0, SAMPLE.1))
+            {
+                ctx.clear_rect(0.0, 0.0, SAMPLE.0, SAMPLE.1);
+                sign.draw(&Pen::new(&ctx, theme), term);
+            }
+        },
+    );
+    html! { <canvas ref={canvas} aria-hidden="true" /> }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct KeyProps {
+    pub session: Session,
+}
+
+/// Explains up to four marks that are in the picture now, in the colour of the newest term.
+#[component]
+pub(crate) fn Key(props: &KeyProps) -> Html {
+    let shown = use_state_eq(|| (Vec::new(), Term(1)));
+    let age = use_mut_ref(|| KEY_SECONDS);
+    let frame = use_callback(
+        (props.session.clone(), shown.setter()),
+        move |seconds: f64, (session, shown)| {
+            let mut age = age.borrow_mut();
+            *age += seconds;
+            if *age >= KEY_SECONDS || !session.is_playing() {
+                *age = 0.0;
+                let scene = session.scene(None);
+                let terms = scene.servers.iter().map(|server| server.node.term);
+                let signs = Sign::in_scene(&scene).take(KEY_SIGNS_MAX).collect();
+                shown.set((signs, terms.fold(Term(1), Term::max)));
+            }
+            After::Rest
+        },
+    );
+    use_frames(frame);
+    list(&shown.0, shown.1, use_lang())
+}

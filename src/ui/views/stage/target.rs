@@ -1,0 +1,152 @@
+//! Finds the thing under the pointer, and the sentence that explains it.
+
+use super::frame::Frame;
+use super::signs::Sign;
+use super::texts::SceneTexts;
+use crate::raft::NodeId;
+use crate::ui::session::view::{Chip, Flight, Freight, Place, RoleView};
+use crate::ui::widgets::point::Point;
+
+#[derive(Clone, PartialEq, Debug)]
+pub(super) enum Target {
+    Server(NodeId),
+    Entry(NodeId, Chip),
+    /// A tray beside its entries.
+    Log(NodeId),
+    /// A flight and its place.
+    Flight(Flight, Point),
+    /// The server with the lower number comes first.
+    Link(NodeId, NodeId),
+    /// A mark that only explains itself.
+    Sign(Sign),
+}
+
+impl Frame<'_> {
+    /// `reach` is the greatest distance at which a pointer still hits a message or a link.
+    pub fn target(&self, point: Point, reach: f64) -> Option<Target> {
+        let distance = |flight: &Flight| {
+            self.spot(flight, flight.progress(self.scene.now))
+                .distance(point)
+        };
+        let flights = self
+            .scene
+            .flights
+            .iter()
+            .map(|flight| (distance(flight), flight));
+        let flight = nearest(flights, reach.max(self.layout.sizes.chip.0 / 2.0));
+        let flight =
+            flight.map(|it| Target::Flight(it.clone(), self.spot(it, it.progress(self.scene.now))));
+        let mut water = self.layout.rivers.courses.iter().flatten();
+        let is_river = water.any(|it| it.distance(point) < self.layout.rivers.width / 2.0 + 4.0);
+        let on_client = self.layout.distance(self.layout.seats.len(), point, 0.0) == 0.0;
+        (self.on_server(point).or(flight))
+            .or_else(|| {
+                self.on_link(point, 0.6 * reach)
+                    .filter(|_| !on_client && !is_river)
+            })
+            .or((is_river && !on_client).then_some(Target::Sign(Sign::River)))
+    }
+
+    fn on_server(&self, point: Point) -> Option<Target> {
+        let sizes = self.layout.sizes;
+        let mut servers = self
+            .scene
+            .servers
+            .iter()
+            .zip(&self.layout.seats)
+            .enumerate();
+        servers.find_map(|(position, (server, &seat))| {
+            let (id, size) = (server.node.id, self.motions.size(server));
+            let from_disc = point.distance(sizes.disc(seat, size)) - sizes.outer_radius(size);
+            let leads = server.node.role == RoleView::Leader;
+            if from_disc <= 0.0 {
+                Some(Target::Server(id))
+            } else if point.y < seat.y && server.count.is_some() && from_disc < 22.0 * sizes.unit {
+                Some(Target::Sign(if leads { Sign::Copies } else { Sign::Votes }))
+            } else if self.layout.distance(position, point, size) > 0.0 {
+                None
+            } else if point.y < seat.y {
+                Some(Target::Sign(if server.is_stranded {
+                    Sign::Stranded
+                } else {
+                    Sign::Leader
+                }))
+            } else {
+                let slot = ((point.x - sizes.slot(seat, 0.0).x) / sizes.pitch()).round() as u64;
+                let index = self.scene.last_index.saturating_sub(sizes.slots) + 1 + slot;
+                if server
+                    .lid
+                    .as_ref()
+                    .is_some_and(|lid| index <= lid.last_index)
+                {
+                    return Some(Target::Sign(Sign::Lid));
+                }
+                let chip = server.chips.iter().find(|chip| chip.index == index);
+                Some(chip.map_or(Target::Log(id), |&chip| Target::Entry(id, chip)))
+            }
+        })
+    }
+
+    fn on_link(&self, point: Point, reach: f64) -> Option<Target> {
+        let ids = self.scene.servers.iter().map(|server| server.node.id);
+        let pairs = ids
+            .clone()
+            .flat_map(|one| ids.clone().map(move |other| (one, other)));
+        let links = pairs
+            .filter(|(one, other)| one < other)
+            .map(|(one, other)| {
+                let link = self.link(Place::Node(one), Place::Node(other));
+                // A link bends little, so a few steps along its tangent find its nearest point.
+                let length = link.at(0.0).distance(link.at(1.0)).max(1.0);
+                let t = (0..5).fold(0.5, |t: f64, _| {
+                    let (at, direction) = (link.at(t), link.direction(t));
+                    let ahead = (point.x - at.x) * direction.x + (point.y - at.y) * direction.y;
+                    (t + ahead / length).clamp(0.0, 1.0)
+                });
+                (link.at(t).distance(point), Target::Link(one, other))
+            });
+        nearest(links, reach)
+    }
+
+    pub fn explain(&self, target: &Target) -> Option<String> {
+        let (lang, texts) = (self.lang, SceneTexts::new(self.lang));
+        let server = |id: NodeId| self.scene.servers.get(id.index());
+        let name = |place| match place {
+            Place::Node(id) => server(id).map(|server| &*server.name),
+            Place::Client | Place::Proxy => Some(texts.client()),
+        };
+        Some(match target {
+            &Target::Server(id) => match (server(id)?.node.role, &*server(id)?.name) {
+                (_, name) if self.attention.draft.is_some() => texts.regroup(name),
+                _ if !self.scene.is_lab => return None,
+                (RoleView::Down, name) => texts.restart(name),
+                (RoleView::Paused, name) => texts.resume(name),
+                (_, name) => texts.crash(name),
+            },
+            Target::Entry(_, chip) => format!(
+                "{}: {}",
+                texts.entry(chip.index, chip.term),
+                Sign::of_chip(chip).get(lang)
+            ),
+            &Target::Log(id) => texts.log_of(&server(id)?.name),
+            Target::Flight(flight, _) => match flight.freight {
+                Freight::Entries {
+                    chips: [Some(chip), None, _],
+                    ..
+                } if !chip.opens_term => texts.copy(&chip.label.text(), name(flight.to)?),
+                _ => {
+                    let meaning = Sign::of_freight(&flight.freight).get(lang);
+                    format!("{} → {}: {meaning}", name(flight.from)?, name(flight.to)?)
+                }
+            },
+            &Target::Link(one, other) => texts.link(one, other),
+            Target::Sign(sign) => crate::ui::widgets::text::sentence(sign.get(lang).to_owned()),
+        })
+    }
+}
+
+fn nearest<T>(distances: impl Iterator<Item = (f64, T)>, reach: f64) -> Option<T> {
+    let near = distances.filter(|(distance, _)| *distance <= reach);
+    near.min_by(|one, other| one.0.total_cmp(&other.0))
+        .map(|(_, thing)| thing)
+}
