@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import {
-  allAgree, becomes, button, choose, everywhere, goes, hasFocus, hurry, isSafe, newLeader, newRun, node, reads,
+  allAgree, becomes, button, choose, drawn, everywhere, goes, hasFocus, hurry, isSafe, newLeader, newRun, node, reads,
   region, stand, state, stateOf, words, write,
 } from "./user.mjs";
 
@@ -54,8 +54,29 @@ walk("who waits reads why and whom the proxy asks next, and the next event that 
     assert.match(await waits(), new RegExp(`${leader} is down\\s*the proxy asks S\\d next`));
   });
   // The node that crashed is selected, and what comes of it is a new leader.
-  await button(page, `${words.next} for ${leader}`).click();
+  await button(page, words.next).click();
   await reads(line, /^S\d has 3 of 5 votes: it leads term 2\.$/);
+});
+
+walk("after a click on a server, the next event that matters is still the next one of the run", async (page) => {
+  await stand(page, 400_000);
+  const follower = (await state(page)).nodes.find(({ role }) => role === "follower").id;
+  await node(page, follower).click();
+  await button(page, words.write).click();
+  const stops = async (forward) => {
+    const events = [];
+    for (let count = 0; count < 2; count += 1) {
+      await forward();
+      await drawn(page);
+      events.push((await state(page)).events);
+    }
+    return events;
+  };
+  const selected = await stops(() => button(page, words.next).click());
+  assert.equal((await state(page)).ops.ok, 1, "the commit comes first, and then the client's answer");
+  await page.keyboard.press("Escape");
+  for (let count = 0; count < 2; count += 1) await page.keyboard.press("p");
+  assert.deepEqual(await stops(() => page.keyboard.press("n")), selected);
 });
 
 walk("one writes, crashes the leader and restarts it, and nothing is lost", async (page) => {

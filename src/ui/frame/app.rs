@@ -84,7 +84,6 @@ pub fn App(props: &AppProps) -> Html {
     let draft = use_draft(Shared::new(&run.config), run.seed);
     let keys = Keys {
         playing: run.playing,
-        selected: node,
         on_select: selecting.on_select.clone(),
         is_selected: selected.is_some(),
         under_way: time.under_way.is_some(),
@@ -232,7 +231,6 @@ pub fn App(props: &AppProps) -> Html {
                     moving={moving.clone()}
                     {above}
                     events={view.events}
-                    selected={node}
                     on_act={on_act.clone()}
                     {on_until}
                 >

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::keys::Shortcut;
 use super::on_stage::Shown;
 use super::transport::{jump, run_until};
-use crate::raft::{NodeId, Time};
+use crate::raft::Time;
 use crate::timeline::Kinds;
 use crate::timeline::share::Presentation;
 use crate::ui::session::act::Act;
@@ -18,7 +18,6 @@ use crate::ui::widgets::hooks::{CLUSTER, focus_from};
 #[derive(PartialEq)]
 pub(crate) struct Keys {
     pub(crate) playing: bool,
-    pub(crate) selected: Option<NodeId>,
     pub(crate) on_select: Callback<Option<Selection>>,
     pub(crate) is_selected: bool,
     pub(crate) under_way: bool,
@@ -49,7 +48,7 @@ impl Keys {
                 Shortcut::Diagram => return,
                 Shortcut::Turn { back, .. } => {
                     return self.on_act.emit(match of.stops.is_empty() {
-                        true => jump(None, back),
+                        true => jump(back),
                         false => Act::Turn { back },
                     });
                 }
@@ -74,7 +73,7 @@ impl Keys {
             Shortcut::Toggle => Act::Play,
             Shortcut::Step { back: false } | Shortcut::Turn { back: false, .. } => Act::Step,
             Shortcut::Step { back: true } | Shortcut::Turn { back: true, .. } => Act::StepBack,
-            Shortcut::Jump { back } => jump(self.selected, back),
+            Shortcut::Jump { back } => jump(back),
             Shortcut::Start => Act::Seek(Time::ZERO),
             Shortcut::End => Act::SeekEnd,
             Shortcut::Until => run_until(self.until),

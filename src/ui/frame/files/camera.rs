@@ -158,7 +158,7 @@ impl Camera {
             let interval = (wish.interval * 1e3) as u64;
             let next = match wish.moments {
                 Moments::Every => Act::Seek(Time(began.0 + interval * shots.len() as u64)),
-                Moments::One | Moments::Events => jump(None, false),
+                Moments::One | Moments::Events => jump(false),
             };
             self.go(on_act, next).await;
             let now = (self.session.view().events, self.session.time().now);

@@ -16,10 +16,8 @@ catalogue! {
         space: "Play or pause", "Reproducir o pausar", "Reproduzir ou pausar";
         step: "One event back, one event on", "Un evento atrás, un evento adelante",
             "Um evento atrás, um evento adiante";
-        jump:
-            "To the previous or next event that matters; with a node selected, also to what only that node does",
-            "Al evento importante anterior o siguiente; con un nodo seleccionado, también a lo que solo hace ese nodo",
-            "Ao evento importante anterior ou seguinte; com um nó selecionado, também ao que só esse nó faz";
+        jump: "To the previous or next event that matters", "Al evento importante anterior o siguiente",
+            "Ao evento importante anterior ou seguinte";
         ends: "To the start, to the end of what has been run",
             "Al principio, al final de lo ejecutado", "Ao início, ao fim do que foi executado";
         until: "Run until it comes again: what was last chosen, at first a leader",

@@ -11,7 +11,7 @@ use super::speed::Speed;
 use super::strip::Strip;
 use super::texts::TransportTexts;
 use super::until::{Until, jump};
-use crate::raft::{NodeId, Time};
+use crate::raft::Time;
 use crate::timeline::Kinds;
 use crate::ui::session::act::Act;
 use crate::ui::session::view::{Change, MovingRef, StripRef, TimeView};
@@ -44,8 +44,6 @@ pub(crate) struct TransportBarProps {
     pub above: Html,
     /// How many events there have been.
     pub(crate) events: u64,
-    /// Whose events are jumped to; none: those of all.
-    pub(crate) selected: Option<NodeId>,
     /// What the user does.
     pub(crate) on_act: Callback<Act>,
     /// The next event of some kinds is to be run to.
@@ -75,7 +73,7 @@ pub(crate) fn TransportBar(props: &TransportBarProps) -> Html {
                 branches={Rc::clone(&props.time.branches)} on_act={props.on_act.clone()} />
             <div class="transport-line">
                 <Strip time={props.time.clone()} moving={props.moving.clone()} strip={props.strip.clone()}
-                    playing={props.playing} selected={props.selected} on_act={props.on_act.clone()} />
+                    playing={props.playing} on_act={props.on_act.clone()} />
                 <div class="transport-time">
                     <Clock moving={props.moving.clone()} />
                     <span class="hurries" title={texts.hurries()}>
@@ -86,7 +84,7 @@ pub(crate) fn TransportBar(props: &TransportBarProps) -> Html {
             </div>
             <div class={classes!("transport-row", more.then_some("more"))}>
                 <div class="transport-buttons">
-                    <Moves playing={props.playing} under_way={under_way.is_some()} selected={props.selected}
+                    <Moves playing={props.playing} under_way={under_way.is_some()}
                         on_act={props.on_act.clone()} />
                     <button type="button" class="more" aria-expanded={more.to_string()}
                         aria-label={texts.more()} title={texts.more()} onclick={on_more}>{ "⋯" }</button>
@@ -147,7 +145,6 @@ struct MovesProps {
     playing: bool,
     /// Whether a long journey is under way.
     under_way: bool,
-    selected: Option<NodeId>,
     on_act: Callback<Act>,
 }
 
@@ -165,15 +162,14 @@ fn Moves(props: &MovesProps) -> Html {
         true => primary(texts.stop(), "M4 4h8v8H4z", act(Act::Stop)),
         false => play_button(props.playing, &props.on_act, texts.lang()),
     };
-    let of = |back| texts.jump(back, props.selected);
     html! {
         <>
             { button(true, texts.start(), "Home", ENDS, "ends", Act::Seek(Time::ZERO)) }
-            { button(true, &of(true), "p", JUMP, "", jump(props.selected, true)) }
+            { button(true, texts.previous_event(), "p", JUMP, "", jump(true)) }
             { button(true, texts.step_back(), ",", STEP, "", Act::StepBack) }
             { toggle }
             { button(false, texts.step(), ".", STEP, "", Act::Step) }
-            { button(false, &of(false), "n", JUMP, "", jump(props.selected, false)) }
+            { button(false, texts.next_event(), "n", JUMP, "", jump(false)) }
             { button(false, texts.end(), "End", ENDS, "ends", Act::SeekEnd) }
         </>
     }

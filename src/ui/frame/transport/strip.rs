@@ -7,7 +7,7 @@ use web_sys::{Element, HtmlCanvasElement, HtmlElement};
 use yew::prelude::*;
 
 use super::until::jump;
-use crate::raft::{NodeId, Time};
+use crate::raft::Time;
 use crate::ui::frame::transport::texts::TransportTexts;
 use crate::ui::session::act::Act;
 use crate::ui::session::view::{MovingRef, StripRef, TimeView};
@@ -29,8 +29,6 @@ pub(crate) struct StripProps {
     pub(crate) strip: StripRef,
     /// Whether time runs.
     pub(crate) playing: bool,
-    /// Whose events are jumped to; none: those of all.
-    pub(crate) selected: Option<NodeId>,
     /// What the user does.
     pub(crate) on_act: Callback<Act>,
 }
@@ -104,8 +102,8 @@ fn key(event: &KeyboardEvent, props: &StripProps) -> Option<Act> {
     let ran = until.unwrap_or(end).max(end).0;
     let tenth = ran / 10;
     Some(match (event.key().as_str(), event.shift_key()) {
-        ("ArrowLeft" | "ArrowDown", true) => jump(props.selected, true),
-        ("ArrowRight" | "ArrowUp", true) => jump(props.selected, false),
+        ("ArrowLeft" | "ArrowDown", true) => jump(true),
+        ("ArrowRight" | "ArrowUp", true) => jump(false),
         ("ArrowLeft" | "ArrowDown", false) => Act::StepBack,
         ("ArrowRight" | "ArrowUp", false) => Act::Step,
         ("PageDown", _) => Act::Seek(Time(now.0.saturating_sub(tenth))),

@@ -1,7 +1,7 @@
 //! What the transport bar says.
 
 use crate::catalogue::catalogue;
-use crate::raft::{NodeId, Time};
+use crate::raft::Time;
 use crate::ui::session::view::{Change, Said};
 use crate::ui::views::cluster::menu_text::item;
 use crate::ui::widgets::text::count_text;
@@ -18,10 +18,6 @@ catalogue! {
         end: "To the end", "Al final", "Ao fim";
         previous_event: "Previous event that matters", "Evento importante anterior", "Evento importante anterior";
         next_event: "Next event that matters", "Evento importante siguiente", "Evento importante seguinte";
-        previous_event_of(node: NodeId): "Previous event that matters for {0}",
-            "Evento importante anterior de {0}", "Evento importante anterior de {0}";
-        next_event_of(node: NodeId): "Next event that matters for {0}",
-            "Evento importante siguiente de {0}", "Evento importante seguinte de {0}";
         more: "More controls", "Más controles", "Mais controles";
         playhead: "Playhead", "Cabezal", "Cursor do tempo";
         at(now: Time, end: Time): "{0} of {1}", "{0} de {1}", "{0} de {1}";
@@ -138,16 +134,6 @@ catalogue! {
 }
 
 impl TransportTexts {
-    /// The event that matters before the playhead or after it, of one node or of all.
-    pub(crate) fn jump(self, back: bool, of: Option<NodeId>) -> String {
-        match (back, of) {
-            (true, Some(node)) => self.previous_event_of(node),
-            (true, None) => self.previous_event().to_owned(),
-            (false, Some(node)) => self.next_event_of(node),
-            (false, None) => self.next_event().to_owned(),
-        }
-    }
-
     /// What one can run until, in the order of the menu; the last leads to the kinds of message.
     pub(crate) fn untils(self) -> [&'static str; 8] {
         [

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::raft::{MessageKind, NodeId};
+use crate::raft::MessageKind;
 use crate::timeline::{Kind, Kinds, Sought, Wanted};
 use crate::ui::frame::transport::texts::TransportTexts;
 use crate::ui::session::act::Act;
@@ -11,14 +11,10 @@ use crate::ui::widgets::point::Point;
 use crate::ui::widgets::text::use_lang;
 use web_sys::Element;
 
-/// To the event that matters before the playhead or after it, of one node or of all.
-pub(crate) fn jump(of: Option<NodeId>, back: bool) -> Act {
-    let kinds = match of {
-        Some(_) => Kinds::of_node(),
-        None => Kinds::of_cluster(),
-    };
-    let sought = Sought::Kinds(kinds);
-    let wanted = Wanted { sought, node: of };
+/// Goes to the previous or next event that matters to the cluster, whatever is selected.
+pub(crate) fn jump(back: bool) -> Act {
+    let sought = Sought::Kinds(Kinds::of_cluster());
+    let wanted = Wanted { sought, node: None };
     Act::Find { wanted, back }
 }
 
