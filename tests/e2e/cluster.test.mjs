@@ -5,7 +5,7 @@ import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import {
   allAgree, becomes, button, choose, drawn, everywhere, goes, hasFocus, hurry, isSafe, newLeader, newRun, node, reads,
-  region, stand, state, stateOf, words, write,
+  region, stand, state, stateOf, tabTo, words, write,
 } from "./user.mjs";
 
 walk("whoever only watches reads what happens, and the pace leaves the time for it", async (page) => {
@@ -56,6 +56,34 @@ walk("who waits reads why and whom the proxy asks next, and the next event that 
   // The node that crashed is selected, and what comes of it is a new leader.
   await button(page, words.next).click();
   await reads(line, /^S\d has 3 of 5 votes: it leads term 2\.$/);
+});
+
+walk("the space bar plays and pauses after a click, and presses what the keyboard has reached", async (page) => {
+  const space = async (then) => {
+    await page.keyboard.press("Space");
+    await button(page, then).waitFor();
+  };
+  await stand(page, 400_000);
+  await node(page, "S1").click();
+  await becomes(page, "S1", "down");
+  await space(words.pause);
+  await space(words.play);
+  // An ordinary button is not pressed again either, not even by a key that is held.
+  await button(page, words.addServer).click();
+  for (let repeats = 0; repeats < 3; repeats += 1) await page.keyboard.down("Space");
+  await page.keyboard.up("Space");
+  await button(page, words.pause).waitFor();
+  await space(words.play);
+  assert.deepEqual([(await stateOf(page, "S1")).role, (await state(page)).nodes.length], ["down", 6]);
+  // A field keeps its spaces.
+  const value = page.getByRole("textbox", { name: words.value });
+  await value.click({ clickCount: 3 });
+  await page.keyboard.type("a b");
+  assert.equal(await value.inputValue(), "a b");
+
+  await tabTo(page, node(page, "S1"));
+  await space(words.play);
+  await becomes(page, "S1", "follower");
 });
 
 walk("after a click on a server, the next event that matters is still the next one of the run", async (page) => {

@@ -1,5 +1,6 @@
 //! The keys that act wherever the focus is.
 
+use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 use yew::prelude::*;
@@ -49,7 +50,7 @@ pub(crate) enum Shortcut {
 /// Where a key belongs to what has the focus.
 const TYPING: &str =
     "input:not([type=range], [type=checkbox], [type=radio]), textarea, select, [contenteditable]";
-/// Where the space bar presses what has the focus.
+/// The space bar presses these controls if they have their focus from the keyboard.
 const PRESSING: &str =
     "button, a[href], input, summary, [role=button], [role=tab], [role=menuitem], [role=option]";
 /// Where the arrows, Home and End move something else: what scrolls and has the focus.
@@ -61,6 +62,14 @@ const MODAL: &str = "dialog, [role=dialog], [role=menu]";
 /// the single keys act, `on` says, and whether those of a presenter's remote control do, `presents`.
 #[hook]
 pub(crate) fn use_shortcut_keys(on: bool, presents: bool, callback: Callback<Shortcut>) {
+    // Effects run late on a busy machine. A key must not act on the state of an earlier render meanwhile.
+    let latest = use_mut_ref(Callback::noop);
+    latest.replace(callback);
+    let callback = use_callback((), move |shortcut, ()| {
+        let latest = latest.borrow().clone();
+        latest.emit(shortcut);
+    });
+    use_space_after_pointer(on, callback.clone());
     let what = (on, presents, callback);
     let listener = use_callback(what, |event: Event, (on, presents, callback)| {
         let Ok(event) = event.dyn_into::<KeyboardEvent>() else {
@@ -72,6 +81,69 @@ pub(crate) fn use_shortcut_keys(on: bool, presents: bool, callback: Callback<Sho
         }
     });
     use_document_event("keydown", listener);
+}
+
+/// Tracks the source of the focus. `:focus-visible` cannot tell it, because browsers turn that on with the first key.
+#[derive(Default)]
+struct PointerFocus {
+    /// The last input came from a mouse, a finger or a pen.
+    is_pointing: bool,
+    /// The focused element, if a pointer gave it the focus.
+    element: Option<Element>,
+}
+
+impl PointerFocus {
+    /// Follows an event. Returns `true` for the space bar on a control that has its focus from a pointer.
+    fn observe(&mut self, event: &Event) -> bool {
+        let focused = web_sys::window().and_then(|window| window.document()?.active_element());
+        if let Some(key) = event.dyn_ref::<KeyboardEvent>() {
+            self.is_pointing = false;
+            let is_plain = !(key.alt_key() || key.ctrl_key() || key.meta_key());
+            let is_within = |element: &Element, selector| {
+                element.closest(selector).is_ok_and(|found| found.is_some())
+            };
+            let plays = |element: Element| {
+                self.element.as_ref() == Some(&element)
+                    && !is_within(&element, TYPING)
+                    && !is_within(&element, MODAL)
+            };
+            return key.key() == " " && is_plain && focused.is_some_and(plays);
+        }
+        self.is_pointing |= event.type_() == "pointerdown";
+        // The same element gets the focus again when the user comes back from another window.
+        self.element = focused.filter(|it| self.is_pointing || self.element.as_ref() == Some(it));
+        false
+    }
+}
+
+/// After a click, the space bar plays and pauses instead of pressing the clicked control again. The listeners capture,
+/// so the control never sees the key.
+#[hook]
+fn use_space_after_pointer(on: bool, callback: Callback<Shortcut>) {
+    let focus = use_mut_ref(PointerFocus::default);
+    use_effect_with((on, callback), move |(on, callback)| {
+        let options = EventListenerOptions {
+            phase: EventListenerPhase::Capture,
+            passive: false,
+        };
+        let document = web_sys::window().and_then(|window| window.document());
+        let listeners = document.filter(|_| *on).map(|document| {
+            ["pointerdown", "focusin", "keydown"].map(|name| {
+                let (focus, callback) = (focus.clone(), callback.clone());
+                EventListener::new_with_options(&document, name, options, move |event| {
+                    if !focus.borrow_mut().observe(event) {
+                        return;
+                    }
+                    event.prevent_default();
+                    event.stop_propagation();
+                    if !event.unchecked_ref::<KeyboardEvent>().repeat() {
+                        callback.emit(Shortcut::Toggle);
+                    }
+                })
+            })
+        });
+        move || drop(listeners)
+    });
 }
 
 fn shortcut(event: &KeyboardEvent, singles: bool, presents: bool) -> Option<Shortcut> {
