@@ -8,7 +8,7 @@ import path from "node:path";
 import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import { ROOT } from "./site.mjs";
-import { becomes, button, card, choose, download, dropFiles, fromMenu, node, reads, said, stateOf, tab, words } from "./user.mjs";
+import { becomes, button, card, choose, download, dropFiles, fromMenu, node, reads, said, state, stateOf, tab, words } from "./user.mjs";
 
 const FLOTILLA = process.env.FLOTILLA ?? path.join(ROOT, "target/debug/flotilla");
 const OTHERS = 67;
@@ -41,6 +41,9 @@ id = "three"
 at = "4s"
 text = "S5 is paused."
 `;
+
+/** Ana's solution of the first of these tasks from an older page, which wrote the run twice and showed its end. */
+const OLD_LINK = "#1.whpgD70CAAXU315JLqJhutlbRUdy3JJQ9n8pH4sCPvfggzlxIUrEU0KvXZlkSRaAWKnqRUYZS6QkiZ_Y_U3938xO75dOV4c8EvrN6XGAby8A2eNdbMPc7m-bAiGXdoZSJT_O3n9ycvuEW6_f1eTfJBU-sc986CE7bs11GSmuBBh7f4dSVgT6SEbNvlu6VwDtxJoyHdt3v8Z42sPCGJZohS3EeMzxgU_pXFQsHvKeIZsz3Dg19JpmTJGW";
 
 /** What each of them does to three servers. */
 const WAYS = { "Ana Peña": words.pauseNode, "=Bo": words.isolate, "Cy, the third": words.diskHangs };
@@ -180,4 +183,79 @@ walk("the link to hand in holds all tasks, also within a course page", async (pa
   await frame.getByRole("textbox", { name: words.yourName }).fill("Ana");
   await button(frame, words.handIn).click();
   await reads(card(frame), /holds 2 of 2 tasks done/);
+}, { permissions: ["clipboard-read", "clipboard-write"] });
+
+/** Hands in under this name, and returns the link. */
+async function copyLink(page, name, holds) {
+  await page.getByRole("textbox", { name: words.yourName }).fill(name);
+  await button(page, words.handIn).click();
+  await reads(card(page), new RegExp(`holds ${holds} tasks done`));
+  return page.evaluate(() => navigator.clipboard.readText());
+}
+
+async function pauseUntilDone(page, ...ids) {
+  for (const id of ids) await choose(page, id, words.pauseNode);
+  await reads(card(page), /Done!/);
+}
+
+walk("a link that was handed in opens before the first attempt, and counts its tasks", async (page) => {
+  await dropFiles(page, ["tasks.toml", TWO_TASKS]);
+  await pauseUntilDone(page, "S3");
+  // The run goes on after the solution, but it stays one task.
+  await choose(page, "S4", words.pauseNode);
+  const one = await copyLink(page, "Ana", "1 of 2");
+  await button(page, words.nextCard).click();
+  await pauseUntilDone(page, "S1", "S2");
+  const two = await copyLink(page, "Ana", "2 of 2");
+  for (const [link, note] of [[one, "of Ana. Press Play"], [two, "of Ana, with 2 tasks."], [OLD_LINK, "of Ana. Press Play"]]) {
+    await page.goto(new URL(link, page.url()).href);
+    await page.getByText(`This is the homework ${note}`).waitFor();
+    await eventually(async () => {
+      const { nodes, simulated_us } = await state(page);
+      assert(simulated_us > 1_900_000 && nodes.every(({ role }) => role !== "paused"));
+    });
+    await button(page, words.play).click();
+    await becomes(page, "S3", "paused");
+  }
+}, { permissions: ["clipboard-read", "clipboard-write"] });
+
+walk("students who share a browser each keep their own tasks", async (page) => {
+  const name = page.getByRole("textbox", { name: words.yourName });
+  const comeBack = async (answer) => {
+    await page.reload();
+    await button(page, words.backToCard).click();
+    await button(page, answer).click();
+  };
+  await dropFiles(page, ["tasks.toml", TWO_TASKS]);
+  await pauseUntilDone(page, "S3");
+  await comeBack(words.noNameYet);
+  await copyLink(page, "Ana", "1 of 2");
+
+  // Bo opens the homework. He gets neither Ana's solution nor her name, and a reload keeps his attempt.
+  await dropFiles(page, ["tasks.toml", TWO_TASKS]);
+  await button(page, "I am Ana: go on").waitFor();
+  await button(page, words.somebodyElse).click();
+  await card(page).getByText("Pause S3.").waitFor();
+  assert.equal(await name.inputValue(), "");
+  await button(page, words.nextCard).click();
+  await choose(page, "S1", words.pauseNode);
+  await comeBack(words.noNameYet);
+  await copyLink(page, "Bo", "0 of 2");
+  await pauseUntilDone(page, "S2");
+  await copyLink(page, "Bo", "1 of 2");
+
+  // The page remembers Bo's run, but it does not count for Ana.
+  await comeBack("I am Ana: go on");
+  await reads(card(page), /Not yet:\s*S1: paused/);
+  assert.equal(await name.inputValue(), "Ana");
+  await copyLink(page, "Ana", "1 of 2");
+
+  // Older pages stored no student with a task, only the last name.
+  await page.evaluate(() => {
+    const [key, link] = localStorage.getItem("flotilla-homework").split(" ");
+    localStorage.setItem("flotilla-homework", `${key} ${link}\n`);
+  });
+  await dropFiles(page, ["tasks.toml", TWO_TASKS]);
+  await button(page, "I am Ana: go on").click();
+  await copyLink(page, "Ana", "1 of 2");
 }, { permissions: ["clipboard-read", "clipboard-write"] });

@@ -6,8 +6,8 @@ import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import { isInSight } from "./layout.mjs";
 import {
-  button, card, choose, counts, focused, fromMenu, goes, hasFocus, newLeader, node, openCard, reads, said, state, stateOf,
-  words,
+  alert, button, card, choose, counts, dropFiles, focused, fromMenu, goes, hasFocus, newLeader, node, openCard, reads, said,
+  state, stateOf, words,
 } from "./user.mjs";
 
 const FIRST_ANSWER_MS = 30_000;
@@ -59,6 +59,35 @@ walk("a first visit is a question: it is answered by clicking a server, and come
   await button(page, words.repeat).click();
   await card(page).getByText(/^The server whose timer runs out first asks for votes/).waitFor();
 }, { isFirstVisit: true });
+
+walk("the address names the card for as long as it is shown", async (page) => {
+  const names = (hash) => eventually(async () => assert.equal(new URL(page.url()).hash, hash));
+  const address = "#lesson/first-election/votes-needed";
+  await openCard(page, "first-election/votes-needed");
+  const before = await place(page);
+  for (const name of [words.notSure, words.watchAgain]) {
+    await button(page, name).click();
+    await names(address);
+  }
+  await button(page, words.openLab).click();
+  await names("");
+  await button(page, words.backToLesson).click();
+  await names(address);
+  await page.evaluate(() => (location.hash = "1.damaged"));
+  await alert(page).waitFor();
+  await names(address);
+  await page.reload();
+  assert.deepEqual(await place(page), before);
+  await page.evaluate(() => window.flotilla.load('title = "Other"\nuntil = "1s"'));
+  await names("");
+
+  // A lesson from a file has no address, but a reload keeps its card, too.
+  await dropFiles(page, ["mine.toml", `${OWN}[[lesson.card]]\nid = "last"\ntext = "The end."\n`]);
+  await button(page, "all 3").click();
+  await rightAnswer(page);
+  await page.reload();
+  await card(page).getByText("How many copies are enough?").waitFor();
+});
 
 /** Where the reader is in the chapter: the number of the card, and of all. */
 async function place(page) {

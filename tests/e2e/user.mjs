@@ -138,6 +138,8 @@ export const words = {
   justPlay: "Just let me play",
   yourName: "Your name",
   handIn: "Copy the link to hand in",
+  somebodyElse: "I am somebody else: start empty",
+  noNameYet: /^I gave no name yet/,
   openLab: "Open the lab",
   backToLesson: "Back to the lesson",
   repeat: /^Repeat what you missed/,

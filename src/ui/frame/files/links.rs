@@ -8,11 +8,13 @@ use wasm_bindgen::JsValue;
 use web_sys::Location;
 use yew::prelude::*;
 
+use super::handed_in::HandedIn;
 use super::memory::{self, Left};
 use super::note::Note;
 use super::opening::TEXT;
 use super::own::{self, Own};
 use super::work::Work;
+use crate::raft::Time;
 use crate::scenario;
 use crate::timeline::share::{Shared, decode, encode};
 use crate::ui::frame::presentation;
@@ -76,7 +78,7 @@ pub(crate) fn show(fragment: &str) {
 }
 
 /// Whether the page was loaded anew or come back to, rather than gone to.
-pub(super) fn is_return() -> bool {
+pub(crate) fn is_return() -> bool {
     let performance = web_sys::window().and_then(|window| window.performance());
     performance.is_some_and(|performance| {
         performance.navigation().type_() != web_sys::PerformanceNavigation::TYPE_NAVIGATE
@@ -128,12 +130,19 @@ impl Work {
     }
 
     /// The run of somebody's link.
-    fn open_link(&self, shared: Shared) {
+    fn open_link(&self, mut shared: Shared) {
         // What has been done since it was written is not to be lost.
         self.memory.write();
         self.memory.opened(&shared);
-        let note = Note::Shared(shared.student.clone(), shared.branches.len());
+        let homework = HandedIn::of(&shared);
+        let note = Note::Shared(shared.student.clone(), homework.tasks);
+        if let Some((branch, _)) = homework.start {
+            (shared.shown, shared.tick, shared.at) = (branch, 0, Time::ZERO);
+        }
         self.go_to(shared);
+        if let Some((_, at)) = homework.start {
+            self.on_act.emit(Act::Seek(at));
+        }
         self.say_in_lab(note);
     }
 
@@ -159,7 +168,7 @@ impl Work {
     }
 
     fn open_address(&self) {
-        let fragment = see();
+        let (before, fragment) = (seen(), see());
         if fragment.is_empty() || fragment.starts_with(LESSON) {
             return;
         }
@@ -169,8 +178,12 @@ impl Work {
         match decode(&fragment) {
             Ok(shared) => self.open_link(shared),
             Err(why) => {
-                // The same link can then be tried again.
-                show("");
+                // The same link can then be tried again. A card that stays open keeps its address.
+                show(if self.session.run().is_card {
+                    &before
+                } else {
+                    ""
+                });
                 self.say(Note::BadLink(why));
             }
         }
@@ -202,7 +215,10 @@ impl Work {
         match encode(shared) {
             Err(why) => self.say(Note::NoLink(why)),
             Ok(fragment) => {
-                show(&fragment);
+                // The address of a card names the card.
+                if !self.session.run().is_card {
+                    show(&fragment);
+                }
                 let link = address(&fragment);
                 let work = self.clone();
                 let has_homework = self.session.has_homework();

@@ -6,6 +6,7 @@ mod drop;
 mod editing;
 mod editor;
 mod export;
+mod handed_in;
 mod links;
 mod memory;
 mod menu;
@@ -20,7 +21,7 @@ mod rule;
 pub(crate) mod texts;
 mod work;
 
-pub(crate) use links::{LESSON, RULE, address, fragment, show as show_in_address};
+pub(crate) use links::{LESSON, RULE, address, fragment, is_return, show as show_in_address};
 pub(crate) use memory::{is_told_of_a_run, note_panic, remember_speed};
 pub(crate) use menu::RunMenu;
 pub(crate) use note::LinkField;

@@ -44,7 +44,7 @@ pub(crate) enum Note {
     Unreadable,
     /// The run that was left here is shown again.
     Restored,
-    /// The run of somebody's link is shown; who handed it in, if it is homework, and how many branches it has.
+    /// The run of somebody's link is shown; for homework, the student and the number of attempted tasks.
     Shared(Option<String>, usize),
     /// The run can no longer be remembered.
     Forgotten,
@@ -160,7 +160,7 @@ fn said(note: &Note, props: &NotedProps, lang: Lang) -> Html {
         Note::Unreadable => texts.unreadable().to_owned(),
         Note::Restored => texts.restored().to_owned(),
         Note::Shared(None, _) => texts.shared().to_owned(),
-        Note::Shared(Some(student), 1) => texts.handed_in(student),
+        Note::Shared(Some(student), 0 | 1) => texts.handed_in(student),
         Note::Shared(Some(student), tasks) => texts.tasks_handed_in(student, *tasks),
         Note::Forgotten => texts.forgotten().to_owned(),
         Note::NoPicture => texts.no_picture().to_owned(),

@@ -2,10 +2,10 @@
 
 use yew::prelude::*;
 
+use super::command::Command;
 use super::goal;
-use super::homework::{self, Handed};
-use super::hook::{Turn, said};
-use super::reading::{Choice, Onward, Reading, Said};
+use super::homework::{self, HandIn};
+use super::reading::{Choice, Onward, Phase, Reading};
 use super::shelf;
 use super::sight::{begin, show};
 use super::texts::LessonTexts;
@@ -29,9 +29,9 @@ pub(super) struct CardProps {
     /// Whether the next card is the next question that returns.
     pub(super) repeats: bool,
     /// What came of handing the homework in.
-    pub(super) handed: Option<Handed>,
+    pub(super) handed: Option<HandIn>,
     /// What the reader does.
-    pub(super) on_turn: Callback<Turn>,
+    pub(super) on_command: Callback<Command>,
 }
 
 impl CardProps {
@@ -42,7 +42,7 @@ impl CardProps {
 
     /// Whether the reader has been told what is right: also while the run of a *What if* plays.
     fn is_told(&self) -> bool {
-        self.is_over() || matches!(self.reading.said, Said::WhatIf { .. })
+        self.is_over() || matches!(self.reading.phase, Phase::WhatIf { .. })
     }
 }
 
@@ -53,7 +53,7 @@ pub(super) fn CardView(props: &CardProps) -> Html {
     let texts = LessonTexts::new(lang);
     let reading = &props.reading;
     let (lesson, card) = (reading.lesson(), reading.card());
-    let says = |phrase: &Phrase| said(phrase, reading, lang);
+    let says = |phrase: &Phrase| reading.say(phrase, lang);
     let (head, told) = (use_node_ref(), use_node_ref());
     // A new card is read from its beginning.
     use_effect_with((lesson.id.clone(), reading.place), {
@@ -63,7 +63,7 @@ pub(super) fn CardView(props: &CardProps) -> Html {
     // On a narrow screen, the logs or the explanation may be out of sight.
     let is_task = matches!(card.task, Task::Do { .. });
     let is_open = matches!(props.onward, Onward::Show | Onward::Leave);
-    let has_news = !is_open && (is_task || reading.said != Said::Nothing);
+    let has_news = !is_open && (is_task || reading.phase != Phase::Untouched);
     use_effect_with(has_news.then_some(props.onward), {
         let told = told.clone();
         move |onward| {
@@ -72,14 +72,14 @@ pub(super) fn CardView(props: &CardProps) -> Html {
             }
         }
     });
-    let on_done = props.on_turn.clone();
-    let is_done = is_task && props.is_over() && reading.said == Said::Nothing;
+    let on_done = props.on_command.clone();
+    let is_done = is_task && props.is_over() && reading.phase == Phase::Untouched;
     use_effect_with(is_done, move |is_done| {
         if *is_done {
-            on_done.emit(Turn::Done);
+            on_done.emit(Command::TaskDone);
         }
     });
-    let in_chapter = shelf::place(&lesson.id, reading.place).filter(|_| !reading.is_own);
+    let in_chapter = shelf::place(&lesson.id, reading.place).filter(|_| !reading.is_custom);
     let (place, count) = in_chapter.unwrap_or((reading.place + 1, lesson.cards.len()));
     let place = texts.place(place, count);
     let state = match (&card.task, props.onward) {
@@ -111,7 +111,7 @@ fn question(props: &CardProps, ask: &str, node: &NodeRef, lang: Lang) -> Html {
     let texts = LessonTexts::new(lang);
     let reading = &props.reading;
     let answers = reading.answers();
-    let says = |phrase: &Phrase| said(phrase, reading, lang);
+    let says = |phrase: &Phrase| reading.say(phrase, lang);
     let is_told = props.is_told();
     let settled = reading
         .answered()
@@ -124,8 +124,8 @@ fn question(props: &CardProps, ask: &str, node: &NodeRef, lang: Lang) -> Html {
             false => Choice::NotSure,
         };
         let onclick = props
-            .on_turn
-            .reform(move |_: MouseEvent| Turn::Answer(choice));
+            .on_command
+            .reform(move |_: MouseEvent| Command::Answer(choice));
         html! {
             <li>
                 <button type="button" class={classes!(is_chosen.then_some("chosen"), is_right.then_some("right"))}
@@ -142,7 +142,7 @@ fn question(props: &CardProps, ask: &str, node: &NodeRef, lang: Lang) -> Html {
     html! {
         <>
             <p class="ask">{ ask }</p>
-            if reading.said == Said::Nothing || settled.is_some() {
+            if reading.phase == Phase::Untouched || settled.is_some() {
                 if has_nodes && settled.is_none() {
                     <p class="card-hint">{ texts.click() }</p>
                 }
@@ -163,12 +163,12 @@ fn told(props: &CardProps, lang: Lang) -> Html {
     let texts = LessonTexts::new(lang);
     let reading = &props.reading;
     let card = reading.card();
-    let says = |phrase: &Phrase| said(phrase, reading, lang);
+    let says = |phrase: &Phrase| reading.say(phrase, lang);
     let paragraph = |text: &Phrase| match text.is_empty() {
         true => Html::default(),
         false => html! { <p>{ says(text) }</p> },
     };
-    let what_if = (card.what_if.as_ref()).filter(|_| matches!(reading.said, Said::WhatIf { .. }));
+    let what_if = (card.what_if.as_ref()).filter(|_| matches!(reading.phase, Phase::WhatIf { .. }));
     let what_if = what_if.map(|what_if| {
         html! {
             <>
@@ -209,7 +209,7 @@ fn told(props: &CardProps, lang: Lang) -> Html {
 fn task(props: &CardProps, ask: &str, hints: &[Phrase], node: &NodeRef, lang: Lang) -> Html {
     let texts = LessonTexts::new(lang);
     let reading = &props.reading;
-    let is_shown = reading.said != Said::Nothing;
+    let is_shown = reading.phase != Phase::Untouched;
     let given = hints.iter().take(reading.hints);
     html! {
         <>
@@ -223,15 +223,15 @@ fn task(props: &CardProps, ask: &str, hints: &[Phrase], node: &NodeRef, lang: La
                             <strong class="good">{ texts.done() }</strong>
                         }
                         { " " }
-                        if props.is_over() { { said(&reading.card().why, reading, lang) } }
+                        if props.is_over() { { reading.say(&reading.card().why, lang) } }
                     </p>
                 } else {
-                    { for given.map(|hint| html! { <p>{ said(hint, reading, lang) }</p> }) }
+                    { for given.map(|hint| html! { <p>{ reading.say(hint, lang) }</p> }) }
                 }
             </div>
             if !is_shown { { conditions(props, lang) } }
             if reading.card().task.is_homework() {
-                { homework::form(props.handed.as_ref(), &props.on_turn, lang) }
+                { homework::form(props.handed.as_ref(), &props.on_command, lang) }
             }
         </>
     }
@@ -277,8 +277,10 @@ fn foot(props: &CardProps, lang: Lang) -> Html {
     let texts = LessonTexts::new(lang);
     let reading = &props.reading;
     let (lesson, card) = (reading.lesson(), reading.card());
-    let button = |name: &str, class: &'static str, turn: Turn| {
-        let onclick = props.on_turn.reform(move |_: MouseEvent| turn.clone());
+    let button = |name: &str, class: &'static str, command: Command| {
+        let onclick = props
+            .on_command
+            .reform(move |_: MouseEvent| command.clone());
         html! { <button type="button" {class} {onclick}>{ name }</button> }
     };
     let is_last = reading.place + 1 == lesson.cards.len() && !props.repeats;
@@ -294,32 +296,32 @@ fn foot(props: &CardProps, lang: Lang) -> Html {
         Onward::Next => (next, "primary"),
         Onward::Leave => (next, ""),
     };
-    let is_untouched = reading.said == Said::Nothing;
+    let is_untouched = reading.phase == Phase::Untouched;
     let is_welcome = reading.place == 0 && is_untouched && shelf::ids().next() == Some(&lesson.id);
     let lab = match is_welcome {
-        true => button(texts.play(), "quiet", Turn::Play),
-        false => button(texts.lab(), "quiet", Turn::Lab(true)),
+        true => button(texts.play(), "quiet", Command::Play),
+        false => button(texts.lab(), "quiet", Command::Lab(true)),
     };
-    let is_seen = matches!(reading.said, Said::WhatIf { .. });
+    let is_seen = matches!(reading.phase, Phase::WhatIf { .. });
     let what_if = card.what_if.as_ref().filter(|_| !is_seen);
     let more = match &card.task {
         Task::Do { hints, .. } => html! {
             <>
-                if !props.is_over() && reading.said == Said::Nothing && reading.hints < hints.len() {
-                    { button(texts.hint(), "", Turn::Hint) }
+                if !props.is_over() && reading.phase == Phase::Untouched && reading.hints < hints.len() {
+                    { button(texts.hint(), "", Command::Hint) }
                 }
-                { button(texts.restart(), "", Turn::Go(reading.place)) }
+                { button(texts.restart(), "", Command::Go(reading.place)) }
             </>
         },
         Task::Predict { .. } if props.is_over() => html! {
             <>
                 { for what_if.map(|what_if| {
-                    button(&said(&what_if.text, reading, lang), "what-if", Turn::WhatIf)
+                    button(&reading.say(&what_if.text, lang), "what-if", Command::WhatIf)
                 }) }
-                { button(texts.again(), "", Turn::Again) }
+                { button(texts.again(), "", Command::Again) }
             </>
         },
-        Task::Look(Some(_)) => button(texts.again(), "", Turn::Again),
+        Task::Look(Some(_)) => button(texts.again(), "", Command::Again),
         _ => Html::default(),
     };
     html! {
@@ -328,8 +330,8 @@ fn foot(props: &CardProps, lang: Lang) -> Html {
             <footer>
                 { lab }
                 <div class="buttons ways">
-                    if reading.place > 0 { { button(texts.back(), "", Turn::Go(reading.place - 1)) } }
-                    { button(on, class, Turn::On(props.onward)) }
+                    if reading.place > 0 { { button(texts.back(), "", Command::Go(reading.place - 1)) } }
+                    { button(on, class, Command::On(props.onward)) }
                 </div>
             </footer>
         </>
@@ -337,24 +339,24 @@ fn foot(props: &CardProps, lang: Lang) -> Html {
 }
 
 /// While the lesson is on its way.
-pub(super) fn loading(on_turn: &Callback<Turn>, lang: Lang) -> Html {
+pub(super) fn loading(on_command: &Callback<Command>, lang: Lang) -> Html {
     let texts = LessonTexts::new(lang);
     notice(
         html! { <p role="status">{ texts.loading() }</p> },
-        on_turn,
+        on_command,
         texts,
     )
 }
 
 /// When it did not come.
-pub(super) fn failed(why: &str, on_turn: &Callback<Turn>, lang: Lang) -> Html {
+pub(super) fn failed(why: &str, on_command: &Callback<Command>, lang: Lang) -> Html {
     let texts = LessonTexts::new(lang);
     let told = html! { <p role="alert"><strong>{ texts.failed() }</strong>{ " " }{ why }</p> };
-    notice(told, on_turn, texts)
+    notice(told, on_command, texts)
 }
 
-fn notice(told: Html, on_turn: &Callback<Turn>, texts: LessonTexts) -> Html {
-    let onclick = on_turn.reform(|_: MouseEvent| Turn::Lab(true));
+fn notice(told: Html, on_command: &Callback<Command>, texts: LessonTexts) -> Html {
+    let onclick = on_command.reform(|_: MouseEvent| Command::Lab(true));
     html! {
         <article class="card">
             { told }

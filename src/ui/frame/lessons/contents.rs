@@ -6,7 +6,7 @@ use web_sys::{HtmlDialogElement, HtmlInputElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use super::hook::Turn;
+use super::command::Command;
 use super::progress::{Progress, key};
 use super::shelf;
 use super::texts::LessonTexts;
@@ -19,18 +19,23 @@ use crate::ui::widgets::text::{Lang, use_lang};
 const FILE: &str = "flotilla-progress.txt";
 
 /// The buttons of the header.
-pub(super) fn buttons(due: usize, has_card: bool, on_turn: &Callback<Turn>, lang: Lang) -> Html {
+pub(super) fn buttons(
+    due: usize,
+    has_card: bool,
+    on_command: &Callback<Command>,
+    lang: Lang,
+) -> Html {
     let texts = LessonTexts::new(lang);
-    let press = |turn: Turn| on_turn.reform(move |_: MouseEvent| turn.clone());
+    let press = |command: Command| on_command.reform(move |_: MouseEvent| command.clone());
     html! {
         <>
             if has_card {
-                <button type="button" class="to-card" onclick={press(Turn::Lab(false))}>
+                <button type="button" class="to-card" onclick={press(Command::Lab(false))}>
                     <span class="whole">{ texts.back_to_card() }</span>
                     <span class="short" aria-hidden="true">{ "‹ " }{ texts.lesson() }</span>
                 </button>
             }
-            <button type="button" class="quiet" onclick={press(Turn::Contents(true))}
+            <button type="button" class="quiet" onclick={press(Command::Contents(true))}
                 title={(due > 0).then(|| texts.due(due))}>
                 { texts.lessons() }
                 if due > 0 { <span class="due">{ due }</span> }
@@ -47,7 +52,7 @@ pub(super) struct ContentsProps {
     /// How many questions return today.
     pub(super) due: usize,
     /// What the reader does.
-    pub(super) on_turn: Callback<Turn>,
+    pub(super) on_command: Callback<Command>,
 }
 
 /// The list, over the page.
@@ -69,7 +74,7 @@ pub(super) fn Contents(props: &ContentsProps) -> Html {
             let _ = dialog.show_modal();
         }
     });
-    let onclose = props.on_turn.reform(|_: Event| Turn::Contents(false));
+    let onclose = props.on_command.reform(|_: Event| Command::Contents(false));
     let onclick = {
         let dialog = dialog.clone();
         move |_: MouseEvent| {
@@ -85,7 +90,7 @@ pub(super) fn Contents(props: &ContentsProps) -> Html {
             wanted.set(input.value().to_lowercase());
         }
     };
-    let repeat = props.on_turn.reform(|_: MouseEvent| Turn::Repeat);
+    let repeat = props.on_command.reform(|_: MouseEvent| Command::Repeat);
     html! {
         <dialog class="help contents" ref={dialog} {onclose} aria-labelledby="contents-title">
             <header>
@@ -107,7 +112,7 @@ pub(super) fn Contents(props: &ContentsProps) -> Html {
                 }
                 { for lacks.map(|lacks| html! { <p role="status">{ lacks }</p> }) }
             </div>
-            <Keeping progress={props.progress.clone()} on_turn={props.on_turn.clone()} />
+            <Keeping progress={props.progress.clone()} on_command={props.on_command.clone()} />
         </dialog>
     }
 }
@@ -148,7 +153,8 @@ fn chapters(props: &ContentsProps, lessons: &[Arc<Scenario>], lang: Lang) -> Htm
             lesson.cards.len(),
         );
         let id = lesson.id.clone();
-        let onclick = (props.on_turn).reform(move |_: MouseEvent| Turn::Open(id.clone(), None));
+        let onclick =
+            (props.on_command).reform(move |_: MouseEvent| Command::Open(id.clone(), None));
         html! {
             <li>
                 <button type="button" class="quiet" {onclick}>
@@ -215,8 +221,8 @@ fn found(
                 None => "",
             };
             let (id, name) = (lesson.id.clone(), card.id.clone());
-            let onclick = (props.on_turn)
-                .reform(move |_: MouseEvent| Turn::Open(id.clone(), Some(name.clone())));
+            let onclick = (props.on_command)
+                .reform(move |_: MouseEvent| Command::Open(id.clone(), Some(name.clone())));
             html! {
                 <li>
                     <button type="button" class="quiet" {onclick}>
@@ -237,7 +243,7 @@ fn found(
 #[derive(Properties, PartialEq)]
 struct KeepingProps {
     progress: Progress,
-    on_turn: Callback<Turn>,
+    on_command: Callback<Command>,
 }
 
 /// What can be done with the progress: saved, added to, deleted.
@@ -259,13 +265,13 @@ fn Keeping(props: &KeepingProps) -> Html {
         }
     };
     let onchange = {
-        let (on_turn, is_wrong) = (props.on_turn.clone(), is_wrong.setter());
+        let (on_command, is_wrong) = (props.on_command.clone(), is_wrong.setter());
         move |event: Event| {
             let input: HtmlInputElement = event.target_unchecked_into();
             let file = input.files().and_then(|files| files.get(0));
             // So that the same file can be opened again.
             input.set_value("");
-            let (on_turn, is_wrong) = (on_turn.clone(), is_wrong.clone());
+            let (on_command, is_wrong) = (on_command.clone(), is_wrong.clone());
             spawn_local(async move {
                 let Some(file) = file else { return };
                 let text = wasm_bindgen_futures::JsFuture::from(file.text()).await;
@@ -273,16 +279,16 @@ fn Keeping(props: &KeepingProps) -> Html {
                 let progress = text.and_then(|text| Progress::read(&text));
                 is_wrong.set(progress.is_none());
                 if let Some(progress) = progress {
-                    on_turn.emit(Turn::Join(progress));
+                    on_command.emit(Command::AddProgress(progress));
                 }
             });
         }
     };
     let forget = {
-        let (on_turn, sure) = (props.on_turn.clone(), is_sure.clone());
+        let (on_command, sure) = (props.on_command.clone(), is_sure.clone());
         move |_: MouseEvent| {
             if *sure {
-                on_turn.emit(Turn::Forget);
+                on_command.emit(Command::ForgetProgress);
             }
             sure.set(!*sure);
         }

@@ -1,4 +1,4 @@
-//! The parts of a goal, in words.
+//! Puts each condition of a task's goal into words, for the checklist on the card.
 
 use std::fmt::Display;
 
@@ -49,7 +49,7 @@ catalogue! {
     }
 }
 
-/// What a part of a goal asks for; the clients have these names.
+/// Describes one condition. `clients` has the names of the scenario's clients.
 pub(super) fn say(fact: &Fact, clients: &[String], lang: Lang) -> String {
     let texts = GoalTexts::new(lang);
     let value = |text: &str| match text {
@@ -109,12 +109,12 @@ pub(super) fn say(fact: &Fact, clients: &[String], lang: Lang) -> String {
     }
 }
 
-/// `S1: paused`.
-fn each<T>(nodes: &PerNode<T>, texts: GoalTexts, what: impl Fn(&T) -> String) -> String {
+/// Describes a condition for each group of servers, as in `S1: paused, S2: down`.
+fn each<T>(nodes: &PerNode<T>, texts: GoalTexts, describe: impl Fn(&T) -> String) -> String {
     list(
         nodes
             .iter()
-            .map(|(who, expected)| format!("{}: {}", several(who, texts), what(expected))),
+            .map(|(who, expected)| format!("{}: {}", several(who, texts), describe(expected))),
     )
 }
 
@@ -159,8 +159,8 @@ fn operations(counts: OpCounts, lang: Lang) -> String {
         (counts.unknown, StageText::Unanswered),
         (counts.pending, StageText::Waiting),
     ];
-    let said = counts
+    let given = counts
         .into_iter()
         .filter_map(|(count, text)| Some((count?, text)));
-    list(said.map(|(count, text)| format!("{count} {}", text.get(lang))))
+    list(given.map(|(count, text)| format!("{count} {}", text.get(lang))))
 }

@@ -1,146 +1,248 @@
-//! Homework: the runs in which the reader did its tasks, and the link that hands them in.
+//! Homework in the page: finds out which student is at the browser, keeps their solutions, and makes the link that they
+//! hand in.
 
-use std::cell::RefCell;
+use std::collections::BTreeSet;
 
+use wasm_bindgen::JsValue;
 use web_sys::{HtmlFormElement, HtmlInputElement};
 use yew::prelude::*;
 
-use super::hook::Turn;
+use super::command::Command;
+use super::controller::Controller;
 use super::progress::key;
 use super::reading::Reading;
+use super::solved::{self, Student};
 use super::texts::LessonTexts;
-use crate::timeline::share::{ShareError, Shared, decode, encode};
+use crate::timeline::share::{ShareError, Shared, encode};
 use crate::ui::frame::files::texts::RunTexts;
 use crate::ui::frame::files::{LinkField, address};
+use crate::ui::widgets::clipboard;
 use crate::ui::widgets::hooks::Store;
 use crate::ui::widgets::text::Lang;
 
-/// Where the browser keeps the tasks that were done: a line for each, with the card's name and the link of the run.
-const DONE: &str = "flotilla-homework";
-/// Where it keeps the reader's name.
-const STUDENT: &str = "flotilla-student";
-/// For how many tasks it does so.
-const MAX_DONE: usize = 50;
+/// The storage key, before a lesson's id, for [`last_student`].
+const LAST_STUDENT: &str = "flotilla-student-";
 
-thread_local! {
-    /// What the browser would keep of the tasks that were done in this visit: within a frame, it keeps nothing.
-    static VISIT: RefCell<String> = const { RefCell::new(String::new()) };
-}
-
-/// What came of handing in.
+/// The result of *Copy the link to hand in*.
 #[derive(Clone, PartialEq)]
-pub(super) enum Handed {
-    /// The link is on the clipboard. It has so many of so many tasks.
-    Copied(usize, usize),
-    /// The browser does not let the page write on the clipboard: this is the link.
+pub(super) enum HandIn {
+    Copied {
+        solved: usize,
+        tasks: usize,
+    },
+    /// The browser refused the clipboard, so the student copies this link by hand.
     CopyYourself(String),
     /// The runs do not fit in a link.
     NoLink(ShareError),
 }
 
-/// The run that is shown, without its other branches.
-fn shown(shared: Shared) -> Shared {
-    let shown = shared.shown;
-    Shared {
-        branches: shared.branches.into_iter().skip(shown).take(1).collect(),
-        ends: shared.ends.into_iter().skip(shown).take(1).collect(),
-        shown: 0,
-        ..shared
-    }
-}
-
-/// The tasks that were done, each with its link.
-fn done() -> Vec<(String, String)> {
-    let kept = Store::Browser.recall(DONE);
-    let kept = kept.unwrap_or_else(|| VISIT.with_borrow(String::clone));
-    let lines = kept.lines().filter_map(|line| line.split_once(' '));
-    lines
-        .map(|(key, link)| (key.to_owned(), link.to_owned()))
-        .collect()
-}
-
-/// Keeps the run in which a task was done, in place of an earlier one.
-pub(super) fn keep(reading: &Reading, run: Shared) {
-    let key = key(&reading.lesson().id, &reading.card().id);
-    let Ok(link) = encode(&shown(run)) else {
-        return;
-    };
-    let mut done = done();
-    done.retain(|(other, _)| *other != key);
-    done.push((key, link));
-    let first = done.len().saturating_sub(MAX_DONE);
-    let lines = done[first..].iter();
-    let lines: String = lines.map(|(key, link)| format!("{key} {link}\n")).collect();
-    Store::Browser.remember(DONE, &lines);
-    VISIT.set(lines);
-}
-
-/// The link with the run that is shown and the tasks of the lesson that were done before, and how many tasks were done
-/// of how many.
-///
-/// # Errors
-/// When they do not fit in a link.
-pub(super) fn link(
-    reading: &Reading,
-    run: Shared,
-    student: &str,
-) -> Result<(String, usize, usize), ShareError> {
-    Store::Browser.remember(STUDENT, student);
+/// The keys of the lesson's homework tasks, in their order.
+fn task_keys(reading: &Reading) -> Vec<String> {
     let lesson = reading.lesson();
-    let mut shared = shown(run);
-    shared.student = Some(student.to_owned());
     let tasks = lesson.cards.iter().filter(|card| card.task.is_homework());
-    let keys: Vec<_> = tasks.map(|card| key(&lesson.id, &card.id)).collect();
-    let done = done().into_iter().filter(|(key, _)| keys.contains(key));
-    let mut count = 0;
-    for (_, link) in done {
-        // Another version of the lesson may have had the same name.
-        let old = decode(&link).ok();
-        let old = old.and_then(|old| old.branches.into_iter().next());
-        let is_of_run = |old: &crate::scenario::Scenario| {
-            let now = &shared.branches[0];
-            (old.seed, &old.config, &old.lesson) == (now.seed, &now.config, &now.lesson)
-        };
-        if let Some(old) = old.filter(is_of_run) {
-            count += 1;
-            if !shared.branches.contains(&old) {
-                shared.branches.push(old);
-            }
+    tasks.map(|card| key(&lesson.id, &card.id)).collect()
+}
+
+/// All students' solutions of this lesson's tasks: the key of the task, the student and the run.
+fn solutions(reading: &Reading) -> Vec<(String, Student, Shared)> {
+    let keys = task_keys(reading);
+    let tasks = solved::all()
+        .into_iter()
+        .filter(|task| keys.contains(&task.key));
+    let solutions = tasks.filter_map(|task| {
+        // Another version of the lesson may have had the same id.
+        let run = task
+            .run()
+            .filter(|run| reading.is_lesson_of(&run.branches[0]))?;
+        Some((task.key, task.student, run))
+    });
+    solutions.collect()
+}
+
+/// The index of the card with the student's first unsolved task.
+fn first_unsolved(reading: &Reading, student: &Student) -> Option<usize> {
+    let (lesson, solutions) = (reading.lesson(), solutions(reading));
+    lesson.cards.iter().position(|card| {
+        let key = key(&lesson.id, &card.id);
+        let mut solved = solutions.iter().filter(|(_, by, _)| by.id == student.id);
+        card.task.is_homework() && solved.all(|(other, ..)| *other != key)
+    })
+}
+
+/// The id of the student who last worked on this homework. A remembered run is theirs.
+fn last_student(reading: &Reading) -> Option<u64> {
+    let id = Store::Browser.recall(&format!("{LAST_STUDENT}{}", reading.lesson().id))?;
+    id.parse().ok()
+}
+
+impl Controller {
+    /// Begins a lesson with a new student. If it is homework with solved tasks, the card first asks who is there.
+    /// `has_attempt`: the shown run has somebody's steps.
+    pub(super) fn ask_for_student(&self, reading: &Reading, has_attempt: bool) {
+        let solvers = solutions(reading).into_iter().rev();
+        let mut students: Vec<_> = solvers.map(|(_, student, _)| student).collect();
+        if students.is_empty() {
+            return self.set_student(reading, Student::begin());
+        }
+        // A student who has solved nothing yet must not lose the attempt either.
+        let attempter = last_student(reading).filter(|_| has_attempt);
+        students.extend(attempter.map(Student::unnamed));
+        let mut seen = BTreeSet::new();
+        students.retain(|student| seen.insert(student.id));
+        self.state.borrow_mut().earlier_students = students;
+    }
+
+    fn set_student(&self, reading: &Reading, student: Student) {
+        if reading.lesson().has_homework() {
+            let key = format!("{LAST_STUDENT}{}", reading.lesson().id);
+            Store::Browser.remember(&key, &student.id.to_string());
+        }
+        let mut state = self.state.borrow_mut();
+        (state.student, state.earlier_students) = (student, Vec::new());
+    }
+
+    /// Goes on with an earlier student, or starts empty at the first card. The others' solutions stay stored.
+    pub(super) fn identify(&self, reading: &Reading, earlier: Option<Student>) {
+        // Somebody else's run goes before the card appears, or the card would count it as this student's solution.
+        match &earlier {
+            Some(student) if last_student(reading).is_none_or(|last| last == student.id) => {}
+            Some(student) => self.go(
+                reading,
+                first_unsolved(reading, student).unwrap_or(reading.place),
+            ),
+            None => self.go(reading, 0),
+        }
+        self.state.borrow_mut().answered.clear();
+        let student = earlier.unwrap_or_else(Student::begin);
+        // The form suggests the last name.
+        solved::sign(&student, &[]);
+        self.set_student(reading, student);
+        self.update.force_update();
+    }
+
+    /// The shown branch alone.
+    fn attempt(&self) -> Shared {
+        let all = self.session.shared(None);
+        let shown = all.shown;
+        Shared {
+            branches: all.branches.into_iter().skip(shown).take(1).collect(),
+            ends: all.ends.into_iter().skip(shown).take(1).collect(),
+            shown: 0,
+            ..all
         }
     }
-    encode(&shared).map(|fragment| (address(&fragment), count, keys.len()))
+
+    pub(super) fn keep_solution(&self, reading: &Reading) {
+        if reading.card().task.is_homework() {
+            let student = self.state.borrow().student.clone();
+            solved::add(reading.key(), student, &self.attempt());
+        }
+        // A link that was copied before lacks this task.
+        self.state.borrow_mut().hand_in = None;
+    }
+
+    /// Copies a link with one branch for each task, in the order of the tasks: the student's solution, or the shown
+    /// attempt if the open task has none.
+    pub(super) fn hand_in(&self, reading: &Reading, name: &str) {
+        let name = name.split_whitespace().collect::<Vec<_>>().join(" ");
+        self.state.borrow_mut().student.name.clone_from(&name);
+        let (student, keys) = (self.state.borrow().student.clone(), task_keys(reading));
+        solved::sign(&student, &keys);
+        let mut own = solutions(reading);
+        own.retain(|(_, other, _)| other.id == student.id);
+        let attempt = self.attempt();
+        let runs = keys.iter().filter_map(|key| {
+            let solution = own.iter().find(|(other, ..)| other == key);
+            let solution = solution.map(|(.., run)| run);
+            solution.or((*key == reading.key()).then_some(&attempt))
+        });
+        let link = encode(&Shared {
+            branches: runs.clone().flat_map(|run| run.branches.clone()).collect(),
+            ends: runs.flat_map(|run| run.ends.clone()).collect(),
+            student: Some(name),
+            ..attempt.clone()
+        });
+        let controller = self.clone();
+        let report = move |result| controller.change(|state| state.hand_in = Some(result));
+        let (solved, tasks) = (own.len(), keys.len());
+        match link.map(|fragment| address(&fragment)) {
+            Err(why) => report(HandIn::NoLink(why)),
+            Ok(link) => clipboard::copy(&link.clone(), move |is_copied| {
+                report(match is_copied {
+                    true => HandIn::Copied { solved, tasks },
+                    false => HandIn::CopyYourself(link),
+                });
+            }),
+        }
+    }
 }
 
-/// The form that hands the homework in, and what came of it.
-pub(super) fn form(handed: Option<&Handed>, on_turn: &Callback<Turn>, lang: Lang) -> Html {
+/// Stands in for the card until the reader has said whether they are one of these students.
+pub(super) fn student_question(
+    reading: &Reading,
+    students: &[Student],
+    on_command: &Callback<Command>,
+    lang: Lang,
+) -> Html {
     let texts = LessonTexts::new(lang);
-    let onsubmit = on_turn.reform(|event: SubmitEvent| {
+    let answer = |student: Option<&Student>| {
+        let text = match student {
+            Some(Student { name, .. }) if !name.is_empty() => texts.go_on_as(name),
+            Some(Student { id: 0, .. }) => texts.go_on_unnamed().to_owned(),
+            Some(student) => {
+                let began = js_sys::Date::new(&JsValue::from_f64(student.id as f64));
+                let began = began.to_locale_string("default", &JsValue::UNDEFINED);
+                texts.go_on_since(&String::from(began))
+            }
+            None => texts.somebody_else().to_owned(),
+        };
+        let student = student.cloned();
+        let onclick = on_command.reform(move |_: MouseEvent| Command::Identify(student.clone()));
+        html! { <li><button type="button" {onclick}>{ text }</button></li> }
+    };
+    html! {
+        <article class="card asks" aria-labelledby="card-title">
+            <header><h2 id="card-title">{ reading.lesson().title.get(lang) }</h2></header>
+            <p class="ask" role="status">{ texts.who_goes_on() }</p>
+            <ul class="answers">
+                { for students.iter().map(Some).chain([None]).map(answer) }
+            </ul>
+        </article>
+    }
+}
+
+/// The form that hands the homework in, and its result.
+pub(super) fn form(result: Option<&HandIn>, on_command: &Callback<Command>, lang: Lang) -> Html {
+    let texts = LessonTexts::new(lang);
+    let onsubmit = on_command.reform(|event: SubmitEvent| {
         event.prevent_default();
         let form: HtmlFormElement = event.target_unchecked_into();
         let field = form.elements().named_item("student");
         let field = field.map(wasm_bindgen::JsCast::unchecked_into::<HtmlInputElement>);
-        Turn::HandIn(field.map(|field| field.value()).unwrap_or_default())
+        Command::HandIn(field.map(|field| field.value()).unwrap_or_default())
     });
-    let told = match handed {
+    let status = match result {
         None => Html::default(),
-        Some(Handed::Copied(done, all)) => html! { <p>{ texts.handed_in(*done, *all) }</p> },
-        Some(Handed::CopyYourself(link)) => html! {
+        Some(&HandIn::Copied { solved, tasks }) => {
+            html! { <p>{ texts.handed_in(solved, tasks) }</p> }
+        }
+        Some(HandIn::CopyYourself(link)) => html! {
             <>
                 <p>{ texts.copy_yourself() }</p>
                 <LinkField link={link.clone()} />
             </>
         },
-        Some(Handed::NoLink(why)) => html! { <p>{ RunTexts::new(lang).link_error(why) }</p> },
+        Some(HandIn::NoLink(why)) => html! { <p>{ RunTexts::new(lang).link_error(why) }</p> },
     };
     html! {
         <form class="hand-in" {onsubmit}>
             <label>
                 { texts.name() }
                 <input name="student" required=true maxlength="100" autocomplete="name"
-                    ~defaultValue={Store::Browser.recall(STUDENT).unwrap_or_default()} />
+                    ~defaultValue={solved::last_name()} />
             </label>
             <button type="submit">{ texts.hand_in() }</button>
-            <div role="status">{ told }</div>
+            <div role="status">{ status }</div>
         </form>
     }
 }

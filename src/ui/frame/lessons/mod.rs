@@ -1,25 +1,38 @@
-//! Lessons: cards beside the cluster that ask what will happen, and the list of all lessons.
+//! Lessons in the page. A lesson is a row of cards beside the cluster; a card asks the reader to predict something, sets
+//! a task, or shows a moment. Buttons send a `Command`, the `Controller` carries it out on the session, and the
+//! components draw the resulting `Reading`.
 //!
-//! | file | what it does |
+//! | module | job |
 //! | --- | --- |
-//! | `shelf` | the lessons that come with the page, fetched when they are opened |
-//! | `reading` | the card that is open, and how far its reader has come |
-//! | `hook` | keeps what is read, and acts on the session |
-//! | `card`, `contents` | what the reader sees |
-//! | `sight` | keeps it in sight |
-//! | `link` | the way from the lab to a lesson |
-//! | `progress` | which cards the reader knows, and when a question returns |
+//! | `hook` | connects the lessons to the page |
+//! | `command`, `controller` | the reader's commands, and their effect on the open card |
+//! | `opening` | opens a lesson of the course, a file or a link |
+//! | `navigation` | moves between cards, lessons and the lab |
+//! | `address` | keeps the address bar and the shown card in step |
+//! | `reading` | the open card and the reader's answer |
+//! | `progress` | the cards that the reader knows, and the questions to repeat |
+//! | `homework`, `solved` | the link to hand in, and each student's solved tasks |
+//! | `shelf` | fetches the lessons of the course |
+//! | `card`, `contents`, `goal` | draw a card, the list of lessons, and a goal in words |
+//! | `sight` | scrolls the card on a narrow screen |
+//! | `link` | links from the lab to a lesson |
 
+mod address;
 mod card;
+mod command;
 mod contents;
+mod controller;
 mod goal;
 mod homework;
 mod hook;
 mod link;
+mod navigation;
+mod opening;
 mod progress;
 mod reading;
 mod shelf;
 mod sight;
+mod solved;
 mod texts;
 
 pub(crate) use hook::use_lessons;

@@ -1,100 +1,117 @@
-//! Which cards the reader knows. A question that was missed returns after one day, three days and a week.
+//! The reader's progress through the cards. A missed question returns after one day, three days and a week.
 
 use std::collections::BTreeMap;
 
-/// After how many days a question returns, each time that it was answered right since it was missed.
-const RETURNS: [u32; 3] = [1, 3, 7];
+use crate::ui::widgets::hooks::Store;
 
-/// What is known of the reader, in days since 1970.
+const STORAGE_KEY: &str = "flotilla-lessons";
+/// Days until a missed question returns, by the number of right answers since.
+const REPEAT_AFTER_DAYS: [u32; 3] = [1, 3, 7];
+
+/// The status of every card that the reader has seen, by its [`key`]. Days count from 1970.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub(super) struct Progress(BTreeMap<String, Known>);
+pub(super) struct Progress(BTreeMap<String, CardStatus>);
 
-/// How it stands with a card.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Known {
-    /// The reader knows it.
-    Well,
-    /// It returns on that day, after so many right answers since it was missed.
-    Due { day: u32, right: usize },
+enum CardStatus {
+    Known,
+    /// The question returns on `day`. `right` counts the right answers since the miss.
+    Due {
+        day: u32,
+        right: usize,
+    },
 }
 
-/// The name of a card among all.
+/// Identifies a card across all lessons.
 pub(super) fn key(lesson: &str, card: &str) -> String {
     format!("{lesson}/{card}")
 }
 
 impl Progress {
-    /// The card was answered, rightly or not, or looked at.
-    pub(super) fn note(&mut self, key: String, is_right: bool, today: u32) {
-        let known = match (is_right, self.0.get(&key)) {
-            (false, _) => Known::Due {
-                day: today + RETURNS[0],
+    /// `None` if the browser has stored none.
+    pub(super) fn load() -> Option<Self> {
+        Self::read(&Store::Browser.recall(STORAGE_KEY)?)
+    }
+
+    /// Returns `false` if the browser refuses.
+    pub(super) fn store(&self) -> bool {
+        Store::Browser.remember(STORAGE_KEY, &self.write())
+    }
+
+    /// Records an answer. A right one before the due day does not count.
+    pub(super) fn record(&mut self, key: String, is_right: bool, today: u32) {
+        let status = match (is_right, self.0.get(&key)) {
+            (false, _) => CardStatus::Due {
+                day: today + REPEAT_AFTER_DAYS[0],
                 right: 0,
             },
-            (true, Some(&Known::Due { day, right })) if day > today => Known::Due { day, right },
-            (true, Some(&Known::Due { right, .. })) => match RETURNS.get(right + 1) {
-                Some(days) => Known::Due {
-                    day: today + days,
-                    right: right + 1,
-                },
-                None => Known::Well,
-            },
-            (true, _) => Known::Well,
+            (true, Some(&CardStatus::Due { day, right })) if day > today => {
+                CardStatus::Due { day, right }
+            }
+            (true, Some(&CardStatus::Due { right, .. })) => {
+                match REPEAT_AFTER_DAYS.get(right + 1) {
+                    Some(days) => CardStatus::Due {
+                        day: today + days,
+                        right: right + 1,
+                    },
+                    None => CardStatus::Known,
+                }
+            }
+            (true, _) => CardStatus::Known,
         };
-        self.0.insert(key, known);
+        self.0.insert(key, status);
     }
 
-    /// Whether the reader has been at the card, and whether they know it.
+    /// `true` for a known card, `false` for a missed one, and `None` for one not yet seen.
     pub(super) fn of(&self, key: &str) -> Option<bool> {
-        self.0.get(key).map(|known| *known == Known::Well)
+        self.0.get(key).map(|status| *status == CardStatus::Known)
     }
 
-    /// The questions that return today, or were to return before.
+    /// The keys of the questions that are due today or overdue, in order.
     pub(super) fn due(&self, today: u32) -> impl Iterator<Item = &str> {
-        let is_due = move |known: &Known| matches!(*known, Known::Due { day, .. } if day <= today);
-        let due = self.0.iter().filter(move |(_, known)| is_due(known));
+        let is_due = move |status: &CardStatus| matches!(*status, CardStatus::Due { day, .. } if day <= today);
+        let due = self.0.iter().filter(move |(_, status)| is_due(status));
         due.map(|(key, _)| key.as_str())
     }
 
-    /// Whether nothing is known.
     pub(super) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// A line for each card: its name; if it returns, the day and how often it was right.
+    /// Writes a line for each card: its key and, for a missed one, the due day and the number of right answers.
     pub(super) fn write(&self) -> String {
-        let line = |(key, known): (&String, &Known)| match known {
-            Known::Well => format!("{key}\n"),
-            Known::Due { day, right } => format!("{key} {day} {right}\n"),
+        let line = |(key, status): (&String, &CardStatus)| match status {
+            CardStatus::Known => format!("{key}\n"),
+            CardStatus::Due { day, right } => format!("{key} {day} {right}\n"),
         };
         self.0.iter().map(line).collect()
     }
 
-    /// What such a text says; `None`: it is another one.
+    /// Parses the text of [`Self::write`]; `None` for any other text.
     pub(super) fn read(text: &str) -> Option<Self> {
         let lines = text.lines().map(str::trim).filter(|line| !line.is_empty());
-        let known = lines.map(|line| {
+        let status = lines.map(|line| {
             let mut words = line.split_whitespace();
             let key = words.next().filter(|key| key.contains('/'))?.to_owned();
-            let known = match (words.next(), words.next(), words.next()) {
-                (None, ..) => Known::Well,
-                (Some(day), Some(right), None) => Known::Due {
+            let status = match (words.next(), words.next(), words.next()) {
+                (None, ..) => CardStatus::Known,
+                (Some(day), Some(right), None) => CardStatus::Due {
                     day: day.parse().ok()?,
                     right: right.parse().ok()?,
                 },
                 _ => return None,
             };
-            Some((key, known))
+            Some((key, status))
         });
-        known.collect::<Option<_>>().map(Self)
+        status.collect::<Option<_>>().map(Self)
     }
 
-    /// With what another one knows: of both, what is known better.
-    pub(super) fn join(&mut self, other: Self) {
-        for (key, known) in other.0 {
-            let own = self.0.entry(key).or_insert(known);
-            if known == Known::Well {
-                *own = known;
+    /// Adds the cards of `other`. A card that either side knows is known.
+    pub(super) fn merge(&mut self, other: Self) {
+        for (key, status) in other.0 {
+            let own = self.0.entry(key).or_insert(status);
+            if status == CardStatus::Known {
+                *own = status;
             }
         }
     }
@@ -114,7 +131,7 @@ mod tests {
     fn a_question_that_was_missed_returns_after_a_day_three_days_and_a_week() {
         let mut progress = Progress::default();
         let mut answer = |is_right, today| {
-            progress.note("a/b".into(), is_right, today);
+            progress.record("a/b".into(), is_right, today);
             Progress::read(&progress.write()).expect("what is written can be read")
         };
         let after = answer(false, 100);

@@ -1,69 +1,68 @@
-//! The card that is open, and how far its reader has come.
+//! The open card and the reader's answer to it. A [`Reading`] never changes: its methods return the next one, and the
+//! acts that make the session show it.
 
 use std::rc::Rc;
 use std::sync::Arc;
 
+use super::progress::key;
 use crate::raft::{NodeId, Time};
 use crate::scenario::lesson::{
-    Answer, Card, Lesson, Open, Settled, Task, achieved, deal, open, reached, settle, solve,
+    Answer, Card, Lesson, Open, Phrase, Settled, Task, achieved, deal, open, reached, settle, solve,
 };
 use crate::scenario::{Fact, NodeSelector, Scenario, Step, verb_name};
 use crate::timeline::Moment;
 use crate::ui::session::act::{Act, Stand};
 use crate::ui::session::selection::Selection;
+use crate::ui::widgets::text::Lang;
 
-/// An open card.
 #[derive(Clone)]
 pub(crate) struct Reading {
     /// The lesson as its author wrote it.
     pub(super) written: Arc<Scenario>,
-    /// The same with the names of this seed.
+    /// The lesson with the servers shuffled for this seed.
     scenario: Arc<Scenario>,
     seed: u64,
-    /// The place of the card.
+    /// The index of the card in the lesson.
     pub(super) place: usize,
-    /// Whether it is not one of the page's own.
-    pub(super) is_own: bool,
-    /// The run when the card opened.
+    /// The lesson came from a file or a link, not from the course.
+    pub(super) is_custom: bool,
+    /// The run at the moment when the card opens.
     open: Rc<Open>,
-    pub(super) said: Said,
-    /// How many hints have been given.
+    pub(super) phase: Phase,
+    /// Number of hints given.
     pub(super) hints: usize,
 }
 
-/// What the reader has done with the card.
+/// The reader's progress within the card. In each phase, the run plays until the time that shows the outcome.
 #[derive(Clone, PartialEq)]
-pub(super) enum Said {
-    /// Nothing yet.
-    Nothing,
-    /// Answered. At that time it is seen what is right.
-    Answer {
+pub(super) enum Phase {
+    Untouched,
+    Answered {
         choice: Choice,
         settled: Rc<Settled>,
         until: Time,
     },
-    /// Asked what would be in another cluster, which is seen at that time.
+    /// The card runs again with other settings.
     WhatIf {
         until: Time,
-        /// What was answered before.
+        /// The answer to the question itself.
         answered: Option<(Choice, Rc<Settled>)>,
     },
-    /// Watches until then what the card shows without a question, or the solution of its task.
-    Watches(Time),
+    /// The reader watches a card without a question, or the solution of a task.
+    Watching(Time),
 }
 
-/// How the reader answered a question.
+/// The reader's response to a question.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Choice {
-    /// With the answer at that place.
+    /// The index of the chosen answer.
     Answer(usize),
     NotSure,
-    /// Not at all: the reader only reads.
+    /// The reader only reads, so progress does not count it.
     ShowMe,
 }
 
 impl Choice {
-    /// The place of the answer, if one was chosen.
     pub(super) fn answer(self) -> Option<usize> {
         match self {
             Self::Answer(place) => Some(place),
@@ -72,16 +71,16 @@ impl Choice {
     }
 }
 
-/// What leads on from a card. Nobody gets past a question or a task without having seen its answer.
+/// The effect of the card's main button. Nobody passes a question or a task without seeing its answer.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Onward {
-    /// The answer is played.
+    /// Plays the answer.
     Show,
-    /// What is played is shown at its end, at once.
+    /// Jumps to the end of the playing run.
     Skip,
-    /// The next card is opened.
+    /// Opens the next card.
     Next,
-    /// The same, although the task is not done: it is homework, and nobody shows how it is done.
+    /// Opens the next card after unsolved homework, which has no solution to show.
     Leave,
 }
 
@@ -89,20 +88,20 @@ impl PartialEq for Reading {
     fn eq(&self, other: &Self) -> bool {
         let same =
             Arc::ptr_eq(&self.written, &other.written) && Rc::ptr_eq(&self.open, &other.open);
-        same && (self.hints, &self.said) == (other.hints, &other.said)
+        same && (self.hints, &self.phase) == (other.hints, &other.phase)
     }
 }
 
 impl Reading {
-    /// Opens a card; gives what shows it.
+    /// Opens a card, and returns the acts that show it.
     ///
     /// # Errors
-    /// When the card does not open in this run.
+    /// If the card does not open with this seed.
     pub(super) fn new(
         written: Arc<Scenario>,
         seed: u64,
         place: usize,
-        is_own: bool,
+        is_custom: bool,
     ) -> Result<(Self, Vec<Act>), String> {
         let scenario = Arc::new(deal(&written, seed));
         let lesson = scenario.lesson.as_ref().ok_or("this is no lesson")?;
@@ -113,9 +112,9 @@ impl Reading {
             written,
             seed,
             place,
-            is_own,
+            is_custom,
             open,
-            said: Said::Nothing,
+            phase: Phase::Untouched,
             hints: 0,
             scenario: scenario.clone(),
         };
@@ -126,19 +125,30 @@ impl Reading {
                 reached(&mut run, until);
                 let until = run.world().now();
                 acts.push(Act::PlayUntil(until));
-                (reading.saying(Said::Watches(until)), acts)
+                (reading.with_phase(Phase::Watching(until)), acts)
             }
             _ => (reading, acts),
         })
     }
 
     pub(super) fn lesson(&self) -> &Lesson {
-        // It has been opened because there is one.
+        // `new` refuses a scenario without a lesson.
         self.scenario.lesson.as_ref().expect("a lesson")
     }
 
     pub(super) fn card(&self) -> &Card {
         &self.lesson().cards[self.place]
+    }
+
+    /// The key of the card in the progress and in the address.
+    pub(super) fn key(&self) -> String {
+        key(&self.lesson().id, &self.card().id)
+    }
+
+    /// `true` for a run of this version of the lesson, with this seed.
+    pub(super) fn is_lesson_of(&self, run: &Scenario) -> bool {
+        (run.seed, &run.config, &run.lesson)
+            == (self.seed, &self.scenario.config, &self.scenario.lesson)
     }
 
     /// The parts of the goal, if the card is a task.
@@ -158,12 +168,12 @@ impl Reading {
         self.seed
     }
 
-    /// Whom its texts mean.
-    pub(super) fn names(&self) -> &crate::scenario::lesson::Names {
-        &self.open.names
+    /// A text of the card, with placeholders such as `{leader}` filled in.
+    pub(super) fn say(&self, phrase: &Phrase, lang: Lang) -> String {
+        phrase.say(lang, &self.open.names)
     }
 
-    /// The answers, if it is a question.
+    /// Empty unless the card is a question.
     pub(super) fn answers(&self) -> &[Answer] {
         match &self.card().task {
             Task::Predict { answers, .. } => answers,
@@ -171,8 +181,7 @@ impl Reading {
         }
     }
 
-    /// The places of the answers in the order in which they are shown: nobody learns by heart which one is
-    /// right.
+    /// The indices of the answers in their shown order. It varies with the seed, so nobody learns a position by heart.
     pub(super) fn order(&self) -> impl Iterator<Item = usize> + use<> {
         let answers = self.answers();
         let count = answers.len();
@@ -184,16 +193,16 @@ impl Reading {
         order.into_iter()
     }
 
-    /// The answer that is given by clicking this node.
+    /// The answer that a click on this node gives, while the question is open.
     pub(super) fn answer_of(&self, node: NodeId) -> Option<usize> {
         let answers = self.answers().iter();
-        let is_open = self.said == Said::Nothing;
+        let is_open = self.phase == Phase::Untouched;
         { answers }
             .position(|answer| answer.node == Some(node))
             .filter(|_| is_open)
     }
 
-    /// What is selected when it opens.
+    /// The server or entry that the card selects when it opens.
     pub(super) fn selection(&self) -> Option<Selection> {
         let (who, index) = self.card().select?;
         let node = match who {
@@ -207,7 +216,7 @@ impl Reading {
         })
     }
 
-    /// Shows a run of the card from where it opened.
+    /// Shows `script` at the moment when the card opens.
     fn stand(&self, script: &Arc<Scenario>) -> Act {
         let goal = match &self.card().task {
             Task::Do { goal, .. } => Some(goal.clone()),
@@ -222,11 +231,10 @@ impl Reading {
         }))
     }
 
-    /// Shows the card with what its reader has done at its homework until now, if that is a run of this lesson. In the
-    /// lab, the reader may have done what the task forbids: then it goes on from before that.
+    /// Continues homework with the reader's steps from the lab, up to the first forbidden one. `None` if the card is no
+    /// homework, or if `script` is no attempt at it.
     pub(super) fn resume(&self, mut script: Scenario, mut now: Time) -> Option<Vec<Act>> {
-        let is_own = (script.seed, &script.config, &script.lesson)
-            == (self.seed, &self.scenario.config, &self.scenario.lesson);
+        let is_same_lesson = self.is_lesson_of(&script);
         let (opened, may) = (self.open.run.world().now(), self.card().task.may());
         let mut own_steps = script.steps.iter().filter(|step| step.line == 0);
         let is_early = own_steps.any(|step| step.at < opened);
@@ -239,45 +247,44 @@ impl Reading {
             now = now.min(script.steps[first].at);
             script.steps.truncate(first);
         }
-        let is_resumed = is_own && !is_early && self.card().task.is_homework();
+        let is_resumed = is_same_lesson && !is_early && self.card().task.is_homework();
         is_resumed.then(|| vec![self.stand(&Arc::new(script)), Act::Seek(now), Act::Play])
     }
 
-    /// The reader has answered.
     pub(super) fn answer(&self, choice: Choice) -> (Self, Vec<Act>) {
         let Task::Predict { answers, first, .. } = &self.card().task else {
             return (self.clone(), Vec::new());
         };
         let settled = Rc::new(settle(&self.open.run, answers, *first));
         let until = settled.seen_at(choice.answer());
-        let said = Said::Answer {
+        let phase = Phase::Answered {
             choice,
             settled,
             until,
         };
-        // It is played from the opening of the card, also when time has run on meanwhile.
-        let reading = self.saying(said);
+        // The run starts from the opening of the card, even if time has passed since.
+        let reading = self.with_phase(phase);
         let acts = reading.again();
         (reading, acts)
     }
 
-    /// What was answered, and what came of it.
+    /// The reader's choice, and the outcome of all answers.
     pub(super) fn answered(&self) -> Option<(Choice, &Rc<Settled>)> {
-        match &self.said {
-            Said::Answer {
+        match &self.phase {
+            Phase::Answered {
                 choice, settled, ..
             } => Some((*choice, settled)),
-            Said::WhatIf { answered, .. } => answered
+            Phase::WhatIf { answered, .. } => answered
                 .as_ref()
                 .map(|(choice, settled)| (*choice, settled)),
             _ => None,
         }
     }
 
-    /// Whether what was answered was right; `None`: nothing was.
+    /// `None` unless the reader has just answered. *Not sure* counts as wrong.
     pub(super) fn was_right(&self) -> Option<bool> {
-        match &self.said {
-            Said::Answer {
+        match &self.phase {
+            Phase::Answered {
                 choice, settled, ..
             } if *choice != Choice::ShowMe => {
                 let chosen = choice.answer();
@@ -287,7 +294,7 @@ impl Reading {
         }
     }
 
-    /// What leads on now. `is_done`: the goal of the task is reached.
+    /// `is_done`: the run has reached the goal of the task.
     pub(super) fn onward(&self, now: Time, is_done: bool) -> Onward {
         match (self.until(), &self.card().task) {
             (Some(until), _) if now < until => Onward::Skip,
@@ -298,34 +305,34 @@ impl Reading {
         }
     }
 
-    /// The answer, or the solution of the task, is played to a reader who did not find it.
+    /// Plays the answer, or the solution of the task.
     pub(super) fn show(&self) -> (Self, Vec<Act>) {
         let Task::Do { goal, solution, .. } = &self.card().task else {
             return self.answer(Choice::ShowMe);
         };
         let mut run = self.open.run.clone();
-        // A step that cannot be done ends it: `flotilla run` says so to the author.
+        // An impossible step ends the solution. `flotilla run` reports it to the author.
         let _ = solve(&mut run, solution);
         achieved(&mut run, goal);
         let until = run.world().now();
         let acts = vec![self.stand(run.script()), Act::PlayUntil(until)];
-        (self.saying(Said::Watches(until)), acts)
+        (self.with_phase(Phase::Watching(until)), acts)
     }
 
-    /// When it is seen what the reader waits for.
-    pub(super) fn until(&self) -> Option<Time> {
-        match self.said {
-            Said::Answer { until, .. } | Said::WhatIf { until, .. } | Said::Watches(until) => {
-                Some(until)
-            }
-            Said::Nothing => None,
+    /// The time that shows the outcome.
+    fn until(&self) -> Option<Time> {
+        match self.phase {
+            Phase::Answered { until, .. }
+            | Phase::WhatIf { until, .. }
+            | Phase::Watching(until) => Some(until),
+            Phase::Untouched => None,
         }
     }
 
-    /// The same once more from the opening of the card.
+    /// Plays the run again from the opening of the card.
     pub(super) fn again(&self) -> Vec<Act> {
-        match self.said {
-            Said::WhatIf { .. } => self.what_if().1,
+        match self.phase {
+            Phase::WhatIf { .. } => self.what_if().1,
             _ => {
                 let play = self.until().map_or(Act::Play, Act::PlayUntil);
                 vec![self.stand(self.open.run.script()), play]
@@ -333,16 +340,18 @@ impl Reading {
         }
     }
 
-    /// The same, when all of it has been seen.
-    pub(super) fn once_seen(&self) -> Vec<Act> {
-        let end = self.until().map(|until| [Act::Halt, Act::Seek(until)]);
-        self.again()
-            .into_iter()
-            .chain(end.into_iter().flatten())
-            .collect()
+    /// Jumps to the outcome of the playing run.
+    pub(super) fn skip(&self) -> Vec<Act> {
+        self.until()
+            .map_or_else(Vec::new, |until| vec![Act::Halt, Act::Seek(until)])
     }
 
-    /// The same in the other cluster of the card.
+    /// Shows the run of the card at its outcome.
+    pub(super) fn at_end(&self) -> Vec<Act> {
+        [self.again(), self.skip()].concat()
+    }
+
+    /// Plays the card with the settings of its *What if*.
     pub(super) fn what_if(&self) -> (Self, Vec<Act>) {
         let Some(what_if) = &self.card().what_if else {
             return (self.clone(), Vec::new());
@@ -365,10 +374,10 @@ impl Reading {
         let answered = self
             .answered()
             .map(|(choice, settled)| (choice, settled.clone()));
-        (self.saying(Said::WhatIf { until, answered }), acts)
+        (self.with_phase(Phase::WhatIf { until, answered }), acts)
     }
 
-    /// One more hint.
+    /// Reveals the next hint.
     pub(super) fn hint(&self) -> Self {
         Self {
             hints: self.hints + 1,
@@ -376,9 +385,9 @@ impl Reading {
         }
     }
 
-    fn saying(&self, said: Said) -> Self {
+    fn with_phase(&self, phase: Phase) -> Self {
         Self {
-            said,
+            phase,
             ..self.clone()
         }
     }

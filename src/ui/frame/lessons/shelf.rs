@@ -1,4 +1,4 @@
-//! The lessons that come with the page: a file each, fetched when it is opened.
+//! The lessons of the course. Each is a file that the page fetches once, when the reader opens it.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -9,14 +9,14 @@ use crate::scenario::{Scenario, parse};
 use crate::ui::widgets::fetch;
 
 thread_local! {
-    static READ: RefCell<BTreeMap<&'static str, Arc<Scenario>>> = const { RefCell::new(BTreeMap::new()) };
+    static FETCHED: RefCell<BTreeMap<&'static str, Arc<Scenario>>> = const { RefCell::new(BTreeMap::new()) };
 }
 
 fn volumes() -> impl DoubleEndedIterator<Item = &'static Volume> {
     COURSE.iter().copied().flatten()
 }
 
-/// The place of a card in its chapter, from 1, and how many cards the chapter has.
+/// The number of a card in its chapter, from 1, and the chapter's number of cards.
 pub(super) fn place(id: &str, card: usize) -> Option<(usize, usize)> {
     let chapter = COURSE
         .iter()
@@ -29,36 +29,36 @@ pub(super) fn place(id: &str, card: usize) -> Option<(usize, usize)> {
     ))
 }
 
-/// The names of all lessons, in their order.
+/// The ids of all lessons, in the order of the course.
 pub(super) fn ids() -> impl DoubleEndedIterator<Item = &'static str> {
     volumes().map(|volume| volume.id)
 }
 
-/// What the lesson is about, by the names that the lab has for it.
+/// The lesson's topics: names of wrong rules, safety properties and terms of the glossary.
 pub(super) fn about(id: &str) -> &'static str {
     let volume = volumes().find(|volume| volume.id == id);
     volume.map_or("", |volume| volume.about)
 }
 
-/// The lesson after this one.
+/// The id of the next lesson in the course.
 pub(super) fn after(id: &str) -> Option<&'static str> {
     ids().skip_while(|&other| other != id).nth(1)
 }
 
-/// The lesson of that name.
+/// Fetches and parses a lesson.
 ///
 /// # Errors
-/// When there is none, or when it cannot be fetched: what the browser says.
+/// The id if the course has no such lesson; otherwise the browser's or the parser's message.
 pub(super) async fn lesson(id: &str) -> Result<Arc<Scenario>, String> {
     let volume = volumes().find(|volume| volume.id == id);
     let volume = volume.ok_or_else(|| id.to_owned())?;
-    if let Some(read) = READ.with_borrow(|read| read.get(volume.id).cloned()) {
-        return Ok(read);
+    if let Some(scenario) = FETCHED.with_borrow(|fetched| fetched.get(volume.id).cloned()) {
+        return Ok(scenario);
     }
     let address = format!("lessons/{}.toml", volume.id);
     let text = fetch::text(&address).await?;
     let scenario = parse(&text).map_err(|errors| format!("{address}: {}", errors[0]))?;
     let scenario = Arc::new(scenario);
-    READ.with_borrow_mut(|read| read.insert(volume.id, scenario.clone()));
+    FETCHED.with_borrow_mut(|fetched| fetched.insert(volume.id, scenario.clone()));
     Ok(scenario)
 }

@@ -1,4 +1,4 @@
-//! Keeps in sight what is read. It matters on a narrow screen, where the card is below the cluster.
+//! Scrolls the current part of a card into view. A narrow screen needs this, because the card is below the cluster.
 
 use std::ops::Range;
 
@@ -8,11 +8,10 @@ use yew::prelude::*;
 
 use super::reading::Onward;
 
-/// How much of the window is free on a narrow screen: above is the cluster, below the bar for time. As shares of its
-/// height.
+/// The part of a narrow window between the cluster and the transport bar, as fractions of the window's height.
 const FREE: Range<f64> = 0.42..0.9;
 
-/// Moves the focus to the head of a new card. The head of the page stays out of sight if it was.
+/// Focuses the heading of a new card. If the page's header was scrolled away, it stays so.
 pub(super) fn begin(head: &NodeRef) {
     let (Some(window), Some(head)) = (web_sys::window(), head.cast::<HtmlElement>()) else {
         return;
@@ -21,12 +20,12 @@ pub(super) fn begin(head: &NodeRef) {
     let lab = lab.and_then(|lab| lab.dyn_into::<HtmlElement>().ok());
     let top = lab.map_or(0.0, |lab| f64::from(lab.offset_top()));
     let is_out_of_sight = window.scroll_y().is_ok_and(|scrolled| scrolled >= top);
-    // It can take the focus.
+    // The heading has a `tabindex`, so this cannot fail.
     let _ = head.focus();
     window.scroll_to_with_x_and_y(0.0, if is_out_of_sight { top } else { 0.0 });
 }
 
-/// Scrolls to the cluster, which the lab has at its top.
+/// Scrolls to the cluster at the top of the lab.
 pub(super) fn leave() {
     if let Some(window) = web_sys::window() {
         window.scroll_to_with_x_and_y(0.0, 0.0);

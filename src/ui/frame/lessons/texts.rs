@@ -1,4 +1,4 @@
-//! What lessons say around their cards.
+//! The texts around the cards, in three languages.
 
 use crate::catalogue::catalogue;
 use crate::raft::Span;
@@ -43,6 +43,15 @@ catalogue! {
             "O objetivo se cumpre há {0} s de {1}";
         without(verbs: &str): "Without: {0}", "Sin: {0}", "Sem: {0}";
         only(verbs: &str): "Only with: {0}", "Solo con: {0}", "Só com: {0}";
+        who_goes_on: "Somebody has already solved tasks of this homework in this browser. Who are you?",
+            "Alguien ya ha resuelto tareas de estos deberes en este navegador. ¿Quién eres?",
+            "Alguém já resolveu tarefas desta lição de casa neste navegador. Quem é você?";
+        go_on_as(name: &str): "I am {0}: go on", "Soy {0}: continuar", "Sou {0}: continuar";
+        go_on_unnamed: "I gave no name yet: go on", "Aún no di mi nombre: continuar", "Ainda não dei meu nome: continuar";
+        go_on_since(began: &str): "I gave no name yet, and began on {0}: go on",
+            "Aún no di mi nombre y empecé el {0}: continuar", "Ainda não dei meu nome e comecei em {0}: continuar";
+        somebody_else: "I am somebody else: start empty", "Soy otra persona: empezar de cero",
+            "Sou outra pessoa: começar do zero";
         name: "Your name", "Tu nombre", "Seu nome";
         hand_in: "Copy the link to hand in", "Copiar el enlace para entregar", "Copiar o link para entregar";
         handed_in(done: usize, all: usize):
