@@ -7,7 +7,7 @@ import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import { isInSight, misfits } from "./layout.mjs";
 import {
-  button, dropFiles, fromMenu, goes, hasFocus, node, openCard, openTab, reads, region, seek, stand, tab, words,
+  between, button, dropFiles, fromMenu, goes, hasFocus, node, openCard, openTab, reads, region, seek, stand, tab, words,
 } from "./user.mjs";
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
@@ -210,10 +210,7 @@ const SLOW = 'title = "T"\nseed = 1\n[network]\nlatency = "100ms"';
 
 /** Opens the note of the message that is half way between two nodes. */
 async function openNote(page, ...ids) {
-  const boxes = await Promise.all(ids.map((id) => node(page, id).boundingBox()));
-  const [x, y] = [["x", "width"], ["y", "height"]].map(([from, size]) =>
-    boxes.reduce((sum, box) => sum + box[from] + box[size] / 2, 0) / boxes.length);
-  await page.mouse.click(x, y);
+  await page.mouse.click(...(await between(page, ...ids)));
   const note = page.getByRole("dialog", { name: "RequestVote" });
   await note.waitFor();
   return note;

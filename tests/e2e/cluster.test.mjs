@@ -38,20 +38,20 @@ walk("whoever only watches reads what happens, and the pace leaves the time for 
 
 walk("who waits reads why and whom the proxy asks next, and the next event that matters is what came of it", async (page) => {
   const line = page.locator(".narration");
-  const waits = () => page.locator(".stage-newest").textContent();
+  const waits = () => page.locator(".stage-client").getAttribute("aria-label");
   await stand(page, 400_000);
   const { leader } = await state(page);
   await button(page, words.write).click();
   await page.keyboard.press("n");
   await reads(line, /^x=1 is on [345] of 5 servers: committed\.$/);
   await page.keyboard.press("n");
-  await eventually(async () => assert.match(await waits(), /ok \d+ ms/));
+  await eventually(async () => assert.match(await waits(), /x=1 saved/));
   await node(page, leader).click();
   await button(page, words.write).click();
   // The proxy learns that the leader is down, and then that the others know of no other.
   await eventually(async () => {
     await button(page, words.step).click();
-    assert.match(await waits(), new RegExp(`${leader} is down\\s*the proxy asks S\\d next`));
+    assert.match(await waits(), new RegExp(`${leader} is down; the proxy asks S\\d next`));
   });
   // The node that crashed is selected, and what comes of it is a new leader.
   await button(page, words.next).click();

@@ -9,8 +9,8 @@ import {
   button, choose, counts, fromMenu, isMoment, moment, openTab, region, seek, stand, words, write,
 } from "./user.mjs";
 
-// The fills of terms 1 and 2, ink, and what is wrong, all in the light theme.
-const [AMBER, VIOLET, INK, BAD] = [[230, 159, 0], [155, 138, 251], [27, 31, 36], [179, 38, 30]];
+// The fills of terms 1 and 2, and ink, all in the light theme.
+const [AMBER, VIOLET, INK] = [[230, 159, 0], [155, 138, 251], [27, 31, 36]];
 const DARK_PAPER = [18, 22, 27];
 
 const SCENARIO = `title = "A leader crashes"
@@ -111,7 +111,7 @@ walk("a picture of each view is drawn alike by other programs", async (page) => 
   await stand(page, 2_320_000);
 
   const views = [
-    ["Cluster", [VIOLET, INK, BAD], 'put <i>&"=1'],
+    ["Cluster", [AMBER, VIOLET, INK], 'puts <i>&"=1 in its log'],
     ["Logs", [AMBER, VIOLET, INK], "x←1"],
     ["History", [INK], "c1"],
     ["Space-time diagram", [AMBER, VIOLET, INK], "proxy"],
@@ -137,6 +137,7 @@ walk("a picture of each view is drawn alike by other programs", async (page) => 
       return documentElement.textContent;
     }, content);
     assert(said.includes(text), `${name}: ${said}`);
+    if (name === "Cluster") assert.match(said, /Election.*Crash/, "the ribbon is in the picture");
     assert.doesNotMatch(content, /var\(|color-mix|<style|href|url\(["']?[^#]/);
     const browser = await drawn(page, svg);
     for (const colour of colours) assert(count(browser, colour) > 20, `${name} has nothing in rgb(${colour})`);

@@ -63,15 +63,16 @@ walk("every moment is reached by steps, keys and the playhead, and is the same e
     await eventually(async () => assert.equal((await state(page)).events, seen.at(-1).events + 1));
     seen.push(await moment(page));
   }
-  const pictures = [await picture(page, ".stage-moves")];
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  const pictures = [await picture(page, ".stage-sheet > canvas")];
   for (const before of seen.slice(0, -1).reverse()) {
     await button(page, words.stepBack).click();
     await isMoment(page, before);
   }
-  pictures.push(await picture(page, ".stage-moves"));
+  pictures.push(await picture(page, ".stage-sheet > canvas"));
   assert.notEqual(pictures[0], pictures[1]);
   await seek(page, seen.at(-1).simulated_us);
-  assert.equal(await picture(page, ".stage-moves"), pictures[0], "messages are drawn where they were");
+  assert.equal(await picture(page, ".stage-sheet > canvas"), pictures[0], "messages are drawn where they were");
 
   // From one event that matters to the next, and back.
   await stand(page, 1_900_000);

@@ -182,6 +182,16 @@ export const alert = (page) => page.getByRole("alert").filter({ hasText: /./ });
 /** The button that a node is. */
 export const node = (page, id) => button(page, new RegExp(`^${id}, `));
 
+/** The middle of the curve between two servers, in the window. It bends a quarter of the way to the ring's centre. */
+export async function between(page, one, other) {
+  const [from, to, top, client] = await Promise.all(
+    [node(page, one), node(page, other), node(page, "S1"), page.locator(".stage-client")].map((it) => it.boundingBox()),
+  );
+  const middle = ({ x, y, width, height }) => [x + width / 2, y + height / 2];
+  const centre = [middle(client)[0], (top.y + top.height + middle(client)[1]) / 2];
+  return centre.map((at, axis) => 0.375 * (middle(from)[axis] + middle(to)[axis]) + 0.25 * at);
+}
+
 /** The card that is open. */
 export const card = (page) => page.locator("article.card");
 

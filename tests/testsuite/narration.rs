@@ -1,6 +1,7 @@
 //! Tests the narration: the sentence that explains the current state of a run to a newcomer.
 
 use flotilla::scenario::{Advance, Run};
+use flotilla::timeline::Timeline;
 
 use super::given::{FOREVER, scenario};
 
@@ -61,13 +62,14 @@ crash = ["S1", "S3"]
             "S1 has 2 of 3 votes: it leads term 1.",
             "S1 is cut off: no message gets from it or to it.",
             "Client c1 asks: put x=1.",
-            "x=1 does not get from S1 to S3: the network is cut there.",
+            "Only 1 of 3 servers can get x=1, never a majority: it stays open.",
             "S2's timer ran out first. It asks the others for their votes, to lead term 2.",
-            "S2 has 2 of 3 votes: it leads term 2.",
+            "Two leaders, but only S2 has a majority: with 2 of 3 votes it leads term 2.",
             "The network is whole again: no link is cut any more.",
             "S1 removes x=1: the new leader does not have it.",
             "Client c1 got no answer: put x=1 may have been done, or not.",
             "Client c1 asks: put y=2.",
+            "S2 puts y=2 in its log and sends the others a copy.",
             "y=2 is on 3 of 3 servers: committed.",
             "S2, the leader, has crashed. The others notice when its messages stop.",
             "S3's timer ran out first. It asks the others for their votes, to lead term 3.",
@@ -336,4 +338,45 @@ crash = "S1"
     );
     let last = "S1 has crashed. That leaves only 1 of 3 servers: without a majority nothing can be decided.";
     assert_eq!(count(last), 1, "{told:#?}");
+}
+
+#[test]
+fn a_line_names_its_entry_with_term_and_fate_and_begins_an_episode() {
+    let text = r#"
+title = "A write that stays, one that is removed, and a snapshot"
+nodes = 3
+until = "1s"
+step = [
+    { at = "10ms", timeout = "S1" },
+    { at = "100ms", put = { key = "x", value = "1", node = "S1" } },
+    { at = "200ms", isolate = "S1" },
+    { put = { key = "y", value = "2", node = "S1" } },
+    { at = "300ms", timeout = "S2" },
+    { at = "500ms", heal = true },
+    { at = "900ms", snapshot = "S2" },
+]
+"#;
+    let mut timeline = Timeline::new(Run::new(scenario(text), 1));
+    let mut named = Vec::new();
+    timeline.play(FOREVER, usize::MAX, &mut |run| {
+        let narration = run.narration();
+        let entry = narration.line.entry();
+        named.extend(entry.map(|(text, fate)| format!("{text} {fate:?} {}", narration.term)));
+    });
+    named.dedup();
+    let wanted = [
+        "x=1 Requested 0",
+        "x=1 Stored 1",
+        "x=1 Committed 1",
+        "y=2 Requested 0",
+        "y=2 Stored 1",
+        "y=2 Removed 1",
+    ];
+    assert_eq!(named, wanted);
+    let episodes = timeline.branch().episodes().iter();
+    let topics = Vec::from_iter(episodes.map(|episode| format!("{:?}", episode.topic)));
+    assert_eq!(
+        topics.join(" "),
+        "Election Write Partition Write Election Healing Snapshot"
+    );
 }

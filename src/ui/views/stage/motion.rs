@@ -325,3 +325,57 @@ impl Motions {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    use super::*;
+    use crate::ui::session::Session;
+    use crate::ui::session::act::Act;
+
+    const STORY: &str = r#"
+title = "An election, a write, and a write that is removed"
+nodes = 3
+step = [
+    { at = "10ms", timeout = "S1" },
+    { at = "100ms", put = { key = "x", value = "1", node = "S1" } },
+    { at = "200ms", isolate = "S1" },
+    { put = { key = "y", value = "2", node = "S1" } },
+    { at = "300ms", timeout = "S2" },
+    { at = "500ms", heal = true },
+]
+"#;
+
+    #[test]
+    fn the_first_leader_wins_commits_loses_its_star_and_then_an_entry() {
+        let session = Session::default();
+        session.load(STORY).unwrap();
+        let (leader, mut before, mut seen) =
+            (NodeId::from_index(0), session.scene(None), Vec::new());
+        while before.now < 700_000.0 {
+            session.act(Act::Step).unwrap();
+            let (scene, mut motions) = (session.scene(Some(&before)), Motions::default());
+            assert!(scene.take == before.take, "a step is no jump");
+            motions.follow(&before, &scene);
+            seen.extend(motions.iter().map(|(mover, ..)| mover));
+            before = scene;
+        }
+        let story = [
+            Mover::Mark(leader, 1),
+            Mover::Landing(leader, 2),
+            Mover::Filling(leader, 2),
+            Mover::Landing(leader, 3),
+            Mover::Star(leader),
+            Mover::Removal(leader, 3),
+        ];
+        let firsts = story.map(|mover| seen.iter().position(|seen| *seen == mover));
+        assert!(firsts[0].is_some() && firsts.is_sorted(), "{firsts:?}");
+        let removals = seen
+            .iter()
+            .filter(|mover| matches!(mover, Mover::Removal(..)));
+        assert_eq!(removals.count(), 1);
+        session.act(Act::StepBack).unwrap();
+        assert!(session.scene(None).take != before.take);
+    }
+}
