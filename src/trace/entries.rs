@@ -1,5 +1,5 @@
-//! Which entries the logs have. etcd's trace tells the last index only; what the entries are follows from
-//! who led when they appeared, and from the messages that brought them.
+//! Derives the entries of every log. etcd's trace gives only the last index, so the terms follow
+//! from the leader that appended an entry and from the messages that carried it.
 
 use std::collections::VecDeque;
 
@@ -7,26 +7,26 @@ use crate::raft::{LogIndex, Term};
 use crate::scenario::Error;
 use crate::sim::LogChange;
 
-use super::event::{Event, Kind, LogSeen, MessageSeen, Name};
+use super::event::{EventName, MessageType, PrintedLog, PrintedMessage, TraceEvent};
 use super::{MAX_EARLIER_ENTRIES, MAX_TRACE_ENTRIES, error};
 
-/// The terms of the entries that were there before the trace begins, which nobody tells: the same on
-/// all nodes, and as the first messages about them say.
+/// The terms of entries from before the trace. They are assumed to be equal on all nodes, and to
+/// match the first messages that mention them.
 #[derive(Default, Debug)]
-pub(super) struct Assumed {
-    /// Indices with their terms, in order.
+pub(super) struct AssumedTerms {
+    /// Index and term, sorted by index.
     told: Vec<(u64, u64)>,
-    /// Where no message says anything.
+    /// The term to assume if no line mentions any entry.
     otherwise: u64,
 }
 
-impl Assumed {
-    /// What the messages of the trace say, and the logs in it of the entry before those that they tell.
-    pub(super) fn new(events: &[Event]) -> Self {
+impl AssumedTerms {
+    /// Collects the previous entries that messages and logs mention.
+    pub(super) fn new(events: &[TraceEvent]) -> Self {
         let mut told = Vec::new();
         for event in events {
-            if let Some(MessageSeen {
-                kind: Kind::App | Kind::Vote | Kind::PreVote,
+            if let Some(PrintedMessage {
+                kind: MessageType::App | MessageType::Vote | MessageType::PreVote,
                 index,
                 log_term,
                 ..
@@ -34,7 +34,7 @@ impl Assumed {
             {
                 told.push((*index, *log_term));
             }
-            if let Some(LogSeen::From {
+            if let Some(PrintedLog::From {
                 first,
                 before: Some(before),
                 ..
@@ -48,7 +48,7 @@ impl Assumed {
         told.dedup_by(|(index, term), (before, known)| {
             let is_same = index == before;
             if is_same {
-                // An entry of a later term has taken the place of what was there before.
+                // The lowest term is the oldest entry; the others replaced it.
                 *known = *known.min(term);
             }
             is_same
@@ -60,35 +60,34 @@ impl Assumed {
         }
     }
 
-    /// The term of the entry at `index`: terms never fall along a log.
+    /// Relies on terms that never fall along a log.
     fn at(&self, index: u64) -> u64 {
         let after = self.told.partition_point(|&(told, _)| told < index);
         let told = self.told.get(after).or(self.told.last());
         told.map_or(self.otherwise, |&(_, term)| term)
     }
 
-    /// Those of a log that ends at `last`, from `first` on.
     fn range(&self, first: u64, last: u64) -> impl Iterator<Item = Term> {
         (first..=last).map(|index| Term(self.at(index)))
     }
 }
 
-/// What brings entries: those after `previous`, or a snapshot, which is all up to its last entry.
+/// Entries that reached a node: those after `previous`, or all entries of a snapshot.
 #[derive(Clone, Debug)]
-pub(super) struct Brought {
+pub(super) struct Delivery {
     from: u64,
     previous: u64,
-    /// The term of the entry at `previous`, if the trace gives it. A node that stores these entries has that one.
+    /// The term at `previous`, if the trace gives it. A node that stores the delivery has that
+    /// entry.
     before: Option<Term>,
     terms: Vec<Term>,
-    /// How many events of the receiver may yet tell that it is stored.
+    /// Number of the receiver's next lines that may still show that it stored the entries.
     patience: u8,
-    /// Whether the answer was how far the receiver has committed: then it has probably stored nothing.
+    /// The receiver answered with its commit index, so it probably stored nothing.
     passed_over: bool,
 }
 
-impl Brought {
-    /// These entries, from that node, after the one at `previous` of the term `before`.
+impl Delivery {
     pub(super) const fn new(
         from: u64,
         (previous, before): (u64, Option<Term>),
@@ -104,63 +103,62 @@ impl Brought {
         }
     }
 
-    /// The last index that it reaches.
     const fn end(&self) -> u64 {
         self.previous + self.terms.len() as u64
     }
 }
 
-/// Entries that took the place of others.
+/// A conflict that a follower resolved by replacing entries.
 #[derive(Debug)]
-struct Replaced {
-    /// Who sent them.
+struct Replacement {
+    /// The sender of the new entries.
     by: u64,
-    /// The first index.
+    /// The first replaced index.
     first: u64,
-    /// The numbers of the messages that tell the sender that they are on the disk.
+    /// The numbers of the replies that confirm the new entries to their sender.
     answers: Vec<u64>,
 }
 
-/// The log of a node.
 #[derive(Default, Debug)]
-pub(super) struct Entries {
+pub(super) struct NodeLog {
     terms: Vec<Term>,
-    /// Whether the terms are told: then what is not told has not changed.
+    /// `true` once a line gave terms. From then on, only lines change the entries.
     told: bool,
-    /// What has arrived, and may have been stored, in order.
-    brought: VecDeque<Brought>,
-    /// What was replaced last in this life: a crash may have brought the old entries back.
-    replaced: Option<Replaced>,
-    /// Whether it is seen what others send it. If not, entries may be replaced without a trace.
+    /// Deliveries that the node may have stored, oldest first.
+    pending: VecDeque<Delivery>,
+    /// The last replacement since the node started. A crash may restore the old entries.
+    replaced: Option<Replacement>,
+    /// `true` if the trace shows entries that reach the node. Otherwise it may replace entries
+    /// unseen.
     heard: bool,
-    /// Up to here it has been compared with what was committed.
+    /// Number of entries that were compared with the committed ones.
     compared: usize,
 }
 
-/// All logs together.
+/// Facts about the logs of all nodes.
 #[derive(Debug)]
-pub(super) struct Logs {
-    assumed: Assumed,
+pub(super) struct ClusterLogs {
+    assumed: AssumedTerms,
     /// The highest index at which the entry of a node is assumed.
     assumed_to: u64,
-    /// The lowest index at which a node tells another term than the assumed one, if there is any.
+    /// The lowest index at which a line contradicts the assumed term.
     refuted_at: Option<u64>,
-    /// What was committed, by the first that told, and whether that node surely had these entries.
+    /// The term of each committed entry, and `true` if the first node to commit it surely had it.
     agreed: Vec<(Term, bool)>,
-    /// How many entries the logs have from before the trace.
+    /// Number of entries from before the trace, in all logs.
     earlier: u64,
-    /// How many entries the logs have got since.
+    /// Number of entries that all logs have gained since.
     grown: u64,
-    /// Lists of messages. If no message of a list has arrived, a crash may have brought old entries back.
+    /// Lists of messages. If no message of a list has arrived, a crash may have restored old entries.
     pub(super) doubts: Vec<Vec<u64>>,
-    /// Whether all entries are known, if those that are assumed are right.
+    /// `true` if all entries are known, provided that the assumed ones are right.
     known: bool,
-    /// Whether it is known where the logs end.
+    /// `true` if the last index of every log is known.
     pub(super) ends: bool,
 }
 
-impl Logs {
-    pub(super) const fn new(assumed: Assumed) -> Self {
+impl ClusterLogs {
+    pub(super) const fn new(assumed: AssumedTerms) -> Self {
         Self {
             assumed,
             assumed_to: 0,
@@ -174,17 +172,16 @@ impl Logs {
         }
     }
 
-    /// Whether all entries are known.
     pub(super) fn are_known(&self) -> bool {
         self.known && self.refuted_at.is_none_or(|index| index > self.assumed_to)
     }
 
-    /// The highest index that anybody has committed.
+    /// The highest index that any node has committed.
     pub(super) const fn agreed_to(&self) -> u64 {
         self.agreed.len() as u64
     }
 
-    /// A node tells the terms of its entries from `first` on, and perhaps that of the one before.
+    /// Compares the terms that a line gives with the assumed ones.
     fn compare_with_assumed(&mut self, first: u64, before: Option<u64>, terms: &[u64]) {
         let before = before.map(|term| (first - 1, term));
         let mut told = before
@@ -194,12 +191,12 @@ impl Logs {
         self.refuted_at = least(self.refuted_at, refuted.map(|(index, _)| index));
     }
 
-    /// The log that a node starts with.
-    pub(super) fn start(&mut self, entries: &mut Entries, event: &Event) -> Result<(), Error> {
+    /// Sets the log that a node starts with.
+    pub(super) fn start(&mut self, entries: &mut NodeLog, event: &TraceEvent) -> Result<(), Error> {
         let (last, told) = match &event.log {
             None => (0, [].as_slice()),
-            Some(LogSeen::Last(last)) => (*last, [].as_slice()),
-            Some(LogSeen::From {
+            Some(PrintedLog::Last(last)) => (*last, [].as_slice()),
+            Some(PrintedLog::From {
                 first,
                 before,
                 terms,
@@ -224,32 +221,32 @@ impl Logs {
         Ok(())
     }
 
-    /// What an event says of the log of its node, which leads in that term or does not lead. The commit
-    /// index is that before the event and that after it.
+    /// Updates a log from a line. `leads` is the node's term if it leads. `commits` has its commit
+    /// index before and after the line.
     pub(super) fn follow(
         &mut self,
-        entries: &mut Entries,
-        event: &Event,
+        entries: &mut NodeLog,
+        event: &TraceEvent,
         leads: Option<Term>,
         commits: (u64, u64),
     ) -> Result<Option<LogChange>, Error> {
         let line = event.line;
         match &event.log {
             None => {
-                // A log that is not told may have grown.
+                // A commit index beyond the end shows that the log has grown unseen.
                 let is_in_it = commits.1 <= entries.last();
                 self.ends &= is_in_it;
                 self.known &= is_in_it;
                 Ok(None)
             }
-            Some(LogSeen::From {
+            Some(PrintedLog::From {
                 first,
                 before,
                 terms,
             }) => {
                 entries.told = true;
                 self.compare_with_assumed(*first, *before, terms);
-                // These are in the text, which is limited itself.
+                // The size limit of the text also limits these entries.
                 let told = terms.iter().copied().map(Term);
                 let mut change = self.before(entries, *first, *before, line)?;
                 let from = change.as_ref().map_or(*first, |change| change.first.0);
@@ -260,10 +257,10 @@ impl Logs {
                 };
                 Ok(change)
             }
-            Some(LogSeen::Last(last)) => {
+            Some(PrintedLog::Last(last)) => {
                 let change = match entries.told {
                     true => None,
-                    false => self.store_brought(entries, event, *last, commits)?,
+                    false => self.store_delivery(entries, event, *last, commits)?,
                 };
                 self.end_at(entries, *last, leads, line)
                     .map(|end| end.or(change))
@@ -271,11 +268,11 @@ impl Logs {
         }
     }
 
-    /// Fills what a told log does not tell: the entries before `first`, the last of which may be told
-    /// not to be the one that is there.
+    /// Fills in the entries before `first`, if the log lacks them or ends in another term than
+    /// `before`.
     fn before(
         &mut self,
-        entries: &mut Entries,
+        entries: &mut NodeLog,
         first: u64,
         before: Option<u64>,
         line: u32,
@@ -286,7 +283,7 @@ impl Logs {
         if is_own {
             return Ok(None);
         }
-        // A snapshot has brought them: they are what was committed.
+        // The node has installed a snapshot, which holds committed entries.
         self.grow(line, last)?;
         let agreed = self.agreed.len().min(last as usize);
         let mut terms: Vec<Term> = self.agreed[..agreed]
@@ -301,39 +298,41 @@ impl Logs {
         Ok(entries.replace(1, terms.into_iter()))
     }
 
-    /// A node says that it has stored what was brought, or its log is as long as if it had, or it
-    /// commits what was brought.
-    fn store_brought(
+    /// Stores a delivery if the node confirms it, if the new length fits it, or if the node commits
+    /// its entries.
+    fn store_delivery(
         &mut self,
-        entries: &mut Entries,
-        event: &Event,
+        entries: &mut NodeLog,
+        event: &TraceEvent,
         last: u64,
         (before, commit): (u64, u64),
     ) -> Result<Option<LogChange>, Error> {
-        if entries.brought.is_empty() {
+        if entries.pending.is_empty() {
             return Ok(None);
         }
         let answer = event.message.as_ref().filter(|message| {
-            event.name == Name::Send && message.kind == Kind::AppResp && message.from == event.node
+            event.name == EventName::Send
+                && message.kind == MessageType::AppResp
+                && message.from == event.node
         });
         let own = &entries.terms;
-        let is_committed = |brought: &Brought| {
-            let differs = conflict(own, brought).map(|same| brought.previous + same as u64 + 1);
+        let is_committed = |delivery: &Delivery| {
+            let differs = conflict(own, delivery).map(|same| delivery.previous + same as u64 + 1);
             differs.is_some_and(|index| before < index && index <= commit)
         };
-        let is_stored = |brought: &Brought| {
-            let fits = would_end(own, brought) == Some(last);
+        let is_stored = |delivery: &Delivery| {
+            let fits = would_end(own, delivery) == Some(last);
             match answer {
                 Some(answer) => {
-                    let is_meant = answer.to == brought.from && answer.index == brought.end();
+                    let is_meant = answer.to == delivery.from && answer.index == delivery.end();
                     fits && !answer.reject && is_meant
                 }
-                None if brought.passed_over => false,
-                None => fits && (last != own.len() as u64 || is_committed(brought)),
+                None if delivery.passed_over => false,
+                None => fits && (last != own.len() as u64 || is_committed(delivery)),
             }
         };
-        if let Some(place) = entries.brought.iter().position(is_stored) {
-            let mut arrived: Vec<Brought> = entries.brought.drain(..=place).collect();
+        if let Some(place) = entries.pending.iter().position(is_stored) {
+            let mut arrived: Vec<Delivery> = entries.pending.drain(..=place).collect();
             let stored = arrived.pop();
             return match stored {
                 Some(stored) => self.store(entries, event.line, arrived, stored),
@@ -342,45 +341,45 @@ impl Logs {
         }
         match answer {
             Some(answer) if answer.reject => {
-                let is_meant = |brought: &Brought| brought.previous == answer.index;
-                // A node refuses what follows an entry that it does not have, whatever was assumed.
+                let is_meant = |delivery: &Delivery| delivery.previous == answer.index;
+                // A refusal shows that the node lacks the previous entry, whatever was assumed.
                 let is_assumed = (1..=self.assumed_to).contains(&answer.index);
-                let mut refused = entries.brought.iter().filter(|brought| is_meant(brought));
-                self.known &= !is_assumed || !refused.any(|brought| entries.has_before(brought));
-                entries.brought.retain(|brought| !is_meant(brought));
+                let mut refused = entries.pending.iter().filter(|delivery| is_meant(delivery));
+                self.known &= !is_assumed || !refused.any(|delivery| entries.has_before(delivery));
+                entries.pending.retain(|delivery| !is_meant(delivery));
             }
-            // etcd does not look at entries after one that is not the last it has committed.
+            // etcd ignores entries that follow an index below its commit index.
             Some(answer) if answer.index == commit => {
-                let is_meant = |brought: &&mut Brought| {
-                    let is_behind = brought.previous < commit;
-                    is_behind && brought.from == answer.to && !brought.passed_over
+                let is_meant = |delivery: &&mut Delivery| {
+                    let is_behind = delivery.previous < commit;
+                    is_behind && delivery.from == answer.to && !delivery.passed_over
                 };
-                if let Some(brought) = entries.brought.iter_mut().find(is_meant) {
-                    brought.passed_over = true;
+                if let Some(delivery) = entries.pending.iter_mut().find(is_meant) {
+                    delivery.passed_over = true;
                 }
             }
             _ => {}
         }
-        for brought in &mut entries.brought {
-            brought.patience -= 1;
+        for delivery in &mut entries.pending {
+            delivery.patience -= 1;
         }
-        while let Some(brought) = entries
-            .brought
-            .pop_front_if(|brought| brought.patience == 0)
+        while let Some(delivery) = entries
+            .pending
+            .pop_front_if(|delivery| delivery.patience == 0)
         {
-            self.doubt(entries, &brought);
+            self.doubt(entries, &delivery);
         }
         Ok(None)
     }
 
-    /// A node has stored that. If it follows an entry that the log does not have, what arrived before was
-    /// stored, too.
+    /// Stores a delivery. If the log lacks its previous entry, the node has stored earlier
+    /// deliveries, too.
     fn store(
         &mut self,
-        entries: &mut Entries,
+        entries: &mut NodeLog,
         line: u32,
-        arrived: Vec<Brought>,
-        stored: Brought,
+        arrived: Vec<Delivery>,
+        stored: Delivery,
     ) -> Result<Option<LogChange>, Error> {
         let mut first = None;
         for earlier in arrived {
@@ -395,27 +394,27 @@ impl Logs {
         Ok(first.map(|first| entries.since(first)))
     }
 
-    /// Nobody tells whether that was stored: if it makes a difference, the logs are not known.
-    fn doubt(&mut self, entries: &Entries, brought: &Brought) {
+    /// No line shows the fate of this delivery. If it would change the log, the log is unknown.
+    fn doubt(&mut self, entries: &NodeLog, delivery: &Delivery) {
         let matters =
-            brought.previous <= entries.last() && conflict(&entries.terms, brought).is_some();
-        self.known &= !matters || entries.told || brought.passed_over;
+            delivery.previous <= entries.last() && conflict(&entries.terms, delivery).is_some();
+        self.known &= !matters || entries.told || delivery.passed_over;
     }
 
-    /// A life is over: what had arrived is forgotten.
-    pub(super) fn end_life(&mut self, entries: &mut Entries) {
-        for brought in std::mem::take(&mut entries.brought) {
-            self.doubt(entries, &brought);
+    /// A crash drops the pending deliveries.
+    pub(super) fn end_life(&mut self, entries: &mut NodeLog) {
+        for delivery in std::mem::take(&mut entries.pending) {
+            self.doubt(entries, &delivery);
         }
         let replaced = entries.replaced.take().filter(|_| !entries.told);
         self.doubts
             .extend(replaced.map(|replaced| replaced.answers));
     }
 
-    /// The log ends there: what a leader has more than before is of its term.
+    /// Moves the end of the log to `last`. A leader's new entries have its term.
     fn end_at(
         &mut self,
-        entries: &mut Entries,
+        entries: &mut NodeLog,
         last: u64,
         leads: Option<Term>,
         line: u32,
@@ -443,12 +442,12 @@ impl Logs {
         Ok(Some(entries.since(had + 1)))
     }
 
-    /// A node takes its log for committed up to there. `is_sure` says whether it surely has an entry of
-    /// that term, unless entries are assumed there. Where two differ, and one is not sure, that one was
-    /// assumed wrongly or replaced without a trace.
+    /// Compares newly committed entries with those of other nodes. `is_sure` says if the node
+    /// surely has an entry of a term. If two entries differ and one is unsure, it was assumed
+    /// wrongly or replaced unseen.
     pub(super) fn committed(
         &mut self,
-        entries: &mut Entries,
+        entries: &mut NodeLog,
         commit: u64,
         is_sure: impl Fn(Term) -> bool,
     ) {
@@ -464,7 +463,7 @@ impl Logs {
         entries.compared = entries.compared.max(to);
     }
 
-    /// The logs get so many entries more.
+    /// Counts new entries against the limit.
     fn grow(&mut self, line: u32, more: u64) -> Result<(), Error> {
         self.grown = self.grown.saturating_add(more);
         if self.grown > MAX_TRACE_ENTRIES {
@@ -480,32 +479,29 @@ impl Logs {
     }
 }
 
-impl Entries {
-    /// The last index.
+impl NodeLog {
     pub(super) const fn last(&self) -> u64 {
         self.terms.len() as u64
     }
 
-    /// The terms from the first entry on.
     pub(super) fn terms(&self) -> &[Term] {
         &self.terms
     }
 
-    /// The term at that index.
     pub(super) fn at(&self, index: u64) -> Option<Term> {
         let place = usize::try_from(index.checked_sub(1)?).ok()?;
         self.terms.get(place).copied()
     }
 
-    /// Something has arrived that may be stored, unless it is `old`.
-    pub(super) fn bring(&mut self, brought: Brought, old: bool) {
+    /// Notes a delivery. The node refuses an `old` one.
+    pub(super) fn bring(&mut self, delivery: Delivery, old: bool) {
         self.heard = true;
         if !old {
-            self.brought.push_back(brought);
+            self.pending.push_back(delivery);
         }
     }
 
-    /// The message of that number tells a node that the log is the same as its own up to an index.
+    /// Notes a reply that confirms the log up to `index`.
     pub(super) fn answer(&mut self, to: u64, index: u64, number: u64) {
         if let Some(replaced) = &mut self.replaced
             && replaced.by == to
@@ -515,18 +511,17 @@ impl Entries {
         }
     }
 
-    /// Whether the trace gives the entries, or the messages of other nodes show them.
+    /// `true` if lines give the entries, or messages show them.
     pub(super) const fn is_sure(&self) -> bool {
         self.told || self.heard
     }
 
-    /// The disk is lost.
     pub(super) fn wipe(&mut self) -> LogChange {
         self.terms.clear();
         self.since(1)
     }
 
-    /// What it is from `first` on.
+    /// Reports the entries from `first` on as changed.
     fn since(&mut self, first: u64) -> LogChange {
         self.compared = self.compared.min(first as usize - 1);
         LogChange {
@@ -535,31 +530,30 @@ impl Entries {
         }
     }
 
-    /// Whether it has the entry that what is brought follows.
-    fn has_before(&self, brought: &Brought) -> bool {
-        let own = self.at(brought.previous);
-        brought.previous == 0
-            || own.is_some_and(|own| brought.before.is_none_or(|told| told == own))
+    /// `true` if the log has the delivery's previous entry.
+    fn has_before(&self, delivery: &Delivery) -> bool {
+        let own = self.at(delivery.previous);
+        delivery.previous == 0
+            || own.is_some_and(|own| delivery.before.is_none_or(|told| told == own))
     }
 
-    /// Stores what is brought: from the first entry on that it does not have, which goes with all
-    /// that follows it. Returns its index.
-    fn store(&mut self, brought: Brought) -> Option<u64> {
-        let same = conflict(&self.terms, &brought)?;
-        let kept = brought.previous as usize + same;
+    /// Replaces the log from the first delivered entry that it lacks, and returns that index.
+    fn store(&mut self, delivery: Delivery) -> Option<u64> {
+        let same = conflict(&self.terms, &delivery)?;
+        let kept = delivery.previous as usize + same;
         if kept < self.terms.len() {
-            self.replaced = Some(Replaced {
-                by: brought.from,
+            self.replaced = Some(Replacement {
+                by: delivery.from,
                 first: kept as u64 + 1,
                 answers: Vec::new(),
             });
         }
         self.terms.truncate(kept);
-        self.terms.extend_from_slice(&brought.terms[same..]);
+        self.terms.extend_from_slice(&delivery.terms[same..]);
         Some(kept as u64 + 1)
     }
 
-    /// It is this from `first` on, which leaves no gap. What differs is told.
+    /// Sets the entries from `first` on, which must leave no gap. Returns the part that differs.
     fn replace(
         &mut self,
         first: u64,
@@ -586,25 +580,24 @@ impl Entries {
     }
 }
 
-/// The lower of two indices, where there are any.
 fn least(one: Option<u64>, other: Option<u64>) -> Option<u64> {
     one.into_iter().chain(other).min()
 }
 
-/// The place in what is brought of the first entry that a log does not have, if there is one.
-fn conflict(own: &[Term], brought: &Brought) -> Option<usize> {
-    let own = own.iter().skip(brought.previous as usize);
-    let same = own.zip(&brought.terms).take_while(|(own, new)| own == new);
+/// The position in the delivery of the first entry that the log lacks.
+fn conflict(own: &[Term], delivery: &Delivery) -> Option<usize> {
+    let own = own.iter().skip(delivery.previous as usize);
+    let same = own.zip(&delivery.terms).take_while(|(own, new)| own == new);
     let same = same.count();
-    (same < brought.terms.len()).then_some(same)
+    (same < delivery.terms.len()).then_some(same)
 }
 
-/// Where a log would end with what is brought; nothing when that leaves a gap.
-fn would_end(own: &[Term], brought: &Brought) -> Option<u64> {
+/// The last index after storing the delivery, or `None` if it would leave a gap.
+fn would_end(own: &[Term], delivery: &Delivery) -> Option<u64> {
     let last = own.len() as u64;
-    match conflict(own, brought) {
-        _ if brought.previous > last => None,
-        Some(_) => Some(brought.end()),
+    match conflict(own, delivery) {
+        _ if delivery.previous > last => None,
+        Some(_) => Some(delivery.end()),
         None => Some(last),
     }
 }

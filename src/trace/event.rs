@@ -6,30 +6,30 @@ use crate::raft::ObservedRole;
 use crate::scenario::Error;
 
 use super::json::Fields;
-use super::names::Names;
+use super::names::NodeNames;
 use super::stamp::Stamp;
 use super::{MAX_LINE_BYTES, error};
 
-/// What a line tells. Nodes are the numbers of their [`Names`]; 0 is none.
+/// What a line tells. NodeIds are the numbers of their [`NodeNames`]; 0 is none.
 #[derive(Clone, PartialEq, Debug)]
-pub(super) struct Event {
+pub(super) struct TraceEvent {
     pub(super) line: u32,
     pub(super) at: Option<Stamp>,
-    pub(super) name: Name,
+    pub(super) name: EventName,
     pub(super) node: u64,
     pub(super) term: Option<u64>,
     pub(super) vote: Option<u64>,
     pub(super) commit: Option<u64>,
     pub(super) applied: Option<u64>,
     pub(super) role: Option<ObservedRole>,
-    pub(super) log: Option<LogSeen>,
-    pub(super) members: Option<Members>,
-    pub(super) message: Option<MessageSeen>,
+    pub(super) log: Option<PrintedLog>,
+    pub(super) members: Option<PrintedMembers>,
+    pub(super) message: Option<PrintedMessage>,
 }
 
 /// What happened.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Name {
+pub(super) enum EventName {
     /// A node begins, for the first time or again. What it says of term, vote and commit index is from
     /// before it has looked at its disk.
     InitState,
@@ -54,7 +54,7 @@ pub(super) enum Name {
 
 /// A log, as far as it is told.
 #[derive(Clone, PartialEq, Debug)]
-pub(super) enum LogSeen {
+pub(super) enum PrintedLog {
     /// Its last index.
     Last(u64),
     /// The terms of its entries from an index on, and that of the entry before them if it is told.
@@ -67,7 +67,7 @@ pub(super) enum LogSeen {
 
 /// The members of the cluster.
 #[derive(Clone, PartialEq, Debug)]
-pub(super) struct Members {
+pub(super) struct PrintedMembers {
     pub(super) voters: Vec<u64>,
     pub(super) outgoing: Vec<u64>,
     pub(super) learners: Vec<u64>,
@@ -75,7 +75,7 @@ pub(super) struct Members {
 
 /// The kinds of message that are traced.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub(super) enum Kind {
+pub(super) enum MessageType {
     App,
     AppResp,
     Heartbeat,
@@ -90,7 +90,7 @@ pub(super) enum Kind {
     ReadIndexResp,
 }
 
-impl Kind {
+impl MessageType {
     /// All, with their names.
     pub(super) const NAMES: [(Self, &'static str); 12] = [
         (Self::App, "MsgApp"),
@@ -110,8 +110,8 @@ impl Kind {
 
 /// A message, as it is written.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub(super) struct MessageSeen {
-    pub(super) kind: Kind,
+pub(super) struct PrintedMessage {
+    pub(super) kind: MessageType,
     pub(super) from: u64,
     pub(super) to: u64,
     pub(super) term: u64,
@@ -135,8 +135,8 @@ pub(super) fn read(
     line: u32,
     text: &str,
     is_whole: bool,
-    names: &Names,
-    events: &mut Vec<Event>,
+    names: &NodeNames,
+    events: &mut Vec<TraceEvent>,
 ) -> Result<(), Error> {
     // Every event names its node.
     if !text.contains("nid") {
@@ -195,8 +195,8 @@ fn object(text: &str) -> Option<usize> {
 fn read_value(
     line: u32,
     value: &Value,
-    names: &Names,
-    events: &mut Vec<Event>,
+    names: &NodeNames,
+    events: &mut Vec<TraceEvent>,
 ) -> Result<(), Error> {
     let is_event = |value: &&Value| {
         let has_name = value.get("name").is_some_and(Value::is_string);
@@ -227,13 +227,13 @@ fn read_value(
 }
 
 /// Events that tell no time are of that at which they were logged.
-fn set_time(events: &mut [Event], logged: impl Fn() -> Option<Stamp>) {
+fn set_time(events: &mut [TraceEvent], logged: impl Fn() -> Option<Stamp>) {
     for event in events.iter_mut().filter(|event| event.at.is_none()) {
         event.at = logged();
     }
 }
 
-fn read_event(whole: Fields<'_>, event: Fields<'_>) -> Result<Event, Error> {
+fn read_event(whole: Fields<'_>, event: Fields<'_>) -> Result<TraceEvent, Error> {
     let right = "the name of what happened, such as \"BecomeLeader\"";
     let name = event.text("name")?;
     let name = name.ok_or_else(|| event.wrong("name", right))?;
@@ -255,7 +255,7 @@ fn read_event(whole: Fields<'_>, event: Fields<'_>) -> Result<Event, Error> {
         None => event.number("Applied")?,
         applied => applied,
     };
-    Ok(Event {
+    Ok(TraceEvent {
         line: event.line,
         at: Stamp::read(whole, event)?,
         name: kind_of(name, role),
@@ -271,19 +271,19 @@ fn read_event(whole: Fields<'_>, event: Fields<'_>) -> Result<Event, Error> {
     })
 }
 
-fn kind_of(name: &str, role: Option<ObservedRole>) -> Name {
+fn kind_of(name: &str, role: Option<ObservedRole>) -> EventName {
     let follows = role.is_none_or(|role| role == ObservedRole::Follower);
     match name {
-        "InitState" => Name::InitState,
-        "BecomeLeader" => Name::BecomeLeader,
-        "Crash" => Name::Crash,
-        "Restart" => Name::Restart,
-        "Wipe" => Name::Wipe,
-        "ApplyConfChange" if follows => Name::Configure,
-        "BecomeFollower" | "ChangeConf" | "Bootstrap" | "Ready" if follows => Name::Prelude,
-        _ if name.starts_with("Send") => Name::Send,
-        _ if name.starts_with("Receive") => Name::Receive,
-        _ => Name::Other,
+        "InitState" => EventName::InitState,
+        "BecomeLeader" => EventName::BecomeLeader,
+        "Crash" => EventName::Crash,
+        "Restart" => EventName::Restart,
+        "Wipe" => EventName::Wipe,
+        "ApplyConfChange" if follows => EventName::Configure,
+        "BecomeFollower" | "ChangeConf" | "Bootstrap" | "Ready" if follows => EventName::Prelude,
+        _ if name.starts_with("Send") => EventName::Send,
+        _ if name.starts_with("Receive") => EventName::Receive,
+        _ => EventName::Other,
     }
 }
 
@@ -315,9 +315,9 @@ fn role(event: Fields<'_>) -> Result<Option<ObservedRole>, Error> {
     }
 }
 
-fn log(event: Fields<'_>) -> Result<Option<LogSeen>, Error> {
+fn log(event: Fields<'_>) -> Result<Option<PrintedLog>, Error> {
     if !matches!(event.get("log"), Some(Value::Object(_))) {
-        return Ok(event.number("log")?.map(LogSeen::Last));
+        return Ok(event.number("log")?.map(PrintedLog::Last));
     }
     let Some(log) = event.object("log")? else {
         return Ok(None);
@@ -326,14 +326,14 @@ fn log(event: Fields<'_>) -> Result<Option<LogSeen>, Error> {
     let first = first.ok_or_else(|| log.wrong("from", "an index, from 1"))?;
     let terms = log.numbers("terms")?;
     let terms = terms.ok_or_else(|| log.wrong("terms", "a list of whole numbers"))?;
-    Ok(Some(LogSeen::From {
+    Ok(Some(PrintedLog::From {
         first,
         before: log.number("before")?,
         terms,
     }))
 }
 
-fn members(event: Fields<'_>) -> Result<Option<Members>, Error> {
+fn members(event: Fields<'_>) -> Result<Option<PrintedMembers>, Error> {
     let right = "two lists of nodes, such as [[\"1\", \"2\", \"3\"], []]";
     let wrong = || event.wrong("conf", right);
     let nodes = |value: &Value| event.nodes(value);
@@ -350,7 +350,7 @@ fn members(event: Fields<'_>) -> Result<Option<Members>, Error> {
     };
     let learners = event.get("learners").map(nodes);
     let learners = learners.unwrap_or_else(|| Some(Vec::new()));
-    Ok(Some(Members {
+    Ok(Some(PrintedMembers {
         voters: voters.ok_or_else(wrong)?,
         outgoing: outgoing.ok_or_else(wrong)?,
         learners: learners.ok_or_else(|| event.wrong("learners", "a list of nodes"))?,
@@ -358,24 +358,24 @@ fn members(event: Fields<'_>) -> Result<Option<Members>, Error> {
 }
 
 /// A message; nothing when it is of a kind that means nothing here.
-fn read_message(message: Fields<'_>) -> Result<Option<MessageSeen>, Error> {
+fn read_message(message: Fields<'_>) -> Result<Option<PrintedMessage>, Error> {
     let right = "the kind of a message, such as \"MsgApp\"";
     let kind = message.text("type")?;
     let kind = kind.ok_or_else(|| message.wrong("type", right))?;
-    let Some(&(kind, _)) = Kind::NAMES.iter().find(|(_, name)| *name == kind) else {
+    let Some(&(kind, _)) = MessageType::NAMES.iter().find(|(_, name)| *name == kind) else {
         return Ok(None);
     };
     let number = |key| Ok(message.number(key)?.unwrap_or(0));
     let terms = message.numbers("terms")?;
     let told = terms.as_ref().map(|terms| terms.len() as u64);
     let entries = message.number("entries")?.or(told).unwrap_or(0);
-    if kind == Kind::App && told.is_some_and(|told| told != entries) {
+    if kind == MessageType::App && told.is_some_and(|told| told != entries) {
         return Err(error(
             message.line,
             "`terms` of `msg` must be as many as `entries` says".to_owned(),
         ));
     }
-    Ok(Some(MessageSeen {
+    Ok(Some(PrintedMessage {
         kind,
         from: message.some_node("from")?,
         to: message.some_node("to")?,

@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use crate::scenario::Error;
 
-use super::names::Names;
+use super::names::NodeNames;
 use super::{MAX_NUMBER, error};
 
 /// A JSON object in a line of a trace.
@@ -14,7 +14,7 @@ pub(super) struct Fields<'v> {
     object: &'v Value,
     /// What it is, for errors.
     what: &'static str,
-    names: &'v Names,
+    names: &'v NodeNames,
 }
 
 impl<'v> Fields<'v> {
@@ -22,7 +22,7 @@ impl<'v> Fields<'v> {
         line: u32,
         value: &'v Value,
         what: &'static str,
-        names: &'v Names,
+        names: &'v NodeNames,
     ) -> Result<Self, Error> {
         match value {
             Value::Object(_) => Ok(Self {
@@ -64,7 +64,7 @@ impl<'v> Fields<'v> {
         self.with(key, "a whole number, up to 2⁵³", number)
     }
 
-    /// The node that the field names, by its number in [`Names`]; 0 is none.
+    /// The node that the field names, by its number in [`NodeNames`]; 0 is none.
     pub(super) fn node(&self, key: &str) -> Result<Option<u64>, Error> {
         self.with(key, NODE, |value| self.names.number(value))
     }

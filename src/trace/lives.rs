@@ -1,21 +1,21 @@
-//! What was on a disk when its node stopped. A node tells its term and vote when it has them in memory; a
-//! crash may lose them as long as nobody can have learnt of them. Then they were never promised, and what
-//! was to be sent in that state was never sent.
+//! Derives the term and vote that were on a disk when its node crashed. A line shows them in
+//! memory. A crash may lose them as long as no other node has learnt of them; they were then no
+//! promise, and the messages that waited for the disk never left.
 
 use crate::raft::{HardState, Term};
 use crate::sim::{NodeEvent, Observation, Observed, ObservedMessage, Says};
 
-use super::messages::Messages;
+use super::messages::MessageMatcher;
 
-/// A life of a node that is over: its events, by their places, and what the disk had at its end.
+/// The time from a node's start to its crash: the positions of its events, and the disk at its end.
 #[derive(Debug)]
 pub(super) struct Life {
     pub(super) events: Vec<usize>,
     pub(super) left: HardState,
 }
 
-/// Takes back what was not on the disks.
-pub(super) fn settle(lives: &[Life], events: &mut [Observation], messages: &Messages) {
+/// Marks the states that never reached a disk, and removes the messages that waited for them.
+pub(super) fn settle(lives: &[Life], events: &mut [Observation], messages: &MessageMatcher) {
     for life in lives {
         for &place in life.events.iter().rev() {
             let Observed::Node { seen, state, .. } = &mut events[place].what else {
@@ -31,7 +31,7 @@ pub(super) fn settle(lives: &[Life], events: &mut [Observation], messages: &Mess
                     }
                     *seen = NodeEvent::State;
                 }
-                // Of some it is not told in which term they were written.
+                // Pre-vote messages do not give their sender's term.
                 NodeEvent::Sent(message) => message.term = message.term.min(life.left.current_term),
                 NodeEvent::Crashed | NodeEvent::Restarted | NodeEvent::Wiped => break,
                 NodeEvent::State | NodeEvent::Received(_) => {}
@@ -41,12 +41,12 @@ pub(super) fn settle(lives: &[Life], events: &mut [Observation], messages: &Mess
     }
 }
 
-/// What others learn from a message of its sender's term and vote. It may be older than what the sender has in
-/// memory: a message waits for the disk, and the sender goes on.
+/// The term and vote that a message reveals. The sender's memory may be ahead, because the message
+/// waited for the disk.
 const fn promised(message: &ObservedMessage) -> HardState {
     let voted_for = match message.says {
         Says::RequestVoteReply { granted: true } => Some(message.to),
-        // Whoever campaigns or leads has voted for itself.
+        // A candidate or leader has voted for itself.
         Says::RequestVote { .. }
         | Says::AppendEntries { .. }
         | Says::InstallSnapshot { .. }
@@ -55,7 +55,7 @@ const fn promised(message: &ObservedMessage) -> HardState {
     };
     let current_term = match message.says {
         Says::PreVote { campaign_term, .. } => Term(campaign_term.0.saturating_sub(1)),
-        // It only says what would be.
+        // A pre-vote promises nothing.
         Says::PreVoteReply { .. } => Term(0),
         _ => message.term,
     };
@@ -65,7 +65,7 @@ const fn promised(message: &ObservedMessage) -> HardState {
     }
 }
 
-/// Whether a node that was in that state has lost it, if that is what is left.
+/// `true` if `left` has lost the term or the vote of `was`.
 fn is_beyond(was: HardState, left: HardState) -> bool {
     let voted_otherwise = was.voted_for.is_some() && was.voted_for != left.voted_for;
     was.current_term > left.current_term

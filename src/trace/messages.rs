@@ -1,4 +1,4 @@
-//! Messages: which of those sent is the one that was received.
+//! Matches each received message with a sent one that has the same content.
 
 use std::collections::{HashMap, VecDeque};
 
@@ -6,52 +6,48 @@ use crate::raft::{AppendResult, LogIndex, NodeId, Span, Term, Time};
 use crate::scenario::Error;
 use crate::sim::{ObservedMessage, Says};
 
-use super::entries::{Brought, Entries};
-use super::event::{Kind, MessageSeen};
+use super::entries::{Delivery, NodeLog};
+use super::event::{MessageType, PrintedMessage};
 use super::{MAX_NUMBER, MAX_TRACE_ENTRIES, error};
 
-/// How long a message takes when none that arrives tells.
-const USUAL: Span = Span::from_millis(1);
+/// The latency to assume if no message of the trace arrives.
+const DEFAULT_LATENCY: Span = Span::from_millis(1);
 
-/// A message that was sent.
 #[derive(Debug)]
-struct Sent {
+struct SentMessage {
     at: Time,
     arrives: Option<Time>,
     message: ObservedMessage,
 }
 
-/// What became of the messages that say the same.
+/// The sent messages with the same content.
 #[derive(Default, Debug)]
-struct Known {
-    /// Those under way: they arrive in the order in which they were sent.
+struct EqualMessages {
+    /// Positions of the messages in flight. They arrive in the order of sending.
     open: VecDeque<usize>,
-    /// Whether one has arrived: if it arrives again, it was doubled.
+    /// After one arrival, an unmatched arrival counts as a duplicate.
     has_arrived: bool,
 }
 
-/// All messages of a trace.
 #[derive(Debug)]
-pub(super) struct Messages {
-    sent: Vec<Sent>,
-    /// What became of them, by what they say.
-    known: HashMap<MessageSeen, Known>,
-    /// How many entries they carry and bring.
+pub(super) struct MessageMatcher {
+    sent: Vec<SentMessage>,
+    known: HashMap<PrintedMessage, EqualMessages>,
+    /// Number of entries in all sent and received messages.
     carried: u64,
-    /// The number of the last one that arrived without having been sent: those count down.
+    /// The number for the next message that arrives without a sending. These numbers count down.
     stray: u64,
-    /// Whether every message that arrives was sent before.
+    /// `true` if every received message was sent before.
     pub(super) causal: bool,
 }
 
-/// Who sends a message.
 #[derive(Clone, Copy)]
 pub(super) struct Sender<'t> {
     pub(super) term: Term,
-    pub(super) entries: &'t Entries,
+    pub(super) entries: &'t NodeLog,
 }
 
-impl Messages {
+impl MessageMatcher {
     pub(super) fn new() -> Self {
         Self {
             sent: Vec::new(),
@@ -62,17 +58,16 @@ impl Messages {
         }
     }
 
-    /// A message leaves a node.
     pub(super) fn send(
         &mut self,
         (line, at): (u32, Time),
-        seen: &MessageSeen,
+        seen: &PrintedMessage,
         ends: (NodeId, NodeId),
         sender: Sender<'_>,
     ) -> Result<ObservedMessage, Error> {
         let place = self.sent.len();
         let message = self.observe(line, seen, ends, place as u64 + 1, sender)?;
-        self.sent.push(Sent {
+        self.sent.push(SentMessage {
             at,
             arrives: None,
             message: message.clone(),
@@ -82,11 +77,11 @@ impl Messages {
         Ok(message)
     }
 
-    /// A message reaches a node. If nobody has sent it, it is what its sender would send now.
+    /// An unmatched message gets the entries that its sender has now.
     pub(super) fn receive(
         &mut self,
         (line, at): (u32, Time),
-        seen: &MessageSeen,
+        seen: &PrintedMessage,
         ends: (NodeId, NodeId),
         sender: Sender<'_>,
     ) -> Result<ObservedMessage, Error> {
@@ -108,42 +103,42 @@ impl Messages {
         self.observe(line, seen, ends, number, sender)
     }
 
-    /// What a message that arrives brings to its receiver, if it brings entries.
+    /// The entries that a received message delivers, if any.
     pub(super) fn brings(
         &mut self,
         line: u32,
-        seen: &MessageSeen,
+        seen: &PrintedMessage,
         message: &ObservedMessage,
-        of_sender: &Entries,
-    ) -> Result<Option<Brought>, Error> {
+        of_sender: &NodeLog,
+    ) -> Result<Option<Delivery>, Error> {
         let (previous, terms) = match seen.kind {
-            Kind::App => {
+            MessageType::App => {
                 let before = (seen.log_term > 0).then_some(Term(seen.log_term));
                 ((seen.index, before), message.terms.as_slice())
             }
-            Kind::Snap => {
+            MessageType::Snap => {
                 let last = of_sender.terms().len().min(seen.entries as usize);
                 ((0, None), &of_sender.terms()[..last])
             }
             _ => return Ok(None),
         };
         self.carry(line, terms.len())?;
-        Ok(Some(Brought::new(seen.from, previous, terms.to_vec())))
+        Ok(Some(Delivery::new(seen.from, previous, terms.to_vec())))
     }
 
     fn observe(
         &mut self,
         line: u32,
-        seen: &MessageSeen,
+        seen: &PrintedMessage,
         (from, to): (NodeId, NodeId),
         number: u64,
         sender: Sender<'_>,
     ) -> Result<ObservedMessage, Error> {
         let terms = carried(seen, sender.entries);
         self.carry(line, terms.len())?;
-        // The term of these is the one in which somebody would campaign, and nobody is in it yet.
+        // Pre-vote messages carry a future term.
         let term = match seen.kind {
-            Kind::PreVote | Kind::PreVoteResp => sender.term,
+            MessageType::PreVote | MessageType::PreVoteResp => sender.term,
             _ => Term(seen.term),
         };
         Ok(ObservedMessage {
@@ -170,14 +165,13 @@ impl Messages {
         Ok(())
     }
 
-    /// Whether the message of that number was sent and has arrived.
     pub(super) fn has_arrived(&self, number: u64) -> bool {
         let place = usize::try_from(number - 1).ok();
         let sent = place.and_then(|place| self.sent.get(place));
         sent.is_some_and(|sent| sent.arrives.is_some())
     }
 
-    /// When each message arrives, or is lost, by its number less one.
+    /// For each sent message, the time of arrival or loss, and `true` if it is lost.
     pub(super) fn arrivals(&self) -> Vec<(Time, bool)> {
         let ways = self.sent.iter();
         let mut ways: Vec<Span> = ways
@@ -185,11 +179,11 @@ impl Messages {
             .collect();
         let middle = ways.len() / 2;
         let usual = match ways.is_empty() {
-            true => USUAL,
+            true => DEFAULT_LATENCY,
             false => *ways.select_nth_unstable(middle).1,
         };
         let usual = usual.max(Span(1));
-        let arrives = |sent: &Sent| match sent.arrives {
+        let arrives = |sent: &SentMessage| match sent.arrives {
             Some(arrives) => (arrives, false),
             None => (sent.at + usual, true),
         };
@@ -197,10 +191,10 @@ impl Messages {
     }
 }
 
-/// The terms of the entries in a message whose sender has these.
-fn carried(message: &MessageSeen, entries: &Entries) -> Vec<Term> {
+/// The terms of a message's entries: as the line gives them, or from the sender's log.
+fn carried(message: &PrintedMessage, entries: &NodeLog) -> Vec<Term> {
     match message.kind {
-        Kind::App => match &message.terms {
+        MessageType::App => match &message.terms {
             Some(terms) => terms.iter().copied().map(Term).collect(),
             None => {
                 let from = entries.terms().len().min(message.index as usize);
@@ -209,7 +203,7 @@ fn carried(message: &MessageSeen, entries: &Entries) -> Vec<Term> {
                 known[..count].to_vec()
             }
         },
-        Kind::Snap => {
+        MessageType::Snap => {
             let told = message.terms.as_ref().and_then(|terms| terms.first());
             let known = entries.at(message.entries);
             Vec::from_iter(told.copied().map(Term).or(known))
@@ -218,44 +212,45 @@ fn carried(message: &MessageSeen, entries: &Entries) -> Vec<Term> {
     }
 }
 
-/// What a message says that carries so many entries.
-fn says(message: &MessageSeen, entries: u64) -> Says {
+fn says(message: &PrintedMessage, entries: u64) -> Says {
     let (index, log_term) = (LogIndex(message.index), Term(message.log_term));
     let granted = !message.reject;
     let campaign_term = Term(message.term);
     let last = (log_term, index);
     match message.kind {
-        Kind::Vote => Says::RequestVote { last },
-        Kind::VoteResp => Says::RequestVoteReply { granted },
-        Kind::PreVote => Says::PreVote {
+        MessageType::Vote => Says::RequestVote { last },
+        MessageType::VoteResp => Says::RequestVoteReply { granted },
+        MessageType::PreVote => Says::PreVote {
             campaign_term,
             last,
         },
-        Kind::PreVoteResp => Says::PreVoteReply {
+        MessageType::PreVoteResp => Says::PreVoteReply {
             campaign_term,
             granted,
         },
-        Kind::App | Kind::Heartbeat => Says::AppendEntries {
+        MessageType::App | MessageType::Heartbeat => Says::AppendEntries {
             previous: (index, log_term),
             entries,
             commit: LogIndex(message.commit),
         },
-        Kind::AppResp if message.reject => Says::AppendEntriesReply(AppendResult::Conflict {
-            prev_log_index: index,
-            conflict_term: (message.log_term > 0).then_some(log_term),
-            conflict_index: LogIndex(message.reject_hint),
-        }),
-        Kind::AppResp | Kind::HeartbeatResp => {
+        MessageType::AppResp if message.reject => {
+            Says::AppendEntriesReply(AppendResult::Conflict {
+                prev_log_index: index,
+                conflict_term: (message.log_term > 0).then_some(log_term),
+                conflict_index: LogIndex(message.reject_hint),
+            })
+        }
+        MessageType::AppResp | MessageType::HeartbeatResp => {
             Says::AppendEntriesReply(AppendResult::Matched { match_index: index })
         }
-        Kind::Snap => Says::InstallSnapshot {
+        MessageType::Snap => Says::InstallSnapshot {
             last_index: LogIndex(message.entries),
             offset: 0,
             bytes: 0,
             done: true,
         },
-        Kind::TimeoutNow => Says::TimeoutNow,
-        Kind::ReadIndex => Says::ReadIndex,
-        Kind::ReadIndexResp => Says::ReadIndexReply(granted.then_some(index)),
+        MessageType::TimeoutNow => Says::TimeoutNow,
+        MessageType::ReadIndex => Says::ReadIndex,
+        MessageType::ReadIndexResp => Says::ReadIndexReply(granted.then_some(index)),
     }
 }

@@ -24,8 +24,8 @@ use crate::raft::{NodeId, NodeSet, Span, Time};
 use crate::scenario::{Error, MAX_DURATION, MAX_ERRORS};
 use crate::sim::Recording;
 
-use event::Event;
-use names::Names;
+use event::TraceEvent;
+use names::NodeNames;
 
 pub use record::Recorder;
 
@@ -194,8 +194,8 @@ pub fn parse_cluster(texts: &[&str]) -> Result<Trace, Vec<(usize, Error)>> {
 /// The lines of texts, counted through from the first of the first text.
 #[derive(Default)]
 struct Lines {
-    names: Names,
-    events: Vec<Event>,
+    names: NodeNames,
+    events: Vec<TraceEvent>,
     errors: Vec<Error>,
     /// How many bytes and lines there have been.
     bytes: usize,

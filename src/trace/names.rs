@@ -7,16 +7,16 @@ use serde_json::Value;
 
 /// The names, each with a number, from 1 on in the order in which they come; 0 is none.
 #[derive(Default, Debug)]
-pub(super) struct Names(RefCell<Known>);
+pub(super) struct NodeNames(RefCell<NameTable>);
 
 #[derive(Default, Debug)]
-struct Known {
+struct NameTable {
     numbers: HashMap<String, u64>,
     /// By number less one.
     names: Vec<String>,
 }
 
-impl Names {
+impl NodeNames {
     /// The number of the node that a value names: a text or a number. `None` when it names nothing.
     pub(super) fn number(&self, value: &Value) -> Option<u64> {
         let mut known = self.0.borrow_mut();
@@ -33,7 +33,7 @@ impl Names {
     }
 }
 
-impl Known {
+impl NameTable {
     fn number(&mut self, text: &str) -> Option<u64> {
         if let Some(&number) = self.numbers.get(text) {
             return Some(number);

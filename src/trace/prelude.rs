@@ -1,25 +1,25 @@
-//! How a trace begins: who is in it, and what they were before anything happened.
+//! Finds the nodes of a trace, and their states before the first event.
 
 use crate::raft::{Configuration, NodeId, NodeSet, ObservedRole};
 use crate::scenario::Error;
 use crate::sorted::SortedMap;
 
 use super::error;
-use super::event::{Event, LogSeen, Members, Name};
-use super::names::{self, Names};
+use super::event::{EventName, PrintedLog, PrintedMembers, TraceEvent};
+use super::names::{self, NodeNames};
 
-/// The nodes of a trace.
+/// Maps the numbers of node names to [`NodeId`]s.
 #[derive(Debug)]
-pub(super) struct Nodes {
-    /// By the numbers of their names.
+pub(super) struct NodeIds {
     ids: SortedMap<u64, NodeId>,
-    /// The same, in order, with those numbers.
+    /// Sorted by id.
     all: Vec<(NodeId, u64)>,
 }
 
-impl Nodes {
-    /// Everybody of whom the trace tells. Small numbers stay as they are; other names are counted.
-    pub(super) fn new(events: &[Event], names: &Names) -> Result<Self, Error> {
+impl NodeIds {
+    /// Collects every node that a line mentions. If all names are numbers from 1 to 64, they become
+    /// the ids. Otherwise the ids follow the order of the names.
+    pub(super) fn new(events: &[TraceEvent], names: &NodeNames) -> Result<Self, Error> {
         let mut numbers = SortedMap::new();
         for event in events {
             let mut meet = |number: u64| {
@@ -33,7 +33,7 @@ impl Nodes {
                 meet(message.from);
                 meet(message.to);
             }
-            if let Some(Members {
+            if let Some(PrintedMembers {
                 voters,
                 outgoing,
                 learners,
@@ -68,12 +68,11 @@ impl Nodes {
         Ok(nodes)
     }
 
-    /// Which node that is; 0 is none.
+    /// Returns `None` for the number 0.
     pub(super) fn id(&self, number: u64) -> Option<NodeId> {
         self.ids.get(&number).copied()
     }
 
-    /// The nodes with the numbers of their names, in order.
     pub(super) fn iter(&self) -> impl Iterator<Item = (NodeId, u64)> {
         self.all.iter().copied()
     }
@@ -85,8 +84,8 @@ impl Nodes {
             .collect()
     }
 
-    /// The configuration that an event tells of, if it has voters.
-    pub(super) fn configuration(&self, event: &Event) -> Option<Configuration> {
+    /// The configuration in a line, unless it has no voters.
+    pub(super) fn configuration(&self, event: &TraceEvent) -> Option<Configuration> {
         let members = event.members.as_ref()?;
         let [voters, outgoing, learners] =
             [&members.voters, &members.outgoing, &members.learners].map(|list| self.set(list));
@@ -94,39 +93,39 @@ impl Nodes {
     }
 }
 
-/// How many events, in order of time, only tell how the nodes begin: until somebody campaigns, leads or
-/// says something.
-pub(super) fn length(events: &[Event]) -> usize {
-    let begins = |event: &Event| {
+/// Number of first events that only describe the start: no node has campaigned, led or sent
+/// anything.
+pub(super) fn length(events: &[TraceEvent]) -> usize {
+    let begins = |event: &TraceEvent| {
         matches!(
             event.name,
-            Name::InitState | Name::Configure | Name::Prelude
+            EventName::InitState | EventName::Configure | EventName::Prelude
         )
     };
     events.iter().take_while(|event| begins(event)).count()
 }
 
-/// What is told of a node at its start: all that the prelude tells, or else the first event of it.
-pub(super) fn start(events: &[Event], prelude: usize, node: u64) -> Option<Event> {
-    let of_node = |event: &&Event| event.node == node;
+/// A node's state at the start: its lines in the prelude merged, or else its first line.
+pub(super) fn start(events: &[TraceEvent], prelude: usize, node: u64) -> Option<TraceEvent> {
+    let of_node = |event: &&TraceEvent| event.node == node;
     let told = events[..prelude].iter().filter(of_node);
     told.cloned()
         .reduce(later)
         .or_else(|| events[prelude..].iter().find(of_node).cloned())
 }
 
-/// What two events, one after the other, tell together.
-fn later(before: Event, after: Event) -> Event {
+/// Merges two lines; the later one wins.
+fn later(before: TraceEvent, after: TraceEvent) -> TraceEvent {
     let log = match (before.log, after.log) {
-        (Some(told @ LogSeen::From { .. }), Some(LogSeen::Last(last))) => match &told {
-            LogSeen::From { first, terms, .. } if first - 1 + terms.len() as u64 == last => {
+        (Some(told @ PrintedLog::From { .. }), Some(PrintedLog::Last(last))) => match &told {
+            PrintedLog::From { first, terms, .. } if first - 1 + terms.len() as u64 == last => {
                 Some(told)
             }
-            _ => Some(LogSeen::Last(last)),
+            _ => Some(PrintedLog::Last(last)),
         },
         (before, after) => after.or(before),
     };
-    Event {
+    TraceEvent {
         term: after.term.or(before.term),
         vote: after.vote.or(before.vote),
         commit: after.commit.or(before.commit),
@@ -137,10 +136,10 @@ fn later(before: Event, after: Event) -> Event {
     }
 }
 
-/// The configuration that the cluster begins with: that by which the first campaigns, or else the last
-/// that is told.
-pub(super) fn configuration(events: &[Event], nodes: &Nodes) -> Configuration {
-    let campaigns = |event: &&Event| {
+/// The first configuration: that of the first candidate, or else the last one in the trace, or else
+/// all nodes.
+pub(super) fn configuration(events: &[TraceEvent], nodes: &NodeIds) -> Configuration {
+    let campaigns = |event: &&TraceEvent| {
         let role = event.role.unwrap_or_default();
         role != ObservedRole::Follower
     };

@@ -1,4 +1,5 @@
-//! From the lines of a trace to what was seen, in order of time.
+//! Turns the lines of one run into a [`Recording`], in which every event has the full state of its
+//! node.
 
 use std::sync::Arc;
 
@@ -6,20 +7,23 @@ use crate::raft::{Configuration, HardState, LogIndex, NodeId, NodeSet, ObservedR
 use crate::scenario::Error;
 use crate::sim::{Coverage, LogChange, NodeEvent, NodeState, Observation, Observed, Recording};
 
-use super::entries::{Assumed, Entries, Logs};
-use super::event::{Event, Kind, MessageSeen, Name};
+use super::entries::{AssumedTerms, ClusterLogs, NodeLog};
+use super::event::{EventName, MessageType, PrintedMessage, TraceEvent};
 use super::lives::{self, Life};
-use super::messages::{Messages, Sender};
-use super::names::Names;
-use super::prelude::{self, Nodes};
+use super::messages::{MessageMatcher, Sender};
+use super::names::NodeNames;
+use super::prelude::{self, NodeIds};
 use super::{Trace, error};
 
-/// The trace that these lines tell, each at its time.
-pub(super) fn resolve(events: Vec<Event>, times: &[Time], names: &Names) -> Result<Trace, Error> {
-    let mut timed: Vec<(Time, Event)> = times.iter().copied().zip(events).collect();
-    // Those of one time stay in the order of the file.
+pub(super) fn resolve(
+    events: Vec<TraceEvent>,
+    times: &[Time],
+    names: &NodeNames,
+) -> Result<Trace, Error> {
+    let mut timed: Vec<(Time, TraceEvent)> = times.iter().copied().zip(events).collect();
+    // The sort is stable: lines with the same time keep their order.
     timed.sort_by_cached_key(|&(at, _)| at.0);
-    let (times, events): (Vec<Time>, Vec<Event>) = timed.into_iter().unzip();
+    let (times, events): (Vec<Time>, Vec<TraceEvent>) = timed.into_iter().unzip();
     let mut resolver = Resolver::new(&events, names)?;
     let prelude = prelude::length(&events);
     let start = resolver.start(&events, prelude)?;
@@ -29,54 +33,54 @@ pub(super) fn resolve(events: Vec<Event>, times: &[Time], names: &Names) -> Resu
     Ok(resolver.finish(start, &events, names))
 }
 
-/// A node as the trace goes on.
+/// The state of a node after its last line.
 #[derive(Debug)]
-struct Track {
+struct NodeTrack {
     hard_state: HardState,
     role: ObservedRole,
     commit: u64,
     applied: u64,
     configuration: Configuration,
-    entries: Entries,
-    /// Whether there was anything of it.
+    entries: NodeLog,
+    /// `true` after the node's first line.
     seen: bool,
-    /// The events of this life.
+    /// Positions of the node's events since it started.
     life: Vec<usize>,
-    /// The events of the life before, while it is not told what that left.
+    /// Positions of the events before the last crash, until a line shows the content of the disk.
     unsettled: Option<Vec<usize>>,
 }
 
 struct Resolver {
-    nodes: Nodes,
-    /// By node index.
-    tracks: Vec<Track>,
-    logs: Logs,
-    messages: Messages,
+    nodes: NodeIds,
+    /// By [`NodeId::index`].
+    tracks: Vec<NodeTrack>,
+    logs: ClusterLogs,
+    messages: MessageMatcher,
     events: Vec<Observation>,
     lives: Vec<Life>,
-    /// Whether what is applied is told at all.
+    /// `true` if any line has an applied index.
     tells_applied: bool,
-    /// Whether anybody is seen to vote for another.
+    /// `true` if a message grants a vote.
     grants: bool,
-    /// Whether anybody is seen to say whether it has stored entries.
+    /// `true` if a message answers an `AppendEntries`.
     answers: bool,
-    /// Whether anybody commits what nobody had committed.
+    /// `true` if the highest commit index rises during the trace.
     commits: bool,
-    /// Whether anybody leads without having been elected.
+    /// `true` if a node leads without a `BecomeLeader` line.
     leads_unelected: bool,
 }
 
 impl Resolver {
-    fn new(events: &[Event], names: &Names) -> Result<Self, Error> {
-        let nodes = Nodes::new(events, names)?;
+    fn new(events: &[TraceEvent], names: &NodeNames) -> Result<Self, Error> {
+        let nodes = NodeIds::new(events, names)?;
         let places = nodes.iter().map(|(id, _)| id.index() + 1).max();
-        let fresh = || Track {
+        let fresh = || NodeTrack {
             hard_state: HardState::default(),
             role: ObservedRole::Follower,
             commit: 0,
             applied: 0,
             configuration: Configuration::default(),
-            entries: Entries::default(),
+            entries: NodeLog::default(),
             seen: false,
             life: Vec::new(),
             unsettled: None,
@@ -86,8 +90,8 @@ impl Resolver {
                 .take(places.unwrap_or(0))
                 .collect(),
             nodes,
-            logs: Logs::new(Assumed::new(events)),
-            messages: Messages::new(),
+            logs: ClusterLogs::new(AssumedTerms::new(events)),
+            messages: MessageMatcher::new(),
             events: Vec::with_capacity(events.len()),
             lives: Vec::new(),
             tells_applied: events.iter().any(|event| event.applied.is_some()),
@@ -98,10 +102,9 @@ impl Resolver {
         })
     }
 
-    /// The nodes as they begin.
     fn start(
         &mut self,
-        events: &[Event],
+        events: &[TraceEvent],
         prelude: usize,
     ) -> Result<Vec<(NodeId, NodeState)>, Error> {
         let first = prelude::configuration(events, &self.nodes);
@@ -142,17 +145,16 @@ impl Resolver {
         Ok(start)
     }
 
-    /// The next event.
-    fn take(&mut self, at: Time, event: &Event) -> Result<(), Error> {
+    fn take(&mut self, at: Time, event: &TraceEvent) -> Result<(), Error> {
         let Some(id) = self.nodes.id(event.node) else {
             return Ok(());
         };
         let place = self.events.len();
         let track = &self.tracks[id.index()];
-        let begins_again = event.name == Name::InitState && track.seen;
+        let begins_again = event.name == EventName::InitState && track.seen;
         // A node that restarts writes its first lines before it has read its disk.
         let is_blind = (begins_again || track.unsettled.is_some())
-            && matches!(event.name, Name::InitState | Name::Configure)
+            && matches!(event.name, EventName::InitState | EventName::Configure)
             && event.term.unwrap_or(0) == 0;
         self.end_life(id, event, is_blind);
         let log = self.follow(id, event, is_blind)?;
@@ -170,10 +172,13 @@ impl Resolver {
         Ok(())
     }
 
-    /// If a life is over with this event, or was with one before, what it left is settled.
-    fn end_life(&mut self, id: NodeId, event: &Event, is_blind: bool) {
-        let ends = matches!(event.name, Name::Crash | Name::Restart | Name::Wipe)
-            || (event.name == Name::InitState && self.tracks[id.index()].seen);
+    /// Ends the node's life at a crash, and notes the content of its disk as soon as a line shows
+    /// it.
+    fn end_life(&mut self, id: NodeId, event: &TraceEvent, is_blind: bool) {
+        let ends = matches!(
+            event.name,
+            EventName::Crash | EventName::Restart | EventName::Wipe
+        ) || (event.name == EventName::InitState && self.tracks[id.index()].seen);
         let left = HardState {
             current_term: Term(event.term.unwrap_or(0)),
             voted_for: event.vote.and_then(|vote| self.nodes.id(vote)),
@@ -181,7 +186,7 @@ impl Resolver {
         let track = &mut self.tracks[id.index()];
         if ends {
             self.logs.end_life(&mut track.entries);
-            // If the last life told nothing of the one before, they end together.
+            // A life that never showed its disk ends together with the one before.
             let mut events = track.unsettled.take().unwrap_or_default();
             events.append(&mut track.life);
             if is_blind {
@@ -193,7 +198,7 @@ impl Resolver {
             && event.term.is_some()
             && let Some(events) = track.unsettled.take()
         {
-            // It began with what its disk had.
+            // The node started with the term and vote on its disk.
             for &place in &track.life {
                 if let Observed::Node { state, .. } = &mut self.events[place].what {
                     state.hard_state = left;
@@ -203,11 +208,11 @@ impl Resolver {
         }
     }
 
-    /// The node is as the event says; returns what has changed in its log.
+    /// Updates the node's state from a line, and returns the change of its log.
     fn follow(
         &mut self,
         id: NodeId,
-        event: &Event,
+        event: &TraceEvent,
         is_blind: bool,
     ) -> Result<Option<LogChange>, Error> {
         let configuration = self.nodes.configuration(event);
@@ -239,14 +244,14 @@ impl Resolver {
         };
         let term = track.hard_state.current_term;
         let leads = track.role == ObservedRole::Leader;
-        if leads && before != (track.role, term) && event.name != Name::BecomeLeader {
+        if leads && before != (track.role, term) && event.name != EventName::BecomeLeader {
             self.leads_unelected = true;
         }
         if leads && term == Term(0) {
             let message = "a node leads, and no line tells its term: `\"state\": {\"term\": 1}`";
             return Err(error(event.line, message.to_owned()));
         }
-        if event.name == Name::Wipe {
+        if event.name == EventName::Wipe {
             return Ok(Some(track.entries.wipe()));
         }
         let leads = leads.then_some(term);
@@ -262,18 +267,17 @@ impl Resolver {
         Ok(change)
     }
 
-    /// What the node did.
     fn seen(
         &mut self,
         at: Time,
         id: NodeId,
-        event: &Event,
+        event: &TraceEvent,
         begins_again: bool,
     ) -> Result<NodeEvent, Error> {
         match event.name {
-            Name::Crash => return Ok(NodeEvent::Crashed),
-            Name::Restart => return Ok(NodeEvent::Restarted),
-            Name::Wipe => return Ok(NodeEvent::Wiped),
+            EventName::Crash => return Ok(NodeEvent::Crashed),
+            EventName::Restart => return Ok(NodeEvent::Restarted),
+            EventName::Wipe => return Ok(NodeEvent::Wiped),
             _ if begins_again => return Ok(NodeEvent::Restarted),
             _ => {}
         }
@@ -284,11 +288,11 @@ impl Resolver {
         else {
             return Ok(NodeEvent::State);
         };
-        // What a node says to itself is no message of the network.
+        // A message to the sender itself does not cross the network.
         match event.name {
             _ if from == to => Ok(NodeEvent::State),
-            Name::Send if from == id => self.send(at, event.line, (from, to), message),
-            Name::Receive if to == id => self.receive(at, event.line, (from, to), message),
+            EventName::Send if from == id => self.send(at, event.line, (from, to), message),
+            EventName::Receive if to == id => self.receive(at, event.line, (from, to), message),
             _ => Ok(NodeEvent::State),
         }
     }
@@ -298,12 +302,12 @@ impl Resolver {
         at: Time,
         line: u32,
         ends: (NodeId, NodeId),
-        message: &MessageSeen,
+        message: &PrintedMessage,
     ) -> Result<NodeEvent, Error> {
         let track = &mut self.tracks[ends.0.index()];
-        let grants = message.kind == Kind::VoteResp && !message.reject;
+        let grants = message.kind == MessageType::VoteResp && !message.reject;
         self.grants |= grants;
-        // etcd says yes first, and notes for whom it has voted afterwards.
+        // etcd sends the grant before it notes its vote.
         let hard_state = &mut track.hard_state;
         if grants && hard_state.current_term.0 == message.term {
             hard_state.voted_for = hard_state.voted_for.or(Some(ends.1));
@@ -313,8 +317,8 @@ impl Resolver {
             entries: &track.entries,
         };
         let sent = self.messages.send((line, at), message, ends, sender)?;
-        self.answers |= message.kind == Kind::AppResp;
-        if message.kind == Kind::AppResp && !message.reject {
+        self.answers |= message.kind == MessageType::AppResp;
+        if message.kind == MessageType::AppResp && !message.reject {
             track.entries.answer(message.to, message.index, sent.number);
         }
         Ok(NodeEvent::Sent(sent))
@@ -325,7 +329,7 @@ impl Resolver {
         at: Time,
         line: u32,
         ends: (NodeId, NodeId),
-        message: &MessageSeen,
+        message: &PrintedMessage,
     ) -> Result<NodeEvent, Error> {
         let track = &self.tracks[ends.0.index()];
         let sender = Sender {
@@ -333,20 +337,19 @@ impl Resolver {
             entries: &track.entries,
         };
         let received = self.messages.receive((line, at), message, ends, sender)?;
-        let brought = self
+        let delivery = self
             .messages
             .brings(line, message, &received, sender.entries)?;
-        if let Some(brought) = brought {
+        if let Some(delivery) = delivery {
             let receiver = &mut self.tracks[ends.1.index()];
             // What the leader of an earlier term sends is refused.
             let is_old = (1..receiver.hard_state.current_term.0).contains(&message.term);
-            receiver.entries.bring(brought, is_old);
+            receiver.entries.bring(delivery, is_old);
         }
         Ok(NodeEvent::Received(received))
     }
 
-    /// What can be judged.
-    fn sight(&self, events: &[Event], told: NodeSet) -> Coverage {
+    fn sight(&self, events: &[TraceEvent], told: NodeSet) -> Coverage {
         let of_logs = events.iter().filter(|event| event.log.is_some());
         let of_logs: NodeSet = of_logs
             .filter_map(|event| self.nodes.id(event.node))
@@ -356,7 +359,7 @@ impl Resolver {
             .iter()
             .filter_map(|event| self.nodes.configuration(event));
         let mut configurations = configurations.peekable();
-        // Where no line tells who votes, nobody knows whether all voters have lines.
+        // Without a configuration, a voter may be missing from the trace.
         let all_told = configurations.peek().is_some()
             && configurations.all(|configuration| {
                 let silent = configuration.electorate().difference(told);
@@ -374,7 +377,12 @@ impl Resolver {
         }
     }
 
-    fn finish(mut self, start: Vec<(NodeId, NodeState)>, lines: &[Event], names: &Names) -> Trace {
+    fn finish(
+        mut self,
+        start: Vec<(NodeId, NodeState)>,
+        lines: &[TraceEvent],
+        names: &NodeNames,
+    ) -> Trace {
         lives::settle(&self.lives, &mut self.events, &self.messages);
         let told = lines.iter().filter_map(|event| self.nodes.id(event.node));
         let told: NodeSet = told.collect();
@@ -389,7 +397,7 @@ impl Resolver {
             } = &mut event.what
             {
                 (message.arrives, message.lost) = arrivals[message.number as usize - 1];
-                // What is under way when the trace ends is not lost.
+                // A message in flight at the end of the trace is not lost.
                 message.lost &= message.arrives <= end;
                 if message.lost {
                     losses.push(Observation {
@@ -415,8 +423,7 @@ impl Resolver {
     }
 }
 
-impl Track {
-    /// What it is, with what has changed in its log.
+impl NodeTrack {
     const fn state(&self, log: Option<LogChange>) -> NodeState {
         NodeState {
             hard_state: self.hard_state,

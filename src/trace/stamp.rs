@@ -1,30 +1,26 @@
-//! When something was seen.
+//! Reads the times of lines: dates, and numbers in the units that loggers use.
 
 use serde_json::Value;
 
 use crate::raft::Time;
 use crate::scenario::Error;
 
-use super::event::Event;
+use super::event::TraceEvent;
 use super::json::Fields;
 use super::{error, longest};
 
-/// Where a line may have it.
 const KEYS: [&str; 4] = ["ts", "time", "timestamp", "@timestamp"];
 
-/// A time as it is written.
+/// A time whose unit may not be known yet.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(super) enum Stamp {
-    /// A whole number.
     Whole(u64),
-    /// A number with a fraction.
     Fraction(f64),
-    /// A date: microseconds since 1970.
+    /// Microseconds since 1970.
     Date(u64),
 }
 
 impl Stamp {
-    /// That of a line with an event, if it has one.
     pub(super) fn read(line: Fields<'_>, event: Fields<'_>) -> Result<Option<Self>, Error> {
         let of_object = |fields: Fields<'_>| {
             let told = KEYS.iter().find_map(|key| Some((*key, fields.get(key)?)));
@@ -40,9 +36,9 @@ impl Stamp {
         }
     }
 
-    /// The date in the text before an event, as loggers write it there.
+    /// Finds the date that a logger wrote before the event.
     pub(super) fn before(text: &str) -> Option<Self> {
-        // It is at the beginning of the line.
+        // Loggers put the date near the start of the line.
         let words = text[..text.floor_char_boundary(256)].split_whitespace();
         let words: Vec<&str> = words.map(|word| word.trim_matches(['[', ']'])).collect();
         let one = words.iter().find_map(|word| date(word));
@@ -65,7 +61,6 @@ impl Stamp {
         }
     }
 
-    /// The number as it is written.
     const fn number(self) -> Option<f64> {
         match self {
             Self::Whole(number) => Some(number as f64),
@@ -74,9 +69,9 @@ impl Stamp {
         }
     }
 
-    /// In microseconds, where so many of its units are a second.
+    /// `unit` is the number of ticks in a second.
     fn micros(self, unit: u64) -> u64 {
-        // Out of range it is the nearest that there is.
+        // Saturates on overflow.
         match self {
             Self::Date(micros) => micros,
             Self::Whole(whole) => {
@@ -88,8 +83,8 @@ impl Stamp {
     }
 }
 
-/// How many units of the numbers in a file are a second. Numbers since 1970 tell it by how large they are.
-/// Others count from a start: with fractions they are seconds, and without them microseconds.
+/// Guesses the number of ticks in a second. Times since 1970 show it by their size. Smaller numbers
+/// are seconds if they have fractions, and otherwise microseconds.
 fn unit(stamps: impl Iterator<Item = Stamp> + Clone) -> u64 {
     let numbers = stamps.clone().filter_map(Stamp::number);
     let least = numbers.clone().fold(f64::INFINITY, f64::min);
@@ -97,7 +92,7 @@ fn unit(stamps: impl Iterator<Item = Stamp> + Clone) -> u64 {
     let has_fractions = stamps
         .into_iter()
         .any(|stamp| matches!(stamp, Stamp::Fraction(_)));
-    // So many microseconds after a start would be less than a tenth of a second.
+    // Read as microseconds, such a trace would last less than 0.1 s.
     let are_seconds = least >= 1e9 && most - least <= longest().as_micros() as f64 / 1e6;
     match least {
         1e17.. => 1_000_000_000,
@@ -108,14 +103,14 @@ fn unit(stamps: impl Iterator<Item = Stamp> + Clone) -> u64 {
     }
 }
 
-/// When each event was, from the first on. The events of each file are together; `files` has where they end.
-pub(super) fn times(events: &[Event], files: &[usize]) -> Result<Vec<Time>, Error> {
+/// The time of each event since the first. `files` has the position after each file's last event.
+pub(super) fn times(events: &[TraceEvent], files: &[usize]) -> Result<Vec<Time>, Error> {
     let mut all = Vec::with_capacity(events.len());
     for &end in files {
         let of_file = &events[all.len()..end];
         let stamps = of_file.iter().map(|event| event.at);
         let unit = unit(stamps.clone().flatten());
-        // Lines without a time are of that of the line before; at the beginning, of the first that tells.
+        // A line without a time gets that of the line before, or else the first time in the file.
         let first = stamps.clone().flatten().next();
         if first.is_none()
             && files.len() > 1
@@ -145,8 +140,8 @@ pub(super) fn times(events: &[Event], files: &[usize]) -> Result<Vec<Time>, Erro
     times.collect()
 }
 
-/// Microseconds since 1970 of a date as RFC 3339 writes it, and as loggers do: with slashes, with a comma
-/// before the fraction, with an offset without a colon. Without an offset it is of that of Greenwich.
+/// Parses RFC 3339 and its variants in loggers: slashes, a comma before the fraction, an offset
+/// without a colon. A date without an offset is in UTC. Returns microseconds since 1970.
 fn date(text: &str) -> Option<u64> {
     let (day, rest) = text.split_once(['T', ' '])?;
     let zone = rest.find(['Z', 'z', '+', '-']).unwrap_or(rest.len());
@@ -180,7 +175,7 @@ fn digits(text: &str) -> Option<i64> {
     are_digits.then(|| text.parse().ok())?
 }
 
-/// The seconds that a zone is ahead.
+/// The offset from UTC in seconds.
 fn offset(zone: &str) -> Option<i64> {
     let sign = match zone.as_bytes().first() {
         None => return Some(0),
@@ -193,7 +188,7 @@ fn offset(zone: &str) -> Option<i64> {
     Some(sign * (number / 100 * 60 + number % 100) * 60)
 }
 
-/// The microseconds that the digits after the point mean.
+/// Converts the digits after the decimal point.
 fn micros_of(fraction: &str) -> Option<u64> {
     let mut micros = 0;
     for place in 0..6 {
@@ -206,7 +201,7 @@ fn micros_of(fraction: &str) -> Option<u64> {
     Some(micros)
 }
 
-/// Days since 1970, counted from March on, so that the leap day is the last of its year.
+/// Days since 1970. The calculation starts each year in March, so that the leap day comes last.
 fn days(year: i64, month: i64, day: i64) -> i64 {
     let year = if month <= 2 { year - 1 } else { year };
     let month = (month + 9) % 12;

@@ -1,4 +1,5 @@
-//! Traces: a run, written down and read again, plays as it was, and what falls in it falls there.
+//! Traces: a recorded run replays with the same states and violations, and logs of real clusters
+//! are read.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -21,7 +22,7 @@ use super::given;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests");
 
-/// The trace of a run to its end, as text, and the run; and what `look` sees after each event.
+/// Returns the trace of a whole run, the run, and the result of `look` after each event.
 fn recorded<T>(
     scenario: &Arc<Scenario>,
     seed: u64,
@@ -49,9 +50,9 @@ fn read(text: &str) -> Trace {
     trace::parse(text).unwrap_or_else(|errors| panic!("{errors:?}"))
 }
 
-/// What a trace tells of a node.
+/// The part of a node's state that a trace records.
 #[derive(PartialEq, Debug)]
-struct Told {
+struct RecordedState {
     id: NodeId,
     hard_state: HardState,
     role: Option<ObservedRole>,
@@ -60,9 +61,9 @@ struct Told {
     configuration: Configuration,
 }
 
-fn told(world: &World, server: &Server) -> Told {
+fn told(world: &World, server: &Server) -> RecordedState {
     let log = server.log();
-    Told {
+    RecordedState {
         id: server.id(),
         hard_state: server.hard_state(),
         role: server.node().map(|node| node.observed_role()),
@@ -76,13 +77,12 @@ fn told(world: &World, server: &Server) -> Told {
     }
 }
 
-fn looks(run: &Run) -> (Time, Vec<Told>) {
+fn looks(run: &Run) -> (Time, Vec<RecordedState>) {
     let world = run.world();
     let nodes = world.servers().iter().map(|server| told(world, server));
     (world.now(), nodes.collect())
 }
 
-/// A trace played to its end.
 fn played(text: &str) -> Run {
     let mut run = Run::of_trace(&read(text));
     run.run_to_end();
@@ -116,7 +116,7 @@ fn a_recorded_run_of_right_code_plays_as_it_was_and_breaks_nothing() {
             let sight = trace.recording().sight;
             assert!(sight.logs && sight.quorums, "{name} {seed}: {sight:?}");
             let mut played = Run::of_trace(&trace);
-            // After the last event of each time, all is as it was then.
+            // The states must agree after the last event of each instant.
             let last_of_time = seen.chunk_by(|one, next| one.0 == next.0);
             for (at, nodes) in last_of_time.filter_map(<[_]>::last) {
                 played.run_to(*at);
@@ -137,8 +137,8 @@ fn a_recorded_run_of_right_code_plays_as_it_was_and_breaks_nothing() {
     }
 }
 
-/// Whether what falls with that wrong rule rests on what a trace does not tell: operations, what leaders
-/// believe of followers, and what would come after the end.
+/// `true` if a trace cannot show the violation: it has no client operations, no `matchIndex` and no
+/// future.
 fn is_unseen(mutant: Mutant) -> bool {
     let believed = [Mutant::NoClientDedup, Mutant::MatchCanRegress];
     let unseen = [Falls::Linearizability, Falls::Property(Property::Liveness)];
@@ -157,7 +157,7 @@ fn what_falls_in_a_run_with_a_wrong_rule_falls_in_its_trace() {
                 true => assert!(played.is_ok(), "{mutant} {seed}"),
                 false => {
                     let mut expected = violated(&run);
-                    // It does not tell either which entries are configurations.
+                    // A trace does not mark the entries that are configurations.
                     let untold: &[Property] = match mutant {
                         Mutant::LeaveJointBeforeCommit => &[
                             Property::Liveness,
@@ -200,7 +200,6 @@ fn where_the_rule_is_right_nothing_falls_in_the_trace() {
     }
 }
 
-/// The same trace with each event changed.
 fn with_events(text: &str, change: impl Fn(&mut Map<String, Value>)) -> String {
     let lines = text.lines().map(|line| {
         let mut line: Value = serde_json::from_str(line).expect("a line is JSON");
@@ -210,7 +209,7 @@ fn with_events(text: &str, change: impl Fn(&mut Map<String, Value>)) -> String {
     lines.collect()
 }
 
-/// The same trace as etcd writes it: of logs the last index only, and nothing of what is applied.
+/// Reduces logs to their last index and removes the applied index, as in etcd's traces.
 fn as_etcd_writes_it(text: &str) -> String {
     with_events(text, |event| {
         event.remove("applied");
@@ -222,7 +221,7 @@ fn as_etcd_writes_it(text: &str) -> String {
     })
 }
 
-/// Disks so slow that a node is terms ahead of its own when it crashes.
+/// A node is several terms ahead of its disk when it crashes.
 const SLOW_DISKS: &str = r#"title = "Slow disks"
 nodes = 3
 [raft]
@@ -270,7 +269,7 @@ fn where_only_the_ends_of_logs_are_told_nothing_falls_that_is_right() {
             assert_eq!(violated(&played), [""; 0], "{name} {seed}");
         }
     }
-    // Where no crash may have undone what nobody tells of, the logs are known from their ends.
+    // The last indices determine the logs, unless a crash may have undone a replacement.
     assert!(judged >= files.len() * 4 - 1, "{judged}");
 }
 
@@ -286,7 +285,7 @@ fn a_trace_may_begin_in_the_middle_of_what_happens() {
             }
         }
     }
-    // The logs differ at the start, and nothing but a refusal says so.
+    // Only a refused message shows that the logs differ at the start.
     let scenario = given::file("mutants/commit-own-last-index");
     let (text, ..) = recorded(&scenario, scenario.seed, |_| ());
     let played = played(&as_etcd_writes_it(&text));
@@ -335,7 +334,6 @@ fn file(name: &str) -> String {
     fs::read_to_string(path).expect("the file can be read")
 }
 
-/// What cannot be judged of what etcd writes down.
 const NOT_SEEN_BY_ETCD: [&str; 4] = [
     "exactly-once",
     "liveness",
@@ -606,7 +604,7 @@ fn a_message_that_nobody_was_seen_to_send_has_a_number_that_json_can_say() {
     assert_eq!(numbers, [Some(1 << 53), Some((1 << 53) - 1)]);
 }
 
-/// An event as text: of which node, what, its role, its term and vote, its commit index, the end of its log.
+/// A line with node, name, role, term and vote, commit index, and last index.
 fn event(node: u8, name: &str, role: &str, term: (u64, u8), commit: u64, log: u64) -> String {
     let (term, vote) = term;
     format!(
@@ -616,8 +614,7 @@ fn event(node: u8, name: &str, role: &str, term: (u64, u8), commit: u64, log: u6
     .replace('\n', " ")
 }
 
-/// The same with a message: its kind, its ends, its term, its index with that entry's term, and how many
-/// entries it has.
+/// Adds a message: type, sender and receiver, term, previous index and term, and number of entries.
 fn with_message(
     event: &str,
     kind: &str,
@@ -677,7 +674,7 @@ fn an_entry_may_be_replaced_while_the_log_keeps_its_length() {
         with_message(&stored, "MsgAppResp", (1, 2), 2, (2, 0), 0)
     };
     let commits = event(1, "Commit", "Follower", (2, 0), 2, 2);
-    // The answer tells that it was replaced, or else that it is committed.
+    // The reply shows the replacement, or else the commit does.
     for end in [[stored(1), commits.clone()], [commits.clone(), stored(2)]] {
         let played = played(&[&begin[..], &end].concat().join("\n"));
         assert_eq!(violated(&played), [""; 0]);
@@ -686,7 +683,7 @@ fn an_entry_may_be_replaced_while_the_log_keeps_its_length() {
             assert_eq!(server.log().last_term(), Term(2), "{}", server.id());
         }
     }
-    // If nothing has reached it, what it commits is another entry.
+    // Without the delivery, S1 commits its old entry.
     let before = begin.len() - 2;
     let with_old = [&begin[..before], std::slice::from_ref(&commits)]
         .concat()
@@ -697,7 +694,7 @@ fn an_entry_may_be_replaced_while_the_log_keeps_its_length() {
     let with_old = [&begin[..before], &[heard, commits]].concat().join("\n");
     let fallen = violated(&played(&with_old));
     assert!(fallen.contains(&"state-machine-safety"), "{fallen:?}");
-    // Unless the trace has no messages at all: then it may have been replaced unseen.
+    // Without any messages, S1 may have replaced the entry unseen.
     let played = played(&without_messages);
     assert_eq!(violated(&played), [""; 0]);
     assert!(not_judged(&played).contains(&"state-machine-safety"));
@@ -747,7 +744,7 @@ fn after_a_restart_term_and_vote_count_from_when_they_are_read() {
         .join("\n")
     };
     assert_eq!(violated(&played(&restarts(2))), [""; 0]);
-    // Who has read them and has none has lost them.
+    // A node that is still in term 0 after reading its disk has lost its term.
     assert_eq!(violated(&played(&restarts(0))), ["term-monotonic"]);
 }
 
@@ -801,7 +798,7 @@ fn a_trace_is_the_same_however_it_was_kept() {
         text.replace("\"term\":2,", "\"term\":2.0,"),
         text.replace("\"term\":2,", "\"term\":\"2\","),
         text.replace("\"ts\":", "\"time\":"),
-        // While it is copied, another line is written.
+        // The last line is still being written.
         format!(
             "{text}{}",
             &text.lines().last().expect("there is one")[..200]
@@ -846,7 +843,7 @@ fn whole_numbers_since_1970_tell_their_unit() {
         ("1718271672100000000", "1718271674100000000"),
         ("1718271672100.5", "1718271674100.5"),
         ("\"1718271672.1\"", "\"1718271674.1\""),
-        // Others count from a start.
+        // Smaller numbers count from any start.
         ("0", "2000000"),
         ("1800000000", "1802000000"),
         ("0.5", "2.5"),
@@ -893,7 +890,7 @@ fn the_traces_of_the_machines_are_one_of_their_cluster() {
     assert!(trace::are_parts(parts.iter()));
     assert!(!trace::are_parts(parts[..1].iter()));
     assert!(!trace::are_parts([&whole, &whole].into_iter()));
-    // What is wrong is told with its file and its line there.
+    // An error names its file and the line in that file.
     let wrong = format!("{}\n{{\"nid\":\"1\",\"name\":\"x\",\"log\":-1}}", texts[1]);
     let place = |texts: &[&str]| {
         let errors = trace::parse_cluster(texts).expect_err("something is wrong");
@@ -1002,7 +999,7 @@ fn whatever_a_trace_says_it_is_read_and_played_to_its_end() {
                     1 => wrong[one] = wrong[other].clone(),
                     2 => drop(wrong.remove(one)),
                     _ => {
-                        // A number that stands after a colon is another one.
+                        // Replaces a value by another number.
                         let line = wrong[one].clone();
                         let places: Vec<usize> =
                             line.match_indices(':').map(|(at, _)| at + 1).collect();

@@ -1,4 +1,4 @@
-//! A line of a trace.
+//! Writes one line of a trace.
 
 use serde::Serialize;
 
@@ -6,32 +6,32 @@ use crate::export::json;
 use crate::raft::{HardState, LogIndex, NodeId, NodeSet, ObservedRole, Term};
 use crate::sim::{MessageHead, Server, World};
 
-use super::Written;
-use super::message::Told;
+use super::WrittenState;
+use super::message::MessageJson;
 
 #[derive(Serialize)]
-struct Line<'l> {
+struct LineJson<'l> {
     ts: u64,
-    event: Event<'l>,
+    event: EventJson<'l>,
 }
 
 #[derive(Serialize)]
-struct Event<'l> {
+struct EventJson<'l> {
     name: &'l str,
     nid: String,
-    state: State,
+    state: StateJson,
     role: &'static str,
-    log: Log,
+    log: LogJson,
     applied: LogIndex,
     conf: [Vec<String>; 2],
     #[serde(skip_serializing_if = "Vec::is_empty")]
     learners: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    msg: Option<Told>,
+    msg: Option<MessageJson>,
 }
 
 #[derive(Serialize)]
-struct State {
+struct StateJson {
     term: Term,
     vote: String,
     commit: LogIndex,
@@ -39,23 +39,23 @@ struct State {
 
 #[derive(Serialize)]
 #[serde(untagged)]
-enum Log {
+enum LogJson {
     Last(LogIndex),
     From {
         from: LogIndex,
-        /// The term of the entry before, where that is no longer there.
+        /// The last term in the snapshot, if the entries follow one.
         #[serde(skip_serializing_if = "Option::is_none")]
         before: Option<Term>,
         terms: Vec<Term>,
     },
 }
 
-/// Writes the line that says how a node was, with its log from an index on and a message, where there are.
+/// Writes a node's state, and optionally a message and its log from an index on.
 pub(super) fn line(
     world: &World,
     id: NodeId,
     name: &str,
-    written: &Written,
+    written: &WrittenState,
     log: Option<(&Server, LogIndex)>,
     message: Option<&MessageHead>,
     out: &mut String,
@@ -64,10 +64,10 @@ pub(super) fn line(
         current_term,
         voted_for,
     } = written.hard_state;
-    let event = Event {
+    let event = EventJson {
         name,
         nid: id.number().to_string(),
-        state: State {
+        state: StateJson {
             term: current_term,
             vote: voted_for.map_or(0, NodeId::number).to_string(),
             commit: written.commit,
@@ -78,7 +78,7 @@ pub(super) fn line(
             ObservedRole::Candidate => "StateCandidate",
             ObservedRole::Leader => "StateLeader",
         },
-        log: log.map_or(Log::Last(written.last), |(server, first)| {
+        log: log.map_or(LogJson::Last(written.last), |(server, first)| {
             told_log(server, first)
         }),
         applied: written.applied,
@@ -87,19 +87,19 @@ pub(super) fn line(
             nodes(written.configuration.outgoing()),
         ],
         learners: nodes(written.configuration.learners()),
-        msg: message.map(Told::from),
+        msg: message.map(MessageJson::from),
     };
     let ts = world.now().0;
-    out.push_str(&json(&Line { ts, event }));
+    out.push_str(&json(&LineJson { ts, event }));
     out.push('\n');
 }
 
-/// The log from `first` on, or from where it begins.
-fn told_log(server: &Server, first: LogIndex) -> Log {
+/// The log from `first` on, or from its first entry after a snapshot.
+fn told_log(server: &Server, first: LogIndex) -> LogJson {
     let log = server.log();
     let (base, before) = log.base();
     let from = first.max(base.next());
-    Log::From {
+    LogJson::From {
         from,
         before: (from == base.next() && base > LogIndex::ZERO).then_some(before),
         terms: log.iter_from(from).map(|(_, entry)| entry.term).collect(),

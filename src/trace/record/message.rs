@@ -1,11 +1,10 @@
-//! The messages of a run, as a trace tells them.
+//! Writes simulated messages with etcd's names and fields.
 
 use serde::Serialize;
 
 use crate::raft::{AppendResult, InstallResult};
 use crate::sim::{MessageHead, Says};
 
-/// Whether it answers another.
 pub(super) const fn is_answer(head: &MessageHead) -> bool {
     matches!(
         head.says,
@@ -17,7 +16,7 @@ pub(super) const fn is_answer(head: &MessageHead) -> bool {
     )
 }
 
-/// What it is called that it is sent.
+/// The name of the event that sends the message.
 pub(super) const fn send(head: &MessageHead) -> &'static str {
     match head.says {
         Says::RequestVote { .. } => "SendRequestVoteRequest",
@@ -29,10 +28,9 @@ pub(super) const fn send(head: &MessageHead) -> &'static str {
     }
 }
 
-/// A message in a trace.
 #[derive(Default, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub(super) struct Told {
+pub(super) struct MessageJson {
     #[serde(rename = "type")]
     kind: &'static str,
     term: u64,
@@ -47,7 +45,7 @@ pub(super) struct Told {
     reject_hint: u64,
 }
 
-impl From<&MessageHead> for Told {
+impl From<&MessageHead> for MessageJson {
     fn from(head: &MessageHead) -> Self {
         let mut told = Self {
             term: head.term.0,

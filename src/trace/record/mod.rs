@@ -1,4 +1,4 @@
-//! The trace of a run of the laboratory's own, event by event.
+//! Writes a simulated run as a trace, in the format that etcd uses.
 
 mod line;
 mod message;
@@ -9,18 +9,17 @@ use crate::sim::{Happening, MessageHead, Server, World};
 use line::line;
 use message::{is_answer, send};
 
-/// Writes a trace, a JSON object a line.
+/// Writes a trace, one JSON object per line.
 #[derive(Clone, Default, Debug)]
 pub struct Recorder {
-    /// What has been written of each node, by node index.
-    written: Vec<Option<Written>>,
-    /// The nodes whose logs have been written as they are after the event under way.
+    /// The last written state of each node, by [`NodeId::index`].
+    written: Vec<Option<WrittenState>>,
+    /// The nodes whose logs were written during the current event.
     logs: NodeSet,
 }
 
-/// What a line says of a node.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-struct Written {
+struct WrittenState {
     hard_state: HardState,
     role: ObservedRole,
     last: LogIndex,
@@ -30,7 +29,7 @@ struct Written {
 }
 
 impl Recorder {
-    /// The lines with which the trace of a world at its start begins.
+    /// Writes the first lines, for a world at its start.
     pub fn begin(world: &World, out: &mut String) -> Self {
         let mut recorder = Self::default();
         for server in world.servers() {
@@ -49,7 +48,7 @@ impl Recorder {
         recorder
     }
 
-    /// The lines for the world's last event.
+    /// Writes the lines for the world's last event.
     pub fn record(&mut self, world: &World, out: &mut String) {
         let mut touched = NodeSet::EMPTY;
         self.logs = NodeSet::EMPTY;
@@ -66,7 +65,7 @@ impl Recorder {
         }
     }
 
-    /// From where on a node's log has changed in the last event, unless that has been written.
+    /// The first index that the last event changed, unless the change is written already.
     fn unwritten(&self, world: &World, id: NodeId) -> Option<LogIndex> {
         match self.logs.contains(id) {
             true => None,
@@ -74,7 +73,7 @@ impl Recorder {
         }
     }
 
-    /// Writes what happened; returns the node whose state may have changed.
+    /// Writes a happening, and returns the node whose state may have changed.
     fn happened(
         &mut self,
         world: &World,
@@ -115,11 +114,11 @@ impl Recorder {
         Some(id)
     }
 
-    fn written_of(&self, id: NodeId) -> Option<Written> {
+    fn written_of(&self, id: NodeId) -> Option<WrittenState> {
         self.written.get(id.index()).copied().flatten()
     }
 
-    /// A message has reached a node, which is as it was.
+    /// Writes a received message with the node's state before it, as etcd does.
     fn write_before(&self, world: &World, head: &MessageHead, out: &mut String) {
         if let Some(before) = self.written_of(head.to) {
             let name = match is_answer(head) {
@@ -130,7 +129,7 @@ impl Recorder {
         }
     }
 
-    /// A line that says how the node is now, and its log from `log` on.
+    /// Writes the node's current state, and its log from the index `log` on.
     fn write(
         &mut self,
         world: &World,
@@ -158,9 +157,9 @@ impl Recorder {
     }
 }
 
-fn standing(world: &World, server: &Server) -> Written {
+fn standing(world: &World, server: &Server) -> WrittenState {
     let role = server.node().map(|node| node.observed_role());
-    Written {
+    WrittenState {
         hard_state: server.hard_state(),
         role: role.unwrap_or_default(),
         last: server.log().last_index(),
@@ -170,15 +169,20 @@ fn standing(world: &World, server: &Server) -> Written {
     }
 }
 
-/// Whether such a line says all that a node is, whatever it was.
+/// `true` for lines that give the node's state after the whole event.
 fn is_whole(name: &str) -> bool {
     matches!(name, "Crash" | "Restart" | "Wipe" | "InitState" | "Ready")
 }
 
-/// What a node is in the middle of an event: after it, it is like `now`. What it commits and by whom
-/// comes one after the other, as the rules tell it.
-fn as_it_became(now: Written, before: Written, name: &str, rule: Option<&Rule>) -> Written {
-    let mut became = Written {
+/// The state in the middle of an event that ends in `now`. Commit index and configuration change
+/// rule by rule, so that each commit has the configuration that decided it.
+fn as_it_became(
+    now: WrittenState,
+    before: WrittenState,
+    name: &str,
+    rule: Option<&Rule>,
+) -> WrittenState {
+    let mut became = WrittenState {
         commit: before.commit,
         configuration: before.configuration,
         ..now
@@ -203,7 +207,7 @@ fn as_it_became(now: Written, before: Written, name: &str, rule: Option<&Rule>) 
     became
 }
 
-/// From where on a node's log has changed in the last event.
+/// The first index of the node's log that the last event changed.
 fn changed(world: &World, id: NodeId) -> Option<LogIndex> {
     let changes = world
         .happenings()
@@ -220,7 +224,7 @@ fn changed(world: &World, id: NodeId) -> Option<LogIndex> {
     changes.min()
 }
 
-/// What a rule is called in a trace, if it is worth a line.
+/// The event name for a rule, or `None` if it gets no line.
 const fn of_rule(rule: &Rule) -> Option<&'static str> {
     Some(match rule {
         Rule::StartElection { .. } => "BecomeCandidate",
