@@ -3,7 +3,7 @@
 use rpds::RedBlackTreeSetSync;
 
 use crate::raft::{NodeId, NodeSet, Rule};
-use crate::sim::{Coverage, Happening, Server, World};
+use crate::sim::{Coverage, Happening, Observation, Observed, Server, World};
 
 use super::certificate::CertificateCheck;
 use super::effects::{AppliedEntry, ExactlyOnceCheck};
@@ -55,7 +55,7 @@ impl Monitor {
         monitor
             .logs
             .start(world, &mut monitor.history, &mut findings);
-        monitor.take(findings);
+        monitor.take(world, findings);
         monitor
     }
 
@@ -74,6 +74,15 @@ impl Monitor {
                 touched.insert(node);
             }
         }
+        // A recorded index can fall without any happening.
+        if self.coverage.is_some()
+            && let Some(Observation {
+                what: Observed::Node { node, .. },
+                ..
+            }) = world.observation()
+        {
+            touched.insert(*node);
+        }
         for node in touched.iter() {
             self.indices.look(world, node, &mut findings);
         }
@@ -83,7 +92,7 @@ impl Monitor {
                 self.indices.delivered(world, head, &mut findings);
             }
         }
-        self.take(findings)
+        self.take(world, findings)
     }
 
     /// Judges liveness at the end of a run, in a clone of the world. Returns `true` if it is violated.
@@ -93,7 +102,7 @@ impl Monitor {
         }
         let mut findings = Findings::new(world);
         self.unhealthy = liveness::judge(world, &mut findings).err();
-        self.take(findings)
+        self.take(world, findings)
     }
 
     /// The first violation of each property, in order of time.
@@ -106,7 +115,13 @@ impl Monitor {
     pub fn not_judged(&self) -> impl Iterator<Item = Property> {
         let (coverage, is_unhealthy) = (self.coverage, self.unhealthy.is_some());
         let is_judged = move |property: &Property| match coverage {
-            Some(coverage) => property.is_covered(coverage),
+            Some(coverage) => {
+                property.is_covered(coverage)
+                    || self
+                        .violations
+                        .iter()
+                        .any(|violation| violation.property == *property)
+            }
             None => *property != Property::Liveness || !is_unhealthy,
         };
         Property::ALL
@@ -261,11 +276,13 @@ impl Monitor {
 
     /// Keeps only the first violation of each property, because a violated property tends to stay so. Returns `true`
     /// for a new one.
-    fn take(&mut self, findings: Findings) -> bool {
+    fn take(&mut self, world: &World, findings: Findings) -> bool {
         let before = self.violations.len();
         for violation in findings.into_violations() {
-            let is_seen =
-                (self.coverage).is_none_or(|coverage| violation.property.is_covered(coverage));
+            let certain = world.observation().map(|observation| observation.certain);
+            let is_seen = certain
+                .or(self.coverage)
+                .is_none_or(|coverage| violation.property.is_covered(coverage));
             if is_seen
                 && !self
                     .violations

@@ -107,7 +107,7 @@ impl Property {
     }
 
     /// Tells if a trace with this data is enough to judge the property.
-    pub(super) const fn is_covered(self, coverage: Coverage) -> bool {
+    pub const fn is_covered(self, coverage: Coverage) -> bool {
         match self {
             Self::ElectionSafety | Self::TermMonotonic | Self::OneVotePerTerm | Self::Monotonic => {
                 true

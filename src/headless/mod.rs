@@ -88,11 +88,11 @@ enum ProgramCommand {
         /// Only the page of this command.
         command: Option<String>,
     },
-    /// Plays traces of real clusters, JSON lines in the manner of etcd's state trace, and tells
-    /// whether a safety property is violated in what they show.
+    /// Checks the log of your own Raft for safety violations, and names their lines and causes.
     ///
-    /// Exit status: 0 none is; 1 one is; 2 a file cannot be read or is not a trace, and nothing was
-    /// played.
+    /// Each server prints its state as JSON lines, as docs/own-raft.md shows; etcd's state trace works,
+    /// too. Exit status: 0 no property is violated; 1 one is; 2 a file cannot be read or is not a
+    /// trace, and nothing was checked.
     Trace(TraceArguments),
 }
 

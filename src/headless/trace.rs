@@ -1,110 +1,314 @@
-//! `flotilla trace`: replays traces of real clusters and checks their safety.
+//! `flotilla trace`: replays the logs of real clusters and checks their safety.
 
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use flotilla::scenario::{self, Report, Run};
-use flotilla::trace::{self, MAX_TRACE_BYTES, Trace};
+use serde::Serialize;
 
+use flotilla::catalogue::Lang::English;
+use flotilla::scenario::{self, Report, Run};
+use flotilla::trace::{self, MAX_TRACE_BYTES, SourceLine, Split, Trace, TraceFile, Verdict};
+
+use super::files;
 use super::record::{self, Record, RecordFormat};
 use super::{FAILED, OK, UNREADABLE, is_unread, say};
-use super::{files, run};
+
+const QUESTION: &str = "all servers start anew in term 0. Did they forget their term? If this is \
+                        a restart and not a new cluster, check it with --same-cluster";
 
 #[derive(clap::Args)]
 pub struct TraceArguments {
-    /// The traces, as JSON lines.
+    /// The logs. Lines that are not events of a trace are skipped.
     #[arg(required = true)]
     files: Vec<PathBuf>,
     /// Checks all files as one cluster, such as one file from each machine: their lines are sorted by
     /// time.
     #[arg(long)]
     cluster: bool,
-    /// Prints one JSON object a trace.
+    /// Treats servers that all start anew in term 0 as a restart. Without it, they begin a new run.
+    #[arg(long)]
+    same_cluster: bool,
+    /// Prints one JSON object for each run.
     #[arg(long)]
     json: bool,
-    /// Writes the event log as text, a line an event, to this file; of several traces, each under a
-    /// line with its name.
+    /// Writes the event log as text, a line for each event, to this file. Each of several runs gets a
+    /// heading.
     #[arg(long, value_name = "OUT")]
     log: Option<PathBuf>,
 }
 
-/// Reads all files before anything is played.
-fn read(arguments: &TraceArguments) -> Result<Vec<(String, Trace)>, Vec<String>> {
-    let names: Vec<String> = (arguments.files.iter())
-        .map(|path| path.display().to_string())
-        .collect();
+/// The runs in one file, or in the files of one cluster.
+struct TraceInput {
+    files: Vec<String>,
+    content: TraceFile,
+}
+
+/// Reads all files before anything is checked.
+fn read(arguments: &TraceArguments) -> Result<Vec<TraceInput>, Vec<String>> {
     files::must_be_readable(&arguments.files).map_err(|error| vec![error])?;
-    let (mut traces, mut errors, mut texts) = (Vec::new(), Vec::new(), Vec::new());
-    for (path, name) in arguments.files.iter().zip(&names) {
-        match files::text(path, MAX_TRACE_BYTES) {
-            Ok(text) if is_scenario(path, &text) => errors.push(format!(
-                "{name}: this is a scenario; run it with `flotilla run {name}`"
-            )),
-            Ok(text) if arguments.cluster => texts.push(text),
-            Ok(text) => match trace::parse(&text) {
-                Ok(trace) => traces.push((name.clone(), trace)),
-                Err(wrong) => errors.extend(wrong.iter().map(|error| format!("{name}:{error}"))),
-            },
-            Err(error) => errors.push(error),
+    let split = match arguments.same_cluster {
+        true => Split::AtTests,
+        false => Split::AtTestsAndNewStarts,
+    };
+    let together = if arguments.cluster { usize::MAX } else { 1 };
+    let (mut inputs, mut errors) = (Vec::new(), Vec::new());
+    for paths in arguments.files.chunks(together) {
+        let files: Vec<String> = paths
+            .iter()
+            .map(|path| path.display().to_string())
+            .collect();
+        let texts = paths
+            .iter()
+            .filter_map(|path| text(path).map_err(|error| errors.push(error)).ok());
+        let texts: Vec<String> = texts.collect();
+        if texts.len() < paths.len() {
+            continue;
         }
-    }
-    if arguments.cluster && errors.is_empty() {
-        let texts: Vec<&str> = texts.iter().map(String::as_str).collect();
-        match trace::parse_cluster(&texts) {
-            Ok(trace) => traces.push((names.join(", "), trace)),
-            Err(wrong) => {
-                let wrong = wrong.iter();
-                errors.extend(wrong.map(|(place, error)| format!("{}:{error}", names[*place])));
-            }
+        match trace::read(&texts.iter().map(String::as_str).collect::<Vec<_>>(), split) {
+            Ok(content) => inputs.push(TraceInput { files, content }),
+            Err(wrong) => errors.extend(
+                wrong
+                    .iter()
+                    .map(|(file, error)| format!("{}:{error}", files[*file])),
+            ),
         }
     }
     let outputs = arguments.log.iter().map(|path| ("--log", path));
     errors.extend(files::must_be_free(outputs, &arguments.files).err());
     match errors.is_empty() {
-        true => Ok(traces),
+        true => Ok(inputs),
         false => Err(errors),
     }
 }
 
-/// `true` for a scenario file, also one with mistakes.
-fn is_scenario(path: &Path, text: &str) -> bool {
-    path.extension().is_some_and(|end| end == "toml") || scenario::parse(text).is_ok()
+/// Refuses a scenario file, also one with mistakes.
+fn text(path: &Path) -> Result<String, String> {
+    let text = files::text(path, MAX_TRACE_BYTES)?;
+    let name = path.display();
+    match path.extension().is_some_and(|end| end == "toml") || scenario::parse(&text).is_ok() {
+        true => Err(format!(
+            "{name}: this is a scenario; run it with `flotilla run {name}`"
+        )),
+        false => Ok(text),
+    }
 }
 
-fn tell(
-    out: &mut impl Write,
-    run: &Run,
-    (file, trace): (&str, &Trace),
-    json: bool,
-) -> io::Result<()> {
-    if json {
-        let mut report = Report::of(run, Some(file.into()));
+/// A statement about a line of a trace, or about a whole run.
+#[derive(Clone, PartialEq, Serialize)]
+struct TraceFinding<'i> {
+    kind: &'static str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    file: Option<&'i str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    line: Option<u32>,
+    message: String,
+}
+
+impl std::fmt::Display for TraceFinding<'_> {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        if let Some((file, line)) = self.file.zip(self.line) {
+            write!(f, "{file}:{line}: ")?;
+        }
+        write!(f, "{}: {}", self.kind, self.message)
+    }
+}
+
+#[derive(Serialize)]
+struct TraceReport<'r> {
+    #[serde(flatten)]
+    report: Report,
+    /// The number of the run in its file, from 1.
+    run: usize,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    test: Option<&'r str>,
+    findings: Vec<TraceFinding<'r>>,
+}
+
+impl TraceInput {
+    fn name(&self) -> String {
+        self.files.join(", ")
+    }
+
+    /// The name of the file, with the run's number and test if the file has several.
+    fn label(&self, number: usize, trace: &Trace) -> String {
+        let name = self.name();
+        match (self.content.runs.len(), trace.test()) {
+            (1, _) => name,
+            (_, None) => format!("{name}, run {number}"),
+            (_, Some(test)) => format!("{name}, run {number} ({})", test.escape_debug()),
+        }
+    }
+
+    fn finding(
+        &self,
+        kind: &'static str,
+        at: Option<SourceLine>,
+        message: String,
+    ) -> TraceFinding<'_> {
+        TraceFinding {
+            kind,
+            file: at.map(|at| self.files[at.file as usize].as_str()),
+            line: at.map(|at| at.line),
+            message,
+        }
+    }
+
+    fn notes(&self) -> impl Iterator<Item = TraceFinding<'_>> {
+        let remarks = self.content.remarks.iter();
+        remarks.map(|remark| self.finding("note", Some(remark.line), remark.text.to_string()))
+    }
+
+    fn findings(&self, trace: &Trace, verdict: &Verdict) -> Vec<TraceFinding<'_>> {
+        let mut findings = Vec::new();
+        let mut add = |kind, at, message| findings.push(self.finding(kind, at, message));
+        if trace.starts_anew() {
+            add("question", Some(trace.first_line()), QUESTION.to_owned());
+        }
+        for breach in &verdict.breaches {
+            let writes = breach
+                .say_writes(English)
+                .map(|writes| format!("; {writes}"));
+            let message = format!(
+                "{}{}",
+                breach.violation.property,
+                writes.unwrap_or_default()
+            );
+            add("violation", Some(breach.line), message);
+        }
+        let cause = verdict
+            .cause
+            .iter()
+            .map(|clue| match clue.text.is_mistake() {
+                true => ("cause", clue),
+                false => ("earlier", clue),
+            });
+        for (kind, clue) in cause.chain(verdict.warnings.iter().map(|clue| ("warning", clue))) {
+            add(
+                kind,
+                Some(clue.line),
+                trace.with_names(&clue.text.to_string(), English),
+            );
+        }
+        for wanted in &verdict.wanted {
+            let line = wanted.gaps.iter().find_map(|gap| gap.line);
+            add("hint", line, wanted.say(English));
+        }
+        findings
+    }
+
+    fn write_json(
+        &self,
+        out: &mut impl Write,
+        number: usize,
+        (trace, run, verdict): (&Trace, &Run, &Verdict),
+    ) -> io::Result<()> {
+        let mut report = Report::of(run, Some(self.name()));
         for (node, (_, name)) in report.nodes.iter_mut().zip(trace.names()) {
             node.name = Some(name.into());
         }
-        return writeln!(out, "{}", report.to_json());
+        let mut findings = self.findings(trace, verdict);
+        findings.extend(self.notes());
+        let (run, test) = (number, trace.test());
+        let report = TraceReport {
+            report,
+            run,
+            test,
+            findings,
+        };
+        writeln!(out, "{}", serde_json::to_string(&report)?)
     }
-    run::tell_wrong(out, run, file)?;
-    let verdict = if run.is_ok() { "ok" } else { "failed" };
-    write!(out, "{file}: {verdict} ({} events; ", run.world().events())?;
-    for (id, name) in trace.renamed() {
-        write!(out, "{id} is {}; ", name.escape_debug())?;
+
+    /// Leaves out the hints and questions in `said`, and adds the new ones to it.
+    fn write_text(
+        &self,
+        out: &mut impl Write,
+        label: &str,
+        (trace, run, verdict): (&Trace, &Run, &Verdict),
+        said: &mut Vec<String>,
+    ) -> io::Result<()> {
+        for violation in run.monitor().violations() {
+            let (at, property) = (violation.at, violation.property);
+            let detail = trace.with_names(&violation.detail.to_string(), English);
+            writeln!(out, "{label}: at {at}: {property} is violated: {detail}")?;
+        }
+        let result = if run.is_ok() { "ok" } else { "failed" };
+        write!(out, "{label}: {result} ({} events; ", run.world().events())?;
+        for (id, name) in trace.renamed() {
+            write!(out, "{id} is {}; ", name.escape_debug())?;
+        }
+
+        let skipped: Vec<&str> = verdict.not_judged.iter().map(|one| one.name()).collect();
+        writeln!(out, "not judged: {})", skipped.join(", "))?;
+        for finding in self.findings(trace, verdict) {
+            if !said.contains(&finding.message) {
+                writeln!(out, "  {finding}")?;
+                said.extend(matches!(finding.kind, "hint" | "question").then_some(finding.message));
+            }
+        }
+        Ok(())
     }
-    write!(out, "not judged: ")?;
-    for (place, property) in run.monitor().not_judged().enumerate() {
-        let separator = if place == 0 { "" } else { ", " };
-        write!(out, "{separator}{property}")?;
+
+    fn write_total(&self, out: &mut impl Write, failed: usize, warned: usize) -> io::Result<()> {
+        let (name, runs) = (self.name(), &self.content.runs);
+        let mut result = match failed {
+            0 if runs.iter().any(Trace::starts_anew) => {
+                "ok, unless the servers forgot their term in a restart".to_owned()
+            }
+            0 => "ok".to_owned(),
+            _ => format!("{failed} failed"),
+        };
+        if warned > 0 {
+            result += &format!("; {warned} with warnings");
+        }
+        match runs.len() {
+            1 => Ok(()),
+            all => writeln!(out, "{name}: {all} runs: {result}"),
+        }
     }
-    writeln!(out, ")")
+
+    /// Checks and reports every run. Sets `status` before it reports a failed one.
+    fn check(
+        &self,
+        out: &mut impl Write,
+        arguments: &TraceArguments,
+        records: &mut [Record],
+        status: &mut u8,
+    ) -> io::Result<()> {
+        let has_headings = self.content.runs.len() > 1 || self.files.len() < arguments.files.len();
+        let (mut failed, mut warned, mut said) = (0, 0, Vec::new());
+        for (number, trace) in (1..).zip(&self.content.runs) {
+            let label = self.label(number, trace);
+            for record in records.iter_mut().filter(|_| has_headings) {
+                record.head(&label)?;
+            }
+            let run = record::to_end(Run::of_trace(trace), records)?;
+            if !run.is_ok() {
+                (*status, failed) = (FAILED, failed + 1);
+            }
+            let verdict = Verdict::of(trace, &run);
+            warned += usize::from(!verdict.warnings.is_empty());
+            let checked = (trace, &run, &verdict);
+            match arguments.json {
+                true => self.write_json(out, number, checked)?,
+                false => self.write_text(out, &label, checked, &mut said)?,
+            }
+        }
+        if !arguments.json {
+            self.write_total(out, failed, warned)?;
+            out.flush()?;
+            self.notes().for_each(say);
+        }
+        Ok(())
+    }
 }
 
-/// Plays the traces; gives the exit status.
+/// Checks the traces, and returns the exit status.
 ///
 /// # Errors
-/// When something cannot be written.
+/// If the output cannot be written.
 pub fn play_all(arguments: &TraceArguments) -> io::Result<u8> {
-    let traces = match read(arguments) {
-        Ok(traces) => traces,
+    let inputs = match read(arguments) {
+        Ok(inputs) => inputs,
         Err(errors) => {
             errors.iter().for_each(say);
             return Ok(UNREADABLE);
@@ -116,26 +320,17 @@ pub fn play_all(arguments: &TraceArguments) -> io::Result<u8> {
     }
     let mut out = files::beside(arguments.log.iter());
     let mut status = OK;
-    for (file, trace) in &traces {
-        if traces.len() > 1 {
-            for record in &mut records {
-                record.head(file)?;
-            }
-        }
-        let run = record::to_end(Run::of_trace(trace), &mut records)?;
-        if !run.is_ok() {
-            status = FAILED;
-        }
-        let told = tell(&mut out, &run, (file, trace), arguments.json);
-        if status == FAILED && is_unread(&told) {
+    for input in &inputs {
+        let checked = input.check(&mut out, arguments, &mut records, &mut status);
+        if status == FAILED && is_unread(&checked) {
             return Ok(FAILED);
         }
-        told?;
+        checked?;
     }
     for record in &mut records {
         record.finish()?;
     }
-    if trace::are_parts(traces.iter().map(|(_, trace)| trace)) {
+    if trace::are_parts(inputs.iter().map(|input| &input.content.runs[0])) {
         say(
             "hint: these files look like parts of one cluster; add --cluster to check them together",
         );

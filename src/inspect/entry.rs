@@ -34,6 +34,10 @@ pub(super) fn fields(entry: &Entry<SharedCommand>) -> Vec<Field> {
     match &entry.payload {
         Payload::Noop => fields.push(Field::new("kind", "no-op")),
         Payload::Unknown => fields.push(Field::new("kind", "unknown")),
+        Payload::Recorded(command) => {
+            fields.push(Field::new("kind", "command"));
+            fields.push(Field::new("command", command.to_string()));
+        }
         Payload::Configuration(members) => {
             fields.push(Field::new("kind", "configuration"));
             fields.push(Field::new("members", **members));

@@ -4,6 +4,7 @@
 //! is. So the simulator can keep checkpoints of a whole cluster.
 
 use std::hash::{Hash, Hasher};
+use std::sync::Arc;
 
 use rpds::VectorSync;
 
@@ -21,6 +22,8 @@ pub enum Payload<C> {
     Configuration(Box<Configuration>),
     /// An entry of a recorded run that tells only its term.
     Unknown,
+    /// An entry of a recorded run, with its command as text. A thin pointer keeps entries small.
+    Recorded(Arc<String>),
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -34,7 +37,7 @@ impl<C> Entry<C> {
     pub fn configuration(&self) -> Option<&Configuration> {
         match &self.payload {
             Payload::Configuration(configuration) => Some(configuration),
-            Payload::Noop | Payload::Command(_) | Payload::Unknown => None,
+            Payload::Noop | Payload::Command(_) | Payload::Unknown | Payload::Recorded(_) => None,
         }
     }
 }

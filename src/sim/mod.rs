@@ -52,7 +52,8 @@ pub use network::Flight;
 pub use proxy::{DeclineReason, DeclinedHint};
 pub use random::Stream;
 pub use recording::{
-    Coverage, LogChange, NodeEvent, NodeState, Observation, Observed, ObservedMessage, Recording,
+    Coverage, LogChange, NodeEvent, NodeState, Observation, Observed, ObservedMessage,
+    RecordedCommand, Recording,
 };
 pub use server::{ArmedTimer, Server};
 pub use world::{StartingWrite, World};

@@ -350,7 +350,9 @@ impl World {
                 let command = command.clone();
                 Some(server.store.apply(&command))
             }
-            Payload::Noop | Payload::Configuration(_) | Payload::Unknown => None,
+            Payload::Noop | Payload::Configuration(_) | Payload::Unknown | Payload::Recorded(_) => {
+                None
+            }
         };
         self.emit(Happening::Applied {
             node: id,

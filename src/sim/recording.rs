@@ -1,5 +1,8 @@
 //! A recording of a real cluster, made from its trace. A [`World`](super::World) can replay it.
 
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
 use crate::kv::SharedCommand;
 use crate::raft::{
     Body, Configuration, Entry, HardState, LogIndex, Message, NodeId, ObservedRole, Payload,
@@ -8,19 +11,53 @@ use crate::raft::{
 
 use super::event::Says;
 
+/// The text that a real cluster printed for a command.
+pub type RecordedCommand = Arc<String>;
+
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Recording {
     /// The nodes at the start, each with its whole log.
     pub start: Vec<(NodeId, NodeState)>,
     /// In order of time. Logs have no gaps, and the numbers of messages are unique.
     pub events: Vec<Observation>,
+    /// The facts that are certain up to the end.
     pub sight: Coverage,
+    /// The first command that any node printed for each index and term.
+    pub commands: BTreeMap<(LogIndex, Term), RecordedCommand>,
+}
+
+impl Recording {
+    /// Returns an entry with its `own` command, or else with the one that another line gives.
+    fn entry(&self, index: u64, term: Term, own: Option<&RecordedCommand>) -> Entry<SharedCommand> {
+        let command = own.or_else(|| self.commands.get(&(LogIndex(index), term)));
+        let payload = command.cloned().map_or(Payload::Unknown, Payload::Recorded);
+        Entry { term, payload }
+    }
+
+    pub(super) fn entries(&self, change: &LogChange) -> impl Iterator<Item = Entry<SharedCommand>> {
+        change.terms.iter().enumerate().map(|(place, &term)| {
+            let own = change.commands.get(place).and_then(Option::as_ref);
+            self.entry(change.first.0 + place as u64, term, own)
+        })
+    }
+
+    /// Turns a recorded message into one for the network. Unknown fields are empty.
+    pub(super) fn message(&self, message: &ObservedMessage) -> Message<SharedCommand> {
+        Message {
+            from: message.from,
+            to: message.to,
+            term: message.term,
+            body: body(self, message),
+        }
+    }
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Observation {
     pub at: Time,
     pub what: Observed,
+    /// The facts that are certain at this event, even if a later one casts doubt on them.
+    pub certain: Coverage,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -103,6 +140,8 @@ pub struct LogChange {
     pub first: LogIndex,
     /// The terms of all entries from `first` on.
     pub terms: Vec<Term>,
+    /// The commands that the node printed for these entries; may be shorter than `terms`.
+    pub commands: Vec<Option<RecordedCommand>>,
 }
 
 /// Facts that a recording contains completely. A safety check that lacks its facts is skipped,
@@ -119,25 +158,16 @@ pub struct Coverage {
     pub quorums: bool,
 }
 
-/// Returns an entry of which only the term is known.
-pub(super) const fn unknown(term: Term) -> Entry<SharedCommand> {
-    Entry {
-        term,
-        payload: Payload::Unknown,
-    }
+impl Coverage {
+    pub const ALL: Self = Self {
+        votes: true,
+        ends: true,
+        logs: true,
+        quorums: true,
+    };
 }
 
-/// Turns a recorded message into one for the network. Unknown fields are empty.
-pub(super) fn whole(message: &ObservedMessage) -> Message<SharedCommand> {
-    Message {
-        from: message.from,
-        to: message.to,
-        term: message.term,
-        body: body(message),
-    }
-}
-
-fn body(message: &ObservedMessage) -> Body<SharedCommand> {
+fn body(recording: &Recording, message: &ObservedMessage) -> Body<SharedCommand> {
     let round = 0;
     match message.says {
         Says::RequestVote { last } => Body::RequestVote {
@@ -166,7 +196,10 @@ fn body(message: &ObservedMessage) -> Body<SharedCommand> {
         } => Body::AppendEntries {
             prev_log_index: previous.0,
             prev_log_term: previous.1,
-            entries: message.terms.iter().map(|&term| unknown(term)).collect(),
+            entries: (previous.0.0 + 1..)
+                .zip(&message.terms)
+                .map(|(index, &term)| recording.entry(index, term, None))
+                .collect(),
             leader_commit: commit,
             round,
         },

@@ -4,11 +4,11 @@
 use std::collections::VecDeque;
 
 use crate::raft::{LogIndex, Term};
-use crate::scenario::Error;
 use crate::sim::LogChange;
 
 use super::event::{EventName, MessageType, PrintedLog, PrintedMessage, TraceEvent};
-use super::{MAX_EARLIER_ENTRIES, MAX_TRACE_ENTRIES, error};
+use super::gaps::{Gaps, Need};
+use super::{FileError, MAX_EARLIER_ENTRIES, MAX_TRACE_ENTRIES, SourceLine, error};
 
 /// The terms of entries from before the trace. They are assumed to be equal on all nodes, and to
 /// match the first messages that mention them.
@@ -85,6 +85,8 @@ pub(super) struct Delivery {
     patience: u8,
     /// The receiver answered with its commit index, so it probably stored nothing.
     passed_over: bool,
+    /// The position of the event that delivered it.
+    position: usize,
 }
 
 impl Delivery {
@@ -92,6 +94,7 @@ impl Delivery {
         from: u64,
         (previous, before): (u64, Option<Term>),
         terms: Vec<Term>,
+        position: usize,
     ) -> Self {
         Self {
             from,
@@ -100,6 +103,7 @@ impl Delivery {
             terms,
             patience: 16,
             passed_over: false,
+            position,
         }
     }
 
@@ -124,6 +128,8 @@ pub(super) struct NodeLog {
     terms: Vec<Term>,
     /// `true` once a line gave terms. From then on, only lines change the entries.
     told: bool,
+    /// `true` once a line gave only the last index of a log with entries.
+    counted: bool,
     /// Deliveries that the node may have stored, oldest first.
     pending: VecDeque<Delivery>,
     /// The last replacement since the node started. A crash may restore the old entries.
@@ -149,16 +155,14 @@ pub(super) struct ClusterLogs {
     earlier: u64,
     /// Number of entries that all logs have gained since.
     grown: u64,
-    /// Lists of messages. If no message of a list has arrived, a crash may have restored old entries.
-    pub(super) doubts: Vec<Vec<u64>>,
-    /// `true` if all entries are known, provided that the assumed ones are right.
-    known: bool,
-    /// `true` if the last index of every log is known.
-    pub(super) ends: bool,
+    /// The position of each crash that may have undone a replacement, with the replies that confirmed
+    /// it. If one of them arrived, the new entries were on the disk.
+    pub(super) doubts: Vec<(usize, Vec<u64>)>,
+    pub(super) gaps: Gaps,
 }
 
 impl ClusterLogs {
-    pub(super) const fn new(assumed: AssumedTerms) -> Self {
+    pub(super) fn new(assumed: AssumedTerms) -> Self {
         Self {
             assumed,
             assumed_to: 0,
@@ -167,13 +171,18 @@ impl ClusterLogs {
             earlier: 0,
             grown: 0,
             doubts: Vec::new(),
-            known: true,
-            ends: true,
+            gaps: Gaps::default(),
         }
     }
 
-    pub(super) fn are_known(&self) -> bool {
-        self.known && self.refuted_at.is_none_or(|index| index > self.assumed_to)
+    /// `true` if a line contradicts an entry that a log is assumed to have.
+    pub(super) fn is_refuted(&self) -> bool {
+        self.refuted_at
+            .is_some_and(|index| index <= self.assumed_to)
+    }
+
+    pub(super) const fn derived(&self) -> u64 {
+        self.earlier + self.grown
     }
 
     /// The highest index that any node has committed.
@@ -192,7 +201,11 @@ impl ClusterLogs {
     }
 
     /// Sets the log that a node starts with.
-    pub(super) fn start(&mut self, entries: &mut NodeLog, event: &TraceEvent) -> Result<(), Error> {
+    pub(super) fn start(
+        &mut self,
+        entries: &mut NodeLog,
+        event: &TraceEvent,
+    ) -> Result<(), FileError> {
         let (last, told) = match &event.log {
             None => (0, [].as_slice()),
             Some(PrintedLog::Last(last)) => (*last, [].as_slice()),
@@ -200,6 +213,7 @@ impl ClusterLogs {
                 first,
                 before,
                 terms,
+                ..
             }) => {
                 entries.told = true;
                 self.compare_with_assumed(*first, *before, terms);
@@ -229,26 +243,28 @@ impl ClusterLogs {
         event: &TraceEvent,
         leads: Option<Term>,
         commits: (u64, u64),
-    ) -> Result<Option<LogChange>, Error> {
+    ) -> Result<Option<LogChange>, FileError> {
         let line = event.line;
         match &event.log {
             None => {
                 // A commit index beyond the end shows that the log has grown unseen.
-                let is_in_it = commits.1 <= entries.last();
-                self.ends &= is_in_it;
-                self.known &= is_in_it;
+                if commits.1 > entries.last() {
+                    self.gaps.add(Need::Log);
+                }
                 Ok(None)
             }
             Some(PrintedLog::From {
                 first,
                 before,
                 terms,
+                ..
             }) => {
                 entries.told = true;
                 self.compare_with_assumed(*first, *before, terms);
                 // The size limit of the text also limits these entries.
                 let told = terms.iter().copied().map(Term);
-                let mut change = self.before(entries, *first, *before, line)?;
+                let before = before.or_else(|| self.snapshot_term(entries, *first, terms));
+                let mut change = self.before(entries, *first, before, line)?;
                 let from = change.as_ref().map_or(*first, |change| change.first.0);
                 let rest = entries.replace(*first, told);
                 change = match (change, rest) {
@@ -258,6 +274,7 @@ impl ClusterLogs {
                 Ok(change)
             }
             Some(PrintedLog::Last(last)) => {
+                entries.counted |= *last > 0;
                 let change = match entries.told {
                     true => None,
                     false => self.store_delivery(entries, event, *last, commits)?,
@@ -268,6 +285,15 @@ impl ClusterLogs {
         }
     }
 
+    /// A node that always prints its entries, and now has none after a committed one, has a snapshot.
+    /// Returns the last term in it.
+    fn snapshot_term(&self, entries: &NodeLog, first: u64, terms: &[u64]) -> Option<u64> {
+        let (term, _) = self
+            .agreed
+            .get(usize::try_from(first.checked_sub(2)?).ok()?)?;
+        (terms.is_empty() && !entries.counted).then_some(term.0)
+    }
+
     /// Fills in the entries before `first`, if the log lacks them or ends in another term than
     /// `before`.
     fn before(
@@ -275,8 +301,8 @@ impl ClusterLogs {
         entries: &mut NodeLog,
         first: u64,
         before: Option<u64>,
-        line: u32,
-    ) -> Result<Option<LogChange>, Error> {
+        line: SourceLine,
+    ) -> Result<Option<LogChange>, FileError> {
         let last = first - 1;
         let own = entries.at(last);
         let is_own = last == 0 || own.is_some_and(|own| before.is_none_or(|told| told == own.0));
@@ -290,7 +316,9 @@ impl ClusterLogs {
             .iter()
             .map(|&(term, _)| term)
             .collect();
-        self.known &= agreed as u64 == last;
+        if (agreed as u64) < last {
+            self.gaps.add(Need::EarlierEntries);
+        }
         terms.extend(self.assumed.range(agreed as u64 + 1, last));
         if let (Some(end), Some(told)) = (terms.last_mut(), before) {
             *end = Term(told);
@@ -306,12 +334,14 @@ impl ClusterLogs {
         event: &TraceEvent,
         last: u64,
         (before, commit): (u64, u64),
-    ) -> Result<Option<LogChange>, Error> {
+    ) -> Result<Option<LogChange>, FileError> {
         if entries.pending.is_empty() {
             return Ok(None);
         }
         let answer = event.message.as_ref().filter(|message| {
-            event.name == EventName::Send
+            // The replies of the paper have no index, so they name no delivery.
+            (message.index > 0 || message.reject)
+                && event.name == EventName::Send
                 && message.kind == MessageType::AppResp
                 && message.from == event.node
         });
@@ -345,7 +375,9 @@ impl ClusterLogs {
                 // A refusal shows that the node lacks the previous entry, whatever was assumed.
                 let is_assumed = (1..=self.assumed_to).contains(&answer.index);
                 let mut refused = entries.pending.iter().filter(|delivery| is_meant(delivery));
-                self.known &= !is_assumed || !refused.any(|delivery| entries.has_before(delivery));
+                if is_assumed && refused.any(|delivery| entries.has_before(delivery)) {
+                    self.gaps.add_from(0, Need::EarlierEntries);
+                }
                 entries.pending.retain(|delivery| !is_meant(delivery));
             }
             // etcd ignores entries that follow an index below its commit index.
@@ -377,10 +409,10 @@ impl ClusterLogs {
     fn store(
         &mut self,
         entries: &mut NodeLog,
-        line: u32,
+        line: SourceLine,
         arrived: Vec<Delivery>,
         stored: Delivery,
-    ) -> Result<Option<LogChange>, Error> {
+    ) -> Result<Option<LogChange>, FileError> {
         let mut first = None;
         for earlier in arrived {
             if !entries.has_before(&stored) && entries.has_before(&earlier) {
@@ -388,7 +420,9 @@ impl ClusterLogs {
                 first = least(first, entries.store(earlier));
             }
         }
-        self.known &= entries.has_before(&stored);
+        if !entries.has_before(&stored) {
+            self.gaps.add_from(0, Need::Terms);
+        }
         self.grow(line, stored.terms.len() as u64)?;
         first = least(first, entries.store(stored));
         Ok(first.map(|first| entries.since(first)))
@@ -398,7 +432,9 @@ impl ClusterLogs {
     fn doubt(&mut self, entries: &NodeLog, delivery: &Delivery) {
         let matters =
             delivery.previous <= entries.last() && conflict(&entries.terms, delivery).is_some();
-        self.known &= !matters || entries.told || delivery.passed_over;
+        if matters && !entries.told && !delivery.passed_over {
+            self.gaps.add_from(delivery.position, Need::Terms);
+        }
     }
 
     /// A crash drops the pending deliveries.
@@ -408,7 +444,7 @@ impl ClusterLogs {
         }
         let replaced = entries.replaced.take().filter(|_| !entries.told);
         self.doubts
-            .extend(replaced.map(|replaced| replaced.answers));
+            .extend(replaced.map(|replaced| (self.gaps.position, replaced.answers)));
     }
 
     /// Moves the end of the log to `last`. A leader's new entries have its term.
@@ -417,8 +453,8 @@ impl ClusterLogs {
         entries: &mut NodeLog,
         last: u64,
         leads: Option<Term>,
-        line: u32,
-    ) -> Result<Option<LogChange>, Error> {
+        line: SourceLine,
+    ) -> Result<Option<LogChange>, FileError> {
         let had = entries.last();
         if last == had {
             return Ok(None);
@@ -431,7 +467,10 @@ impl ClusterLogs {
         match leads {
             Some(term) => entries.terms.extend((had..last).map(|_| term)),
             None => {
-                self.known = false;
+                // Without terms or messages, earlier entries may have been replaced unseen, too.
+                let is_new = entries.is_sure() || had == 0;
+                self.gaps
+                    .add_from(if is_new { self.gaps.position } else { 0 }, Need::Terms);
                 let agreed = self.agreed.iter().skip(had as usize);
                 let agreed = agreed.take((last - had) as usize);
                 entries.terms.extend(agreed.map(|&(term, _)| term));
@@ -457,14 +496,18 @@ impl ClusterLogs {
             let is_sure = place as u64 >= self.assumed_to && is_sure(own);
             match self.agreed.get(place) {
                 None => self.agreed.push((own, is_sure)),
-                Some(&(agreed, sure)) => self.known &= agreed == own || (sure && is_sure),
+                Some(&(agreed, sure)) if agreed == own || (sure && is_sure) => {}
+                Some(_) if (place as u64) < self.assumed_to => {
+                    self.gaps.add_from(0, Need::EarlierEntries)
+                }
+                Some(_) => self.gaps.add_from(0, Need::Terms),
             }
         }
         entries.compared = entries.compared.max(to);
     }
 
     /// Counts new entries against the limit.
-    fn grow(&mut self, line: u32, more: u64) -> Result<(), Error> {
+    fn grow(&mut self, line: SourceLine, more: u64) -> Result<(), FileError> {
         self.grown = self.grown.saturating_add(more);
         if self.grown > MAX_TRACE_ENTRIES {
             let most = MAX_TRACE_ENTRIES;
@@ -527,6 +570,7 @@ impl NodeLog {
         LogChange {
             first: LogIndex(first),
             terms: self.terms[first as usize - 1..].to_vec(),
+            commands: Vec::new(),
         }
     }
 

@@ -2,8 +2,10 @@
 //! memory. A crash may lose them as long as no other node has learnt of them; they were then no
 //! promise, and the messages that waited for the disk never left.
 
-use crate::raft::{HardState, Term};
-use crate::sim::{NodeEvent, Observation, Observed, ObservedMessage, Says};
+use std::collections::BTreeMap;
+
+use crate::raft::{HardState, NodeId, NodeSet, ObservedRole, Term};
+use crate::sim::{NodeEvent, NodeState, Observation, Observed, ObservedMessage, Says};
 
 use super::messages::MessageMatcher;
 
@@ -16,12 +18,14 @@ pub(super) struct Life {
 
 /// Marks the states that never reached a disk, and removes the messages that waited for them.
 pub(super) fn settle(lives: &[Life], events: &mut [Observation], messages: &MessageMatcher) {
+    let elections = (messages.is_empty() && !lives.is_empty()).then(|| ElectionHistory::of(events));
     for life in lives {
         for &place in life.events.iter().rev() {
-            let Observed::Node { seen, state, .. } = &mut events[place].what else {
+            let Observed::Node { node, seen, state } = &mut events[place].what else {
                 continue;
             };
-            if !is_beyond(state.hard_state, life.left) {
+            let is_known = |elections: &ElectionHistory| elections.reveals(*node, state);
+            if !is_beyond(state.hard_state, life.left) || elections.as_ref().is_some_and(is_known) {
                 break;
             }
             match seen {
@@ -37,6 +41,48 @@ pub(super) fn settle(lives: &[Life], events: &mut [Observation], messages: &Mess
                 NodeEvent::State | NodeEvent::Received(_) => {}
             }
             state.durable = false;
+        }
+    }
+}
+
+/// In a trace without messages, the elections show which votes other nodes have learnt of.
+struct ElectionHistory {
+    /// For each term and candidate: its voters, and `true` if it won.
+    candidacies: BTreeMap<(Term, NodeId), (NodeSet, bool)>,
+}
+
+impl ElectionHistory {
+    fn of(events: &[Observation]) -> Self {
+        let mut candidacies: BTreeMap<_, (NodeSet, bool)> = BTreeMap::new();
+        for event in events {
+            let Observed::Node { node, state, .. } = &event.what else {
+                continue;
+            };
+            let leads = state.role == ObservedRole::Leader;
+            if let Some(candidate) = leads.then_some(*node).or(state.hard_state.voted_for) {
+                let candidacy = (state.hard_state.current_term, candidate);
+                let (voters, has_won) = candidacies.entry(candidacy).or_default();
+                voters.insert(*node);
+                *has_won |= leads;
+            }
+        }
+        Self { candidacies }
+    }
+
+    /// `true` if another node voted for this candidate, or if a leader needed this node's vote.
+    fn reveals(&self, node: NodeId, state: &NodeState) -> bool {
+        let leads = state.role == ObservedRole::Leader;
+        let Some(candidate) = leads.then_some(node).or(state.hard_state.voted_for) else {
+            return false;
+        };
+        let candidacy = self
+            .candidacies
+            .get(&(state.hard_state.current_term, candidate));
+        let (mut others, has_won) = candidacy.copied().unwrap_or_default();
+        others.remove(node);
+        match candidate == node {
+            true => !others.is_empty() || leads && state.configuration.electorate().len() > 1,
+            false => has_won && !state.configuration.is_quorum(others),
         }
     }
 }

@@ -3,12 +3,11 @@
 use std::collections::{HashMap, VecDeque};
 
 use crate::raft::{AppendResult, LogIndex, NodeId, Span, Term, Time};
-use crate::scenario::Error;
 use crate::sim::{ObservedMessage, Says};
 
 use super::entries::{Delivery, NodeLog};
 use super::event::{MessageType, PrintedMessage};
-use super::{MAX_NUMBER, MAX_TRACE_ENTRIES, error};
+use super::{FileError, MAX_NUMBER, MAX_TRACE_ENTRIES, SourceLine, error};
 
 /// The latency to assume if no message of the trace arrives.
 const DEFAULT_LATENCY: Span = Span::from_millis(1);
@@ -34,7 +33,7 @@ pub(super) struct MessageMatcher {
     sent: Vec<SentMessage>,
     known: HashMap<PrintedMessage, EqualMessages>,
     /// Number of entries in all sent and received messages.
-    carried: u64,
+    pub(super) carried: u64,
     /// The number for the next message that arrives without a sending. These numbers count down.
     stray: u64,
     /// `true` if every received message was sent before.
@@ -60,11 +59,11 @@ impl MessageMatcher {
 
     pub(super) fn send(
         &mut self,
-        (line, at): (u32, Time),
+        (line, at): (SourceLine, Time),
         seen: &PrintedMessage,
         ends: (NodeId, NodeId),
         sender: Sender<'_>,
-    ) -> Result<ObservedMessage, Error> {
+    ) -> Result<ObservedMessage, FileError> {
         let place = self.sent.len();
         let message = self.observe(line, seen, ends, place as u64 + 1, sender)?;
         self.sent.push(SentMessage {
@@ -80,11 +79,11 @@ impl MessageMatcher {
     /// An unmatched message gets the entries that its sender has now.
     pub(super) fn receive(
         &mut self,
-        (line, at): (u32, Time),
+        (line, at): (SourceLine, Time),
         seen: &PrintedMessage,
         ends: (NodeId, NodeId),
         sender: Sender<'_>,
-    ) -> Result<ObservedMessage, Error> {
+    ) -> Result<ObservedMessage, FileError> {
         let known = self.known.get_mut(seen);
         let was_doubled = known.as_ref().is_some_and(|same| same.has_arrived);
         if let Some(same) = known
@@ -106,11 +105,12 @@ impl MessageMatcher {
     /// The entries that a received message delivers, if any.
     pub(super) fn brings(
         &mut self,
-        line: u32,
+        line: SourceLine,
         seen: &PrintedMessage,
         message: &ObservedMessage,
         of_sender: &NodeLog,
-    ) -> Result<Option<Delivery>, Error> {
+        position: usize,
+    ) -> Result<Option<Delivery>, FileError> {
         let (previous, terms) = match seen.kind {
             MessageType::App => {
                 let before = (seen.log_term > 0).then_some(Term(seen.log_term));
@@ -123,17 +123,22 @@ impl MessageMatcher {
             _ => return Ok(None),
         };
         self.carry(line, terms.len())?;
-        Ok(Some(Delivery::new(seen.from, previous, terms.to_vec())))
+        Ok(Some(Delivery::new(
+            seen.from,
+            previous,
+            terms.to_vec(),
+            position,
+        )))
     }
 
     fn observe(
         &mut self,
-        line: u32,
+        line: SourceLine,
         seen: &PrintedMessage,
         (from, to): (NodeId, NodeId),
         number: u64,
         sender: Sender<'_>,
-    ) -> Result<ObservedMessage, Error> {
+    ) -> Result<ObservedMessage, FileError> {
         let terms = carried(seen, sender.entries);
         self.carry(line, terms.len())?;
         // Pre-vote messages carry a future term.
@@ -153,7 +158,7 @@ impl MessageMatcher {
         })
     }
 
-    fn carry(&mut self, line: u32, more: usize) -> Result<(), Error> {
+    fn carry(&mut self, line: SourceLine, more: usize) -> Result<(), FileError> {
         self.carried += more as u64;
         if self.carried > 4 * MAX_TRACE_ENTRIES {
             let most = MAX_TRACE_ENTRIES;
@@ -169,6 +174,11 @@ impl MessageMatcher {
         let place = usize::try_from(number - 1).ok();
         let sent = place.and_then(|place| self.sent.get(place));
         sent.is_some_and(|sent| sent.arrives.is_some())
+    }
+
+    /// `true` if no line sends or receives a message.
+    pub(super) const fn is_empty(&self) -> bool {
+        self.sent.is_empty() && self.stray == MAX_NUMBER
     }
 
     /// For each sent message, the time of arrival or loss, and `true` if it is lost.
@@ -205,6 +215,8 @@ fn carried(message: &PrintedMessage, entries: &NodeLog) -> Vec<Term> {
         },
         MessageType::Snap => {
             let told = message.terms.as_ref().and_then(|terms| terms.first());
+            let told = told.or(Some(&message.log_term)
+                .filter(|&&term| term > 0 && message.index == message.entries));
             let known = entries.at(message.entries);
             Vec::from_iter(told.copied().map(Term).or(known))
         }

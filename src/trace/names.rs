@@ -1,68 +1,82 @@
-//! What a trace calls its nodes.
+//! Numbers the names that a trace has for its nodes.
 
-use std::cell::RefCell;
 use std::collections::HashMap;
 
 use serde_json::Value;
 
-/// The names, each with a number, from 1 on in the order in which they come; 0 is none.
-#[derive(Default, Debug)]
-pub(super) struct NodeNames(RefCell<NameTable>);
+/// A vote for `0`, until the whole trace shows whether a node has that name.
+pub(super) const VOTE_FOR_ZERO: u64 = u64::MAX;
 
+/// Names get numbers from 1, in the order of their appearance. The number 0 is no node.
 #[derive(Default, Debug)]
-struct NameTable {
+pub(super) struct NodeNames {
+    /// Has every spelling of a name.
     numbers: HashMap<String, u64>,
-    /// By number less one.
     names: Vec<String>,
 }
 
 impl NodeNames {
-    /// The number of the node that a value names: a text or a number. `None` when it names nothing.
-    pub(super) fn number(&self, value: &Value) -> Option<u64> {
-        let mut known = self.0.borrow_mut();
+    /// Returns `None` if the value is neither a name nor a whole number.
+    pub(super) fn node(&mut self, value: &Value) -> Option<u64> {
         match value {
-            Value::String(text) => known.number(text),
-            _ => known.number(&value.as_u64()?.to_string()),
+            Value::String(text) => self.number(text),
+            _ => self.number(&value.as_u64()?.to_string()),
         }
     }
 
-    /// The name with that number.
-    pub(super) fn name(&self, number: u64) -> String {
-        let place = number as usize - 1;
-        self.0.borrow().names[place].clone()
+    /// Like [`node`](Self::node), but with the usual ways to write "no vote".
+    pub(super) fn vote(&mut self, value: &Value) -> Option<u64> {
+        let text = match value {
+            Value::Null => return Some(0),
+            Value::String(text) => text.trim(),
+            Value::Number(number) => number.as_str(),
+            _ => return None,
+        };
+        let is_none = |none: &&str| text.eq_ignore_ascii_case(none);
+        match text {
+            "0" => Some(VOTE_FOR_ZERO),
+            _ if ["", "-1", "none", "null", "nil", "<nil>"]
+                .iter()
+                .any(is_none) =>
+            {
+                Some(0)
+            }
+            _ => self.node(value),
+        }
     }
-}
 
-impl NameTable {
+    /// The meaning of [`VOTE_FOR_ZERO`].
+    pub(super) fn zero(&self) -> u64 {
+        self.numbers.get("0").copied().unwrap_or(0)
+    }
+
+    pub(super) fn name(&self, number: u64) -> String {
+        self.names[number as usize - 1].clone()
+    }
+
     fn number(&mut self, text: &str) -> Option<u64> {
         if let Some(&number) = self.numbers.get(text) {
             return Some(number);
         }
-        // A number is the same node however it is written.
+        // `01` and `1` are the same node.
         let name = match text.trim().parse::<u64>() {
             Ok(number) => number.to_string(),
             Err(_) => text.trim().to_owned(),
         };
-        let number = match name.as_str() {
-            "" | "0" => 0,
-            // What was no UTF-8 might be one name or another.
-            _ if name.contains(char::REPLACEMENT_CHARACTER) => return None,
-            _ => match self.numbers.get(&name) {
-                Some(&number) => number,
-                None => {
-                    self.names.push(name.clone());
-                    let number = self.names.len() as u64;
-                    self.numbers.insert(name, number);
-                    number
-                }
-            },
-        };
+        // Bytes that were not UTF-8 may have stood for different names.
+        if name.is_empty() || name.contains(char::REPLACEMENT_CHARACTER) {
+            return None;
+        }
+        let number = *self.numbers.entry(name).or_insert_with_key(|name| {
+            self.names.push(name.clone());
+            self.names.len() as u64
+        });
         self.numbers.insert(text.to_owned(), number);
         Some(number)
     }
 }
 
-/// By this, names stand in the order in which people count: `node-2` before `node-10`.
+/// A sort key that puts `node-2` before `node-10`.
 pub(super) fn order(name: &str) -> String {
     let runs = name.split_inclusive(|c: char| !c.is_ascii_digit());
     runs.map(|run| format!("{run:0>21}")).collect()

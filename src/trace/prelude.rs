@@ -1,12 +1,11 @@
 //! Finds the nodes of a trace, and their states before the first event.
 
 use crate::raft::{Configuration, NodeId, NodeSet, ObservedRole};
-use crate::scenario::Error;
 use crate::sorted::SortedMap;
 
-use super::error;
 use super::event::{EventName, PrintedLog, PrintedMembers, TraceEvent};
 use super::names::{self, NodeNames};
+use super::{FileError, error};
 
 /// Maps the numbers of node names to [`NodeId`]s.
 #[derive(Debug)]
@@ -19,7 +18,7 @@ pub(super) struct NodeIds {
 impl NodeIds {
     /// Collects every node that a line mentions. If all names are numbers from 1 to 64, they become
     /// the ids. Otherwise the ids follow the order of the names.
-    pub(super) fn new(events: &[TraceEvent], names: &NodeNames) -> Result<Self, Error> {
+    pub(super) fn new(events: &[TraceEvent], names: &NodeNames) -> Result<Self, FileError> {
         let mut numbers = SortedMap::new();
         for event in events {
             let mut meet = |number: u64| {
@@ -77,6 +76,11 @@ impl NodeIds {
         self.all.iter().copied()
     }
 
+    /// The nodes that printed these lines.
+    pub(super) fn of_lines<'e>(&self, lines: impl Iterator<Item = &'e TraceEvent>) -> NodeSet {
+        lines.filter_map(|line| self.id(line.node)).collect()
+    }
+
     fn set(&self, numbers: &[u64]) -> NodeSet {
         numbers
             .iter()
@@ -117,12 +121,11 @@ pub(super) fn start(events: &[TraceEvent], prelude: usize, node: u64) -> Option<
 /// Merges two lines; the later one wins.
 fn later(before: TraceEvent, after: TraceEvent) -> TraceEvent {
     let log = match (before.log, after.log) {
-        (Some(told @ PrintedLog::From { .. }), Some(PrintedLog::Last(last))) => match &told {
-            PrintedLog::From { first, terms, .. } if first - 1 + terms.len() as u64 == last => {
-                Some(told)
-            }
-            _ => Some(PrintedLog::Last(last)),
-        },
+        (Some(told @ PrintedLog::From { .. }), Some(PrintedLog::Last(last)))
+            if told.last() == last =>
+        {
+            Some(told)
+        }
         (before, after) => after.or(before),
     };
     TraceEvent {

@@ -4,37 +4,22 @@
 use std::sync::Arc;
 
 use crate::raft::{Configuration, HardState, LogIndex, NodeId, NodeSet, ObservedRole, Term, Time};
-use crate::scenario::Error;
+use crate::scenario::MAX_DURATION;
 use crate::sim::{Coverage, LogChange, NodeEvent, NodeState, Observation, Observed, Recording};
 
+use super::commands::{CommandTable, NodeCommands};
 use super::entries::{AssumedTerms, ClusterLogs, NodeLog};
-use super::event::{EventName, MessageType, PrintedMessage, TraceEvent};
+use super::event::{EventName, MessageType, PrintedLog, PrintedMessage, TraceEvent};
+use super::gaps::Need;
 use super::lives::{self, Life};
 use super::messages::{MessageMatcher, Sender};
 use super::names::NodeNames;
 use super::prelude::{self, NodeIds};
-use super::{Trace, error};
-
-pub(super) fn resolve(
-    events: Vec<TraceEvent>,
-    times: &[Time],
-    names: &NodeNames,
-) -> Result<Trace, Error> {
-    let mut timed: Vec<(Time, TraceEvent)> = times.iter().copied().zip(events).collect();
-    // The sort is stable: lines with the same time keep their order.
-    timed.sort_by_cached_key(|&(at, _)| at.0);
-    let (times, events): (Vec<Time>, Vec<TraceEvent>) = timed.into_iter().unzip();
-    let mut resolver = Resolver::new(&events, names)?;
-    let prelude = prelude::length(&events);
-    let start = resolver.start(&events, prelude)?;
-    for (&at, event) in times.iter().zip(&events).skip(prelude) {
-        resolver.take(at, event)?;
-    }
-    Ok(resolver.finish(start, &events, names))
-}
+use super::split::Origin;
+use super::{FileError, SourceLine, Trace, error};
 
 /// The state of a node after its last line.
-#[derive(Debug)]
+#[derive(Default, Debug)]
 struct NodeTrack {
     hard_state: HardState,
     role: ObservedRole,
@@ -42,6 +27,7 @@ struct NodeTrack {
     applied: u64,
     configuration: Configuration,
     entries: NodeLog,
+    commands: NodeCommands,
     /// `true` after the node's first line.
     seen: bool,
     /// Positions of the node's events since it started.
@@ -50,12 +36,18 @@ struct NodeTrack {
     unsettled: Option<Vec<usize>>,
 }
 
-struct Resolver {
+pub(super) struct Resolver {
     nodes: NodeIds,
     /// By [`NodeId::index`].
     tracks: Vec<NodeTrack>,
     logs: ClusterLogs,
     messages: MessageMatcher,
+    commands: CommandTable,
+    start: Vec<(NodeId, NodeState)>,
+    /// Number of first lines that went into `start`. Every later line becomes one event.
+    prelude: usize,
+    /// The time of the first line in µs.
+    epoch: u64,
     events: Vec<Observation>,
     lives: Vec<Life>,
     /// `true` if any line has an applied index.
@@ -66,57 +58,69 @@ struct Resolver {
     answers: bool,
     /// `true` if the highest commit index rises during the trace.
     commits: bool,
-    /// `true` if a node leads without a `BecomeLeader` line.
-    leads_unelected: bool,
+    /// `true` if a node starts for the first time after a commit, so it may have joined the cluster.
+    has_latecomer: bool,
 }
 
 impl Resolver {
-    fn new(events: &[TraceEvent], names: &NodeNames) -> Result<Self, Error> {
+    /// `events` are in order of time.
+    pub(super) fn new(events: &[TraceEvent], names: &NodeNames) -> Result<Self, FileError> {
+        let epoch = events.first().map_or(0, |first| first.micros);
+        if let Some(late) = events
+            .iter()
+            .find(|event| event.micros - epoch > MAX_DURATION.as_micros())
+        {
+            let message =
+                format!("this is more than {MAX_DURATION} after the first event; cut the trace");
+            return Err(error(late.line, message));
+        }
         let nodes = NodeIds::new(events, names)?;
         let places = nodes.iter().map(|(id, _)| id.index() + 1).max();
-        let fresh = || NodeTrack {
-            hard_state: HardState::default(),
-            role: ObservedRole::Follower,
-            commit: 0,
-            applied: 0,
-            configuration: Configuration::default(),
-            entries: NodeLog::default(),
-            seen: false,
-            life: Vec::new(),
-            unsettled: None,
-        };
-        Ok(Self {
-            tracks: std::iter::repeat_with(fresh)
+        let mut resolver = Self {
+            tracks: std::iter::repeat_with(NodeTrack::default)
                 .take(places.unwrap_or(0))
                 .collect(),
             nodes,
             logs: ClusterLogs::new(AssumedTerms::new(events)),
             messages: MessageMatcher::new(),
+            commands: CommandTable::new(),
+            start: Vec::new(),
+            prelude: prelude::length(events),
+            epoch,
             events: Vec::with_capacity(events.len()),
             lives: Vec::new(),
             tells_applied: events.iter().any(|event| event.applied.is_some()),
             grants: false,
             answers: false,
             commits: false,
-            leads_unelected: false,
-        })
+            has_latecomer: false,
+        };
+        resolver.start(events)?;
+        Ok(resolver)
     }
 
-    fn start(
-        &mut self,
-        events: &[TraceEvent],
-        prelude: usize,
-    ) -> Result<Vec<(NodeId, NodeState)>, Error> {
+    pub(super) const fn prelude(&self) -> usize {
+        self.prelude
+    }
+
+    /// Number of entries in the recording that take no room in the text.
+    pub(super) const fn derived_entries(&self) -> u64 {
+        self.logs.derived() + self.messages.carried
+    }
+
+    fn start(&mut self, events: &[TraceEvent]) -> Result<(), FileError> {
+        let prelude = self.prelude;
         let first = prelude::configuration(events, &self.nodes);
-        let mut start = Vec::new();
+
         for (id, number) in self.nodes.iter() {
             let track = &mut self.tracks[id.index()];
             if first.members().contains(id) {
                 track.configuration = first;
             }
-            if let Some(event) = prelude::start(events, prelude, number) {
+            let event = prelude::start(events, prelude, number);
+            if let Some(event) = &event {
                 track.seen = events[..prelude].iter().any(|event| event.node == number);
-                let told = self.nodes.configuration(&event);
+                let told = self.nodes.configuration(event);
                 if track.configuration == Configuration::default() {
                     track.configuration = told.unwrap_or_default();
                 }
@@ -124,7 +128,7 @@ impl Resolver {
                     current_term: Term(event.term.unwrap_or(0)),
                     voted_for: event.vote.and_then(|vote| self.nodes.id(vote)),
                 };
-                self.logs.start(&mut track.entries, &event)?;
+                self.logs.start(&mut track.entries, event)?;
                 let last = track.entries.last();
                 track.commit = event.commit.unwrap_or(0).min(last);
                 let applied = if self.tells_applied {
@@ -136,30 +140,41 @@ impl Resolver {
                 self.logs
                     .committed(&mut track.entries, track.commit, |_| true);
             }
-            let log = LogChange {
+            let terms = track.entries.terms();
+            let whole = LogChange {
                 first: LogIndex(1),
-                terms: track.entries.terms().to_vec(),
+                terms: terms.to_vec(),
+                commands: Vec::new(),
             };
-            start.push((id, track.state(Some(log))));
+            let printed = event.as_ref().and_then(|event| event.log.as_ref());
+            let log = (track.commands).follow(&mut self.commands, terms, printed, Some(whole));
+            self.start.push((id, track.state(log)));
         }
-        Ok(start)
+        Ok(())
     }
 
-    fn take(&mut self, at: Time, event: &TraceEvent) -> Result<(), Error> {
+    /// Adds the event for the next line after the prelude.
+    pub(super) fn take(&mut self, event: &TraceEvent) -> Result<(), FileError> {
+        let at = Time(event.micros - self.epoch);
         let Some(id) = self.nodes.id(event.node) else {
             return Ok(());
         };
         let place = self.events.len();
+        (self.logs.gaps.position, self.logs.gaps.line) = (place, Some(event.line));
         let track = &self.tracks[id.index()];
         let begins_again = event.name == EventName::InitState && track.seen;
-        // A node that restarts writes its first lines before it has read its disk.
+        self.has_latecomer |= self.commits && !track.seen;
+        // After a restart, etcd prints its first lines before it has read its disk.
         let is_blind = (begins_again || track.unsettled.is_some())
             && matches!(event.name, EventName::InitState | EventName::Configure)
-            && event.term.unwrap_or(0) == 0;
+            && event.term.unwrap_or(0) == 0
+            && !event.has_terms();
         self.end_life(id, event, is_blind);
         let log = self.follow(id, event, is_blind)?;
         let seen = self.seen(at, id, event, begins_again)?;
         let track = &mut self.tracks[id.index()];
+        let (terms, printed) = (track.entries.terms(), event.log.as_ref());
+        let log = (track.commands).follow(&mut self.commands, terms, printed, log);
         let state = track.state(log);
         track.seen = true;
         track.life.push(place);
@@ -168,7 +183,9 @@ impl Resolver {
             seen,
             state,
         };
-        self.events.push(Observation { at, what });
+        // Later lines may still cast doubt on this one.
+        let certain = Coverage::ALL;
+        self.events.push(Observation { at, what, certain });
         Ok(())
     }
 
@@ -214,7 +231,7 @@ impl Resolver {
         id: NodeId,
         event: &TraceEvent,
         is_blind: bool,
-    ) -> Result<Option<LogChange>, Error> {
+    ) -> Result<Option<LogChange>, FileError> {
         let configuration = self.nodes.configuration(event);
         let vote = event.vote.map(|vote| self.nodes.id(vote));
         let track = &mut self.tracks[id.index()];
@@ -235,8 +252,15 @@ impl Resolver {
         if let Some(vote) = vote {
             track.hard_state.voted_for = vote;
         }
-        track.role = event.role.unwrap_or(track.role);
+        // A new term or a restart ends every role.
+        let keeps_role = track.hard_state.current_term == before.1 && !event.name.is_power();
+        let role = event.role.or(keeps_role.then_some(track.role));
+        track.role = role.unwrap_or_default();
         track.configuration = configuration.unwrap_or(track.configuration);
+        if event.name.is_power() && track.seen {
+            // A restart may lose these; the next line that has them must not look like a fall.
+            (track.commit, track.applied) = (0, 0);
+        }
         track.commit = event.commit.unwrap_or(track.commit);
         track.applied = match self.tells_applied {
             true => event.applied.unwrap_or(track.applied),
@@ -244,11 +268,13 @@ impl Resolver {
         };
         let term = track.hard_state.current_term;
         let leads = track.role == ObservedRole::Leader;
-        if leads && before != (track.role, term) && event.name != EventName::BecomeLeader {
-            self.leads_unelected = true;
+        let was_elected =
+            event.name == EventName::BecomeLeader || before == (ObservedRole::Candidate, term);
+        if leads && before != (track.role, term) && !was_elected {
+            self.logs.gaps.add(Need::Election);
         }
         if leads && term == Term(0) {
-            let message = "a node leads, and no line tells its term: `\"state\": {\"term\": 1}`";
+            let message = "a node leads, and no line tells its term: `\"term\": 1`";
             return Err(error(event.line, message.to_owned()));
         }
         if event.name == EventName::Wipe {
@@ -273,7 +299,7 @@ impl Resolver {
         id: NodeId,
         event: &TraceEvent,
         begins_again: bool,
-    ) -> Result<NodeEvent, Error> {
+    ) -> Result<NodeEvent, FileError> {
         match event.name {
             EventName::Crash => return Ok(NodeEvent::Crashed),
             EventName::Restart => return Ok(NodeEvent::Restarted),
@@ -300,10 +326,10 @@ impl Resolver {
     fn send(
         &mut self,
         at: Time,
-        line: u32,
+        line: SourceLine,
         ends: (NodeId, NodeId),
         message: &PrintedMessage,
-    ) -> Result<NodeEvent, Error> {
+    ) -> Result<NodeEvent, FileError> {
         let track = &mut self.tracks[ends.0.index()];
         let grants = message.kind == MessageType::VoteResp && !message.reject;
         self.grants |= grants;
@@ -327,19 +353,22 @@ impl Resolver {
     fn receive(
         &mut self,
         at: Time,
-        line: u32,
+        line: SourceLine,
         ends: (NodeId, NodeId),
         message: &PrintedMessage,
-    ) -> Result<NodeEvent, Error> {
+    ) -> Result<NodeEvent, FileError> {
         let track = &self.tracks[ends.0.index()];
         let sender = Sender {
             term: track.hard_state.current_term,
             entries: &track.entries,
         };
         let received = self.messages.receive((line, at), message, ends, sender)?;
-        let delivery = self
-            .messages
-            .brings(line, message, &received, sender.entries)?;
+        if !self.messages.causal {
+            self.logs.gaps.add(Need::Sending);
+        }
+        let position = self.events.len();
+        let delivery =
+            (self.messages).brings(line, message, &received, sender.entries, position)?;
         if let Some(delivery) = delivery {
             let receiver = &mut self.tracks[ends.1.index()];
             // What the leader of an earlier term sends is refused.
@@ -349,48 +378,73 @@ impl Resolver {
         Ok(NodeEvent::Received(received))
     }
 
-    fn sight(&self, events: &[TraceEvent], told: NodeSet) -> Coverage {
-        let of_logs = events.iter().filter(|event| event.log.is_some());
-        let of_logs: NodeSet = of_logs
-            .filter_map(|event| self.nodes.id(event.node))
-            .collect();
-        let tells_logs = told.difference(of_logs).is_empty();
-        let configurations = events
-            .iter()
-            .filter_map(|event| self.nodes.configuration(event));
-        let mut configurations = configurations.peekable();
-        // Without a configuration, a voter may be missing from the trace.
-        let all_told = configurations.peek().is_some()
-            && configurations.all(|configuration| {
-                let silent = configuration.electorate().difference(told);
-                silent.is_empty()
-            });
-        let has_arrived = |&number: &u64| self.messages.has_arrived(number);
-        let mut doubts = self.logs.doubts.iter();
-        let is_certain = doubts.all(|answers| answers.iter().any(has_arrived));
-        let is_whole = all_told && self.messages.causal;
-        Coverage {
-            votes: is_whole && self.grants && !self.leads_unelected,
-            ends: self.logs.ends && tells_logs,
-            logs: self.logs.are_known() && is_certain && tells_logs,
-            quorums: is_whole && (self.answers || !self.commits),
+    /// Notes the gaps that show only when all lines are known. `printing` are the nodes with lines.
+    fn find_gaps(&mut self, lines: &[TraceEvent], printing: NodeSet) {
+        let gaps = &mut self.logs.gaps;
+        let with_logs = self
+            .nodes
+            .of_lines(lines.iter().filter(|line| line.log.is_some()));
+        let mut has_voters = false;
+        for (position, line) in lines.iter().enumerate() {
+            (gaps.position, gaps.line) = (position.saturating_sub(self.prelude), Some(line.line));
+            if self
+                .nodes
+                .id(line.node)
+                .is_some_and(|id| !with_logs.contains(id))
+            {
+                gaps.add(Need::Log);
+            }
+            if let Some(configuration) = self.nodes.configuration(line) {
+                if !configuration.electorate().difference(printing).is_empty() {
+                    // The first configuration also holds for the lines before it.
+                    gaps.add_from(if has_voters { gaps.position } else { 0 }, Need::AllVoters);
+                }
+                has_voters = true;
+            }
+        }
+        for (position, answers) in &self.logs.doubts {
+            if !answers
+                .iter()
+                .any(|&number| self.messages.has_arrived(number))
+            {
+                gaps.line = Some(lines[self.prelude + position].line);
+                gaps.add_from(*position, Need::Terms);
+            }
+        }
+        (gaps.position, gaps.line) = (0, None);
+        // A server that prints its entries when it stores them needs no reply to show that it has them.
+        let with_terms = self
+            .nodes
+            .of_lines(lines.iter().filter(|line| line.has_terms()));
+        let is_counted = |line: &TraceEvent| matches!(line.log, Some(PrintedLog::Last(1..)));
+        let prints_entries = with_terms == printing && !lines.iter().any(is_counted);
+        let is_refuted = self.logs.is_refuted();
+        let gaps = &mut self.logs.gaps;
+        for (is_lacking, need) in [
+            (is_refuted, Need::EarlierEntries),
+            (!has_voters, Need::Voters),
+            (!self.grants, Need::Grants),
+            (
+                self.commits && !self.answers && !prints_entries,
+                Need::Answers,
+            ),
+        ] {
+            if is_lacking {
+                gaps.add(need);
+            }
+        }
+        let is_whole_cluster = printing.len() == self.start.len() && printing.len() > 1;
+        if prints_entries && is_whole_cluster && !self.has_latecomer {
+            gaps.assume_voters();
         }
     }
 
-    fn finish(
-        mut self,
-        start: Vec<(NodeId, NodeState)>,
-        lines: &[TraceEvent],
-        names: &NodeNames,
-    ) -> Trace {
-        lives::settle(&self.lives, &mut self.events, &self.messages);
-        let told = lines.iter().filter_map(|event| self.nodes.id(event.node));
-        let told: NodeSet = told.collect();
-        let sight = self.sight(lines, told);
+    /// Sets the arrival of each sent message, and returns an event for each lost one.
+    fn losses(&mut self) -> Vec<(Observation, usize)> {
         let arrivals = self.messages.arrivals();
         let end = self.events.last().map_or(Time::ZERO, |last| last.at);
         let mut losses = Vec::new();
-        for event in &mut self.events {
+        for (position, event) in self.events.iter_mut().enumerate() {
             if let Observed::Node {
                 seen: NodeEvent::Sent(message),
                 ..
@@ -400,25 +454,57 @@ impl Resolver {
                 // A message in flight at the end of the trace is not lost.
                 message.lost &= message.arrives <= end;
                 if message.lost {
-                    losses.push(Observation {
+                    let loss = Observation {
                         at: message.arrives,
                         what: Observed::Lost(message.number),
-                    });
+                        certain: event.certain,
+                    };
+                    losses.push((loss, position));
                 }
             }
         }
-        self.events.append(&mut losses);
-        self.events.sort_by_cached_key(|event| event.at.0);
-        let names = self.nodes.iter().map(|(_, number)| names.name(number));
-        let names = names.collect();
+        losses
+    }
+
+    pub(super) fn finish(
+        mut self,
+        lines: &[TraceEvent],
+        names: &NodeNames,
+        origin: Origin,
+    ) -> Trace {
+        lives::settle(&self.lives, &mut self.events, &self.messages);
+        let printing = self.nodes.of_lines(lines.iter());
+        self.find_gaps(lines, printing);
+        let lines = &lines[self.prelude..];
+        for (position, (event, line)) in self.events.iter_mut().zip(lines).enumerate() {
+            event.certain = self.logs.gaps.coverage_at(position);
+            // The order of a node's indices needs no other line.
+            event.certain.ends |= line.log.is_some();
+        }
+        let losses = self.losses();
+        let mut events: Vec<_> = self.events.into_iter().zip(0..).chain(losses).collect();
+        events.sort_by_cached_key(|(event, _)| (0_u32, event.at.0));
+        let lines = events
+            .iter()
+            .map(|&(_, position)| lines[position].line)
+            .collect();
+        let recording = Recording {
+            start: self.start,
+            events: events.into_iter().map(|(event, _)| event).collect(),
+            sight: self.logs.gaps.coverage_at(usize::MAX),
+            commands: self.commands,
+        };
         Trace {
-            recording: Arc::new(Recording {
-                start,
-                events: self.events,
-                sight,
-            }),
-            names,
-            told,
+            recording: Arc::new(recording),
+            names: self
+                .nodes
+                .iter()
+                .map(|(id, number)| (id, names.name(number)))
+                .collect(),
+            printing,
+            lines,
+            gaps: self.logs.gaps.into_vec(),
+            origin,
         }
     }
 }

@@ -10,7 +10,8 @@ use super::Trace;
 impl Run {
     /// Replays a cluster that was recorded elsewhere. Nobody can act on it.
     pub fn of_trace(trace: &Trace) -> Self {
-        let world = World::observed(trace.recording().clone());
+        let mut world = World::observed(trace.recording().clone());
+        world.set_recorded_names(trace.names.clone());
         let scenario = Scenario {
             title: "A trace".into(),
             seed: world.seed(),

@@ -2,14 +2,11 @@
 
 use serde_json::Value;
 
-use crate::raft::Time;
-use crate::scenario::Error;
+use crate::scenario::MAX_DURATION;
 
 use super::event::TraceEvent;
-use super::json::Fields;
-use super::{error, longest};
-
-const KEYS: [&str; 4] = ["ts", "time", "timestamp", "@timestamp"];
+use super::fields::Object;
+use super::{FileError, error};
 
 /// A time whose unit may not be known yet.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -21,19 +18,14 @@ pub(super) enum Stamp {
 }
 
 impl Stamp {
-    pub(super) fn read(line: Fields<'_>, event: Fields<'_>) -> Result<Option<Self>, Error> {
-        let of_object = |fields: Fields<'_>| {
-            let told = KEYS.iter().find_map(|key| Some((*key, fields.get(key)?)));
-            let stamp = told.map(|(key, value)| {
-                let right = "a time: a number or a date such as \"2024-06-13T09:41:12.969Z\"";
-                Self::of(value).ok_or_else(|| fields.wrong(key, right))
-            });
-            stamp.transpose()
-        };
-        match of_object(line)? {
-            None => of_object(event),
-            stamp => Ok(stamp),
-        }
+    pub(super) const KEYS: [&str; 4] = ["ts", "time", "timestamp", "@timestamp"];
+
+    /// Finds the field with the time.
+    pub(super) fn field(object: &Object) -> Option<(&'static str, &Value)> {
+        let value = |key| object.get(key).filter(|value| !value.is_null());
+        Self::KEYS
+            .into_iter()
+            .find_map(|key| Some((key, value(key)?)))
     }
 
     /// Finds the date that a logger wrote before the event.
@@ -46,7 +38,7 @@ impl Stamp {
         one.or_else(in_two).map(Self::Date)
     }
 
-    fn of(value: &Value) -> Option<Self> {
+    pub(super) fn of(value: &Value) -> Option<Self> {
         let fraction = |seconds: f64| (seconds.is_finite() && seconds >= 0.0).then_some(seconds);
         match value {
             Value::String(text) => match (text.parse(), text.parse()) {
@@ -93,7 +85,7 @@ fn unit(stamps: impl Iterator<Item = Stamp> + Clone) -> u64 {
         .into_iter()
         .any(|stamp| matches!(stamp, Stamp::Fraction(_)));
     // Read as microseconds, such a trace would last less than 0.1 s.
-    let are_seconds = least >= 1e9 && most - least <= longest().as_micros() as f64 / 1e6;
+    let are_seconds = least >= 1e9 && most - least <= MAX_DURATION.as_micros() as f64 / 1e6;
     match least {
         1e17.. => 1_000_000_000,
         1e14.. => 1_000_000,
@@ -103,12 +95,13 @@ fn unit(stamps: impl Iterator<Item = Stamp> + Clone) -> u64 {
     }
 }
 
-/// The time of each event since the first. `files` has the position after each file's last event.
-pub(super) fn times(events: &[TraceEvent], files: &[usize]) -> Result<Vec<Time>, Error> {
-    let mut all = Vec::with_capacity(events.len());
+/// Sets the `micros` of all events. `files` has the position after each file's last event.
+pub(super) fn set_micros(events: &mut [TraceEvent], files: &[usize]) -> Result<(), FileError> {
+    let mut begin = 0;
     for &end in files {
-        let of_file = &events[all.len()..end];
-        let stamps = of_file.iter().map(|event| event.at);
+        let of_file = &mut events[begin..end];
+        begin = end;
+        let stamps = of_file.iter().map(|event| event.stamp);
         let unit = unit(stamps.clone().flatten());
         // A line without a time gets that of the line before, or else the first time in the file.
         let first = stamps.clone().flatten().next();
@@ -120,24 +113,12 @@ pub(super) fn times(events: &[TraceEvent], files: &[usize]) -> Result<Vec<Time>,
             return Err(error(event.line, message.to_owned()));
         }
         let mut last = first.map_or(0, |stamp| stamp.micros(unit));
-        all.extend(stamps.map(|stamp| {
-            last = stamp.map_or(last, |stamp| stamp.micros(unit));
-            last
-        }));
-    }
-    let first = all.iter().copied().min().unwrap_or(0);
-    let longest = longest();
-    let times = all.iter().zip(events).map(|(&micros, event)| {
-        let since = micros - first;
-        if since > longest.as_micros() {
-            return Err(error(
-                event.line,
-                format!("this is more than {longest} after the first event; cut the trace"),
-            ));
+        for event in of_file {
+            last = event.stamp.map_or(last, |stamp| stamp.micros(unit));
+            event.micros = last;
         }
-        Ok(Time(since))
-    });
-    times.collect()
+    }
+    Ok(())
 }
 
 /// Parses RFC 3339 and its variants in loggers: slashes, a comma before the fraction, an offset

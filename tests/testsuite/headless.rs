@@ -864,6 +864,65 @@ fn what_falls_in_a_trace_is_told() {
 }
 
 #[test]
+fn each_run_of_a_log_is_reported_with_its_lines() {
+    let start = r#"{"name":"InitState","nid":0,"term":0,"log":[]}
+{"name":"InitState","nid":1,"term":0,"log":[]}
+{"nid":0,"role":"Leader","term":1,"mood":"fine"}
+"#;
+    let second = r#"{"nid":1,"role":"Leader","term":1}"#;
+    let folder = Folder::new().with("twice.log", start.repeat(2)).with(
+        "go.log",
+        format!("=== RUN   TestA\n{start}=== RUN   TestB\n{start}{second}"),
+    );
+    let go = folder.command("trace", ["go.log"]);
+    assert_eq!(go.status, Some(FAILED));
+    for words in [
+        "go.log, run 1 (TestA): ok (1 events; S1 is 0; S2 is 1; not judged: ",
+        "hint: to judge election-certificate, print ",
+        "election-safety is violated: server 1 became leader of term 1, which server 0 had led\n",
+        "  go.log:9: violation: election-safety\n  go.log:8: earlier: server 0 becomes leader of term 1\n",
+        "go.log: 2 runs: 1 failed\n",
+    ] {
+        assert_eq!(go.out.matches(words).count(), 1, "{words} in {}", go.out);
+    }
+    assert_eq!(
+        go.err,
+        "go.log:4: note: these fields are unknown and were ignored: `mood`\n"
+    );
+    let json = folder.command("trace", ["--json", "go.log"]).out;
+    let last = json.lines().nth(1).expect("there are two runs");
+    let report: Value = serde_json::from_str(last).expect("it is an object");
+    assert_eq!(
+        (&report["run"], &report["test"]),
+        (&json!(2), &json!("TestB"))
+    );
+    assert_eq!(
+        report["findings"][0],
+        json!({"kind": "violation", "file": "go.log", "line": 9, "message": "election-safety"})
+    );
+    let twice = folder.command("trace", ["twice.log"]);
+    assert_eq!(twice.status, Some(OK));
+    assert!(
+        twice
+            .out
+            .contains("twice.log:4: question: all servers start anew in term 0. Did they forget")
+    );
+    assert!(
+        twice
+            .out
+            .ends_with("2 runs: ok, unless the servers forgot their term in a restart\n")
+    );
+    let restarted = folder.command("trace", ["--same-cluster", "twice.log"]);
+    assert!(
+        restarted
+            .out
+            .contains("twice.log:4: violation: term-monotonic"),
+        "{}",
+        restarted.out
+    );
+}
+
+#[test]
 fn files_of_one_cluster_are_played_as_one() {
     let (one, other) = TWO_LEADERS.split_once('\n').expect("there are two lines");
     let knows = |line: &str| line.replace("\"nid\"", "\"conf\":[[\"1\",\"2\"]],\"nid\"");

@@ -477,7 +477,7 @@ fn what_is_wrong_with_a_trace_is_told_with_its_line() {
             "`ts` of `line` must be a time",
         ),
         (
-            "{\"nid\":\"1\",\"name\":\"BecomeLeader\",\"term\":5}",
+            "{\"nid\":\"1\",\"name\":\"BecomeLeader\"}",
             1,
             "`BecomeLeader` needs the term",
         ),
@@ -492,9 +492,9 @@ fn what_is_wrong_with_a_trace_is_told_with_its_line() {
             "`log` of `event` must be a whole number",
         ),
         (
-            "{\"nid\":\"1\",\"name\":\"Ready\",\"log\":{\"from\":0}}",
+            "{\"nid\":\"1\",\"name\":\"Ready\",\"log\":{\"from\":0,\"terms\":[1]}}",
             1,
-            "`from` of `log` must be an index",
+            "the entries of `log` count from 1",
         ),
         (
             "{\"nid\":\"1\",\"name\":\"Ready\",\"log\":99999999}",
@@ -507,9 +507,9 @@ fn what_is_wrong_with_a_trace_is_told_with_its_line() {
             "`role` of `event` must be",
         ),
         (
-            "{\"nid\":\"1\",\"name\":\"Ready\",\"conf\":[1,2,3]}",
+            "{\"nid\":\"1\",\"name\":\"Ready\",\"conf\":3}",
             1,
-            "`conf` of `event` must be two lists",
+            "`conf` of `event` must be the list of voters",
         ),
         (
             "{\"nid\":\"1\",\"name\":\"Send\",\"msg\":{\"type\":\"MsgApp\",\"from\":\"1\"}}",
@@ -520,16 +520,6 @@ fn what_is_wrong_with_a_trace_is_told_with_its_line() {
             &format!("{good}\n{good}\n{{\"nid\":{good}\n{good}"),
             3,
             "this event is not JSON",
-        ),
-        (
-            "{\"nid\":0,\"name\":\"Ready\"}",
-            1,
-            "number the nodes from 1",
-        ),
-        (
-            "{\"nid\":\"1\",\"name\":\"Send\",\"msg\":{\"type\":\"MsgApp\",\"from\":0}}",
-            1,
-            "number the nodes from 1",
         ),
         (
             "{\n  \"nid\": \"1\",\n  \"name\": zero\n}",

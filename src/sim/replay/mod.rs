@@ -16,7 +16,7 @@ use super::config::Config;
 use super::event::{EventId, Happening, LossCause, MessageHead, Says};
 use super::network::Flight;
 use super::recording::{
-    Coverage, NodeEvent, NodeState, Observation, Observed, ObservedMessage, Recording, whole,
+    Coverage, NodeEvent, NodeState, Observation, Observed, ObservedMessage, Recording,
 };
 use super::world::World;
 
@@ -24,6 +24,7 @@ use super::world::World;
 #[derive(Clone, Debug)]
 pub(super) struct Replay {
     recording: Arc<Recording>,
+    names: Arc<[(NodeId, String)]>,
     /// Position of the next observation in the recording.
     next: usize,
     /// The network's slots of the messages in flight, by message number.
@@ -62,6 +63,7 @@ impl World {
         let node_count = nodes.iter().last().map_or(0, |last| last.index() + 1);
         let mut replay = Box::new(Replay {
             recording: recording.clone(),
+            names: Arc::default(),
             next: 0,
             flights: SortedMap::new(),
             nodes: vec![NodeReplay::default(); node_count],
@@ -80,6 +82,27 @@ impl World {
     /// Returns `None` if the world is simulated.
     pub fn sight(&self) -> Option<Coverage> {
         self.replay.as_ref().map(|replay| replay.recording.sight)
+    }
+
+    /// The observation of the last event, or the first one at the start. `None` if the world is simulated.
+    pub fn observation(&self) -> Option<&Observation> {
+        let replay = self.replay.as_ref()?;
+        replay.recording.events.get(replay.next.saturating_sub(1))
+    }
+
+    pub(crate) fn set_recorded_names(&mut self, names: Arc<[(NodeId, String)]>) {
+        if let Some(replay) = &mut self.replay {
+            replay.names = names;
+        }
+    }
+
+    /// The name of a node in its trace, such as `0` or `node-a`. Returns `None` if the world is
+    /// simulated, or if the trace numbers all nodes as their ids do.
+    pub fn recorded_name(&self, id: NodeId) -> Option<&str> {
+        let names = &self.replay.as_ref()?.names;
+        let is_renamed = |(id, name): &(NodeId, String)| name.parse() != Ok(id.number());
+        let (_, name) = names.iter().find(|(of, _)| *of == id)?;
+        names.iter().any(is_renamed).then_some(name)
     }
 
     /// Returns the recorded configuration of a node, or `None` if the world is simulated.
@@ -193,7 +216,7 @@ impl Replayer<'_> {
         let arrives = message.arrives.max(self.world.now);
         let flight = Flight {
             id: message.number,
-            message: whole(message),
+            message: self.replay.recording.message(message),
             sent: self.world.now,
             arrives,
             dies: message.lost.then_some(arrives),
@@ -220,7 +243,7 @@ impl Replayer<'_> {
         if is_from_leader && node.leader.is_none_or(|(term, _)| term <= message.term) {
             node.leader = Some((message.term, message.from));
         }
-        let head = MessageHead::of(message.number, &whole(message));
+        let head = MessageHead::of(message.number, &self.replay.recording.message(message));
         self.world.emit(Happening::Delivered(head));
     }
 

@@ -3,7 +3,7 @@
 use crate::raft::{LogIndex, NodeId, ObservedNode, ObservedRole, Persistent};
 use crate::sim::event::Happening;
 use crate::sim::queue::Queue;
-use crate::sim::recording::{NodeState, unknown};
+use crate::sim::recording::NodeState;
 use crate::sim::server::Power;
 
 use super::Replayer;
@@ -44,7 +44,7 @@ impl Replayer<'_> {
             configuration: state.configuration,
         });
         let change = state.log.as_ref()?;
-        let entries = change.terms.iter().map(|&term| unknown(term));
+        let entries = self.replay.recording.entries(change);
         let removed = node.observe_log(change.first, entries) as u64;
         let last = node.log().last_index();
         let node = self.node(id);
@@ -60,8 +60,8 @@ impl Replayer<'_> {
             disk.hard_state = state.hard_state;
             if let Some(change) = &state.log {
                 disk.log.truncate_from(change.first);
-                for &term in &change.terms {
-                    disk.log.append(unknown(term));
+                for entry in self.replay.recording.entries(change) {
+                    disk.log.append(entry);
                 }
             }
             return;

@@ -81,7 +81,11 @@ fn without_log(node: NodeView, server: &Server, world: &World, now: f64) -> Scen
         }
     }
     let configuration = world.configuration_of(server);
+    let bare = SceneServer::bare(node);
     SceneServer {
+        name: world
+            .recorded_name(id)
+            .map_or(bare.name.clone(), Into::into),
         timer,
         leader: server.node().and_then(|node| node.leader()),
         followers,
@@ -93,7 +97,7 @@ fn without_log(node: NodeView, server: &Server, world: &World, now: f64) -> Scen
         }),
         last_index: server.log().last_index().0,
         commit_index: server.commit_index().0,
-        ..SceneServer::bare(node)
+        ..bare
     }
 }
 
@@ -149,6 +153,7 @@ pub(super) fn chip(
 ) -> Chip {
     let label = match &entry.payload {
         Payload::Command(command) => label(&command.operation),
+        Payload::Recorded(command) => Label::new(&[command]),
         Payload::Noop | Payload::Unknown => Label::new(&[&entry.term.to_string()]),
         Payload::Configuration(after) => {
             let in_log = owner.log().configuration_at(LogIndex(index - 1));

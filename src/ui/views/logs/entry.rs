@@ -52,6 +52,7 @@ pub(crate) fn payload_text(entry: &Entry<SharedCommand>) -> String {
         Payload::Command(command) => command_text(&command.operation),
         Payload::Configuration(members) => members_text(members),
         Payload::Unknown => "?".to_owned(),
+        Payload::Recorded(command) => command.to_string(),
     }
 }
 

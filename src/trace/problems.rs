@@ -1,0 +1,137 @@
+//! Collects the errors in a trace, and remarks on what the reader skipped or assumed. Each is
+//! reported once, however many lines it concerns.
+
+use crate::catalogue::catalogue;
+use crate::scenario::MAX_ERRORS;
+
+use super::{FileError, SourceLine};
+
+catalogue! {
+    pub enum RemarkText {
+        Fields(names: String):
+            "these fields are unknown and were ignored: {names}",
+            "estos campos son desconocidos y se ignoraron: {names}",
+            "estes campos são desconhecidos e foram ignorados: {names}";
+        Events(names: String):
+            "these event names are unknown; only the state in their lines counts: {names}",
+            "estos nombres de evento son desconocidos; solo cuenta el estado de sus líneas: {names}",
+            "estes nomes de evento são desconhecidos; só conta o estado das suas linhas: {names}";
+        Messages(names: String):
+            "these message types are unknown and were ignored: {names}. Use the names of the paper, such as `AppendEntries` and `RequestVoteReply`, or those of etcd",
+            "estos tipos de mensaje son desconocidos y se ignoraron: {names}. Usa los nombres del artículo, como `AppendEntries` y `RequestVoteReply`, o los de etcd",
+            "estes tipos de mensagem são desconhecidos e foram ignorados: {names}. Use os nomes do artigo, como `AppendEntries` e `RequestVoteReply`, ou os do etcd";
+        Replies(names: String):
+            "these replies have neither `success` nor `voteGranted` and were ignored: {names}",
+            "estas respuestas no tienen `success` ni `voteGranted` y se ignoraron: {names}",
+            "estas respostas não têm `success` nem `voteGranted` e foram ignoradas: {names}";
+        Undirected:
+            "this `msg` was ignored, and any like it: the line's `name` must begin with `Send` at the sender, or with `Receive` at the receiver",
+            "se ignoró este `msg`, y los similares: el `name` de la línea debe empezar por `Send` en el emisor, o por `Receive` en el receptor",
+            "este `msg` foi ignorado, e os semelhantes: o `name` da linha deve começar por `Send` no remetente, ou por `Receive` no destinatário";
+        NoEvent:
+            "this line was ignored, and any like it: it has `nid`, but neither a `name` nor a state",
+            "se ignoró esta línea, y las similares: tiene `nid`, pero ni `name` ni un estado",
+            "esta linha foi ignorada, e as semelhantes: tem `nid`, mas nem `name` nem um estado";
+        Unfinished:
+            "the last line is incomplete and was ignored",
+            "la última línea está incompleta y se ignoró",
+            "a última linha está incompleta e foi ignorada";
+        Restart:
+            "the commit index falls back to the start of the log, which counts as a restart. To be sure, print a line named `InitState` whenever a server starts",
+            "el índice confirmado vuelve al principio del registro, lo que cuenta como un reinicio. Para estar seguro, imprime una línea llamada `InitState` cada vez que arranque un servidor",
+            "o índice confirmado volta ao início do registro, o que conta como um reinício. Para ter certeza, imprima uma linha chamada `InitState` sempre que um servidor iniciar";
+    }
+}
+
+/// A note on lines that are no error, with the first of them.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Remark {
+    pub line: SourceLine,
+    pub text: RemarkText,
+}
+
+/// The places where a name can be unknown.
+#[derive(Clone, Copy)]
+pub(super) enum Unknown {
+    Field,
+    Event,
+    Message,
+    Reply,
+}
+
+/// Number of unknown names that a remark lists, and number of characters of each.
+const LISTED: usize = 50;
+
+#[derive(Default, Debug)]
+pub(super) struct Problems {
+    /// Each with the number of further lines of its file that have the same error.
+    errors: Vec<(FileError, u32)>,
+    remarks: Vec<Remark>,
+    /// The first line and the names, by [`Unknown`].
+    unknown: [(SourceLine, Vec<String>); 4],
+}
+
+impl Problems {
+    pub(super) fn error(&mut self, (file, error): FileError) {
+        let mut known = self.errors.iter_mut();
+        match known.find(|((of, known), _)| *of == file && known.message == error.message) {
+            Some(((_, first), more)) => *more += u32::from(first.line != error.line),
+            None => self.errors.push(((file, error), 0)),
+        }
+    }
+
+    pub(super) const fn error_count(&self) -> usize {
+        self.errors.len()
+    }
+
+    pub(super) fn remark(&mut self, line: SourceLine, text: RemarkText) {
+        if !self.remarks.iter().any(|remark| remark.text == text) {
+            self.remarks.push(Remark { line, text });
+        }
+    }
+
+    pub(super) fn unknown(&mut self, line: SourceLine, place: Unknown, name: &str) {
+        let name = &name[..name.floor_char_boundary(LISTED)];
+        let (first, names) = &mut self.unknown[place as usize];
+        if names.is_empty() {
+            *first = line;
+        }
+        if names.len() <= LISTED && !names.iter().any(|known| known == name) {
+            names.push(name.to_owned());
+        }
+    }
+
+    pub(super) fn into_errors(self) -> Vec<FileError> {
+        let count = |((file, mut error), more): (FileError, u32)| {
+            match more {
+                0 => {}
+                1 => error.message += " (and in 1 more line)",
+                _ => error.message += &format!(" (and in {more} more lines)"),
+            }
+            (file, error)
+        };
+        let mut errors: Vec<FileError> = self.errors.into_iter().map(count).collect();
+        errors.sort_unstable();
+        errors.truncate(MAX_ERRORS);
+        errors
+    }
+
+    pub(super) fn into_remarks(mut self) -> Vec<Remark> {
+        use RemarkText::{Events, Fields, Messages, Replies};
+        for ((line, names), text) in { self.unknown }
+            .into_iter()
+            .zip([Fields, Events, Messages, Replies])
+        {
+            let quote = |(place, name): (usize, &String)| match place {
+                LISTED => "…".to_owned(),
+                _ => format!("`{}`", name.escape_debug()),
+            };
+            let quoted: Vec<String> = names.iter().enumerate().map(quote).collect();
+            if !quoted.is_empty() {
+                let text = text(quoted.join(", "));
+                self.remarks.push(Remark { line, text });
+            }
+        }
+        self.remarks
+    }
+}
