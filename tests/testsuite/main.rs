@@ -23,6 +23,7 @@ mod membership;
 mod mutants;
 mod mutants_in_chaos;
 mod narration;
+mod own_raft;
 mod rules;
 mod scenarios;
 mod snapshots;

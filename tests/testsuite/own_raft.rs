@@ -1,0 +1,561 @@
+//! `docs/own-raft.md`: the logs that people print are read, split into runs, and judged.
+
+#[path = "../../examples/own_raft/raft_crate.rs"]
+mod raft_crate;
+#[path = "../../examples/own_raft/server.rs"]
+mod server;
+#[path = "../../examples/own_raft/simulated.rs"]
+mod simulated;
+
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+
+use serde_json::{Value, json};
+
+use flotilla::catalogue::Lang;
+use flotilla::check::Property;
+use flotilla::raft::{LogIndex, Payload};
+use flotilla::scenario::Run;
+use flotilla::sim::{NodeEvent, Observed, Says};
+use flotilla::trace::{self, ClueText, Need, Split, Trace, TraceFile, Verdict};
+
+use super::given;
+
+const MANUAL: &str = include_str!("../../docs/own-raft.md");
+
+#[track_caller]
+fn read(text: &str) -> TraceFile {
+    trace::read(&[text], Split::AtTestsAndNewStarts).unwrap_or_else(|errors| panic!("{errors:?}"))
+}
+
+fn played(trace: &Trace) -> Run {
+    let mut run = Run::of_trace(trace);
+    run.run_to_end();
+    run
+}
+
+fn judge(trace: &Trace) -> Verdict {
+    Verdict::of(trace, &played(trace))
+}
+
+/// The verdict on a text with one run.
+#[track_caller]
+fn verdict(text: &str) -> Verdict {
+    let file = read(text);
+    assert_eq!(file.runs.len(), 1);
+    judge(&file.runs[0])
+}
+
+fn breaches(verdict: &Verdict) -> Vec<(&'static str, u32)> {
+    let breaches = verdict.breaches.iter();
+    breaches
+        .map(|breach| (breach.violation.property.name(), breach.line.line))
+        .collect()
+}
+
+fn printed(print: impl FnOnce(&mut Vec<u8>)) -> String {
+    let mut bytes = Vec::new();
+    print(&mut bytes);
+    String::from_utf8(bytes).expect("it is JSON")
+}
+
+fn with_wrong_rule(name: &str) -> String {
+    let scenario = simulated::with_wrong_rule(name).expect("the rule has a scenario");
+    printed(|out| simulated::run(&scenario, scenario.seed, out))
+}
+
+/// Expands rows of `name nid role term vote commit log` to JSON lines. Other rows stay as they are.
+fn log(rows: &str) -> String {
+    let line = |row: &str| match row.split_whitespace().collect::<Vec<_>>()[..] {
+        [name, nid, role, term, vote, commit, log] => format!(
+            r#"{{"name":"{name}","nid":{nid},"role":"{role}","term":{term},"vote":{vote},"commit":{commit},"log":{log}}}"#
+        ),
+        _ => row.trim().to_owned(),
+    };
+    rows.trim().lines().map(|row| line(row) + "\n").collect()
+}
+
+const START: &str = "
+    InitState 0 follower 0 -1 0 []
+    InitState 1 follower 0 -1 0 []
+    InitState 2 follower 0 -1 0 []";
+
+/// Server 0 leads term 1, and commits an entry with server 1. It ends in line 8 after `START`.
+const COMMIT: &str = r#"
+    State 0 candidate 1 0 0 []
+    State 1 follower  1 0 0 []
+    State 0 leader    1 0 0 [[1,"x=3"]]
+    State 1 follower  1 0 0 [[1,"x=3"]]
+    State 0 leader    1 0 1 [[1,"x=3"]]"#;
+
+fn after_commit(rows: &str) -> Verdict {
+    verdict(&log(&format!("{START}{COMMIT}\n{}", rows.trim())))
+}
+
+fn block(language: &str) -> &'static str {
+    let (_, rest) = MANUAL
+        .split_once(&format!("```{language}\n"))
+        .expect("the manual has it");
+    rest.split("```").next().expect("it ends")
+}
+
+/// Runs a program of `tests/own_raft` with the manual's function in place of its `TRACE` comment.
+/// Does nothing if `probe` shows that the compiler is missing.
+fn check_function(language: &str, file: &str, probe: [&str; 2], command: &[&str]) {
+    let has_compiler = Command::new(probe[0]).arg(probe[1]).output();
+    if !has_compiler.is_ok_and(|output| output.status.success()) {
+        return eprintln!("skipped: `{}` is not installed", probe[0]);
+    }
+    let source = Path::new(env!("CARGO_MANIFEST_DIR"))
+        .join("tests/own_raft")
+        .join(file);
+    let source = fs::read_to_string(source).expect("the program exists");
+    let lines = source.lines().map(|line| match line.ends_with(" TRACE") {
+        true => block(language),
+        false => line,
+    });
+    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(file);
+    fs::write(&path, lines.collect::<Vec<_>>().join("\n")).expect("the folder is writable");
+    let output = Command::new(command[0])
+        .args(&command[1..])
+        .arg(path)
+        .output()
+        .expect("it starts");
+    assert!(
+        output.status.success(),
+        "{}",
+        String::from_utf8_lossy(&output.stderr)
+    );
+    let file = read(&String::from_utf8_lossy(&output.stdout));
+    assert_eq!(file.remarks, []);
+    let verdict = judge(&file.runs[0]);
+    assert_eq!(breaches(&verdict), [("leader-completeness", 9)]);
+    assert_eq!(verdict.breaches[0].writes[0].replace('\'', "\""), "x=\"3\"");
+    assert_eq!(verdict.cause.map(|cause| cause.line.line), Some(8));
+}
+
+#[test]
+fn the_go_function_prints_a_trace() {
+    check_function("go", "raft.go", ["go", "version"], &["go", "run"]);
+}
+
+#[test]
+fn the_python_function_prints_a_trace() {
+    check_function("python", "raft.py", ["python3", "--version"], &["python3"]);
+}
+
+#[test]
+fn the_java_function_prints_a_trace() {
+    check_function(
+        "java",
+        "Raft.java",
+        ["javac", "--version"],
+        &["java", "-XX:TieredStopAtLevel=1"],
+    );
+}
+
+#[test]
+fn the_example_uses_the_rust_function() {
+    let indented: String = block("rust")
+        .lines()
+        .map(|line| format!("    {line}\n"))
+        .collect();
+    assert!(include_str!("../../examples/own_raft/server.rs").contains(&indented));
+}
+
+#[test]
+fn the_raft_crate_is_safe() {
+    for seed in 1..=4 {
+        let text = printed(|out| raft_crate::run(seed, out));
+        assert!(
+            text.matches("InitState").count() > 3 && text.contains("x=5"),
+            "{seed}"
+        );
+        let verdict = verdict(&text);
+        assert_eq!(
+            (breaches(&verdict), verdict.warnings),
+            (vec![], vec![]),
+            "{seed}"
+        );
+        assert!(
+            !verdict.not_judged.contains(&Property::CommitStability),
+            "{seed}"
+        );
+    }
+    assert!(printed(|out| raft_crate::run(1, out)) == printed(|out| raft_crate::run(1, out)));
+}
+
+#[test]
+fn each_typical_mistake_is_named_with_its_line() {
+    for (rule, violation, cause, words) in [
+        (
+            "forget-vote",
+            ("one-vote-per-term", 8),
+            7,
+            "S2 restarts without its vote",
+        ),
+        (
+            "vote-without-log-check",
+            ("leader-completeness", 16),
+            15,
+            "less up to date",
+        ),
+        (
+            "commit-prior-term",
+            ("leader-completeness", 20),
+            13,
+            "of the earlier term 2",
+        ),
+        (
+            "truncate-on-heartbeat",
+            ("commit-stability", 16),
+            15,
+            "Truncate only at a conflict",
+        ),
+        (
+            "commit-own-last-index",
+            ("commit-stability", 9),
+            9,
+            "its leader S1 does not have",
+        ),
+    ] {
+        let found = verdict(&with_wrong_rule(rule));
+        assert_eq!(breaches(&found)[0], violation, "{rule}");
+        let clue = found.cause.expect(rule);
+        assert!(
+            clue.text.to_string().contains(words),
+            "{rule}: {}",
+            clue.text
+        );
+        assert_eq!(clue.line.line, cause, "{rule}");
+        let right = verdict(&with_wrong_rule(&format!("{rule}_twin")));
+        assert_eq!(
+            (breaches(&right), right.warnings),
+            (vec![], vec![]),
+            "{rule}"
+        );
+    }
+}
+
+#[test]
+fn right_code_in_chaos_raises_no_alarm() {
+    let scenario = given::scenario(
+        r#"title = "Chaos with slow disks"
+        [disk]
+        sync = "1ms..30ms"
+        [[step]]
+        load = { clients = 2, rate = 5, writes = 1.0, until = "6s" }
+        [[step]]
+        chaos = { until = "6s" }"#,
+    );
+    for seed in 1..=8 {
+        let verdict = verdict(&printed(|out| simulated::run(&scenario, seed, out)));
+        assert_eq!(breaches(&verdict), [], "{seed}");
+        // A crash may come before the write, and the lines cannot show that.
+        let is_loss = |clue: &trace::Clue| clue.text.to_string().contains("restarts");
+        assert!(
+            verdict.warnings.iter().all(is_loss),
+            "{seed}: {:?}",
+            verdict.warnings
+        );
+    }
+}
+
+#[test]
+fn a_mistake_without_harm_is_a_warning() {
+    let verdict = verdict(&log(&format!(
+        "{START}
+        State 0 leader   1 0 0 [1]
+        State 1 follower 1 0 0 [1]
+        State 1 follower 1 0 0 []"
+    )));
+    assert_eq!(breaches(&verdict), []);
+    let [warning] = &verdict.warnings[..] else {
+        panic!("{:?}", verdict.warnings);
+    };
+    assert!(matches!(
+        warning.text,
+        ClueText::TruncatedWithoutConflict(..)
+    ));
+    assert_eq!(warning.line.line, 6);
+}
+
+#[test]
+fn commands_are_shown_and_compared() {
+    // Server 2 prints no commands; they are those of the others.
+    let text = log(&format!("{START}{COMMIT}\nState 2 follower 1 -1 1 [1]"));
+    let run = played(&read(&text).runs[0]);
+    assert!(run.is_ok());
+    for server in run.world().servers() {
+        let entry = server.log().get(LogIndex(1)).expect("all have it");
+        assert_eq!(entry.payload, Payload::Recorded("x=3".to_owned().into()));
+    }
+    assert_eq!(run.world().recorded_name(given::s(1)), Some("0"));
+    let other = after_commit(r#"State 1 follower 1 0 0 [[1,"x=4"]]"#);
+    assert_eq!(breaches(&other), [("log-matching", 9)]);
+    let lost = after_commit("State 2 leader 2 2 0 []");
+    let writes = lost.breaches[0].say_writes(Lang::English);
+    assert_eq!(writes.as_deref(), Some("lost write: `x=3`"));
+}
+
+#[test]
+fn every_spelling_gives_the_same_trace() {
+    let text = log(&format!("{START}{COMMIT}"));
+    let entry = r#"[[1,"x=3"]]"#;
+    for (old, new) in [
+        ("-1", "null"),
+        ("-1", r#""""#),
+        ("-1", r#""None""#),
+        ("-1", r#""-1""#),
+        ("leader", "StateLeader"),
+        ("leader", "Role.LEADER"),
+        (r#""role""#, r#""state""#),
+        (r#""vote""#, r#""voted_for""#),
+        (r#""commit""#, r#""commitIndex""#),
+        (r#""name":"State","#, ""),
+        (r#""name":"State""#, r#""level":"INFO","msg":"persisted""#),
+        (entry, r#"{"from":1,"terms":[1],"commands":["x=3"]}"#),
+        (entry, r#"{"from":0,"terms":[0,1],"commands":[null,"x=3"]}"#),
+        (
+            entry,
+            r#"[{"Term":0,"Command":null},{"Term":1,"Command":"x=3"}]"#,
+        ),
+        (entry, r#"[{"index":1,"term":1,"command":"x=3"}]"#),
+        ("[]", r#"{"from":1,"terms":null,"commands":null}"#),
+    ] {
+        assert!(text.contains(old), "{old}");
+        assert_eq!(read(&text.replace(old, new)), read(&text), "{new}");
+    }
+}
+
+#[test]
+fn a_vote_for_0_is_a_vote_only_if_a_server_has_that_name() {
+    let votes = "State 1 follower 1 0 0 []\nState 1 follower 1 2 0 []";
+    assert_eq!(breaches(&verdict(&log(votes))), []);
+    let with_zero = log(&format!("{votes}\nState 0 follower 1 0 0 []"));
+    let trace = &read(&with_zero).runs[0];
+    let detail = judge(trace).breaches[0].violation.detail.to_string();
+    assert_eq!(
+        trace.with_names(&detail, Lang::English),
+        "server 1 voted for server 0 in term 1, and for server 2 as well"
+    );
+}
+
+#[test]
+fn a_wrong_field_gets_one_message_for_all_its_lines() {
+    let line = |nid| {
+        format!(
+            "{}\n",
+            json!({"nid": nid % 3, "role": 2, "term": 1, "commit": -1})
+        )
+    };
+    let errors = trace::parse(&(0..500).map(line).collect::<String>()).expect_err("it is wrong");
+    let messages: Vec<String> = errors.iter().map(ToString::to_string).collect();
+    assert_eq!(messages.len(), 2, "{messages:?}");
+    assert!(messages[0].starts_with("1:1: `commit` of `event` must be a whole number"));
+    assert!(messages[1].starts_with("1:1: `role` of `event` must be the role's name"));
+    assert!(messages[1].ends_with("(and in 499 more lines)"));
+}
+
+#[test]
+fn every_unknown_name_is_reported_once() {
+    let lines = r#"{"nid":1,"name":"Tick","term":1,"weather":0,"log":{"terms":[],"size":0}}
+        {"nid":1,"name":"Send","msg":{"type":"Gossip","from":1,"to":2}}
+        {"nid":1,"name":"Send","msg":{"type":"RequestVoteReply","from":1,"to":2,"ok":false}}
+        {"nid":1,"name":"State","msg":{"type":"RequestVote","from":1,"to":2}}
+        {"nid":1,"hello":true}
+        "#;
+    let remarks = read(&lines.repeat(3)).remarks;
+    let expected = [
+        (4, "`name` must begin with `Send`"),
+        (5, "neither a `name` nor a state"),
+        (1, ": `log.size`, `weather`, `msg.ok`"),
+        (1, ": `Tick`"),
+        (2, ": `Gossip`."),
+        (3, ": `RequestVoteReply`"),
+    ];
+    assert_eq!(remarks.len(), expected.len(), "{remarks:?}");
+    for (remark, (line, words)) in remarks.iter().zip(expected) {
+        assert!(remark.text.to_string().contains(words), "{}", remark.text);
+        assert_eq!(remark.line.line, line, "{words}");
+    }
+}
+
+#[test]
+fn the_messages_of_the_paper_are_those_of_etcd() {
+    let says = |mut message: Value| -> Says {
+        (message["from"], message["to"], message["term"]) = (0.into(), 1.into(), 2.into());
+        let file =
+            read(&json!({"name": "Send", "nid": 0, "log": [1, 2], "msg": message}).to_string());
+        assert_eq!(file.remarks, []);
+        match &file.runs[0].recording().events[0].what {
+            Observed::Node {
+                seen: NodeEvent::Sent(message),
+                ..
+            } => message.says,
+            other => panic!("{other:?}"),
+        }
+    };
+    let pairs = json!([
+        [{"type": "RequestVote", "lastLogIndex": 2, "lastLogTerm": 1},
+         {"type": "MsgVote", "index": 2, "logTerm": 1}],
+        [{"type": "RequestVoteReply", "VoteGranted": false}, {"type": "MsgVoteResp", "reject": true}],
+        [{"type": "request_vote_response", "vote_granted": true}, {"type": "MsgVoteResp"}],
+        [{"type": "AppendEntriesArgs", "prevLogIndex": 1, "prevLogTerm": 1, "entries": [2], "leaderCommit": 1},
+         {"type": "MsgApp", "index": 1, "logTerm": 1, "entries": 1, "commit": 1}],
+        [{"type": "AppendEntriesReply", "success": false}, {"type": "MsgAppResp", "reject": true}],
+        [{"type": "InstallSnapshot", "lastIncludedIndex": 2}, {"type": "MsgSnap", "entries": 2}],
+    ]);
+    for pair in pairs.as_array().expect("it is a list") {
+        assert_eq!(says(pair[0].clone()), says(pair[1].clone()), "{pair}");
+    }
+}
+
+#[test]
+fn each_go_test_is_a_run() {
+    let text = log(&format!(
+        "=== RUN   TestOne{START}{COMMIT}
+        --- PASS: TestOne (0.3s)
+        === RUN   TestTwo{START}
+        State 1 leader 1 1 0 []
+        State 2 leader 1 2 0 []
+        --- FAIL: TestTwo (0.1s)"
+    ));
+    let runs = read(&text).runs;
+    let tests: Vec<_> = runs
+        .iter()
+        .map(|run| (run.test(), run.starts_anew()))
+        .collect();
+    assert_eq!(tests, [(Some("TestOne"), false), (Some("TestTwo"), false)]);
+    assert_eq!(breaches(&judge(&runs[0])), []);
+    let second = judge(&runs[1]);
+    assert_eq!(breaches(&second), [("election-safety", 16)]);
+    assert_eq!(second.cause.map(|clue| clue.line.line), Some(15));
+}
+
+#[test]
+fn servers_that_all_start_anew_are_a_run_in_doubt() {
+    let once = log(&format!("{START}{COMMIT}"));
+    let with_clock: String = (once.lines().zip(0..))
+        .map(|(line, ts)| line.replacen('{', &format!("{{\"ts\":{ts},"), 1) + "\n")
+        .collect();
+    let smaller = once.replace("\"nid\":2", "\"nid\":1");
+    let unmarked = once.replace("InitState", "State");
+    for (one, two) in [
+        (&once, &once),
+        (&with_clock, &with_clock),
+        (&once, &smaller),
+        (&smaller, &once),
+        (&unmarked, &unmarked),
+    ] {
+        let text = format!("{one}{two}");
+        let runs = read(&text).runs;
+        let starts: Vec<_> = runs
+            .iter()
+            .map(|run| (run.first_line().line, run.starts_anew()))
+            .collect();
+        assert_eq!(starts, [(1, false), (9, true)], "{text}");
+        assert!(runs.iter().all(|run| played(run).is_ok()));
+    }
+    let restarted = trace::read(&[&once.repeat(2)], Split::AtTests).expect("it is a trace");
+    assert_eq!(breaches(&judge(&restarted.runs[0]))[0].1, 9);
+    // One server that forgets everything is no new cluster.
+    let alone = after_commit("InitState 1 follower 0 -1 0 []\nState 0 leader 1 0 1 [1]");
+    assert!(breaches(&alone).contains(&("term-monotonic", 9)));
+}
+
+#[test]
+fn a_certain_violation_survives_later_doubts() {
+    let no_log = r#"{"nid":3,"name":"State","term":2}"#;
+    let order = verdict(&log(&format!("State 1 follower 1 -1 4 [1]\n{no_log}")));
+    assert_eq!(breaches(&order), [("order", 1)]);
+    assert!(!order.not_judged.contains(&Property::Order));
+    let leads = "State 2 leader 2 2 0 []";
+    assert_eq!(
+        breaches(&after_commit(&format!("{leads}\n{no_log}"))),
+        [("leader-completeness", 9)]
+    );
+    let doubted = after_commit(&format!("{no_log}\n{leads}"));
+    assert_eq!(breaches(&doubted), []);
+    let mut gaps = doubted.wanted.iter().flat_map(|wanted| &wanted.gaps);
+    let gap = gaps
+        .find(|gap| gap.need == Need::Log)
+        .expect("a log is missing");
+    assert_eq!(gap.line.map(|at| at.line), Some(9));
+}
+
+#[test]
+fn a_new_term_ends_a_leadership() {
+    let leads = "State 1 leader 2 1 0 [1]";
+    let without_role = r#"{"nid":0,"term":2,"vote":-1}"#;
+    assert_eq!(
+        breaches(&after_commit(&format!("{without_role}\n{leads}"))),
+        []
+    );
+    let stale = "State 0 leader 2 -1 1 [1]";
+    let corrected = format!("{stale}\nState 0 follower 2 -1 1 [1]\n{leads}");
+    assert_eq!(breaches(&after_commit(&corrected)), []);
+    let stays = format!("{stale}\n{stale}\n{leads}");
+    assert_eq!(breaches(&after_commit(&stays)), [("election-safety", 11)]);
+}
+
+#[test]
+fn a_commit_index_falls_only_in_a_restart() {
+    let falls = "State 0 follower 1 0 0 [1]";
+    assert_eq!(breaches(&after_commit(falls)), [("monotonic", 9)]);
+    assert_eq!(
+        breaches(&after_commit(r#"{"nid":0,"commit":0}"#)),
+        [("monotonic", 9)]
+    );
+    assert_eq!(
+        breaches(&after_commit(&falls.replace("State", "InitState"))),
+        []
+    );
+    let unmarked = read(&log(&format!("{COMMIT}\n{falls}")));
+    assert_eq!(breaches(&judge(&unmarked.runs[0])), []);
+    assert!(
+        unmarked.remarks[0]
+            .text
+            .to_string()
+            .contains("counts as a restart")
+    );
+}
+
+#[test]
+fn a_commit_needs_a_majority_of_the_printed_logs() {
+    let alone = "State 0 leader 1 0 2 [1,1]";
+    let verdict = after_commit(alone);
+    assert_eq!(breaches(&verdict), [("commit-stability", 9)]);
+    assert!(matches!(
+        verdict.cause.expect("it has one").text,
+        ClueText::CommittedWithoutMajority(..)
+    ));
+    // A server that starts late may be a new member, so the voters are unknown.
+    let joined = after_commit("InitState 3 follower 0 -1 0 []");
+    assert_eq!(breaches(&joined), []);
+    let mut wanted = joined.wanted.iter().map(|wanted| wanted.say(Lang::English));
+    let hint =
+        "to judge commit-stability, election-certificate, print the list of voters in `conf`";
+    assert!(wanted.any(|said| said == hint));
+}
+
+#[test]
+fn a_snapshot_stands_for_the_committed_entries() {
+    let snapshot = r#"{"type":"MsgSnap","term":1,"from":0,"to":2,"index":1,"logTerm":1}"#;
+    let received = format!(
+        r#"{{"name":"Send","nid":0,"msg":{snapshot}}}
+        {{"name":"Receive","nid":2,"msg":{snapshot}}}
+        State 2 follower 1 -1 1 1"#
+    );
+    let counted = log(&format!("{START}{COMMIT}\n{received}")).replace("[]", "0");
+    let replaces = r#"State 2 follower 2 -1 0 [1,1]
+        State 0 leader 3 0 1 [1,3]
+        State 1 follower 3 0 1 [1,3]
+        State 0 leader 3 0 2 [1,3]
+        State 2 follower 3 -1 2 {"from":3,"terms":[]}"#;
+    for verdict in [verdict(&counted), after_commit(replaces)] {
+        assert_eq!(breaches(&verdict), []);
+        assert!(!verdict.not_judged.contains(&Property::LogMatching));
+    }
+}
