@@ -101,7 +101,7 @@ test("in Firefox one writes, crashes the leader and restarts it, and nothing is 
   await press(words.read);
   // Firefox presses a button when the space bar is released. After a click, the key must only pause and play.
   for (const then of [words.play, words.pause]) {
-    await page.keyboard.press("Space");
+    await page.keyboard.press(" ");
     await found(then);
   }
   await eventually(async () => assert.equal((await state()).ops.ok, 2));
