@@ -17,7 +17,8 @@ pub(crate) use expect::all_hold;
 pub use fall::first_fall;
 pub use format::{
     Error, MAX_DURATION, MAX_ERRORS, MAX_FILE_BYTES, MAX_LOAD_CLIENTS, MAX_LOAD_KEYS, MAX_STEPS,
-    MAX_TEXT_BYTES, MAX_TITLE_CHARS, MAX_VOTERS, decimal, duration, parse, verb_name, write,
+    MAX_TEXT_BYTES, MAX_TITLE_CHARS, MAX_VOTERS, VerbKey, decimal, duration, parse, verb_name,
+    write,
 };
 pub(crate) use format::{probability, quoted};
 pub use report::{FailureReport, NodeReport, OpsReport, Report, ViolationReport};

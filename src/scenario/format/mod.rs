@@ -39,7 +39,7 @@ pub use duration::duration;
 pub use error::Error;
 pub use reader::decimal;
 pub(crate) use values::{probability, text as quoted};
-pub use verbs::verb_name;
+pub use verbs::{VerbKey, verb_name};
 pub use write::write;
 
 use std::sync::Arc;

@@ -19,155 +19,115 @@ use super::{MAX_DURATION, MAX_LOAD_CLIENTS, MAX_LOAD_KEYS, config, expect, node_
 /// A function that reads the value of a verb. It gets the time of the step, because a load must end later.
 pub(super) type Read = fn(&mut FileReader<'_>, TomlValue<'_>, Time) -> Option<Verb>;
 
-/// Every verb with the function that reads it.
-#[rustfmt::skip]
-pub(super) const VERBS: [(&str, Read); 33] = [
-    ("put", |r, v, _| operation(r, v, "in `put`", ["key", "value"], |[key, value]| Operation::Put { key, value })),
-    ("get", |r, v, _| operation(r, v, "in `get`", ["key"], |[key]| Operation::Get { key })),
-    ("delete", |r, v, _| operation(r, v, "in `delete`", ["key"], |[key]| Operation::Delete { key })),
-    ("cas", |r, v, _| operation(r, v, "in `cas`", ["key", "expect", "value"], |[key, expect, value]| {
-        Operation::Cas { key, expect, value }
-    })),
-    ("crash", |r, v, _| r.several(v).map(Verb::Crash)),
-    ("restart", |r, v, _| r.several(v).map(Verb::Restart)),
-    ("pause", |r, v, _| r.several(v).map(Verb::Pause)),
-    ("resume", |r, v, _| r.several(v).map(Verb::Resume)),
-    ("wipe", |r, v, _| r.several(v).map(Verb::Wipe)),
-    ("timeout", |r, v, _| r.several(v).map(Verb::Timeout)),
-    ("partition", |r, v, _| partition(r, v).map(Verb::Partition)),
-    ("cut", |r, v, _| links(r, v, "in `cut`").map(Verb::Cut)),
-    ("isolate", |r, v, _| r.several(v).map(Verb::Isolate)),
-    ("heal", |r, v, _| heal(r, v).map(Verb::Heal)),
-    ("drop", |r, v, _| in_flight(r, v, "in `drop`").map(Verb::Drop)),
-    ("deliver", |r, v, _| in_flight(r, v, "in `deliver`").map(Verb::Deliver)),
-    ("duplicate", |r, v, _| in_flight(r, v, "in `duplicate`").map(Verb::Duplicate)),
-    ("delay", |r, v, _| delay(r, v)),
-    ("network", |r, v, _| network(r, v)),
-    ("link", |r, v, _| link(r, v)),
-    ("proxy", |r, v, _| proxy(r, v)),
-    ("clock", |r, v, _| clock(r, v)),
-    ("node", |r, v, _| node_settings::verb(r, v)),
-    ("transfer", |r, v, _| r.one(v).map(Verb::Transfer)),
-    ("add", |r, v, _| change(r, v, "in `add`", |r, v| r.one(v).map(Verb::Add))),
-    ("add_learner", |r, v, _| change(r, v, "in `add_learner`", |r, v| r.one(v).map(Verb::AddLearner))),
-    ("remove", |r, v, _| change(r, v, "in `remove`", |r, v| r.one(v).map(Verb::Remove))),
-    ("members", |r, v, _| change(r, v, "in `members`", |r, v| r.several(v).map(Verb::Members))),
-    ("snapshot", |r, v, _| r.several(v).map(Verb::Snapshot)),
-    ("load", |r, v, at| load(r, v, at).map(Verb::Load)),
-    ("chaos", chaos),
-    ("stop", |r, v, _| stop(r, v)),
-    ("expect", |r, v, _| expect::expectation(r, v).map(Verb::Expect)),
-];
+/// Defines [`VerbKey`], [`VERBS`] and [`written`] from one entry for each verb:
+///
+/// ```text
+/// Variant "key" includes [other verbs]: reader, pattern => TOML value;
+/// ```
+macro_rules! verbs {
+    ($clients:ident; $($name:ident $key:literal includes [$($other:ident),*]: $read:expr, $verb:pat => $value:expr;)+) => {
+        /// A verb without its arguments.
+        #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+        pub enum VerbKey { $($name),+ }
+
+        impl VerbKey {
+            /// The key in a file.
+            pub const fn name(self) -> &'static str {
+                VERBS[self as usize].0
+            }
+
+            pub fn named(name: &str) -> Option<Self> {
+                [$(Self::$name),+].into_iter().find(|key| key.name() == name)
+            }
+
+            /// The other verbs whose effects this verb can have. A task that forbids one of them forbids this verb, too.
+            pub const fn includes(self) -> &'static [Self] {
+                match self { $(Self::$name => &[$(Self::$other),*]),+ }
+            }
+        }
+
+        /// The key of every verb, with the function that reads its value.
+        pub(super) const VERBS: [(&str, Read); [$($key),+].len()] = [$(($key, $read)),+];
+
+        /// The key of a verb and its value as TOML.
+        pub(super) fn written(verb: &Verb, $clients: &[String]) -> (&'static str, String) {
+            match verb {
+                $($verb => ($key, $value),)+
+                // It has the key of the change that it asks for.
+                Verb::Ask { leader, change } => {
+                    let (key, nodes) = written(change, $clients);
+                    (key, inline([("node", nodes), ("ask", one(*leader))]))
+                }
+            }
+        }
+    };
+}
+
+verbs! {
+    clients;
+    Put "put" includes []:
+        |r, v, _| operation(r, v, "in `put`", ["key", "value"], |[key, value]| Operation::Put { key, value }),
+        Verb::Operation { client, node, operation: it @ Operation::Put { .. } } => operation_text(it, *client, *node, clients);
+    Get "get" includes []:
+        |r, v, _| operation(r, v, "in `get`", ["key"], |[key]| Operation::Get { key }),
+        Verb::Operation { client, node, operation: it @ Operation::Get { .. } } => operation_text(it, *client, *node, clients);
+    Delete "delete" includes []:
+        |r, v, _| operation(r, v, "in `delete`", ["key"], |[key]| Operation::Delete { key }),
+        Verb::Operation { client, node, operation: it @ Operation::Delete { .. } } => operation_text(it, *client, *node, clients);
+    Cas "cas" includes []:
+        |r, v, _| operation(r, v, "in `cas`", ["key", "expect", "value"], |[key, expect, value]| Operation::Cas { key, expect, value }),
+        Verb::Operation { client, node, operation: it @ Operation::Cas { .. } } => operation_text(it, *client, *node, clients);
+    Crash "crash" includes []: |r, v, _| r.several(v).map(Verb::Crash), Verb::Crash(nodes) => several(nodes);
+    Restart "restart" includes []: |r, v, _| r.several(v).map(Verb::Restart), Verb::Restart(nodes) => several(nodes);
+    Pause "pause" includes []: |r, v, _| r.several(v).map(Verb::Pause), Verb::Pause(nodes) => several(nodes);
+    Resume "resume" includes []: |r, v, _| r.several(v).map(Verb::Resume), Verb::Resume(nodes) => several(nodes);
+    Wipe "wipe" includes []: |r, v, _| r.several(v).map(Verb::Wipe), Verb::Wipe(nodes) => several(nodes);
+    Timeout "timeout" includes []: |r, v, _| r.several(v).map(Verb::Timeout), Verb::Timeout(nodes) => several(nodes);
+    Partition "partition" includes []: |r, v, _| partition(r, v).map(Verb::Partition),
+        Verb::Partition(groups) => array(&groups.iter().map(group).collect::<Vec<_>>());
+    Cut "cut" includes []: |r, v, _| links(r, v, "in `cut`").map(Verb::Cut), Verb::Cut(cut) => link_keys(cut).inline();
+    Isolate "isolate" includes []: |r, v, _| r.several(v).map(Verb::Isolate), Verb::Isolate(nodes) => several(nodes);
+    Heal "heal" includes []: |r, v, _| heal(r, v).map(Verb::Heal),
+        Verb::Heal(healed) => healed.as_ref().map_or("true".into(), |healed| link_keys(healed).inline());
+    Drop "drop" includes []: |r, v, _| in_flight(r, v, "in `drop`").map(Verb::Drop),
+        Verb::Drop(filter) => in_flight_keys(filter).inline();
+    Deliver "deliver" includes []: |r, v, _| in_flight(r, v, "in `deliver`").map(Verb::Deliver),
+        Verb::Deliver(filter) => in_flight_keys(filter).inline();
+    Duplicate "duplicate" includes []: |r, v, _| in_flight(r, v, "in `duplicate`").map(Verb::Duplicate),
+        Verb::Duplicate(filter) => in_flight_keys(filter).inline();
+    Delay "delay" includes []: |r, v, _| delay(r, v), Verb::Delay(filter, by) => delay_text(filter, *by);
+    Network "network" includes []: |r, v, _| network(r, v),
+        Verb::Network(change) => conditions_text(TomlKeys::default(), Some(*change));
+    Link "link" includes []: |r, v, _| link(r, v), Verb::Link { links, change } => conditions_text(link_keys(links), *change);
+    Proxy "proxy" includes []: |r, v, _| proxy(r, v), Verb::Reads(from) => inline([("reads", quoted(from.name()))]);
+    Clock "clock" includes []: |r, v, _| clock(r, v),
+        Verb::Clock { nodes, rate } => inline([("node", several(nodes)), ("rate", rate.to_string())]);
+    Node "node" includes []: |r, v, _| node_settings::verb(r, v),
+        Verb::Node { nodes, change } => node_settings::verb_keys(nodes, *change).inline();
+    Transfer "transfer" includes []: |r, v, _| r.one(v).map(Verb::Transfer), Verb::Transfer(node) => one(*node);
+    Add "add" includes []: |r, v, _| change(r, v, "in `add`", |r, v| r.one(v).map(Verb::Add)), Verb::Add(node) => one(*node);
+    AddLearner "add_learner" includes []: |r, v, _| change(r, v, "in `add_learner`", |r, v| r.one(v).map(Verb::AddLearner)),
+        Verb::AddLearner(node) => one(*node);
+    Remove "remove" includes []: |r, v, _| change(r, v, "in `remove`", |r, v| r.one(v).map(Verb::Remove)),
+        Verb::Remove(node) => one(*node);
+    Members "members" includes []: |r, v, _| change(r, v, "in `members`", |r, v| r.several(v).map(Verb::Members)),
+        Verb::Members(voters) => group(voters);
+    Snapshot "snapshot" includes []: |r, v, _| r.several(v).map(Verb::Snapshot), Verb::Snapshot(nodes) => several(nodes);
+    Load "load" includes []: |r, v, at| load(r, v, at).map(Verb::Load), Verb::Load(load) => load_text(load);
+    Chaos "chaos" includes [Crash, Restart, Pause, Resume, Partition, Isolate, Heal, Network]: chaos,
+        Verb::Chaos { until, seed } => chaos_text(*until, *seed);
+    Stop "stop" includes []: |r, v, _| stop(r, v), Verb::Stop(activity) => quoted(activity.name());
+    Expect "expect" includes []: |r, v, _| expect::expectation(r, v).map(Verb::Expect),
+        Verb::Expect(expectation) => expected(expectation, clients);
+}
 
 /// The key of a verb in a file. `clients` are the names in its scenario.
 pub fn verb_name(verb: &Verb, clients: &[String]) -> &'static str {
     written(verb, clients).0
 }
 
-/// The key of a verb and its value as TOML.
-pub(super) fn written(verb: &Verb, clients: &[String]) -> (&'static str, String) {
-    let mut keys = TomlKeys::default();
-    let name = match verb {
-        Verb::Crash(nodes) => return ("crash", several(nodes)),
-        Verb::Restart(nodes) => return ("restart", several(nodes)),
-        Verb::Pause(nodes) => return ("pause", several(nodes)),
-        Verb::Resume(nodes) => return ("resume", several(nodes)),
-        Verb::Wipe(nodes) => return ("wipe", several(nodes)),
-        Verb::Timeout(nodes) => return ("timeout", several(nodes)),
-        Verb::Isolate(nodes) => return ("isolate", several(nodes)),
-        Verb::Snapshot(nodes) => return ("snapshot", several(nodes)),
-        Verb::Members(voters) => return ("members", group(voters)),
-        Verb::Transfer(node) => return ("transfer", one(*node)),
-        Verb::Add(node) => return ("add", one(*node)),
-        Verb::AddLearner(node) => return ("add_learner", one(*node)),
-        Verb::Remove(node) => return ("remove", one(*node)),
-        Verb::Ask { leader, change } => {
-            let (name, node) = written(change, clients);
-            keys.put("node", node);
-            keys.put("ask", one(*leader));
-            name
-        }
-        Verb::Node { nodes, change } => {
-            return ("node", node_settings::verb_keys(nodes, *change).inline());
-        }
-        Verb::Partition(groups) => {
-            let groups: Vec<_> = groups.iter().map(group).collect();
-            return ("partition", array(&groups));
-        }
-        Verb::Cut(cut) => return ("cut", link_keys(cut).inline()),
-        Verb::Heal(None) => return ("heal", "true".to_owned()),
-        Verb::Heal(Some(healed)) => return ("heal", link_keys(healed).inline()),
-        Verb::Drop(filter) => return ("drop", in_flight_keys(filter).inline()),
-        Verb::Deliver(filter) => return ("deliver", in_flight_keys(filter).inline()),
-        Verb::Duplicate(filter) => return ("duplicate", in_flight_keys(filter).inline()),
-        Verb::Stop(activity) => return ("stop", quoted(activity.name())),
-        Verb::Expect(expectation) => return ("expect", expected(expectation, clients)),
-        Verb::Operation {
-            client,
-            operation,
-            node,
-        } => {
-            keys.put("key", quoted(operation.key()));
-            if let Operation::Cas { expect, .. } = operation {
-                keys.put("expect", quoted(expect));
-            }
-            if let Operation::Put { value, .. } | Operation::Cas { value, .. } = operation {
-                keys.put("value", quoted(value));
-            }
-            if *client != ClientId(0) {
-                keys.put("client", values::client(*client, clients));
-            }
-            keys.put_some("node", node.map(one));
-            match operation {
-                Operation::Put { .. } => "put",
-                Operation::Get { .. } => "get",
-                Operation::Delete { .. } => "delete",
-                Operation::Cas { .. } => "cas",
-            }
-        }
-        Verb::Delay(filter, by) => {
-            keys = in_flight_keys(filter);
-            keys.put("by", duration(*by));
-            "delay"
-        }
-        Verb::Link { links, change } => {
-            keys = link_keys(links);
-            match change {
-                Some(change) => put_conditions(&mut keys, *change),
-                None => keys.put("reset", true),
-            }
-            "link"
-        }
-        Verb::Network(change) => {
-            put_conditions(&mut keys, *change);
-            "network"
-        }
-        Verb::Reads(from) => {
-            keys.put("reads", quoted(from.name()));
-            "proxy"
-        }
-        Verb::Clock { nodes, rate } => {
-            keys.put("node", several(nodes));
-            keys.put("rate", rate);
-            "clock"
-        }
-        Verb::Load(load) => {
-            let usual = LoadConfig::until(load.until);
-            let shown = |number: u32| number.to_string();
-            keys.put_unless("clients", load.clients, usual.clients, shown);
-            keys.put_unless("rate", load.interval, usual.interval, rate);
-            keys.put_unless("keys", load.keys, usual.keys, shown);
-            keys.put_unless("writes", load.writes, usual.writes, probability);
-            keys.put_some("until", end_text(load.until));
-            "load"
-        }
-        Verb::Chaos { until, seed } => {
-            keys.put_some("until", end_text(*until));
-            keys.put_some("seed", seed.map(values::seed));
-            "chaos"
-        }
-    };
-    (name, keys.inline())
+fn inline<const KEYS: usize>(pairs: [(&'static str, String); KEYS]) -> String {
+    TomlKeys(pairs.into()).inline()
 }
 
 /// Reads an operation of a client. `keys` are the texts that it consists of.
@@ -194,6 +154,27 @@ fn operation<const KEYS: usize>(
         operation: make(texts.map(Option::unwrap_or_default)),
         node,
     })
+}
+
+fn operation_text(
+    operation: &Operation,
+    client: ClientId,
+    node: Option<NodeSelector>,
+    clients: &[String],
+) -> String {
+    let mut keys = TomlKeys::default();
+    keys.put("key", quoted(operation.key()));
+    if let Operation::Cas { expect, .. } = operation {
+        keys.put("expect", quoted(expect));
+    }
+    if let Operation::Put { value, .. } | Operation::Cas { value, .. } = operation {
+        keys.put("value", quoted(value));
+    }
+    if client != ClientId(0) {
+        keys.put("client", values::client(client, clients));
+    }
+    keys.put_some("node", node.map(one));
+    keys.inline()
 }
 
 /// Reads a change of the members: the nodes, or a table that also names the leader to ask.
@@ -342,6 +323,12 @@ fn delay(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Verb> {
     Some(Verb::Delay(filter, by))
 }
 
+fn delay_text(filter: &InFlight, by: Span) -> String {
+    let mut keys = in_flight_keys(filter);
+    keys.put("by", duration(by));
+    keys.inline()
+}
+
 fn filter(reader: &mut FileReader<'_>, table: &TomlTable<'_>) -> InFlight {
     let mut filter = InFlight::default();
     reader.set(&mut filter.kind, table.get("kind"), |reader, value| {
@@ -384,11 +371,15 @@ fn conditions(reader: &mut FileReader<'_>, table: &TomlTable<'_>) -> NetworkChan
     }
 }
 
-fn put_conditions(keys: &mut TomlKeys, change: NetworkChange) {
+/// Writes `keys` and then the conditions; `None` is a `reset`.
+fn conditions_text(mut keys: TomlKeys, change: Option<NetworkChange>) -> String {
+    keys.put_some("reset", change.is_none().then_some(true));
+    let change = change.unwrap_or_default();
     keys.put_some("latency", change.latency.map(range));
     keys.put_some("loss", change.loss.map(probability));
     keys.put_some("duplicate", change.duplicate.map(probability));
     keys.put_some("reorder", change.reorder);
+    keys.inline()
 }
 
 fn network(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Verb> {
@@ -486,6 +477,18 @@ fn load(reader: &mut FileReader<'_>, value: TomlValue<'_>, at: Time) -> Option<L
     until.map(|_| load)
 }
 
+fn load_text(load: &LoadConfig) -> String {
+    let mut keys = TomlKeys::default();
+    let usual = LoadConfig::until(load.until);
+    let shown = |number: u32| number.to_string();
+    keys.put_unless("clients", load.clients, usual.clients, shown);
+    keys.put_unless("rate", load.interval, usual.interval, rate);
+    keys.put_unless("keys", load.keys, usual.keys, shown);
+    keys.put_unless("writes", load.writes, usual.writes, probability);
+    keys.put_some("until", end_text(load.until));
+    keys.inline()
+}
+
 /// Reads a rate in operations per second, and returns the mean time between two operations.
 fn interval(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Span> {
     let what = "operations a second, at most 1000000 and at least one a day";
@@ -507,6 +510,13 @@ fn chaos(reader: &mut FileReader<'_>, value: TomlValue<'_>, at: Time) -> Option<
         until: until?,
         seed,
     })
+}
+
+fn chaos_text(until: Time, seed: Option<u64>) -> String {
+    let mut keys = TomlKeys::default();
+    keys.put_some("until", end_text(until));
+    keys.put_some("seed", seed.map(values::seed));
+    keys.inline()
 }
 
 fn stop(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Verb> {

@@ -30,6 +30,7 @@ pub use self::{
 use crate::raft::{LogIndex, NodeId, Time};
 use crate::sim::Config;
 
+use super::VerbKey;
 use super::script::{Expectation, NodeSelector, Step};
 
 #[derive(Clone, Debug)]
@@ -174,30 +175,18 @@ impl Task {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum AllowedVerbs {
     Only(Vec<&'static str>),
-    /// All verbs except these.
+    /// All verbs except these, and except those that [include](VerbKey::includes) one of these.
     Not(Vec<&'static str>),
 }
 
 impl AllowedVerbs {
-    /// The verbs that a chaos uses. A task that forbids one of them forbids chaos, too.
-    const OF_CHAOS: [&'static str; 8] = [
-        "crash",
-        "restart",
-        "pause",
-        "resume",
-        "partition",
-        "isolate",
-        "heal",
-        "network",
-    ];
-
     pub fn allows(&self, verb: &str) -> bool {
         match self {
             Self::Only(these) => these.contains(&verb),
-            Self::Not(these) if verb == "chaos" => !these
-                .iter()
-                .any(|it| *it == verb || Self::OF_CHAOS.contains(it)),
-            Self::Not(these) => !these.contains(&verb),
+            Self::Not(these) => {
+                let included = VerbKey::named(verb).map_or(&[][..], VerbKey::includes);
+                !these.contains(&verb) && !included.iter().any(|key| these.contains(&key.name()))
+            }
         }
     }
 }

@@ -3,6 +3,7 @@
 use super::text::StageText;
 use crate::catalogue::catalogue;
 use crate::raft::NodeId;
+use crate::scenario::VerbKey;
 use crate::ui::views::network::texts::NetworkTexts;
 use crate::ui::views::operations::texts::OperationsTexts;
 use crate::ui::widgets::text::Lang;
@@ -116,40 +117,43 @@ catalogue! {
 
 /// What the page calls a verb of a scenario: its item in a menu, or its button. What has neither keeps its name.
 pub fn item(verb: &'static str, lang: Lang) -> &'static str {
-    let menu = match verb {
-        "put" => return OperationsTexts::new(lang).write(),
-        "get" => return OperationsTexts::new(lang).read(),
-        "delete" => return OperationsTexts::new(lang).delete(),
-        "partition" => return StageText::Partition.get(lang),
-        "heal" => return StageText::Heal.get(lang),
-        "add" => return StageText::AddServer.get(lang),
-        "load" => return StageText::Load.get(lang),
-        "chaos" => return StageText::Chaos.get(lang),
-        "network" => return StageText::Conditions.get(lang),
-        "proxy" => return StageText::Proxy.get(lang),
-        "deliver" => return NetworkTexts::new(lang).deliver(),
-        "duplicate" => return NetworkTexts::new(lang).duplicate(),
-        "delay" => return NetworkTexts::new(lang).delay(),
-        "cas" => MenuText::CompareAndSet,
-        "members" => MenuText::Members,
-        "link" => MenuText::Link,
-        "stop" => MenuText::Stop,
-        "crash" => MenuText::Crash,
-        "restart" => MenuText::Restart,
-        "pause" => MenuText::Pause,
-        "resume" => MenuText::Resume,
-        "wipe" => MenuText::WipeDisk,
-        "timeout" => MenuText::TimeOutNow,
-        "cut" => MenuText::Cut,
-        "isolate" => MenuText::Isolate,
-        "drop" => MenuText::Drop,
-        "clock" => MenuText::Clock,
-        "node" => MenuText::Disk,
-        "transfer" => MenuText::LeadNow,
-        "add_learner" => MenuText::AddLearner,
-        "remove" => MenuText::Remove,
-        "snapshot" => MenuText::TakeSnapshot,
-        _ => return verb,
+    let Some(key) = VerbKey::named(verb) else {
+        return verb;
+    };
+    let menu = match key {
+        VerbKey::Put => return OperationsTexts::new(lang).write(),
+        VerbKey::Get => return OperationsTexts::new(lang).read(),
+        VerbKey::Delete => return OperationsTexts::new(lang).delete(),
+        VerbKey::Partition => return StageText::Partition.get(lang),
+        VerbKey::Heal => return StageText::Heal.get(lang),
+        VerbKey::Add => return StageText::AddServer.get(lang),
+        VerbKey::Load => return StageText::Load.get(lang),
+        VerbKey::Chaos => return StageText::Chaos.get(lang),
+        VerbKey::Network => return StageText::Conditions.get(lang),
+        VerbKey::Proxy => return StageText::Proxy.get(lang),
+        VerbKey::Deliver => return NetworkTexts::new(lang).deliver(),
+        VerbKey::Duplicate => return NetworkTexts::new(lang).duplicate(),
+        VerbKey::Delay => return NetworkTexts::new(lang).delay(),
+        VerbKey::Cas => MenuText::CompareAndSet,
+        VerbKey::Members => MenuText::Members,
+        VerbKey::Link => MenuText::Link,
+        VerbKey::Stop => MenuText::Stop,
+        VerbKey::Crash => MenuText::Crash,
+        VerbKey::Restart => MenuText::Restart,
+        VerbKey::Pause => MenuText::Pause,
+        VerbKey::Resume => MenuText::Resume,
+        VerbKey::Wipe => MenuText::WipeDisk,
+        VerbKey::Timeout => MenuText::TimeOutNow,
+        VerbKey::Cut => MenuText::Cut,
+        VerbKey::Isolate => MenuText::Isolate,
+        VerbKey::Drop => MenuText::Drop,
+        VerbKey::Clock => MenuText::Clock,
+        VerbKey::Node => MenuText::Disk,
+        VerbKey::Transfer => MenuText::LeadNow,
+        VerbKey::AddLearner => MenuText::AddLearner,
+        VerbKey::Remove => MenuText::Remove,
+        VerbKey::Snapshot => MenuText::TakeSnapshot,
+        VerbKey::Expect => return verb,
     };
     menu.get(lang)
 }
