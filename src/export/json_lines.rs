@@ -11,7 +11,7 @@ use crate::raft::{AppendResult, HardState, InstallResult, NodeId, NodeSet, Refus
 use crate::scenario::probability;
 use crate::sim::{
     Happening, MessageHead, NetworkConditions, NodeChange, OperationFailure, OperationStep,
-    Outcome, Says, SpanRange, World, nodes,
+    Outcome, Says, SpanRange, World,
 };
 use crate::words;
 
@@ -39,7 +39,9 @@ pub(super) fn event(world: &World, out: &mut String) {
         happenings: Vec<Happened<'w>>,
     }
     let happenings = world.happenings().iter();
-    let about = happenings.clone().map(|happening| nodes(happening, world));
+    let about = happenings
+        .clone()
+        .map(|happening| happening.facts().site.nodes());
     out.push_str(&json(&Event {
         event: world.events(),
         at_us: world.now().0,

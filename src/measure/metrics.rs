@@ -1,10 +1,9 @@
 //! Records metrics of a branch over time.
 
 use crate::raft::{MessageKind, NodeId, Span, Term, Time};
-use crate::sim::{Happening, OperationStep, Server, World};
+use crate::sim::{Aspect, Happening, OperationStep, Server, World};
 
 use super::series::{Latencies, Series};
-use super::standing::{may_change_logs, may_change_standing};
 use super::tallies::{Tallies, Total};
 
 /// The resolution of the metrics. Of several changes in a cell, only the last value is kept.
@@ -140,8 +139,9 @@ impl Metrics {
         }
         let mut changed = ChangedMetrics::default();
         for happening in world.happenings() {
-            changed.standing |= may_change_standing(happening);
-            changed.logs |= may_change_logs(happening);
+            let facts = happening.facts();
+            changed.standing |= facts.may_change(Aspect::Standing);
+            changed.logs |= facts.may_change(Aspect::Log);
             match happening {
                 Happening::Sent(head) => {
                     let kind = head.kind();

@@ -1,7 +1,7 @@
-//! Finds out if the cluster can commit anything, and which happenings may change that.
+//! Finds out if the cluster can commit anything.
 
-use crate::raft::{NodeId, NodeSet, Rule};
-use crate::sim::{Happening, Probability, Server, World};
+use crate::raft::{NodeId, NodeSet};
+use crate::sim::{Probability, Server, World};
 
 /// Tells if a running leader can reach a quorum of its configuration. The nodes of the quorum must run, have no higher
 /// term and working disks, and exchange messages with the leader.
@@ -31,77 +31,4 @@ fn has_quorum(world: &World, leader: &Server) -> bool {
         .filter(|&id| world.server(id).is_some_and(stores) && is_heard(id))
         .collect();
     node.configuration().is_quorum(reached)
-}
-
-/// `true` for a happening that may change the leader or the result of [`can_commit`].
-pub(super) const fn may_change_standing(happening: &Happening) -> bool {
-    match happening {
-        Happening::Rule(_, rule) => matches!(
-            rule,
-            Rule::HigherTerm { .. }
-                | Rule::StartElection { .. }
-                | Rule::BecomeLeader { .. }
-                | Rule::YieldToLeader { .. }
-                | Rule::StepDown { .. }
-                | Rule::QuorumLost { .. }
-                | Rule::LeaderRemoved { .. }
-                | Rule::UseConfiguration { .. }
-                | Rule::RevertConfiguration { .. }
-                | Rule::InstallSnapshot { .. }
-        ),
-        Happening::Sent(_)
-        | Happening::Duplicated(_)
-        | Happening::Delivered(_)
-        | Happening::Lost(..)
-        | Happening::ElectionTimeout(_)
-        | Happening::HeartbeatTimeout(_)
-        | Happening::Durable { .. }
-        | Happening::Applied { .. }
-        | Happening::Operation { .. }
-        | Happening::Clock { .. }
-        | Happening::Reads(_)
-        | Happening::SessionExpired { .. }
-        | Happening::Copied(..)
-        | Happening::Delayed(..)
-        | Happening::LoadStopped => false,
-        // In traces of real clusters, a write tells the node's term and role.
-        Happening::Wrote { hard_state, .. } => hard_state.is_some(),
-        Happening::Node { .. }
-        | Happening::DiskGoesOn(_)
-        | Happening::Network(_)
-        | Happening::Link { .. }
-        | Happening::Crashed(_)
-        | Happening::Restarted(_)
-        | Happening::Paused(_)
-        | Happening::Resumed(_)
-        | Happening::LinkCut(..)
-        | Happening::LinkHealed(..)
-        | Happening::ChaosBegan
-        | Happening::ChaosEnded
-        | Happening::Partitioned(_)
-        | Happening::Isolated(_)
-        | Happening::AllHealed
-        | Happening::Wiped(_)
-        | Happening::Added(_)
-        | Happening::WroteSnapshot { .. }
-        | Happening::Restored { .. } => true,
-    }
-}
-
-/// `true` for a happening that may change the length of a log.
-pub(super) const fn may_change_logs(happening: &Happening) -> bool {
-    matches!(
-        happening,
-        Happening::Wrote { log: Some(_), .. }
-            | Happening::WroteSnapshot { .. }
-            | Happening::Restored { .. }
-            | Happening::Crashed(_)
-            | Happening::Restarted(_)
-            | Happening::Wiped(_)
-            | Happening::Added(_)
-            | Happening::Rule(
-                _,
-                Rule::CompactLog { .. } | Rule::InstallSnapshot { .. } | Rule::KeepLog { .. }
-            )
-    )
 }

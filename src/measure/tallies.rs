@@ -1,12 +1,12 @@
 //! Counts the events of a run up to one moment.
 
 use crate::raft::{MessageKind, Node, NodeId, NodeSet, Role, Rule, Span, Time};
-use crate::sim::{Happening, MessageHead, Says, Server, World};
+use crate::sim::{Aspect, Happening, MessageHead, Says, Server, World};
 
 use super::commits::Commits;
 use super::firings::Firings;
 use super::line::{FigureLine, LineResult};
-use super::standing::{can_commit, may_change_standing};
+use super::standing::can_commit;
 
 /// Counts messages of one kind, or of all kinds.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
@@ -113,7 +113,7 @@ impl Tallies {
                 }
                 _ => {}
             }
-            may_change |= may_change_standing(happening);
+            may_change |= happening.facts().may_change(Aspect::Standing);
         }
         self.campaign.1 = (campaign.iter())
             .filter(|&id| campaigns(world, id))

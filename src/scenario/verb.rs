@@ -11,7 +11,7 @@ use crate::sim::{
     Action, Activity, ClockRate, Heal, LoadConfig, NetworkChange, NodeChange, ReadFrom, Server,
     World,
 };
-use crate::words::Told;
+use crate::words::EventLine;
 
 use super::resolve::{filter, links, one, runs, several, those_who};
 use super::script::{Expectation, InFlight, Links, NodeSelector, Selector};
@@ -477,7 +477,7 @@ impl Verb {
     }
 }
 
-impl Told {
+impl EventLine {
     /// The line of the event log for a step.
     pub fn of_act(verb: &Verb) -> Self {
         Self::of_texts(|lang| verb.text(lang))

@@ -12,6 +12,7 @@ mod digest;
 mod disk;
 mod disruption;
 mod event;
+mod facts;
 mod host;
 mod intervals;
 mod legs;
@@ -45,8 +46,9 @@ pub use event::{
     EventId, Happening, LossCause, MessageHead, NetworkConditions, OperationStep, Says,
     SnapshotHead,
 };
+pub use facts::EventKind;
+pub(crate) use facts::{Aspect, Importance, Site};
 pub use host::Host;
-pub(crate) use host::nodes;
 pub use legs::{Leg, LegEnd, LegLoad, OperationAnswer};
 pub use network::Flight;
 pub use proxy::{DeclineReason, DeclinedHint};

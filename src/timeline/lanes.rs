@@ -2,7 +2,7 @@
 
 use crate::raft::{NodeId, NodeSet, Role, Term, Time};
 use crate::scenario::Run;
-use crate::sim::{Happening, Server, World};
+use crate::sim::{Aspect, Server, World};
 
 use super::mark::Mark;
 
@@ -62,7 +62,10 @@ impl Lanes {
     pub(super) fn record(&mut self, run: &Run) {
         let world = run.world();
         for happening in world.happenings() {
-            if let Some(server) = changed(happening).and_then(|id| world.server(id)) {
+            let facts = happening.facts();
+            if facts.may_change(Aspect::Role)
+                && let Some(server) = facts.site.node().and_then(|id| world.server(id))
+            {
                 self.look(run, server);
             }
         }
@@ -156,20 +159,6 @@ impl Lanes {
 fn make_room<T>(kept: &mut Vec<T>) {
     if kept.len() == KEPT_MAX {
         kept.drain(..KEPT_MAX / 2);
-    }
-}
-
-/// The node that may be something else after it.
-const fn changed(happening: &Happening) -> Option<NodeId> {
-    match happening {
-        Happening::Rule(node, _)
-        | Happening::Crashed(node)
-        | Happening::Restarted(node)
-        | Happening::Paused(node)
-        | Happening::Resumed(node)
-        | Happening::Wiped(node)
-        | Happening::Added(node) => Some(*node),
-        _ => None,
     }
 }
 

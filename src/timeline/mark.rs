@@ -3,7 +3,9 @@
 use crate::measure::Line;
 use crate::raft::{MessageKind, NodeId, NodeSet, Rule, Time};
 use crate::scenario::Run;
-use crate::sim::{Happening, OperationStep, Server};
+use crate::sim::{Happening, OperationStep, Server, Site};
+
+use super::spacetime::Sign;
 
 /// A kind of event.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -183,8 +185,8 @@ pub(super) fn each_mark(run: &Run, before: Before, mut each: impl FnMut(Kind, No
         each(Kind::Told, all(run));
     }
     for happening in run.world().happenings() {
-        if let Some((kind, nodes)) = kind_of(happening) {
-            each(kind, nodes);
+        if let (_, Some(kind)) = appearance(happening) {
+            each(kind, marked_nodes(happening));
         }
     }
 }
@@ -209,52 +211,70 @@ pub(super) fn each_line(run: &Run, before: Before, mut each: impl FnMut(Line, No
     }
 }
 
-fn kind_of(happening: &Happening) -> Option<(Kind, NodeSet)> {
-    let of = |nodes: &[NodeId]| nodes.iter().copied().collect();
-    Some(match happening {
-        Happening::Rule(node, rule) => (of_rule(rule)?, of(&[*node])),
-        Happening::Sent(head) => (Kind::Message(head.kind()), of(&[head.from])),
-        Happening::Crashed(node)
-        | Happening::Restarted(node)
-        | Happening::Paused(node)
-        | Happening::Resumed(node)
-        | Happening::Wiped(node)
-        | Happening::Added(node)
-        | Happening::Node { node, .. }
-        | Happening::DiskGoesOn(node) => (Kind::Node, of(&[*node])),
-        Happening::LinkCut(from, to)
-        | Happening::LinkHealed(from, to)
-        | Happening::Link { from, to, .. } => (Kind::Network, of(&[*from, *to])),
-        Happening::Partitioned(groups) => {
-            let groups = groups.iter().copied();
-            (Kind::Network, groups.fold(NodeSet::EMPTY, NodeSet::union))
+/// The table of how the timeline draws each happening: its sign in the space-time diagram, and its mark, if any.
+pub(super) fn appearance(happening: &Happening) -> (Sign, Option<Kind>) {
+    match happening {
+        Happening::Sent(head) => (Sign::Plain, Some(Kind::Message(head.kind()))),
+        Happening::Duplicated(_)
+        | Happening::Delivered(_)
+        | Happening::Lost(..)
+        | Happening::Applied { .. }
+        | Happening::SessionExpired { .. }
+        | Happening::Restored { .. } => (Sign::Plain, None),
+        Happening::Wrote { .. } | Happening::Durable { .. } | Happening::WroteSnapshot { .. } => {
+            (Sign::Silent, None)
         }
-        Happening::Network(_)
+        Happening::ElectionTimeout(_) | Happening::HeartbeatTimeout(_) => (Sign::Timer, None),
+        Happening::Rule(_, rule) => match rule {
+            Rule::StartElection { .. } | Rule::StartPreVote { .. } => {
+                (Sign::Election, Some(Kind::Election))
+            }
+            Rule::BecomeLeader { .. } => (Sign::Leader, Some(Kind::Leader)),
+            Rule::StepDown { .. } => (Sign::StepDown, Some(Kind::StepDown)),
+            Rule::LeaderCommit { .. } => (Sign::Commit, Some(Kind::Commit)),
+            Rule::FollowerCommit { .. } => (Sign::Learned, Some(Kind::Learned)),
+            Rule::GrantVote { .. } => (Sign::Vote, None),
+            _ => (Sign::Plain, None),
+        },
+        Happening::Operation { step, .. } => match step {
+            OperationStep::Asked(_) => (Sign::Asked, None),
+            OperationStep::Ok | OperationStep::Failed | OperationStep::Unknown => {
+                (Sign::Answer, Some(Kind::Answer))
+            }
+            _ => (Sign::Plain, None),
+        },
+        Happening::Crashed(_) => (Sign::Crash, Some(Kind::Node)),
+        Happening::Restarted(_) | Happening::Added(_) => (Sign::Restart, Some(Kind::Node)),
+        Happening::Paused(_)
+        | Happening::Resumed(_)
+        | Happening::Wiped(_)
+        | Happening::Node { .. }
+        | Happening::DiskGoesOn(_) => (Sign::Changed, Some(Kind::Node)),
+        Happening::Clock { .. } => (Sign::Changed, None),
+        Happening::LinkCut(..)
+        | Happening::LinkHealed(..)
+        | Happening::Link { .. }
+        | Happening::Partitioned(_)
+        | Happening::Isolated(_)
+        | Happening::AllHealed
+        | Happening::Network(_)
         | Happening::Reads(_)
         | Happening::ChaosBegan
         | Happening::ChaosEnded
-        | Happening::AllHealed
         | Happening::Copied(..)
         | Happening::Delayed(..)
-        | Happening::LoadStopped => (Kind::Network, NodeSet::EMPTY),
-        Happening::Isolated(node) => (Kind::Network, of(&[*node])),
-        Happening::Operation {
-            step: OperationStep::Ok | OperationStep::Failed | OperationStep::Unknown,
-            ..
-        } => (Kind::Answer, NodeSet::EMPTY),
-        _ => return None,
-    })
+        | Happening::LoadStopped => (Sign::Plain, Some(Kind::Network)),
+    }
 }
 
-const fn of_rule(rule: &Rule) -> Option<Kind> {
-    Some(match rule {
-        Rule::StartElection { .. } | Rule::StartPreVote { .. } => Kind::Election,
-        Rule::BecomeLeader { .. } => Kind::Leader,
-        Rule::StepDown { .. } => Kind::StepDown,
-        Rule::LeaderCommit { .. } => Kind::Commit,
-        Rule::FollowerCommit { .. } => Kind::Learned,
-        _ => return None,
-    })
+fn marked_nodes(happening: &Happening) -> NodeSet {
+    match (happening, happening.facts().site) {
+        (Happening::Partitioned(groups), _) => {
+            groups.iter().flat_map(|group| group.iter()).collect()
+        }
+        (_, Site::Flight(..)) => NodeSet::EMPTY,
+        (_, site) => site.nodes(),
+    }
 }
 
 #[cfg(test)]

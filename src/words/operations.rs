@@ -13,7 +13,7 @@ use crate::why::Say;
 
 /// A step in the life of an operation, with all that its words need.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct OperationTold {
+pub(super) struct OperationLine {
     step: OperationStep,
     client: Arc<str>,
     operation: Operation,
@@ -22,7 +22,7 @@ pub(super) struct OperationTold {
     outcome: Outcome,
 }
 
-impl OperationTold {
+impl OperationLine {
     pub(super) fn of(number: u64, step: OperationStep, world: &World) -> Option<Self> {
         let record = world.operation(number)?;
         Some(Self {
@@ -44,7 +44,7 @@ impl OperationTold {
     }
 }
 
-impl Say for OperationTold {
+impl Say for OperationLine {
     fn say(&self, lang: Lang) -> String {
         let client = on_one_line(&self.client);
         let what = on_one_line(&self.operation);
@@ -124,7 +124,7 @@ impl Say for OperationTold {
     }
 }
 
-impl OperationTold {
+impl OperationLine {
     /// What came of it.
     fn outcome(&self, lang: Lang) -> String {
         let latency = self.latency;

@@ -1,11 +1,11 @@
 //! What is seen of a world, event by event.
 
 use crate::catalogue::Lang;
-use crate::raft::Rule;
 use crate::sim::{
     Flight, Happening, Host, Leg, LegEnd, LegLoad, MessageHead, OperationStep, Says, Server, World,
 };
 use crate::sorted::SortedMap;
+use crate::timeline::mark::appearance;
 use crate::why::Say;
 use crate::words;
 
@@ -235,7 +235,7 @@ fn parts(world: &World, lang: Lang) -> Vec<HostEvent> {
             } => None,
             _ => words::tell(happening, world).map(|told| told.text(lang)),
         };
-        tell(&mut parts, host, sign(happening), told);
+        tell(&mut parts, host, appearance(happening).0, told);
     }
     for leg in world.departed_legs() {
         let host = Host::at(leg.from, leg, world);
@@ -261,40 +261,4 @@ fn tell(parts: &mut Vec<HostEvent>, host: Option<Host>, sign: Sign, text: Option
     let part = &mut parts[place];
     part.sign = part.sign.max(sign);
     part.texts.extend(text);
-}
-
-const fn sign(happening: &Happening) -> Sign {
-    match happening {
-        Happening::Wrote { .. } | Happening::Durable { .. } | Happening::WroteSnapshot { .. } => {
-            Sign::Silent
-        }
-        Happening::ElectionTimeout(_) | Happening::HeartbeatTimeout(_) => Sign::Timer,
-        Happening::Rule(_, rule) => of_rule(rule),
-        Happening::Crashed(_) => Sign::Crash,
-        Happening::Restarted(_) | Happening::Added(_) => Sign::Restart,
-        Happening::Paused(_)
-        | Happening::Resumed(_)
-        | Happening::Clock { .. }
-        | Happening::Node { .. }
-        | Happening::DiskGoesOn(_)
-        | Happening::Wiped(_) => Sign::Changed,
-        Happening::Operation { step, .. } => match step {
-            OperationStep::Asked(_) => Sign::Asked,
-            OperationStep::Ok | OperationStep::Failed | OperationStep::Unknown => Sign::Answer,
-            _ => Sign::Plain,
-        },
-        _ => Sign::Plain,
-    }
-}
-
-const fn of_rule(rule: &Rule) -> Sign {
-    match rule {
-        Rule::StartElection { .. } | Rule::StartPreVote { .. } => Sign::Election,
-        Rule::BecomeLeader { .. } => Sign::Leader,
-        Rule::StepDown { .. } => Sign::StepDown,
-        Rule::LeaderCommit { .. } => Sign::Commit,
-        Rule::FollowerCommit { .. } => Sign::Learned,
-        Rule::GrantVote { .. } => Sign::Vote,
-        _ => Sign::Plain,
-    }
 }
