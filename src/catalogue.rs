@@ -21,6 +21,9 @@
 //! returns the text. Variants can have fields, as in `Fell(node: NodeId): "{node} fell", …`. Then
 //! `say(lang)` returns the text, and `to_string()` the English one.
 //!
+//! `fn MetricsTexts::total(Total) { Elections: "…", "…", "…"; … }` adds a method with a text for each
+//! variant of an enum that is defined elsewhere. The compiler demands all variants.
+//!
 //! `say!(lang, "{node} fell", "{node} cayó", "{node} caiu")` formats a single text in place.
 
 use std::fmt::{Display, Write};
@@ -190,6 +193,24 @@ macro_rules! catalogue {
                 f.write_str(&self.say($crate::catalogue::Lang::English))
             }
         }
+    };
+    (
+        $(#[$about:meta])*
+        $seen:vis fn $name:ident::$method:ident($enum:ident) {
+            $( $variant:ident: $english:literal, $spanish:literal, $portuguese:literal; )+
+        }
+    ) => {
+        impl $name {
+            $(#[$about])*
+            $seen fn $method(self, value: $enum) -> &'static str {
+                enum TextIndex { $($variant,)+ }
+                $crate::catalogue::catalogue!(@words $([$english $spanish $portuguese])+);
+                let index = match value { $( $enum::$variant => TextIndex::$variant, )+ };
+                words(self.lang()).get(index as usize)
+            }
+        }
+
+        $( $crate::catalogue::catalogue!(@alike $english $spanish $portuguese); )+
     };
     (
         $(#[$about:meta])*

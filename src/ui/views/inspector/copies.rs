@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::terms::term_of;
 use super::value::Links;
 use crate::catalogue::fill;
-use crate::inspect::{Field, Group, Milestones, Stop, Value};
+use crate::inspect::{Field, Group, GroupName, Milestones, Stop, Value};
 use crate::raft::NodeId;
 use crate::ui::session::selection::Selection;
 
@@ -30,7 +30,7 @@ pub(crate) fn copies(group: &Group, way: Option<&Milestones>, links: &Links) -> 
     };
     html! {
         <section class="group">
-            <h4>{ texts.copies() }</h4>
+            <h4>{ texts.heading(GroupName::Copies) }</h4>
             if let Some(way) = way {
                 { for told(way.proposed, texts.proposed_by()) }
                 { for told(way.committed, texts.committed_by()) }
@@ -38,8 +38,8 @@ pub(crate) fn copies(group: &Group, way: Option<&Milestones>, links: &Links) -> 
                     <p class="sub">{ texts.looking() }</p>
                 }
             }
-            <div class="wide" tabindex="0" role="group" aria-label={texts.copies()}>
-                <table class="of-nodes" aria-label={texts.copies()}>
+            <div class="wide" tabindex="0" role="group" aria-label={texts.heading(GroupName::Copies)}>
+                <table class="of-nodes" aria-label={texts.heading(GroupName::Copies)}>
                     <thead>
                         <tr>
                             <td></td>

@@ -3,7 +3,6 @@
 use yew::prelude::*;
 
 use super::terms::{of_group, term_of};
-use super::texts::InspectorTexts;
 use super::value::Links;
 use crate::inspect::{Field, Group, Name, Value};
 use crate::ui::session::selection::Selection;
@@ -14,36 +13,13 @@ pub(crate) fn group(group: &Group, links: &Links) -> Html {
     html! {
         <section key={group.name.key()} class="group">
             <h4>
-                <span data-term={of_group(group.name)}>{ name(group.name, texts) }</span>
+                <span data-term={of_group(group.name)}>{ texts.heading(group.name) }</span>
                 if is_of_figure_2(group.name) {
                     <span class="sub">{ " " }{ texts.figure() }</span>
                 }
             </h4>
             { fields(&group.fields, links) }
         </section>
-    }
-}
-
-fn name(name: Name, texts: InspectorTexts) -> &'static str {
-    match name {
-        Name::Persistent => texts.persistent(),
-        Name::Volatile => texts.volatile(),
-        Name::Leader => texts.leader(),
-        Name::Role => texts.role(),
-        Name::Disk => texts.disk(),
-        Name::Timers => texts.timers(),
-        Name::Snapshot => texts.snapshot(),
-        Name::Configuration => texts.configuration(),
-        Name::Lease => texts.lease(),
-        Name::Requests => texts.requests(),
-        Name::Machine => texts.machine(),
-        Name::Message => texts.head(),
-        Name::Body => texts.body(),
-        Name::Transit => texts.transit(),
-        Name::Entry => texts.of_entry(),
-        Name::Copies => texts.copies(),
-        Name::Operation => texts.request(),
-        Name::Outcome => texts.outcome(),
     }
 }
 

@@ -1,6 +1,7 @@
 //! What the inspector says, and the caption of the figure.
 
 use crate::catalogue::catalogue;
+use crate::inspect::GroupName;
 
 catalogue! {
     /// The inspector and the caption.
@@ -42,24 +43,6 @@ catalogue! {
         message: "Message {0}", "Mensaje {0}", "Mensagem {0}";
         message_between: "{0}, {1} to {2}", "{0}, de {1} a {2}", "{0}, de {1} para {2}";
         operation: "Operation {0}", "Operación {0}", "Operação {0}";
-        persistent: "Persistent state", "Estado persistente", "Estado persistente";
-        volatile: "Volatile state", "Estado volátil", "Estado volátil";
-        leader: "Leader state", "Estado de líder", "Estado de líder";
-        role: "Role", "Papel", "Papel";
-        disk: "On its disk", "En su disco", "No seu disco";
-        timers: "Clock and timers", "Reloj y temporizadores", "Relógio e temporizadores";
-        snapshot: "Snapshot", "Instantánea", "Instantâneo";
-        configuration: "Configuration", "Configuración", "Configuração";
-        lease: "Lease", "Lease", "Lease";
-        requests: "Requests that wait", "Peticiones en espera", "Pedidos em espera";
-        machine: "State machine", "Máquina de estados", "Máquina de estados";
-        head: "Message", "Mensaje", "Mensagem";
-        body: "What it carries", "Lo que lleva", "O que leva";
-        transit: "Its way", "Su camino", "O seu caminho";
-        of_entry: "Entry", "Entrada", "Entrada";
-        copies: "Its way to every node", "Su camino a cada nodo", "O seu caminho a cada nó";
-        request: "What was asked", "Lo que se pidió", "O que foi pedido";
-        outcome: "What became of it", "Qué fue de ello", "O que foi feito disso";
         figure: "Figure 2", "Figura 2", "Figura 2";
         votes: "Votes", "Votos", "Votos";
         changed:
@@ -86,5 +69,28 @@ catalogue! {
         none: "none", "ninguno", "nenhum";
         go: "Go there", "Ir allí", "Ir para lá";
         at_start: "the start of the run", "el inicio de la ejecución", "o início da execução";
+    }
+}
+
+catalogue! {
+    pub(crate) fn InspectorTexts::heading(GroupName) {
+        Persistent: "Persistent state", "Estado persistente", "Estado persistente";
+        Volatile: "Volatile state", "Estado volátil", "Estado volátil";
+        Leader: "Leader state", "Estado de líder", "Estado de líder";
+        Role: "Role", "Papel", "Papel";
+        Disk: "On its disk", "En su disco", "No seu disco";
+        Timers: "Clock and timers", "Reloj y temporizadores", "Relógio e temporizadores";
+        Snapshot: "Snapshot", "Instantánea", "Instantâneo";
+        Configuration: "Configuration", "Configuración", "Configuração";
+        Lease: "Lease", "Lease", "Lease";
+        Requests: "Requests that wait", "Peticiones en espera", "Pedidos em espera";
+        Machine: "State machine", "Máquina de estados", "Máquina de estados";
+        Message: "Message", "Mensaje", "Mensagem";
+        Body: "What it carries", "Lo que lleva", "O que leva";
+        Transit: "Its way", "Su camino", "O seu caminho";
+        Entry: "Entry", "Entrada", "Entrada";
+        Copies: "Its way to every node", "Su camino a cada nodo", "O seu caminho a cada nó";
+        Operation: "What was asked", "Lo que se pidió", "O que foi pedido";
+        Outcome: "What became of it", "Qué fue de ello", "O que foi feito disso";
     }
 }

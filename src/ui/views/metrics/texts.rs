@@ -43,38 +43,23 @@ catalogue! {
         delivered: "delivered", "entregados", "entregues";
         gone: "lost", "perdidos", "perdidas";
         all: "all", "todos", "todas";
-        elections: "Elections begun", "Elecciones empezadas", "Eleições começadas";
-        leaders: "Elections won", "Elecciones ganadas", "Eleições ganhas";
-        entries: "Entries committed", "Entradas confirmadas", "Entradas confirmadas";
-        entries_sent: "Entries sent, repetitions included", "Entradas enviadas, con repeticiones", "Entradas enviadas, com repetições";
-        snapshots: "Snapshots taken", "Instantáneas tomadas", "Instantâneos feitos";
-        installed: "Snapshots installed", "Instantáneas instaladas", "Instantâneos instalados";
-        snapshot_bytes: "Bytes of snapshots sent", "Bytes de instantáneas enviados", "Bytes de instantâneos enviados";
-        doubled: "Messages doubled on their way", "Mensajes duplicados en camino", "Mensagens duplicadas a caminho";
-        ok: "Operations done", "Operaciones hechas", "Operações feitas";
-        failed: "Operations not done", "Operaciones no hechas", "Operações não feitas";
-        unknown: "Operations of unknown outcome", "Operaciones de resultado desconocido", "Operações de resultado desconhecido";
-        still_waiting: "Operations that wait", "Operaciones en espera", "Operações em espera";
         without: "Time in which nothing could be committed", "Tiempo en que nada se pudo confirmar", "Tempo em que nada pôde ser confirmado";
     }
 }
 
-impl MetricsTexts {
-    /// What is counted.
-    pub(crate) fn total(self, total: Total) -> &'static str {
-        match total {
-            Total::Elections => self.elections(),
-            Total::Leaders => self.leaders(),
-            Total::Committed => self.entries(),
-            Total::EntriesSent => self.entries_sent(),
-            Total::SnapshotsTaken => self.snapshots(),
-            Total::SnapshotsInstalled => self.installed(),
-            Total::SnapshotBytes => self.snapshot_bytes(),
-            Total::Doubled => self.doubled(),
-            Total::Ok => self.ok(),
-            Total::Failed => self.failed(),
-            Total::Unknown => self.unknown(),
-            Total::Waiting => self.still_waiting(),
-        }
+catalogue! {
+    pub(crate) fn MetricsTexts::total(Total) {
+        Elections: "Elections begun", "Elecciones empezadas", "Eleições começadas";
+        Leaders: "Elections won", "Elecciones ganadas", "Eleições ganhas";
+        Committed: "Entries committed", "Entradas confirmadas", "Entradas confirmadas";
+        EntriesSent: "Entries sent, repetitions included", "Entradas enviadas, con repeticiones", "Entradas enviadas, com repetições";
+        SnapshotsTaken: "Snapshots taken", "Instantáneas tomadas", "Instantâneos feitos";
+        SnapshotsInstalled: "Snapshots installed", "Instantáneas instaladas", "Instantâneos instalados";
+        SnapshotBytes: "Bytes of snapshots sent", "Bytes de instantáneas enviados", "Bytes de instantâneos enviados";
+        Doubled: "Messages doubled on their way", "Mensajes duplicados en camino", "Mensagens duplicadas a caminho";
+        Ok: "Operations done", "Operaciones hechas", "Operações feitas";
+        Failed: "Operations not done", "Operaciones no hechas", "Operações não feitas";
+        Unknown: "Operations of unknown outcome", "Operaciones de resultado desconocido", "Operações de resultado desconhecido";
+        Waiting: "Operations that wait", "Operaciones en espera", "Operações em espera";
     }
 }
