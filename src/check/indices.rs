@@ -9,12 +9,12 @@ use super::property::{Findings, Property};
 
 #[derive(Clone, Debug)]
 pub(super) struct IndexCheck {
-    nodes: NodeMap<Seen>,
+    nodes: NodeMap<LastIndices>,
 }
 
 /// The indices that a node had after its last event. A crash resets them.
 #[derive(Clone, Default, Debug)]
-struct Seen {
+struct LastIndices {
     commit: LogIndex,
     applied: LogIndex,
     /// The latest term in which the node led.
@@ -72,7 +72,7 @@ impl IndexCheck {
     }
 
     pub(super) fn crashed(&mut self, node: NodeId) {
-        *self.nodes.get_mut(node) = Seen::default();
+        *self.nodes.get_mut(node) = LastIndices::default();
     }
 
     fn check(&mut self, node: NodeId, now: NodeIndices, findings: &mut Findings) {

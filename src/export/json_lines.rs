@@ -1,4 +1,4 @@
-//! An event as a line of JSON. The fields are told in docs/traces.md, and do not change their names.
+//! Writes each event as one line of JSON. docs/traces.md describes the fields, whose names must not change.
 
 use std::fmt::Display;
 
@@ -17,43 +17,41 @@ use crate::words;
 
 use super::json;
 
-/// The line before one run of several.
+/// Writes the line that precedes one run among several.
 pub(super) fn run(title: &str, seed: u64, out: &mut String) {
     #[derive(Serialize)]
-    struct Head<'t> {
+    struct RunJson<'t> {
         title: &'t str,
         seed: u64,
     }
-    out.push_str(&json(&Head { title, seed }));
+    out.push_str(&json(&RunJson { title, seed }));
     out.push('\n');
 }
 
-/// The line of the last event of a world.
 pub(super) fn event(world: &World, out: &mut String) {
     #[derive(Serialize)]
-    struct Event<'w> {
+    struct EventJson<'w> {
         event: u64,
         at_us: u64,
         cause: u64,
         nodes: NodeSet,
-        happenings: Vec<Happened<'w>>,
+        happenings: Vec<HappeningJson<'w>>,
     }
     let happenings = world.happenings().iter();
     let about = happenings
         .clone()
         .map(|happening| happening.facts().site.nodes());
-    out.push_str(&json(&Event {
+    out.push_str(&json(&EventJson {
         event: world.events(),
         at_us: world.now().0,
         cause: world.cause().0,
         nodes: about.fold(NodeSet::EMPTY, NodeSet::union),
-        happenings: happenings.map(|what| Happened(what, world)).collect(),
+        happenings: happenings.map(|what| HappeningJson(what, world)).collect(),
     }));
     out.push('\n');
 }
 
-/// One thing that happened in the last event of a world.
-struct Happened<'w>(&'w Happening, &'w World);
+struct HappeningJson<'w>(&'w Happening, &'w World);
 
 /// Writes fields of an object: a variable under its own name, anything else as `name: value`.
 macro_rules! put {
@@ -68,12 +66,12 @@ macro_rules! put {
     }};
 }
 
-impl Serialize for Happened<'_> {
+impl Serialize for HappeningJson<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let &Self(happening, world) = self;
         let words = words::describe(happening, world).map(|words| words.text);
         if let Happening::Rule(node, rule) = happening {
-            return Fired {
+            return RuleJson {
                 what: "rule",
                 node: *node,
                 rule,
@@ -90,9 +88,8 @@ impl Serialize for Happened<'_> {
     }
 }
 
-/// A rule fired or blocked on a node.
 #[derive(Serialize)]
-struct Fired<'w> {
+struct RuleJson<'w> {
     what: &'static str,
     node: NodeId,
     #[serde(flatten)]
@@ -131,7 +128,7 @@ fn fields<M: SerializeMap>(
         Happening::DiskGoesOn(node) => put!(map, what: "disk-goes-on", node),
         Happening::Wiped(node) => put!(map, what: "wiped", node),
         Happening::Added(node) => put!(map, what: "added", node),
-        // Written above.
+        // `HappeningJson::serialize` writes rules.
         Happening::Rule(..) => {}
         Happening::Wrote {
             node,
@@ -193,7 +190,7 @@ fn fields<M: SerializeMap>(
         Happening::Node { node, change } => {
             put!(map, what: "node", node);
             if let Some(change) = change {
-                own(change, map)?;
+                own_settings(change, map)?;
             }
         }
         Happening::ChaosBegan => put!(map, what: "chaos-began"),
@@ -204,7 +201,7 @@ fn fields<M: SerializeMap>(
     Ok(())
 }
 
-/// A number that is not a whole one, as it is shown.
+/// Writes a fraction with the digits of its `Display`.
 fn shown<E: Error>(number: impl Display) -> Result<Box<RawValue>, E> {
     RawValue::from_string(number.to_string()).map_err(E::custom)
 }
@@ -222,8 +219,8 @@ fn conditions<M: SerializeMap>(network: &NetworkConditions, map: &mut M) -> Resu
     Ok(())
 }
 
-/// What a node has of its own from here on; what has not changed is left out.
-fn own<M: SerializeMap>(change: &NodeChange, map: &mut M) -> Result<(), M::Error> {
+/// Writes only the settings that change.
+fn own_settings<M: SerializeMap>(change: &NodeChange, map: &mut M) -> Result<(), M::Error> {
     let range = |range: SpanRange| (range.low(), range.high());
     let NodeChange {
         sync,
@@ -331,7 +328,7 @@ fn operation<M: SerializeMap>(
         return Ok(());
     };
     put!(map, client: world.client(record.client).map(|client| client.name()));
-    // As the verb of a scenario file that asks for it.
+    // The keys are those of the verb in a scenario file.
     let key = record.operation.key();
     match &record.operation {
         Operation::Put { value, .. } => put!(map, verb: "put", key, value),

@@ -1,9 +1,6 @@
-//! Exports: a run as text for other programs, written as it goes.
+//! Writes a run as text for other programs.
 //!
-//! An [`Exporter`] is fed the world after each event and appends what happened to a `String`, so that
-//! neither a run of a million events nor its text need ever be held at once. [`Format::JsonLines`] is
-//! one object an event, everything that an event says of itself; [`Format::ShiViz`] is a log for the
-//! space-time diagrams of <https://bestchai.bitbucket.io/shiviz>, with vector clocks.
+//! An [`Exporter`] sees the world after each event and appends to a `String`, so a long run never has to fit in memory.
 
 mod json_lines;
 mod shiviz;
@@ -12,64 +9,62 @@ use serde::Serialize;
 
 use crate::sim::World;
 
-use shiviz::Clocks;
+use shiviz::VectorClocks;
 
-/// A value as JSON, on one line.
+/// Returns one line of JSON.
 pub(crate) fn json(value: &impl Serialize) -> String {
     serde_json::to_string(value).expect("the names of all fields are texts")
 }
 
-/// What an export is written as.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Format {
-    /// A JSON object a line, a line an event.
+    /// One JSON object for each event, with all its happenings.
     JsonLines,
-    /// What ShiViz reads: two lines for each host to which something happened in an event.
+    /// A log with vector clocks for the space-time diagrams of <https://bestchai.bitbucket.io/shiviz>.
     ShiViz,
 }
 
 /// Writes one run, or several one after another.
 #[derive(Clone, Debug)]
-pub struct Exporter(Form);
+pub struct Exporter(ExportState);
 
 #[derive(Clone, Debug)]
-enum Form {
+enum ExportState {
     JsonLines,
-    ShiViz(Clocks),
+    ShiViz(VectorClocks),
 }
 
 impl Exporter {
-    /// An exporter at the beginning of its text.
     pub fn new(format: Format) -> Self {
         Self(match format {
-            Format::JsonLines => Form::JsonLines,
-            Format::ShiViz => Form::ShiViz(Clocks::default()),
+            Format::JsonLines => ExportState::JsonLines,
+            Format::ShiViz => ExportState::ShiViz(VectorClocks::default()),
         })
     }
 
-    /// What stands before everything; `of_several` runs, or of one.
+    /// Writes the header of the file, for one run or for several.
     pub fn begin(&self, of_several: bool, out: &mut String) {
-        if let Form::ShiViz(_) = self.0 {
+        if let ExportState::ShiViz(_) = self.0 {
             shiviz::header(of_several, out);
         }
     }
 
-    /// What stands before one run of several; its clocks begin anew.
+    /// Writes the header of one run among several, and resets the vector clocks.
     pub fn begin_run(&mut self, title: &str, seed: u64, out: &mut String) {
         match &mut self.0 {
-            Form::JsonLines => json_lines::run(title, seed, out),
-            Form::ShiViz(clocks) => {
-                *clocks = Clocks::default();
+            ExportState::JsonLines => json_lines::run(title, seed, out),
+            ExportState::ShiViz(clocks) => {
+                *clocks = VectorClocks::default();
                 shiviz::run(title, seed, out);
             }
         }
     }
 
-    /// What happened in the last event of a world. It must see every event of a run, in order.
+    /// Writes the world's last event. The exporter must see every event of a run, in order.
     pub fn event(&mut self, world: &World, out: &mut String) {
         match &mut self.0 {
-            Form::JsonLines => json_lines::event(world, out),
-            Form::ShiViz(clocks) => clocks.event(world, out),
+            ExportState::JsonLines => json_lines::event(world, out),
+            ExportState::ShiViz(clocks) => clocks.event(world, out),
         }
     }
 }

@@ -1,8 +1,7 @@
-//! Logs for ShiViz: what happened to whom, with vector clocks.
+//! Writes a run as a log for ShiViz, with vector clocks.
 //!
-//! Everything that an event did to one host is one event of that host. A message joins its receiver's
-//! clock with that of its sender as of its sending, and so do the operations and answers between
-//! clients, proxy and nodes. What is lost joins nothing.
+//! Each event becomes one entry for every host that it affects. A message, an operation or an answer carries the clock
+//! of its sender, which the receiver merges into its own.
 
 use std::fmt::Write;
 use std::rc::Rc;
@@ -13,34 +12,32 @@ use crate::sim::{Happening, Host, Leg, LegEnd, OperationStep, World};
 use crate::sorted::SortedMap;
 use crate::words;
 
-/// How ShiViz is to read the lines of an event.
+/// The regular expression with which ShiViz parses an entry.
 const EVENT: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
-/// How it is to tell several runs apart.
+/// The regular expression that separates runs.
 const RUN: &str = "^=== (?<trace>.*) ===$";
 
-/// How many events of each host are known.
-type Clock = SortedMap<Host, u64>;
+/// The number of known events of each host.
+type VectorClock = SortedMap<Host, u64>;
 
-/// The vector clocks of a run.
 #[derive(Clone, Default, Debug)]
-pub(super) struct Clocks {
-    hosts: SortedMap<Host, Rc<Clock>>,
-    /// The sender's, as of its sending, for each message on its way.
-    messages: SortedMap<u64, Rc<Clock>>,
+pub(super) struct VectorClocks {
+    hosts: SortedMap<Host, Rc<VectorClock>>,
+    /// The clock that each message in flight carries.
+    messages: SortedMap<u64, Rc<VectorClock>>,
     /// The same for each operation or answer between clients, proxy and nodes.
-    legs: SortedMap<u64, Rc<Clock>>,
+    legs: SortedMap<u64, Rc<VectorClock>>,
 }
 
-/// What an event did to one host.
-struct Part {
+/// The part of an event that affects one host.
+struct HostEntry {
     host: Host,
-    received: Vec<Rc<Clock>>,
+    received: Vec<Rc<VectorClock>>,
     texts: Vec<String>,
-    /// What is told when there is nothing else.
-    silent: Option<String>,
+    /// The text to use if `texts` is empty.
+    fallback: Option<String>,
 }
 
-/// The two lines before everything.
 pub(super) fn header(of_several: bool, out: &mut String) {
     out.push_str(EVENT);
     out.push('\n');
@@ -50,16 +47,15 @@ pub(super) fn header(of_several: bool, out: &mut String) {
     out.push('\n');
 }
 
-/// The line before one run of several.
+/// Writes the line that precedes one run among several.
 pub(super) fn run(title: &str, seed: u64, out: &mut String) {
-    // What ends a line for the expression that is to find this one.
+    // JavaScript's regular expressions treat these characters as line ends.
     let title = title.replace(['\u{2028}', '\u{2029}'], " ");
     // Writing to a string never fails.
     let _ = writeln!(out, "=== {title}, seed {seed} ===");
 }
 
-impl Clocks {
-    /// The lines of the last event of a world.
+impl VectorClocks {
     pub(super) fn event(&mut self, world: &World, out: &mut String) {
         let mut parts = Vec::new();
         self.legs_end(world, &mut parts);
@@ -67,12 +63,12 @@ impl Clocks {
         legs_depart(world, &mut parts);
         for part in &parts {
             self.tick(part);
-            self.tell(part, world, out);
+            self.write_entry(part, world, out);
         }
         self.depart(world);
     }
 
-    fn legs_end(&mut self, world: &World, parts: &mut Vec<Part>) {
+    fn legs_end(&mut self, world: &World, parts: &mut Vec<HostEntry>) {
         for leg in world.ended_legs() {
             let sent = self.legs.remove(&leg.id);
             if arrived(leg, world)
@@ -85,7 +81,7 @@ impl Clocks {
         }
     }
 
-    fn happen(&mut self, world: &World, parts: &mut Vec<Part>) {
+    fn happen(&mut self, world: &World, parts: &mut Vec<HostEntry>) {
         for happening in world.happenings() {
             let Some(host) = Host::of(happening, world) else {
                 continue;
@@ -96,12 +92,12 @@ impl Clocks {
             }
             match happening {
                 Happening::Durable { node, .. } => {
-                    part.silent = Some(format!("a write of {node} is durable"));
+                    part.fallback = Some(format!("a write of {node} is durable"));
                 }
                 Happening::Wrote { node, .. } => {
-                    part.silent = Some(format!("{node} hands a write to its disk"));
+                    part.fallback = Some(format!("{node} hands a write to its disk"));
                 }
-                // Told by the legs.
+                // The legs have these texts.
                 Happening::Operation {
                     step: OperationStep::Tried { .. } | OperationStep::Answered(_),
                     ..
@@ -114,8 +110,8 @@ impl Clocks {
         }
     }
 
-    /// One event more of a host.
-    fn tick(&mut self, part: &Part) {
+    /// Merges the received clocks, and counts the host's own event.
+    fn tick(&mut self, part: &HostEntry) {
         let clock = Rc::make_mut(self.hosts.or_default(part.host));
         for &(host, events) in part.received.iter().flat_map(|received| received.iter()) {
             let known = clock.or_default(host);
@@ -124,7 +120,7 @@ impl Clocks {
         *clock.or_default(part.host) += 1;
     }
 
-    fn tell(&self, part: &Part, world: &World, out: &mut String) {
+    fn write_entry(&self, part: &HostEntry, world: &World, out: &mut String) {
         out.push_str(&name(part.host, world));
         out.push_str(" {");
         let clock = self.hosts.get(&part.host);
@@ -134,14 +130,14 @@ impl Clocks {
             let _ = write!(out, "{comma}{}:{events}", quoted(&name(host, world)));
         }
         out.push_str("}\n");
-        match &part.silent {
-            Some(silent) if part.texts.is_empty() => out.push_str(silent),
+        match &part.fallback {
+            Some(fallback) if part.texts.is_empty() => out.push_str(fallback),
             _ => out.push_str(&part.texts.join("; ")),
         }
         let _ = writeln!(out, " (#{}, {})", world.events(), world.now());
     }
 
-    /// What was sent takes along the clock of its sender as it now is.
+    /// Attaches the sender's clock to everything that the event sent.
     fn depart(&mut self, world: &World) {
         for happening in world.happenings() {
             match happening {
@@ -170,7 +166,7 @@ impl Clocks {
     }
 }
 
-fn legs_depart(world: &World, parts: &mut Vec<Part>) {
+fn legs_depart(world: &World, parts: &mut Vec<HostEntry>) {
     for leg in world.departed_legs() {
         if let Some(host) = Host::at(leg.from, leg, world) {
             let told = words::leg_departs(leg, world);
@@ -179,7 +175,6 @@ fn legs_depart(world: &World, parts: &mut Vec<Part>) {
     }
 }
 
-/// Whether what a leg carried has reached anyone.
 fn arrived(leg: &Leg, world: &World) -> bool {
     match leg.to {
         LegEnd::Node(node) => world.server(node).is_some_and(|server| server.is_up()),
@@ -187,23 +182,22 @@ fn arrived(leg: &Leg, world: &World) -> bool {
     }
 }
 
-/// What the event did to that host, so far.
-fn part(parts: &mut Vec<Part>, host: Host) -> &mut Part {
+/// Finds or adds the part of a host.
+fn part(parts: &mut Vec<HostEntry>, host: Host) -> &mut HostEntry {
     let place = parts.iter().position(|part| part.host == host);
     let place = place.unwrap_or_else(|| {
-        parts.push(Part {
+        parts.push(HostEntry {
             host,
             received: Vec::new(),
             texts: Vec::new(),
-            silent: None,
+            fallback: None,
         });
         parts.len() - 1
     });
     &mut parts[place]
 }
 
-/// A name without spaces, that no other host has: what would be taken for another in the name of a
-/// client is told by its number in Unicode.
+/// A unique name without spaces. Ambiguous characters in a client's name become `%` and their code point.
 fn name(host: Host, world: &World) -> String {
     let client = match host {
         Host::Node(node) => return node.to_string(),

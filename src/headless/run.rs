@@ -240,7 +240,6 @@ struct RunReport {
     is_ok: bool,
     /// A line for each failure.
     wrong: Vec<u8>,
-    /// The whole output.
     text: Vec<u8>,
 }
 

@@ -1,23 +1,19 @@
-//! Hunting: random schedules, seed after seed, until something falls that never may; and shrinking
-//! what was found to a scenario that a person can follow.
+//! Searches for a run that violates a safety property, liveness or linearizability, and shrinks it to a short scenario.
 //!
-//! A schedule is a scenario that is made up while it runs: at random moments the hunter looks at the
-//! world and takes a step that fits. So what it finds needs no translation: it is a scenario file.
-//! The same seed gives the same schedule and the same find, everywhere. Which verbs and settings are
-//! frequent is drawn for each seed anew ("swarm testing", Groce et al., ISSTA 2012): runs that are
-//! one-sided in different ways find more than runs that are all alike.
+//! Each seed gives one *schedule*: a scenario whose steps are drawn while it runs, so that each step fits the state of
+//! the cluster. Each seed also draws how frequent the verbs and settings are ("swarm testing", Groce et al., ISSTA
+//! 2012), because runs with different biases find more than uniform ones.
 //!
-//! | file | what it does |
+//! | module | content |
 //! | --- | --- |
-//! | `setting` | draws a cluster |
-//! | `past` | draws what the cluster has been through |
-//! | `mood`, `verbs` | draw when something is done, and what |
-//! | `plot` | draws several things that are done one after another |
-//! | `schedule` | makes up a scenario, running it |
-//! | `replay` | runs a scenario again, without the steps that can no longer be taken |
-//! | `shrink`, `simpler` | make a scenario smaller as long as the same falls |
+//! | `setting`, `past` | draw the cluster's settings and its initial logs |
+//! | `bias`, `verbs` | draw single steps and the pauses between them |
+//! | `plot` | draws sequences of steps that aim at known weak spots |
+//! | `schedule` | runs a schedule |
+//! | `replay` | runs a scenario again, and skips steps that have become impossible |
+//! | `shrink`, `simpler` | make a scenario smaller while it keeps its violation |
 
-mod mood;
+mod bias;
 mod past;
 mod plot;
 mod replay;
@@ -36,75 +32,72 @@ use crate::sim::ReadMode;
 
 pub use shrink::Shrinking;
 
-/// What is hunted.
+/// The parameters of a search.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Hunt {
-    /// How many nodes each cluster has; `None`: some 3 to 5, drawn for each seed.
+    /// The size of every cluster; with `None`, each seed draws 3 to 5.
     pub nodes: Option<usize>,
-    /// Which rules are wrong on purpose.
+    /// The rules that are wrong on purpose.
     pub policy: Policy,
 }
 
-/// What has fallen in a run by now.
-fn fallen(run: &Run) -> Option<Falls> {
+/// The first violation of the run so far.
+fn first_violation(run: &Run) -> Option<Falls> {
     if let Some(violation) = run.monitor().violations().first() {
         return Some(Falls::Property(violation.property));
     }
-    // From its own state a node may answer what is out of date: nothing else is promised.
+    // Local reads may be stale, so they do not promise linearizability.
     let is_promised = run.world().config().raft.reads != ReadMode::Local;
     let is_broken = matches!(run.monitor().linearizability(), Linearizability::Broken(_));
     (is_promised && is_broken).then_some(Falls::Linearizability)
 }
 
-/// Runs until everything before `at` is done, and nothing of `at`, unless something falls before;
-/// says whether nothing has.
+/// Runs all events before `at`, and stops early at a violation. Returns `true` if there is none.
 fn up_to(run: &mut Run, at: Time) -> bool {
     if at > run.world().now() {
         let before = Time(at.0 - 1);
-        while fallen(run).is_none() && run.advance(before) != Advance::Idle {}
-        if fallen(run).is_none() {
+        while first_violation(run).is_none() && run.advance(before) != Advance::Idle {}
+        if first_violation(run).is_none() {
             run.rest_until(at);
         }
     }
-    fallen(run).is_none()
+    first_violation(run).is_none()
 }
 
-/// Whether it is judged when a run ends, and not before.
 fn is_judged_at_the_end(falls: Falls) -> bool {
     falls == Falls::Property(Property::Liveness)
 }
 
-/// A run in which something fell.
+/// A scenario with a violation.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Find {
-    /// The seed of the schedule, which is that of the run.
+    /// The seed of both the schedule and the run.
     pub seed: u64,
-    /// What fell first.
+    /// The first violation.
     pub falls: Falls,
-    /// When, in the run of the scenario as it is.
+    /// The time of the violation in `scenario`.
     pub at: Time,
-    /// What the oracle saw.
+    /// The check's description of the violation.
     pub detail: String,
-    /// A scenario in which it falls. It expects nothing.
+    /// It has no expectations; [`Find::expecting`] adds them.
     pub scenario: Scenario,
 }
 
 impl Hunt {
-    /// Makes up the schedule of that seed and runs it; `None` when nothing falls.
+    /// Runs the schedule of a seed; `None` if it violates nothing.
     pub fn seed(&self, seed: u64) -> Option<Find> {
         let run = self.run(seed);
-        Find::of(&run, fallen(&run)?)
+        Find::of(&run, first_violation(&run)?)
     }
 
-    /// The run of that seed's schedule, as far as the end or the first violation. Its scenario says
-    /// what was done.
+    /// Runs the schedule of a seed to its end or its first violation. The run's scenario has the drawn steps.
     pub fn run(&self, seed: u64) -> Run {
         schedule::run(self, seed)
     }
 }
 
 impl Find {
-    /// What fell in a run, which stands where it fell or at its end.
+    /// `run` must stand at the violation or at its end.
     fn of(run: &Run, falls: Falls) -> Option<Self> {
         let monitor = run.monitor();
         let (at, detail) = match (falls, monitor.linearizability()) {
@@ -131,8 +124,7 @@ impl Find {
         })
     }
 
-    /// The scenario with what is expected of it at its end: that all this falls, and so that a run
-    /// of it is in order.
+    /// The scenario with a final expectation for each of its violations, so that `flotilla run` passes it.
     pub fn expecting(&self) -> Scenario {
         let mut scenario = self.scenario.clone();
         scenario.title = self.title();
@@ -150,7 +142,7 @@ impl Find {
             after_events: 0,
             line: 0,
             verb: Verb::Expect(Expectation {
-                // What is judged at the end is known only after the last step.
+                // Liveness is judged only after the last step.
                 within: is_judged_at_the_end(falls).then_some(Span::ZERO),
                 lasts: None,
                 items: vec![ExpectedFact {
@@ -165,7 +157,6 @@ impl Find {
         scenario
     }
 
-    /// What breaks what.
     fn title(&self) -> String {
         let mutants = self.scenario.config.raft.policy.iter();
         let mutants: Vec<_> = mutants.map(|mutant| mutant.name()).collect();
@@ -175,7 +166,7 @@ impl Find {
         }
     }
 
-    /// The file of it, which `flotilla run` finds in order.
+    /// The text of a scenario file for [`Find::expecting`].
     pub fn to_toml(&self) -> String {
         format!(
             "# Breaks {}: {}.\n# Found by flotilla hunt with seed {}.\n{}",
@@ -186,7 +177,6 @@ impl Find {
         )
     }
 
-    /// How many steps it takes.
     pub fn steps(&self) -> usize {
         self.scenario.steps.len()
     }

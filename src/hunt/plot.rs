@@ -1,5 +1,5 @@
-//! Plots: several things done one after another, of which each alone comes to nothing. A cluster that
-//! is right stands any of them.
+//! Plots: sequences of steps that aim at known weak spots, which single random steps rarely reach. Correct Raft
+//! survives all of them.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -9,27 +9,27 @@ use crate::raft::{MessageKind, NodeId, Span};
 use crate::scenario::{InFlight, Links, NodeSelector, Run, Selector, Verb};
 use crate::sim::{ClockRate, NetworkChange, ReadMode, SpanRange, Stream};
 
-use super::mood::Pause;
+use super::bias::Pause;
 use super::setting::{clock_rates, percent, pick};
-use super::verbs::{Verbs, ids};
+use super::verbs::{VerbSource, ids};
 
-/// What is done, each after a pause.
+/// The remaining steps of a plot, each with the pause before it.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Plot {
     acts: VecDeque<(Pause, Verb)>,
-    /// Who plays each client of the plot, from the first act in which it asks for something on: so
-    /// clients are numbered in the order in which the steps name them, as a file's are.
-    cast: Vec<(ClientId, ClientId)>,
+    /// Maps each client of the plot to a client of the run. A client is added at its first step, because the parser
+    /// numbers clients in order of appearance.
+    clients: Vec<(ClientId, ClientId)>,
 }
 
 impl Plot {
-    /// A plot around the node that leads; `None` when none does, or it is alone.
-    pub(super) fn new(verbs: &mut Verbs, run: &mut Run, random: &mut Stream) -> Option<Self> {
+    /// Draws a plot around the leader; `None` if there is no leader or no other node.
+    pub(super) fn new(verbs: &mut VerbSource, run: &mut Run, random: &mut Stream) -> Option<Self> {
         let leader = run.world().leader()?;
         let mut others = ids(run.world());
         others.retain(|&id| id != leader);
         shuffle(&mut others, random);
-        let mut plotter = Plotter {
+        let mut builder = PlotBuilder {
             plot: Self::default(),
             successor: *others.first()?,
             leader,
@@ -38,76 +38,72 @@ impl Plot {
             run,
             random,
         };
-        match plotter.random.below(8) {
-            0 | 1 => plotter.succession(),
-            2 => plotter.cut_short(),
-            3 | 4 => plotter.rival_changes(),
-            5 => plotter.old_snapshot(),
-            6 => plotter.overtaken_twice(),
-            _ => plotter.unaware_successor(),
+        match builder.random.below(8) {
+            0 | 1 => builder.succession(),
+            2 => builder.cut_short(),
+            3 | 4 => builder.rival_changes(),
+            5 => builder.old_snapshot(),
+            6 => builder.overtaken_twice(),
+            _ => builder.unaware_successor(),
         }
-        Some(plotter.plot)
+        Some(builder.plot)
     }
 
-    /// How long to wait before the next act, if there is one.
+    /// The pause before the next step; `None` at the end of the plot.
     pub(super) fn pause(&self) -> Option<Pause> {
         self.acts.front().map(|(pause, _)| *pause)
     }
 
-    /// The next act.
     pub(super) fn next(&mut self, run: &mut Run) -> Option<Verb> {
         let (_, mut verb) = self.acts.pop_front()?;
-        // Whom it asks may not be there: then nothing is asked, and nobody named.
+        // A step that will be skipped must not add a client.
         let can_be_done = verb.actions(run.world()).is_ok();
         if let Verb::Operation { client, .. } = &mut verb
             && can_be_done
         {
-            *client = self.player(*client, run);
+            *client = self.run_client(*client, run);
         }
         Some(verb)
     }
 
-    /// Who plays that client: the run's own of that number if there is one, or the next, and each
-    /// plays one.
-    fn player(&mut self, client: ClientId, run: &mut Run) -> ClientId {
-        if let Some(&(_, player)) = self.cast.iter().find(|(known, _)| *known == client) {
-            return player;
+    /// Returns the run's client with the same number if it is free, or else the first free one.
+    fn run_client(&mut self, client: ClientId, run: &mut Run) -> ClientId {
+        if let Some(&(_, run_client)) = self.clients.iter().find(|(known, _)| *known == client) {
+            return run_client;
         }
         let known = run.scenario().clients.len() as u32;
-        let is_free = |id: &ClientId| self.cast.iter().all(|(_, player)| player != id);
+        let is_free = |id: &ClientId| self.clients.iter().all(|(_, run_client)| run_client != id);
         let own = Some(client).filter(|id| id.0 <= known && is_free(id));
         let free = || (0..=known).map(ClientId).find(is_free);
         let number = own.or_else(free).map_or(0, |id| id.0);
-        let player = run.client_named(&format!("c{}", number + 1));
-        self.cast.push((client, player));
-        player
+        let run_client = run.client_named(&format!("c{}", number + 1));
+        self.clients.push((client, run_client));
+        run_client
     }
 }
 
-/// Thinks out a plot.
-struct Plotter<'a> {
+struct PlotBuilder<'a> {
     plot: Plot,
     leader: NodeId,
-    /// Who is to lead next.
+    /// The node that the plot makes the next leader.
     successor: NodeId,
     /// All but the leader, the successor first.
     others: Vec<NodeId>,
-    verbs: &'a mut Verbs,
+    verbs: &'a mut VerbSource,
     run: &'a mut Run,
     random: &'a mut Stream,
 }
 
-impl Plotter<'_> {
+impl PlotBuilder<'_> {
     fn then(&mut self, pause: Pause, verb: Verb) {
         self.plot.acts.push_back((pause, verb));
     }
 
-    /// With that probability, in hundredths.
     fn perhaps(&mut self, percentage: u64) -> bool {
         percent(self.random, percentage)
     }
 
-    /// Some time from `low` to `high` milliseconds.
+    /// Draws a pause between `low` and `high` milliseconds.
     fn span(&mut self, low: u64, high: u64) -> Pause {
         Pause::Span(Span(low * 1_000 + self.random.below((high - low) * 1_000)))
     }
@@ -139,8 +135,7 @@ impl Plotter<'_> {
         several(&self.others)
     }
 
-    /// A leader is left behind while another takes over, which it does not hear of: it is written to,
-    /// and read.
+    /// The leader does not hear that another node takes over. Clients write to both, and read from the old one.
     fn succession(&mut self) {
         let old = NodeSelector::Node(self.leader);
         if self.is_leased() && self.perhaps(60) {
@@ -148,13 +143,13 @@ impl Plotter<'_> {
         }
         let put = self.put(1, old);
         self.then(Pause::None, put);
-        let is_told = self.perhaps(40);
-        self.leave_behind(is_told);
+        let transfers = self.perhaps(40);
+        self.leave_behind(transfers);
         for number in 1..=self.random.below(4) {
             let put = self.put(number, old);
             self.then(Pause::None, put);
         }
-        if !is_told && self.perhaps(30) {
+        if !transfers && self.perhaps(30) {
             let pause = self.span(10, 600);
             self.then(pause, Verb::Timeout(self.successor.into()));
         }
@@ -178,7 +173,7 @@ impl Plotter<'_> {
         self.run.world().config().raft.reads == ReadMode::Lease
     }
 
-    /// As far apart as clocks may go: the leader has promises that are over for those who gave them.
+    /// Sets the clocks as far apart as allowed, so that the leader's lease may outlast the promises of its followers.
     fn slow_leader(&mut self) {
         let rates = clock_rates(&self.run.world().config().raft);
         let (slow, fast) = (rates[0], rates[rates.len() - 1]);
@@ -187,20 +182,20 @@ impl Plotter<'_> {
                 self.then(Pause::None, Verb::Clock { nodes, rate });
             }
         }
-        // What was promised by the clocks as they were is over.
+        // Waits for the promises made at the old rates to expire.
         let pause = self.span(50, 400);
         let put = self.put(1, NodeSelector::Node(self.leader));
         self.then(pause, put);
     }
 
-    /// The leader no longer hears the others; perhaps it has told its successor to take over.
-    fn leave_behind(&mut self, is_told: bool) {
+    /// Cuts the leader off. With `transfers`, it first tells its successor to take over.
+    fn leave_behind(&mut self, transfers: bool) {
         let pause = self.span(20, 80);
         let deaf = Verb::Cut(Links::Direction {
             from: self.all_others(),
             to: self.leader.into(),
         });
-        if is_told {
+        if transfers {
             let successor = NodeSelector::Node(self.successor);
             self.then(pause, Verb::Transfer(successor));
             self.then(Pause::Transfer, deaf);
@@ -211,7 +206,7 @@ impl Plotter<'_> {
         }
     }
 
-    /// A new leader reaches some, with some of what it sends, and crashes; another is elected.
+    /// A new leader crashes after only some of its entries have arrived, and another node is elected.
     fn cut_short(&mut self) {
         let (new, other) = (self.successor, self.others[self.others.len() - 1]);
         self.then(Pause::None, Verb::Timeout(new.into()));
@@ -245,11 +240,11 @@ impl Plotter<'_> {
         }
     }
 
-    /// The successor has what the leader has committed, and has not heard that it is, when it is elected
-    /// by others who lack it, and is read at once.
+    /// The successor has a committed entry, but does not know that it is committed. Nodes without the entry elect it,
+    /// and a client reads from it at once.
     fn unaware_successor(&mut self) {
         let (leader, successor) = (self.leader, self.successor);
-        // The leader can do without so many.
+        // The leader needs this many followers for a majority.
         let needed = self.others.len().div_ceil(2);
         let (_, behind) = self.others.split_at(needed);
         if behind.is_empty() {
@@ -271,9 +266,8 @@ impl Plotter<'_> {
         self.then(Pause::Election, get);
     }
 
-    /// Figure 8: what a leader has written reaches nobody before another is elected, whose first entry
-    /// reaches nobody either. The first leads again and copies what it wrote then, until it is left
-    /// behind once more and the other comes back.
+    /// Figure 8 of the paper: two leaders each append an entry that reaches nobody. The first leads again and
+    /// replicates its old entry. Then it is cut off, and the second returns.
     fn overtaken_twice(&mut self) {
         let (first, second) = (self.leader, self.successor);
         if self.others.len() < 2 {
@@ -289,7 +283,7 @@ impl Plotter<'_> {
         self.then(Pause::Election, Verb::Isolate(second.into()));
         for (node, until) in [(first, Pause::Commit), (second, Pause::Election)] {
             self.then(Pause::None, back(node));
-            // In the first term that it comes to, the others have voted.
+            // The first timeout leads to a term in which the others have already voted.
             for _ in 0..2 {
                 let pause = self.span(1, 40);
                 self.then(pause, Verb::Timeout(node.into()));
@@ -298,8 +292,8 @@ impl Plotter<'_> {
         }
     }
 
-    /// Two leaders that do not hear of each other change the members, and the first is elected again
-    /// by those who have heard of neither change.
+    /// Two leaders that cannot hear each other both change the members. Nodes that know neither change then elect the
+    /// first again.
     fn rival_changes(&mut self) {
         let members = |random: &mut Stream, all: &[NodeId], likely: NodeId| {
             let out = match percent(random, 70) {
@@ -316,13 +310,13 @@ impl Plotter<'_> {
         };
         let alone = vec![self.leader.into(), self.all_others()];
         self.then(Pause::None, Verb::Partition(alone));
-        // Whom the first leaves out may be whom the second needs.
+        // The first leader tends to remove a node that the second one needs.
         let ally = self.others[self.others.len().min(2) - 1];
         let first = members(self.random, &self.others, ally);
         self.then(Pause::None, first);
         let pause = self.span(1, 20);
         self.then(pause, Verb::Timeout(self.successor.into()));
-        // The new leader and some are alone, before anyone has its first entry.
+        // Separates the new leader and a few others before anybody has its first entry.
         let place = match self.perhaps(70) {
             true => self.others.len().div_ceil(2),
             false => 1 + self.random.below(self.others.len() as u64) as usize,
@@ -336,15 +330,14 @@ impl Plotter<'_> {
         all.push(self.others[0]);
         let second = members(self.random, &all[..all.len() - 1], self.leader);
         self.then(Pause::Events(1), second);
-        // It goes on leading until it hears of a later term.
+        // The old leader ignores timeouts until it hears of a later term.
         for _ in 0..3 {
             let pause = self.span(20, 100);
             self.then(pause, Verb::Timeout(self.leader.into()));
         }
     }
 
-    /// A follower is so far behind that it is sent a snapshot, which takes so long that a newer one
-    /// and more overtake it.
+    /// A lagging follower is sent a snapshot that is so slow that newer snapshots and entries overtake it.
     fn old_snapshot(&mut self) {
         let (leader, behind) = (
             NodeSelector::Node(self.leader),
@@ -399,7 +392,7 @@ fn several(nodes: &[NodeId]) -> Selector {
     nodes.iter().copied().collect()
 }
 
-/// In another order, each as likely as the others.
+/// The Fisher–Yates shuffle.
 fn shuffle(nodes: &mut [NodeId], random: &mut Stream) {
     for place in (1..nodes.len()).rev() {
         nodes.swap(place, random.below(place as u64 + 1) as usize);

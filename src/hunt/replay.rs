@@ -1,4 +1,4 @@
-//! Running a scenario again, or a part of it, to see whether the same falls.
+//! Runs a simplified scenario to see if it still has the same violation.
 
 use std::sync::Arc;
 
@@ -6,12 +6,11 @@ use crate::check::Falls;
 use crate::kv::ClientId;
 use crate::scenario::{Run, Scenario, Verb};
 
-use super::{Find, fallen, up_to};
+use super::{Find, first_violation, up_to};
 
-/// Runs the scenario, passing over what can no longer be done as written: a restart of what was not
-/// crashed, a message that is not sent. When the same falls first, gives what is left: the steps that
-/// were taken before it fell, its clients renumbered in the order in which they appear, as a file
-/// that says it has them.
+/// Runs the scenario and skips impossible steps, such as the restart of a running node. If `falls` is the first
+/// violation, returns the steps taken before it. Clients are renumbered in order of appearance, as the parser numbers
+/// them.
 pub(super) fn replay(scenario: &Scenario, falls: Falls) -> Option<Find> {
     let bare = Scenario {
         title: scenario.title.clone(),
@@ -34,16 +33,16 @@ pub(super) fn replay(scenario: &Scenario, falls: Falls) -> Option<Find> {
         if let Verb::Operation { client, .. } = &mut verb {
             *client = renumbered(*client, &mut clients, &mut run);
         }
-        // What cannot be done is left out.
+        // Skips an impossible step.
         let _ = run.improvise(verb);
     }
-    if fallen(&run).is_none() && up_to(&mut run, scenario.until) {
+    if first_violation(&run).is_none() && up_to(&mut run, scenario.until) {
         run.run_to_end();
     }
-    (fallen(&run) == Some(falls)).then(|| Find::of(&run, falls))?
+    (first_violation(&run) == Some(falls)).then(|| Find::of(&run, falls))?
 }
 
-/// The client by the place of its old number among those that have appeared.
+/// Numbers clients in the order of their first appearance.
 fn renumbered(client: ClientId, known: &mut Vec<ClientId>, run: &mut Run) -> ClientId {
     let place = known.iter().position(|known| *known == client);
     let place = place.unwrap_or_else(|| {

@@ -1,4 +1,4 @@
-//! Making up a scenario while it runs.
+//! Runs a schedule: draws steps while the cluster runs, then repairs everything and lets it recover.
 
 use std::sync::Arc;
 
@@ -6,28 +6,27 @@ use crate::raft::{MessageKind, Rule, Span, Time};
 use crate::scenario::{Advance, Run, Scenario, Selector, Step, Verb};
 use crate::sim::{ClockRate, Happening, Probability, Server, Stream, World};
 
-use super::mood::{self, Mood, Pause};
+use super::bias::{self, Bias, Pause};
 use super::plot::Plot;
 use super::setting::percent;
-use super::verbs::{Verbs, difference, is_contested};
-use super::{Hunt, fallen, setting, up_to};
+use super::verbs::{VerbSource, difference, is_contested};
+use super::{Hunt, first_violation, setting, up_to};
 
-/// For how many of the longest election timeouts nothing is done at the end: whatever was broken shows by then.
+/// The quiet time at the end, in longest election timeouts. It is long enough for the check of liveness.
 const REST_ELECTION_TIMEOUTS: u64 = 11;
-/// The most steps.
 const STEPS_MAX: usize = 400;
-/// For how long something is waited for.
+/// The wait for an election, a transfer or a commit ends after this time or two election timeouts, whichever is longer.
 const WATCH_MAX: Span = Span::from_millis(600);
-/// How often something to do is looked for before time goes on.
+/// The number of attempts to draw a possible step before time advances.
 const TRIES: usize = 8;
 
-/// The run of the schedule with that seed, as far as the end or the first violation.
+/// Runs the schedule of a seed to its end or its first violation.
 pub(super) fn run(hunt: &Hunt, seed: u64) -> Run {
     let mut random = Stream::new(seed, "hunt", 0);
     let config = setting::config(&mut random, hunt);
-    let mood = Mood::new(&mut random);
-    let calm = mood::end_of_faults(&mut random);
-    let verbs = Verbs::new(config.network);
+    let bias = Bias::new(&mut random);
+    let calm = bias::end_of_faults(&mut random);
+    let verbs = VerbSource::new(config.network);
     let scenario = Scenario {
         title: format!("Found by hunting, seed {seed}"),
         seed,
@@ -42,10 +41,10 @@ pub(super) fn run(hunt: &Hunt, seed: u64) -> Run {
     let mut schedule = Schedule {
         run: Run::new(Arc::new(scenario), seed),
         random,
-        mood,
+        bias,
         verbs,
         plot: Plot::default(),
-        is_moment: false,
+        is_critical_moment: false,
     };
     schedule.trouble(calm);
     schedule.mend(calm);
@@ -56,16 +55,15 @@ pub(super) fn run(hunt: &Hunt, seed: u64) -> Run {
 struct Schedule {
     run: Run,
     random: Stream,
-    mood: Mood,
-    verbs: Verbs,
-    /// What is still to be done of a plot.
+    bias: Bias,
+    verbs: VerbSource,
     plot: Plot,
-    /// Whether something has just happened that was waited for.
-    is_moment: bool,
+    /// `true` after a wait for an election, a transfer or a commit.
+    is_critical_moment: bool,
 }
 
 impl Schedule {
-    /// Does one thing after another until `calm`.
+    /// Takes steps until `calm`.
     fn trouble(&mut self, calm: Time) {
         let begin = pick_begin(&mut self.random);
         let mut holds = up_to(&mut self.run, Time::ZERO + begin);
@@ -77,14 +75,14 @@ impl Schedule {
         }
     }
 
-    /// Does one thing, if one is found that can be done.
+    /// Takes the next step of the plot, begins a plot, or takes a random step.
     fn act(&mut self) {
         if let Some(verb) = self.plot.next(&mut self.run) {
-            // Something may have come between; the rest may yet come to something.
+            // The step may have become impossible. The rest of the plot can still be useful.
             let _ = self.run.improvise(verb);
             return;
         }
-        if self.mood.plots(&mut self.random)
+        if self.bias.plots(&mut self.random)
             && let Some(plot) = Plot::new(&mut self.verbs, &mut self.run, &mut self.random)
         {
             self.plot = plot;
@@ -92,13 +90,13 @@ impl Schedule {
         }
         for _ in 0..TRIES {
             let kind = if is_contested(self.run.world()) {
-                mood::contested(&mut self.random)
-            } else if self.is_moment {
-                mood::strike(&mut self.random)
+                bias::contested(&mut self.random)
+            } else if self.is_critical_moment {
+                bias::strike(&mut self.random)
             } else {
                 None
             };
-            let kind = kind.unwrap_or_else(|| self.mood.kind(&mut self.random));
+            let kind = kind.unwrap_or_else(|| self.bias.kind(&mut self.random));
             let verb = self.verbs.draw(kind, &mut self.run, &mut self.random);
             if verb.is_some_and(|verb| self.run.improvise(verb).is_ok()) {
                 return;
@@ -106,11 +104,11 @@ impl Schedule {
         }
     }
 
-    /// Lets time pass; says whether nothing has fallen.
+    /// Lets time pass. Returns `false` at a violation.
     fn pause(&mut self, calm: Time) -> bool {
         let pause = match is_contested(self.run.world()) && percent(&mut self.random, 75) {
-            true => mood::short(&mut self.random),
-            false => self.mood.pause(&mut self.random),
+            true => bias::short(&mut self.random),
+            false => self.bias.pause(&mut self.random),
         };
         if let Some(pause) = self.plot.pause() {
             return self.let_pass(pause, calm);
@@ -125,7 +123,8 @@ impl Schedule {
 
     fn let_pass(&mut self, pause: Pause, calm: Time) -> bool {
         let now = self.run.world().now();
-        self.is_moment = matches!(pause, Pause::Election | Pause::Transfer | Pause::Commit);
+        self.is_critical_moment =
+            matches!(pause, Pause::Election | Pause::Transfer | Pause::Commit);
         let until = match pause {
             Pause::None => now,
             Pause::Span(span) => now + span,
@@ -150,23 +149,23 @@ impl Schedule {
         up_to(&mut self.run, until.min(calm.max(now)))
     }
 
-    /// Runs until an event is what is waited for, but not for long; gives the moment after it.
+    /// Runs until `is_it` accepts an event, or the wait times out. Returns the time just after that.
     fn watch(&mut self, calm: Time, mut is_it: impl FnMut(&World) -> bool) -> Time {
         let longest = self.run.world().config().raft.election_timeout.high() * 2;
         let end = (self.run.world().now() + WATCH_MAX.max(longest)).min(calm);
-        // A step comes before the events of its time: it cannot be at that of this one.
+        // A step precedes the events of its time, so the next step must be later than this event.
         while self.run.advance(Time(end.0 - 1)) != Advance::Idle {
             let world = self.run.world();
-            if is_it(world) || fallen(&self.run).is_some() {
+            if is_it(world) || first_violation(&self.run).is_some() {
                 return world.now() + Span(1);
             }
         }
         end
     }
 
-    /// Mends everything: links, nodes, conditions.
+    /// Repairs all links, nodes, clocks and network conditions.
     fn mend(&mut self, calm: Time) {
-        if fallen(&self.run).is_some() || !up_to(&mut self.run, calm) {
+        if first_violation(&self.run).is_some() || !up_to(&mut self.run, calm) {
             return;
         }
         let world = self.run.world();
@@ -194,10 +193,10 @@ impl Schedule {
         }
     }
 
-    /// Runs to the end, unless something falls.
+    /// Runs to the end, or to a violation.
     fn finish(&mut self) {
         let end = self.run.scenario().until;
-        if fallen(&self.run).is_none() && up_to(&mut self.run, end) {
+        if first_violation(&self.run).is_none() && up_to(&mut self.run, end) {
             self.run.run_to_end();
         }
     }
@@ -212,7 +211,7 @@ fn rules(world: &World) -> impl Iterator<Item = Rule> {
     })
 }
 
-/// When the first thing is done: at once, in the first election, or when a node leads.
+/// Draws the time of the first step: before, during or after the first election.
 fn pick_begin(random: &mut Stream) -> Span {
     let millis = setting::pick(random, &[0, 150, 300, 500]);
     Span(millis * 1_000 + random.below(100_000))

@@ -1,5 +1,4 @@
-//! What a hunted cluster is made of: often the defaults, and now and then everything else that is
-//! right to choose.
+//! Draws the settings of a cluster: often the defaults, and sometimes any other value with which Raft is correct.
 
 use crate::raft::{ClockBound, Mutant, NodeSet, Policy, Span};
 use crate::sim::{
@@ -9,7 +8,7 @@ use crate::sim::{
 
 use super::{Hunt, past};
 
-/// How reads are answered.
+/// A mode that is listed twice is drawn twice as often.
 const READS: [ReadMode; 7] = [
     ReadMode::ReadIndex,
     ReadMode::ReadIndex,
@@ -19,10 +18,10 @@ const READS: [ReadMode; 7] = [
     ReadMode::Log,
     ReadMode::Local,
 ];
-/// How much faster than another a clock may go when leases assume little.
+/// A wide clock bound: the factor by which clocks may differ.
 const WIDE: f64 = 4.0;
 
-/// The rates of clocks, as far apart as leases assume, if there are any.
+/// Clock rates that stay within the bound that leases assume.
 pub(super) fn clock_rates(raft: &RaftConfig) -> &'static [f64] {
     match raft.reads == ReadMode::Lease && raft.clock_bound.as_f64() < WIDE {
         true => &[0.9, 0.9, 1.0, 1.1, 1.1],
@@ -30,20 +29,18 @@ pub(super) fn clock_rates(raft: &RaftConfig) -> &'static [f64] {
     }
 }
 
-/// One of these, each as likely as the others.
 pub(super) fn pick<T: Copy>(random: &mut Stream, of: &[T]) -> T {
     of[random.below(of.len() as u64) as usize]
 }
 
-/// Whether what happens so many times in a hundred happens.
+/// Returns `true` with a chance of `percent` in 100.
 pub(super) fn percent(random: &mut Stream, percent: u64) -> bool {
     random.below(100) < percent
 }
 
-/// A cluster.
 pub(super) fn config(random: &mut Stream, hunt: &Hunt) -> Config {
     let nodes = pick(random, &[3, 3, 3, 4, 5, 5]);
-    let nodes = hunt.nodes.or(telling_size(hunt.policy)).unwrap_or(nodes);
+    let nodes = hunt.nodes.or(revealing_size(hunt.policy)).unwrap_or(nodes);
     let start = match percent(random, 35) {
         true => past::states(random, nodes),
         false => Vec::new(),
@@ -62,20 +59,20 @@ pub(super) fn config(random: &mut Stream, hunt: &Hunt) -> Config {
     };
     let cleared = hunt.policy.has(Mutant::VoteClearedAfterPreVote);
     if cleared {
-        // A request for a vote must be under way for longer than an election.
+        // A request for a vote must be in flight for longer than an election takes.
         config.network.latency = SpanRange::from_millis(1, 90);
     }
     config.raft.pre_vote |= cleared || hunt.policy.has(Mutant::IgnoreTermOfRefusedPreVote);
     config
 }
 
-/// How many nodes a cluster has in which these wrong rules matter, where that is seldom another number.
-fn telling_size(policy: Policy) -> Option<usize> {
+/// The cluster size for wrong rules that rarely show in other sizes.
+fn revealing_size(policy: Policy) -> Option<usize> {
     if policy.has(Mutant::LearnerRefusesVote) {
-        // It soon needs the vote of the first node that is added.
+        // A single node needs the vote of the first added node.
         Some(1)
     } else if policy.has(Mutant::IgnoreTermOfRefusedPreVote) {
-        // Of three, two can do without the one that does not learn the term.
+        // In a cluster of three, two nodes can elect a leader without the one that does not learn the term.
         Some(2)
     } else {
         None
@@ -97,11 +94,11 @@ fn network(random: &mut Stream) -> NetworkConfig {
 }
 
 fn raft(random: &mut Stream) -> RaftConfig {
-    let (max_batch, max_inflight) = at_once(random);
+    let (max_batch, max_inflight) = batching(random);
     let ms = SpanRange::from_millis;
     let usual = RaftConfig::default();
     let reads = pick(random, &READS);
-    // A lease that lasts is one in which something can happen.
+    // Long leases leave more time for a fault.
     let slow = if reads == ReadMode::Lease { 60 } else { 5 };
     let election_timeout = match percent(random, slow) {
         true => ms(500, 1_000),
@@ -131,9 +128,9 @@ fn raft(random: &mut Stream) -> RaftConfig {
     }
 }
 
-/// How many entries in one message, and how many messages at once: one of one makes each entry a
-/// journey of its own, and leaves the most time for something to happen between two of them.
-fn at_once(random: &mut Stream) -> (usize, usize) {
+/// Draws `max_batch` and `max_inflight`. With 1 and 1, entries travel one by one, which leaves the most time for a
+/// fault between them.
+fn batching(random: &mut Stream) -> (usize, usize) {
     let usual = RaftConfig::default();
     pick(
         random,

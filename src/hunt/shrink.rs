@@ -1,4 +1,4 @@
-//! Shrinking: a found scenario made smaller, as long as the same falls.
+//! Makes a found scenario smaller while it keeps the same violation.
 
 use crate::raft::{Span, Time};
 use crate::scenario::{Scenario, Step};
@@ -6,23 +6,23 @@ use crate::scenario::{Scenario, Step};
 use super::replay::replay;
 use super::{Find, is_judged_at_the_end, simpler};
 
-/// The most scenarios that are tried for one find.
+/// The maximum number of candidates for one find.
 const TRIES_MAX: u64 = 20_000;
-/// With at most so many steps, any two of them are tried without.
+/// Up to this number of steps, shrinking also tries to remove every pair of them.
 const PAIRS_MAX: usize = 24;
 
-/// How far shrinking has come.
+/// The progress of shrinking.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Shrinking {
-    /// How many steps the smallest scenario yet has.
+    /// The steps of the smallest scenario so far.
     pub steps: usize,
-    /// How many scenarios have been tried.
+    /// The number of candidates so far.
     pub tried: u64,
 }
 
 impl Find {
-    /// The same find with as few steps, as few settings that are not the defaults, and as round
-    /// times as could be had. `progress` is told after every try.
+    /// Returns the find with fewer steps, more default settings and rounder times. Calls `progress` after every
+    /// candidate.
     pub fn shrunk(&self, progress: &mut dyn FnMut(Shrinking)) -> Self {
         let mut shrinker = Shrinker {
             best: self.clone(),
@@ -34,7 +34,7 @@ impl Find {
         shrinker.best.rounded_off()
     }
 
-    /// The end of the run at a round time, if nothing more falls until then.
+    /// Moves the end of the run to a round time, unless that adds a violation.
     fn rounded_off(mut self) -> Self {
         if is_judged_at_the_end(self.falls) {
             return self;
@@ -69,19 +69,19 @@ impl Shrinker<'_> {
             self.each_of(simpler::verbs);
             self.without_pairs();
             self.each_of(simpler::times);
-            if self.best.scenario == before || self.is_tired() {
+            if self.best.scenario == before || self.is_exhausted() {
                 break;
             }
         }
     }
 
-    const fn is_tired(&self) -> bool {
+    const fn is_exhausted(&self) -> bool {
         self.tried >= TRIES_MAX
     }
 
-    /// Whether the same falls in this scenario, which then is the best.
+    /// Keeps the candidate and returns `true` if it has the same violation.
     fn try_this(&mut self, candidate: &Scenario) -> bool {
-        if self.is_tired() {
+        if self.is_exhausted() {
             return false;
         }
         self.tried += 1;
@@ -97,14 +97,14 @@ impl Shrinker<'_> {
         is_found
     }
 
-    /// Delta debugging (Zeller, Hildebrandt, TSE 2002): parts of the steps are left out, large ones
-    /// first, down to single ones, until none can be.
+    /// Delta debugging (Zeller, Hildebrandt, TSE 2002): removes ever smaller ranges of steps, until no single step can
+    /// go.
     fn fewer_steps(&mut self) {
         let mut size = self.best.steps().div_ceil(2);
         while size > 0 {
             let mut from = self.best.steps();
             let mut is_smaller = false;
-            // From the end: what happened last depends on what was before.
+            // Begins at the end, because later steps depend on earlier ones.
             while from > 0 {
                 let end = from.min(self.best.steps());
                 from = end.saturating_sub(size);
@@ -116,7 +116,7 @@ impl Shrinker<'_> {
         }
     }
 
-    /// Any two steps, which may only make sense together.
+    /// Removes pairs of steps, such as a crash and its restart.
     fn without_pairs(&mut self) {
         let mut one = 0;
         while one < self.best.steps() && self.best.steps() <= PAIRS_MAX {
@@ -145,7 +145,7 @@ impl Shrinker<'_> {
         self.try_this(&candidate)
     }
 
-    /// One simplification after another, as long as there are any: each is of the best so far.
+    /// Tries each simplification of the best scenario so far.
     fn each_of(&mut self, simpler: fn(&Scenario) -> Vec<Scenario>) {
         let mut place = 0;
         while let Some(candidate) = simpler(&self.best.scenario).get(place) {
@@ -157,7 +157,7 @@ impl Shrinker<'_> {
     }
 }
 
-/// What changes moves moments a little: the run may take longer for the same to fall.
+/// Extends the run, because a simplification may delay the violation.
 fn with_time_to_fall(mut candidate: Scenario, best: &Find) -> Scenario {
     if !is_judged_at_the_end(best.falls) {
         candidate.until = candidate.until + Span::from_secs(1);

@@ -1,9 +1,9 @@
-//! Simplifications of a scenario, the greatest first. Each is strictly simpler than what it is made
-//! from, so that trying them comes to an end; whether the same still falls is for others to see.
+//! Lists simplifications of a scenario, the largest first. Each is strictly simpler than the original, so shrinking
+//! terminates. The caller checks if the violation remains.
 
 use crate::kv::{ClientId, Operation};
 use crate::raft::{LogIndex, NodeId, NodeSet, Time};
-use crate::scenario::settings::{Kind, SETTINGS, Setting, TABLES, of_table};
+use crate::scenario::settings::{SETTINGS, Setting, SettingKind, TABLES, of_table};
 use crate::scenario::{
     InFlight, Links, NodeSelector, NodeWord, Scenario, Selector, Step, Target, Verb,
 };
@@ -14,16 +14,16 @@ const GRIDS: [u64; 8] = [
     1_000_000, 500_000, 100_000, 50_000, 10_000, 5_000, 1_000, 100,
 ];
 
-/// One setting as by default, or a whole table of them.
+/// Resets a whole table of settings, the initial state, or one setting.
 pub(super) fn settings(scenario: &Scenario) -> Vec<Scenario> {
     let (now, usual) = (&scenario.config, Config::default());
     let as_usual = |settings: &mut dyn Iterator<Item = &'static Setting>| {
         let mut config = now.clone();
         for setting in settings {
             let is_kept = match setting.kind {
-                Kind::Policy(_) => true,
-                // How far apart clocks go is no setting: with less, a lease may rightly fail.
-                Kind::ClockBound(_) => now.raft.reads == ReadMode::Lease,
+                SettingKind::Policy(_) => true,
+                // The steps keep their clock rates, and a narrower bound would make a correct lease fail.
+                SettingKind::ClockBound(_) => now.raft.reads == ReadMode::Lease,
                 _ => false,
             };
             if !is_kept {
@@ -56,7 +56,7 @@ pub(super) fn settings(scenario: &Scenario) -> Vec<Scenario> {
         .collect()
 }
 
-/// A cluster without one of the nodes, the last first; those after it move up.
+/// Removes one node, the last first, and renumbers the later ones.
 pub(super) fn clusters(scenario: &Scenario) -> Vec<Scenario> {
     let count = scenario.config.nodes.len();
     if count < 2 || !scenario.config.start.is_empty() {
@@ -83,7 +83,7 @@ pub(super) fn clusters(scenario: &Scenario) -> Vec<Scenario> {
         .collect()
 }
 
-/// The verb with other nodes; `None` when nobody is left.
+/// Returns `None` if the verb would name no node.
 fn renumbered(mut verb: Verb, renumber: impl Fn(NodeId) -> Option<NodeId>) -> Option<Verb> {
     let one = |node: &mut NodeSelector| match node {
         NodeSelector::Node(id) => renumber(*id).map(|new| *id = new).is_some(),
@@ -112,7 +112,7 @@ fn renumbered(mut verb: Verb, renumber: impl Fn(NodeId) -> Option<NodeId>) -> Op
     is_left.then_some(verb)
 }
 
-/// Two steps that do the same to different nodes as one, at the time of either.
+/// Merges two steps that do the same to different nodes, at the time of either.
 pub(super) fn merged(scenario: &Scenario) -> Vec<Scenario> {
     let mut candidates = Vec::new();
     for (place, step) in scenario.steps.iter().enumerate() {
@@ -131,7 +131,7 @@ pub(super) fn merged(scenario: &Scenario) -> Vec<Scenario> {
     candidates
 }
 
-/// One verb for two that do the same to different nodes.
+/// Merges two verbs that differ only in their nodes.
 fn both(one: &Verb, other: &Verb) -> Option<Verb> {
     let (mut both, mut other) = (one.clone(), other.clone());
     let (Target::Nodes(a), Target::Nodes(b)) = (both.target(), other.target()) else {
@@ -143,7 +143,7 @@ fn both(one: &Verb, other: &Verb) -> Option<Verb> {
     (are_apart && both == other).then_some(both)
 }
 
-/// One verb that says less, or something more usual.
+/// Replaces one verb by a plainer one.
 pub(super) fn verbs(scenario: &Scenario) -> Vec<Scenario> {
     let mut candidates = Vec::new();
     for (place, step) in scenario.steps.iter().enumerate() {
@@ -188,7 +188,7 @@ fn simpler_verbs(verb: &Verb) -> Vec<Verb> {
     simpler
 }
 
-/// The verb with something left open that it says of messages in flight.
+/// Drops one condition from the verb's filter for messages.
 fn wider(verb: &Verb) -> impl Iterator<Item = Verb> {
     let leave_open: [fn(&mut InFlight); 3] = [
         |filter| filter.from = None,
@@ -204,7 +204,7 @@ fn wider(verb: &Verb) -> impl Iterator<Item = Verb> {
     })
 }
 
-/// One step at a rounder time, which leaves their order as it is.
+/// Moves one step to a rounder time, and keeps the order of the steps.
 pub(super) fn times(scenario: &Scenario) -> Vec<Scenario> {
     let steps = &scenario.steps;
     let mut candidates = Vec::new();
@@ -220,7 +220,7 @@ pub(super) fn times(scenario: &Scenario) -> Vec<Scenario> {
     candidates
 }
 
-/// The moments around one on every grid on which it is not, the coarsest first.
+/// The neighbours of `at` on each grid that it is not on, the coarsest first.
 fn rounder(at: Time) -> impl Iterator<Item = Time> {
     let off = GRIDS
         .into_iter()

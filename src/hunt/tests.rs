@@ -1,4 +1,4 @@
-//! Schedules are scenarios, and what is found reproduces.
+//! Tests that a schedule can be saved and reproduced.
 
 use std::sync::Arc;
 
@@ -7,7 +7,7 @@ use proptest::prelude::*;
 use super::Hunt;
 use crate::scenario::{Run, parse, write};
 
-/// The run of what is written of a run.
+/// Writes a run as a scenario, parses it, and runs that.
 fn again(run: &Run) -> Run {
     let text = write(run.scenario());
     let scenario = parse(&text).unwrap_or_else(|errors| panic!("{text}\n{errors:?}"));
@@ -19,8 +19,7 @@ fn again(run: &Run) -> Run {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
 
-    /// Any schedule of all verbs keeps all properties, and its scenario, written, read and run, is
-    /// the same run, event for event.
+    /// Correct Raft violates nothing, and the saved scenario repeats the run event for event.
     #[test]
     fn a_schedule_is_a_scenario_that_runs_the_same(seed: u64) {
         let run = Hunt::default().run(seed);

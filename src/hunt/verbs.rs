@@ -1,106 +1,81 @@
-//! One thing to do to the world as it is, with the nodes named. What is hunted with is defined here: a
-//! kind, how frequent it is, and how it is drawn.
+//! Draws single steps that fit the current state of the cluster. A verb takes part in the hunt if [`WEIGHTS`] has its
+//! weight and [`VerbSource::draw`] has its arguments.
 
 use std::sync::Arc;
 
 use crate::kv::{ClientId, Operation};
 use crate::raft::{NodeId, Role};
-use crate::scenario::{InFlight, Links, NodeSelector, Run, Selector, Verb};
+use crate::scenario::{InFlight, Links, NodeSelector, Run, Selector, Verb, VerbKey};
 use crate::sim::{
     ClockRate, NetworkChange, NetworkConfig, Probability, Server, SpanRange, Stream, World,
 };
 
 use super::setting::{clock_rates, percent, pick};
 
-/// The most clients.
-const CLIENTS: u64 = 4;
+const CLIENTS_MAX: u64 = 4;
 
-/// The most nodes when members come and go.
+/// The largest cluster that membership changes may produce.
 const NODES_MAX: usize = 7;
 
-/// What may be done.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Kind {
-    Put,
-    Get,
-    Cas,
-    Delete,
-    Crash,
-    Restart,
-    Pause,
-    Resume,
-    Timeout,
-    Transfer,
-    Partition,
-    Isolate,
-    Cut,
-    Heal,
-    Drop,
-    Deliver,
-    Network,
-    Clock,
-    Add,
-    AddLearner,
-    Remove,
-    Members,
-    Snapshot,
-}
-
-/// By what a mood multiplies how frequent something is.
+/// Each schedule multiplies the weight of a verb by one factor from a list like this.
 const AT_TIMES: &[u64] = &[0, 1, 2, 2, 6];
-/// What mends is never left out, nor are writes: nothing would come of the rest.
+/// Writes and repairs are never left out, because the cluster would then do nothing.
 const ALWAYS: &[u64] = &[1, 2, 4];
 /// Most clusters keep their members.
 const SELDOM: &[u64] = &[0, 0, 0, 1, 2];
 
-/// How frequent each kind is when the mood is even, and by what a mood multiplies it.
-pub(super) const KINDS: [(Kind, u64, &[u64]); 23] = [
-    (Kind::Put, 16, ALWAYS),
-    (Kind::Get, 14, AT_TIMES),
-    (Kind::Cas, 3, AT_TIMES),
-    (Kind::Delete, 1, AT_TIMES),
-    (Kind::Crash, 8, AT_TIMES),
-    (Kind::Restart, 10, ALWAYS),
-    (Kind::Pause, 5, AT_TIMES),
-    (Kind::Resume, 7, ALWAYS),
-    (Kind::Timeout, 10, AT_TIMES),
-    (Kind::Transfer, 4, AT_TIMES),
-    (Kind::Partition, 4, AT_TIMES),
-    (Kind::Isolate, 4, AT_TIMES),
-    (Kind::Cut, 4, AT_TIMES),
-    (Kind::Heal, 6, ALWAYS),
-    (Kind::Drop, 7, AT_TIMES),
-    (Kind::Deliver, 7, AT_TIMES),
-    (Kind::Network, 4, AT_TIMES),
-    (Kind::Clock, 4, AT_TIMES),
-    (Kind::Add, 4, SELDOM),
-    (Kind::AddLearner, 2, SELDOM),
-    (Kind::Remove, 4, SELDOM),
-    (Kind::Members, 5, SELDOM),
-    (Kind::Snapshot, 4, AT_TIMES),
+/// Each verb with its unbiased weight and its possible factors.
+pub(super) const WEIGHTS: [(VerbKey, u64, &[u64]); 23] = [
+    (VerbKey::Put, 16, ALWAYS),
+    (VerbKey::Get, 14, AT_TIMES),
+    (VerbKey::Cas, 3, AT_TIMES),
+    (VerbKey::Delete, 1, AT_TIMES),
+    (VerbKey::Crash, 8, AT_TIMES),
+    (VerbKey::Restart, 10, ALWAYS),
+    (VerbKey::Pause, 5, AT_TIMES),
+    (VerbKey::Resume, 7, ALWAYS),
+    (VerbKey::Timeout, 10, AT_TIMES),
+    (VerbKey::Transfer, 4, AT_TIMES),
+    (VerbKey::Partition, 4, AT_TIMES),
+    (VerbKey::Isolate, 4, AT_TIMES),
+    (VerbKey::Cut, 4, AT_TIMES),
+    (VerbKey::Heal, 6, ALWAYS),
+    (VerbKey::Drop, 7, AT_TIMES),
+    (VerbKey::Deliver, 7, AT_TIMES),
+    (VerbKey::Network, 4, AT_TIMES),
+    (VerbKey::Clock, 4, AT_TIMES),
+    (VerbKey::Add, 4, SELDOM),
+    (VerbKey::AddLearner, 2, SELDOM),
+    (VerbKey::Remove, 4, SELDOM),
+    (VerbKey::Members, 5, SELDOM),
+    (VerbKey::Snapshot, 4, AT_TIMES),
 ];
 
-/// Draws things to do.
 #[derive(Clone, Debug)]
-pub(super) struct Verbs {
-    /// How many values have been written: each is another, so that a read tells which write it saw.
+pub(super) struct VerbSource {
+    /// The number of values written. Every value is unique, so a read shows which write it saw.
     values: u64,
-    /// The network as it is when nobody has changed it.
+    /// The conditions at the start of the run.
     network: NetworkConfig,
 }
 
-impl Verbs {
+impl VerbSource {
     pub(super) const fn new(network: NetworkConfig) -> Self {
         Self { values: 0, network }
     }
 
-    /// Something of that kind; `None` when there is nothing like it to do.
-    pub(super) fn draw(&mut self, kind: Kind, run: &mut Run, random: &mut Stream) -> Option<Verb> {
+    /// Returns `None` if the verb is impossible now.
+    pub(super) fn draw(
+        &mut self,
+        kind: VerbKey,
+        run: &mut Run,
+        random: &mut Stream,
+    ) -> Option<Verb> {
         if let Some(operation) = self.operation(kind, random) {
             let world = run.world();
             let directly = if is_contested(world) { 75 } else { 25 };
             let node =
-                percent(random, directly).then(|| whom_to_ask(world, operation.is_read(), random));
+                percent(random, directly).then(|| node_to_ask(world, operation.is_read(), random));
             return Some(Verb::Operation {
                 client: client(run, random),
                 operation,
@@ -112,43 +87,45 @@ impl Verbs {
             Some(a_node(world, random, fits)?.into())
         };
         Some(match kind {
-            Kind::Crash if may_fail(world, random) => Verb::Crash(of_those(random, Server::is_up)?),
-            Kind::Restart => Verb::Restart(of_those(random, |s| !s.is_up())?),
-            Kind::Pause if may_fail(world, random) => Verb::Pause(of_those(random, runs)?),
-            Kind::Resume => Verb::Resume(of_those(random, Server::is_paused)?),
-            Kind::Timeout => Verb::Timeout(of_those(random, |s| runs(s) && !s.is_leader())?),
-            Kind::Transfer => {
+            VerbKey::Crash if may_fail(world, random) => {
+                Verb::Crash(of_those(random, Server::is_up)?)
+            }
+            VerbKey::Restart => Verb::Restart(of_those(random, |s| !s.is_up())?),
+            VerbKey::Pause if may_fail(world, random) => Verb::Pause(of_those(random, runs)?),
+            VerbKey::Resume => Verb::Resume(of_those(random, Server::is_paused)?),
+            VerbKey::Timeout => Verb::Timeout(of_those(random, |s| runs(s) && !s.is_leader())?),
+            VerbKey::Transfer => {
                 let to = a_node(world, random, |s| s.is_up() && !s.is_leader())?;
                 Verb::Transfer(NodeSelector::Node(to))
             }
-            Kind::Partition => Verb::Partition(groups(world, random)),
-            Kind::Isolate => Verb::Isolate(of_those(random, |_| true)?),
-            Kind::Cut => Verb::Cut(some_links(world, random)?),
-            Kind::Heal if percent(random, 70) => Verb::Heal(None),
-            Kind::Heal => Verb::Heal(Some(some_links(world, random)?)),
-            Kind::Drop => Verb::Drop(in_flight(world, random)?),
-            Kind::Deliver => Verb::Deliver(in_flight(world, random)?),
-            Kind::Clock => clock(world, random)?,
-            Kind::Add => Verb::Add(NodeSelector::Node(old_or_new(world, random)?)),
-            Kind::AddLearner => Verb::AddLearner(NodeSelector::Node(old_or_new(world, random)?)),
-            Kind::Remove => Verb::Remove(NodeSelector::Node(a_node(world, random, |_| true)?)),
-            Kind::Members => Verb::Members(members(world, random)?),
-            Kind::Snapshot => Verb::Snapshot(of_those(random, Server::can_snapshot)?),
-            Kind::Network => Verb::Network(self.network_change(world, random)),
+            VerbKey::Partition => Verb::Partition(groups(world, random)),
+            VerbKey::Isolate => Verb::Isolate(of_those(random, |_| true)?),
+            VerbKey::Cut => Verb::Cut(some_links(world, random)?),
+            VerbKey::Heal if percent(random, 70) => Verb::Heal(None),
+            VerbKey::Heal => Verb::Heal(Some(some_links(world, random)?)),
+            VerbKey::Drop => Verb::Drop(in_flight(world, random)?),
+            VerbKey::Deliver => Verb::Deliver(in_flight(world, random)?),
+            VerbKey::Clock => clock(world, random)?,
+            VerbKey::Add => Verb::Add(NodeSelector::Node(old_or_new(world, random)?)),
+            VerbKey::AddLearner => Verb::AddLearner(NodeSelector::Node(old_or_new(world, random)?)),
+            VerbKey::Remove => Verb::Remove(NodeSelector::Node(a_node(world, random, |_| true)?)),
+            VerbKey::Members => Verb::Members(members(world, random)?),
+            VerbKey::Snapshot => Verb::Snapshot(of_those(random, Server::can_snapshot)?),
+            VerbKey::Network => Verb::Network(self.network_change(world, random)),
             _ => return None,
         })
     }
 
-    fn operation(&mut self, kind: Kind, random: &mut Stream) -> Option<Operation> {
+    fn operation(&mut self, kind: VerbKey, random: &mut Stream) -> Option<Operation> {
         let key: Arc<str> = pick(random, &["x", "x", "x", "y"]).into();
         Some(match kind {
-            Kind::Put => Operation::Put {
+            VerbKey::Put => Operation::Put {
                 key,
                 value: self.value(),
             },
-            Kind::Get => Operation::Get { key },
-            Kind::Delete => Operation::Delete { key },
-            Kind::Cas => {
+            VerbKey::Get => Operation::Get { key },
+            VerbKey::Delete => Operation::Delete { key },
+            VerbKey::Cas => {
                 let recent = self.values.saturating_sub(random.below(3));
                 Operation::Cas {
                     key,
@@ -163,13 +140,13 @@ impl Verbs {
         })
     }
 
-    /// A value that nobody has written.
+    /// Returns a value that was never written before.
     pub(super) fn value(&mut self) -> Arc<str> {
         self.values += 1;
         self.values.to_string().into()
     }
 
-    /// One of the conditions becomes worse, or all are again as they were.
+    /// Makes one condition worse, or restores all.
     fn network_change(&self, world: &World, random: &mut Stream) -> NetworkChange {
         let usual = self.network;
         if world.network() != usual && percent(random, 60) {
@@ -190,7 +167,6 @@ impl Verbs {
     }
 }
 
-/// What makes the one network the other.
 pub(super) fn difference(from: NetworkConfig, to: NetworkConfig) -> NetworkChange {
     NetworkChange {
         latency: (from.latency != to.latency).then_some(to.latency),
@@ -200,22 +176,22 @@ pub(super) fn difference(from: NetworkConfig, to: NetworkConfig) -> NetworkChang
     }
 }
 
-/// A client that there is, or the next.
+/// Draws an existing client, or the next new one.
 fn client(run: &mut Run, random: &mut Stream) -> ClientId {
     let known = run.scenario().clients.len() as u64;
-    let number = random.below((known + 1).min(CLIENTS)) + 1;
+    let number = random.below((known + 1).min(CLIENTS_MAX)) + 1;
     run.client_named(&format!("c{number}"))
 }
 
-/// Whether several nodes think that they lead: what one of them does must not escape the others.
+/// `true` if several nodes believe that they lead.
 pub(super) fn is_contested(world: &World) -> bool {
     let leaders = world.servers().iter().filter(|server| server.is_leader());
     leaders.count() > 1
 }
 
-/// Whom to ask without the proxy. A node that thinks that it leads is the most telling, and of
-/// several the newest by a write, the oldest by a read.
-fn whom_to_ask(world: &World, is_read: bool, random: &mut Stream) -> NodeId {
+/// Draws a node to ask without the proxy. It prefers the newest leader for a write and the oldest for a read, which
+/// provokes stale reads.
+fn node_to_ask(world: &World, is_read: bool, random: &mut Stream) -> NodeId {
     let leaders = world.servers().iter().filter(|server| server.is_leader());
     let term = |server: &&Server| server.hard_state().current_term;
     let leader = match is_read {
@@ -236,7 +212,7 @@ pub(super) fn runs(server: &Server) -> bool {
     server.is_up() && !server.is_paused()
 }
 
-/// One of those that fit: often one that leads or campaigns.
+/// Draws a node that fits, and prefers leaders and candidates.
 fn a_node(world: &World, random: &mut Stream, fits: fn(&Server) -> bool) -> Option<NodeId> {
     let fitting: Vec<&Server> = world.servers().iter().filter(|s| fits(s)).collect();
     let busy = |server: &&&Server| {
@@ -255,13 +231,13 @@ fn a_node(world: &World, random: &mut Stream, fits: fn(&Server) -> bool) -> Opti
     Some(fitting[place as usize].id())
 }
 
-/// Whether one more node may fail: seldom so many that nothing goes on.
+/// Rarely allows a failure that leaves no majority running.
 fn may_fail(world: &World, random: &mut Stream) -> bool {
     let running = world.servers().iter().filter(|server| runs(server)).count();
     world.configuration().majority() < running || percent(random, 15)
 }
 
-/// Two groups, neither of them empty.
+/// Draws two groups that are not empty.
 fn groups(world: &World, random: &mut Stream) -> Vec<Selector> {
     let ids = ids(world);
     loop {
@@ -276,7 +252,7 @@ fn groups(world: &World, random: &mut Stream) -> Vec<Selector> {
     }
 }
 
-/// Links between a node and another, or all others: one direction, or both.
+/// Draws the links between one node and one or all others, in one direction or both.
 fn some_links(world: &World, random: &mut Stream) -> Option<Links> {
     let node = a_node(world, random, |_| true)?;
     let mut others = ids(world);
@@ -301,13 +277,13 @@ fn some_links(world: &World, random: &mut Stream) -> Option<Links> {
     })
 }
 
-/// A node that there is, or the next.
+/// Draws an existing node, or the next new one.
 fn old_or_new(world: &World, random: &mut Stream) -> Option<NodeId> {
     let place = random.below(world.servers().len() as u64 + 1) as usize;
     (place < NODES_MAX).then(|| NodeId::from_index(place))
 }
 
-/// Some of the nodes, and perhaps the next.
+/// Draws some of the existing nodes and the next new one.
 fn members(world: &World, random: &mut Stream) -> Option<Selector> {
     let places = 0..(world.servers().len() + 1).min(NODES_MAX);
     let members = places.filter(|_| percent(random, 60));
@@ -315,7 +291,7 @@ fn members(world: &World, random: &mut Stream) -> Option<Selector> {
     (!members.0.is_empty()).then_some(members)
 }
 
-/// A clock that goes wrong, or those of all other nodes.
+/// Draws a rate for the clock of one node, or for the clocks of all others.
 fn clock(world: &World, random: &mut Stream) -> Option<Verb> {
     let node = a_node(world, random, |_| true)?;
     let mut others = ids(world);
@@ -328,7 +304,7 @@ fn clock(world: &World, random: &mut Stream) -> Option<Verb> {
     Some(Verb::Clock { nodes, rate })
 }
 
-/// A message that is on its way, and those that are like it.
+/// Draws a filter that matches at least one message in flight.
 fn in_flight(world: &World, random: &mut Stream) -> Option<InFlight> {
     let flights: Vec<_> = world.flights().map(crate::sim::Flight::message).collect();
     let place = (!flights.is_empty()).then(|| random.below(flights.len() as u64))?;

@@ -1,4 +1,4 @@
-//! Whether what a scenario expects is so.
+//! Checks the expectations of a scenario against the world.
 
 use std::fmt::Display;
 
@@ -10,10 +10,7 @@ use crate::sim::{Server, World};
 use super::resolve::{one, several};
 use super::script::{ByNode, ExpectedFact, ExpectedLeader, ExpectedRole, Fact, OpCounts, Selector};
 
-/// Checks a fact.
-///
-/// # Errors
-/// What was expected and what was found.
+/// The error says what was expected and what was found.
 pub(super) fn check(fact: &Fact, world: &World, monitor: &Monitor) -> Result<(), String> {
     match fact {
         Fact::Leader(expected) => leader(*expected, world),
@@ -117,8 +114,7 @@ pub(super) fn check(fact: &Fact, world: &World, monitor: &Monitor) -> Result<(),
     }
 }
 
-/// Whether all of it is so. What means reading logs is asked last: what is awaited is
-/// asked after every event.
+/// Checks the facts that read whole logs last, because a pending expectation is checked after every event.
 pub(crate) fn all_hold(items: &[ExpectedFact], world: &World, monitor: &Monitor) -> bool {
     let holds = |item: &ExpectedFact| check(&item.fact, world, monitor).is_ok();
     let reads_much = |item: &&ExpectedFact| matches!(item.fact, Fact::Agree);
@@ -126,7 +122,6 @@ pub(crate) fn all_hold(items: &[ExpectedFact], world: &World, monitor: &Monitor)
         && items.iter().filter(reads_much).all(holds)
 }
 
-/// What a node is, as scenarios say it.
 pub(super) fn role(server: &Server) -> ExpectedRole {
     match server.node().map(|node| node.role()) {
         None => ExpectedRole::Down,
@@ -139,7 +134,7 @@ pub(super) fn role(server: &Server) -> ExpectedRole {
     }
 }
 
-/// Whether it goes by a configuration in which it is a learner, or knows of none yet.
+/// A node that knows no configuration yet also counts as a learner.
 fn is_learner(server: &Server) -> bool {
     server.node().is_some_and(|node| {
         let configuration = node.configuration();
@@ -147,7 +142,7 @@ fn is_learner(server: &Server) -> bool {
     })
 }
 
-/// The terms of a node's entries, from the first kept.
+/// The terms of the entries that are still in the log.
 pub(super) fn log_terms(server: &Server) -> Vec<Term> {
     let log = server.log();
     let entries = log.iter_from(log.first_index());
@@ -263,7 +258,7 @@ fn agree(world: &World) -> Result<(), String> {
     })
 }
 
-/// What two nodes differ in; the cheapest to tell first.
+/// Names the first difference. The cheap comparisons come first.
 fn difference(one: &Server, other: &Server) -> Option<&'static str> {
     if one.commit_index() != other.commit_index() {
         return Some("their commit indices");

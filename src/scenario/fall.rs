@@ -1,4 +1,4 @@
-//! When a run goes wrong.
+//! Finds the time at which a run goes wrong.
 
 use std::sync::Arc;
 
@@ -8,7 +8,7 @@ use crate::raft::Time;
 use super::runner::{Advance, Run};
 use super::script::Scenario;
 
-/// When the scenario first violates a property, or its client history stops being linearizable.
+/// Returns the time at which the scenario first violates a property, or its client history stops being linearizable.
 pub fn first_fall(scenario: &Arc<Scenario>) -> Option<Time> {
     let mut run = Run::new(scenario.clone(), scenario.seed);
     while !has_fallen(&run) {

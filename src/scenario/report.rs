@@ -1,4 +1,4 @@
-//! What the runner tells of a run: the JSON object of the scenario contract.
+//! The result of a run as JSON, which the command line prints and the page gives to scripts.
 
 use std::sync::Arc;
 
@@ -11,80 +11,62 @@ use crate::sim::{Server, Tally};
 use super::expect::{log_terms, role};
 use super::runner::{Failure, Run};
 
-/// A run, as told in JSON.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 pub struct Report {
-    /// The file it came from, which is not told where there is none: in the page.
+    /// Absent in the page.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub file: Option<String>,
-    /// The scenario's title.
     pub title: String,
-    /// The seed it ran with.
     pub seed: u64,
-    /// Whether everything was as it should be.
+    /// `true` if no step or expectation failed, and the scenario expects every violation.
     pub ok: bool,
-    /// How many events there were.
     pub events: u64,
-    /// The simulated time at its end, in microseconds.
     pub simulated_us: u64,
     /// A hash of every event in order, in 16 hexadecimal digits.
     pub digest: String,
-    /// The up leader with the highest term.
+    /// Of the leaders that are up, the one with the highest term.
     pub leader: Option<NodeId>,
-    /// The nodes, in order of their numbers.
+    /// In the order of their numbers.
     pub nodes: Vec<NodeReport>,
-    /// How many client operations came out how.
     pub ops: OpsReport,
-    /// The safety properties that were violated.
     pub violations: Vec<ViolationReport>,
-    /// The properties that cannot be judged in a trace, because what they rest on is not in it; or
-    /// liveness, when the run ended as `unhealthy` says. Not told where there are none.
+    /// Properties for which a trace lacks the data, and liveness if the run ended `unhealthy`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub not_judged: Vec<&'static str>,
-    /// Why liveness could not be judged at the end of the run; not told where it was.
+    /// The reason why liveness was not judged at the end of the run.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unhealthy: Option<String>,
-    /// The load and the chaos that were to go on for longer than the run; not told where there are none.
+    /// A load or a chaos that should have lasted longer than the run.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub cut_short: Vec<&'static str>,
-    /// Whether the client history is linearizable; `None` when so much was done to one key at once
-    /// that it cannot be decided, and of a trace, which has none.
+    /// `None` for a trace, and if one key had too many concurrent operations to decide.
     pub linearizable: Option<bool>,
-    /// What the scenario expected and was not so.
     pub failures: Vec<FailureReport>,
 }
 
 /// A node at the end of a run.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 pub struct NodeReport {
-    /// Which.
     pub id: NodeId,
-    /// What a trace calls it; not told of other runs.
+    /// The node's name in a trace.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// What it is.
     pub role: &'static str,
-    /// Its current term.
     pub term: Term,
-    /// Whom it voted for in that term.
     pub voted_for: Option<NodeId>,
-    /// Its commit index.
     pub commit: u64,
-    /// The last index it has applied.
     pub applied: u64,
-    /// The index of the last entry in its snapshot; 0: none.
+    /// The last index in the snapshot, or 0 without a snapshot.
     pub snapshot: u64,
-    /// The terms of its entries, from the first kept.
+    /// The terms of the entries that are still in the log.
     pub log: Vec<Term>,
-    /// Its state machine, in order of the keys.
+    /// The state machine, sorted by key.
     #[serde(serialize_with = "as_object")]
     pub state: Vec<(Arc<str>, Arc<str>)>,
 }
 
-/// How many client operations came out how.
 pub type OpsReport = Tally;
 
-/// A violated property.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 pub struct ViolationReport {
     property: &'static str,
@@ -111,7 +93,7 @@ impl From<&Failure> for FailureReport {
 }
 
 impl Report {
-    /// The run as it stands.
+    /// Reports the run up to its current time.
     pub fn of(run: &Run, file: Option<String>) -> Self {
         let world = run.world();
         let violations = run.monitor().violations().iter();
@@ -145,7 +127,7 @@ impl Report {
         }
     }
 
-    /// As one line of JSON.
+    /// Returns one line of JSON.
     pub fn to_json(&self) -> String {
         serde_json::to_string(self).expect("all keys are strings")
     }

@@ -1,4 +1,4 @@
-//! Whom the words of a step mean, now.
+//! Finds the nodes, links and messages that a step names, in the world as it is now.
 
 use crate::obstacle::Obstacle;
 use crate::raft::{NodeId, NodeSet};
@@ -6,7 +6,6 @@ use crate::sim::{MessageFilter, Server, World};
 
 use super::script::{InFlight, Links, NodeSelector, NodeWord, Selector};
 
-/// The node that is meant.
 pub(super) fn one(selector: NodeSelector, world: &World) -> Result<NodeId, Obstacle> {
     match selector {
         NodeSelector::Node(id) => Ok(id),
@@ -20,14 +19,14 @@ pub(super) fn one(selector: NodeSelector, world: &World) -> Result<NodeId, Obsta
     }
 }
 
-/// The nodes that are meant; at least one.
+/// Returns at least one node.
 pub(super) fn several(selector: &Selector, world: &World) -> Result<NodeSet, Obstacle> {
-    those_who(selector, world, |_| true)
+    fitting(selector, world, |_| true)
 }
 
-/// The nodes that are meant, by each word at least one: those named, whatever they are, so that an act
-/// that cannot be done on one of them is told; of `all`, those that the act can be done on.
-pub(super) fn those_who(
+/// Returns at least one node for each word. `all` selects only servers that `fits` accepts. A named node is always
+/// returned, so that an impossible act on it is reported.
+pub(super) fn fitting(
     selector: &Selector,
     world: &World,
     fits: fn(&Server) -> bool,
@@ -85,7 +84,7 @@ pub(super) fn filter(in_flight: &InFlight, world: &World) -> Result<MessageFilte
     })
 }
 
-/// Whether it follows and has a vote: learners, and those who have left, are not meant.
+/// Learners and removed nodes do not count as followers.
 fn is_follower(server: &Server) -> bool {
     server.node().is_some_and(|node| {
         *node.role() == crate::raft::Role::Follower && node.configuration().is_voter(node.id())

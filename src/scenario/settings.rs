@@ -1,70 +1,56 @@
-//! The settings of a cluster. Each is one entry of [`SETTINGS`]: the parser and the writer of scenario
-//! files, the hunt and the page's set-up form go by it.
+//! The settings of a cluster. Each is one entry of [`SETTINGS`], which the parser, the writer, the hunt and the page's
+//! set-up form all use.
 
 use crate::catalogue::Lang;
 use crate::raft::{ClockBound, Policy, Span};
 use crate::sim::{Config, Probability, ReadFrom, ReadMode, SpanRange};
 
-/// A setting.
+#[doc(hidden)]
+pub use SettingKind as Kind;
+
 #[derive(Clone, Copy, Debug)]
 pub struct Setting {
-    /// The table of the file that has it.
+    /// The TOML table that has the key.
     pub table: &'static str,
-    /// Its key there.
     pub key: &'static str,
-    /// What it is, and where a configuration has it.
-    pub kind: Kind,
-    /// Where the set-up form has it, and its name in each language; `None`: only files have it.
+    pub kind: SettingKind,
+    /// The group in the set-up form and the label in each language; `None` if only files have the setting.
     pub form: Option<(Group, [&'static str; Lang::ALL.len()])>,
 }
 
-/// What a setting is, and where a configuration has it.
+/// The type of a setting's value, with access to its field in a [`Config`].
 #[derive(Clone, Copy, Debug)]
-pub enum Kind {
-    /// Yes or no.
+pub enum SettingKind {
     Switch(fn(&mut Config) -> &mut bool),
-    /// A whole number.
     Whole {
-        /// The number now.
         get: fn(&Config) -> u64,
-        /// Makes it another one.
         set: fn(&mut Config, u64),
-        /// The least and the most that it can be.
+        /// The minimum and the maximum, both inclusive.
         limits: (u64, u64),
     },
-    /// A time that is not zero.
+    /// A duration above zero.
     Span(fn(&mut Config) -> &mut Span),
-    /// A range of times.
+    /// A range of durations that may begin at zero.
     Range(fn(&mut Config) -> &mut SpanRange),
-    /// A range of times that are not zero.
     PositiveRange(fn(&mut Config) -> &mut SpanRange),
-    /// A probability.
     Probability(fn(&mut Config) -> &mut Probability),
-    /// What leases assume of clocks.
     ClockBound(fn(&mut Config) -> &mut ClockBound),
-    /// How reads are answered.
     ReadMode(fn(&mut Config) -> &mut ReadMode),
-    /// Where reads go.
     ReadFrom(fn(&mut Config) -> &mut ReadFrom),
-    /// The rules that are wrong on purpose.
     Policy(fn(&mut Config) -> &mut Policy),
 }
 
-/// Settings that stand together in the set-up form.
+/// A section of the set-up form.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Group {
-    /// About elections.
     Elections,
-    /// About clients.
     Clients,
-    /// About the disk and the log.
     Storage,
-    /// About replication.
     Replication,
 }
 
 impl Group {
-    /// Every one, in the order of the form.
+    /// In the order of the form.
     pub const ALL: [Self; 4] = [
         Self::Elections,
         Self::Clients,
@@ -73,55 +59,54 @@ impl Group {
     ];
 }
 
-/// The tables of the file, in its order.
+/// The TOML tables that have settings, in the order of a written file.
 pub const TABLES: [&str; 5] = ["network", "raft", "disk", "proxy", "clients"];
 
-/// The most entries in one AppendEntries, the most of these under way, and the most retries.
+/// The upper limit of `max_batch`, `max_inflight` and `retries`.
 const COUNT_MAX: u64 = 1_000_000;
 /// The largest integer of a file.
 const INTEGER_MAX: u64 = i64::MAX as u64;
 
-/// Every setting. Those of one table are in the order of the file, those of one group in the order of the
-/// form.
+/// The order here is the order in written files and in the form.
 #[rustfmt::skip]
 pub const SETTINGS: [Setting; 25] = [
-    file("network", "latency", Kind::Range(|c| &mut c.network.latency)),
-    file("network", "loss", Kind::Probability(|c| &mut c.network.loss)),
-    file("network", "duplicate", Kind::Probability(|c| &mut c.network.duplicate)),
-    file("network", "reorder", Kind::Switch(|c| &mut c.network.reorder)),
-    file("disk", "sync", Kind::Range(|c| &mut c.disk.sync)).form(Group::Storage, [
+    file("network", "latency", SettingKind::Range(|c| &mut c.network.latency)),
+    file("network", "loss", SettingKind::Probability(|c| &mut c.network.loss)),
+    file("network", "duplicate", SettingKind::Probability(|c| &mut c.network.duplicate)),
+    file("network", "reorder", SettingKind::Switch(|c| &mut c.network.reorder)),
+    file("disk", "sync", SettingKind::Range(|c| &mut c.disk.sync)).form(Group::Storage, [
         "Disk sync", "Escritura en disco", "Escrita em disco",
     ]),
-    file("disk", "lose_unsynced", Kind::Switch(|c| &mut c.disk.lose_unsynced)).form(Group::Storage, [
+    file("disk", "lose_unsynced", SettingKind::Switch(|c| &mut c.disk.lose_unsynced)).form(Group::Storage, [
         "A crash loses what is not yet on disk",
         "Una caída pierde lo que aún no está en disco",
         "Uma queda perde o que ainda não está em disco",
     ]),
-    file("raft", "election_timeout", Kind::PositiveRange(|c| &mut c.raft.election_timeout)).form(Group::Elections, [
+    file("raft", "election_timeout", SettingKind::PositiveRange(|c| &mut c.raft.election_timeout)).form(Group::Elections, [
         "Election timeout", "Plazo de elección", "Prazo de eleição",
     ]),
-    file("raft", "heartbeat", Kind::Span(|c| &mut c.raft.heartbeat)).form(Group::Elections, [
+    file("raft", "heartbeat", SettingKind::Span(|c| &mut c.raft.heartbeat)).form(Group::Elections, [
         "Heartbeat", "Latido", "Batimento",
     ]),
-    file("raft", "pre_vote", Kind::Switch(|c| &mut c.raft.pre_vote)).form(Group::Elections, [
+    file("raft", "pre_vote", SettingKind::Switch(|c| &mut c.raft.pre_vote)).form(Group::Elections, [
         "PreVote: ask before campaigning",
         "PreVote: preguntar antes de postularse",
         "PreVote: perguntar antes de se candidatar",
     ]),
-    file("raft", "check_quorum", Kind::Switch(|c| &mut c.raft.check_quorum)).form(Group::Elections, [
+    file("raft", "check_quorum", SettingKind::Switch(|c| &mut c.raft.check_quorum)).form(Group::Elections, [
         "CheckQuorum: step down without a majority",
         "CheckQuorum: dejar de liderar sin mayoría",
         "CheckQuorum: deixar de liderar sem maioria",
     ]),
-    file("raft", "reads", Kind::ReadMode(|c| &mut c.raft.reads)).form(Group::Clients, [
+    file("raft", "reads", SettingKind::ReadMode(|c| &mut c.raft.reads)).form(Group::Clients, [
         "Reads", "Lecturas", "Leituras",
     ]),
-    file("raft", "clock_bound", Kind::ClockBound(|c| &mut c.raft.clock_bound)).form(Group::Clients, [
+    file("raft", "clock_bound", SettingKind::ClockBound(|c| &mut c.raft.clock_bound)).form(Group::Clients, [
         "Leases: clocks differ at most by the factor",
         "Leases: los relojes difieren como mucho en el factor",
         "Leases: os relógios diferem no máximo pelo fator",
     ]),
-    file("raft", "max_batch", Kind::Whole {
+    file("raft", "max_batch", SettingKind::Whole {
         get: |c| c.raft.max_batch as u64,
         set: |c, number| c.raft.max_batch = number as usize,
         limits: (1, COUNT_MAX),
@@ -130,7 +115,7 @@ pub const SETTINGS: [Setting; 25] = [
         "Entradas por mensaje, como máximo",
         "Entradas por mensagem, no máximo",
     ]),
-    file("raft", "max_inflight", Kind::Whole {
+    file("raft", "max_inflight", SettingKind::Whole {
         get: |c| c.raft.max_inflight as u64,
         set: |c, number| c.raft.max_inflight = number as usize,
         limits: (1, COUNT_MAX),
@@ -139,7 +124,7 @@ pub const SETTINGS: [Setting; 25] = [
         "Mensajes en camino a un seguidor, como máximo",
         "Mensagens a caminho de um seguidor, no máximo",
     ]),
-    file("raft", "snapshot_after", Kind::Whole {
+    file("raft", "snapshot_after", SettingKind::Whole {
         get: |c| c.raft.snapshot_after,
         set: |c, number| c.raft.snapshot_after = number,
         limits: (0, INTEGER_MAX),
@@ -148,7 +133,7 @@ pub const SETTINGS: [Setting; 25] = [
         "Compactar el registro tras tantas entradas (0: nunca)",
         "Compactar o registro após tantas entradas (0: nunca)",
     ]),
-    file("raft", "snapshot_keeps", Kind::Whole {
+    file("raft", "snapshot_keeps", SettingKind::Whole {
         get: |c| c.raft.snapshot_keeps,
         set: |c, number| c.raft.snapshot_keeps = number,
         limits: (0, INTEGER_MAX),
@@ -157,31 +142,30 @@ pub const SETTINGS: [Setting; 25] = [
         "Entradas que quedan en el registro aunque una instantánea las cubra",
         "Entradas que ficam no registro embora um instantâneo as cubra",
     ]),
-    file("raft", "write_before_send", Kind::Switch(|c| &mut c.raft.write_before_send)).form(Group::Replication, [
+    file("raft", "write_before_send", SettingKind::Switch(|c| &mut c.raft.write_before_send)).form(Group::Replication, [
         "A leader sends entries only when its own disk has them",
         "Un líder envía entradas solo cuando su propio disco las tiene",
         "Um líder envia entradas só quando o seu próprio disco as tem",
     ]),
-    file("raft", "mutant", Kind::Policy(|c| &mut c.raft.policy)),
-    file("proxy", "reads", Kind::ReadFrom(|c| &mut c.proxy.reads)),
-    file("proxy", "timeout", Kind::Span(|c| &mut c.proxy.timeout)),
-    file("proxy", "retries", Kind::Whole {
+    file("raft", "mutant", SettingKind::Policy(|c| &mut c.raft.policy)),
+    file("proxy", "reads", SettingKind::ReadFrom(|c| &mut c.proxy.reads)),
+    file("proxy", "timeout", SettingKind::Span(|c| &mut c.proxy.timeout)),
+    file("proxy", "retries", SettingKind::Whole {
         get: |c| c.proxy.retries.into(),
         set: |c, number| c.proxy.retries = number as u32,
         limits: (0, COUNT_MAX),
     }),
-    file("proxy", "latency", Kind::Range(|c| &mut c.proxy.latency)),
-    file("proxy", "follow_hints", Kind::Switch(|c| &mut c.proxy.follow_hints)),
-    file("proxy", "detect_down", Kind::Switch(|c| &mut c.proxy.detect_down)),
-    file("clients", "session_timeout", Kind::Span(|c| &mut c.clients.session_timeout)).form(Group::Clients, [
+    file("proxy", "latency", SettingKind::Range(|c| &mut c.proxy.latency)),
+    file("proxy", "follow_hints", SettingKind::Switch(|c| &mut c.proxy.follow_hints)),
+    file("proxy", "detect_down", SettingKind::Switch(|c| &mut c.proxy.detect_down)),
+    file("clients", "session_timeout", SettingKind::Span(|c| &mut c.clients.session_timeout)).form(Group::Clients, [
         "Client sessions: idle for at most",
         "Sesiones de clientes: inactivas como mucho",
         "Sessões de clientes: inativas no máximo",
     ]),
 ];
 
-/// A setting that files have.
-const fn file(table: &'static str, key: &'static str, kind: Kind) -> Setting {
+const fn file(table: &'static str, key: &'static str, kind: SettingKind) -> Setting {
     Setting {
         table,
         key,
@@ -191,7 +175,7 @@ const fn file(table: &'static str, key: &'static str, kind: Kind) -> Setting {
 }
 
 impl Setting {
-    /// The same, which the form has too.
+    /// Adds the setting to the set-up form.
     const fn form(self, group: Group, name: [&'static str; Lang::ALL.len()]) -> Self {
         Self {
             form: Some((group, name)),
@@ -199,19 +183,18 @@ impl Setting {
         }
     }
 
-    /// Makes this setting of `to` what it is in `from`.
     pub fn copy(&self, from: &Config, to: &mut Config) {
         let from = &mut from.clone();
         match self.kind {
-            Kind::Switch(of) => *of(to) = *of(from),
-            Kind::Whole { get, set, .. } => set(to, get(from)),
-            Kind::Span(of) => *of(to) = *of(from),
-            Kind::Range(of) | Kind::PositiveRange(of) => *of(to) = *of(from),
-            Kind::Probability(of) => *of(to) = *of(from),
-            Kind::ClockBound(of) => *of(to) = *of(from),
-            Kind::ReadMode(of) => *of(to) = *of(from),
-            Kind::ReadFrom(of) => *of(to) = *of(from),
-            Kind::Policy(of) => *of(to) = *of(from),
+            SettingKind::Switch(of) => *of(to) = *of(from),
+            SettingKind::Whole { get, set, .. } => set(to, get(from)),
+            SettingKind::Span(of) => *of(to) = *of(from),
+            SettingKind::Range(of) | SettingKind::PositiveRange(of) => *of(to) = *of(from),
+            SettingKind::Probability(of) => *of(to) = *of(from),
+            SettingKind::ClockBound(of) => *of(to) = *of(from),
+            SettingKind::ReadMode(of) => *of(to) = *of(from),
+            SettingKind::ReadFrom(of) => *of(to) = *of(from),
+            SettingKind::Policy(of) => *of(to) = *of(from),
         }
     }
 }

@@ -1,5 +1,5 @@
-//! What a step of a scenario does. A verb is defined here: what it is given, which nodes it names, what
-//! it does to the world, and its words. `format/verbs.rs` reads and writes it.
+//! The verbs of scenario steps: their arguments, the nodes they name, their actions and their words. `format/verbs.rs`
+//! reads and writes them.
 
 use std::fmt;
 
@@ -13,30 +13,26 @@ use crate::sim::{
 };
 use crate::words::EventLine;
 
-use super::resolve::{filter, links, one, runs, several, those_who};
+use super::resolve::{filter, fitting, links, one, runs, several};
 use super::script::{Expectation, InFlight, Links, NodeSelector, Selector};
 
-/// What happens.
+/// An act of a script or a user. It names nodes by words such as "leader", which become nodes when the step is taken.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Verb {
-    /// A client asks for an operation.
     Operation {
-        /// Who.
         client: ClientId,
-        /// What.
         operation: Operation,
-        /// Straight to this node, without the proxy.
+        /// The client asks this node directly, without the proxy.
         node: Option<NodeSelector>,
     },
-    /// Nodes lose what is volatile and stop.
+    /// Nodes stop and lose their volatile state.
     Crash(Selector),
-    /// Nodes that are down start again from what their disks have.
+    /// Nodes that are down start from their disks.
     Restart(Selector),
-    /// Nodes stand still and lose nothing.
+    /// Nodes stop and lose nothing.
     Pause(Selector),
-    /// Paused nodes go on.
     Resume(Selector),
-    /// Nodes that are down lose what their disks have.
+    /// Empties the disks of nodes that are down.
     Wipe(Selector),
     /// The nodes' election timers fire now.
     Timeout(Selector),
@@ -44,90 +40,70 @@ pub enum Verb {
     Transfer(NodeSelector),
     /// A node becomes a voter of the cluster, after it has caught up as a learner.
     Add(NodeSelector),
-    /// A node becomes a learner of the cluster.
     AddLearner(NodeSelector),
-    /// A node leaves the cluster.
     Remove(NodeSelector),
-    /// These become the voters of the cluster, all at once.
+    /// Replaces all voters in one change.
     Members(Selector),
-    /// A node that leads, or takes itself for the leader, is asked for one of these four changes.
+    /// Sends one of the four changes above to a particular node that believes it leads.
     Ask {
-        /// Which node.
         leader: NodeSelector,
-        /// The change.
         change: Box<Self>,
     },
     /// Nodes take a snapshot, and compact their logs.
     Snapshot(Selector),
     /// Nodes in different groups do not hear each other; a node in no group is alone.
     Partition(Vec<Selector>),
-    /// Links carry nothing from now on.
     Cut(Links),
-    /// Nodes neither hear nor are heard.
+    /// Cuts all links of the nodes.
     Isolate(Selector),
-    /// Links carry again; `None`: every link.
+    /// `None` heals all links.
     Heal(Option<Links>),
-    /// Messages in flight are lost.
     Drop(InFlight),
     /// Messages in flight arrive now, in the order they were sent.
     Deliver(InFlight),
     /// Copies of messages in flight leave their senders now.
     Duplicate(InFlight),
-    /// Messages in flight arrive later by so much.
     Delay(InFlight, Span),
-    /// The network changes for what is sent from here on.
+    /// Affects only messages that are sent later.
     Network(NetworkChange),
-    /// Links have conditions of their own from here on.
+    /// Gives links their own conditions.
     Link {
-        /// Which.
         links: Links,
-        /// What changes; `None`: all is the network's again.
+        /// `None` restores the conditions of the network.
         change: Option<NetworkChange>,
     },
-    /// What nodes have of their own from here on.
+    /// Gives nodes their own settings.
     Node {
-        /// Which nodes.
         nodes: Selector,
-        /// What changes; `None`: all is the cluster's again.
+        /// `None` restores the settings of the cluster.
         change: Option<NodeChange>,
     },
-    /// Where the proxy sends reads from here on.
+    /// Changes where the proxy sends reads.
     Reads(ReadFrom),
-    /// Nodes' clocks go at another rate from here on.
     Clock {
-        /// Which nodes'.
         nodes: Selector,
-        /// Their rate.
         rate: ClockRate,
     },
-    /// Clients work at a rate.
+    /// Clients send random operations at a rate.
     Load(LoadConfig),
-    /// Seeded faults, all healed at their end.
+    /// Random faults, which are all healed at `until`.
     Chaos {
-        /// Their end.
         until: Time,
-        /// What they are drawn from, if not from the run's seed.
+        /// `None` uses the seed of the run.
         seed: Option<u64>,
     },
-    /// What is under way comes to its end now.
     Stop(Activity),
-    /// What must hold.
     Expect(Expectation),
 }
 
 /// The part of a verb that names nodes.
 pub(crate) enum Target<'v> {
-    /// These nodes.
     Nodes(&'v mut Selector),
-    /// This node.
     Node(&'v mut NodeSelector),
-    /// The nodes of these groups.
     Groups(&'v mut Vec<Selector>),
-    /// The ends of these links.
     Links(&'v mut Links),
-    /// Who sent these messages, and to whom.
     Messages(&'v mut InFlight),
-    /// It names none, or only in what it expects.
+    /// The verb names no nodes, or only in an expectation.
     Nobody,
 }
 
@@ -173,13 +149,13 @@ impl Verb {
         }
     }
 
-    /// What it does to the world as it is now.
+    /// Returns the actions for the world as it is now.
     ///
     /// # Errors
-    /// When nobody is meant.
+    /// A word such as "leader" selects no node.
     pub(crate) fn actions(&self, world: &World) -> Result<Vec<Action>, Obstacle> {
         let each = |nodes: &Selector, fits: fn(&Server) -> bool, act: fn(NodeId) -> Action| {
-            Ok(those_who(nodes, world, fits)?.iter().map(act).collect())
+            Ok(fitting(nodes, world, fits)?.iter().map(act).collect())
         };
         let one = |node: &NodeSelector| one(*node, world);
         let action = match self {
@@ -263,7 +239,7 @@ impl Verb {
 }
 
 impl Verb {
-    /// What it does, in a few words of that language: `crash S1`, `put x=1`.
+    /// A few words in that language: `crash S1`, `put x=1`.
     pub fn text(&self, lang: Lang) -> String {
         match self {
             Self::Operation { operation, .. } => operation.to_string(),

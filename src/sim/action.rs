@@ -268,7 +268,7 @@ impl World {
 /// An activity that runs by itself until its end.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Activity {
-    /// All loads.
+    /// Every load that is running.
     Load,
     Chaos,
 }

@@ -47,7 +47,7 @@ pub struct DeclinedHint {
     pub operation: u64,
     /// The node that named the leader.
     pub by: NodeId,
-    /// The named leader.
+    /// The leader that the node named.
     pub leader: NodeId,
     /// The reason for not asking it.
     pub why: DeclineReason,
@@ -77,7 +77,7 @@ pub(super) enum Decision {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Proxy {
     pub(super) config: ProxyConfig,
-    /// The presumed leader.
+    /// The node that the proxy believes to lead.
     leader: Option<NodeId>,
     /// Nodes that did not answer, each with the end of the suspicion.
     suspected: SortedMap<NodeId, Time>,

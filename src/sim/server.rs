@@ -28,7 +28,6 @@ pub(super) struct Timer {
     queued: Option<Time>,
 }
 
-/// A running timer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ArmedTimer {
     /// The time when the timer was last set.

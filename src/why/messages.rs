@@ -14,7 +14,7 @@ pub enum MessageWhy {
         refusal: Option<VoteRefusal>,
         /// The event in which it was sent.
         cause: EventId,
-        fate: MessageFate,
+        fate: MessageForecast,
     },
     Lost {
         loss: Loss,
@@ -25,7 +25,7 @@ pub enum MessageWhy {
 
 /// The end of a message's way, if nothing else happens before.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum MessageFate {
+pub enum MessageForecast {
     /// The network loses it.
     Dies { at: Time },
     /// It is lost, because its receiver is down.
@@ -63,24 +63,24 @@ pub(super) fn message_why(world: &World, witness: &Witness, id: u64) -> Option<M
     })
 }
 
-fn fate(world: &World, id: u64, to: NodeId) -> Option<MessageFate> {
+fn fate(world: &World, id: u64, to: NodeId) -> Option<MessageForecast> {
     let flight = world.message(id)?;
     if world.sight().is_some() {
-        return Some(MessageFate::Unseen);
+        return Some(MessageForecast::Unseen);
     }
     if let Some(at) = flight.dies() {
-        return Some(MessageFate::Dies { at });
+        return Some(MessageForecast::Dies { at });
     }
     let (server, at) = (world.server(to)?, flight.arrives());
     let Some(node) = server.node() else {
-        return Some(MessageFate::ReceiverDown { at });
+        return Some(MessageForecast::ReceiverDown { at });
     };
     if server.is_paused() {
-        return Some(MessageFate::ReceiverPaused);
+        return Some(MessageForecast::ReceiverPaused);
     }
     let input = Input::Message(flight.message().clone());
     let reaction = trial::step(world, to, at.max(world.now()), input)?;
-    Some(MessageFate::Arrives {
+    Some(MessageForecast::Arrives {
         at,
         term: node.current_term(),
         rules: reaction.rules,

@@ -22,7 +22,7 @@ pub use elections::{
     ChangeWait, Contender, Follows, LeaderWhy, Leads, NodeWhy, Unnoticed, VoteWhy, Waits,
 };
 pub use entries::{EntryStatus, EntryWhy, Missing, Uncommitted};
-pub use messages::{MessageFate, MessageWhy};
+pub use messages::{MessageForecast, MessageWhy};
 pub use operations::{
     NotTaken, OperationState, OperationWait, OperationWhy, TrueOutcome, Unknown, waiting,
 };
@@ -36,7 +36,7 @@ pub use witness::{
 
 #[doc(hidden)]
 pub use self::{
-    EntryStatus as EntryState, Explanation as Answer, MessageFate as Fate,
+    EntryStatus as EntryState, Explanation as Answer, MessageForecast as Fate,
     OperationHistory as Past, OperationWait as Waiting, RoleChange as Turn, TrueOutcome as Settled,
     VoteForecast as Ballot,
 };

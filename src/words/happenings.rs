@@ -1,4 +1,4 @@
-//! What happens to messages, nodes and the network, in words.
+//! The sentences for happenings of messages, nodes and the network.
 
 use crate::catalogue::{Lang, say};
 use crate::raft::{NodeId, NodeSet, Span};
@@ -103,9 +103,9 @@ impl Say for Happening {
                 "{node} borra lo que sigue a la entrada {last} en su registro",
                 "{node} apaga o que segue a entrada {last} no seu registro"
             ),
-            // Nobody hears of them: `tell` gives nothing.
+            // `tell` makes no line for these.
             Self::Wrote { .. } | Self::Durable { .. } | Self::WroteSnapshot { .. } => String::new(),
-            // Told with the client's name.
+            // `OperationLine` has the sentence, because it needs the client's name.
             Self::Operation { .. } => String::new(),
             Self::Crashed(node) => {
                 say!(lang, "{node} crashes", "{node} se cae", "{node} cai")
@@ -210,7 +210,7 @@ impl Say for Happening {
                 "termina el caos, y todo se repara",
                 "o caos termina, e tudo é reparado"
             ),
-            Self::Node { node, change } => own(*node, *change, lang),
+            Self::Node { node, change } => own_settings(*node, *change, lang),
             Self::DiskGoesOn(node) => say!(
                 lang,
                 "the disk of {node} works again",
@@ -227,7 +227,6 @@ impl Say for Happening {
     }
 }
 
-/// What a message is called.
 fn name(head: &MessageHead, lang: Lang) -> String {
     match head.says {
         Says::AppendEntries { entries: 0, .. } => {
@@ -237,7 +236,7 @@ fn name(head: &MessageHead, lang: Lang) -> String {
     }
 }
 
-/// A message, with its sender and receiver.
+/// "a heartbeat from S1 to S2".
 fn on_its_way(head: &MessageHead, lang: Lang) -> String {
     let (from, to, what) = (head.from, head.to, name(head, lang));
     say!(
@@ -301,8 +300,7 @@ fn link(from: NodeId, to: NodeId, conditions: Option<NetworkConditions>, lang: L
     )
 }
 
-/// What becomes of a node that gets settings of its own.
-fn own(node: NodeId, change: Option<NodeChange>, lang: Lang) -> String {
+fn own_settings(node: NodeId, change: Option<NodeChange>, lang: Lang) -> String {
     let Some(change) = change else {
         return say!(
             lang,
@@ -328,7 +326,7 @@ fn own(node: NodeId, change: Option<NodeChange>, lang: Lang) -> String {
             "o disco de {node} leva a partir de agora {sync} para uma escrita"
         ));
     }
-    // What is left is seldom changed, and the step says what it is.
+    // The other settings rarely change, and the step names them.
     if said.is_empty() {
         said.push(say!(
             lang,
@@ -340,7 +338,7 @@ fn own(node: NodeId, change: Option<NodeChange>, lang: Lang) -> String {
     said.join("; ")
 }
 
-/// In hundredths of a percent at most, as nobody says more.
+/// Rounds to two decimals.
 fn percent(probability: Probability) -> f64 {
     let hundredths = (probability.numerator() * 10_000 + Probability::ONE / 2) / Probability::ONE;
     hundredths as f64 / 100.0

@@ -1,4 +1,4 @@
-//! The clients' operations in words.
+//! The sentences for the operations of clients.
 
 use std::fmt::Display;
 use std::sync::Arc;
@@ -11,7 +11,7 @@ use crate::sim::{
 };
 use crate::why::Say;
 
-/// A step in the life of an operation, with all that its words need.
+/// A step of an operation, with the data for its sentence.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct OperationLine {
     step: OperationStep,
@@ -35,7 +35,6 @@ impl OperationLine {
         })
     }
 
-    /// Which node it is about, if one.
     pub(super) const fn node(&self) -> Option<NodeId> {
         match self.step {
             OperationStep::Ok | OperationStep::Failed => self.answered_by,
@@ -125,7 +124,6 @@ impl Say for OperationLine {
 }
 
 impl OperationLine {
-    /// What came of it.
     fn outcome(&self, lang: Lang) -> String {
         let latency = self.latency;
         match &self.outcome {
@@ -165,17 +163,17 @@ impl OperationLine {
     }
 }
 
-/// An operation or an answer begins its way between clients, proxy and nodes; in English.
+/// [`leg_words`] for the departure, in English.
 pub fn leg_departs(leg: &Leg, world: &World) -> Option<String> {
     leg_words(leg, world, false, Lang::English)
 }
 
-/// An operation or an answer has come to the end of its way; in English.
+/// [`leg_words`] for the arrival, in English.
 pub fn leg_arrives(leg: &Leg, world: &World) -> Option<String> {
     leg_words(leg, world, true, Lang::English)
 }
 
-/// An operation or an answer leaves, or `arrives`, on its way between clients, proxy and nodes.
+/// Says that an operation or its answer leaves, or `arrives` at, a client, the proxy or a node.
 pub fn leg_words(leg: &Leg, world: &World, arrives: bool, lang: Lang) -> Option<String> {
     let record = world.operation(leg.operation)?;
     let client = on_one_line(world.client(record.client)?.name());
@@ -225,7 +223,7 @@ pub fn leg_words(leg: &Leg, world: &World, arrives: bool, lang: Lang) -> Option<
     })
 }
 
-/// What clients write is data: what would break the line, or the terminal, is escaped.
+/// Escapes the characters in a client's text that would break the line or control the terminal.
 pub fn on_one_line(text: &impl Display) -> String {
     let breaks = |c: char| c.is_control() || matches!(c, '\u{2028}' | '\u{2029}');
     let mut line = String::new();

@@ -12,7 +12,7 @@ use flotilla::scenario::{Advance, Run};
 use flotilla::sim::{Action, Happening, LossCause, OperationStep, Outcome, Says, Server, World};
 use flotilla::trace::{self, Recorder};
 use flotilla::why::{
-    ChangeWait, Count, EntryStatus, Explanation, LeaderWhy, MessageFate, MessageWhy, NodeWhy,
+    ChangeWait, Count, EntryStatus, Explanation, LeaderWhy, MessageForecast, MessageWhy, NodeWhy,
     OperationState, Subject, Uncommitted, VoteWhy, Why, rule_sentence, waiting,
 };
 use flotilla::words;
@@ -332,7 +332,7 @@ fn a_message_tells_what_it_is_for_what_it_will_do_and_why_it_was_lost() {
     let Explanation::Message(MessageWhy::UnderWay { fate, .. }) = why.answer else {
         panic!("it is on its way");
     };
-    assert_eq!(fate, MessageFate::ReceiverDown { at: at_millis(20) });
+    assert_eq!(fate, MessageForecast::ReceiverDown { at: at_millis(20) });
     run.run_to(at_millis(25));
     let why = run.why(Subject::Message(id)).expect("it is remembered");
     let Explanation::Message(MessageWhy::Lost { loss, .. }) = &why.answer else {
@@ -1354,7 +1354,7 @@ fn foretold(run: &mut Run) -> Vec<(u64, Vec<Rule>)> {
         .into_iter()
         .filter_map(|id| match run.why(Subject::Message(id))?.answer {
             Explanation::Message(MessageWhy::UnderWay {
-                fate: MessageFate::Arrives { rules, .. },
+                fate: MessageForecast::Arrives { rules, .. },
                 ..
             }) => Some((id, rules)),
             _ => None,

@@ -26,7 +26,7 @@ struct KeyWrites {
     /// The latest call among the answered writes.
     last_write: LogicalTime,
     /// Operations that wait for an answer.
-    open: Vec<OpenOperation>,
+    open: Vec<PendingCall>,
     /// Written values, each with the last answer to a write of it.
     written: Vec<(StoredValue, LogicalTime)>,
     /// Values of writes with an unknown outcome. They may appear at any time.
@@ -34,7 +34,7 @@ struct KeyWrites {
 }
 
 #[derive(Clone, Debug)]
-struct OpenOperation {
+struct PendingCall {
     number: u64,
     called: LogicalTime,
     /// [`KeyWrites::last_write`] at the time of the call.
@@ -67,7 +67,7 @@ impl StaleReads {
         self.now += 1;
         let called = self.now;
         let key = self.key(key);
-        key.open.push(OpenOperation {
+        key.open.push(PendingCall {
             number,
             called,
             last_write: key.last_write,

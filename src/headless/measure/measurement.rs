@@ -66,21 +66,21 @@ impl Measurement {
     /// The object is something else, or has a quantity that this version does not know.
     pub fn read(object: &str) -> Result<Self, String> {
         #[derive(Deserialize)]
-        struct Names {
-            quantities: Vec<Name>,
+        struct SavedQuantities {
+            quantities: Vec<SavedQuantity>,
         }
         #[derive(Deserialize)]
-        struct Name {
+        struct SavedQuantity {
             quantity: String,
         }
         let wrong = |why| format!("not what `flotilla measure --json` prints: {why}");
         let mut measurement: Self = serde_json::from_str(object).map_err(wrong)?;
-        let names: Names = serde_json::from_str(object).map_err(wrong)?;
+        let names: SavedQuantities = serde_json::from_str(object).map_err(wrong)?;
         // The stretches of the scenario come last. Their names are free, so one may equal that of a quantity.
         let stretches = parse(&measurement.scenario).map_or(0, |scenario| scenario.measures.len());
         let first_stretch = names.quantities.len().saturating_sub(stretches);
         let quantities = names.quantities.into_iter().enumerate();
-        let quantities = quantities.map(|(place, Name { quantity: name })| {
+        let quantities = quantities.map(|(place, SavedQuantity { quantity: name })| {
             let known = QUANTITIES.into_iter().find(|(known, ..)| *known == name);
             match known {
                 _ if place >= first_stretch => Ok((name, Unit::Time, "")),

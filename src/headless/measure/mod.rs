@@ -46,21 +46,21 @@ pub struct MeasureArguments {
     #[arg(long, value_parser = threads)]
     threads: Option<usize>,
     #[command(flatten)]
-    output: Output,
+    output: OutputOptions,
 }
 
 #[derive(clap::Args)]
 pub struct MergeArguments {
-    /// What `flotilla measure --json` printed.
+    /// Files with the output of `flotilla measure --json`.
     #[arg(required = true)]
     files: Vec<PathBuf>,
     #[command(flatten)]
-    output: Output,
+    output: OutputOptions,
 }
 
 /// Options that `flotilla measure` and `flotilla merge` share.
 #[derive(clap::Args)]
-struct Output {
+struct OutputOptions {
     /// Prints one JSON object for each file and combination of settings.
     #[arg(long, conflicts_with = "csv")]
     json: bool,
@@ -255,7 +255,7 @@ pub fn merge(arguments: &MergeArguments) -> io::Result<u8> {
     Ok(if is_whole { status } else { FAILED })
 }
 
-impl Output {
+impl OutputOptions {
     /// Refuses a file for the plots that cannot be written, or that has a scenario or results.
     fn check(&self, inputs: &[PathBuf]) -> Result<(), String> {
         files::must_be_free(self.html.iter().map(|path| ("--html", path)), inputs)?;

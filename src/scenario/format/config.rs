@@ -4,7 +4,7 @@
 use toml::de::DeValue;
 
 use crate::raft::{ClockBound, Mutant, Policy};
-use crate::scenario::settings::{self, Kind, TABLES};
+use crate::scenario::settings::{self, SettingKind, TABLES};
 use crate::sim::{Config, ReadFrom, ReadMode};
 
 use super::reader::{FileReader, TomlTable, TomlValue};
@@ -30,29 +30,29 @@ pub(super) fn tables(reader: &mut FileReader<'_>, document: &TomlTable<'_>, conf
 fn read(
     reader: &mut FileReader<'_>,
     value: Option<TomlValue<'_>>,
-    kind: Kind,
+    kind: SettingKind,
     config: &mut Config,
 ) {
     match kind {
-        Kind::Switch(of) => reader.set(of(config), value, FileReader::boolean),
-        Kind::Whole { get, set, limits } => {
+        SettingKind::Switch(of) => reader.set(of(config), value, FileReader::boolean),
+        SettingKind::Whole { get, set, limits } => {
             let mut number = get(config);
             reader.set(&mut number, value, |reader, value| {
                 reader.integer(value, limits.0..=limits.1)
             });
             set(config, number);
         }
-        Kind::Span(of) => reader.set(of(config), value, FileReader::positive_span),
-        Kind::Range(of) => reader.set(of(config), value, FileReader::span_range),
-        Kind::PositiveRange(of) => reader.set(of(config), value, FileReader::positive_range),
-        Kind::Probability(of) => reader.set(of(config), value, FileReader::probability),
-        Kind::ClockBound(of) => reader.set(of(config), value, clock_bound),
-        Kind::ReadMode(of) => reader.set(of(config), value, |reader, value| {
+        SettingKind::Span(of) => reader.set(of(config), value, FileReader::positive_span),
+        SettingKind::Range(of) => reader.set(of(config), value, FileReader::span_range),
+        SettingKind::PositiveRange(of) => reader.set(of(config), value, FileReader::positive_range),
+        SettingKind::Probability(of) => reader.set(of(config), value, FileReader::probability),
+        SettingKind::ClockBound(of) => reader.set(of(config), value, clock_bound),
+        SettingKind::ReadMode(of) => reader.set(of(config), value, |reader, value| {
             let known = ReadMode::ALL.map(|mode| (mode.name(), mode));
             reader.choice(value, "read mode", &known)
         }),
-        Kind::ReadFrom(of) => reader.set(of(config), value, reads_from),
-        Kind::Policy(of) => reader.set(of(config), value, policy),
+        SettingKind::ReadFrom(of) => reader.set(of(config), value, reads_from),
+        SettingKind::Policy(of) => reader.set(of(config), value, policy),
     }
 }
 
@@ -68,17 +68,17 @@ pub(super) fn keys(name: &str, config: &Config) -> TomlKeys {
     keys
 }
 
-fn written(kind: Kind, config: &mut Config) -> String {
+fn written(kind: SettingKind, config: &mut Config) -> String {
     match kind {
-        Kind::Switch(of) => of(config).to_string(),
-        Kind::Whole { get, .. } => get(config).to_string(),
-        Kind::Span(of) => duration(*of(config)),
-        Kind::Range(of) | Kind::PositiveRange(of) => range(*of(config)),
-        Kind::Probability(of) => probability(*of(config)),
-        Kind::ClockBound(of) => of(config).to_string(),
-        Kind::ReadMode(of) => text(of(config).name()),
-        Kind::ReadFrom(of) => text(of(config).name()),
-        Kind::Policy(of) => {
+        SettingKind::Switch(of) => of(config).to_string(),
+        SettingKind::Whole { get, .. } => get(config).to_string(),
+        SettingKind::Span(of) => duration(*of(config)),
+        SettingKind::Range(of) | SettingKind::PositiveRange(of) => range(*of(config)),
+        SettingKind::Probability(of) => probability(*of(config)),
+        SettingKind::ClockBound(of) => of(config).to_string(),
+        SettingKind::ReadMode(of) => text(of(config).name()),
+        SettingKind::ReadFrom(of) => text(of(config).name()),
+        SettingKind::Policy(of) => {
             let names: Vec<_> = of(config)
                 .iter()
                 .map(|mutant| text(mutant.name()))

@@ -4,7 +4,7 @@ use crate::catalogue::{Lang, fill};
 use crate::raft::{AppendResult, InstallResult};
 use crate::sim::{LossCause, MessageHead, Says};
 
-use super::super::messages::{MessageFate, MessageWhy};
+use super::super::messages::{MessageForecast, MessageWhy};
 use super::super::witness::Loss;
 use super::texts::MessageTexts;
 use super::{Say, Source, because};
@@ -44,7 +44,7 @@ impl Say for MessageWhy {
     }
 }
 
-impl Say for MessageFate {
+impl Say for MessageForecast {
     fn say(&self, lang: Lang) -> String {
         let texts = MessageTexts::new(lang);
         match self {

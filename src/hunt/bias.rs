@@ -1,17 +1,17 @@
-//! The mood of a schedule: which verbs are frequent in it, and how fast they come.
+//! The bias of a schedule: the frequencies of its verbs and of the pauses between them.
 
 use crate::raft::{Span, Time};
+use crate::scenario::VerbKey;
 use crate::sim::Stream;
 
 use super::setting::{percent, pick};
-use super::verbs::{KINDS, Kind};
+use super::verbs::WEIGHTS;
 
-/// How long until something is done again.
+/// The wait before the next step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Pause {
-    /// No time at all.
     None,
-    /// Until so many events have happened.
+    /// Until this number of events has happened.
     Events(u64),
     /// Until a node is elected.
     Election,
@@ -19,30 +19,26 @@ pub(super) enum Pause {
     Transfer,
     /// Until a leader commits something.
     Commit,
-    /// So long.
     Span(Span),
 }
 
-/// How frequent each of the [`Mood::pause`]s is, when the mood is even: at once, after a few events,
-/// after an election or a commit, which are the moments when most is at stake, and after spans of the
-/// [`SPANS`].
+/// The unbiased weights for [`Bias::pause`]: no pause, a few events, an election, a commit, and each of [`SPANS`].
 const PAUSES: [u64; 8] = [6, 10, 4, 4, 8, 8, 6, 2];
 
-/// In milliseconds: within a message's flight, a few flights, an election timeout, several.
+/// In milliseconds: less than a message's flight, a few flights, one election timeout, several.
 const SPANS: [(u64, u64); 4] = [(1, 20), (20, 100), (100, 500), (500, 1_500)];
 
-/// A mood.
 #[derive(Clone, Debug)]
-pub(super) struct Mood {
-    kinds: Vec<(Kind, u64)>,
+pub(super) struct Bias {
+    kinds: Vec<(VerbKey, u64)>,
     pauses: [u64; 8],
-    /// In how many of a hundred cases a plot begins.
+    /// The chance that a plot begins, in percent.
     plots: u64,
 }
 
-impl Mood {
+impl Bias {
     pub(super) fn new(random: &mut Stream) -> Self {
-        let kinds = KINDS.into_iter();
+        let kinds = WEIGHTS.into_iter();
         let kinds = kinds.map(|(kind, weight, factors)| (kind, weight * pick(random, factors)));
         Self {
             kinds: kinds.collect(),
@@ -51,18 +47,15 @@ impl Mood {
         }
     }
 
-    /// What to do.
-    pub(super) fn kind(&self, random: &mut Stream) -> Kind {
+    pub(super) fn kind(&self, random: &mut Stream) -> VerbKey {
         let weights = self.kinds.iter().map(|&(_, weight)| weight);
         self.kinds[weighted(random, weights)].0
     }
 
-    /// Whether to begin a plot.
     pub(super) fn plots(&self, random: &mut Stream) -> bool {
         percent(random, self.plots)
     }
 
-    /// How long to wait before.
     pub(super) fn pause(&self, random: &mut Stream) -> Pause {
         match weighted(random, self.pauses.iter().copied()) {
             0 => Pause::None,
@@ -80,12 +73,12 @@ impl Mood {
 
 fn pauses(random: &mut Stream) -> [u64; 8] {
     let mut pauses = PAUSES.map(|weight| weight * pick(random, &[0, 1, 1, 4]));
-    // Time must go on.
+    // At least one pause must let time advance.
     pauses[1] = pauses[1].max(PAUSES[1]);
     pauses
 }
 
-/// A place, each as likely as its weight says; the first when none has any.
+/// Draws an index in proportion to its weight; 0 if all weights are 0.
 fn weighted(random: &mut Stream, weights: impl Iterator<Item = u64> + Clone) -> usize {
     let all: u64 = weights.clone().sum();
     let mut drawn = random.below(all.max(1));
@@ -98,35 +91,39 @@ fn weighted(random: &mut Stream, weights: impl Iterator<Item = u64> + Clone) -> 
     0
 }
 
-/// What to do when several nodes lead: write and read, mostly.
-pub(super) fn contested(random: &mut Stream) -> Option<Kind> {
+/// Prefers writes and reads, for times when several nodes lead.
+pub(super) fn contested(random: &mut Stream) -> Option<VerbKey> {
     pick(
         random,
-        &[None, Some(Kind::Put), Some(Kind::Get), Some(Kind::Get)],
+        &[
+            None,
+            Some(VerbKey::Put),
+            Some(VerbKey::Get),
+            Some(VerbKey::Get),
+        ],
     )
 }
 
-/// What to do at a moment when much is at stake: a fault, as often as not.
-pub(super) fn strike(random: &mut Stream) -> Option<Kind> {
+/// Draws a fault in half of the cases, for the moment after an election, a transfer or a commit.
+pub(super) fn strike(random: &mut Stream) -> Option<VerbKey> {
     let faults = [
-        Kind::Crash,
-        Kind::Isolate,
-        Kind::Cut,
-        Kind::Cut,
-        Kind::Pause,
-        Kind::Drop,
-        Kind::Clock,
+        VerbKey::Crash,
+        VerbKey::Isolate,
+        VerbKey::Cut,
+        VerbKey::Cut,
+        VerbKey::Pause,
+        VerbKey::Drop,
+        VerbKey::Clock,
     ];
     let fault = pick(random, &faults);
     (random.below(2) == 0).then_some(fault)
 }
 
-/// How long to wait when several nodes lead, which is over soon: less than a message takes.
+/// A pause shorter than a message's flight, because several nodes lead only briefly.
 pub(super) fn short(random: &mut Stream) -> Pause {
     Pause::Span(Span(1_000 + random.below(15_000)))
 }
 
-/// When the faults of a schedule end.
 pub(super) fn end_of_faults(random: &mut Stream) -> Time {
     Time::ZERO + Span::from_millis(1_500 + random.below(5_500))
 }
