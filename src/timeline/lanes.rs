@@ -1,4 +1,4 @@
-//! What each node was, when: the lanes of the strip, and the rare events on it.
+//! The data for the time axis: a lane for each node with its role over time, and the marks of rare events.
 
 use crate::raft::{NodeId, NodeSet, Role, Term, Time};
 use crate::scenario::Run;
@@ -6,46 +6,37 @@ use crate::sim::{Aspect, Server, World};
 
 use super::mark::Mark;
 
-/// The most changes kept, and the most marks: the oldest go as new ones come.
+/// The maximum number of changes, and of marks. At this number, the older half is dropped.
 const KEPT_MAX: usize = 1 << 16;
 
-/// What a node is, as its lane shows it.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum LaneState {
-    /// It follows, with or without a vote.
+    /// A follower or a learner.
     Follows,
-    /// It campaigns, or asks whether it could win.
+    /// A candidate or a pre-candidate.
     Campaigns,
-    /// It leads.
     Leads,
-    /// It stands still.
     Paused,
-    /// It is down.
     Down,
 }
 
-/// From then on a node is something else.
+/// A node's new state or term. It holds until the node's next change.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct LaneChange {
-    /// Just after the change.
+    /// The tick of the change.
     pub tick: u64,
-    /// When.
     pub at: Time,
-    /// Which node.
     pub node: NodeId,
-    /// What it is.
     pub state: LaneState,
-    /// Its term.
     pub term: Term,
 }
 
-/// The lanes of a branch.
 #[derive(Clone, Default, Debug)]
 pub(super) struct Lanes {
     changes: Vec<LaneChange>,
     marks: Vec<Mark>,
-    /// What each node was last, by its place.
-    now: Vec<Option<(LaneState, Term)>>,
+    /// The latest state and term of each node, by [`NodeId::index`].
+    latest: Vec<Option<(LaneState, Term)>>,
 }
 
 impl Lanes {
@@ -53,12 +44,12 @@ impl Lanes {
     pub(super) fn of(run: &Run) -> Self {
         let mut lanes = Self::default();
         for server in run.world().servers() {
-            lanes.look(run, server);
+            lanes.record_server(run, server);
         }
         lanes
     }
 
-    /// Notes what the last thing that the run did has changed.
+    /// Records the changes of the run's last tick.
     pub(super) fn record(&mut self, run: &Run) {
         let world = run.world();
         for happening in world.happenings() {
@@ -66,24 +57,23 @@ impl Lanes {
             if facts.may_change(Aspect::Role)
                 && let Some(server) = facts.site.node().and_then(|id| world.server(id))
             {
-                self.look(run, server);
+                self.record_server(run, server);
             }
         }
     }
 
-    /// Notes a rare event.
     pub(super) fn mark(&mut self, mark: Mark) {
         make_room(&mut self.marks);
         self.marks.push(mark);
     }
 
-    fn look(&mut self, run: &Run, server: &Server) {
+    fn record_server(&mut self, run: &Run, server: &Server) {
         let id = server.id();
         let now = (state(server), server.hard_state().current_term);
-        if id.index() >= self.now.len() {
-            self.now.resize(id.index() + 1, None);
+        if id.index() >= self.latest.len() {
+            self.latest.resize(id.index() + 1, None);
         }
-        let known = &mut self.now[id.index()];
+        let known = &mut self.latest[id.index()];
         if *known == Some(now) {
             return;
         }
@@ -98,7 +88,7 @@ impl Lanes {
         });
     }
 
-    /// The older half of the changes goes, but for what each node was last.
+    /// Drops the older half of the changes, but keeps each node's last change in it.
     fn make_room(&mut self) {
         if self.changes.len() < KEPT_MAX {
             return;
@@ -113,19 +103,19 @@ impl Lanes {
         self.changes = last;
     }
 
-    /// What comes after that tick, at which the world is as given, is forgotten.
+    /// Forgets everything after `tick`. `world` is the world at that tick.
     pub(super) fn truncate(&mut self, tick: u64, world: &World) {
         let kept = self.changes.partition_point(|change| change.tick <= tick);
         self.changes.truncate(kept);
         let kept = self.marks.partition_point(|mark| mark.tick <= tick);
         self.marks.truncate(kept);
-        self.now.clear();
+        self.latest.clear();
         for server in world.servers() {
             let place = server.id().index();
-            self.now.resize(place + 1, None);
+            self.latest.resize(place + 1, None);
             let (state, term) = (state(server), server.hard_state().current_term);
-            self.now[place] = Some((state, term));
-            // What was kept may all be later: from here on it is known.
+            self.latest[place] = Some((state, term));
+            // All earlier changes of this node may have been dropped, so its lane begins here.
             if self.changes.iter().all(|change| change.node != server.id()) {
                 self.changes.push(LaneChange {
                     tick,
@@ -138,19 +128,19 @@ impl Lanes {
         }
     }
 
-    /// The changes kept, the oldest first.
+    /// Oldest first.
     pub(super) fn changes(&self) -> &[LaneChange] {
         &self.changes
     }
 
-    /// The nodes that there have been.
+    /// Every node that has existed on this branch.
     pub(super) fn nodes(&self) -> NodeSet {
-        let known = self.now.iter().enumerate();
+        let known = self.latest.iter().enumerate();
         let known = known.filter(|(_, state)| state.is_some());
         known.map(|(place, _)| NodeId::from_index(place)).collect()
     }
 
-    /// The rare events kept, the oldest first.
+    /// Oldest first.
     pub(super) fn marks(&self) -> &[Mark] {
         &self.marks
     }
@@ -178,7 +168,7 @@ fn state(server: &Server) -> LaneState {
 mod tests {
     use super::*;
 
-    /// Lanes that are full, all of late and of the first node, but for one change of the second.
+    /// Full lanes: one change of the second node, and then only changes of the first. All ticks are at least 1,000.
     fn full(run: &Run) -> Lanes {
         let mut lanes = Lanes::of(run);
         let change = |tick: usize, node| LaneChange {
@@ -197,7 +187,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_node_is_for_long_is_still_known_when_older_changes_go() {
+    fn dropping_old_changes_keeps_the_last_one_of_each_node() {
         let mut lanes = full(&Run::live(Default::default(), 1));
         lanes.make_room();
         assert_eq!(lanes.changes[0].node, NodeId::from_index(1));

@@ -1,4 +1,4 @@
-//! The events that matter: what one jumps to, stops at, and sees on the strip.
+//! Marks: the events that a user can jump to, stop at, and see on the time axis.
 
 use crate::measure::Line;
 use crate::raft::{MessageKind, NodeId, NodeSet, Rule, Time};
@@ -7,37 +7,33 @@ use crate::sim::{Happening, OperationStep, Server, Site};
 
 use super::spacetime::Sign;
 
-/// A kind of event.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Kind {
     /// A node begins an election, or asks whether it could win one.
     Election,
-    /// A node becomes leader.
     Leader,
-    /// A leader stops leading, and goes on as a follower.
+    /// A leader becomes a follower.
     StepDown,
-    /// A leader commits.
     Commit,
     /// A follower learns that something is committed.
     Learned,
-    /// A node crashes, restarts, stands still, goes on, or is added.
+    /// A node crashes, restarts, pauses, resumes, is wiped, is added, or gets other settings.
     Node,
-    /// The network changes: a partition, a cut, its healing, its conditions.
+    /// The network, a link or the proxy changes, a user copies or delays a message, or a chaos or a load begins or
+    /// ends.
     Network,
-    /// A client knows what came of its operation.
+    /// A client learns the outcome of its operation.
     Answer,
-    /// A property is violated.
     Violation,
-    /// Somebody acts, or the script.
+    /// The run takes a step of the script or of the user.
     Act,
-    /// The narration tells what came of something: it matters to every node.
+    /// The narration reports a result, such as a new leader or a lost write. It concerns every node.
     Told,
     /// A message of this kind leaves a node.
     Message(MessageKind),
 }
 
 impl Kind {
-    /// Every kind.
     pub fn all() -> impl Iterator<Item = Self> {
         let messages = MessageKind::ALL.into_iter().map(Self::Message);
         (Self::STATES.into_iter())
@@ -59,10 +55,9 @@ impl Kind {
         Self::Act,
     ];
 
-    /// How many there are.
     pub(super) const COUNT: usize = Self::STATES.len() + 1 + MessageKind::ALL.len();
 
-    /// Its place among all.
+    /// The index in [`Self::all`].
     pub(super) fn place(self) -> usize {
         match self {
             Self::Election => 0,
@@ -80,7 +75,7 @@ impl Kind {
         }
     }
 
-    /// Whether it is so rare that every one of them is kept, to be drawn.
+    /// `true` if a branch keeps every mark of this kind, to draw it on the time axis.
     pub(super) const fn is_rare(self) -> bool {
         !matches!(
             self,
@@ -89,7 +84,7 @@ impl Kind {
     }
 }
 
-/// Some kinds of event.
+/// A set of kinds, with one bit for each.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Default, Debug)]
 pub struct Kinds(u32);
 
@@ -103,12 +98,11 @@ impl Kinds {
         states.filter(|kind| !is_step(kind)).collect()
     }
 
-    /// What matters to one node: what it does, and what came of something.
+    /// The kinds that matter to one node: all except messages.
     pub fn of_node() -> Self {
         Kind::STATES.into_iter().chain([Kind::Told]).collect()
     }
 
-    /// Whether that kind is among them.
     pub fn contains(self, kind: Kind) -> bool {
         self.0 & (1 << kind.place()) != 0
     }
@@ -130,20 +124,17 @@ impl From<Kind> for Kinds {
     }
 }
 
-/// An event that matters.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Mark {
-    /// Just after it.
+    /// The tick of the event.
     pub tick: u64,
-    /// When.
     pub at: Time,
-    /// Of which kind.
     pub kind: Kind,
-    /// Which nodes it is about; none: the cluster.
+    /// Empty if the event concerns the whole cluster.
     pub nodes: NodeSet,
 }
 
-/// What there was before the last thing that a run did, to tell what it did.
+/// Counters of a run before a tick. Comparing them with the run afterwards shows what the tick did.
 #[derive(Clone, Copy, Default, Debug)]
 pub(super) struct Before {
     violations: usize,
@@ -152,7 +143,6 @@ pub(super) struct Before {
 }
 
 impl Before {
-    /// Before the next thing that the run will do.
     pub(super) fn of(run: &Run) -> Self {
         Self {
             violations: run.monitor().violations().len(),
@@ -161,18 +151,17 @@ impl Before {
         }
     }
 
-    /// Whether a property has been violated since.
     pub(super) fn had_violation(self, run: &Run) -> bool {
         run.monitor().violations().len() > self.violations
     }
 
-    /// Whether the last thing that the run did was an event of the world.
+    /// `false` if the tick was a step that left the world unchanged.
     pub(super) const fn had_event(self, run: &Run) -> bool {
         run.world().events() > self.events
     }
 }
 
-/// Tells what marks the last thing that the run did has: each kind once or more.
+/// Calls `each` for every mark of the run's last tick. A kind can occur more than once.
 pub(super) fn each_mark(run: &Run, before: Before, mut each: impl FnMut(Kind, NodeSet)) {
     if run.steps_taken() > before.steps {
         each(Kind::Act, NodeSet::EMPTY);
@@ -191,13 +180,11 @@ pub(super) fn each_mark(run: &Run, before: Before, mut each: impl FnMut(Kind, No
     }
 }
 
-/// Every node.
 pub(super) fn all(run: &Run) -> NodeSet {
     run.world().servers().iter().map(Server::id).collect()
 }
 
-/// Tells which lines of Figure 2 have fired, or blocked, in the last thing that the run did, and on which
-/// node.
+/// Calls `each` for every line of the paper's Figure 2 that fired or blocked in the run's last tick.
 pub(super) fn each_line(run: &Run, before: Before, mut each: impl FnMut(Line, NodeId)) {
     if !before.had_event(run) {
         return;

@@ -215,3 +215,16 @@ pub struct WhatIf {
     pub holds: Expectation,
     pub why: Phrase,
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_verb_is_forbidden_with_the_verbs_that_it_includes() {
+        let without = |verb| AllowedVerbs::Not(vec![verb]);
+        assert!(!without("crash").allows("chaos"));
+        assert!(without("wipe").allows("chaos"));
+        assert!(without("chaos").allows("crash"));
+    }
+}

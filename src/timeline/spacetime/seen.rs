@@ -1,4 +1,5 @@
-//! What is seen of a world, event by event.
+//! Builds a space-time diagram from the events of a world: a point for each host that an event affects, and a line for
+//! each message or leg. A leg is one hop of an operation or its answer between client, proxy and node.
 
 use crate::catalogue::Lang;
 use crate::sim::{
@@ -11,23 +12,20 @@ use crate::words;
 
 use super::{Cargo, End, Line, Point, Sign};
 
-/// What has been seen.
 #[derive(Clone, Default, Debug)]
 pub(super) struct Seen {
-    /// That of the texts.
     pub(super) lang: Lang,
     pub(super) points: Vec<Point>,
     pub(super) lines: Vec<Line>,
-    /// The lines that have not ended, by their numbers: messages, and what goes between clients, proxy
-    /// and nodes.
+    /// The index in `lines` of each message in flight, by its id. `legs` has the same for legs.
     messages: SortedMap<u64, usize>,
     legs: SortedMap<u64, usize>,
-    /// The last point of each host.
+    /// The index in `points` of each host's latest point.
     last: SortedMap<Host, u32>,
     has_begun: bool,
 }
 
-/// What one event did to one host, so far.
+/// The part of an event that affects one host. It becomes one point.
 struct HostEvent {
     host: Host,
     sign: Sign,
@@ -35,7 +33,7 @@ struct HostEvent {
 }
 
 impl Seen {
-    /// What is under way when the stretch begins is there, if it has not begun yet.
+    /// Adds the messages and legs that are already in flight. Only the first call has an effect.
     pub(super) fn begin(&mut self, world: &World) {
         if std::mem::replace(&mut self.has_begun, true) {
             return;
@@ -54,7 +52,7 @@ impl Seen {
         }
     }
 
-    /// Nothing more happens for now: what is under way is known to arrive when it is due.
+    /// Updates the arrival times of messages in flight, which a user may have delayed.
     pub(super) fn rest(&mut self, world: &World) {
         for flight in world.messages() {
             if let Some(&line) = self.messages.get(&flight.id()) {
@@ -63,7 +61,7 @@ impl Seen {
         }
     }
 
-    /// The world's last event.
+    /// Adds the points and lines of the world's last event.
     pub(super) fn event(&mut self, world: &World) {
         let first = self.points.len();
         for part in parts(world, self.lang) {
@@ -88,7 +86,7 @@ impl Seen {
         }
     }
 
-    /// The point of the last event at that host, of those from `first` on.
+    /// Finds the host's point among those of the current event, which begin at index `first`.
     fn point(&self, first: usize, host: Host) -> Option<usize> {
         let place = self.points[first..]
             .iter()
@@ -106,7 +104,7 @@ impl Seen {
                 });
             }
             Happening::Copied(head, first) => {
-                // What a copy says was said where the first one left.
+                // A copy leaves from the same point as its original.
                 let first = self.messages.get(first);
                 let departure = first.and_then(|&line| self.lines[line].departure);
                 let told = words::tell(happening, world);
@@ -160,7 +158,6 @@ impl Seen {
     }
 }
 
-/// A message that is under way.
 fn of_message(flight: &Flight, world: &World, lang: Lang) -> Line {
     let head = flight.head();
     Line {
@@ -170,7 +167,7 @@ fn of_message(flight: &Flight, world: &World, lang: Lang) -> Line {
     }
 }
 
-/// A message that leaves now.
+/// The line of a message that leaves now.
 fn sent(head: &MessageHead, world: &World, lang: Lang) -> Line {
     let is_heartbeat = matches!(head.says, Says::AppendEntries { entries: 0, .. });
     Line {
@@ -207,7 +204,6 @@ fn of_leg(leg: &Leg, world: &World, lang: Lang) -> Option<Line> {
     })
 }
 
-/// Whether what a leg carried has reached anyone.
 fn has_arrived(leg: &Leg, world: &World) -> bool {
     match leg.to {
         LegEnd::Node(node) => world.server(node).is_some_and(Server::is_up),
@@ -215,7 +211,7 @@ fn has_arrived(leg: &Leg, world: &World) -> bool {
     }
 }
 
-/// What the world's last event did to each host.
+/// Splits the world's last event by host.
 fn parts(world: &World, lang: Lang) -> Vec<HostEvent> {
     let mut parts = Vec::new();
     for leg in world.ended_legs() {
@@ -228,7 +224,7 @@ fn parts(world: &World, lang: Lang) -> Vec<HostEvent> {
     for happening in world.happenings() {
         let host = Host::of(happening, world);
         let told = match happening {
-            // Told by the legs.
+            // The legs have these texts.
             Happening::Operation {
                 step: OperationStep::Tried { .. } | OperationStep::Answered(_),
                 ..
