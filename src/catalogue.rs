@@ -203,9 +203,9 @@ macro_rules! catalogue {
         impl $name {
             $(#[$about])*
             $seen fn $method(self, value: $enum) -> &'static str {
-                enum TextIndex { $($variant,)+ }
+                enum VariantIndex { $($variant,)+ }
                 $crate::catalogue::catalogue!(@words $([$english $spanish $portuguese])+);
-                let index = match value { $( $enum::$variant => TextIndex::$variant, )+ };
+                let index = match value { $( $enum::$variant => VariantIndex::$variant, )+ };
                 words(self.lang()).get(index as usize)
             }
         }

@@ -10,7 +10,7 @@ use crate::scenario::{MAX_DURATION, Run, Scenario, Step};
 use super::checkpoints::{Checkpoints, Granularity};
 use super::episodes::{self, Episode};
 use super::lanes::{LaneChange, Lanes};
-use super::mark::{Before, Kind, Mark, all, each_line, each_mark};
+use super::mark::{Before, Mark, MarkKind, all, each_line, each_mark};
 use super::moment::Moment;
 use super::segments::Segments;
 
@@ -154,7 +154,7 @@ impl Branch {
     pub(super) fn observe_rest(&mut self, run: &Run, before: Before) {
         let moment = Moment::of(run);
         if moment > self.end && before.had_violation(run) {
-            let (kind, nodes) = (Kind::Violation, all(run));
+            let (kind, nodes) = (MarkKind::Violation, all(run));
             // A search finds events by their ticks, and resting has none: the mark belongs to the next tick.
             let (tick, at) = (moment.tick + 1, moment.at);
             self.segments.note(tick, kind, nodes);
@@ -192,7 +192,7 @@ impl Branch {
             self.segments.note(tick, kind, nodes);
             // A partition cuts many links, but needs only one mark.
             let nodes = match kind {
-                Kind::Network => NodeSet::EMPTY,
+                MarkKind::Network => NodeSet::EMPTY,
                 _ => nodes,
             };
             if kind.is_rare() && last != Some((kind, nodes)) {
@@ -204,7 +204,7 @@ impl Branch {
                     nodes,
                 });
             }
-            if kind == Kind::Act {
+            if kind == MarkKind::Act {
                 let step = run.steps_taken() - 1;
                 self.done.push(TakenStep { step, tick, at });
             }

@@ -11,20 +11,20 @@ use crate::raft::{NodeId, Time};
 use crate::scenario::{Advance, Run};
 
 use super::branch::Branch;
-use super::mark::{Before, Kind, Kinds, each_line, each_mark};
+use super::mark::{Before, MarkKind, MarkKinds, each_line, each_mark};
 use super::moment::Moment;
 use super::timelines::is_too_large;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum SearchTarget {
     /// An event of any of these kinds.
-    Kinds(Kinds),
+    Kinds(MarkKinds),
     /// An event in which this line of the Raft paper's Figure 2 fired or blocked.
     Line(FigureLine),
 }
 
 impl SearchTarget {
-    fn has(self, kind: Kind) -> bool {
+    fn has(self, kind: MarkKind) -> bool {
         matches!(self, Self::Kinds(kinds) if kinds.contains(kind))
     }
 }
@@ -263,7 +263,7 @@ impl Journey {
             Destination::Next(filter, at) => {
                 let before = Before::of(&self.run);
                 self.rest(branch, at);
-                if before.had_violation(&self.run) && filter.sought.has(Kind::Violation) {
+                if before.had_violation(&self.run) && filter.sought.has(MarkKind::Violation) {
                     return WorkResult::Arrived;
                 }
                 // The time limit ends the search, but the end of the scenario does not.

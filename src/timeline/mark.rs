@@ -8,7 +8,7 @@ use crate::sim::{Happening, OperationStep, Server, Site};
 use super::spacetime::Sign;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Kind {
+pub enum MarkKind {
     /// A node begins an election, or asks whether it could win one.
     Election,
     Leader,
@@ -19,8 +19,8 @@ pub enum Kind {
     Learned,
     /// A node crashes, restarts, pauses, resumes, is wiped, is added, or gets other settings.
     Node,
-    /// The network, a link or the proxy changes, a user copies or delays a message, or a chaos or a load begins or
-    /// ends.
+    /// The network, a link or the proxy changes, a message is copied or delayed, a chaos begins or ends, or a load is
+    /// stopped.
     Network,
     /// A client learns the outcome of its operation.
     Answer,
@@ -33,7 +33,7 @@ pub enum Kind {
     Message(MessageKind),
 }
 
-impl Kind {
+impl MarkKind {
     pub fn all() -> impl Iterator<Item = Self> {
         let messages = MessageKind::ALL.into_iter().map(Self::Message);
         (Self::STATES.into_iter())
@@ -86,30 +86,33 @@ impl Kind {
 
 /// A set of kinds, with one bit for each.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Default, Debug)]
-pub struct Kinds(u32);
+pub struct MarkKinds(u32);
 
-const _: () = assert!(Kind::COUNT <= 32, "a bit a kind");
+const _: () = assert!(MarkKind::COUNT <= 32, "a bit a kind");
 
-impl Kinds {
+impl MarkKinds {
     /// The kinds that matter for the whole cluster. They are results: a new leader, but not its request for votes.
     pub fn of_cluster() -> Self {
-        let states = Kind::STATES.into_iter().chain([Kind::Told]);
-        let is_step = |kind: &Kind| matches!(kind, Kind::Election | Kind::Learned);
+        let states = MarkKind::STATES.into_iter().chain([MarkKind::Told]);
+        let is_step = |kind: &MarkKind| matches!(kind, MarkKind::Election | MarkKind::Learned);
         states.filter(|kind| !is_step(kind)).collect()
     }
 
     /// The kinds that matter to one node: all except messages.
     pub fn of_node() -> Self {
-        Kind::STATES.into_iter().chain([Kind::Told]).collect()
+        MarkKind::STATES
+            .into_iter()
+            .chain([MarkKind::Told])
+            .collect()
     }
 
-    pub fn contains(self, kind: Kind) -> bool {
+    pub fn contains(self, kind: MarkKind) -> bool {
         self.0 & (1 << kind.place()) != 0
     }
 }
 
-impl FromIterator<Kind> for Kinds {
-    fn from_iter<I: IntoIterator<Item = Kind>>(kinds: I) -> Self {
+impl FromIterator<MarkKind> for MarkKinds {
+    fn from_iter<I: IntoIterator<Item = MarkKind>>(kinds: I) -> Self {
         Self(
             kinds
                 .into_iter()
@@ -118,8 +121,8 @@ impl FromIterator<Kind> for Kinds {
     }
 }
 
-impl From<Kind> for Kinds {
-    fn from(kind: Kind) -> Self {
+impl From<MarkKind> for MarkKinds {
+    fn from(kind: MarkKind) -> Self {
         Self::from_iter([kind])
     }
 }
@@ -129,7 +132,7 @@ pub struct Mark {
     /// The tick of the event.
     pub tick: u64,
     pub at: Time,
-    pub kind: Kind,
+    pub kind: MarkKind,
     /// Empty if the event concerns the whole cluster.
     pub nodes: NodeSet,
 }
@@ -162,16 +165,16 @@ impl Before {
 }
 
 /// Calls `each` for every mark of the run's last tick. A kind can occur more than once.
-pub(super) fn each_mark(run: &Run, before: Before, mut each: impl FnMut(Kind, NodeSet)) {
+pub(super) fn each_mark(run: &Run, before: Before, mut each: impl FnMut(MarkKind, NodeSet)) {
     if run.steps_taken() > before.steps {
-        each(Kind::Act, NodeSet::EMPTY);
+        each(MarkKind::Act, NodeSet::EMPTY);
     }
     if before.had_violation(run) {
-        each(Kind::Violation, all(run));
+        each(MarkKind::Violation, all(run));
     }
     let told = run.narration();
     if before.had_event(run) && told.event == run.world().events() && told.line.is_outcome() {
-        each(Kind::Told, all(run));
+        each(MarkKind::Told, all(run));
     }
     for happening in run.world().happenings() {
         if let (_, Some(kind)) = appearance(happening) {
@@ -199,9 +202,9 @@ pub(super) fn each_line(run: &Run, before: Before, mut each: impl FnMut(Line, No
 }
 
 /// The table of how the timeline draws each happening: its sign in the space-time diagram, and its mark, if any.
-pub(super) fn appearance(happening: &Happening) -> (Sign, Option<Kind>) {
+pub(super) fn appearance(happening: &Happening) -> (Sign, Option<MarkKind>) {
     match happening {
-        Happening::Sent(head) => (Sign::Plain, Some(Kind::Message(head.kind()))),
+        Happening::Sent(head) => (Sign::Plain, Some(MarkKind::Message(head.kind()))),
         Happening::Duplicated(_)
         | Happening::Delivered(_)
         | Happening::Lost(..)
@@ -214,29 +217,29 @@ pub(super) fn appearance(happening: &Happening) -> (Sign, Option<Kind>) {
         Happening::ElectionTimeout(_) | Happening::HeartbeatTimeout(_) => (Sign::Timer, None),
         Happening::Rule(_, rule) => match rule {
             Rule::StartElection { .. } | Rule::StartPreVote { .. } => {
-                (Sign::Election, Some(Kind::Election))
+                (Sign::Election, Some(MarkKind::Election))
             }
-            Rule::BecomeLeader { .. } => (Sign::Leader, Some(Kind::Leader)),
-            Rule::StepDown { .. } => (Sign::StepDown, Some(Kind::StepDown)),
-            Rule::LeaderCommit { .. } => (Sign::Commit, Some(Kind::Commit)),
-            Rule::FollowerCommit { .. } => (Sign::Learned, Some(Kind::Learned)),
+            Rule::BecomeLeader { .. } => (Sign::Leader, Some(MarkKind::Leader)),
+            Rule::StepDown { .. } => (Sign::StepDown, Some(MarkKind::StepDown)),
+            Rule::LeaderCommit { .. } => (Sign::Commit, Some(MarkKind::Commit)),
+            Rule::FollowerCommit { .. } => (Sign::Learned, Some(MarkKind::Learned)),
             Rule::GrantVote { .. } => (Sign::Vote, None),
             _ => (Sign::Plain, None),
         },
         Happening::Operation { step, .. } => match step {
             OperationStep::Asked(_) => (Sign::Asked, None),
             OperationStep::Ok | OperationStep::Failed | OperationStep::Unknown => {
-                (Sign::Answer, Some(Kind::Answer))
+                (Sign::Answer, Some(MarkKind::Answer))
             }
             _ => (Sign::Plain, None),
         },
-        Happening::Crashed(_) => (Sign::Crash, Some(Kind::Node)),
-        Happening::Restarted(_) | Happening::Added(_) => (Sign::Restart, Some(Kind::Node)),
+        Happening::Crashed(_) => (Sign::Crash, Some(MarkKind::Node)),
+        Happening::Restarted(_) | Happening::Added(_) => (Sign::Restart, Some(MarkKind::Node)),
         Happening::Paused(_)
         | Happening::Resumed(_)
         | Happening::Wiped(_)
         | Happening::Node { .. }
-        | Happening::DiskGoesOn(_) => (Sign::Changed, Some(Kind::Node)),
+        | Happening::DiskGoesOn(_) => (Sign::Changed, Some(MarkKind::Node)),
         Happening::Clock { .. } => (Sign::Changed, None),
         Happening::LinkCut(..)
         | Happening::LinkHealed(..)
@@ -250,7 +253,7 @@ pub(super) fn appearance(happening: &Happening) -> (Sign, Option<Kind>) {
         | Happening::ChaosEnded
         | Happening::Copied(..)
         | Happening::Delayed(..)
-        | Happening::LoadStopped => (Sign::Plain, Some(Kind::Network)),
+        | Happening::LoadStopped => (Sign::Plain, Some(MarkKind::Network)),
     }
 }
 
@@ -270,7 +273,7 @@ mod tests {
 
     #[test]
     fn every_kind_has_a_place_of_its_own() {
-        let places: Vec<_> = Kind::all().map(Kind::place).collect();
-        assert_eq!(places, (0..Kind::COUNT).collect::<Vec<_>>());
+        let places: Vec<_> = MarkKind::all().map(MarkKind::place).collect();
+        assert_eq!(places, (0..MarkKind::COUNT).collect::<Vec<_>>());
     }
 }

@@ -72,7 +72,7 @@ pub use compare::{Differences, NodeDifferences, OPERATIONS_MAX, Pair, difference
 pub use episodes::Episode;
 pub use journey::{Direction, EventFilter, JourneyProgress, SearchTarget};
 pub use lanes::{LaneChange, LaneState};
-pub use mark::{Kind, Kinds, Mark};
+pub use mark::{Mark, MarkKind, MarkKinds};
 pub use moment::Moment;
 pub use parting::{Parting, PartingSearch, PartingStatus};
 pub use tempo::Tempo;
@@ -81,6 +81,6 @@ pub use timelines::{BRANCHES_MAX, Played, Timeline};
 // Former names.
 #[doc(hidden)]
 pub use self::{
-    EventFilter as Wanted, ForkPoint as Begin, JourneyProgress as Progress,
-    PartingStatus as Parted, SearchTarget as Sought, TakenStep as Done,
+    EventFilter as Wanted, ForkPoint as Begin, JourneyProgress as Progress, MarkKind as Kind,
+    MarkKinds as Kinds, PartingStatus as Parted, SearchTarget as Sought, TakenStep as Done,
 };

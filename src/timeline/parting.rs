@@ -4,7 +4,7 @@
 use crate::catalogue::Lang;
 use crate::raft::Time;
 use crate::scenario::{Advance, Run};
-use crate::words::{self, Told};
+use crate::words::{self, EventLine};
 
 use super::branch::{Branch, BranchId};
 use super::compare::Pair;
@@ -18,7 +18,7 @@ pub struct Parting {
     /// The time and an English description of the next tick in each branch.
     pub next: Pair<(Time, String)>,
     /// The same descriptions, for any language. `None` if there are no words for the tick.
-    pub happened: Box<Pair<Option<Told>>>,
+    pub happened: Box<Pair<Option<EventLine>>>,
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -128,7 +128,7 @@ impl PartingSearch {
 }
 
 /// Returns the entries of [`Parting::next`] and [`Parting::happened`] for the last tick of `run`.
-fn describe_last_tick(run: &Run) -> ((Time, String), Option<Told>) {
+fn describe_last_tick(run: &Run) -> ((Time, String), Option<EventLine>) {
     let world = run.world();
     let last = run.steps_taken().checked_sub(1);
     let step = last.and_then(|last| run.scenario().steps.get(last));
@@ -136,7 +136,7 @@ fn describe_last_tick(run: &Run) -> ((Time, String), Option<Told>) {
         && step.at == world.now()
         && world.cause().0 == 0
     {
-        let told = Told::of_act(&step.verb);
+        let told = EventLine::of_act(&step.verb);
         return ((world.now(), told.text(Lang::English)), Some(told));
     }
     let mut happenings = world.happenings().iter();

@@ -5,12 +5,12 @@ use crate::measure::FigureLine;
 use crate::raft::{NodeId, NodeSet};
 
 use super::journey::{EventFilter, SearchTarget};
-use super::mark::Kind;
+use super::mark::MarkKind;
 
 #[derive(Clone, Copy, Debug)]
 struct Segment {
     /// For each kind of event, the nodes that it concerned.
-    nodes: [NodeSet; Kind::COUNT],
+    nodes: [NodeSet; MarkKind::COUNT],
     /// One bit for each kind that occurred, with or without a node.
     kinds: u32,
     /// For each line of the Raft paper's Figure 2, the nodes on which it fired or blocked.
@@ -20,7 +20,7 @@ struct Segment {
 impl Default for Segment {
     fn default() -> Self {
         Self {
-            nodes: [NodeSet::EMPTY; Kind::COUNT],
+            nodes: [NodeSet::EMPTY; MarkKind::COUNT],
             kinds: 0,
             lines: [NodeSet::EMPTY; FigureLine::COUNT],
         }
@@ -54,7 +54,7 @@ impl Segments {
         index as u64 * self.length
     }
 
-    pub(super) fn note(&mut self, tick: u64, kind: Kind, nodes: NodeSet) {
+    pub(super) fn note(&mut self, tick: u64, kind: MarkKind, nodes: NodeSet) {
         let segment = self.segment_mut(tick);
         segment.kinds |= 1 << kind.place();
         let known = &mut segment.nodes[kind.place()];
@@ -132,7 +132,7 @@ impl Segment {
     fn may_match(&self, filter: EventFilter) -> bool {
         let is_about = |nodes: NodeSet| filter.node.is_none_or(|node| nodes.contains(node));
         match filter.sought {
-            SearchTarget::Kinds(kinds) => Kind::all().any(|kind| {
+            SearchTarget::Kinds(kinds) => MarkKind::all().any(|kind| {
                 let index = kind.place();
                 kinds.contains(kind)
                     && self.kinds & (1 << index) != 0
@@ -157,12 +157,12 @@ mod tests {
         let nodes: NodeSet = std::iter::once(node).collect();
         let ticks: Vec<u64> = (1..60).map(|index| index * 12_345).collect();
         for &tick in &ticks {
-            segments.note(tick, Kind::Leader, nodes);
+            segments.note(tick, MarkKind::Leader, nodes);
         }
         assert!(segments.all.len() <= SEGMENTS_MAX);
         assert!(segments.length > 8);
         let filter = EventFilter {
-            sought: SearchTarget::Kinds(std::iter::once(Kind::Leader).collect()),
+            sought: SearchTarget::Kinds(std::iter::once(MarkKind::Leader).collect()),
             node: Some(node),
         };
         for &tick in &ticks {

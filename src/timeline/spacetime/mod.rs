@@ -6,8 +6,8 @@
 //! and receiving follows sending. Both lead forward in time, so no causal path between two points
 //! of the stretch leaves it. A [`Cone`] therefore needs no data from outside.
 
+mod builder;
 mod cone;
-mod seen;
 
 use crate::catalogue::Lang;
 use crate::raft::{MessageKind, Term, Time};
@@ -18,7 +18,7 @@ use super::branch::Branch;
 
 pub use cone::Cone;
 
-use seen::Seen;
+use builder::DiagramBuilder;
 
 /// The symbol of a point, in ascending importance. If several apply, the point gets the most
 /// important.
@@ -140,7 +140,7 @@ pub struct SpaceTime {
     run: Run,
     from: Time,
     until: Option<Time>,
-    seen: Seen,
+    builder: DiagramBuilder,
 }
 
 impl SpaceTime {
@@ -155,13 +155,13 @@ impl SpaceTime {
             run: branch.restore(checkpoint),
             from,
             until: None,
-            seen: Seen::default(),
+            builder: DiagramBuilder::default(),
         }
     }
 
     /// Sets the language of the texts. The default is English.
     pub fn in_language(mut self, lang: Lang) -> Self {
-        self.seen.lang = lang;
+        self.builder.lang = lang;
         self
     }
 
@@ -183,16 +183,16 @@ impl SpaceTime {
             let next = self.run.next_time();
             let next = next.filter(|&next| !is_over && next <= until);
             if next.unwrap_or(until) >= self.from {
-                self.seen.begin(self.run.world());
+                self.builder.begin(self.run.world());
             }
             if next.is_none() {
-                self.seen.rest(self.run.world());
+                self.builder.rest(self.run.world());
                 self.until = self.until.max(Some(until));
                 return true;
             }
             let advance = self.run.advance(until);
             if advance == Advance::Event && self.run.world().now() >= self.from {
-                self.seen.event(self.run.world());
+                self.builder.event(self.run.world());
                 self.until = self.until.max(Some(self.run.world().now()));
             }
         }
@@ -210,12 +210,12 @@ impl SpaceTime {
 
     /// In order of events.
     pub fn points(&self) -> &[Point] {
-        &self.seen.points
+        &self.builder.points
     }
 
     /// In order of sending.
     pub fn lines(&self) -> &[Line] {
-        &self.seen.lines
+        &self.builder.lines
     }
 }
 

@@ -10,7 +10,7 @@ use flotilla::measure::Line;
 use flotilla::raft::{NodeId, Time};
 use flotilla::scenario::{self, Run, Scenario, Selector, Verb};
 use flotilla::timeline::{
-    Branch, Direction, EventFilter, Granularity, JourneyProgress, Kind, Kinds, Moment,
+    Branch, Direction, EventFilter, Granularity, JourneyProgress, MarkKind, MarkKinds, Moment,
     PartingSearch, PartingStatus, Played, SearchTarget, Timeline, differences,
 };
 use proptest::prelude::*;
@@ -235,7 +235,7 @@ fn go(timeline: &mut Timeline, act: &Act) {
         Act::Show(place) => timeline.show(id(place, timeline)),
         Act::Discard(place) => drop(timeline.discard(id(place, timeline))),
         Act::Find(back, kind) => {
-            let sought = SearchTarget::Kinds(Kind::STATES[usize::from(kind)].into());
+            let sought = SearchTarget::Kinds(MarkKind::STATES[usize::from(kind)].into());
             let until = Time(timeline.moment().at.0 + 500_000);
             let direction = match back {
                 true => Direction::Back,
@@ -609,7 +609,7 @@ fn steps_lead_to_the_end_of_a_scenario() {
 }
 
 /// Searches the next minute.
-fn find_next(timeline: &mut Timeline, kind: Kind) -> JourneyProgress {
+fn find_next(timeline: &mut Timeline, kind: MarkKind) -> JourneyProgress {
     let until = Time(timeline.moment().at.0 + 60_000_000);
     let sought = SearchTarget::Kinds(kind.into());
     timeline.find(
@@ -626,7 +626,7 @@ fn a_search_in_vain_leaves_no_future() {
         timeline.seek(Time(at));
         arrive(&mut timeline);
         assert_eq!(
-            find_next(&mut timeline, Kind::Violation),
+            find_next(&mut timeline, MarkKind::Violation),
             JourneyProgress::NotFound
         );
         assert_eq!(timeline.branch().end(), timeline.moment());
@@ -644,7 +644,7 @@ fn a_search_goes_on_beyond_the_end_of_a_scenario_and_finds_what_is_judged_there(
     timeline.seek(Time(1_950_000));
     arrive(&mut timeline);
     assert_eq!(
-        find_next(&mut timeline, Kind::Leader),
+        find_next(&mut timeline, MarkKind::Leader),
         JourneyProgress::Arrived
     );
     assert!(timeline.moment().at > Time(2_000_000));
@@ -657,21 +657,21 @@ fn a_search_goes_on_beyond_the_end_of_a_scenario_and_finds_what_is_judged_there(
         .retain(|step| !matches!(step.verb, Verb::Expect(_)));
     let mut timeline = Timeline::new(run_of(Arc::new(wrong)));
     assert_eq!(
-        find_next(&mut timeline, Kind::Violation),
+        find_next(&mut timeline, MarkKind::Violation),
         JourneyProgress::Arrived
     );
     assert_eq!(timeline.moment().at, Time(2_000_000));
     assert_eq!(timeline.run().monitor().violations().len(), 1);
     assert_eq!(
-        find_next(&mut timeline, Kind::Violation),
+        find_next(&mut timeline, MarkKind::Violation),
         JourneyProgress::NotFound
     );
     let mut marks = timeline.branch().marks().iter();
-    assert!(marks.any(|mark| mark.kind == Kind::Violation));
+    assert!(marks.any(|mark| mark.kind == MarkKind::Violation));
     // The search still finds the violation after the run has continued.
     timeline.extend();
     timeline.play(Time(5_000_000), usize::MAX, &mut |_| {});
-    let sought = SearchTarget::Kinds(Kind::Violation.into());
+    let sought = SearchTarget::Kinds(MarkKind::Violation.into());
     timeline.find(EventFilter { sought, node: None }, Direction::Back);
     assert_eq!(arrive(&mut timeline), JourneyProgress::Arrived);
     let found = timeline.moment();
@@ -679,7 +679,7 @@ fn a_search_goes_on_beyond_the_end_of_a_scenario_and_finds_what_is_judged_there(
     timeline.seek(Time(1_000_000));
     arrive(&mut timeline);
     assert_eq!(
-        find_next(&mut timeline, Kind::Violation),
+        find_next(&mut timeline, MarkKind::Violation),
         JourneyProgress::Arrived
     );
     assert_eq!(timeline.moment(), found);
@@ -734,7 +734,7 @@ fn every_event_that_matters_is_found_going_back_and_going_on() {
     for segment in [1, 4, 16] {
         let mut timeline = run_to_an_expectation(segment);
         let until = timeline.moment().at;
-        for kind in Kind::STATES {
+        for kind in MarkKind::STATES {
             for node in [None, NodeId::new(2)] {
                 let sought = SearchTarget::Kinds(kind.into());
                 let all = ticks_with(&wild(3), until, kind, node);
@@ -770,7 +770,7 @@ at = "4s"
 crash = "leader"
 "#));
     let wanted = EventFilter {
-        sought: SearchTarget::Kinds(Kinds::of_cluster()),
+        sought: SearchTarget::Kinds(MarkKinds::of_cluster()),
         node: None,
     };
     let until = Time(6_000_000);
@@ -808,7 +808,7 @@ crash = "leader"
     timeline.seek(Time(4_000_000));
     arrive(&mut timeline);
     let of_the_crashed = EventFilter {
-        sought: SearchTarget::Kinds(Kinds::of_node()),
+        sought: SearchTarget::Kinds(MarkKinds::of_node()),
         node: Some(s(3)),
     };
     timeline.find(of_the_crashed, Direction::Forward { until });

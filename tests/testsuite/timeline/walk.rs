@@ -7,7 +7,7 @@ use flotilla::measure::Line;
 use flotilla::raft::{Node, NodeId, NodeSet, Role, Rule, Time};
 use flotilla::scenario::{Advance, Run, Scenario};
 use flotilla::sim::{Happening, OperationStep, Server, World};
-use flotilla::timeline::{Branch, Kind, Moment, Timeline};
+use flotilla::timeline::{Branch, MarkKind, Moment, Timeline};
 
 use super::Act;
 use crate::given::run_of;
@@ -33,7 +33,7 @@ pub enum Target {
 /// The run after one tick, and the kinds of events in that tick.
 struct Walked<'a> {
     run: &'a Run,
-    kinds: Vec<(Kind, NodeSet)>,
+    kinds: Vec<(MarkKind, NodeSet)>,
 }
 
 /// Runs from the start while `each` returns `true`, and returns the run.
@@ -57,50 +57,53 @@ fn walk(
         let happenings = run.world().happenings().iter();
         let mut kinds: Vec<_> = happenings.filter_map(kind).collect();
         if run.steps_taken() > steps {
-            kinds.push((Kind::Act, NodeSet::EMPTY));
+            kinds.push((MarkKind::Act, NodeSet::EMPTY));
         }
         if run.monitor().violations().len() > violations {
             let servers = run.world().servers().iter();
-            kinds.push((Kind::Violation, servers.map(Server::id).collect()));
+            kinds.push((MarkKind::Violation, servers.map(Server::id).collect()));
         }
         more = each(&Walked { run: &run, kinds });
     }
     run
 }
 
-fn kind(happening: &Happening) -> Option<(Kind, NodeSet)> {
+fn kind(happening: &Happening) -> Option<(MarkKind, NodeSet)> {
     use Happening::*;
     let of = |nodes: &[NodeId]| nodes.iter().copied().collect();
     Some(match happening {
         Rule(node, rule) => (of_rule(rule)?, of(&[*node])),
         Crashed(node) | Restarted(node) | Paused(node) | Resumed(node) | Wiped(node)
-        | Added(node) => (Kind::Node, of(&[*node])),
-        Clock { node, .. } => (Kind::Node, of(&[*node])),
-        Isolated(node) => (Kind::Network, of(&[*node])),
+        | Added(node) => (MarkKind::Node, of(&[*node])),
+        Clock { node, .. } => (MarkKind::Node, of(&[*node])),
+        Isolated(node) => (MarkKind::Network, of(&[*node])),
         LinkCut(from, to) | LinkHealed(from, to) | Link { from, to, .. } => {
-            (Kind::Network, of(&[*from, *to]))
+            (MarkKind::Network, of(&[*from, *to]))
         }
         Partitioned(groups) => {
             let groups = groups.iter().copied();
-            (Kind::Network, groups.fold(NodeSet::EMPTY, NodeSet::union))
+            (
+                MarkKind::Network,
+                groups.fold(NodeSet::EMPTY, NodeSet::union),
+            )
         }
         Network(_) | Reads(_) | ChaosBegan | ChaosEnded | AllHealed | Copied(..) | Delayed(..)
-        | LoadStopped => (Kind::Network, NodeSet::EMPTY),
+        | LoadStopped => (MarkKind::Network, NodeSet::EMPTY),
         Operation {
             step: OperationStep::Ok | OperationStep::Failed | OperationStep::Unknown,
             ..
-        } => (Kind::Answer, NodeSet::EMPTY),
+        } => (MarkKind::Answer, NodeSet::EMPTY),
         _ => return None,
     })
 }
 
-fn of_rule(rule: &Rule) -> Option<Kind> {
+fn of_rule(rule: &Rule) -> Option<MarkKind> {
     Some(match rule {
-        Rule::StartElection { .. } | Rule::StartPreVote { .. } => Kind::Election,
-        Rule::BecomeLeader { .. } => Kind::Leader,
-        Rule::StepDown { .. } => Kind::StepDown,
-        Rule::LeaderCommit { .. } => Kind::Commit,
-        Rule::FollowerCommit { .. } => Kind::Learned,
+        Rule::StartElection { .. } | Rule::StartPreVote { .. } => MarkKind::Election,
+        Rule::BecomeLeader { .. } => MarkKind::Leader,
+        Rule::StepDown { .. } => MarkKind::StepDown,
+        Rule::LeaderCommit { .. } => MarkKind::Commit,
+        Rule::FollowerCommit { .. } => MarkKind::Learned,
         _ => return None,
     })
 }
@@ -145,7 +148,7 @@ impl Target {
             }
             Act::End => end(branch),
             Act::Find(back, kind) => {
-                let kind = Kind::STATES[usize::from(kind)];
+                let kind = MarkKind::STATES[usize::from(kind)];
                 match back {
                     true => back_to(branch, now, kind),
                     false => on_to(branch, now, kind, Time(now.at.0 + 500_000)),
@@ -247,7 +250,7 @@ fn end(branch: &Branch) -> Target {
     }
 }
 
-fn back_to(branch: &Branch, now: Moment, kind: Kind) -> Target {
+fn back_to(branch: &Branch, now: Moment, kind: MarkKind) -> Target {
     let (mut found, mut last) = (None, None);
     walk(branch.script(), branch.goes_on(), now.at, |walked| {
         let tick = walked.run.ticks();
@@ -263,7 +266,7 @@ fn back_to(branch: &Branch, now: Moment, kind: Kind) -> Target {
     }
 }
 
-fn on_to(branch: &Branch, now: Moment, kind: Kind, until: Time) -> Target {
+fn on_to(branch: &Branch, now: Moment, kind: MarkKind, until: Time) -> Target {
     let mut found = None;
     // A search goes on beyond the end of a scenario.
     walk(branch.script(), true, until, |walked| {
@@ -297,10 +300,10 @@ pub fn parts_at(one: &Branch, other: &Branch) -> Option<Moment> {
 }
 
 /// The ticks up to `until` with an event of this kind. With a `node`, only events that concern it.
-pub fn ticks_with(run: &Run, until: Time, kind: Kind, node: Option<NodeId>) -> Vec<u64> {
+pub fn ticks_with(run: &Run, until: Time, kind: MarkKind, node: Option<NodeId>) -> Vec<u64> {
     let mut ticks = Vec::new();
     walk(run.script(), run.goes_on(), until, |walked| {
-        let is_wanted = |&(of, about): &(Kind, NodeSet)| {
+        let is_wanted = |&(of, about): &(MarkKind, NodeSet)| {
             of == kind && node.is_none_or(|node| about.contains(node))
         };
         if walked.kinds.iter().any(is_wanted) {

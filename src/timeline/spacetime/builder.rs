@@ -13,7 +13,7 @@ use crate::words;
 use super::{Cargo, End, Line, Point, Sign};
 
 #[derive(Clone, Default, Debug)]
-pub(super) struct Seen {
+pub(super) struct DiagramBuilder {
     pub(super) lang: Lang,
     pub(super) points: Vec<Point>,
     pub(super) lines: Vec<Line>,
@@ -32,7 +32,7 @@ struct HostEvent {
     texts: Vec<String>,
 }
 
-impl Seen {
+impl DiagramBuilder {
     /// Adds the messages and legs that are already in flight. Only the first call has an effect.
     pub(super) fn begin(&mut self, world: &World) {
         if std::mem::replace(&mut self.has_begun, true) {
