@@ -30,7 +30,7 @@ pub(super) fn run(title: &str, seed: u64, out: &mut String) {
 
 pub(super) fn event(world: &World, out: &mut String) {
     #[derive(Serialize)]
-    struct EventJson<'w> {
+    struct ExportedEvent<'w> {
         event: u64,
         at_us: u64,
         cause: u64,
@@ -41,7 +41,7 @@ pub(super) fn event(world: &World, out: &mut String) {
     let about = happenings
         .clone()
         .map(|happening| happening.facts().site.nodes());
-    out.push_str(&json(&EventJson {
+    out.push_str(&json(&ExportedEvent {
         event: world.events(),
         at_us: world.now().0,
         cause: world.cause().0,
