@@ -1,15 +1,21 @@
 //! `flotilla grade`: grades homework.
 
+mod columns;
+mod encoding;
+mod list;
+mod person;
 mod submission;
 mod table;
 
-use std::io;
+use std::io::{self, Write};
 use std::path::PathBuf;
 
 use flotilla::scenario::lesson::{self, Graded};
 use flotilla::scenario::{self, MAX_FILE_BYTES, Scenario};
-use indicatif::ProgressIterator;
+use indicatif::ParallelProgressIterator;
+use rayon::prelude::*;
 
+use self::person::Identity;
 use self::submission::{Submission, submissions};
 use super::{FAILED, OK, UNREADABLE, files, progress, say};
 
@@ -26,17 +32,32 @@ pub struct GradeArguments {
     /// Prints one JSON object a submission instead of comma-separated values.
     #[arg(long)]
     json: bool,
+    /// Also writes the list of links to this file, as it came, with the results in new columns.
+    #[arg(long, value_name = "OUT")]
+    list: Option<PathBuf>,
+    /// Separates the columns of the table: `,`, `;` or `tab` [default: as in the first list, or `,`]
+    #[arg(long, value_parser = separator, conflicts_with = "json")]
+    separator: Option<u8>,
+}
+
+fn separator(text: &str) -> Result<u8, &'static str> {
+    match text {
+        "," | "comma" => Ok(b','),
+        ";" | "semicolon" => Ok(b';'),
+        "\t" | "\\t" | "tab" => Ok(b'\t'),
+        _ => Err("write `,`, `';'` or `tab`"),
+    }
 }
 
 struct GradedSubmission {
     submission: Submission,
-    /// The result of each task.
+    /// One result for each task, or none if the submission could not be graded.
     graded: Vec<Graded>,
     /// Errors, and oddities that a teacher should see.
     problems: Vec<String>,
 }
 
-/// Grades the submissions; gives the exit status.
+/// Grades the submissions and returns the exit status.
 ///
 /// # Errors
 /// When something cannot be written.
@@ -53,18 +74,40 @@ pub fn grade_all(arguments: &GradeArguments) -> io::Result<u8> {
             "{name}:1:1: this file has no homework: a card with a `goal` and without a `solution`"
         ));
     }
+    let inputs = arguments.submissions.iter().map(PathBuf::from);
+    let inputs: Vec<_> = inputs.chain([arguments.task.clone()]).collect();
+    let outputs = arguments.list.iter().map(|path| ("--list", path));
+    errors.extend(files::must_be_free(outputs, &inputs).err());
     let Some((_, task)) = tasks.pop().filter(|_| errors.is_empty()) else {
         errors.iter().for_each(say);
         return Ok(UNREADABLE);
     };
-    let (submissions, separator) = submissions(&arguments.submissions);
+    let (submissions, lists) = submissions(&arguments.submissions);
+    if let Some(path) = &arguments.list {
+        if lists.len() != 1 {
+            let count = lists.len();
+            say(format_args!(
+                "--list writes one list back, but the submissions have {count}; give exactly one list of links"
+            ));
+            return Ok(UNREADABLE);
+        }
+        files::must_be_writable(path)?;
+    }
     let bar = progress(submissions.len() as u64, "submissions");
-    let mut rows: Vec<_> = { submissions.into_iter().progress_with(bar) }
+    let mut rows: Vec<_> = { submissions.into_par_iter().progress_with(bar) }
         .map(|submission| grade(&task, submission))
         .collect();
     let all_graded = rows.iter().all(|row| !row.graded.is_empty());
     note_repetitions(&mut rows);
+    let of_list = lists.first().and_then(|list| list.separator);
+    if let Some(path) = &arguments.list {
+        let separator = of_list.or(arguments.separator).unwrap_or(b',');
+        let bytes = table::list(&task, &rows, &lists[0], separator)?;
+        files::create(path)?.write_all(&bytes)?;
+    }
+    let separator = arguments.separator.or(of_list).unwrap_or(b',');
     match arguments.json {
+        _ if arguments.list.as_deref().is_some_and(files::is_standard) => {}
         true => table::json(&rows, &arguments.site)?,
         false => table::csv(&task, &rows, &arguments.site, separator)?,
     }
@@ -97,35 +140,52 @@ fn grade(task: &Scenario, mut submission: Submission) -> GradedSubmission {
     }
 }
 
-/// Notes on each submission an earlier one with the same name, and an earlier one with the same steps in a task.
+/// Notes on each submission an earlier one of the same student, and the work of others that is surprisingly alike.
 fn note_repetitions(rows: &mut [GradedSubmission]) {
-    for place in 1..rows.len() {
-        let (before, rest) = rows.split_at_mut(place);
-        let row = &mut rest[0];
-        let name = row.submission.student.to_lowercase();
-        let is_same = |other: &&GradedSubmission| other.submission.student.to_lowercase() == name;
-        if let Some(other) = before.iter().find(is_same).filter(|_| !name.is_empty()) {
-            let problem = format!("handed in before: {}", other.submission.source);
-            row.problems.push(problem);
-        }
-        for (task, graded) in row.graded.iter().enumerate() {
-            let does_same = |other: &&GradedSubmission| {
-                let other = other.graded.get(task);
-                other.is_some_and(|other| other.run.steps == graded.run.steps)
-            };
-            let other = before.iter().find(does_same);
-            let Some(other) = other.filter(|_| graded.steps > 0) else {
-                continue;
-            };
-            let Submission {
-                student, source, ..
-            } = &other.submission;
-            let whose = match student.as_str() {
-                "" => source.clone(),
-                student => format!("{student} ({source})"),
-            };
-            let problem = format!("the same steps as {whose} in {}", graded.card);
-            row.problems.push(problem);
-        }
+    let identity = |row: &GradedSubmission| row.submission.person.identity(&row.submission.student);
+    let identities: Vec<Identity> = rows.iter().map(identity).collect();
+    for (place, own) in identities.iter().enumerate() {
+        let mut earlier = identities[..place].iter().zip(&*rows);
+        let repeated = earlier
+            .find(|(other, _)| own.is(other))
+            .map(|(other, row)| {
+                let doubt = match own.has_same_key(other) {
+                    Some(_) => "",
+                    None => " (or another student has this name)",
+                };
+                format!("handed in before: {}{doubt}", row.submission.source)
+            });
+        // Both submissions get the hint: the order of a list does not say who copied.
+        let others = identities.iter().zip(&*rows).enumerate();
+        let others = others.filter(|(at, (other, _))| *at != place && !own.is(other));
+        let others: Vec<_> = others.map(|(_, (_, row))| row).collect();
+        let tasks = rows[place].graded.iter().enumerate();
+        let hints = tasks.filter_map(|(task, graded)| hint(task, graded, &others));
+        let notes: Vec<_> = repeated.into_iter().chain(hints).collect();
+        rows[place].problems.extend(notes);
     }
+}
+
+/// Names the first of the others whose work in this task is alike, and says what is equal.
+fn hint(task: usize, graded: &Graded, others: &[&GradedSubmission]) -> Option<String> {
+    let mut alike = others.iter().filter_map(|other| {
+        let likeness = lesson::likeness(graded, other.graded.get(task)?)?;
+        Some((&other.submission, likeness))
+    });
+    let (other, likeness) = alike.next()?;
+    let whose = match [&other.person.name, &other.student]
+        .into_iter()
+        .find(|name| !name.is_empty())
+    {
+        Some(name) => format!("{name} ({})", other.source),
+        None => other.source.clone(),
+    };
+    let more = match alike.count() {
+        0 => String::new(),
+        count => format!(" and {count} more"),
+    };
+    Some(format!(
+        "hint: the same steps as {whose}{more} in {}: {likeness}",
+        graded.card
+    ))
 }

@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use flotilla::check::Linearizability;
 use flotilla::export::{Exporter, Format};
-use flotilla::scenario::lesson::{self, Lesson};
+use flotilla::scenario::lesson::{self, Lesson, Task};
 use flotilla::scenario::{self, Failure, FailureReport, MAX_FILE_BYTES, Report, Run, Scenario};
 use flotilla::trace::{MAX_TRACE_BYTES, MAX_TRACE_LINES, Recorder};
 use indicatif::ProgressBar;
@@ -102,10 +102,11 @@ impl RunArguments {
     }
 
     /// The seeds to check a lesson with.
-    fn lesson_seeds(&self, lesson: &Lesson) -> RangeInclusive<u64> {
+    fn lesson_seeds(&self, scenario: &Scenario, lesson: &Lesson) -> RangeInclusive<u64> {
         match (&self.seeds, self.seed) {
             (Some(seeds), _) => seeds.clone(),
             (None, Some(seed)) => seed..=seed,
+            (None, None) if is_assignment(scenario, lesson) => scenario.seed..=scenario.seed,
             (None, None) => lesson.seeds.clone(),
         }
     }
@@ -118,7 +119,7 @@ impl RunArguments {
         let count = |seeds: RangeInclusive<u64>| (seeds.end() - seeds.start()).saturating_add(1);
         let runs = scenarios.map(|scenario| {
             let lesson = scenario.lesson.as_ref();
-            let checks = lesson.map_or(0, |lesson| count(self.lesson_seeds(lesson)));
+            let checks = lesson.map_or(0, |lesson| count(self.lesson_seeds(scenario, lesson)));
             count(self.seeds(scenario)).saturating_add(checks)
         });
         progress(runs.fold(0, u64::saturating_add), "runs")
@@ -128,6 +129,16 @@ impl RunArguments {
         let several = |seeds: &RangeInclusive<u64>| seeds.start() < seeds.end();
         self.files.len() > 1 || self.seeds.as_ref().is_some_and(several)
     }
+}
+
+/// `true` for homework that still has its solutions: all students will get the seed of the file. Such a lesson has tasks,
+/// asks for no other seeds, and has either a seed of its own or no questions.
+fn is_assignment(scenario: &Scenario, lesson: &Lesson) -> bool {
+    let has = |kind: fn(&Task) -> bool| lesson.cards.iter().any(|card| kind(&card.task));
+    let names_seeds = lesson.text.lines().any(|line| line.starts_with("seeds ="));
+    has(|task| matches!(task, Task::Do { .. }))
+        && !(names_seeds || lesson.shuffle)
+        && (scenario.seed != 1 || !has(|task| matches!(task, Task::Predict { .. })))
 }
 
 /// Reads all files before anything runs, and checks the other arguments.
@@ -456,7 +467,7 @@ fn take_all(
     let Some(lesson) = &scenario.lesson else {
         return Ok(false);
     };
-    let seeds = arguments.lesson_seeds(lesson);
+    let seeds = arguments.lesson_seeds(scenario, lesson);
     // Most lessons are right. All cores find that out.
     let is_wrong = |&seed: &u64| {
         bar.inc(1);

@@ -1,12 +1,14 @@
-//! Homework: what a student saw is what the grader finds, and every submission gets its row.
+//! Grades homework: the grader agrees with the page, every submission gets a row, the list comes back whole, and only
+//! copied work gets a hint.
 
 use std::fs;
 use std::process::{Command, Output};
 use std::sync::Arc;
 
 use flotilla::raft::{Span, Time};
-use flotilla::scenario::lesson::{self, Task};
+use flotilla::scenario::lesson::{self, Graded, Task};
 use flotilla::scenario::{Scenario, Step, Verb, write};
+use flotilla::sim::Stream;
 use flotilla::timeline::share::{Shared, decode, encode};
 use serde_json::Value;
 
@@ -26,21 +28,20 @@ goal = { can_commit = false, for = "5s" }
 forbid = ["crash"]
 "#;
 
-/// A second task for it.
+/// A second task for [`ASSIGNMENT`].
 const CRASHES: &str = r#"[[lesson.card]]
 id = "three-crashes"
 ask = "Crash three servers."
 goal = { roles = { S1 = "down", S2 = "down", S3 = "down" } }
 "#;
 
-/// The verb of a step as a file says it.
+/// Parses one line of a step, such as `crash = "S1"`.
 fn verb(step: &str) -> Verb {
     let text = format!("title = \"t\"\n[[step]]\nat = \"1s\"\n{step}\n");
     scenario(&text).steps[0].verb.clone()
 }
 
-/// What a student does in the page, one thing every 300 ms; the time at which the page says that it is done, and
-/// the link.
+/// Takes a step every 300 ms, as a student does in the page. Returns the time when the goal is reached, and the link.
 fn hand_in(assignment: &Arc<Scenario>, student: &str, steps: &[&str]) -> (Option<Time>, String) {
     let lesson = assignment.lesson.as_ref().expect("a lesson");
     let card = &lesson.cards[0];
@@ -98,7 +99,8 @@ fn each_student_gets_a_row_that_says_what_the_page_said() {
     let handed_in = ways.map(|(student, steps)| hand_in(&assignment, student, steps));
     let mut list = "Deberes 1\r\nMarca temporal;Nombre;Enlace\r\n".to_owned();
     for (place, (_, link)) in handed_in.iter().enumerate() {
-        list += &format!("2026-12-0{place};n{place};{link}\r\n");
+        let name = ["Ana", "=1+1", "Zé", "Bo", "Cy", "Di"][place];
+        list += &format!("2026-12-0{place};{name};{link}\r\n");
     }
     let (_, of_another) = hand_in(
         &scenario(&ASSIGNMENT.replace("stop-the", "other")),
@@ -108,11 +110,11 @@ fn each_student_gets_a_row_that_says_what_the_page_said() {
     let whole = &handed_in[0].1;
     let copied = hand_in(&assignment, "Fay", ways[0].1).1;
     for (name, cell) in [
-        ("another", of_another.as_str()),
+        ("Ed", of_another.as_str()),
         ("damaged", &whole[..whole.len() - 9]),
         ("nothing", ""),
-        ("again", whole),
-        ("copied", &copied),
+        ("Ana", whole),
+        ("Fay", &copied),
     ] {
         list += &format!("2026-12-09;{name};{cell}\r\n");
     }
@@ -205,17 +207,15 @@ fn each_student_gets_a_row_that_says_what_the_page_said() {
     }
     assert!(
         lines[10].contains("handed in before: list.csv:3"),
-        "{}",
-        lines[10]
+        "{table}"
     );
     assert!(
-        lines[11].contains("the same steps as Ana Peña (list.csv:3) in five-seconds"),
-        "{}",
-        lines[11]
+        !table.contains("hint"),
+        "one equal step is no hint: {table}"
     );
     assert!(lines[1].contains(";http://lab/#1."), "{}", lines[1]);
     assert!(
-        lines[1].ends_with(";list.csv:3;2026-12-00 · n0"),
+        lines[1].ends_with(";list.csv:3;2026-12-00 · Ana"),
         "{}",
         lines[1]
     );
@@ -239,13 +239,13 @@ fn every_student_of_a_list_gets_a_row() {
          2026-12-04,Two,{cy} {eva},\n",
         &cy[..cy.len() - 9]
     );
-    // As a mail program writes links, and Excel the first line.
+    // Mail programs wrap links like this, and Excel writes the line with `sep=`.
     let eva = eva.replace("://", "%3A%2F%2F").replace('#', "%23");
     let eva = format!("https://links.example/?url={eva}&data=05");
     let names = format!("sep=;\nLink;Name\n{eva};Pe\u{fffd}a, Eva\n;Lee, Di\n");
     let mistaken = text.replace("title", "tilte");
     let nothing = "Nombre;Enlace\nVacío, Luis;\nEva Vacía;\n";
-    // Without titles, with the line ends of old Macs.
+    // This list has no titles, and the line ends of old Macs.
     let mac = format!("Luis Vacío,no pude hacerlo\r\rBo,{bo}\r");
     let impossible = text.replacen(
         "[lesson]",
@@ -295,7 +295,7 @@ fn every_student_of_a_list_gets_a_row() {
             "names.csv:3, Pe\u{fffd}a, Eva: true, ",
             "names.csv:4, Lee, Di: false, there is no link",
             "Homework #1.csv:2, 2026-12-01 · Ana · I was ill, sorry: false, there is no link",
-            "Homework #1.csv:3, 2026-12-02 · Bo: true, the same steps as Eva (names.csv",
+            "Homework #1.csv:3, 2026-12-02 · Bo: true, ",
             "Homework #1.csv:5, 2026-12-03 · Cy · or: true, the link cannot be opened",
             "Homework #1.csv:6, 2026-12-04 · Two: true, the links are of Cy and of Eva",
             "Fay.txt, : false, no scenario",
@@ -400,22 +400,267 @@ fn a_list_that_cannot_be_read_is_told_with_the_remedy() {
     for (name, bytes) in [
         ("task.toml", ASSIGNMENT.as_bytes()),
         ("picture.csv", b"\x89PNG\r\n\x1a\n"),
-        ("marked.csv", b"\xef\xbb\xbfName,Link\nPe\xf1a,\n"),
         ("book.xlsx", b"PK\x03\x04"),
     ] {
         fs::write(folder.join(name), bytes).expect("it can be written");
     }
-    let graded = grade(
-        &folder,
-        &["task.toml", "picture.csv", "marked.csv", "book.xlsx"],
-    );
+    let graded = grade(&folder, &["task.toml", "picture.csv", "book.xlsx"]);
     fs::remove_dir_all(&folder).expect("it can be removed");
     let told = String::from_utf8(graded.stderr).expect("it is text");
     assert_eq!(
         told,
         "picture.csv:1:1: not UTF-8 text; save the file as UTF-8\n\
-         marked.csv:2:3: not UTF-8 text; save the file as UTF-8\n\
          book.xlsx: this is a workbook; save it as CSV\n"
     );
     assert_eq!(graded.status.code(), Some(1));
+}
+
+/// Grades one list with these options. Returns the program's output and the list that it wrote back.
+fn grade_list(test: &str, list: &[u8], options: &[&str]) -> (Output, Vec<u8>) {
+    let folder = std::env::temp_dir().join(format!("flotilla-{test}-{}", std::process::id()));
+    fs::create_dir(&folder).expect("the folder is new");
+    fs::write(folder.join("task.toml"), ASSIGNMENT).expect("it can be written");
+    fs::write(folder.join("list.csv"), list).expect("it can be written");
+    let arguments = ["task.toml", "list.csv", "--list", "out.csv"];
+    let output = grade(&folder, &[&arguments, options].concat());
+    let written = fs::read(folder.join("out.csv")).expect("the list is written");
+    fs::remove_dir_all(&folder).expect("it can be removed");
+    (output, written)
+}
+
+#[test]
+fn a_list_comes_back_whole_and_tells_namesakes_apart() {
+    let assignment = scenario(ASSIGNMENT);
+    let (reached, link) = hand_in(&assignment, "Joerg Mueller", &[r#"isolate = "all""#]);
+    let met = format!("1;met at {};", reached.expect("the goal is reached"));
+    // Each row, and the cells that the program appends.
+    let rows = [
+        ("\u{feff}Kurs:;Verteilte Systeme".into(), String::new()),
+        (";;;;".into(), String::new()),
+        (
+            "Nachname;Vorname;Matrikelnummer;E-Mail;Abgabe;Notiz".into(),
+            ";met;five-seconds;problems".into(),
+        ),
+        (
+            format!("Müller;Jörg;0012345;jm@uni.example;{link};\"spät;\nkrank\""),
+            format!(";{met}"),
+        ),
+        (
+            format!("\"Müller\";Jörg;0012346;jm2@uni.example;{link};"),
+            format!(";{met}"),
+        ),
+        (String::new(), String::new()),
+        (
+            format!("Müller;Jörg;0012345;jm@uni.example;{link};"),
+            format!(";{met}handed in before: list.csv:4"),
+        ),
+        (
+            format!("Roth;Eva;0012347;er@uni.example;{link};"),
+            format!(";{met}the names differ: Joerg Mueller in the link, Roth Eva in the list"),
+        ),
+        ("Weiß;Udo;0012348".into(), ";;;;0;;there is no link".into()),
+    ];
+    let list: String = rows.iter().map(|(row, _)| format!("{row}\r\n")).collect();
+    let whole: String = rows
+        .iter()
+        .map(|(row, added)| format!("{row}{added}\r\n"))
+        .collect();
+    let (output, written) = grade_list("whole", list.as_bytes(), &["--separator", "tab"]);
+    assert_eq!(String::from_utf8_lossy(&written), whole);
+    assert!(
+        output
+            .stdout
+            .starts_with("\u{feff}student\tmet\t".as_bytes())
+    );
+}
+
+#[test]
+fn a_list_in_any_language_keeps_name_number_and_address_apart() {
+    for (titles, name) in [
+        (
+            "Nom,Numéro étudiant,Adresse de courriel,Lien",
+            &b"Pe\xf1a Zo\xc3\xab"[..],
+        ),
+        (
+            "Kurssi 7\nKoko nimi,Opiskelijanumero,Sähköposti,Palautettu työ",
+            "Peña Zoë".as_bytes(),
+        ),
+    ] {
+        let (_, link) = hand_in(&scenario(ASSIGNMENT), "Zoe P.", &[]);
+        let rest = format!(",s123456,zoe@uni.example,{link}\n");
+        let list = [titles.as_bytes(), b"\n", name, rest.as_bytes()].concat();
+        let (output, _) = grade_list("languages", &list, &["--json"]);
+        let row: Value = serde_json::from_slice(&output.stdout).expect("one student");
+        assert_eq!(
+            [&row["name"], &row["number"], &row["email"]],
+            ["Peña Zoë", "s123456", "zoe@uni.example"]
+        );
+        assert_eq!(row["problems"], serde_json::json!([]));
+        let is_told = String::from_utf8_lossy(&output.stderr)
+            .contains("list.csv:2: a byte is not UTF-8 and was read as `ñ`");
+        assert_eq!(is_told, str::from_utf8(name).is_err());
+    }
+}
+
+#[test]
+fn a_list_comes_back_in_its_encoding() {
+    let (_, written) = grade_list("encoding", b"Nome;Link\rJo\xe3o;", &[]);
+    assert_eq!(
+        written,
+        b"Nome;Link;met;five-seconds;problems\rJo\xe3o;;0;;there is no link"
+    );
+}
+
+#[test]
+fn an_assignment_with_a_solution_is_checked_with_the_seed_of_the_students() {
+    let text = format!("seed = 7\n{ASSIGNMENT}solution = [{{ at = \"0s\", isolate = \"all\" }}]\n");
+    let file = std::env::temp_dir().join(format!("flotilla-solved-{}.toml", std::process::id()));
+    for (seeds, checked) in [("", "seeds 7 to 7"), ("seeds = \"1..2\"\n", "seeds 1 to 2")] {
+        fs::write(
+            &file,
+            text.replace("[lesson]\n", &format!("[lesson]\n{seeds}")),
+        )
+        .expect("it can be written");
+        let output = Command::new(env!("CARGO_BIN_EXE_flotilla"))
+            .arg("run")
+            .arg(&file)
+            .output();
+        let output =
+            String::from_utf8(output.expect("the program starts").stdout).expect("it is text");
+        assert!(
+            output.contains(&format!("ok (1 cards, {checked})")),
+            "{output}"
+        );
+    }
+    fs::remove_file(file).expect("it can be removed");
+}
+
+/// A model of a student who solves [`ASSIGNMENT`] alone. Students choose among a few ways, half of them take the servers
+/// in their order, and they act while time stands, from event to event, or after some frames of the playing page.
+fn honest_solution(opened: &flotilla::scenario::Run, student: u64) -> Scenario {
+    let mut random = Stream::new(student, "student", 0);
+    let mut nodes = [1, 2, 3, 4, 5];
+    if random.below(2) == 0 {
+        (1..5).for_each(|last| nodes.swap(last, random.below(last as u64 + 1) as usize));
+    }
+    let each = |verb: &str, count: usize| {
+        nodes[..count]
+            .iter()
+            .map(|node| format!("{verb} = \"S{node}\""))
+            .collect()
+    };
+    let mut steps: Vec<String> = match random.below(6) {
+        0 => vec![r#"isolate = "all""#.into()],
+        1 => vec![r#"partition = [["S1", "S2"], ["S3", "S4"], ["S5"]]"#.into()],
+        2 => each("pause", 3),
+        3 => each("isolate", 3),
+        4 => each("pause", 5),
+        _ => each("isolate", 4),
+    };
+    if random.below(3) == 0 {
+        steps.push(r#"put = { key = "x", value = "2" }"#.into());
+    }
+    let (mut run, manner) = (opened.clone(), random.below(10));
+    for step in steps {
+        run.improvise(verb(&step)).expect("it can be done");
+        match manner {
+            0 => {}
+            1 => (0..=random.below(3)).for_each(|_| _ = run.advance(Time(u64::MAX))),
+            // At the slow pace, a frame is 208 µs. The next click takes 0.5 to 10 s.
+            _ => run.run_to(run.world().now() + Span(208 * (30 + random.below(570)))),
+        }
+    }
+    Scenario::clone(run.script())
+}
+
+/// With `--nocapture`, it prints the table in the manual.
+#[test]
+fn copies_get_a_hint_and_200_honest_solutions_get_none() {
+    let assignment = scenario(&format!("seed = 7\n{ASSIGNMENT}"));
+    let card = &assignment.lesson.as_ref().expect("a lesson").cards[0];
+    let opened = lesson::open(&assignment, 7, card).expect("it opens").run;
+    let grade = |run: &Scenario| {
+        let graded = lesson::grade(&assignment, std::slice::from_ref(run));
+        graded.expect("it can be graded").remove(0)
+    };
+    let runs: Vec<_> = (0..200)
+        .map(|student| honest_solution(&opened, student))
+        .collect();
+    let graded: Vec<_> = runs.iter().map(grade).collect();
+    assert!(graded.iter().all(Graded::is_met));
+    let is_alike = |one: &Graded, other: &Graded| lesson::likeness(one, other).is_some();
+    let pairs = (0..200).flat_map(|one| (0..one).map(move |other| (one, other)));
+    let pairs: Vec<_> = pairs
+        .map(|(one, other)| (&graded[one], &graded[other]))
+        .collect();
+    let equal = pairs
+        .iter()
+        .filter(|(one, other)| one.run.steps == other.run.steps)
+        .count();
+    let flagged = pairs
+        .iter()
+        .filter(|(one, other)| is_alike(one, other))
+        .count();
+    println!(
+        "honest pairs: {flagged} of {} flagged ({equal} have equal steps)",
+        pairs.len()
+    );
+    assert_eq!(flagged, 0);
+
+    // A copy of the other solutions equals honest work.
+    let is_played = |run: &Scenario| {
+        let is_later = |pair: &&[Step]| {
+            pair[0].line == 0 && pair[0].at < pair[1].at && pair[1].after_events == 0
+        };
+        run.steps.windows(2).filter(is_later).count() >= 2
+    };
+    let originals: Vec<_> = runs
+        .iter()
+        .zip(&graded)
+        .filter(|(run, _)| is_played(run))
+        .collect();
+    let write = |at| Step {
+        at,
+        after_events: 0,
+        line: 0,
+        verb: verb(r#"put = { key = "mine", value = "1" }"#),
+    };
+    let (opens, late) = (at_millis(2_000), at_millis(6_000));
+    for (change, added, delay) in [
+        ("unchanged or renamed", None, 0),
+        ("a step before", Some(opens), 0),
+        ("a step before, the rest later", Some(opens), 123_457),
+        ("a step after", Some(late), 0),
+    ] {
+        let is_found = |(run, original): &&(&Scenario, &Graded)| {
+            let mut copy = Scenario::clone(run);
+            let own = copy.steps.iter_mut().filter(|step| step.line == 0);
+            own.for_each(|step| step.at = step.at + Span(delay));
+            copy.steps.splice(0..0, added.map(write));
+            copy.steps.sort_by_key(|step| step.at);
+            is_alike(&grade(&copy), original)
+        };
+        let found = originals.iter().filter(is_found).count();
+        println!("copies, {change}: {found} of {} flagged", originals.len());
+        assert_eq!(found, originals.len());
+    }
+}
+
+#[test]
+fn both_students_get_a_hint_that_says_what_is_equal() {
+    let assignment = scenario(&format!("until = \"9s\"\n{ASSIGNMENT}"));
+    let pairs = (1..=5).flat_map(|one| (1..one).map(move |other| (one, other)));
+    let cuts =
+        pairs.map(|(one, other)| format!("cut = {{ between = [\"S{one}\", \"S{other}\"] }}"));
+    let cuts: Vec<_> = cuts.collect();
+    let cuts: Vec<_> = cuts.iter().map(String::as_str).collect();
+    let [ana, bo] = ["Ana", "Bo"].map(|name| hand_in(&assignment, name, &cuts).1);
+    let (_, written) = grade_list("hint", format!("Ana;{ana}\nBo;{bo}\n").as_bytes(), &[]);
+    let written = String::from_utf8(written).expect("it is text");
+    for other in ["Bo (list.csv:2)", "Ana (list.csv:1)"] {
+        let hint = format!(
+            "hint: the same steps as {other} in five-seconds: 10 steps in the same order ("
+        );
+        assert!(written.contains(&hint), "{written}");
+    }
 }

@@ -1,4 +1,4 @@
-//! Writes the table of grades, as comma-separated values or as JSON.
+//! Writes the table of grades, as comma-separated values, as JSON, or as new columns of the students' list.
 
 use std::io::{self, Write};
 
@@ -10,6 +10,7 @@ use flotilla::timeline::share::{Shared, encode};
 use serde_json::json;
 
 use super::GradedSubmission;
+use super::list::List;
 
 /// Writes a line for each submission, with a column for each task. It begins with a byte order mark: without one,
 /// some spreadsheets take UTF-8 for another encoding.
@@ -23,19 +24,13 @@ pub fn csv(
     let mut writer = csv::WriterBuilder::new()
         .delimiter(separator)
         .from_writer(&mut table);
-    let cards = task.lesson.iter().flat_map(|lesson| &lesson.cards);
-    let tasks = cards.filter(|card| card.task.is_homework());
-    let tasks: Vec<_> = tasks.map(|card| card.id.as_str()).collect();
-    let head = ["student", "met"].into_iter().chain(tasks.iter().copied());
-    writer.write_record(head.chain(["problems", "link", "source", "listed"]))?;
+    let titles = titles(task);
+    let head = ["student"].into_iter().chain(titles.iter().copied());
+    writer.write_record(head.chain(["link", "source", "listed"]))?;
     for row in rows {
-        let met = row.graded.iter().filter(|graded| graded.is_met()).count();
-        let mut cells = vec![row.submission.student.clone(), met.to_string()];
-        cells.extend(
-            (0..tasks.len()).map(|place| row.graded.get(place).map_or_else(String::new, said)),
-        );
+        let mut cells = vec![row.submission.student.clone()];
+        cells.extend(results(row, &titles));
         cells.extend([
-            row.problems.join("; "),
             link(row, site),
             row.submission.source.clone(),
             row.submission.listed.clone(),
@@ -47,8 +42,49 @@ pub fn csv(
     io::stdout().write_all(&table)
 }
 
-/// The result of a task in a cell of the table.
-fn said(graded: &Graded) -> String {
+/// The bytes of the list with the results after its last column.
+pub fn list(
+    task: &Scenario,
+    rows: &[GradedSubmission],
+    list: &List,
+    separator: u8,
+) -> io::Result<Vec<u8>> {
+    let titles = titles(task);
+    let head = { list.first_student.checked_sub(1) }.map(|place| {
+        (
+            place,
+            titles.iter().map(|&title| title.to_owned()).collect(),
+        )
+    });
+    let students = rows.iter().filter_map(|row| {
+        let cells = results(row, &titles).into_iter().map(harmless);
+        Some((row.submission.row?, cells.collect()))
+    });
+    list.with_columns(head.into_iter().chain(students), separator)
+}
+
+/// The titles of the cells that [`results`] returns.
+fn titles(task: &Scenario) -> Vec<&str> {
+    let cards = task.lesson.iter().flat_map(|lesson| &lesson.cards);
+    let tasks = cards.filter(|card| card.task.is_homework());
+    let tasks = tasks.map(|card| card.id.as_str());
+    ["met"]
+        .into_iter()
+        .chain(tasks)
+        .chain(["problems"])
+        .collect()
+}
+
+fn results(row: &GradedSubmission, titles: &[&str]) -> Vec<String> {
+    let met = row.graded.iter().filter(|graded| graded.is_met()).count();
+    let mut cells = vec![met.to_string()];
+    cells.extend(row.graded.iter().map(outcome));
+    cells.resize(titles.len() - 1, String::new());
+    cells.push(row.problems.join("; "));
+    cells
+}
+
+fn outcome(graded: &Graded) -> String {
     let forbidden = |(at, verb)| format!("{verb} at {at}, which is forbidden");
     match (graded.reached, graded.forbidden) {
         (Some(reached), None) => format!("met at {reached}"),
@@ -100,6 +136,9 @@ pub fn json(rows: &[GradedSubmission], site: &str) -> io::Result<()> {
             "link": link(row, site),
             "source": row.submission.source,
             "listed": row.submission.listed,
+            "name": row.submission.person.name,
+            "number": row.submission.person.number,
+            "email": row.submission.person.email,
         });
         writeln!(out, "{object}")?;
     }

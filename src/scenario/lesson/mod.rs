@@ -8,6 +8,7 @@ mod check;
 mod course;
 mod deal;
 mod grade;
+mod likeness;
 mod phrase;
 mod play;
 
@@ -18,6 +19,7 @@ pub use check::{check, right_answers};
 pub use course::{COURSE, CourseLesson, about};
 pub use deal::deal;
 pub use grade::{Graded, grade};
+pub use likeness::{Likeness, likeness};
 pub use phrase::{Phrase, Placeholders};
 pub use play::{OpenCard, SettledQuestion, achieved, open, reached, settle, solve};
 
