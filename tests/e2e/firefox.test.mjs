@@ -99,6 +99,12 @@ test("in Firefox one writes, crashes the leader and restarts it, and nothing is 
   await becomes(first, "down");
   const second = await newLeader(first);
   await press(words.read);
+  // Firefox presses a button when the space bar is released. After a click, the key must only pause and play.
+  for (const then of [words.play, words.pause]) {
+    await page.keyboard.press(" ");
+    await found(then);
+  }
+  await eventually(async () => assert.equal((await state()).ops.ok, 2));
   await press(new RegExp(`^${first}, `), { button: "right" });
   await press(words.restart);
   await becomes(first, "follower");

@@ -128,7 +128,8 @@ fn use_space_after_pointer(on: bool, callback: Callback<Shortcut>) {
         };
         let document = web_sys::window().and_then(|window| window.document());
         let listeners = document.filter(|_| *on).map(|document| {
-            ["pointerdown", "focusin", "keydown"].map(|name| {
+            // A window without the focus gets no `focusin`, so `pointerup` looks at the focus too.
+            ["pointerdown", "pointerup", "focusin", "keydown"].map(|name| {
                 let (focus, callback) = (focus.clone(), callback.clone());
                 EventListener::new_with_options(&document, name, options, move |event| {
                     if !focus.borrow_mut().observe(event) {

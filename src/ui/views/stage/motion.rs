@@ -268,7 +268,7 @@ impl Motions {
             let duration = COUNT + if has_won { CHANGE } else { STAY + COUNT };
             self.start(Mover::FullRow(id), Origin::Row(old, has_won), duration);
             if has_committed {
-                self.start(Mover::Ring(id), Origin::None, SPREAD);
+                self.start_after(COUNT, Mover::Ring(id), Origin::None, SPREAD);
             }
         } else if let Some(new) = server
             .count

@@ -2,6 +2,8 @@
 
 use std::f64::consts::TAU;
 
+use js_sys::Math::atan2;
+
 use super::layout::FEW_SERVERS;
 use super::marks::{Brush, Token};
 use super::motion::{Motions, Mover, Origin, ease};
@@ -31,6 +33,14 @@ pub(super) struct ServerBrush<'a> {
 impl ServerBrush<'_> {
     fn id(&self) -> NodeId {
         self.server.node.id
+    }
+
+    /// A winner looks like a candidate until its last vote has landed.
+    fn role(&self) -> RoleView {
+        match self.motions.get(Mover::Role(self.id())) {
+            Some((&Origin::Role(before, _), 0.0)) => before,
+            _ => self.server.node.role,
+        }
     }
 
     fn centre(&self) -> Point {
@@ -172,7 +182,7 @@ impl ServerBrush<'_> {
         pen.faint(self.motions.eased(Mover::Role(node.id)), &|| {
             _ = disc.fill(fill(node.role, node.term))
         });
-        match node.role {
+        match self.role() {
             RoleView::Leader => disc.stroke(&theme.ink, 2.5),
             RoleView::Down => disc.dashed(
                 &theme.muted,
@@ -205,11 +215,11 @@ impl ServerBrush<'_> {
             &self.server.node,
             SceneTexts::new(self.lang),
         );
-        let radius = sizes.radius(f64::from(node.role == RoleView::Leader));
+        let radius = sizes.radius(f64::from(self.role() == RoleView::Leader));
         let fits = |text: &String| {
             text.chars().count() as f64 * LETTER_WIDTH * sizes.small_text() < 1.85 * radius
         };
-        let role = Some(texts.role(node.role).to_owned()).filter(fits);
+        let role = Some(texts.role(self.role()).to_owned()).filter(fits);
         if radius < 14.0 || matches!(node.role, RoleView::Down | RoleView::Outside) {
             return Vec::from_iter(role.filter(|_| radius >= 14.0));
         }
@@ -252,7 +262,11 @@ impl ServerBrush<'_> {
             server.node.role == RoleView::Leader,
         );
         let star = sizes.radius(1.0) / 32.0;
-        if let Some((_, progress)) = self.motions.get(Mover::Ring(id)) {
+        if let Some((_, progress)) = self
+            .motions
+            .get(Mover::Ring(id))
+            .filter(|ring| ring.1 > 0.0)
+        {
             let ring = pen.circle(
                 self.centre(),
                 sizes.radius(1.0) * (1.0 + 0.34 * ease(progress)),
@@ -347,14 +361,27 @@ impl ServerBrush<'_> {
             if place >= counted || landed < 1.0 {
                 self.brush.empty_token(token, at, radius);
             }
-            let (at, radius) = (from.towards(at, landed), radius * (1.0 - vanished));
-            if place < counted && matches!(node.role, RoleView::PreCandidate { .. }) {
-                self.brush.hollow_token(token, at, radius, node.term);
-                self.brush.tick(at, radius, &pen.theme.ink);
-            } else if place < counted {
-                self.brush.full_token(token, at, radius, node.term);
-            }
+            let at = self.around(from, at, landed);
+            pen.faint(f64::from(place < counted) - vanished, &|| match node.role {
+                RoleView::PreCandidate { .. } => {
+                    self.brush.hollow_token(token, at, radius, node.term);
+                    self.brush.tick(at, radius, &pen.theme.ink);
+                }
+                _ => self.brush.full_token(token, at, radius, node.term),
+            });
         }
+    }
+
+    /// Returns a point of a way over the top of the disc, which leaves the disc's words free.
+    fn around(&self, from: Point, to: Point, part: f64) -> Point {
+        let centre = self.centre();
+        let polar =
+            |it: Point| Point::new(atan2(it.x - centre.x, centre.y - it.y), it.distance(centre));
+        let Point {
+            x: angle,
+            y: radius,
+        } = polar(from).towards(polar(to), part);
+        centre.polar(angle, radius)
     }
 
     /// Badges stand on the left, because a leader counts its copies on the right.
