@@ -12,7 +12,7 @@ use super::config::{ProxyConfig, ReadFrom};
 use super::digest::Digest;
 use super::legs::OperationAnswer;
 
-/// The proxy avoids a node that did not answer for this many timeouts, unless no other is left.
+/// After one timeout, the proxy asks that node last for this many timeout periods.
 const SUSPICION_TIMEOUTS: u64 = 4;
 const PAUSES_PER_TIMEOUT: u64 = 10;
 
@@ -68,7 +68,8 @@ pub enum DeclineReason {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Decision {
     Ask(NodeId, u32),
-    /// No node seems to know a leader: call [`Proxy::ask_next`] at this time.
+    /// Pause, because a refusal had no usable hint or no node is left to try. Call
+    /// [`Proxy::ask_next`] at this time.
     Wait(Time, u32),
     /// Tell the client that the outcome is unknown.
     GiveUp,
@@ -112,7 +113,8 @@ impl Proxy {
         waiting.map(|&(number, it)| (number, it.attempt)).collect()
     }
 
-    /// Takes a client's operation. `leader` is the actual leader: reads for followers avoid it.
+    /// Takes a client's operation. A read for followers makes the actual `leader` the presumed one,
+    /// and asks it last. Later writes use that knowledge too.
     pub(super) fn accept(
         &mut self,
         number: u64,
@@ -271,6 +273,7 @@ impl Proxy {
         now: Time,
     ) -> Option<DeclineReason> {
         let operation = *self.operation(number);
+        // Both settings follow hints. This one also trusts a hint to a non-voter or a suspect.
         if self.config.follow_hints {
             let is_asked = operation.followed_hints.contains(leader);
             return is_asked.then_some(DeclineReason::Asked);

@@ -240,7 +240,7 @@ impl Branch {
 
 impl Branch {
     pub(super) fn start(&self) -> Run {
-        self.restore(self.checkpoints.before(0))
+        self.restore(self.checkpoints.at_or_before(0))
     }
 
     /// `true` if the script has an act at index `step` or later.

@@ -123,8 +123,8 @@ impl Checkpoints {
             .sum()
     }
 
-    /// Returns two weights. The first splits each shared checkpoint evenly among its branches. The
-    /// second counts only checkpoints that no other branch has.
+    /// Returns two weights. The first splits each checkpoint evenly among its holders: branches,
+    /// `latest`, and a search's copy of the branch. The second counts only checkpoints with one holder.
     pub(super) fn weight(&self) -> (usize, usize) {
         let (mut all, mut own, mut before) = (0, 0, 0);
         for run in &self.kept {
@@ -163,8 +163,7 @@ impl Checkpoints {
         }
     }
 
-    /// The last checkpoint at or before `tick`.
-    pub(super) fn before(&self, tick: u64) -> &Arc<Run> {
+    pub(super) fn at_or_before(&self, tick: u64) -> &Arc<Run> {
         let after = self.kept.partition_point(|kept| kept.ticks() <= tick);
         &self.kept[after.max(1) - 1]
     }

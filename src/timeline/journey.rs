@@ -120,12 +120,15 @@ impl Journey {
         }
         let checkpoint = match destination {
             Destination::Moment(Moment { tick, .. }) | Destination::Tick(tick) => {
-                branch.checkpoints.before(tick)
+                branch.checkpoints.at_or_before(tick)
             }
             Destination::Time(at) => branch.checkpoints.before_time(at),
-            Destination::Event(number) => branch.checkpoints.before(number),
+            // An event's number never exceeds its tick, so this checkpoint is not past the event.
+            Destination::Event(number) => branch.checkpoints.at_or_before(number),
             Destination::Step(index, _) => branch.checkpoints.before_step(index),
-            Destination::Next(..) | Destination::Last(..) => branch.checkpoints.before(u64::MAX),
+            Destination::Next(..) | Destination::Last(..) => {
+                branch.checkpoints.at_or_before(u64::MAX)
+            }
         };
         let near = here.filter(|run| can_reach(run, destination));
         let run = match near.filter(|run| is_nearer(run, checkpoint, destination)) {
@@ -164,7 +167,7 @@ impl Journey {
             Some(index) => branch.segments.tick_before(index),
             None => branch.end().tick,
         };
-        let checkpoint = branch.checkpoints.before(begin);
+        let checkpoint = branch.checkpoints.at_or_before(begin);
         let too_late = checkpoint.world().now() > until;
         let checkpoint = match too_late {
             true => branch.checkpoints.before_time(until),
@@ -179,7 +182,7 @@ impl Journey {
     fn search_back(branch: &Branch, filter: EventFilter, before: u64) -> Option<Self> {
         let index = branch.segments.last_before(before, filter)?;
         let begin = branch.segments.tick_before(index);
-        let run = branch.restore(branch.checkpoints.before(begin));
+        let run = branch.restore(branch.checkpoints.at_or_before(begin));
         Some(Self {
             from: Moment::of(&run),
             run,

@@ -25,7 +25,7 @@ pub enum MarkKind {
     /// A client learns the outcome of its operation.
     Answer,
     Violation,
-    /// The run takes a step of the script or of the user.
+    /// The run takes any step: an act of the user, or a step of the scenario file.
     Act,
     /// The narration reports a result, such as a new leader or a lost write. It concerns every node.
     Told,
@@ -133,7 +133,7 @@ pub struct Mark {
     pub tick: u64,
     pub at: Time,
     pub kind: MarkKind,
-    /// Empty if the event concerns the whole cluster.
+    /// All nodes for a violation; empty for a step, and for a change of the whole network.
     pub nodes: NodeSet,
 }
 

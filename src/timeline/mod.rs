@@ -18,7 +18,8 @@
 //! - The **playhead** is the current moment of the **shown** branch. A second branch can run
 //!   **beside** it for comparison.
 //! - A **checkpoint** is a stored clone of a run. Clones share most of their memory.
-//! - A **segment** is a fixed number of ticks. Searches skip segments without a matching event.
+//! - A **segment** is a range of ticks in the search index. Its length doubles whenever the index is
+//!   full. Searches skip segments without a matching event.
 //! - A **journey** takes the playhead to another moment. [`Timeline::seek`] and similar methods
 //!   only start it; the caller then repeats [`Timeline::work`], which simulates a limited number of
 //!   ticks, so that the page stays responsive and can show progress.

@@ -47,18 +47,21 @@ impl Timeline {
         }
     }
 
-    /// `true` if time has passed since the last event.
+    /// `true` if time has passed since the last event. A later tick without an event changes nothing.
     pub fn is_resting(&self) -> bool {
         let world = self.run.world();
         world.now() > world.last_event()
     }
 
-    /// Goes to the nearest event that matches the filter.
+    /// Goes to the nearest event that matches the filter. If the index rules out every match behind
+    /// the playhead, a backward search starts no journey, and [`Timeline::work`] returns `Idle`.
     pub fn find(&mut self, filter: EventFilter, direction: Direction) {
         // If time has passed since the last tick, that tick lies before the playhead too.
-        let is_resting = self.run.world().now() > self.run.last_tick();
+        let is_after_tick = self.run.world().now() > self.run.last_tick();
         self.start_journey(match direction {
-            Direction::Back => Destination::Last(filter, self.run.ticks() + u64::from(is_resting)),
+            Direction::Back => {
+                Destination::Last(filter, self.run.ticks() + u64::from(is_after_tick))
+            }
             Direction::Forward { until } => Destination::Next(filter, until),
         });
     }

@@ -47,7 +47,7 @@ impl PartingSearch {
     pub fn new(one: &Branch, other: &Branch) -> Self {
         let mut tick = one.end().tick.min(other.end().tick);
         let runs = loop {
-            let kept = [one, other].map(|branch| branch.checkpoints.before(tick));
+            let kept = [one, other].map(|branch| branch.checkpoints.at_or_before(tick));
             let [a, b] = kept.map(|run| run.ticks());
             let same = a == b && kept[0].world().digest() == kept[1].world().digest();
             if same || a.max(b) == 0 {

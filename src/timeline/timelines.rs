@@ -19,13 +19,13 @@ pub const BRANCHES_MAX: usize = 32;
 /// A run stops above this [`World::weight`](crate::sim::World::weight): about ten million events of
 /// an ordinary load, or 400 MB.
 const WEIGHT_MAX: usize = 4_000_000;
-/// A lower limit for [`World::under_way`](crate::sim::World::under_way), because a message takes
-/// more memory than a log entry.
+/// A run also stops when [`World::under_way`](crate::sim::World::under_way) exceeds this. It is less
+/// than [`WEIGHT_MAX`], because a message takes more memory than a log entry.
 const UNDER_WAY_MAX: usize = 1_000_000;
 const TICKS_BETWEEN_WEIGHINGS: u64 = 512;
 
-/// `true` if the run must stop before memory runs out. Only some ticks are checked; a stopped run
-/// stays at such a tick.
+/// `true` if the run must stop before memory runs out. Only some ticks are checked. Playing and
+/// journeys stop there; single steps and acts do not check.
 pub(super) fn is_too_large(run: &Run) -> bool {
     let world = run.world();
     run.ticks().is_multiple_of(TICKS_BETWEEN_WEIGHINGS)
@@ -264,6 +264,7 @@ impl Timeline {
         }
         let branch = &mut self.branches[self.shown];
         let mut before = Before::of(&run);
+        // This does not fail: `check` has accepted the verb.
         run.improvise_seen(verb, &mut |run| {
             branch.observe_tick(run, before);
             before = Before::of(run);
@@ -367,7 +368,7 @@ impl Timeline {
     pub fn run_before(&self, event: u64) -> Run {
         let branch = self.branch();
         // A tick is an event or a step of the script, so an event never has a higher number than its tick.
-        branch.restore(branch.checkpoints.before(event.saturating_sub(1)))
+        branch.restore(branch.checkpoints.at_or_before(event.saturating_sub(1)))
     }
 
     /// The run at the last checkpoint up to the playhead for which `is_so` is false, or at the
@@ -376,7 +377,7 @@ impl Timeline {
         let branch = self.branch();
         let kept = branch.checkpoints.up_to(self.run.ticks());
         let last = kept.iter().rev().find(|kept| !is_so(kept));
-        branch.restore(last.unwrap_or_else(|| branch.checkpoints.before(0)))
+        branch.restore(last.unwrap_or_else(|| branch.checkpoints.at_or_before(0)))
     }
 
     /// The first checkpoint of the shown branch after `tick`. Pass a clone of it to

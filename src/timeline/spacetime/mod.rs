@@ -148,7 +148,7 @@ impl SpaceTime {
     pub fn from(branch: &Branch, from: Time) -> Self {
         // A checkpoint at exactly `from` could already have passed some events of that time.
         let checkpoint = match from {
-            Time::ZERO => branch.checkpoints.before(0),
+            Time::ZERO => branch.checkpoints.at_or_before(0),
             Time(from) => branch.checkpoints.before_time(Time(from - 1)),
         };
         Self {
