@@ -37,7 +37,7 @@ pub fn start() {
     });
 }
 
-/// Where the page goes, cleared of what says that it is loading.
+/// The page's root element, without the text that it shows while loading.
 fn place() -> Option<web_sys::Element> {
     let place = web_sys::window()?.document()?.get_element_by_id("app")?;
     place.set_inner_html("");

@@ -10,7 +10,6 @@ use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 use crate::experiment::Experiment;
 use crate::scenario::{self, Scenario};
 
-/// How many seeds there are.
 pub(crate) const SEEDS: u64 = 200;
 /// The time between two reports to the page, in milliseconds.
 const TOLD_MILLIS: f64 = 200.0;

@@ -7,7 +7,8 @@ import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import { isInSight, misfits } from "./layout.mjs";
 import {
-  between, button, dropFiles, fromMenu, goes, hasFocus, node, openCard, openTab, reads, region, seek, stand, tab, words,
+  between, button, clock, dropFiles, fromMenu, fromMore, goes, hasFocus, newRun, node, openCard, openTab, reads, region,
+  seek, stand, words,
 } from "./user.mjs";
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
@@ -53,9 +54,13 @@ const help = (name) => async (page) => {
   await button(page, words.help).click();
   await dialog(page).getByRole("tab", { name }).click();
 };
-const opens = (name) => async (page) => {
-  await button(page, name).first().click();
+const opens = (item) => async (page) => {
+  await fromMore(page, item);
   await dialog(page).waitFor();
+};
+const pops = (opener) => async (page) => {
+  await opener(page).click();
+  await page.locator(DIALOG).waitFor();
 };
 const panel = (name) => (page) => openTab(page, name);
 
@@ -74,16 +79,20 @@ const VIEWS = {
   },
   "a task": (page) => openCard(page, "lose-a-write"),
   partition: (page) => button(page, words.partition).click(),
-  load: opens(words.load),
-  chaos: opens(words.chaos),
-  "loss and latency": opens(words.network),
+  load: opens(words.setUpLoad),
+  chaos: opens(words.setUpChaos),
+  "loss and latency": opens(words.setUpNetwork),
   "a node's menu": async (page) => {
     await node(page, "S2").focus();
     await page.keyboard.press("Shift+F10");
     await page.getByRole("menu").waitFor();
   },
-  "the run's menu": (page) => button(page, words.runMenu).click(),
-  settings: (page) => button(page, words.settings).click(),
+  "a server's card": (page) => region(page, words.logs).getByRole("button", { name: /^S2/ }).click(),
+  "the header's menu": pops((page) => button(page, words.runMenu)),
+  "more actions": pops((page) => button(page, words.more)),
+  "the clock's menu": pops(clock),
+  "the properties": pops((page) => button(page, /safe/)),
+  "a new run": opens(words.breakRule),
   keys: help(words.keys),
   legend: help(words.legend),
   glossary: help(words.glossary),
@@ -97,6 +106,8 @@ const VIEWS = {
   history: panel(words.history),
   metrics: panel(words.metrics),
   network: panel(words.networkPanel),
+  events: panel(words.events),
+  operations: panel(words.operations),
   "space-time": async (page) => {
     await button(page, words.spacetime).click();
     await page.getByRole("application", { name: words.diagram }).waitFor();
@@ -106,14 +117,16 @@ const VIEWS = {
     await node(page, "S1").focus();
     await page.keyboard.press("Enter");
     await stand(page, MOMENT_US);
-    const more = button(page, words.moreControls);
-    if (await more.isVisible()) await more.click();
     await button(page, words.twoBranches).click();
     await button(page, words.compare).click();
     await region(page, words.comparison).waitFor();
   },
   "a broken rule": (page) => stand(page, 1_000_000, BROKEN),
-  "a presentation": (page) => button(page, words.present).click(),
+  "a presentation": async (page) => {
+    // A window that fills the screen cannot be resized.
+    await page.evaluate(() => (document.documentElement.requestFullscreen = () => {}));
+    await fromMenu(page, words.fullScreen);
+  },
   "preparing a presentation": async (page) => {
     await fromMenu(page, words.prepare);
     await button(page, /^Add a stop/).click();
@@ -132,8 +145,9 @@ async function visit(page, check) {
     });
     const lab = button(page, words.openLab);
     if (await lab.isVisible()) await lab.click();
-    await button(page, words.cluster).click();
-    await tab(page, /^(Overview|Logs)$/).click();
+    for (const name of [words.showCluster, "Close the details"]) {
+      if (await button(page, name).isVisible()) await button(page, name).click();
+    }
     await stand(page, MOMENT_US, RUN);
   }
 }
@@ -174,16 +188,13 @@ async function misfitsAtRest(page) {
 walk("in every common window nothing overlaps, nothing is cut off, and what matters is in sight", async (page) => {
   const matters = [
     ...["S1", "S2", "S3", "S4", "S5"].map((id) => node(page, id)),
-    ...[words.partition, words.heal, words.write].map((name) => button(page, name)),
-    ...[words.runMenu, words.help, words.stepBack, words.play, words.step].map((name) => button(page, name)),
-    page.getByRole("combobox", { name: words.language }),
+    ...[words.write, words.crashLeader, words.partition, words.heal, words.more].map((name) => button(page, name)),
+    ...[words.runMenu, words.play].map((name) => button(page, name)),
+    region(page, words.logs).getByRole("button", { name: /^S5/ }),
+    clock(page),
     page.getByRole("slider", { name: words.playhead }),
   ];
-  // On a phone the cluster comes first, and these are scrolled to.
-  const mattersOnWide = [
-    ...[words.addServer, words.load, words.chaos, words.network].map((name) => button(page, name)),
-    tab(page, /^(Overview|Logs)$/),
-  ];
+  const mattersOnWide = [words.newRun, words.details, words.help, words.next].map((name) => button(page, name));
   const found = [];
   await stand(page, MOMENT_US, RUN);
   await visit(page, async (view) => {
@@ -193,7 +204,7 @@ walk("in every common window nothing overlaps, nothing is cut off, and what matt
       await page.setViewportSize({ width, height });
       for (const problem of await misfitsAtRest(page)) found.push(`${where}: ${problem}`);
       if (view !== "first visit") continue;
-      const wanted = width > 900 ? [...matters, ...mattersOnWide] : matters;
+      const wanted = width > 600 ? [...matters, ...mattersOnWide] : matters;
       // The figure takes a moment to fit into another window.
       for (const one of wanted) {
         await eventually(async () => assert(await one.evaluate(isInSight), `${where}: ${one} is out of sight`));
@@ -204,13 +215,31 @@ walk("in every common window nothing overlaps, nothing is cut off, and what matt
   assert.deepEqual(found, []);
 });
 
+walk("the cluster is the page: it has room, few controls surround it, and nine logs are in view", async (page) => {
+  await stand(page, MOMENT_US, RUN);
+  const { width, height } = await region(page, words.cluster).boundingBox();
+  assert(width * height >= 0.45 * 1440 * 900, `the stage is ${width} × ${height}`);
+  const controls = page.locator(":is(button, input, select, [role=slider]):not(#cluster *, .logs *):visible");
+  assert((await controls.count()) <= 30, `${await controls.count()} controls`);
+  await stand(page, 1_000_000, 'title = "Nine"\nnodes = 9');
+  for (const [width, height] of WINDOWS) {
+    await page.setViewportSize({ width, height });
+    await eventually(async () => assert(await page.locator("[data-entry='9-1']").evaluate(isInSight), `${width} × ${height}`));
+  }
+  // Details stay as they were left.
+  await openTab(page, words.metrics);
+  await page.reload();
+  await region(page, words.metrics).waitFor();
+}, { viewport: { width: 1440, height: 900 } });
+
 /** Half of the way of the first RequestVote: S5 asks S1. */
 const HALF_WAY_US = 264_000;
 const SLOW = 'title = "T"\nseed = 1\n[network]\nlatency = "100ms"';
 
 /** Opens the note of the message that is half way between two nodes. */
 async function openNote(page, ...ids) {
-  await page.mouse.click(...(await between(page, ...ids)));
+  // The way ends at the receiver's log, so its half is before the middle of the curve.
+  await page.mouse.click(...(await between(page, ...ids, 0.36)));
   const note = page.getByRole("dialog", { name: "RequestVote" });
   await note.waitFor();
   return note;
@@ -219,7 +248,7 @@ async function openNote(page, ...ids) {
 walk("terms on the cluster are explained, and the keyboard goes on where it was", async (page) => {
   await stand(page, HALF_WAY_US, SLOW);
   for (const [term, means] of [["proxy", /Stands between/], ["candidate", /votes/]]) {
-    await page.locator(`.stage-figure [data-term=${term}]`).first().hover();
+    await page.locator(`.stage [data-term=${term}]`).first().hover();
     await reads(page.getByRole("tooltip"), means);
   }
   await button(page, words.partition).focus();
@@ -230,28 +259,30 @@ walk("terms on the cluster are explained, and the keyboard goes on where it was"
   await hasFocus(page.locator(".stage"));
 
   await stand(page, MOMENT_US, RUN);
+  await button(page, words.stateView).click();
   const states = region(page, words.stateView);
   await button(states, "x").press("Enter");
   await button(states, "Close").press("Enter");
   await hasFocus(button(states, "x"));
 
   // The settings open at the first wrong field.
-  await button(page, words.settings).click();
-  const field = page.locator("#setup-settings input[inputmode]").first();
-  await field.fill("soon");
-  await button(page, words.settings).click();
   await button(page, words.newRun).click();
+  const [group, field] = ["summary", "details input[inputmode]"].map((part) => dialog(page).locator(part).first());
+  await group.click();
+  await field.fill("soon");
+  await group.click();
+  await button(page, words.start).click();
   await hasFocus(field);
 });
 
 walk("notes, fields and tabs show what is so now", async (page) => {
   await stand(page, HALF_WAY_US, SLOW);
   const note = await openNote(page, "S5", "S1");
-  await button(page, words.newRun).click();
+  await newRun(page);
   await goes(note);
 
   await stand(page, 1_000_000, 'title = "T"');
-  await button(page, words.network).click();
+  await fromMore(page, words.setUpNetwork);
   const [low, high] = [2, 3].map((place) => dialog(page).getByRole("spinbutton").nth(place));
   // Typing the old value again makes browsers send no `change` event.
   await low.press("End");

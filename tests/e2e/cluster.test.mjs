@@ -4,9 +4,13 @@ import assert from "node:assert/strict";
 import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import {
-  allAgree, becomes, button, choose, drawn, everywhere, goes, hasFocus, hurry, isSafe, newLeader, newRun, node, reads,
-  region, stand, state, stateOf, tabTo, words, write,
+  allAgree, becomes, button, choose, clock, drawn, everywhere, fromMenu, fromMore, goes, hasFocus, hurry, isSafe,
+  newLeader, newRun, node, openTab, reads, region, stand, state, stateOf, tabTo, words, write,
 } from "./user.mjs";
+
+/** Waits until the browser shows this problem at the field. */
+const isRefused = (field, problem) =>
+  eventually(async () => assert.match(await field.evaluate((field) => field.validationMessage), problem));
 
 walk("whoever only watches reads what happens, and the pace leaves the time for it", async (page) => {
   const line = page.locator(".narration");
@@ -18,11 +22,11 @@ walk("whoever only watches reads what happens, and the pace leaves the time for 
   await reads(line, /^x=1 is on [34] of 5 servers: committed\.$/);
   const { simulated_us: committed } = await state(page);
   // Nothing more is to come: time passes faster, and the page says so.
-  await page.getByTitle(/time passes faster/).getByText("▸▸").waitFor();
+  await reads(clock(page), /Speed: fast/);
   // The line leads to its moment, and so does a line of the event log.
   await line.getByRole("button").click();
   await eventually(async () => assert((await state(page)).simulated_us < committed));
-  const event = region(page, words.events).locator("li button").first();
+  const event = (await openTab(page, words.events)).locator("li button").first();
   await eventually(async () => {
     const at = Math.round(Number.parseFloat(await event.locator("time").innerText()) * 1e6);
     await event.click();
@@ -38,7 +42,8 @@ walk("whoever only watches reads what happens, and the pace leaves the time for 
 
 walk("who waits reads why and whom the proxy asks next, and the next event that matters is what came of it", async (page) => {
   const line = page.locator(".narration");
-  const waits = () => page.locator(".stage-client").getAttribute("aria-label");
+  const waits = () => region(page, words.clients).textContent();
+  await button(page, words.details).click();
   await stand(page, 400_000);
   const { leader } = await state(page);
   await button(page, words.write).click();
@@ -51,7 +56,7 @@ walk("who waits reads why and whom the proxy asks next, and the next event that 
   // The proxy learns that the leader is down, and then that the others know of no other.
   await eventually(async () => {
     await button(page, words.step).click();
-    assert.match(await waits(), new RegExp(`${leader} is down; the proxy asks S\\d next`));
+    assert.match(await waits(), new RegExp(`${leader} is down · the proxy asks S\\d next`));
   });
   // The node that crashed is selected, and what comes of it is a new leader.
   await button(page, words.next).click();
@@ -112,7 +117,8 @@ walk("one writes, crashes the leader and restarts it, and nothing is lost", asyn
   const first = await newLeader(page);
   await write(page, "x", "1");
   await everywhere(page, "x", "1");
-  await node(page, first).click();
+  await button(page, words.crashLeader).click();
+  await button(page, `${words.restart}: ${first}`).waitFor();
   await newLeader(page, [first]);
   await page.keyboard.press("Control+z");
 
@@ -122,9 +128,10 @@ walk("one writes, crashes the leader and restarts it, and nothing is lost", asyn
   await button(page, words.play).click();
   await newLeader(page, [first]);
   await write(page, "y", "<b>🚢</b>");
+  await button(page, words.stateView).click();
   await reads(region(page, words.stateView), /<b>🚢<\/b>/);
   await button(page, words.read).click();
-  await reads(region(page, words.operations), /get y → <b>🚢<\/b>\s+✓\s*ok/);
+  await reads(region(page, words.clients), /get y → <b>🚢<\/b>\s+✓\s*ok/);
   await node(page, first).click();
   await everywhere(page, "y", "<b>🚢</b>");
   await allAgree(page);
@@ -145,6 +152,11 @@ walk("a leader in the smaller part commits nothing, and healing corrects it", as
   const second = await newLeader(page, [leader]);
   await write(page, "x", "2");
   await eventually(async () => assert.equal((await stateOf(page, second)).state.x, "2"));
+  // The old leader takes a write that is sent to it, but cannot commit it.
+  const length = async () => (await stateOf(page, leader)).log.length;
+  const before = await length();
+  await fromMenu(page, `Write to ${leader}, the old leader`, words.otherWrites);
+  await eventually(async () => assert((await length()) > before));
   assert.equal((await stateOf(page, leader)).state.x, "1");
   await button(page, words.heal).click();
   await everywhere(page, "x", "2");
@@ -163,7 +175,7 @@ walk("a leader in the smaller part commits nothing, and healing corrects it", as
   await everywhere(page, "x", "3");
   await allAgree(page);
   await isSafe(page);
-  await reads(page.getByRole("status", { name: words.safety }), /safe · linearizable/);
+  await reads(page.getByRole("status", { name: words.safety }), /safe, reads correct/);
 
   // One whose disk hangs is not needed either.
   await choose(page, paused, words.diskHangs);
@@ -175,7 +187,7 @@ walk("a leader in the smaller part commits nothing, and healing corrects it", as
 walk("a server is added, gets its state by a snapshot after its disk was wiped, and is removed", async (page) => {
   await hurry(page);
   const leader = await newLeader(page);
-  await button(page, words.addServer).click();
+  await fromMore(page, words.addServer);
   await becomes(page, "S6", "follower");
   // What a node is already it cannot be made, and the menu says so.
   await node(page, "S6").click({ button: "right" });
@@ -204,7 +216,7 @@ walk("a load and chaos run until they are stopped, the network is as its form sa
   const faults = page.getByRole("group", { name: words.faults });
   const operations = async () => Object.values((await state(page)).ops).reduce((all, some) => all + some, 0);
 
-  await button(page, words.load).click();
+  await fromMore(page, words.setUpLoad);
   const load = page.getByRole("dialog", { name: words.load });
   await load.getByRole("spinbutton", { name: words.operationsASecond }).fill("100");
   await load.getByRole("checkbox", { name: words.untilStopped }).check();
@@ -219,38 +231,42 @@ walk("a load and chaos run until they are stopped, the network is as its form sa
   await button(page, /^Undo stop the load/).click();
   await button(faults, words.stopLoad).waitFor();
   await button(page, /^Undo load/).click();
-  await button(page, words.load).waitFor();
+  await goes(button(faults, words.stopLoad));
   assert.equal(await operations(), 0);
 
-  await button(page, words.chaos).click();
+  // The load begins again as it was last set.
+  await fromMore(page, words.beginLoad);
+  await stand(page, 3_000_000);
+  assert((await operations()) > 150, "100 operations a second");
+  await button(page, /^Undo load/).click();
+
+  await fromMore(page, words.setUpChaos);
   const chaos = page.getByRole("dialog", { name: words.chaos });
   await chaos.getByRole("textbox", { name: words.seed }).fill("seven");
   await button(chaos, words.begin).click();
-  await chaos.getByText("A seed is a whole number").waitFor();
+  await isRefused(chaos.getByRole("textbox", { name: words.seed }), /^A seed is a whole number/);
   await chaos.getByRole("textbox", { name: words.seed }).fill("7");
   await page.keyboard.press("Enter");
-  // The focus stays where it was, and the same key stops the chaos.
-  await hasFocus(button(faults, words.stopChaos));
+  await hasFocus(button(faults, words.more));
   await stand(page, 5_000_000);
-  await page.keyboard.press("Enter");
-  await button(page, words.chaos).waitFor();
+  await button(faults, words.stopChaos).click();
+  await goes(button(faults, words.stopChaos));
   assert((await state(page)).nodes.every(({ role }) => role !== "down" && role !== "paused"));
 
   await stand(page, 0, 'title = "T"');
-  await button(page, words.network).click();
+  await fromMore(page, words.setUpNetwork);
   const network = page.getByRole("dialog", { name: words.network });
   await network.getByRole("spinbutton", { name: words.lossShare }).fill("100");
   await page.keyboard.press("Escape");
   await goes(network);
-  await hasFocus(button(page, words.network));
+  await hasFocus(button(page, words.more));
   // Where every message is lost nobody is elected.
   await stand(page, 3_000_000);
   assert.equal((await state(page)).leader, null);
 });
 
 walk("a wrong rule can be watched doing harm, and the same be done by the right rules", async (page) => {
-  await button(page, words.settings).click();
-  await page.getByText("Break a rule").click();
+  await fromMore(page, words.breakRule);
   const rule = page.locator("label", { has: page.getByText("commit-prior-term", { exact: true }) });
   await rule.getByRole("link", { name: words.showMe }).click();
   await page.getByText("leader-completeness violated").waitFor();
@@ -263,20 +279,14 @@ walk("a wrong rule can be watched doing harm, and the same be done by the right 
 });
 
 walk("the settings make the next run, and what a wrong rule breaks is named and can be mended", async (page) => {
-  await page.getByRole("textbox", { name: words.seed }).fill("none");
-  await button(page, words.newRun).click();
-  await page.getByText(/^Give a whole number/).waitFor();
-  await page.getByLabel(words.nodes).fill("3");
-  await page.getByText("applies the changes").waitFor();
-  await button(page, words.settings).click();
+  await newRun(page, "none");
+  const seedField = page.getByRole("textbox", { name: words.seed });
+  await isRefused(seedField, /^Give a whole number/);
+  await page.getByRole("radio", { name: "3" }).check();
   await page.getByText("Break a rule").click();
   await page.getByRole("checkbox", { name: /^apply-before-commit / }).check();
-  // Somebody turns a tablet and back: the form is elsewhere meanwhile.
-  const size = page.viewportSize();
-  await page.setViewportSize({ width: 800, height: 1000 });
-  await page.locator(".lab-setup").waitFor();
-  await page.setViewportSize(size);
-  await newRun(page, 7);
+  await seedField.fill("7");
+  await seedField.press("Enter");
   await page.getByText("Broken on purpose: apply-before-commit").waitFor();
   const { seed, nodes } = await state(page);
   assert.deepEqual({ seed, nodes: nodes.length }, { seed: 7, nodes: 3 });
@@ -290,18 +300,19 @@ walk("the settings make the next run, and what a wrong rule breaks is named and 
   const safety = page.getByRole("status", { name: words.safety });
   await reads(safety, /violated at/);
   await button(page, words.mend).click();
-  await reads(safety, /safe · linearizable/);
+  await reads(safety, /safe, reads correct/);
 
   // A read that asks nobody can be stale. The node that answers is cut off from new writes.
-  await button(page, words.settings).click();
-  await page.getByRole("combobox", { name: words.readsRule, exact: true }).selectOption("local");
   await button(page, words.newRun).click();
+  await page.getByRole("dialog").locator("summary", { hasText: /^Clients/ }).click();
+  await page.getByRole("combobox", { name: words.readsRule, exact: true }).selectOption("local");
+  await button(page, words.start).click();
   await newLeader(page);
-  await page.getByRole("combobox", { name: words.readsFrom }).selectOption("followers");
+  await fromMenu(page, "from followers", words.otherReads);
   await write(page, "x", "1");
   await everywhere(page, "x", "1");
   await button(page, words.read).click();
-  const operations = region(page, words.operations);
+  const operations = await openTab(page, words.operations);
   await reads(operations, /get x → 1\s+✓\s*ok/);
   const [, reader] = (await operations.innerText()).match(/get x → 1[^S]*(S\d)/);
   await choose(page, reader, words.isolate);

@@ -89,7 +89,7 @@ walk("a scenario is dropped, edited and saved, and what is wrong in one is shown
   // The set-up of a new run has no clients of their own.
   await dropFiles(page, ["client.toml", CLIENT]);
   await opened(page, "A client far away");
-  await button(page, words.newRun).click();
+  await newRun(page);
   await reads(said(page), /What the scenario says of single clients and servers is left out/);
   assert.doesNotMatch(`${(await download(page, words.save)).content}`, /Ana/);
 });

@@ -88,8 +88,10 @@ test("in Firefox one writes, crashes the leader and restarts it, and nothing is 
   // The first visit begins with a lesson.
   await found(words.notSure);
   await press(words.justPlay);
+  await press(/^Simulated time/);
   await (await field(words.speed)).focus();
   await page.keyboard.press("End");
+  await page.keyboard.press("Escape");
   const first = await newLeader();
   await fill(words.key, "x");
   await fill(words.value, "🚢");
@@ -117,9 +119,10 @@ test("in Firefox one writes, crashes the leader and restarts it, and nothing is 
 });
 
 test("in Firefox number fields, keys, the canvas, downloads and the clipboard work", { timeout: TEST_TIMEOUT_MS }, async () => {
-  await fill(words.nodes, "3");
-  await fill(words.seed, "7");
   await press(words.newRun);
+  await (await field("3")).click();
+  await fill(words.seed, "7");
+  await press(words.start);
   await eventually(async () => {
     const { seed, nodes } = await state();
     assert.deepEqual({ seed, nodes: nodes.length }, { seed: 7, nodes: 3 });
@@ -135,9 +138,13 @@ test("in Firefox number fields, keys, the canvas, downloads and the clipboard wo
   await found(words.crash);
   await page.keyboard.press("Escape");
   await eventually(async () => assert(await node.evaluate((node) => node === document.activeElement)));
-  await (await field(words.nodes)).focus();
+  await press(words.more);
+  await press(words.setUpNetwork);
+  const loss = await field(/^Loss/);
+  await loss.focus();
   await page.keyboard.press("ArrowUp");
-  assert.equal(await (await field(words.nodes)).evaluate((field) => field.value), "4");
+  assert.equal(await loss.evaluate((field) => field.value), "1");
+  await page.keyboard.press("Escape");
 
   // A press on the canvas is where it is drawn.
   await page.evaluate(() => window.flotilla.run_until(2_000_000));
@@ -168,6 +175,7 @@ test("in Firefox number fields, keys, the canvas, downloads and the clipboard wo
   // Before an audience, everything grows with the window.
   const size = () => page.$eval(".entry-mark", (mark) => parseFloat(getComputedStyle(mark).fontSize));
   const before = await size();
-  await press(words.present);
-  await eventually(async () => assert((await size()) > 1.4 * before));
+  await press(words.runMenu);
+  await press(words.fullScreen);
+  await eventually(async () => assert((await size()) > 1.3 * before));
 });

@@ -122,13 +122,14 @@ try {
   await page.evaluate(fill, [CROWD, ENTRIES]);
   // With the caption of what is selected, too.
   await page.locator("[data-entry]").first().click();
+  await page.getByRole("button", { name: "Details", exact: true }).click();
   const tabs = await page.getByRole("tab").allInnerTexts();
   for (const tab of tabs) {
     await page.getByRole("tab", { name: tab, exact: true }).click();
     await measure(browser, page, `9 nodes, crowded, ${tab}`);
   }
-  await page.getByRole("tab", { name: "Overview" }).click();
-  await page.getByRole("button", { name: "Space-time", exact: true }).click();
+  await page.getByRole("button", { name: "Close the details" }).click();
+  await page.getByRole("button", { name: "Show every message", exact: true }).click();
   await measure(browser, page, "9 nodes, crowded, space-time");
 } finally {
   await site.close();

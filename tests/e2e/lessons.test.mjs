@@ -6,8 +6,8 @@ import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import { isInSight } from "./layout.mjs";
 import {
-  alert, button, card, choose, counts, dropFiles, focused, fromMenu, goes, hasFocus, newLeader, node, openCard, reads, said,
-  state, stateOf, words,
+  alert, button, card, choose, counts, drawn, dropFiles, focused, fromMenu, goes, hasFocus, newLeader, node, openCard,
+  reads, region, said, state, stateOf, words,
 } from "./user.mjs";
 
 const FIRST_ANSWER_MS = 30_000;
@@ -19,7 +19,7 @@ const told = (page) => card(page).locator(".told");
 
 /** Waits until the run has shown which answer is right, and gives it. */
 async function rightAnswer(page) {
-  const right = card(page).locator(".answers .right");
+  const right = card(page).locator(".right");
   await right.waitFor();
   return right.innerText();
 }
@@ -27,14 +27,20 @@ async function rightAnswer(page) {
 walk("a first visit is a question: it is answered by clicking a server, and comes back when it was missed", async (page) => {
   const begin = await page.evaluate(() => performance.timeOrigin);
   const ask = card(page).getByText(/^The server whose timer runs out first asks for votes/);
+  await card(page).getByText("Five servers. No leader yet.").waitFor();
   await ask.waitFor();
   // Also at 200 % zoom.
   const usual = page.viewportSize();
   await page.setViewportSize({ width: 720, height: 450 });
-  for (const one of [ask, button(card(page), "S5")]) await eventually(async () => assert(await one.evaluate(isInSight)));
+  for (const one of [ask, node(page, "S5")]) await eventually(async () => assert(await one.evaluate(isInSight)));
   await page.setViewportSize(usual);
+  const stage = () => region(page, words.cluster).boundingBox();
+  await drawn(page);
+  const asked = await stage();
   await node(page, "S1").click();
   const right = await rightAnswer(page);
+  assert.deepEqual(await stage(), asked, "the cluster stands still");
+  await hasFocus(button(page, words.nextCard));
   assert(Date.now() - begin < FIRST_ANSWER_MS, "the first answer is explained soon");
   assert.equal((await stateOf(page, right)).role, "candidate");
   await reads(told(page), right === "S1" ? /^Right\./ : /^Not quite\./);
@@ -89,36 +95,36 @@ walk("the address names the card for as long as it is shown", async (page) => {
   await card(page).getByText("How many copies are enough?").waitFor();
 });
 
-/** Where the reader is in the chapter: the number of the card, and of all. */
+/** Where the reader is in the lesson: the number of the card, and of all. */
 async function place(page) {
-  const text = await card(page).locator(".card-place").innerText();
+  const text = await page.locator(".lesson-position .card-place").innerText();
   return text.match(/\d+/g).map(Number);
 }
 
-/** Reads a chapter from the lesson with its first card on. Before `next` turns a card, `learn` has to bring its answer. */
-async function readChapter(page, first, learn, next) {
+/** Reads a lesson from its first card on. Before `next` turns a card, `learn` has to bring its answer. */
+async function readLesson(page, first, learn, next) {
   await openCard(page, first);
   const [, count] = await place(page);
   for (let at = 1; at <= count; at += 1) {
     await eventually(async () => assert.deepEqual(await place(page), [at, count]));
     const isQuestion = await button(page, words.notSure).isVisible();
     await learn(isQuestion);
-    await reads(told(page), isQuestion ? /^The answer: .{20}/s : /^This is one way to do it\. .{20}/s);
+    await reads(told(page), isQuestion ? /^The answer: .{20}/s : /This is one way to do it\. .{20}/s);
     if (isQuestion) await rightAnswer(page);
     if (at < count) await next();
   }
 }
 
-walk("a chapter can be read with the keyboard alone", async (page) => {
+walk("a lesson can be read with the keyboard alone", async (page) => {
   const on = () => page.keyboard.press("ArrowRight");
   const answer = async (isQuestion) => {
-    await hasFocus(card(page).getByRole("heading"));
+    await hasFocus(page.locator("#card-words"));
     if (!isQuestion) return on();
     const notSure = button(page, words.notSure);
     for (let tabs = 0; tabs < 9 && !(await focused(notSure)); tabs += 1) await page.keyboard.press("Tab");
     await page.keyboard.press("Enter");
   };
-  await readChapter(page, "first-election", answer, on);
+  await readLesson(page, "first-election", answer, on);
   await page.keyboard.press("ArrowLeft");
 });
 
@@ -127,7 +133,7 @@ walk("who only reads on a phone is shown each answer, and nothing is counted", a
     await button(page, words.showMe).tap();
     await button(page, words.skip).tap();
   };
-  await readChapter(page, "a-forgotten-vote", show, () => button(page, /^Next( lesson)?$/).tap());
+  await readLesson(page, "a-forgotten-vote", show, () => button(page, /^Next( lesson)?$/).tap());
   await page.clock.setFixedTime(Date.now() + DAY_MS);
   await page.reload();
   await button(page, words.lessons).tap();
@@ -136,7 +142,7 @@ walk("who only reads on a phone is shown each answer, and nothing is counted", a
 }, PHONE);
 
 walk("a task is done whichever way the reader does it", async (page) => {
-  const isDone = () => reads(told(page), /^Done!/);
+  const isDone = () => reads(told(page), /Done!/);
   const leader = async () => (await state(page)).leader;
   // With one server down already, nobody can lead when two more are. The leader can go twice…
   await openCard(page, "first-election/stop-the-cluster");
@@ -202,7 +208,7 @@ walk("whoever writes a lesson is told its mistakes, and others open it by a link
   const other = await context.newPage();
   await other.goto(link);
   await card(other).getByText("How many copies are enough?").waitFor();
-  await button(other, "all 3").click();
+  await other.keyboard.press(await button(other, "all 3").locator("kbd").innerText());
   await reads(told(other), /^Not quite\./);
   await counts(card(other).locator(".right"), 1);
   await context.close();

@@ -6,7 +6,8 @@ import { readFile } from "node:fs/promises";
 import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import {
-  alert, becomes, button, choose, dropFiles, fromMenu, goes, isMoment, moment, newRun, node, reads, said, seek, stand, state, words,
+  alert, becomes, button, choose, dropFiles, fromMenu, goes, inClock, isMoment, moment, newRun, node, reads, said, seek,
+  stand, state, words,
 } from "./user.mjs";
 
 /** How long whatever comes with a link may keep the page from answering, on a slow machine, too. */
@@ -51,7 +52,7 @@ walk("links and runs that earlier versions left are opened at the same moment", 
     await page.evaluate((fragment) => (location.hash = fragment), fragment);
     await shows(page, wanted);
     // Their speed was the default, which is the automatic pace now.
-    assert.equal(await button(page, words.automatic).getAttribute("aria-pressed"), "true");
+    await inClock(page, (menu) => menu.getByRole("button", { name: words.automatic, pressed: true }).waitFor());
   }
   // A page that opens with the link shows it, too; and one that finds it in either storage.
   const [{ fragment, shows: wanted }] = LINKS;

@@ -6,8 +6,8 @@ import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import { isInSight } from "./layout.mjs";
 import {
-  alert, allAgree, becomes, button, dropFiles, everywhere, goes, hasFocus, moment, newLeader, node, pressUntil, reads,
-  region, stand, state, tab, tabTo, words,
+  alert, allAgree, becomes, button, clock, dropFiles, everywhere, fromMenu, goes, hasFocus, moment, newLeader, node,
+  openTab, pressUntil, region, stand, state, tabTo, words,
 } from "./user.mjs";
 
 const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
@@ -20,8 +20,12 @@ async function type(page, name, text) {
 }
 
 walk("with the keyboard alone one writes, crashes and restarts a node, and gets help", async (page) => {
-  await tabTo(page, page.getByRole("slider", { name: words.speed }));
+  await tabTo(page, clock(page));
+  await page.keyboard.press("Enter");
+  await hasFocus(page.getByRole("slider", { name: words.speed }));
   await page.keyboard.press("End");
+  await page.keyboard.press("Escape");
+  await hasFocus(clock(page));
   const leader = await newLeader(page);
   await type(page, words.key, "x");
   await type(page, words.value, "2");
@@ -40,7 +44,9 @@ walk("with the keyboard alone one writes, crashes and restarts a node, and gets 
   await allAgree(page);
 
   // A term is explained where the focus comes to it, and everything under help.
-  await stand(page, 10_000_000);
+  await stand(page, 1_000_000, 'title = "Long"\n[[step]]\nload = { clients = 2, rate = 100, keys = 2, writes = 1.0, until = "1s" }');
+  await button(page, words.write).press("Enter");
+  await stand(page, 1_200_000);
   await tabTo(page, page.getByRole("spinbutton", { name: words.goToIndex }));
   await page.getByRole("tooltip").getByText(/^index The place of an entry/).waitFor();
   await page.keyboard.press("Escape");
@@ -83,19 +89,18 @@ walk("on a phone one taps, presses long and drags, and every control has room fo
 
   // A tab that is chosen brings its panel into view.
   for (const name of [words.operations, words.networkPanel, words.history]) {
-    await tab(page, name).tap();
+    await openTab(page, name);
     await eventually(async () => {
       const panel = await page.getByRole("tabpanel", { name }).boundingBox();
       const time = await region(page, words.time).boundingBox();
       assert(panel.y >= 0 && panel.y + panel.height <= time.y + 1, JSON.stringify({ panel, time }));
     });
   }
-  await button(page, words.moreControls).tap();
   const small = await page.locator("button, [role=button], [role=tab], [role=slider], select").evaluateAll((all) =>
     all
-      .filter((one) => one.checkVisibility({ visibilityProperty: true }))
+      // A small server takes presses beyond its box.
+      .filter((one) => one.checkVisibility({ visibilityProperty: true }) && !one.matches("[data-node]"))
       .map((one) => ({ name: one.ariaLabel ?? one.textContent, box: one.getBoundingClientRect() }))
-      // Four icons share the narrow header.
       .filter(({ box }) => box.width > 0 && (box.width < 33.9 || box.height < 43.9))
       .map(({ name, box }) => `${name}: ${box.width} × ${box.height}`),
   );
@@ -130,10 +135,8 @@ walk("at 200 % zoom and on a phone one sees the cluster, what is told and the bu
     await page.setViewportSize({ width, height });
     await stand(page, 400_000, 'title = "T"');
     const [write, partition] = [words.write, words.partition].map((name) => button(page, name));
-    const ends = page.locator(".log-ends li");
-    await areInSight(where, write, partition, ...(await ends.all()));
+    await areInSight(where, write, partition, page.locator("[data-entry='5-1']"));
     await write.click();
-    await reads(ends.nth(4), /^S5\s+1$/);
     await node(page, "S1").click();
     await becomes(page, "S1", "down");
     // What is said of it covers neither.
@@ -142,6 +145,7 @@ walk("at 200 % zoom and on a phone one sees the cluster, what is told and the bu
     await areInSight(`${where}, with groups to choose`, button(page, words.apply));
     await button(page, words.apply).click();
     await areInSight(where, button(page, words.heal));
+    await page.keyboard.press("Escape");
   }
 });
 
@@ -173,14 +177,14 @@ walk("the page is in the browser's language at once, and in another as soon as i
   const lang = () => page.evaluate(() => document.documentElement.lang);
   await region(page, "Clúster").waitFor();
   assert.equal(await lang(), "es");
-  await button(page, "Avanzar hasta…").waitFor();
-  await page.getByRole("combobox", { name: "Idioma" }).selectOption("Português");
-  await region(page, "Operações").waitFor();
+  await eventually(async () => assert.match(await page.title(), /(servidor|votos|temporizador).* · Flotilla$/));
+  await fromMenu(page, "Português", "Menú");
+  await button(page, "Detalhes").waitFor();
   await page.reload();
-  await region(page, "Operações").waitFor();
+  await button(page, "Detalhes").waitFor();
   assert.equal(await lang(), "pt");
-  await page.getByRole("combobox", { name: "Idioma" }).selectOption("English");
-  await region(page, words.operations).waitFor();
+  await fromMenu(page, "English");
+  await button(page, words.details).waitFor();
 }, { locale: "es-ES" });
 
 walk("who cannot do something reads why in the language of the page", async (page) => {

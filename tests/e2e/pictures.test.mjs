@@ -112,7 +112,7 @@ walk("a picture of each view is drawn alike by other programs", async (page) => 
 
   const views = [
     ["Cluster", [AMBER, VIOLET, INK], 'puts <i>&"=1 in its log'],
-    ["Logs", [AMBER, VIOLET, INK], "x←1"],
+    ["Logs", [AMBER, VIOLET, INK], "x=1"],
     ["History", [INK], "c1"],
     ["Space-time diagram", [AMBER, VIOLET, INK], "proxy"],
     ["Comparison", [AMBER, VIOLET, INK], "S1"],

@@ -40,11 +40,11 @@ async function fits(page, leastText) {
     assert.deepEqual(await page.evaluate(misfits), []);
     const entries = await logs.locator("[data-entry]").all();
     assert(entries.length >= 5, "every log has an entry");
-    for (const one of [...entries, ...await logs.getByRole("rowheader").all()]) {
+    for (const one of [...entries, ...await logs.getByRole("columnheader", { name: /^S\d/ }).all()]) {
       assert(await one.evaluate(isInSight), `${one} is in sight`);
     }
   });
-  const sizes = await logs.locator("tbody :is(th, .entry-mark, .entry-command)")
+  const sizes = await logs.locator(":is(th, .entry-mark)")
     .evaluateAll((all) => all.map((one) => parseFloat(getComputedStyle(one).fontSize)));
   assert(Math.min(...sizes) >= leastText, `the smallest text of the logs has ${Math.min(...sizes)} px`);
 }

@@ -9,7 +9,7 @@ import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import { ROOT } from "./site.mjs";
 import {
-  button, choose, fromMenu, hurry, moment, newLeader, node, region, stand, state, tab, words,
+  button, choose, clock, fromMenu, hurry, moment, newLeader, node, openTab, reads, stand, state, words,
 } from "./user.mjs";
 
 const FLOTILLA = process.env.FLOTILLA ?? path.join(ROOT, "target/debug/flotilla");
@@ -106,14 +106,14 @@ walk("a page that stands or is hidden does nothing, and wakes for whatever is do
   await page.locator("[data-entry]").first().click();
   await rests(page);
   for (const name of [words.inspector, words.figure2, words.history, words.metrics, words.networkPanel]) {
-    await tab(page, name).click();
+    await openTab(page, name);
     await rests(page);
   }
   await button(page, words.spacetime).click();
   await rests(page);
   await page.keyboard.press(".");
   await eventually(async () => assert((await state(page)).simulated_us > 3_000_000));
-  await button(page, words.cluster).click();
+  await button(page, words.showCluster).click();
   await rests(page);
   await choose(page, "S1", "Crash");
   await rests(page);
@@ -136,7 +136,7 @@ walk("a page that stands or is hidden does nothing, and wakes for whatever is do
   await stand(page, 1_000_000, HEAVY);
   await hurry(page);
   await button(page, words.play).click();
-  await region(page, words.time).getByText(/^only (1\/)?[\d.]+ ×$/).waitFor();
+  await reads(clock(page), /only (1\/)?[\d.]+ ×/);
   await button(page, words.pause).click();
   await rests(page);
 });

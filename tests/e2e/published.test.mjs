@@ -46,7 +46,7 @@ test("after one visit the site works without a network", OPTIONS, async () => {
   await openCard(page, "split-vote");
   await page.reload();
   await button(page, words.showMe).click();
-  await card(page).locator(".answers .right").waitFor();
+  await card(page).locator(".right").waitFor();
   await context.close();
 });
 
@@ -145,7 +145,7 @@ test("a page that cannot start says what it needs", OPTIONS, async () => {
   await inner.getByRole("textbox", { name: words.key, exact: true }).fill("x");
   await inner.getByRole("textbox", { name: words.value, exact: true }).fill("hello");
   await inner.getByRole("button", { name: words.write, exact: true }).click();
-  await inner.getByRole("region", { name: words.operations }).getByText("hello").first().waitFor();
+  await inner.getByRole("region", { name: words.clients }).getByText("hello").first().waitFor();
   await context.close();
   site.close();
 });

@@ -5,8 +5,8 @@ import { createHash } from "node:crypto";
 import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import {
-  button, choose, counts, drawn, goes, hurry, isMoment, moment, newLeader, node, openTab, reads, region, said, seek, stand, state, stateOf, tab, words,
-  write,
+  button, choose, counts, drawn, goes, hurry, isMoment, moment, newLeader, node, openTab, reads, region, runUntil, said,
+  seek, stand, state, stateOf, tab, words, write,
 } from "./user.mjs";
 
 const LONG = `title = "A long load"
@@ -48,8 +48,8 @@ async function picture(page, canvas) {
 
 walk("every moment is reached by steps, keys and the playhead, and is the same each time", async (page) => {
   await stand(page, 0);
-  await button(page, words.runUntil).click();
-  await page.getByRole("menuitem", { name: words.elected }).click();
+  await button(page, words.details).click();
+  await runUntil(page, words.elected);
   const leader = await newLeader(page);
   const elected = await moment(page);
   await page.keyboard.press(",");
@@ -156,7 +156,7 @@ walk("an act in the past begins a branch, which is compared with the old future 
   await isMoment(page, before);
   await page.keyboard.press("Control+y");
   await eventually(async () => assert.equal((await stateOf(page, leader)).role, "down"));
-  await button(page, `Undo crash ${leader} (go back before it)`).click();
+  await button(page, `Undo crash ${leader}`).click();
   await isMoment(page, before);
 
   await write(page, "x", "2");

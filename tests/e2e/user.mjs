@@ -9,27 +9,34 @@ const TABS_MAX = 80;
 /** Accessible names, and texts that the tests read. */
 export const words = {
   // The header.
-  nodes: "Nodes",
   seed: "Seed",
-  newRun: "New run",
-  settings: "Settings",
-  runMenu: "Run",
+  newRun: "New run…",
+  start: "Start",
+  details: "Details",
+  runMenu: "Menu",
   present: "Present",
-  language: "Language",
+  fullScreen: "Present full screen",
   help: "Help",
   safety: "Safety",
   // The cluster.
   cluster: "Cluster",
   faults: "Faults",
-  partition: "Partition",
-  apply: "Apply",
+  crashLeader: "Crash the leader",
+  partition: "Cut the network",
+  apply: /^Cut off /,
+  more: "More",
   heal: "Heal",
   addServer: "Add a server",
   load: "Load",
+  beginLoad: "Write all the time",
+  setUpLoad: "Set up the clients…",
   stopLoad: "Stop the load",
   chaos: "Chaos",
+  setUpChaos: "Set up the faults…",
   stopChaos: "Stop the chaos",
   network: "Loss and latency",
+  setUpNetwork: "Slow or lossy network…",
+  breakRule: "Break a rule…",
   begin: "Begin",
   // Operations.
   operations: "Operations",
@@ -37,7 +44,9 @@ export const words = {
   value: "Value",
   write: "Write",
   read: "Read",
-  readsFrom: "Reads from",
+  otherWrites: "Other ways to write",
+  otherReads: "Other ways to read",
+  clients: "Clients",
   // Time.
   time: "Time",
   playhead: "Playhead",
@@ -48,16 +57,14 @@ export const words = {
   stepBack: "Step back",
   next: "Next event that matters",
   previous: "Previous event that matters",
-  runUntil: "Run until…",
   elected: "a leader is elected",
   undo: "Undo",
   redo: "Redo",
   speed: "Speed",
-  moreControls: "More controls",
   // Panels.
-  spacetime: "Space-time",
+  spacetime: "Show every message",
+  showCluster: "Show the cluster",
   diagram: "Space-time diagram",
-  overview: "Overview",
   inspector: "Inspector",
   figure2: "Figure 2",
   history: "History",
@@ -115,7 +122,7 @@ export const words = {
   showOther: "Show the other",
   goThere: "Go there",
   // In the panels.
-  whyNobody: "Who leads, and why?",
+  whyNobody: "Why?",
   copyJson: "Copy as JSON",
   copyCsv: "Copy as CSV",
   jumpToHead: "Jump to head",
@@ -183,13 +190,16 @@ export const alert = (page) => page.getByRole("alert").filter({ hasText: /./ });
 export const node = (page, id) => button(page, new RegExp(`^${id}, `));
 
 /** The middle of the curve between two servers, in the window. It bends a quarter of the way to the ring's centre. */
-export async function between(page, one, other) {
+export async function between(page, one, other, part = 0.5) {
   const [from, to, top, client] = await Promise.all(
     [node(page, one), node(page, other), node(page, "S1"), page.locator(".stage-client")].map((it) => it.boundingBox()),
   );
   const middle = ({ x, y, width, height }) => [x + width / 2, y + height / 2];
   const centre = [middle(client)[0], (top.y + top.height + middle(client)[1]) / 2];
-  return centre.map((at, axis) => 0.375 * (middle(from)[axis] + middle(to)[axis]) + 0.25 * at);
+  return centre.map((at, axis) => {
+    const [start, end] = [middle(from)[axis], middle(to)[axis]];
+    return (1 - part) ** 2 * start + 2 * part * (1 - part) * ((start + end) / 4 + at / 2) + part ** 2 * end;
+  });
 }
 
 /** The card that is open. */
@@ -201,8 +211,15 @@ export async function openCard(page, address) {
   await card(page).locator(".ask").waitFor();
 }
 
-/** Opens a panel, and gives it. */
+/** Presses a button of the header, which a phone has in its menu. */
+export async function fromHeader(page, name) {
+  const own = button(page.getByRole("banner"), name);
+  await ((await own.isVisible()) ? own.click() : fromMenu(page, name));
+}
+
+/** Opens a tab of Details, and gives its view. */
 export async function openTab(page, name) {
+  if ((await page.locator(".details").count()) === 0) await fromHeader(page, words.details);
   await tab(page, name).click();
   const view = region(page, name);
   await view.waitFor();
@@ -288,8 +305,22 @@ export const counts = (locator, count) => eventually(async () => assert.equal(aw
 
 export const goes = (locator) => locator.waitFor({ state: "detached" });
 
+/** The button that opens the speed, the steps and "Run until…". */
+export const clock = (page) => page.locator("#clock");
+
+/** Uses the clock's menu, and closes it. */
+export async function inClock(page, use) {
+  const menu = page.getByRole("dialog", { name: words.time });
+  await clock(page).click();
+  await use(menu);
+  if (await page.locator(":popover-open").count()) await page.keyboard.press("Escape");
+  await goes(menu);
+}
+
+export const runUntil = (page, event) => inClock(page, (menu) => button(menu, event).click());
+
 /** Lets time run as fast as the slider goes. */
-export const hurry = (page) => page.getByRole("slider", { name: words.speed }).press("End");
+export const hurry = (page) => inClock(page, (menu) => menu.getByRole("slider", { name: words.speed }).press("End"));
 
 /** Writes through the form, with the mouse. */
 export async function write(page, key, value) {
@@ -298,24 +329,32 @@ export async function write(page, key, value) {
   await button(page, words.write).click();
 }
 
-/** A new run with that seed. */
-export async function newRun(page, seed) {
-  await page.getByRole("textbox", { name: words.seed }).fill(`${seed}`);
-  await button(page, words.newRun).click();
+/** Starts a new run, with this seed or the same. */
+export async function newRun(page, seed = undefined) {
+  await fromHeader(page, words.newRun);
+  if (seed !== undefined) await page.getByRole("textbox", { name: words.seed }).fill(`${seed}`);
+  await button(page, words.start).click();
+}
+
+/** Chooses from the menu that is open. */
+export function pick(page, item) {
+  const [one, choice] = ["menuitem", "menuitemradio"].map((role) => page.getByRole(role, { name: item, exact: true }));
+  return one.or(choice).click();
 }
 
 /** Opens the menu of a node and chooses. */
 export async function choose(page, id, item) {
   await node(page, id).click({ button: "right" });
-  const [one, choice] = ["menuitem", "menuitemradio"].map((role) => page.getByRole(role, { name: item, exact: true }));
-  await one.or(choice).click();
+  await pick(page, item);
 }
 
-/** Chooses from the menu of the run. */
-export async function fromMenu(page, item) {
-  await button(page, words.runMenu).click();
-  await page.getByRole("menuitem", { name: item, exact: true }).click();
+/** Chooses from the menu of a button, by default from the header's. */
+export async function fromMenu(page, item, opener = words.runMenu) {
+  await button(page, opener).click();
+  await pick(page, item);
 }
+
+export const fromMore = (page, item) => fromMenu(page, item, words.more);
 
 /** Saves a file with the menu of the run, and gives it. */
 export async function download(page, item) {

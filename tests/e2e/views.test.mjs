@@ -5,7 +5,8 @@ import { readFile } from "node:fs/promises";
 import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import {
-  button, counts, goes, hasFocus, moment, openTab, reads, region, seek, stand, state, stateOf, tab, tabTo, words,
+  button, counts, goes, hasFocus, moment, openTab, reads, region, runUntil, seek, stand, state, stateOf, tab, tabTo,
+  words,
 } from "./user.mjs";
 
 const now = async (page) => (await state(page)).simulated_us;
@@ -62,9 +63,8 @@ walk("a message, a node, an entry and an operation tell what they are for, and w
   await goes(why);
   await hasFocus(tab(page, words.inspector));
 
-  await tab(page, words.overview).click();
   await button(page, /^index 1, term/).first().click();
-  await why.getByText(/^Entry 1 of S1 Committed, as is everything up to entry 1\. .* \(§5\.3, §5\.4\.2\)\.$/).waitFor();
+  await why.getByText(/^Committed, as is everything up to entry 1\. .* \(§5\.3, §5\.4\.2\)\.$/).waitFor();
   await button(page, words.inspect).click();
   await inspector.getByText(/^Committed at 0\.\d+ s, which S3 knew first\.$/).waitFor();
   const way = inspector.getByRole("table", { name: words.wayOfEntry }).getByRole("cell");
@@ -79,11 +79,11 @@ walk("a message, a node, an entry and an operation tell what they are for, and w
 
   await button(page, words.write).click();
   await stand(page, 600_000);
-  await button(page, "put x=1").click();
-  await why.getByText(/^Operation 1 Done: S3 answered after .* \(§8\)\.$/).waitFor();
+  await button(region(page, words.clients), /put x=1/).click();
+  await why.getByText(/^Done: S3 answered after .* \(§8\)\.$/).waitFor();
   await page.keyboard.press("Escape");
   await stand(page, 110_000, 'title = "T"\n[[step]]\nat = "100ms"\ncrash = ["S1", "S2", "S3"]');
-  await button(region(page, words.cluster), words.whyNobody).click();
+  await button(page, words.whyNobody).click();
   await why.getByText("No leader: 2 of 5 run, and it takes 3 to elect one (§5.2).").waitFor();
 }, { permissions: ["clipboard-read", "clipboard-write"] });
 
@@ -100,14 +100,15 @@ walk("the logs follow their head at 10,000 entries, and mark what differs", asyn
   await logs.getByRole("spinbutton", { name: words.goToIndex }).fill("5000");
   await page.keyboard.press("Enter");
   await counts(entry(5_000), 3);
-  await counts(logs.getByRole("img", { name: "commit", exact: true }), 3);
+  await button(logs, "S2").click();
+  await counts(logs.getByRole("img", { name: "commit", exact: true }), 1);
   await counts(entry(10_000), 0);
   await button(page, words.jumpToHead).click();
   await counts(entry(10_000), 3);
   // The arrows lead further than is in view, and the Tab key to one entry.
   await entry(10_000).nth(1).click();
   for (let index = 9_999; index >= 9_970; index -= 1) {
-    await page.keyboard.press("ArrowLeft");
+    await page.keyboard.press("ArrowUp");
     await hasFocus(entry(index).nth(1));
   }
   await counts(logs.locator(".entry[tabindex='0']"), 1);
@@ -146,7 +147,7 @@ walk("the network shows who can send to whom, and its links and messages are cha
   await is("S1", "S2", /loses 12.5 %$/);
   await button(form, words.asNetwork).click();
   await is("S1", "S2", /S2: (?!.*loses)/);
-  await button(page, "Undo S1 → S2 as the network (go back before it)").click();
+  await button(page, "Undo S1 → S2 as the network").click();
   await is("S1", "S2", /loses 12.5 %$/);
   await cell("S2", "S1").dblclick();
   await is("S2", "S1", / cut/);
@@ -226,8 +227,7 @@ walk("the space-time diagram tells of each event, shows what led to it, and goes
   const load = '[[step]]\nload = { clients = 2, rate = 30, keys = 3, writes = 0.6, until = "4s" }\n';
   await stand(page, 900_000, `title = "T"\nseed = 49\nuntil = "10m"\n${load}[[step]]\nat = "520ms"\ncrash = "leader"`);
   await seek(page, 600_000);
-  await button(page, words.runUntil).click();
-  await page.getByRole("menuitem", { name: words.elected }).click();
+  await runUntil(page, words.elected);
   await eventually(async () => assert((await state(page)).leader));
   const elected = await moment(page);
   await page.keyboard.press("d");

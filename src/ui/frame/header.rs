@@ -1,167 +1,145 @@
-//! The header: name, safety, set-up, the run's menu, theme, language, help.
+//! The header: the name, the safety badge or the lesson's title, and the ways to lessons, a new run, Details, help and
+//! the menu.
 
 use yew::prelude::*;
 
-use super::broken::{BrokenProps, broken};
-use super::preference::Theme;
+use super::actions::undo_button;
+use super::arrangement::{Arrangement, Sheet};
+use super::details::DETAILS;
+use super::files::RunMenu;
+use super::page::Page;
+use super::preference::{Preferences, Theme};
+use super::presentation::fill_screen;
 use super::presentation::texts::PresentationTexts;
-use super::safety::safety;
+use super::safety::Safety;
 use super::texts::ShellTexts;
-use crate::raft::Policy;
-use crate::ui::session::view::SafetyView;
-use crate::ui::widgets::choice::Choice;
+use crate::ui::widgets::hooks::{CLUSTER, focus};
+use crate::ui::widgets::menu::Item;
 use crate::ui::widgets::shared::Shared;
-use crate::ui::widgets::text::{Lang, use_lang};
+use crate::ui::widgets::text::Lang;
 
-/// What [`header`] shows, and what it does.
-pub(crate) struct HeaderProps {
-    /// What the oracles say.
-    pub(crate) safety: Shared<SafetyView>,
-    /// The wrong rules of the run.
-    pub(crate) policy: Policy,
-    /// Starts a new run by the right rules.
-    pub(crate) on_mend: Callback<()>,
-    /// The theme.
-    pub(crate) theme: Theme,
-    /// Chooses another theme.
-    pub(crate) on_theme: Callback<Theme>,
-    /// Whether it is out of sight: what its menus do goes on.
-    pub(crate) hidden: bool,
-    /// Shows the run as a presentation, where that is possible.
-    pub(crate) on_present: Option<Callback<MouseEvent>>,
-    /// The language that was chosen.
-    pub(crate) lang: Lang,
-    /// Chooses another language.
-    pub(crate) on_lang: Callback<Lang>,
-    /// Opens the help sheet.
-    pub(crate) on_help: Callback<()>,
-    /// The way to the lessons.
-    pub(crate) lessons: Html,
-    /// The menu of the run.
-    pub(crate) run: Html,
-    /// The form for a new run, where there is room for it.
-    pub(crate) setup: Option<Html>,
-}
-
-/// The header of the page.
-pub(crate) fn header(props: &HeaderProps) -> Html {
-    let lang = props.lang;
-    let texts = ShellTexts::new(lang);
-    let rules = BrokenProps {
-        policy: props.policy,
-        on_mend: props.on_mend.clone(),
-    };
-    let onhelp = props.on_help.reform(|_: MouseEvent| ());
-    html! {
-        <header class={classes!("page-head", props.hidden.then_some("away"))}>
-            <h1>{ "Flotilla" }</h1>
-            { safety(&props.safety, lang) }
-            { broken(&rules, lang) }
-            <div class="page-head-middle">{ for props.setup.clone() }</div>
-            <div class="page-head-end">
-                { props.lessons.clone() }
-                { props.run.clone() }
-                // What comes and goes leaves the others where they are.
-                if let Some(on_present) = &props.on_present {
-                    { present(on_present.clone(), lang) }
+impl Page {
+    pub(super) fn header(&self) -> Html {
+        let (texts, arrangement) = (self.texts(), &self.arrangement);
+        let (details, is_phone) = (&arrangement.details, arrangement.window.is_phone);
+        let is_open = details.is_open;
+        // The address describes the run, so the link must not change it.
+        let skip = |event: MouseEvent| {
+            event.prevent_default();
+            focus(&[CLUSTER]);
+        };
+        html! {
+            <header class={classes!("page-head", self.presented.is_some().then_some("away"))}>
+                <a class="skip" href={format!("#{CLUSTER}")} onclick={skip}>{ texts.skip() }</a>
+                <h1>{ "Flotilla" }</h1>
+                if self.is_lesson {
+                    { self.lessons.position(self.lang) }
+                } else {
+                    <Safety safety={Shared::new(&self.view.safety)} policy={self.run.config.raft.policy} />
                 }
-                <ThemeSwitch theme={props.theme} on_theme={props.on_theme.clone()} />
-                <LangSwitch {lang} on_lang={props.on_lang.clone()} />
-                <button
-                    type="button"
-                    class="quiet icon-button"
-                    onclick={onhelp}
-                    aria-label={texts.help()}
-                    title={texts.help()}
-                >
-                    { "?" }
-                </button>
-            </div>
-        </header>
+                <nav>
+                    if is_phone && !self.is_lesson {
+                        { undo_button(self.time.undo.as_ref(), self.time.redo.is_some(), &self.on_act, self.lang) }
+                    }
+                    { self.lessons.buttons(self.is_lesson, self.lang) }
+                    if !is_phone && !self.is_lesson {
+                        <button type="button" class="quiet" aria-haspopup="dialog" onclick={arrangement.open(Some(Sheet::NewRun))}>
+                            { texts.new_run() }
+                        </button>
+                        <button type="button" class="quiet" id={DETAILS} aria-pressed={is_open.to_string()}
+                            onclick={details.on_open.reform(move |_| !is_open)}>{ texts.details() }</button>
+                    }
+                    if !is_phone {
+                        <button type="button" class="quiet icon-button" aria-label={texts.help()} title={texts.help()}
+                            onclick={arrangement.open(Some(Sheet::Help))}>{ "?" }</button>
+                    }
+                    { self.menu() }
+                </nav>
+            </header>
+        }
+    }
+
+    fn menu(&self) -> Html {
+        let page = PageItems {
+            arrangement: self.arrangement.clone(),
+            preferences: self.preferences.clone(),
+            on_presented: self.on_presented.clone(),
+            is_lesson: self.is_lesson,
+        };
+        html! {
+            <RunMenu session={self.session.clone()} is_trace={self.run.is_trace} has_last={self.run.has_last}
+                config={Shared::new(&self.run.config)} playing={self.run.playing} selected={self.selecting.node()}
+                on_select={&self.selecting.on_node} on_prepare={&self.preparing.on_prepare}
+                linked={self.preparing.linked} {page} />
+        }
     }
 }
 
-fn present(onclick: Callback<MouseEvent>, lang: Lang) -> Html {
-    let name = PresentationTexts::new(lang).present();
-    html! {
-        <button type="button" class="quiet icon-button present" aria-label={name} title={name} {onclick}>
-            <svg class="icon" viewBox="0 0 16 16" aria-hidden="true">
-                <path d="M1 2h14v9H8.6v1.4l3.2 1.8-.6 1-3.2-1.8-3.2 1.8-.6-1 3.2-1.8V11H1zm1.2 1.2v6.6h11.6V3.2z" fill-rule="evenodd" />
-            </svg>
-        </button>
-    }
+/// The items of *Menu* that concern the page and not the run.
+#[derive(Clone, PartialEq)]
+pub(crate) struct PageItems {
+    arrangement: Arrangement,
+    preferences: Preferences,
+    on_presented: Callback<bool>,
+    is_lesson: bool,
 }
 
-#[derive(Properties, PartialEq)]
-struct ThemeSwitchProps {
-    theme: Theme,
-    on_theme: Callback<Theme>,
-}
-
-#[component]
-fn ThemeSwitch(props: &ThemeSwitchProps) -> Html {
-    let texts = ShellTexts::new(use_lang());
-    let on_choose = props
-        .on_theme
-        .reform(|code: String| Theme::from_code(&code));
-    let name = |theme| match theme {
-        Theme::System => texts.theme_system(),
-        Theme::Light => texts.theme_light(),
-        Theme::Dark => texts.theme_dark(),
-    };
-    let options = Theme::ALL.map(|theme| (theme.code(), name(theme)));
-    let sign = html! {
-        <svg class="icon" viewBox="0 0 16 16">
-            <path d="M8 2a6 6 0 1 0 0 12A6 6 0 0 0 8 2zm0 1.2v9.6a4.8 4.8 0 0 1 0-9.6z" fill-rule="evenodd" />
-        </svg>
-    };
-    let theme = props.theme.code();
-    switch("themes", texts.theme(), sign, &options, theme, on_choose)
-}
-
-#[derive(Properties, PartialEq)]
-struct LangSwitchProps {
-    lang: Lang,
-    on_lang: Callback<Lang>,
-}
-
-#[component]
-fn LangSwitch(props: &LangSwitchProps) -> Html {
-    let texts = ShellTexts::new(props.lang);
-    let on_choose = props
-        .on_lang
-        .reform(|code: String| Lang::from_code(&code).unwrap_or_default());
-    let options = Lang::ALL.map(|lang| (lang.code(), lang.name()));
-    let sign = texts.lang().code().to_ascii_uppercase();
-    let lang = props.lang.code();
-    switch(
-        "languages",
-        texts.language(),
-        sign.into(),
-        &options,
-        lang,
-        on_choose,
-    )
-}
-
-/// A list to choose from that takes no more room than its sign: the list itself lies over the sign,
-/// unseen, so that it is the browser's own in every other way.
-fn switch(
-    id: &'static str,
-    label: &'static str,
-    sign: Html,
-    options: &[(&'static str, &'static str)],
-    chosen: &'static str,
-    on_choose: Callback<String>,
-) -> Html {
-    let options: Vec<_> = options
-        .iter()
-        .map(|&(value, says)| (value.into(), says.into()))
-        .collect();
-    html! {
-        <label class="compact-select" title={label}>
-            <span class="sign" aria-hidden="true">{ sign }</span>
-            <Choice {id} {label} {options} {chosen} {on_choose} />
-        </label>
+impl PageItems {
+    /// The whole menu. A lesson has none of the run's items.
+    pub(super) fn around(&self, of_run: Vec<Item>) -> Vec<Item> {
+        let Self {
+            arrangement,
+            preferences,
+            ..
+        } = self;
+        let texts = ShellTexts::new(preferences.lang);
+        let (details, is_phone) = (&arrangement.details, arrangement.window.is_phone);
+        let mut items = Vec::new();
+        if is_phone && !self.is_lesson {
+            let is_open = details.is_open;
+            let name = if is_open {
+                texts.close_details()
+            } else {
+                texts.details()
+            };
+            items.push(Item::new(
+                texts.new_run(),
+                arrangement.open(Some(Sheet::NewRun)),
+            ));
+            items.push(Item::new(name, details.on_open.reform(move |()| !is_open)));
+        }
+        if is_phone {
+            items.push(Item::new(texts.help(), arrangement.open(Some(Sheet::Help))));
+        }
+        if !self.is_lesson {
+            let present = self.on_presented.reform(|()| {
+                fill_screen();
+                true
+            });
+            items.push(
+                Item::new(PresentationTexts::new(texts.lang()).full_screen(), present).beginning(),
+            );
+            items.extend(of_run);
+        }
+        items.extend(Theme::ALL.map(|theme| {
+            let name = match theme {
+                Theme::System => texts.theme_system(),
+                Theme::Light => texts.theme_light(),
+                Theme::Dark => texts.theme_dark(),
+            };
+            Item::new(name, preferences.on_theme.reform(move |()| theme)).in_row(
+                texts.theme(),
+                name,
+                theme == preferences.theme,
+            )
+        }));
+        items.extend(Lang::ALL.map(|lang| {
+            Item::new(lang.name(), preferences.on_lang.reform(move |()| lang)).in_row(
+                texts.language(),
+                lang.name(),
+                lang == preferences.lang,
+            )
+        }));
+        items
     }
 }

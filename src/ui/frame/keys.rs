@@ -7,7 +7,6 @@ use yew::prelude::*;
 
 use crate::ui::widgets::hooks::use_document_event;
 
-/// What a key does.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Shortcut {
     /// Play or pause.
@@ -43,20 +42,22 @@ pub(crate) enum Shortcut {
     },
     /// The other view on the stage.
     Diagram,
+    /// The answer of a question with this number, from 1.
+    Answer(usize),
     /// The help sheet.
     Help,
 }
 
-/// Where a key belongs to what has the focus.
+/// Elements that take every key themselves.
 const TYPING: &str =
     "input:not([type=range], [type=checkbox], [type=radio]), textarea, select, [contenteditable]";
 /// The space bar presses these controls if they have their focus from the keyboard.
 const PRESSING: &str =
     "button, a[href], input, summary, [role=button], [role=tab], [role=menuitem], [role=option]";
-/// Where the arrows, Home and End move something else: what scrolls and has the focus.
+/// Elements that use the arrows, Home and End themselves.
 const MOVING: &str = "input, [role=slider], [role=tab], [tabindex='0']:not([role=button])";
-/// Where nothing behind what is open should act.
-const MODAL: &str = "dialog, [role=dialog], [role=menu]";
+/// No shortcut acts inside these.
+const MODAL: &str = "dialog, [role=dialog], [popover], [popovertarget][aria-expanded=true]";
 
 /// Calls `callback` for the shortcuts, unless the key means something where it is pressed. Whether
 /// the single keys act, `on` says, and whether those of a presenter's remote control do, `presents`.
@@ -203,6 +204,7 @@ fn shortcut(event: &KeyboardEvent, singles: bool, presents: bool) -> Option<Shor
         ("u", false) => Shortcut::Until,
         ("d", false) => Shortcut::Diagram,
         ("?", _) => Shortcut::Help,
+        (digit @ ("1" | "2" | "3" | "4" | "5"), _) => Shortcut::Answer(digit.parse().ok()?),
         _ => return None,
     })
 }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::ui::widgets::hooks::Store;
 use crate::ui::widgets::text::Lang;
 
-/// Where the choice is remembered.
+/// The storage key of the choice.
 const LANGUAGE: &str = "flotilla-language";
 
 /// The language that was chosen, or else the first of the browser's that the page speaks.

@@ -1,7 +1,9 @@
 //! The page around the stage: header, layout, set-up, notices, help, keys.
 
+mod actions;
 mod app;
-mod broken;
+mod arrangement;
+mod details;
 pub(crate) mod files;
 mod header;
 pub(crate) mod help;
@@ -9,7 +11,7 @@ mod keys;
 mod language;
 pub(crate) mod lessons;
 mod notice;
-mod on_stage;
+mod page;
 mod panels;
 pub(crate) mod panic;
 mod preference;

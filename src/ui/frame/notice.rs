@@ -1,4 +1,4 @@
-//! What did not work, and what can be done about it.
+//! The notice of an act that failed.
 
 use std::rc::Rc;
 

@@ -16,7 +16,7 @@ pub fn install() {
     let hook = |info: &PanicHookInfo<'_>| {
         console_error_panic_hook::hook(info);
         note_panic();
-        // When even this fails, the console still has it.
+        // The console has the panic even if this fails.
         let _ = show(info);
     };
     // By way of Yew, which would else put its own in place of this one.

@@ -1,9 +1,44 @@
-//! What the user prefers, from visit to visit: theme, single-key shortcuts.
+//! The user's preferences, which the browser remembers: language, theme, single-key shortcuts.
 
 use web_sys::Element;
 use yew::prelude::*;
 
+use super::language::use_language;
 use crate::ui::widgets::hooks::Store;
+use crate::ui::widgets::text::Lang;
+
+#[derive(Clone, PartialEq)]
+pub(crate) struct Preferences {
+    pub(crate) lang: Lang,
+    pub(crate) on_lang: Callback<Lang>,
+    pub(crate) theme: Theme,
+    pub(crate) on_theme: Callback<Theme>,
+    /// Single keys act. People who dictate must be able to turn that off (WCAG 2.1.4).
+    pub(crate) shortcuts: Switch,
+    /// *In the picture now* is shown.
+    pub(crate) key: Switch,
+}
+
+/// A preference that is on until the user turns it off.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Switch {
+    pub(crate) is_on: bool,
+    pub(crate) on_switch: Callback<bool>,
+}
+
+#[hook]
+pub(crate) fn use_preferences() -> Preferences {
+    let (lang, on_lang) = use_language();
+    let (theme, on_theme) = use_theme();
+    Preferences {
+        lang,
+        on_lang,
+        theme,
+        on_theme,
+        shortcuts: use_switch("flotilla-shortcuts"),
+        key: use_switch("flotilla-key"),
+    }
+}
 
 /// Light or dark.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
@@ -40,7 +75,6 @@ impl Theme {
 }
 
 const THEME: &str = "flotilla-theme";
-const SHORTCUTS: &str = "flotilla-shortcuts";
 
 fn root() -> Option<Element> {
     web_sys::window()?.document()?.document_element()
@@ -48,7 +82,7 @@ fn root() -> Option<Element> {
 
 /// The theme, in force on the page, and the way to change it.
 #[hook]
-pub(crate) fn use_theme() -> (Theme, Callback<Theme>) {
+fn use_theme() -> (Theme, Callback<Theme>) {
     let theme =
         use_state_eq(|| Theme::from_code(&Store::Browser.recall(THEME).unwrap_or_default()));
     use_effect_with(*theme, |theme| {
@@ -70,17 +104,15 @@ pub(crate) fn use_theme() -> (Theme, Callback<Theme>) {
     (*theme, set)
 }
 
-/// Whether single keys act, and the way to change it: someone who speaks to their computer must be
-/// able to turn them off (WCAG 2.1.4).
 #[hook]
-pub(crate) fn use_shortcuts() -> (bool, Callback<bool>) {
-    let on = use_state_eq(|| Store::Browser.recall(SHORTCUTS).as_deref() != Some("off"));
-    let set = {
-        let on = on.setter();
-        use_callback((), move |new: bool, ()| {
-            Store::Browser.remember(SHORTCUTS, if new { "on" } else { "off" });
-            on.set(new);
-        })
-    };
-    (*on, set)
+fn use_switch(name: &'static str) -> Switch {
+    let is_on = use_state_eq(|| Store::Browser.recall(name).as_deref() != Some("off"));
+    let on_switch = use_callback(is_on.setter(), move |is_on: bool, set| {
+        Store::Browser.remember(name, if is_on { "on" } else { "off" });
+        set.set(is_on);
+    });
+    Switch {
+        is_on: *is_on,
+        on_switch,
+    }
 }

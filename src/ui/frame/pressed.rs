@@ -1,11 +1,14 @@
-//! What the page's own keys do.
+//! Turns shortcuts into acts.
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::actions::focus_cut_button;
+use super::arrangement::{Arrangement, Sheet};
 use super::keys::Shortcut;
-use super::on_stage::Shown;
+use super::lessons::press_answer;
+use super::page::Page;
 use super::transport::{jump, run_until};
 use crate::raft::Time;
 use crate::timeline::Kinds;
@@ -14,24 +17,37 @@ use crate::ui::session::act::Act;
 use crate::ui::session::selection::Selection;
 use crate::ui::widgets::hooks::{CLUSTER, focus_from};
 
-/// What the keys act on.
 #[derive(PartialEq)]
 pub(crate) struct Keys {
-    pub(crate) playing: bool,
-    pub(crate) on_select: Callback<Option<Selection>>,
-    pub(crate) is_selected: bool,
-    pub(crate) under_way: bool,
-    pub(crate) until: Kinds,
-    pub(crate) on_act: Callback<Act>,
-    pub(crate) help: UseStateSetter<bool>,
-    pub(crate) on_stage: UseStateHandle<Shown>,
+    playing: bool,
+    on_select: Callback<Option<Selection>>,
+    is_selected: bool,
+    under_way: bool,
+    until: Kinds,
+    on_act: Callback<Act>,
+    arrangement: Arrangement,
     /// While a card is open: to the next one, or back.
-    pub(crate) on_leaf: Option<Callback<bool>>,
+    on_leaf: Option<Callback<bool>>,
     /// The presentation that is shown, and what shows one, or the lab again.
-    pub(crate) presented: Option<(Rc<Presentation>, Callback<bool>)>,
+    presented: Option<(Rc<Presentation>, Callback<bool>)>,
 }
 
 impl Keys {
+    /// `until` is the last choice of *Run until…*.
+    pub(super) fn of(page: &Page, until: Kinds) -> Self {
+        Self {
+            playing: page.run.playing,
+            on_select: page.selecting.on_select.clone(),
+            is_selected: page.selecting.selected.is_some(),
+            under_way: page.time.under_way.is_some(),
+            until,
+            on_act: page.on_act.clone(),
+            arrangement: page.arrangement.clone(),
+            on_leaf: page.is_lesson.then(|| page.lessons.on_leaf.clone()),
+            presented: (page.presented.clone()).map(|of| (of, page.on_presented.clone())),
+        }
+    }
+
     pub(crate) fn press(&self, key: Shortcut) {
         if let Shortcut::Turn { is_held: true, .. } = key
             && (self.on_leaf.is_some() || self.presented.is_some())
@@ -56,13 +72,18 @@ impl Keys {
             }
         }
         self.on_act.emit(match key {
-            Shortcut::Help => return self.help.set(true),
+            Shortcut::Help => return self.arrangement.sheet.set(Some(Sheet::Help)),
+            Shortcut::Answer(number) => return press_answer(number),
             // A card speaks of the servers.
             Shortcut::Diagram if self.on_leaf.is_some() => return,
-            Shortcut::Diagram => return self.on_stage.set(self.on_stage.other()),
+            Shortcut::Diagram => return self.arrangement.toggle_messages().emit(()),
+            Shortcut::Stop if self.arrangement.cut.is_some() => {
+                focus_cut_button();
+                return self.arrangement.set_cut.set(None);
+            }
             Shortcut::Stop if !self.under_way => {
                 if self.is_selected {
-                    // What has the focus may go with the sentence on what is selected.
+                    // The card may have the focus, and goes.
                     focus_from(".caption", &[CLUSTER]);
                     self.on_select.emit(None);
                 }

@@ -1,71 +1,166 @@
-//! Whether the run is safe, and what clients saw linearizable: the word of the oracles.
+//! The verdict of the safety checks and the rules that are wrong on purpose: a badge in the header, and a warning
+//! under the headline.
+
+use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::files::{RULE, address};
 use super::lessons::to_lesson;
+use super::page::Page;
 use super::texts::ShellTexts;
-use crate::check::{Linearizability, Violation};
+use super::wrong_rules::WrongRulesTexts;
+use crate::check::{Linearizability, Property, falls};
+use crate::raft::{Mutant, Policy};
+use crate::scenario::{Step, Verb};
+use crate::ui::session::Session;
+use crate::ui::session::act::Act;
 use crate::ui::session::view::SafetyView;
-use crate::ui::widgets::text::Lang;
+use crate::ui::widgets::hooks::{CLUSTER, focus};
+use crate::ui::widgets::popover::Dropdown;
+use crate::ui::widgets::shared::Shared;
+use crate::ui::widgets::text::use_lang;
 
-/// `✓ safe · linearizable`, or the first violation and how the history stopped being linearizable:
-/// when, what.
-pub(crate) fn safety(safety: &SafetyView, lang: Lang) -> Html {
-    let texts = ShellTexts::new(lang);
-    let SafetyView {
-        violations,
-        linearizability,
-    } = safety;
-    if violations.is_empty() && *linearizability == Linearizability::Holds {
-        return html! {
-            <div class="safety safe" role="status" aria-label={texts.safety()}>
-                <span><span aria-hidden="true">{ "✓ " }</span>{ texts.safe() }</span>
-                <span class="linearizable">{ " · " }<span data-term="linearizable">{ texts.linearizable() }</span></span>
-            </div>
-        };
-    }
+#[derive(Properties, PartialEq)]
+pub(super) struct SafetyProps {
+    pub(super) safety: Shared<SafetyView>,
+    pub(super) policy: Policy,
+}
+
+/// The badge. A press lists the properties and the wrong rules.
+#[component]
+pub(super) fn Safety(props: &SafetyProps) -> Html {
+    let texts = ShellTexts::new(use_lang());
+    let (safety, policy) = (props.safety.clone(), props.policy);
+    let (class, verdict) = match (safety.violations.first(), &safety.linearizability) {
+        (Some(first), _) => {
+            let property = first.property.title(texts.lang());
+            (
+                "bad",
+                html! { <>{ "✕ " }{ texts.violated(property, first.at) }</> },
+            )
+        }
+        (_, Linearizability::Broken(broken)) => (
+            "bad",
+            html! { <>{ "✕ " }{ texts.not_linearizable(broken.at) }</> },
+        ),
+        _ if !policy.is_correct() => ("bad", html! { <>{ "⚠ " }{ texts.broken() }</> }),
+        (_, Linearizability::Undecided { .. }) => ("good", html! { <>{ "✓ " }{ texts.safe() }</> }),
+        (_, Linearizability::Holds) => (
+            "good",
+            html! { <>{ "✓ " }{ texts.safe() }<span class="if-wide">{ texts.reads_correct() }</span></> },
+        ),
+    };
+    let panel = Callback::from(move |()| properties(&safety, policy, texts));
     html! {
-        <div class="safety violated" role="status" aria-label={texts.safety()}>
-            { violated(violations, texts) }
-            { not_linearizable(linearizability, texts) }
+        <div class={classes!("safety", class)} role="status" aria-label={texts.safety()}>
+            <Dropdown id="safety" class="quiet" {panel}><span>{ verdict }</span></Dropdown>
         </div>
     }
 }
 
-fn violated(violations: &[Violation], texts: ShellTexts) -> Html {
-    let Some(first) = violations.first() else {
-        return html! {
-            <span><span aria-hidden="true">{ "✓ " }</span>{ texts.safe() }</span>
-        };
+fn properties(safety: &SafetyView, policy: Policy, texts: ShellTexts) -> Html {
+    let lang = texts.lang();
+    let line = |class: &'static str, sign: &'static str, text: Html| {
+        html! { <li><span {class}>{ sign }</span>{ " " }{ text }</li> }
     };
+    let property = |property: Property| {
+        let lesson = to_lesson(property.name(), lang);
+        match safety
+            .violations
+            .iter()
+            .find(|violation| violation.property == property)
+        {
+            Some(first) => line(
+                "bad",
+                "✕",
+                html! { <>{ texts.violated(property.title(lang), first.at) }{ " " }{ lesson }</> },
+            ),
+            None => line(
+                "good",
+                "✓",
+                html! { <>{ property.title(lang) }{ " " }{ lesson }</> },
+            ),
+        }
+    };
+    let reads = match &safety.linearizability {
+        Linearizability::Holds => line(
+            "good",
+            "✓",
+            html! { <span data-term="linearizable">{ texts.linearizable() }</span> },
+        ),
+        Linearizability::Broken(broken) => {
+            line("bad", "✕", texts.not_linearizable(broken.at).into())
+        }
+        Linearizability::Undecided { key, at } => line("", "?", texts.undecided(key, *at).into()),
+    };
+    let rule = |mutant| line("bad", "⚠", wrong_rule(mutant, WrongRulesTexts::new(lang)));
     html! {
-        <>
-            <strong>
-                <span aria-hidden="true">{ "✕ " }</span>
-                { texts.violated(first.property.title(texts.lang()), first.at) }
-            </strong>
-            <span class="what">{ first.detail.say(texts.lang()) }</span>
-            { to_lesson(first.property.name(), texts.lang()) }
-            if violations.len() > 1 {
-                <span class="more">{ texts.more_violations(violations.len() - 1) }</span>
-            }
-        </>
+        <div class="properties" role="dialog" aria-label={texts.checked()} tabindex="0">
+            <h2>{ texts.checked() }</h2>
+            <ul>{ for policy.iter().map(rule) }{ for Property::ALL.map(property) }{ reads }</ul>
+        </div>
     }
 }
 
-fn not_linearizable(linearizability: &Linearizability, texts: ShellTexts) -> Html {
-    match linearizability {
-        Linearizability::Holds => Html::default(),
-        Linearizability::Broken(broken) => html! {
-            <>
-                <strong>
-                    <span aria-hidden="true">{ "✕ " }</span>{ texts.not_linearizable(broken.at) }
-                </strong>
-                <span class="what">{ broken.detail.say(texts.lang()) }</span>
-            </>
-        },
-        Linearizability::Undecided { key, at } => html! {
-            <span class="more">{ texts.undecided(key, *at) }</span>
-        },
+/// The first violation, the first wrong read, and the offer to run by the right rules.
+pub(super) fn warnings(page: &Page) -> Html {
+    let (texts, lang, safety) = (page.texts(), page.lang, &page.view.safety);
+    let policy = page.run.config.raft.policy;
+    let names: Vec<_> = policy.iter().map(Mutant::name).collect();
+    html! {
+        <div class="warnings">
+            if let Some(first) = safety.violations.first() {
+                <p>
+                    <strong>{ first.property.title(lang) }{ ": " }</strong>
+                    { first.detail.say(lang) }{ " " }
+                    if safety.violations.len() > 1 { { format!("({}) ", texts.more_violations(safety.violations.len() - 1)) } }
+                    { to_lesson(first.property.name(), lang) }
+                </p>
+            }
+            if let Linearizability::Broken(broken) = &safety.linearizability {
+                <p><strong>{ texts.not_linearizable(broken.at) }{ ": " }</strong>{ broken.detail.say(lang) }</p>
+            }
+            if !policy.is_correct() {
+                <p>
+                    <strong>{ texts.broken() }{ ": " }</strong>{ names.join(", ") }{ " " }
+                    <button type="button" class="link" onclick={mend(&page.session, &page.on_act)}>{ texts.mend() }</button>
+                </p>
+            }
+        </div>
     }
+}
+
+/// A wrong rule's name, its mistake, and the property that it breaks.
+pub(super) fn wrong_rule(mutant: Mutant, texts: WrongRulesTexts) -> Html {
+    html! {
+        <span>
+            <code class="mono">{ mutant.name() }</code>
+            { " " }{ texts.what(mutant) }{ " " }
+            <em>{ texts.falls(falls(mutant)) }</em>
+            { " " }<a class="to-lesson" href={address(&format!("{RULE}{}", mutant.name()))}>{ texts.show() }</a>
+            { " " }{ to_lesson(mutant.name(), texts.lang()) }
+        </span>
+    }
+}
+
+/// Starts the run again by the right rules. A scenario repeats its steps.
+fn mend(session: &Session, on_act: &Callback<Act>) -> Callback<MouseEvent> {
+    let (session, on_act) = (session.clone(), on_act.clone());
+    Callback::from(move |_| {
+        let mut script = session.script();
+        script.config.raft.policy = Policy::CORRECT;
+        // The button goes with the wrong rule.
+        focus(&[CLUSTER]);
+        if script.is_live() {
+            let (config, seed) = (Box::new(script.config), script.seed);
+            return on_act.emit(Act::NewRun { config, seed });
+        }
+        // The expectations describe the wrong rule.
+        let is_act = |step: &Step| !matches!(step.verb, Verb::Expect(_));
+        script.steps.retain(is_act);
+        script.lesson = None;
+        on_act.emit(Act::Open(Rc::new(script)));
+        on_act.emit(Act::Play);
+    })
 }

@@ -1,4 +1,4 @@
-//! What is selected, and what is asked for of it.
+//! The selection, which ends when its subject leaves the run.
 
 use yew::prelude::*;
 
@@ -8,17 +8,19 @@ use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
 use crate::ui::widgets::shared::Shared;
 
-/// What is selected, and the ways to select something else.
 pub(crate) struct Selecting {
     pub(crate) selected: Option<Selection>,
     pub(crate) on_select: Callback<Option<Selection>>,
     /// The same, for a node.
     pub(crate) on_node: Callback<Option<NodeId>>,
-    /// The same, for a message or an operation on its way.
-    pub(crate) on_flight: Callback<Selection>,
 }
 
-/// What is selected in this branch of the run.
+impl Selecting {
+    pub(crate) fn node(&self) -> Option<NodeId> {
+        self.selected.and_then(Selection::node)
+    }
+}
+
 #[hook]
 pub(crate) fn use_selecting(session: &Session, branch: Option<BranchId>) -> Selecting {
     let selected = use_state_eq(|| None);
@@ -28,21 +30,16 @@ pub(crate) fn use_selecting(session: &Session, branch: Option<BranchId>) -> Sele
     let on_node = use_callback(on_select.clone(), |node: Option<NodeId>, on_select| {
         on_select.emit(node.map(Selection::Node));
     });
-    let on_flight = use_callback(on_select.clone(), |of: Selection, on_select| {
-        on_select.emit(Some(of));
-    });
     use_of_run(session, branch, *selected, &on_select);
     Selecting {
         selected: *selected,
         on_select,
         on_node,
-        on_flight,
     }
 }
 
-/// What is selected of a run is not selected of another, in which the same number is of something else;
-/// but the same node is, if there is one. In another branch of the run it is only if it is there: numbers
-/// that are given after they part are of something else in each.
+/// In another run, the same number means something else, so only a server stays selected. In another branch, a
+/// selection stays if its subject exists there.
 #[hook]
 fn use_of_run(
     session: &Session,
@@ -56,7 +53,7 @@ fn use_of_run(
     let of = (Shared::new(&config), branch);
     use_effect_with(of, move |(config, _)| {
         let is_other = before.replace(config.clone()) != *config;
-        // What a card selects is there.
+        // A card selects only things that exist.
         if session.run().is_card {
             return;
         }
@@ -72,12 +69,4 @@ fn use_of_run(
             on_select.emit(None);
         }
     });
-}
-
-/// The tab that was asked for last, and the way to ask for one.
-#[hook]
-pub(crate) fn use_asked() -> ((u32, &'static str), Callback<&'static str>) {
-    let asked = use_state_eq(|| (0, ""));
-    let ask = use_callback(asked.clone(), |tab, asked| asked.set((asked.0 + 1, tab)));
-    (*asked, ask)
 }

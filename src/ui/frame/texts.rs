@@ -1,24 +1,32 @@
-//! What the header, the layout and the notices say.
+//! The texts of the header, the regions and the notices.
 
 use crate::catalogue::catalogue;
 use crate::raft::Time;
 
 catalogue! {
-    /// The header, the layout and the notices.
     pub(crate) ShellTexts {
         help: "Help", "Ayuda", "Ajuda";
         inspector: "Inspector", "Inspector", "Inspetor";
         figure: "Figure 2", "Figura 2", "Figura 2";
         metrics: "Metrics", "Métricas", "Métricas";
         network: "Network", "Red", "Rede";
-        overview: "Overview", "Resumen", "Visão geral";
+        new_run: "New run…", "Nueva ejecución…", "Nova execução…";
+        details: "Details", "Detalles", "Detalhes";
+        close_details: "Close the details", "Cerrar los detalles", "Fechar os detalhes";
+        details_width: "Width of the details", "Ancho de los detalles", "Largura dos detalhes";
+        key: "In the picture now", "En la imagen ahora", "Na imagem agora";
+        hide_key: "Hide this; the help brings it back", "Ocultar; la ayuda lo recupera", "Ocultar; a ajuda o traz de volta";
+        why: "Why?", "¿Por qué?", "Por quê?";
         narration: "Go to this moment", "Ir a este momento", "Ir para este momento";
-        on_stage: "On the stage", "En la escena", "Na cena";
+        show_messages: "Show every message", "Ver cada mensaje", "Ver cada mensagem";
+        show_cluster: "Show the cluster", "Ver el clúster", "Ver o cluster";
         spacetime: "Space-time", "Espacio-tiempo", "Espaço-tempo";
         history: "History", "Historial", "Histórico";
         skip: "Skip to the cluster", "Ir al clúster", "Ir para o cluster";
         safety: "Safety", "Seguridad", "Segurança";
         safe: "safe", "seguro", "seguro";
+        reads_correct: ", reads correct", ", lecturas correctas", ", leituras corretas";
+        checked: "Checked after every event", "Se comprueba tras cada evento", "Verificado após cada evento";
         violated(property: &str, at: Time): "{0} violated at {1}", "Se viola a los {1}: {0}", "Viola-se aos {1}: {0}";
         linearizable: "linearizable", "linealizable", "linearizável";
         not_linearizable(at: Time): "not linearizable since {0}",
@@ -41,7 +49,6 @@ catalogue! {
         theme_light: "Light", "Claro", "Claro";
         theme_dark: "Dark", "Oscuro", "Escuro";
         language: "Language", "Idioma", "Idioma";
-        panels: "Panels", "Paneles", "Painéis";
         failed: "That did not work:", "Eso no funcionó:", "Isso não funcionou:";
         stopped:
             "Flotilla has stopped: an error in the program. The run cannot go on.",
@@ -53,7 +60,6 @@ catalogue! {
 }
 
 impl ShellTexts {
-    /// How many violations there are beside the first.
     pub(crate) fn more_violations(self, count: usize) -> String {
         match count {
             1 => self.one_more_violation().to_owned(),

@@ -1,4 +1,4 @@
-//! What is said of the rules that can be broken on purpose.
+//! The descriptions of the rules that can be broken on purpose.
 
 use crate::catalogue::catalogue;
 use crate::check::Falls;
@@ -179,7 +179,7 @@ catalogue! {
 }
 
 impl WrongRulesTexts {
-    /// What falls when a rule is broken.
+    /// Names the property that a wrong rule violates.
     pub(crate) fn falls(self, falls: Falls) -> String {
         match falls {
             Falls::Property(property) => self.falls_of(property.title(self.lang())),

@@ -3,6 +3,8 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
+use yew::prelude::*;
+
 use crate::raft::{NodeId, Time};
 use crate::scenario::lesson::May;
 use crate::scenario::{Expectation, Scenario, Verb};
@@ -102,4 +104,10 @@ pub enum Act {
     Free,
     /// The run that was shown before this one, where it was left; then this one is the one before.
     LastRun,
+}
+
+/// The callback by which components act. The page provides it as a context.
+#[hook]
+pub(crate) fn use_act() -> Callback<Act> {
+    use_context().unwrap_or_default()
 }

@@ -6,16 +6,14 @@ use yew::prelude::*;
 use super::hooks::{After, use_frames_while};
 use crate::raft::NodeId;
 
-/// Props of [`Choice`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct ChoiceProps {
     /// Its id, if something looks for it.
     #[prop_or_default]
     pub id: Option<AttrValue>,
-    /// How it looks, if not as others.
     #[prop_or_default]
     pub class: Classes,
-    /// What is chosen, where no text beside the list says so.
+    /// Its name, if no label gives it one.
     #[prop_or_default]
     pub label: Option<AttrValue>,
     /// More about it.
@@ -66,13 +64,12 @@ pub(crate) fn Choice(props: &ChoiceProps) -> Html {
     }
 }
 
-/// What [`node_choice`] shows, and what it does.
 pub(crate) struct NodeChoiceProps {
-    /// What is chosen, where no text beside the list says so.
+    /// Its name, if no label gives it one.
     pub label: Option<AttrValue>,
     /// The nodes that there are.
     pub nodes: Vec<NodeId>,
-    /// What the option of no node in particular says.
+    /// The text of the option for all nodes.
     pub all: AttrValue,
     /// The node that is chosen; one that is not there is none.
     pub chosen: Option<NodeId>,

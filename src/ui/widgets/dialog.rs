@@ -1,9 +1,8 @@
-//! A form that floats over the page: it has the focus when it opens, and Escape closes it.
+//! The page's one modal dialog: a title, its content, and a button that closes it.
 
-use web_sys::Element;
+use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
-use super::menu::focus;
 use super::text::use_lang;
 use crate::catalogue::catalogue;
 
@@ -13,48 +12,35 @@ catalogue! {
     }
 }
 
-/// Props of [`Dialog`].
 #[derive(Properties, PartialEq)]
 pub struct DialogProps {
-    /// What it is called.
     pub title: &'static str,
-    /// What it is for.
-    pub hint: &'static str,
-    /// It is to close; whether the focus goes back.
-    pub on_close: Callback<bool>,
-    /// The form.
+    /// Selects its size and place in the style sheet.
+    pub class: &'static str,
+    /// Must remove the dialog.
+    pub on_close: Callback<()>,
     pub children: Html,
 }
 
-/// The form with its title: the style sheet says where.
-#[function_component]
+/// Open for as long as it is rendered. The browser moves the focus into it, and back afterwards.
+#[component]
 pub fn Dialog(props: &DialogProps) -> Html {
-    let lang = use_lang();
-    let root = use_node_ref();
-    use_effect_with(root.clone(), |root| {
-        let root = root.cast::<Element>();
-        let field = root.and_then(|root| root.query_selector("input").ok()?);
-        if let Some(field) = field {
-            focus(&field);
-        }
+    let texts = DialogTexts::new(use_lang());
+    let node = use_node_ref();
+    use_effect_with(node.clone(), |node| {
+        let dialog = node.cast::<HtmlDialogElement>();
+        // Fails only for a dialog that is open already.
+        let _ = dialog.as_ref().map(HtmlDialogElement::show_modal);
+        move || dialog.iter().for_each(HtmlDialogElement::close)
     });
-    let onclose = props.on_close.reform(|_: MouseEvent| true);
-    let onkeydown = {
-        let close = props.on_close.clone();
-        move |event: KeyboardEvent| {
-            if event.key() == "Escape" {
-                event.stop_propagation();
-                close.emit(true);
-            }
-        }
-    };
     html! {
-        <div ref={root} class="stage-note stage-dialog" role="dialog" aria-label={props.title} {onkeydown}>
-            <button type="button" class="stage-note-close" onclick={onclose}
-                aria-label={DialogTexts::new(lang).close()}>{ "×" }</button>
-            <p class="stage-note-title">{ props.title }</p>
-            <p class="stage-note-when">{ props.hint }</p>
+        <dialog ref={node} class={classes!("dialog", props.class)} aria-label={props.title}
+            onclose={props.on_close.reform(|_| ())}>
+            <h2>{ props.title }</h2>
             { props.children.clone() }
-        </div>
+            <button type="button" class="quiet dialog-close" onclick={props.on_close.reform(|_| ())}>
+                { texts.close() }
+            </button>
+        </dialog>
     }
 }

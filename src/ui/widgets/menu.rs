@@ -1,270 +1,171 @@
-//! A small menu that floats over the figure: arrows, Home, End and Escape as menus have them.
+//! The items of a menu. [`popover`](super::popover) puts a menu on the page.
 
-use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, EventTarget, HtmlElement, Node};
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
+use super::arrows::move_focus;
 use super::point::Point;
+use super::popover::close_around;
 use super::text::Decimal;
 
-/// One line of a menu.
 #[derive(Clone, PartialEq)]
 pub struct Item {
-    /// What it says.
     pub label: AttrValue,
-    /// Why it cannot be chosen now, if it cannot.
+    /// The reason why it cannot be chosen now.
     pub barred: Option<AttrValue>,
-    /// Whether a group of items begins with it.
-    pub begins: bool,
-    /// What it is when it is one of a few in a row that exclude each other.
-    pub radio: Option<Radio>,
+    pub on_pick: Callback<()>,
+    begins_group: bool,
+    form: ItemForm,
 }
 
-/// One of a few items in a row that exclude each other.
 #[derive(Clone, PartialEq)]
-pub struct Radio {
-    /// What they are a choice of.
-    pub of: AttrValue,
-    /// What it says in the row.
-    pub short: AttrValue,
-    /// Whether it is the one that holds.
-    pub checked: bool,
+enum ItemForm {
+    Line,
+    /// "…" at the end of the line before it.
+    Settings,
+    /// One of a row of choices that exclude each other.
+    Radio {
+        row: AttrValue,
+        short: AttrValue,
+        is_checked: bool,
+    },
 }
 
 impl Item {
-    /// An item, barred for the reason given, if any.
-    pub fn new(label: impl Into<AttrValue>, barred: Option<String>) -> Self {
+    pub fn new(label: impl Into<AttrValue>, on_pick: Callback<()>) -> Self {
         Self {
             label: label.into(),
-            barred: barred.map(AttrValue::from),
-            begins: false,
-            radio: None,
+            barred: None,
+            on_pick,
+            begins_group: false,
+            form: ItemForm::Line,
         }
     }
 
-    /// The same, as the first of a group.
-    pub fn beginning(self) -> Self {
-        Self {
-            begins: true,
-            ..self
-        }
+    /// Bars the item if there is a reason. An earlier reason stays.
+    pub fn barred(mut self, reason: Option<impl Into<AttrValue>>) -> Self {
+        self.barred = self.barred.or(reason.map(Into::into));
+        self
     }
 
-    /// The same, as one of a row.
-    pub fn in_row(self, radio: Radio) -> Self {
-        Self {
-            radio: Some(radio),
-            ..self
+    /// Draws a rule above the item.
+    pub fn beginning(mut self) -> Self {
+        self.begins_group = true;
+        self
+    }
+
+    /// Shows the item as "…" beside the one before it.
+    pub fn beside_previous(mut self) -> Self {
+        self.form = ItemForm::Settings;
+        self
+    }
+
+    /// Puts the item into the row of choices with that name, where it reads `short`.
+    pub fn in_row(mut self, row: &'static str, short: &'static str, is_checked: bool) -> Self {
+        self.form = ItemForm::Radio {
+            row: row.into(),
+            short: short.into(),
+            is_checked,
+        };
+        self
+    }
+
+    const fn row(&self) -> Option<&AttrValue> {
+        match &self.form {
+            ItemForm::Radio { row, .. } => Some(row),
+            ItemForm::Line | ItemForm::Settings => None,
         }
     }
 }
 
-/// Props of [`Menu`].
-#[derive(Properties, PartialEq, Clone)]
+#[derive(Properties, PartialEq)]
 pub struct MenuProps {
-    /// What it is a menu of.
     pub label: AttrValue,
-    /// Where its corner is, in the figure.
-    pub at: Point,
-    /// Its items.
     pub items: Vec<Item>,
-    /// An item was chosen: which.
-    pub on_pick: Callback<usize>,
-    /// It is to close; `true` when the focus goes back to where it was.
-    pub on_close: Callback<bool>,
 }
 
-/// A menu, focused from the start.
-#[function_component]
+#[component]
 pub fn Menu(props: &MenuProps) -> Html {
-    let root = use_node_ref();
-    // It floats over the whole page, which may be lower than the figure and its menu together.
-    let corner = use_state_eq(Point::default);
-    use_effect_with(
-        (root.clone(), props.at, corner.setter()),
-        |(root, at, set)| {
-            let figure = root
-                .cast::<Element>()
-                .and_then(|root| root.parent_element());
-            if let Some(figure) = figure.map(|figure| figure.get_bounding_client_rect()) {
-                set.set(Point::new(figure.x() + at.x, figure.y() + at.y));
-            }
-        },
-    );
-    use_effect_with((root.clone(), props.label.clone()), |(root, _)| {
-        focus_item(root, Step::First);
-    });
-    let onkeydown = {
-        let (root, close) = (root.clone(), props.on_close.clone());
-        Callback::from(move |event: KeyboardEvent| {
-            let step = match event.key().as_str() {
-                "ArrowDown" | "ArrowRight" => Step::Next,
-                "ArrowUp" | "ArrowLeft" => Step::Previous,
-                "Home" => Step::First,
-                "End" => Step::Last,
-                "Escape" | "Tab" => {
-                    event.prevent_default();
-                    event.stop_propagation();
-                    return close.emit(true);
-                }
-                // They choose the item, and mean nothing more to the page.
-                "Enter" | " " => return event.stop_propagation(),
-                _ => return,
-            };
-            event.prevent_default();
-            focus_item(&root, step);
-        })
-    };
-    let onfocusout = {
-        let (root, close) = (root.clone(), props.on_close.clone());
-        // The focus that goes nowhere has gone with the window, or with an item of another menu.
-        Callback::from(move |event: FocusEvent| {
-            if event.related_target().is_some_and(|to| !holds(&root, &to)) {
-                close.emit(false);
-            }
-        })
-    };
-    use_effect_with((root.clone(), props.on_close.clone()), |(root, close)| {
-        let (root, close) = (root.clone(), close.clone());
-        let page = web_sys::window().and_then(|window| window.document());
-        let outside = page.map(|page| {
-            EventListener::new(&page, "pointerdown", move |event| {
-                if event.target().is_some_and(|at| !holds(&root, &at)) {
-                    close.emit(false);
-                }
-            })
-        });
-        move || drop(outside)
-    });
     // A finger that lifts after the long press that opened the menu chooses nothing.
-    let pressed = use_mut_ref(|| false);
+    let was_pressed = use_mut_ref(|| false);
     let onpointerdown = {
-        let pressed = pressed.clone();
-        Callback::from(move |_: PointerEvent| *pressed.borrow_mut() = true)
+        let was_pressed = was_pressed.clone();
+        move |_| *was_pressed.borrow_mut() = true
     };
-    let pick = {
-        let on_pick = props.on_pick.clone();
-        Callback::from(move |(event, index): (MouseEvent, usize)| {
+    let pick = Callback::from(move |(event, on_pick): (MouseEvent, Callback<()>)| {
+        event.stop_propagation();
+        let by_keyboard = event.detail() == 0;
+        if by_keyboard || *was_pressed.borrow() {
+            close_around(&event);
+            on_pick.emit(());
+        }
+    });
+    let onkeydown = |event: KeyboardEvent| match event.key().as_str() {
+        "Tab" => close_around(&event),
+        "Escape" => {}
+        _ => {
             event.stop_propagation();
-            let by_keyboard = event.detail() == 0;
-            if by_keyboard || *pressed.borrow() {
-                on_pick.emit(index);
-            }
-        })
+            move_focus(&event, "[role=menu]", "[role^=menuitem]");
+        }
     };
-    let items: Vec<(usize, &Item)> = props.items.iter().enumerate().collect();
-    let groups = items.chunk_by(|_, (_, next)| !next.begins);
-    let lines = lines(&items, groups.clone().count());
+    let group = |items: &[Item]| {
+        let row = items[0].row();
+        html! {
+            <div role="group" class={classes!(row.map(|_| "menu-row"))} aria-label={row.cloned()}>
+                if let Some(row) = row { <span aria-hidden="true">{ row }</span> }
+                { for items.iter().map(|item| button(item, &pick)) }
+            </div>
+        }
+    };
+    let groups = (props.items).chunk_by(|one, next| !next.begins_group && one.row() == next.row());
     html! {
-        <div ref={root} class="stage-menu" role="menu" aria-label={props.label.clone()}
-            {onkeydown} {onfocusout} {onpointerdown} style={place(*corner, lines)}>
-            { for groups.map(|items| group(items, &pick)) }
+        <div class="menu" role="menu" aria-label={&props.label} {onkeydown} {onpointerdown}>
+            { for groups.map(group) }
         </div>
     }
 }
 
-/// How many lines high a menu is; what parts one group from the next is a quarter of a line.
-fn lines(items: &[(usize, &Item)], groups: usize) -> usize {
-    let row = |item: &Item| Some(item.radio.as_ref()?.of.clone());
-    let rows = items.chunk_by(|(_, one), (_, next)| row(one).is_some() && row(one) == row(next));
-    rows.count() + groups.div_ceil(4)
-}
-
-fn group(items: &[(usize, &Item)], pick: &Callback<(MouseEvent, usize)>) -> Html {
-    let line = |&(index, item): &(usize, &Item)| line(index, item, pick);
-    match items.first().and_then(|(_, item)| item.radio.as_ref()) {
-        Some(radio) => html! {
-            <div role="group" class="stage-menu-row" aria-label={&radio.of}>
-                <span aria-hidden="true">{ &radio.of }</span>
-                { for items.iter().map(line) }
-            </div>
-        },
-        None => html! { <div role="group">{ for items.iter().map(line) }</div> },
-    }
-}
-
-fn line(index: usize, item: &Item, pick: &Callback<(MouseEvent, usize)>) -> Html {
-    let onclick = match item.barred {
-        Some(_) => Callback::noop(),
-        None => pick.reform(move |event: MouseEvent| (event, index)),
+fn button(item: &Item, pick: &Callback<(MouseEvent, Callback<()>)>) -> Html {
+    let on_pick = item.on_pick.clone();
+    let onclick =
+        (item.barred.is_none()).then(|| pick.reform(move |event| (event, on_pick.clone())));
+    let (role, text, checked) = match &item.form {
+        ItemForm::Line => ("menuitem", item.label.as_str(), None),
+        ItemForm::Settings => ("menuitem", "…", None),
+        ItemForm::Radio {
+            short, is_checked, ..
+        } => ("menuitemradio", &**short, Some(is_checked.to_string())),
     };
-    let barred = item.barred.is_some().then_some("true");
-    let role = match item.radio {
-        Some(_) => "menuitemradio",
-        None => "menuitem",
-    };
-    let checked = item.radio.as_ref().map(|radio| radio.checked.to_string());
-    let says = item
-        .radio
+    let is_settings = item.form == ItemForm::Settings;
+    let title = item
+        .barred
         .as_ref()
-        .map_or(&item.label, |radio| &radio.short);
-    // Without a pointer there is no title to see: the focus shows why.
+        .or(is_settings.then_some(&item.label))
+        .cloned();
+    // Fingers and keys get no title: the focus shows the reason.
     html! {
-        <button type="button" {role} tabindex="-1" aria-disabled={barred} aria-checked={checked}
-            aria-label={&item.label} title={item.barred.clone()} {onclick}>
-            { says }
-            if let Some(why) = &item.barred {
-                <small aria-hidden="true">{ why }</small>
-            }
+        <button type="button" {role} class={classes!(is_settings.then_some("menu-settings"))} tabindex="-1"
+            aria-disabled={item.barred.as_ref().map(|_| "true")} aria-checked={checked} aria-label={&item.label}
+            {title} {onclick}>
+            { text }
+            if let Some(reason) = &item.barred { <small aria-hidden="true">{ reason }</small> }
         </button>
     }
 }
 
-/// The place of something that floats, from where the style sheet moves it to be seen whole:
-/// `--stage-item` is the height of a line.
+/// The style of something that floats at a point and is `lines` high.
 pub fn place(at: Point, lines: usize) -> String {
     format!(
         "--stage-x: {}px; --stage-y: {}px; --stage-lines: {lines}",
-        // Letters are drawn sharp, and alike, at whole pixels.
+        // Letters are sharp at whole pixels.
         Decimal(at.x.round()),
         Decimal(at.y.round())
     )
 }
 
-/// Whether a target is in the menu.
-fn holds(root: &NodeRef, target: &EventTarget) -> bool {
-    let inside = root.cast::<Node>().zip(target.dyn_ref::<Node>());
-    inside.is_some_and(|(root, target)| root.contains(Some(target)))
-}
-
-/// Which item to focus.
-#[derive(Clone, Copy)]
-enum Step {
-    First,
-    Last,
-    Next,
-    Previous,
-}
-
-fn focus_item(root: &NodeRef, step: Step) {
-    let Some(root) = root.cast::<Element>() else {
-        return;
-    };
-    let Ok(items) = root.query_selector_all("[role^=menuitem]") else {
-        return;
-    };
-    let count = items.length();
-    if count == 0 {
-        return;
-    }
-    let focused = root.owner_document().and_then(|page| page.active_element());
-    let now = (0..count).find(|&i| items.get(i).as_ref() == focused.as_deref());
-    let then = match (step, now) {
-        (Step::First, _) | (Step::Next, None) => 0,
-        (Step::Last, _) | (Step::Previous, None) => count - 1,
-        (Step::Next, Some(i)) => (i + 1) % count,
-        (Step::Previous, Some(i)) => (i + count - 1) % count,
-    };
-    if let Some(item) = items.get(then) {
-        focus(item.unchecked_ref());
-    }
-}
-
-/// Focuses an element, be it HTML or SVG.
+/// Focuses an HTML or SVG element, if it can take the focus.
 pub fn focus(element: &Element) {
     // SVG elements have the same `focus`, which the binding looks up by name.
-    let element: &HtmlElement = element.unchecked_ref();
-    // An element that cannot take the focus leaves it where it is.
-    let _ = element.focus();
+    let _ = element.unchecked_ref::<HtmlElement>().focus();
 }

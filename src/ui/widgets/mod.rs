@@ -1,18 +1,22 @@
-//! What several views use: menus, fields, hooks, the time axis, text.
+//! Parts that several views use: menus, dialogs, fields, hooks, the time axis, text.
 
+pub(crate) mod arrows;
 pub(crate) mod axis;
 pub(crate) mod choice;
 pub(crate) mod clipboard;
 pub(crate) mod dialog;
 pub(crate) mod download;
 pub(crate) mod fetch;
+pub(crate) mod form;
 pub(crate) mod hooks;
+pub(crate) mod icon;
 pub(crate) mod menu;
 pub(crate) mod number;
 pub(crate) mod panel;
 pub(crate) mod pen;
 pub(crate) mod picture;
 pub(crate) mod point;
+pub(crate) mod popover;
 pub(crate) mod shared;
 pub(crate) mod tabs;
 pub(crate) mod text;

@@ -12,7 +12,7 @@ pub fn millis(span: Span) -> f64 {
     span.as_micros() as f64 / 1e3
 }
 
-/// So many milliseconds, to the microsecond.
+/// Rounds to the microsecond.
 pub fn span_of_millis(millis: f64) -> Span {
     Span((millis * 1e3).round() as u64)
 }
@@ -22,7 +22,6 @@ pub fn percent(probability: Probability) -> f64 {
     (probability.as_f64() * 1e4).round() / 1e2
 }
 
-/// Props of [`NumberField`].
 #[derive(Properties, PartialEq)]
 pub struct NumberFieldProps {
     /// Its name, where no label holds it.
@@ -40,7 +39,7 @@ pub struct NumberFieldProps {
 #[function_component]
 pub fn NumberField(props: &NumberFieldProps) -> Html {
     let NumberFieldProps { value, most, .. } = *props;
-    // What is being typed outlives a rendering.
+    // The typed text must survive a rendering.
     let typed = use_state_eq(|| None::<String>);
     let oninput = {
         let typed = typed.clone();
@@ -53,7 +52,7 @@ pub fn NumberField(props: &NumberFieldProps) -> Html {
         let (typed, on_change) = (typed.clone(), props.on_change.clone());
         Callback::from(move |event: Event| {
             let input: HtmlInputElement = event.target_unchecked_into();
-            // What is no number leaves all as it was; what is out of range is brought into it.
+            // Other text than a number changes nothing. A number out of range is clamped.
             let number = Some(input.value_as_number()).filter(|number| number.is_finite());
             let then = number.map_or(value, |number| number.max(0.0).min(most));
             input.set_value(&Decimal(then).to_string());
@@ -63,7 +62,7 @@ pub fn NumberField(props: &NumberFieldProps) -> Html {
             }
         })
     };
-    // What is typed back to what it was is no change to the browser.
+    // The browser sends no change if the old value is typed again.
     let onblur = {
         let typed = typed.clone();
         move |_: FocusEvent| typed.set(None)

@@ -1,4 +1,4 @@
-//! What every panel has: a region with its name, a heading, its own controls, its content.
+//! The frame of a panel: a named region with a heading, controls and content.
 
 use yew::prelude::*;
 

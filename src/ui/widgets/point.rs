@@ -35,7 +35,6 @@ impl Point {
         )
     }
 
-    /// How far `other` is.
     pub fn distance(self, other: Self) -> f64 {
         // `hypot` is several times slower in WebAssembly.
         let (right, down) = (other.x - self.x, other.y - self.y);

@@ -1,5 +1,4 @@
-//! What the canvas must know of the page: the colours and fonts of the style sheet, whether motion
-//! is reduced, and how large the figure is. Each is read once, and again only when it has changed.
+//! The style sheet's colours and fonts, reduced motion and sizes, for canvases. Each is read again only after a change.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -33,7 +32,7 @@ pub struct Theme {
     pub muted: String,
     /// Focus and selection.
     pub accent: String,
-    /// What is wrong.
+    /// The colour of faults and errors.
     pub bad: String,
     /// The fills of the terms, in order.
     pub terms: [String; 7],
@@ -41,12 +40,12 @@ pub struct Theme {
     pub sans: String,
     /// The mono font.
     pub mono: String,
-    /// How many pixels of the page one of what is drawn is.
+    /// Page pixels per drawing pixel.
     pub figure: f64,
 }
 
-/// What is written on the terms' fills, in both themes. Spelled as the style sheet spells the light theme's ink, so that the
-/// canvas need not change its colour between the two.
+/// The ink on the terms' fills in both themes. It is spelled like the light theme's ink, so that the canvas need not
+/// switch colours.
 pub const ON_TERM: &str = "#1b1f24";
 
 thread_local! {
@@ -166,7 +165,6 @@ pub fn use_theme() -> Rc<Theme> {
     (*theme).clone()
 }
 
-/// Whether the system asks for reduced motion.
 #[hook]
 pub fn use_reduced_motion() -> bool {
     const QUERY: &str = "(prefers-reduced-motion: reduce)";

@@ -10,10 +10,10 @@ use super::work::Work;
 use crate::scenario::{self, Error, Failure, Scenario, lesson};
 use crate::ui::widgets::hooks::Store;
 
-/// Where the tab keeps a text that somebody is writing.
+/// The tab's storage key for the editor's text.
 pub(super) const DRAFT: &str = "flotilla-draft";
 
-/// How many seeds of a lesson are looked at before it opens.
+/// A lesson is checked with this many seeds before it opens.
 const SEEDS_LOOKED_AT: u64 = 5;
 
 /// A text in the editor, or the text that was there when it was closed.
@@ -21,15 +21,13 @@ const SEEDS_LOOKED_AT: u64 = 5;
 pub(super) struct EditorDraft {
     /// The text.
     pub(super) text: String,
-    /// What is wrong with it.
     pub(super) errors: Vec<Error>,
-    /// Where it comes from.
     pub(super) by: Author,
-    /// Whether it was kept from when the editor was open before.
+    /// The text remains from an earlier opening of the editor.
     pub(super) is_kept: bool,
 }
 
-/// Where a text in the editor comes from.
+/// The source of the editor's text.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Author {
     /// It is what the run is of.
@@ -40,7 +38,6 @@ pub(super) enum Author {
     Hand,
 }
 
-/// What somebody does with the editor.
 pub(super) enum Edited {
     /// A run of this text, which is a scenario.
     Run(String),
@@ -52,7 +49,7 @@ pub(super) enum Edited {
     Close,
 }
 
-/// What was being written when the page was left.
+/// The editor's text from before a reload.
 pub(super) fn kept_draft() -> Option<EditorDraft> {
     let text = Store::Tab.recall(DRAFT)?;
     Some(EditorDraft {
@@ -63,7 +60,7 @@ pub(super) fn kept_draft() -> Option<EditorDraft> {
     })
 }
 
-/// What a run shows to be wrong with a lesson: the headless program looks at all of its seeds.
+/// The mistakes that the lesson's first seeds reveal. The command line checks all seeds.
 pub(super) fn wrong_lesson(scenario: &Scenario) -> Vec<Error> {
     let seeds = scenario.lesson.as_ref().map(|lesson| {
         let first = *lesson.seeds.start();
@@ -90,12 +87,12 @@ impl Work {
         }
     }
 
-    /// Whether somebody has written in the editor what has not been run.
+    /// `true` if the editor has text that was not run yet.
     pub(super) fn has_written(&self) -> bool {
         matches!(&*self.draft, Some(draft) if draft.by == Author::Hand)
     }
 
-    /// What somebody writes outlives the page.
+    /// Also stores the text, so that it survives a reload.
     pub(super) fn set_draft(&self, draft: EditorDraft) {
         match draft.by {
             Author::Hand => drop(Store::Tab.remember(DRAFT, &draft.text)),

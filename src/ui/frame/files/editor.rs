@@ -1,25 +1,24 @@
 //! The scenario of the run as text, to be changed and run again.
 
 use gloo_timers::callback::Timeout;
-use web_sys::{HtmlDialogElement, HtmlElement, HtmlTextAreaElement};
+use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::editing::{Author, Edited, EditorDraft};
 use super::texts::{EditorTexts, RunTexts};
 use crate::scenario::{self, Error};
+use crate::ui::widgets::dialog::Dialog;
 use crate::ui::widgets::text::{Lang, use_lang};
 
-/// How long somebody who types must rest before the text is looked at, in milliseconds.
+/// The text is checked after this pause in typing.
 const DEBOUNCE_MILLIS: u32 = 150;
 /// The height of a line; the style sheet knows the same.
 const LINE: u32 = 20;
 
-/// Properties of [`Editor`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct EditorProps {
-    /// What is written, while it is open.
+    /// `None` while the editor is closed.
     pub(crate) draft: Option<EditorDraft>,
-    /// What is done.
     pub(crate) on_edit: Callback<Edited>,
 }
 
@@ -28,19 +27,8 @@ pub(crate) struct EditorProps {
 pub(crate) fn Editor(props: &EditorProps) -> Html {
     let lang = use_lang();
     let texts = EditorTexts::new(lang);
-    let (dialog, area, gutter) = (use_node_ref(), use_node_ref(), use_node_ref());
+    let (area, gutter) = (use_node_ref(), use_node_ref());
     let check = use_mut_ref(|| None::<Timeout>);
-    let open = props.draft.is_some();
-    use_effect_with((dialog.clone(), open), |(dialog, open)| {
-        if let Some(dialog) = dialog.cast::<HtmlDialogElement>() {
-            match *open {
-                // It fails only for a dialog that is open already.
-                true if !dialog.open() => drop(dialog.show_modal()),
-                true => {}
-                false => dialog.close(),
-            }
-        }
-    });
     let run = {
         let (area, on_edit, check) = (area.clone(), props.on_edit.clone(), check.clone());
         let draft = props.draft.clone();
@@ -82,7 +70,6 @@ pub(crate) fn Editor(props: &EditorProps) -> Html {
             Edited::Revert
         })
     };
-    let close = props.on_edit.reform(|_: MouseEvent| Edited::Close);
     let oninput = {
         let (on_edit, draft) = (props.on_edit.clone(), props.draft.clone());
         move |event: InputEvent| {
@@ -98,7 +85,7 @@ pub(crate) fn Editor(props: &EditorProps) -> Html {
                 let errors = scenario::parse(&draft.text).err().unwrap_or_default();
                 on_edit.emit(Edited::Draft(EditorDraft { errors, ..draft }));
             });
-            // What was to be looked at before is not any more.
+            // Cancels the earlier check.
             check.replace(Some(later));
         }
     };
@@ -114,7 +101,7 @@ pub(crate) fn Editor(props: &EditorProps) -> Html {
         }
     };
     let Some(draft) = &props.draft else {
-        return html! { <dialog class="editor" ref={dialog} aria-labelledby="editor-title" /> };
+        return Html::default();
     };
     let to_line = {
         let text = draft.text.clone();
@@ -126,13 +113,8 @@ pub(crate) fn Editor(props: &EditorProps) -> Html {
         })
     };
     html! {
-        <dialog class="editor" ref={dialog} {onkeydown} aria-labelledby="editor-title"
-            onclose={props.on_edit.reform(|_: Event| Edited::Close)}>
-            <div class="editor-head">
-                <h2 id="editor-title">{ texts.scenario() }</h2>
-                <button type="button" class="quiet" onclick={close}>{ texts.close() }</button>
-            </div>
-            <div class="code mono">
+        <Dialog title={texts.scenario()} class="editor" on_close={props.on_edit.reform(|()| Edited::Close)}>
+            <div class="code mono" {onkeydown}>
                 <div class="gutter" aria-hidden="true" ref={gutter}>
                     { numbers(&draft.text) }
                     { for draft.errors.iter().map(|error| html! {
@@ -155,7 +137,7 @@ pub(crate) fn Editor(props: &EditorProps) -> Html {
                     { texts.revert() }
                 </button>
             </div>
-        </dialog>
+        </Dialog>
     }
 }
 
@@ -169,7 +151,7 @@ fn numbers(text: &str) -> String {
     numbers
 }
 
-/// What is wrong, each a way to its line.
+/// A press on an error goes to its line.
 fn problems(errors: &[Error], to_line: &Callback<u32>, lang: Lang) -> Html {
     let problem = |error: &Error| {
         let line = error.line;

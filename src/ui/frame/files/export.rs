@@ -19,14 +19,13 @@ use crate::ui::widgets::hooks::{After, use_frames};
 use crate::ui::widgets::text::Decimal;
 use crate::ui::widgets::text::use_lang;
 
-/// How long a frame may be at work, in milliseconds.
+/// The work in one frame.
 const FRAME_MILLIS: f64 = 12.0;
-/// How often it goes on while the tab is hidden, where there are no frames, in milliseconds: browsers
-/// allow no more.
+/// A hidden tab gets no frames, and browsers allow no shorter interval.
 const HIDDEN_EVERY_MILLIS: u32 = 1_000;
-/// How long it is then at work, in milliseconds: nobody waits for the page to answer.
+/// The work in each such interval: nobody waits for a hidden page.
 const HIDDEN_MILLIS: f64 = 500.0;
-/// How many things are done between two looks at the clock.
+/// Items exported between two readings of the clock.
 const SLICE: usize = 200;
 /// The browser is given the text in pieces of so many bytes.
 const PIECE: usize = 1 << 20;
@@ -111,16 +110,14 @@ impl PartialEq for ExportRef {
     }
 }
 
-/// Properties of [`Exporting`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct ExportingProps {
-    /// What is exported.
     pub(crate) export: ExportRef,
     /// It is done, or has been stopped.
     pub(crate) on_end: Callback<()>,
 }
 
-/// How far an export has come, and the way to stop it.
+/// The progress of an export, with a button that stops it.
 #[component]
 pub(crate) fn Exporting(props: &ExportingProps) -> Html {
     let texts = EditorTexts::new(use_lang());

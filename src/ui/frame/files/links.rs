@@ -22,9 +22,9 @@ use crate::ui::session::act::Act;
 use crate::ui::widgets::clipboard;
 use crate::ui::widgets::hooks::Store;
 
-/// What the address of a card of a lesson begins with.
+/// The prefix of a card's address.
 pub(crate) const LESSON: &str = "lesson/";
-/// What the address of a run that shows a wrong rule begins with.
+/// The prefix of the address of a run that shows a wrong rule.
 pub(crate) const RULE: &str = "rule/";
 
 thread_local! {
@@ -77,7 +77,7 @@ pub(crate) fn show(fragment: &str) {
     }
 }
 
-/// Whether the page was loaded anew or come back to, rather than gone to.
+/// `true` after a reload, or after the browser's Back or Forward.
 pub(crate) fn is_return() -> bool {
     let performance = web_sys::window().and_then(|window| window.performance());
     performance.is_some_and(|performance| {
@@ -120,7 +120,7 @@ impl Work {
     fn resume(&self, left: Left) {
         self.memory.resumed(&left);
         self.go_to(left.shared);
-        // Whether the run is of this text is seen when the text is asked for.
+        // The text is compared with the run only when it is needed.
         let own = Store::Tab.recall(TEXT).and_then(|text| {
             let scenario = scenario::parse(&text).ok()?;
             Some(Own { text, scenario })
@@ -131,7 +131,7 @@ impl Work {
 
     /// The run of somebody's link.
     fn open_link(&self, mut shared: Shared) {
-        // What has been done since it was written is not to be lost.
+        // Saves the acts since the last write.
         self.memory.write();
         self.memory.opened(&shared);
         let homework = HandedIn::of(&shared);

@@ -1,5 +1,5 @@
-//! What the page remembers of the last run: the very link to it. The tab has it for when it is loaded
-//! anew; the browser has it for the next visit, once the user has made it their own.
+//! Remembers the last run as its link. The tab keeps it for a reload. The browser keeps it for the next visit, once the
+//! user has acted on it.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -19,7 +19,7 @@ use crate::ui::session::{Session, is_bare};
 use crate::ui::widgets::hooks::{After, Store, use_document_event, use_frames, wake};
 use crate::ui::widgets::shared::Shared as Same;
 
-/// How often the run is written, at the most, in milliseconds.
+/// The shortest interval between two writes.
 const EVERY_MILLIS: u32 = 2_000;
 
 const RUN: &str = "flotilla-run";
@@ -34,7 +34,7 @@ const SPEED: &str = "flotilla-speed";
 /// A run that was left here.
 pub(crate) struct Left {
     pub(crate) shared: Shared,
-    /// Whether it is still somebody else's.
+    /// The run came by a link, and the user has not acted on it.
     is_guest: bool,
 }
 
@@ -58,7 +58,7 @@ pub(crate) fn left() -> Option<Left> {
         }
     }
     let goes_on = is_return && Store::Tab.recall(ADDRESS).as_ref() == Some(&fragment);
-    // What has been damaged is as good as forgotten.
+    // A damaged entry counts as missing.
     let run = |store: Store, is_guest| {
         // Another tab may have written it since the page asked whether there is a run.
         let shared = decode(&store.recall(RUN)?).ok()?;
@@ -87,7 +87,7 @@ pub(crate) fn note_panic() {
     Store::Tab.remember(PANICKED, "1");
 }
 
-/// Whether there is a run to continue: in the address, from the last visit, or as text in the editor.
+/// `true` if the address, the last visit or the editor has a run to continue.
 pub(crate) fn is_told_of_a_run() -> bool {
     let left = [
         (Store::Tab, RUN),
@@ -109,7 +109,6 @@ pub(crate) fn remember_speed(speed: f64) {
     Store::Browser.remember(SPEED, &speed.to_bits().to_string());
 }
 
-/// What writes the run down.
 #[derive(Clone)]
 pub(crate) struct Memory(Rc<RefCell<Writer>>);
 
@@ -117,9 +116,9 @@ struct Writer {
     session: Session,
     selected: Option<NodeId>,
     on_forgotten: Callback<()>,
-    /// Whether the run is worth remembering: not while a fresh page only plays by itself.
+    /// `false` while a fresh page only plays by itself.
     is_used: bool,
-    /// What somebody's links brought: the last two, since one can go back to one run.
+    /// The runs of the last two links, since the user can go back by one run.
     guests: Vec<Shared>,
     written: Option<Shared>,
 }
@@ -227,7 +226,7 @@ impl Memory {
 }
 
 impl Writer {
-    /// What to call, when the run can no longer be remembered.
+    /// Returns a callback if the run can no longer be remembered.
     fn write(&mut self) -> Option<Callback<()>> {
         // The address says which card is open.
         if !self.is_used || links::seen().starts_with(links::LESSON) {
@@ -246,7 +245,7 @@ impl Writer {
             Store::Tab.remember(ADDRESS, &links::seen());
             return None;
         }
-        // What is on its way to a moment is not there yet; what was done before it left is.
+        // A journey has not reached its moment yet, but the acts before it count.
         let is_under_way = self.session.time().under_way.is_some();
         if is_under_way && written.is_none_or(|old| are_same(&old.branches, &shared.branches)) {
             return None;
@@ -282,7 +281,7 @@ impl Writer {
     }
 }
 
-/// Whether nobody has acted on the branches since they were these.
+/// `true` if nobody has acted since the branches were `guest`.
 fn are_same(guest: &[Scenario], branches: &[Scenario]) -> bool {
     let mut pairs = guest.iter().zip(branches);
     guest.len() == branches.len() && pairs.all(|(one, other)| is_same(one, other))

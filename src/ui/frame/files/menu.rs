@@ -1,8 +1,6 @@
-//! The menu of the run: links, files, the editor, exports and pictures.
+//! The header's *Menu*, and its items for the run: links, files, the editor, exports and pictures.
 
-use std::cell::RefCell;
-use std::rc::Rc;
-
+use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
@@ -17,17 +15,18 @@ use super::work::{Work, use_work};
 use crate::export;
 use crate::raft::NodeId;
 use crate::sim::Config;
+use crate::ui::frame::header::PageItems;
 use crate::ui::frame::presentation::texts::PresentationTexts;
 use crate::ui::frame::transport::texts::TransportTexts;
 use crate::ui::session::Session;
-use crate::ui::session::act::Act;
 use crate::ui::widgets::hooks::RUN;
-use crate::ui::widgets::menu::{Item, Menu};
-use crate::ui::widgets::point::Point;
+use crate::ui::widgets::menu::Item;
+use crate::ui::widgets::popover::{Dropdown, menu_panel};
 use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::{Lang, use_lang};
 
-/// Properties of [`RunMenu`].
+const FILE_INPUT: &str = "open-files";
+
 #[derive(Clone, Properties, PartialEq)]
 pub(crate) struct RunMenuProps {
     /// The session.
@@ -36,23 +35,20 @@ pub(crate) struct RunMenuProps {
     pub(crate) selected: Option<NodeId>,
     /// Selects another.
     pub(crate) on_select: Callback<Option<NodeId>>,
-    /// What the user does.
-    pub(crate) on_act: Callback<Act>,
-    /// Whether the run plays a trace.
+    pub(crate) page: PageItems,
     pub(crate) is_trace: bool,
-    /// Whether time runs.
     pub(crate) playing: bool,
-    /// Whether there is another run to go back to.
+    /// There is an earlier run to go back to.
     pub(crate) has_last: bool,
     /// The configuration that the run started with. When another one appears, somebody has opened another run.
     pub(crate) config: Shared<Config>,
     /// Shows where a presentation is prepared.
     pub(crate) on_prepare: Callback<()>,
-    /// How often a link to the presentation was asked for, and at which stop it is to open.
+    /// Number of requests for a link to the presentation, and the stop at which the last one opens.
     pub(crate) linked: (u32, usize),
 }
 
-/// What the menu offers, in its order, and whether a group begins with it.
+/// The run's items. In [`Choice::ALL`], `true` begins a group.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Choice {
     CopyLink,
@@ -68,8 +64,8 @@ enum Choice {
 
 impl Choice {
     const ALL: [(Self, bool); 10] = [
-        (Self::CopyLink, false),
         (Self::Present, false),
+        (Self::CopyLink, false),
         (Self::LastRun, true),
         (Self::Open, false),
         (Self::Save, false),
@@ -77,10 +73,10 @@ impl Choice {
         (Self::Repeat, false),
         (Self::Export(export::Format::JsonLines), true),
         (Self::Export(export::Format::ShiViz), false),
-        (Self::Picture, true),
+        (Self::Picture, false),
     ];
 
-    fn item(self, now: Now, lang: Lang) -> Item {
+    fn item(self, on_pick: &Callback<Self>, now: Now, lang: Lang) -> Item {
         let texts = RunTexts::new(lang);
         let barred = match self {
             Self::CopyLink | Self::Save | Self::Edit | Self::Repeat if now.is_trace => {
@@ -90,7 +86,7 @@ impl Choice {
             Self::LastRun if !now.has_last => Some(texts.no_last()),
             _ => None,
         };
-        Item::new(self.name(lang), barred.map(str::to_owned))
+        Item::new(self.name(lang), on_pick.reform(move |()| self)).barred(barred)
     }
 
     fn name(self, lang: Lang) -> &'static str {
@@ -110,7 +106,7 @@ impl Choice {
     }
 }
 
-/// What some of them depend on.
+/// The facts that bar some items.
 #[derive(Clone, Copy)]
 struct Now {
     is_trace: bool,
@@ -123,9 +119,6 @@ struct Now {
 pub(crate) fn RunMenu(props: &RunMenuProps) -> Html {
     let lang = use_lang();
     let texts = FilesTexts::new(lang);
-    let (button, input) = (use_node_ref(), use_node_ref());
-    let menu = use_state_eq(|| false);
-    let pressed = use_mut_ref(|| false);
     let work = use_work(props);
     use_links(&work);
     use_printing(&props.session);
@@ -139,7 +132,6 @@ pub(crate) fn RunMenu(props: &RunMenuProps) -> Html {
         }
     });
 
-    let onpick = picked(&work, &input, &props.on_prepare);
     let onchange = {
         let take = work.take();
         Callback::from(move |event: Event| {
@@ -156,6 +148,14 @@ pub(crate) fn RunMenu(props: &RunMenuProps) -> Html {
         is_exporting: work.export.is_some(),
         has_last: props.has_last,
     };
+    let (on_pick, page) = (picked(&work, &props.on_prepare), props.page.clone());
+    let panel = menu_panel(texts.title(), move || {
+        let items = Choice::ALL.map(|(choice, begins)| {
+            let item = choice.item(&on_pick, now, lang);
+            if begins { item.beginning() } else { item }
+        });
+        page.around(items.into())
+    });
     let notes = NotedProps {
         note: (*work.note).clone(),
         export: (*work.export).clone(),
@@ -169,18 +169,17 @@ pub(crate) fn RunMenu(props: &RunMenuProps) -> Html {
     };
     html! {
         <div class="run-menu">
-            { menu_button(&menu, &pressed, &button, texts) }
-            if *menu { { menu_of(&menu, &button, onpick, now, lang) } }
+            <Dropdown id={RUN} class="quiet" {panel}>{ texts.title() }</Dropdown>
             // Of any type: phones know none of these, and the content shows what it is.
-            <input ref={input} type="file" multiple=true hidden=true {onchange} />
+            <input id={FILE_INPUT} type="file" multiple=true hidden=true {onchange} />
             { noted(&notes, lang) }
             { work.editor() }
             if *work.picturing {
-                <Pictures session={props.session.clone()} on_act={props.on_act.clone()} wish={work.wish.clone()}
+                <Pictures session={props.session.clone()} on_act={work.on_act.clone()} wish={work.wish.clone()}
                     on_close={work.close_pictures()} />
             }
             if *work.repeating {
-                <Repeat session={props.session.clone()} on_act={props.on_act.clone()}
+                <Repeat session={props.session.clone()}
                     on_close={let repeating = work.repeating.setter(); move |()| repeating.set(false)} />
             }
             if over { <div class="drop-here"><p>{ texts.drop_here() }</p></div> }
@@ -188,84 +187,25 @@ pub(crate) fn RunMenu(props: &RunMenuProps) -> Html {
     }
 }
 
-/// Does what is picked.
-fn picked(work: &Work, input: &NodeRef, on_prepare: &Callback<()>) -> Callback<usize> {
-    let (work, input, on_prepare) = (work.clone(), input.clone(), on_prepare.clone());
-    Callback::from(move |place: usize| match Choice::ALL[place].0 {
+/// Opens the browser's dialog for files.
+pub(crate) fn choose_files() {
+    let document = web_sys::window().and_then(|window| window.document());
+    if let Some(input) = document.and_then(|document| document.get_element_by_id(FILE_INPUT)) {
+        input.unchecked_into::<HtmlElement>().click();
+    }
+}
+
+fn picked(work: &Work, on_prepare: &Callback<()>) -> Callback<Choice> {
+    let (work, on_prepare) = (work.clone(), on_prepare.clone());
+    Callback::from(move |choice| match choice {
         Choice::CopyLink => work.copy_link(),
         Choice::Present => on_prepare.emit(()),
         Choice::LastRun => work.last_run(),
-        Choice::Open => {
-            if let Some(input) = input.cast::<HtmlInputElement>() {
-                input.click();
-            }
-        }
+        Choice::Open => choose_files(),
         Choice::Save => work.save(),
         Choice::Edit => work.edit(),
         Choice::Repeat => work.repeating.set(true),
         Choice::Export(format) => work.export(format),
         Choice::Picture => work.take_pictures(),
     })
-}
-
-fn menu_of(
-    menu: &UseStateHandle<bool>,
-    button: &NodeRef,
-    onpick: Callback<usize>,
-    now: Now,
-    lang: Lang,
-) -> Html {
-    let on_close = {
-        let (menu, button) = (menu.clone(), button.clone());
-        Callback::from(move |back: bool| {
-            menu.set(false);
-            if let Some(button) = button.cast::<HtmlElement>().filter(|_| back) {
-                // A button that is there can be focused.
-                let _ = button.focus();
-            }
-        })
-    };
-    let on_pick = {
-        let on_close = on_close.clone();
-        Callback::from(move |place| {
-            on_close.emit(true);
-            onpick.emit(place);
-        })
-    };
-    let item = |(choice, begins): (Choice, bool)| {
-        let item = choice.item(now, lang);
-        if begins { item.beginning() } else { item }
-    };
-    let items: Vec<_> = Choice::ALL.into_iter().map(item).collect();
-    let at = button
-        .cast::<HtmlElement>()
-        .map_or(0.0, |button| f64::from(button.offset_height()));
-    html! { <Menu label={FilesTexts::new(lang).title()} at={Point::new(0.0, at)} {items} {on_pick} {on_close} /> }
-}
-
-fn menu_button(
-    menu: &UseStateHandle<bool>,
-    pressed: &Rc<RefCell<bool>>,
-    button: &NodeRef,
-    texts: FilesTexts,
-) -> Html {
-    let open = **menu;
-    // A press beside an open menu closes it: a press on this button, too, which is not to open it again.
-    let onpointerdown = {
-        let pressed = pressed.clone();
-        move |_: PointerEvent| *pressed.borrow_mut() = open
-    };
-    let onclick = {
-        let (menu, pressed) = (menu.clone(), pressed.clone());
-        move |_: MouseEvent| menu.set(!pressed.replace(false))
-    };
-    html! {
-        <button ref={button} id={RUN} type="button" class="quiet" aria-haspopup="menu" aria-label={texts.title()}
-            aria-expanded={open.to_string()} {onpointerdown} {onclick}>
-            <svg class="icon" viewBox="0 0 16 16" aria-hidden="true">
-                <path d="M8 1 4 5l1 1 2.3-2.3V10h1.4V3.7L11 6l1-1zM2 8v6.5h12V8h-1.4v5.1H3.4V8z" />
-            </svg>
-            <span>{ texts.title() }</span>
-        </button>
-    }
 }

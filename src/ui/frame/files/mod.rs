@@ -1,5 +1,4 @@
-//! How a run leaves the page and comes into it: links, files, the editor, exports, and what the page
-//! remembers from visit to visit.
+//! Links, files, the editor, exports, and the run that the page remembers between visits.
 
 mod camera;
 mod drop;
@@ -23,6 +22,6 @@ mod work;
 
 pub(crate) use links::{LESSON, RULE, address, fragment, is_return, show as show_in_address};
 pub(crate) use memory::{is_told_of_a_run, note_panic, remember_speed};
-pub(crate) use menu::RunMenu;
+pub(crate) use menu::{RunMenu, choose_files};
 pub(crate) use note::LinkField;
 pub(crate) use own::is_same;

@@ -1,4 +1,4 @@
-//! What files are called.
+//! The names of saved files.
 
 use js_sys::JsString;
 

@@ -1,4 +1,4 @@
-//! What there is to say of links and files, under the header: one thing at a time, beside an export.
+//! The notes under the header: one about a link or a file, and the progress of an export.
 
 use std::rc::Rc;
 
@@ -17,7 +17,6 @@ use crate::ui::widgets::text::{Lang, use_lang};
 /// Discord takes no longer messages.
 const CUT_LINK_CHARS: usize = 2_000;
 
-/// What is said.
 #[derive(Clone, PartialEq)]
 pub(crate) enum Note {
     /// The link is on the clipboard, and has this many characters.
@@ -57,7 +56,6 @@ pub(crate) enum Note {
 }
 
 impl Note {
-    /// Whether something went wrong.
     fn is_bad(&self) -> bool {
         !matches!(
             self.of_one(),
@@ -71,7 +69,7 @@ impl Note {
         )
     }
 
-    /// Whether it goes by itself after a while.
+    /// A passing note goes by itself.
     pub(crate) fn is_passing(&self) -> bool {
         match self.of_one() {
             Self::Copied(_) => !self.is_cut_elsewhere(),
@@ -98,11 +96,8 @@ impl Note {
     }
 }
 
-/// What [`noted`] shows, and what it does.
 pub(crate) struct NotedProps {
-    /// What is said, if anything.
     pub(crate) note: Option<Note>,
-    /// What is being exported, if anything.
     pub(crate) export: Option<ExportRef>,
     /// The export is done, or given up.
     pub(crate) on_export_end: Callback<()>,
@@ -199,7 +194,6 @@ fn said(note: &Note, props: &NotedProps, lang: Lang) -> Html {
     }
 }
 
-/// Properties of [`LinkField`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct LinkFieldProps {
     /// The link.

@@ -19,10 +19,9 @@ use crate::trace::{self, MAX_TRACE_BYTES, Trace};
 use crate::ui::session::act::Act;
 use crate::ui::widgets::hooks::Store;
 
-/// Where the tab keeps the text of the scenario that was opened last, as its author wrote it.
+/// The tab's storage key for the last opened scenario, in its author's text.
 pub(super) const TEXT: &str = "flotilla-text";
 
-/// What came of a file.
 enum Incoming {
     /// A scenario, and its text.
     Scenario(Rc<Scenario>, String),
@@ -109,7 +108,7 @@ fn scenario(text: String, bytes: &[u8]) -> Incoming {
     }
 }
 
-/// What is said of a trace that was opened: its name, and which node is which.
+/// The trace's name, and the server that stands for each of its nodes.
 fn title(names: &str, trace: &Trace) -> String {
     let renamed = trace.renamed().map(|(id, name)| format!("{id} = {name}"));
     let renamed = renamed.collect::<Vec<_>>().join(", ");

@@ -3,7 +3,7 @@
 use crate::scenario::lesson::deal;
 use crate::scenario::{self, Scenario, Step};
 
-/// How a step is written, for a run without any.
+/// An example step for a run that has none.
 const EXAMPLE: &str = r#"
 # Steps say what happens, and when. Remove each # below, and the leader crashes:
 # [[step]]
@@ -43,8 +43,7 @@ pub(crate) fn lesson<'a>(script: &Scenario, own: &'a [Own]) -> Option<&'a Own> {
     own.iter().filter(|_| is_untouched).find(is_it)
 }
 
-/// Whether the run is still what the file says, however far it has gone beyond its end and whatever the
-/// lines of its steps.
+/// Compares the run with the file, ignoring its end and the line numbers of its steps.
 pub(crate) fn is_same(own: &Scenario, script: &Scenario) -> bool {
     let what = |scenario: &Scenario| (scenario.seed, scenario.steps.len());
     what(own) == what(script)
@@ -54,7 +53,7 @@ pub(crate) fn is_same(own: &Scenario, script: &Scenario) -> bool {
 }
 
 fn is_same_step((own, step): (&Step, &Step)) -> bool {
-    // What somebody does is in no line.
+    // The user's acts have line 0.
     let line = if step.line == 0 { 0 } else { own.line };
     *own == Step {
         line,

@@ -17,7 +17,7 @@ const THEME: &str = "data-theme";
 /// The attribute by which colours change at once.
 const STILL: &str = "data-still";
 /// Text that is printed as such: a lesson's card, and the title and caption of a presentation.
-const TEXTS: &str = ".card, .presentation h1, .presentation footer p";
+const TEXTS: &str = ".card, .presentation h1, .presentation .narration";
 
 /// Makes the page light as long as this is there: light ink cannot be read on white.
 pub(super) struct Light(Option<String>);

@@ -5,17 +5,18 @@ use std::rc::Rc;
 use gloo_events::EventListener;
 use js_sys::Array;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{HtmlDialogElement, MessageEvent, Worker, WorkerOptions, WorkerType};
+use web_sys::{MessageEvent, Worker, WorkerOptions, WorkerType};
 use yew::prelude::*;
 
-use super::texts::{EditorTexts, RepeatTexts};
+use super::texts::RepeatTexts;
 use crate::catalogue::Lang;
 use crate::experiment::{Distribution, Experiment, QUANTITIES, Quantity, Unit, for_any_seed};
 use crate::raft::Span;
 use crate::scenario::{Scenario, write};
 use crate::ui::repeating::SEEDS;
 use crate::ui::session::Session;
-use crate::ui::session::act::Act;
+use crate::ui::session::act::{Act, use_act};
+use crate::ui::widgets::dialog::Dialog;
 use crate::ui::widgets::fetch;
 use crate::ui::widgets::text::{Decimal, use_lang};
 
@@ -24,13 +25,10 @@ const QUANTILES: [u64; 3] = [500, 900, 990];
 /// The size of a plot.
 const PLOT: (f64, f64) = (120.0, 24.0);
 
-/// Properties of [`Repeat`].
 #[derive(Properties, PartialEq)]
 pub(super) struct RepeatProps {
     /// The run that is repeated.
     pub(super) session: Session,
-    /// What the user does.
-    pub(super) on_act: Callback<Act>,
     /// It is to close.
     pub(super) on_close: Callback<()>,
 }
@@ -98,20 +96,16 @@ impl Repeating {
 /// The table.
 #[component]
 pub(super) fn Repeat(props: &RepeatProps) -> Html {
+    let on_act = use_act();
     let lang = use_lang();
     let texts = RepeatTexts::new(lang);
-    let dialog = use_node_ref();
     let experiment = use_state(|| None::<Experiment>);
     let has_failed = use_state_eq(|| false);
     let scenario = use_memo((), |()| for_any_seed(&props.session.script()));
-    use_effect_with(dialog.clone(), {
+    use_effect_with((), {
         let (scenario, told) = (scenario.clone(), experiment.setter());
         let failed = has_failed.setter();
-        move |dialog| {
-            if let Some(dialog) = dialog.cast::<HtmlDialogElement>() {
-                // It fails only for a dialog that is open already.
-                let _ = dialog.show_modal();
-            }
+        move |()| {
             let on_failed = failed.clone();
             let repeating = Repeating::begin(
                 &scenario,
@@ -123,18 +117,8 @@ pub(super) fn Repeat(props: &RepeatProps) -> Html {
         }
     });
     let runs = experiment.as_ref().map_or(0, |experiment| experiment.runs);
-    let onclose = props.on_close.reform(|_: Event| ());
-    let close = {
-        let dialog = dialog.clone();
-        move |_: MouseEvent| {
-            // The focus then goes back.
-            if let Some(dialog) = dialog.cast::<HtmlDialogElement>() {
-                dialog.close();
-            }
-        }
-    };
     let on_seed = {
-        let (on_act, on_close) = (props.on_act.clone(), props.on_close.clone());
+        let (on_act, on_close) = (on_act.clone(), props.on_close.clone());
         Callback::from(move |seed: u64| {
             on_close.emit(());
             on_act.emit(Act::Open(Rc::new(Scenario {
@@ -146,11 +130,7 @@ pub(super) fn Repeat(props: &RepeatProps) -> Html {
         })
     };
     html! {
-        <dialog class="pictures" ref={dialog} aria-labelledby="repeat-title" {onclose}>
-            <div class="editor-head">
-                <h2 id="repeat-title">{ texts.title() }</h2>
-                <button type="button" class="quiet" onclick={close}>{ EditorTexts::new(lang).close() }</button>
-            </div>
+        <Dialog title={texts.title()} class="medium" on_close={&props.on_close}>
             <p class="hint">{ texts.hint() }</p>
             if *has_failed {
                 <p role="alert">{ texts.failed() }</p>
@@ -165,7 +145,7 @@ pub(super) fn Repeat(props: &RepeatProps) -> Html {
                     }) }
                 </table>
             }
-        </dialog>
+        </Dialog>
     }
 }
 
@@ -214,7 +194,7 @@ fn row(
     }
 }
 
-/// Which share of the values is at most so large.
+/// Plots the cumulative distribution.
 fn plot(values: &Distribution, most: u64) -> Html {
     if most == 0 {
         return Html::default();

@@ -15,8 +15,7 @@ use crate::timeline::share::ShareError;
 use crate::ui::session::act::Act;
 use crate::ui::widgets::fetch;
 
-/// How long before the harm the run opens, in simulated microseconds: at least a few messages, and at most what can be
-/// watched in a quarter of a minute.
+/// The run opens this many simulated µs before the harm: at least a few messages, at most 15 s of watching.
 const BEFORE: RangeInclusive<u64> = 60_000..=500_000;
 
 impl Work {

@@ -1,4 +1,4 @@
-//! What is said of the run as a whole: its menu, links, files, the editor, exports.
+//! The texts of the menu, links, files, the editor and exports.
 
 use crate::catalogue::catalogue;
 use crate::scenario::MAX_FILE_BYTES;
@@ -26,7 +26,7 @@ catalogue! {
 catalogue! {
     /// The button of the run's menu, and where files are dropped.
     pub(crate) FilesTexts {
-        title: "Run", "Ejecución", "Execução";
+        title: "Menu", "Menú", "Menu";
         drop_here: "Drop the file to open it", "Suelta el archivo para abrirlo", "Solte o arquivo para abri-lo";
     }
 }
@@ -160,7 +160,7 @@ catalogue! {
 }
 
 impl RunTexts {
-    /// What is wrong with a link, or with what was to become one.
+    /// The reason why a link cannot be made or opened.
     pub(crate) fn link_error(self, error: &ShareError) -> String {
         match error {
             ShareError::Damaged => self.damaged().to_owned(),
@@ -192,7 +192,6 @@ impl RunTexts {
         self.too_large_for(MAX_FILE_BYTES, MAX_TRACE_BYTES)
     }
 
-    /// How much is wrong with a file.
     pub(crate) fn problems(self, count: usize) -> String {
         match count {
             1 => self.one_problem().to_owned(),

@@ -20,17 +20,16 @@ use super::own::Own;
 use crate::export;
 use crate::raft::NodeId;
 use crate::ui::session::Session;
-use crate::ui::session::act::Act;
+use crate::ui::session::act::{Act, use_act};
 use crate::ui::widgets::download;
 use crate::ui::widgets::hooks::{RUN, focus, focus_from, is_attended};
 
-/// Where the notes are.
+/// The selector of the notes.
 const NOTES: &str = ".run-notes";
 /// For how long a note is shown that goes by itself, in milliseconds, and then again until nobody is
 /// at it.
 const PASSING_MILLIS: u32 = 8_000;
 
-/// What the menu's choices work on.
 #[derive(Clone)]
 pub(super) struct Work {
     pub(super) session: Session,
@@ -38,19 +37,16 @@ pub(super) struct Work {
     pub(super) on_select: Callback<Option<NodeId>>,
     pub(super) on_act: Callback<Act>,
     pub(super) note: UseStateHandle<Option<Note>>,
-    /// What takes the note away after a while.
+    /// Removes the note after a while.
     pub(super) passing: Rc<RefCell<Option<Interval>>>,
-    /// What is being exported.
     pub(super) export: UseStateHandle<Option<ExportRef>>,
-    /// Whether pictures are being taken.
     pub(super) picturing: UseStateHandle<bool>,
-    /// Whether the run is repeated.
+    /// *Repeat with 200 seeds* is open.
     pub(super) repeating: UseStateHandle<bool>,
-    /// What was asked for of them last.
+    /// The last settings for pictures.
     pub(super) wish: UseStateHandle<Wish>,
-    /// Whether the editor is open.
     pub(super) editing: UseStateHandle<bool>,
-    /// What is written there, or was when it was closed.
+    /// The editor's text. It outlives the editor.
     pub(super) draft: UseStateHandle<Option<EditorDraft>>,
     /// The texts of the last two files: one can go back to one run.
     pub(super) own: Rc<RefCell<Vec<Own>>>,
@@ -89,7 +85,7 @@ pub(super) fn use_work(props: &RunMenuProps) -> Work {
         session: props.session.clone(),
         selected: props.selected,
         on_select: props.on_select.clone(),
-        on_act: props.on_act.clone(),
+        on_act: use_act(),
         note,
         passing,
         export: use_state_eq(|| None),

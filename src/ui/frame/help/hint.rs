@@ -1,4 +1,4 @@
-//! What a term means, beside the pointer that rests on it.
+//! Explains a term beside the pointer that rests on it.
 //!
 //! Elements say with `data-term` which term of the glossary they show.
 
@@ -16,7 +16,7 @@ use crate::ui::widgets::text::{Lang, use_lang};
 /// milliseconds.
 const PATIENCE: u32 = 450;
 
-/// What a tap does something to.
+/// Elements on which a tap acts.
 const CONTROLS: &str =
     "button, a, input, select, summary, [role=button], [role=tab], [role=application]";
 
@@ -46,7 +46,7 @@ pub(crate) fn Asked() -> Html {
         Callback::from(move |event: Event| {
             let Some(target) = target(&event) else { return };
             if matches!(target.closest(".tooltip"), Ok(Some(_))) {
-                // What it says may be read at leisure, and be copied.
+                // The hint stays under the pointer, so that it can be read and copied.
                 timer.borrow_mut().take();
                 return;
             }
@@ -101,7 +101,6 @@ pub(crate) fn Asked() -> Html {
     html! { if let Some(wanted) = &*wanted { { hint(wanted, lang) } } }
 }
 
-/// What something happened to.
 fn target(event: &Event) -> Option<Element> {
     event.target()?.dyn_into().ok()
 }
@@ -130,7 +129,6 @@ fn within(target: &Element) -> Option<Wanted> {
     of(&shows).filter(|_| is_pressed)
 }
 
-/// What a term means.
 fn hint(wanted: &Wanted, lang: Lang) -> Html {
     let texts = GlossaryTexts::new(lang);
     let Some((_, name, means)) = texts.all().find(|(term, ..)| *term == wanted.term) else {

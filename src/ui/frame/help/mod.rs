@@ -8,4 +8,4 @@ mod sheet;
 pub(crate) mod texts;
 
 pub(crate) use hint::Asked;
-pub(crate) use sheet::{Help, HelpProps};
+pub(crate) use sheet::Help;

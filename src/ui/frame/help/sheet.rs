@@ -1,26 +1,22 @@
 //! The help sheet: what is drawn how, what terms mean, which keys there are.
 
-use web_sys::{Element, HtmlDialogElement, HtmlInputElement};
+use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use super::glossary::GlossaryTexts;
 use super::legend::legend;
 use super::texts::HelpTexts;
 use crate::ui::frame::lessons::to_lesson;
-use crate::ui::widgets::tabs::{Sheet, Tab};
+use crate::ui::frame::preference::Switch;
+use crate::ui::widgets::dialog::Dialog;
+use crate::ui::widgets::tabs::{Tab, Tabs};
 use crate::ui::widgets::text::use_lang;
 
-/// Properties of [`Help`].
 #[derive(Properties, PartialEq, Clone)]
 pub(crate) struct HelpProps {
-    /// Whether it is open.
-    pub(crate) open: bool,
-    /// Closes it.
     pub(crate) on_close: Callback<()>,
-    /// Whether single keys act.
-    pub(crate) shortcuts: bool,
-    /// Turns single keys on or off.
-    pub(crate) on_shortcuts: Callback<bool>,
+    pub(crate) shortcuts: Switch,
+    pub(crate) picture_key: Switch,
 }
 
 /// The help sheet.
@@ -28,33 +24,20 @@ pub(crate) struct HelpProps {
 pub(crate) fn Help(props: &HelpProps) -> Html {
     let lang = use_lang();
     let texts = HelpTexts::new(lang);
-    let node = use_node_ref();
-    {
-        let node = node.clone();
-        use_effect_with(props.open, move |&open| {
-            if let Some(dialog) = node.cast::<HtmlDialogElement>() {
-                match open {
-                    // It fails only for a dialog that is open already.
-                    true if !dialog.open() => drop(dialog.show_modal()),
-                    true => {}
-                    false => dialog.close(),
-                }
-            }
-        });
-    }
-    // The browser closes it for Escape by itself; this is how the page hears of it.
-    let onclose = props.on_close.reform(|_: Event| ());
-    let onclick = props.on_close.reform(|_: MouseEvent| ());
+    let chosen = use_state_eq(|| "");
     let tab = |id, title: &'static str, content: Html| {
         let panel = html! {
             <div class="help-page" tabindex="0" role="group" aria-label={title}>{ content }</div>
         };
-        let panel = Callback::from(move |()| panel.clone());
-        Tab { id, title, panel }
+        Tab::new(id, title, move || panel.clone())
     };
     let tabs = || {
         vec![
-            tab("legend", texts.legend(), legend(lang)),
+            tab(
+                "legend",
+                texts.legend(),
+                html! { <>{ checkbox(&props.picture_key, texts.show_key()) }{ legend(lang) }</> },
+            ),
             tab(
                 "glossary",
                 texts.glossary(),
@@ -64,23 +47,20 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
         ]
     };
     html! {
-        <dialog class="help" ref={node} {onclose} aria-labelledby="help-title">
-            if props.open {
-                <header>
-                    <h2 id="help-title">{ texts.title() }</h2>
-                    <span class="help-version">{ concat!("Flotilla ", env!("CARGO_PKG_VERSION")) }</span>
-                    <button type="button" class="quiet" {onclick}>{ texts.close() }</button>
-                </header>
-                <Sheet class="help-tabs" label={texts.title()} tabs={tabs()} />
-            }
-        </dialog>
+        <Dialog title={texts.title()} class="help" on_close={&props.on_close}>
+            <Tabs label={texts.title()} tabs={tabs()} chosen={*chosen} on_choose={move |tab| chosen.set(tab)} />
+            <small>{ concat!("Flotilla ", env!("CARGO_PKG_VERSION")) }</small>
+        </Dialog>
     }
 }
 
-fn keys(props: &HelpProps, texts: HelpTexts) -> Html {
-    let onchange = props
-        .on_shortcuts
+fn checkbox(switch: &Switch, label: &str) -> Html {
+    let onchange = (switch.on_switch)
         .reform(|event: Event| event.target_unchecked_into::<HtmlInputElement>().checked());
+    html! { <label class="check"><input type="checkbox" checked={switch.is_on} {onchange} /><span>{ label }</span></label> }
+}
+
+fn keys(props: &HelpProps, texts: HelpTexts) -> Html {
     let rows = [
         (texts.space_key(), texts.space()),
         (", .", texts.step()),
@@ -91,6 +71,7 @@ fn keys(props: &HelpProps, texts: HelpTexts) -> Html {
         (texts.stops_keys(), texts.stops()),
         ("Ctrl+Z", texts.undo()),
         ("Ctrl+Y", texts.redo()),
+        ("1–5", texts.answers()),
         ("?", texts.help()),
         ("Esc", texts.escape()),
         ("Tab", texts.tab()),
@@ -100,10 +81,7 @@ fn keys(props: &HelpProps, texts: HelpTexts) -> Html {
             <dl>
                 { for rows.map(|(key, what)| html! { <><dt><kbd>{ key }</kbd></dt><dd>{ what }</dd></> }) }
             </dl>
-            <label class="check">
-                <input type="checkbox" checked={props.shortcuts} {onchange} />
-                <span>{ format!("{} ({} , . p n u d ?)", texts.shortcuts(), texts.space_key()) }</span>
-            </label>
+            { checkbox(&props.shortcuts, &format!("{} ({} , . p n u d ? 1–5)", texts.shortcuts(), texts.space_key())) }
         </>
     }
 }

@@ -1,12 +1,14 @@
-//! What help says: the keys and the legend.
+//! The texts of the help: the keys and the legend.
 
 use crate::catalogue::catalogue;
 
 catalogue! {
     /// The help sheet.
     pub(crate) HelpTexts {
+        show_key: "Explain the marks that are in the picture, beside the logs",
+            "Explicar las marcas de la imagen, junto a los registros", "Explicar as marcas da imagem, ao lado dos registros";
+        answers: "Choose an answer of a lesson", "Elegir una respuesta de una lección", "Escolher uma resposta de uma lição";
         title: "Help", "Ayuda", "Ajuda";
-        close: "Close", "Cerrar", "Fechar";
         keys: "Keys", "Teclas", "Teclas";
         legend: "Legend", "Leyenda", "Legenda";
         glossary: "Glossary", "Glosario", "Glossário";

@@ -1,5 +1,7 @@
-//! A card: what it tells and asks, and the buttons at its foot.
+//! A card: its words above the cluster, and its answers or buttons below.
 
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use super::command::Command;
@@ -7,237 +9,232 @@ use super::goal;
 use super::homework::{self, HandIn};
 use super::reading::{Choice, Onward, Phase, Reading};
 use super::shelf;
-use super::sight::{begin, show};
 use super::texts::LessonTexts;
 use crate::raft::Span;
-use crate::scenario::lesson::{May, Phrase, Task};
+use crate::scenario::lesson::{Answer, May, Phrase, Task};
 use crate::ui::views::cluster::menu_text::item;
-use crate::ui::widgets::text::Decimal;
-use crate::ui::widgets::text::{Lang, use_lang};
+use crate::ui::widgets::hooks::focus;
+use crate::ui::widgets::text::{Decimal, Lang, use_lang};
 
-/// Properties of [`CardView`].
+/// The ids of the card's words and of the button that leads on.
+const WORDS: &str = "card-words";
+const ONWARD: &str = "card-onward";
+
 #[derive(Properties, PartialEq)]
 pub(super) struct CardProps {
-    /// The card.
     pub(super) reading: Reading,
-    /// What leads on from it.
     pub(super) onward: Onward,
-    /// For how long the goal of the task has been true, of how long it has to be.
+    /// The run's own headline.
+    pub(super) headline: Html,
+    /// The timers of a first visit run, and the question has yet to appear.
+    pub(super) is_welcome: bool,
+    /// The time for which the task's goal has held, and the time that it must hold.
     pub(super) so_far: Option<(Span, Span)>,
-    /// Which parts of the goal are true.
+    /// For each part of the goal, `true` if it holds.
     pub(super) parts: Vec<bool>,
-    /// Whether the next card is the next question that returns.
+    /// *Next* leads to the next question that returns.
     pub(super) repeats: bool,
-    /// What came of handing the homework in.
     pub(super) handed: Option<HandIn>,
-    /// What the reader does.
     pub(super) on_command: Callback<Command>,
 }
 
 impl CardProps {
-    /// Whether the reader has seen the answer, or done the task.
+    /// The reader has seen the answer, or done the task.
     fn is_over(&self) -> bool {
         self.onward == Onward::Next
     }
 
-    /// Whether the reader has been told what is right: also while the run of a *What if* plays.
-    fn is_told(&self) -> bool {
-        self.is_over() || matches!(self.reading.phase, Phase::WhatIf { .. })
+    fn is_asking(&self) -> bool {
+        self.onward == Onward::Show && matches!(self.reading.card().task, Task::Predict { .. })
+    }
+
+    fn button(&self, name: &str, class: &'static str, command: Command) -> Html {
+        html! { <button type="button" {class} onclick={self.on_command.reform(move |_| command.clone())}>{ name }</button> }
     }
 }
 
-/// The card.
 #[component]
 pub(super) fn CardView(props: &CardProps) -> Html {
     let lang = use_lang();
-    let texts = LessonTexts::new(lang);
     let reading = &props.reading;
     let (lesson, card) = (reading.lesson(), reading.card());
-    let says = |phrase: &Phrase| reading.say(phrase, lang);
-    let (head, told) = (use_node_ref(), use_node_ref());
-    // A new card is read from its beginning.
-    use_effect_with((lesson.id.clone(), reading.place), {
-        let head = head.clone();
-        move |_| begin(&head)
-    });
-    // On a narrow screen, the logs or the explanation may be out of sight.
     let is_task = matches!(card.task, Task::Do { .. });
-    let is_open = matches!(props.onward, Onward::Show | Onward::Leave);
-    let has_news = !is_open && (is_task || reading.phase != Phase::Untouched);
-    use_effect_with(has_news.then_some(props.onward), {
-        let told = told.clone();
-        move |onward| {
-            if let Some(onward) = *onward {
-                show(&told, onward, is_task);
-            }
-        }
-    });
-    let on_done = props.on_command.clone();
+    let is_answered = reading.answered().is_some();
+    use_effect_with(
+        (lesson.id.clone(), reading.place, is_answered),
+        |&(.., is_answered)| {
+            focus(&[if is_answered { ONWARD } else { WORDS }]);
+        },
+    );
+    let on_command = props.on_command.clone();
     let is_done = is_task && props.is_over() && reading.phase == Phase::Untouched;
     use_effect_with(is_done, move |is_done| {
         if *is_done {
-            on_done.emit(Command::TaskDone);
+            on_command.emit(Command::TaskDone);
         }
     });
-    let in_chapter = shelf::place(&lesson.id, reading.place).filter(|_| !reading.is_custom);
-    let (place, count) = in_chapter.unwrap_or((reading.place + 1, lesson.cards.len()));
-    let place = texts.place(place, count);
-    let state = match (&card.task, props.onward) {
-        (Task::Predict { .. }, Onward::Show) => Some("asks"),
-        (_, Onward::Next) => Some("tells"),
-        _ => None,
+    let words = match &card.task {
+        _ if props.is_welcome => html! { <h2>{ LessonTexts::new(lang).welcome() }</h2> },
+        Task::Look(_) => {
+            html! { <>{ props.headline.clone() }<p>{ reading.say(&card.text, lang) }</p></> }
+        }
+        Task::Predict { ask, .. } if props.is_asking() => question(props, ask, lang),
+        Task::Predict { .. } => explanation(props, lang),
+        Task::Do { ask, hints, .. } => task(props, ask, hints, lang),
     };
+    let class = classes!(
+        "card",
+        props.is_asking().then_some("asks"),
+        props.is_welcome.then_some("welcome")
+    );
     html! {
-        <article class={classes!("card", state, is_task.then_some("does"))} aria-labelledby="card-title">
-            <header>
-                <h2 id="card-title" ref={head} tabindex="-1">{ lesson.title.get(lang) }</h2>
-                <span class="card-place">{ place }</span>
-            </header>
-            if !card.text.is_empty() {
-                <p>{ says(&card.text) }</p>
-            }
-            { match &card.task {
-                Task::Look(_) => Html::default(),
-                Task::Predict { ask, .. } => question(props, &says(ask), &told, lang),
-                Task::Do { ask, hints, .. } => task(props, &says(ask), hints, &told, lang),
-            } }
-            { foot(props, lang) }
+        <article {class} aria-label={lesson.title.get(lang).to_owned()}>
+            <div class="words">
+                <div id={WORDS} class={classes!((!props.is_asking()).then_some("told"))} tabindex="-1" aria-live="polite">
+                    { words }
+                </div>
+                { room(reading, lang) }
+            </div>
+            <div class="turn">
+                { answers(props, lang) }
+                { buttons(props, lang) }
+            </div>
         </article>
     }
 }
 
-/// A question with its answers, and then what came of them.
-fn question(props: &CardProps, ask: &str, node: &NodeRef, lang: Lang) -> Html {
-    let texts = LessonTexts::new(lang);
-    let reading = &props.reading;
-    let answers = reading.answers();
+/// Unseen copies of the card's longest texts. They give the words one height, so that the cluster stands still.
+fn room(reading: &Reading, lang: Lang) -> Html {
+    let (card, texts) = (reading.card(), LessonTexts::new(lang));
     let says = |phrase: &Phrase| reading.say(phrase, lang);
-    let is_told = props.is_told();
-    let settled = reading
-        .answered()
-        .map(|(choice, settled)| (choice.answer(), settled.right().filter(|_| is_told)));
-    let button = |place: usize, text: String| {
-        let is_chosen = settled.is_some_and(|(chosen, _)| chosen == Some(place));
-        let is_right = settled.is_some_and(|(_, right)| right == Some(place));
-        let choice = match place < answers.len() {
-            true => Choice::Answer(place),
-            false => Choice::NotSure,
-        };
+    let longest = |text: fn(&Answer) -> &Phrase| {
+        let all = reading.answers().iter().map(|answer| says(text(answer)));
+        all.max_by_key(String::len).unwrap_or_default()
+    };
+    let copy = |head: String, body: String| {
+        html! { <div class="room" aria-hidden="true"><b data-text={head}></b><p data-text={body}></p></div> }
+    };
+    let Task::Predict { ask, .. } = &card.task else {
+        return Html::default();
+    };
+    let verdict = format!(
+        "{} {}",
+        texts.wrong(),
+        texts.answer(&longest(|answer| &answer.text))
+    );
+    html! {
+        <>
+            { copy(says(ask), format!("{} {}", says(&card.text), texts.press_server())) }
+            { copy(verdict, format!("{} {}", longest(|answer| &answer.why), says(&card.why))) }
+        </>
+    }
+}
+
+fn question(props: &CardProps, ask: &Phrase, lang: Lang) -> Html {
+    let reading = &props.reading;
+    html! {
+        <>
+            <h2 class="ask">{ reading.say(ask, lang) }</h2>
+            <p>
+                { reading.say(&reading.card().text, lang) }{ " " }
+                if reading.answers().iter().any(|answer| answer.node.is_some()) {
+                    <strong>{ LessonTexts::new(lang).press_server() }</strong>
+                }
+            </p>
+        </>
+    }
+}
+
+/// The answers in words. A server on the stage is the answer that has only its name. After the answer they keep
+/// their room, unseen.
+fn answers(props: &CardProps, lang: Lang) -> Html {
+    let reading = &props.reading;
+    let answers = reading.order().filter_map(|place| {
+        let answer = &reading.answers()[place];
+        let text = reading.say(&answer.text, lang);
+        let is_server = answer.node.is_some_and(|node| node.to_string() == text);
+        (!is_server).then_some((place, text))
+    });
+    let button = |(shown, (place, text)): (usize, (usize, String))| {
         let onclick = props
             .on_command
-            .reform(move |_: MouseEvent| Command::Answer(choice));
-        html! {
-            <li>
-                <button type="button" class={classes!(is_chosen.then_some("chosen"), is_right.then_some("right"))}
-                    disabled={settled.is_some()} {onclick}>{ text }</button>
-            </li>
-        }
+            .reform(move |_| Command::Answer(Choice::Answer(place)));
+        html! { <li><button type="button" {onclick}><kbd aria-hidden="true">{ shown + 1 }</kbd>{ text }</button></li> }
     };
-    // Afterwards only the right answer and the chosen one matter.
-    let is_told_of = |place: &usize| match settled {
-        Some((chosen, Some(right))) => [chosen, Some(right)].contains(&Some(*place)),
-        _ => true,
-    };
-    let has_nodes = answers.iter().any(|answer| answer.node.is_some());
-    html! {
-        <>
-            <p class="ask">{ ask }</p>
-            if reading.phase == Phase::Untouched || settled.is_some() {
-                if has_nodes && settled.is_none() {
-                    <p class="card-hint">{ texts.click() }</p>
-                }
-                <ul class={classes!("answers", has_nodes.then_some("short"))}>
-                    { for reading.order().filter(is_told_of).map(|place| button(place, says(&answers[place].text))) }
-                    if settled.is_none() {
-                        { button(answers.len(), texts.not_sure().to_owned()) }
-                    }
-                </ul>
-            }
-            <div ref={node.clone()} role="status" class="told">{ told(props, lang) }</div>
-        </>
+    html! { <ul class="answers">{ for answers.enumerate().map(button) }</ul> }
+}
+
+/// Chooses the answer that shows this number, if a question is open.
+pub(crate) fn press_answer(number: usize) {
+    let document = web_sys::window().and_then(|window| window.document());
+    let selector = format!(".asks .answers li:nth-child({number}) button");
+    if let Some(button) = document.and_then(|document| document.query_selector(&selector).ok()?) {
+        button.unchecked_into::<HtmlElement>().click();
     }
 }
 
-/// What is told after the answer.
-fn told(props: &CardProps, lang: Lang) -> Html {
-    let texts = LessonTexts::new(lang);
-    let reading = &props.reading;
-    let card = reading.card();
+/// The words after the answer: the run's headline while it plays, then the verdict and its reason.
+fn explanation(props: &CardProps, lang: Lang) -> Html {
+    let (texts, reading) = (LessonTexts::new(lang), &props.reading);
+    let (card, answers) = (reading.card(), reading.answers());
     let says = |phrase: &Phrase| reading.say(phrase, lang);
-    let paragraph = |text: &Phrase| match text.is_empty() {
-        true => Html::default(),
-        false => html! { <p>{ says(text) }</p> },
-    };
-    let what_if = (card.what_if.as_ref()).filter(|_| matches!(reading.phase, Phase::WhatIf { .. }));
-    let what_if = what_if.map(|what_if| {
-        html! {
-            <>
-                <p><strong>{ says(&what_if.text) }</strong></p>
-                if props.is_over() { { paragraph(&what_if.why) } }
-            </>
-        }
-    });
-    let Some((choice, settled)) = reading.answered() else {
-        return what_if.unwrap_or_default();
-    };
-    if !props.is_told() {
-        return html! { <p>{ texts.watch() }</p> };
+    if let (Some(what_if), Phase::WhatIf { .. }) = (&card.what_if, &reading.phase) {
+        return match props.is_over() {
+            true => html! { <><h2>{ says(&what_if.text) }</h2><p>{ says(&what_if.why) }</p></> },
+            false => html! { <>{ props.headline.clone() }<p>{ says(&what_if.text) }</p></> },
+        };
     }
-    let answers = reading.answers();
-    let right = settled.right().map(|right| &answers[right]);
-    let chosen = choice.answer();
-    let verdict = match chosen {
-        Some(_) if chosen == settled.right() => {
-            html! { <strong class="good">{ texts.right() }</strong> }
-        }
-        Some(_) => html! { <strong>{ texts.wrong() }</strong> },
-        // It is marked above.
-        None => {
-            let right = right.map(|right| texts.answer(&says(&right.text)));
-            html! { <span class="visually-hidden">{ right }</span> }
-        }
+    let Some((choice, settled)) = reading.answered() else {
+        return Html::default();
     };
-    let own = chosen.map(|chosen| &answers[chosen]).or(right);
-    let (first, second) = match own.filter(|own| !own.why.is_empty()) {
-        Some(own) => (&own.why, &card.why),
-        None => (&card.why, &Phrase::default()),
+    let chosen = choice.answer().map(|place| &answers[place]);
+    if !props.is_over() {
+        let yours = chosen.map(|chosen| texts.yours(&says(&chosen.text)));
+        return html! { <>{ props.headline.clone() }<p>{ texts.watch() }{ " " }{ for yours }</p></> };
+    }
+    let right = settled.right().map(|place| &answers[place]);
+    let (verdict, lead_in) = match chosen {
+        Some(_) if choice.answer() == settled.right() => {
+            (html! { <span class="good">{ texts.right() }</span> }, None)
+        }
+        Some(_) => (texts.wrong().into(), Some(texts.answer(""))),
+        None => (Html::default(), Some(texts.answer(""))),
     };
-    html! { <><p>{ verdict }{ " " }{ says(first) }</p>{ paragraph(second) }{ for what_if }</> }
-}
-
-/// A task with the hints given so far.
-fn task(props: &CardProps, ask: &str, hints: &[Phrase], node: &NodeRef, lang: Lang) -> Html {
-    let texts = LessonTexts::new(lang);
-    let reading = &props.reading;
-    let is_shown = reading.phase != Phase::Untouched;
-    let given = hints.iter().take(reading.hints);
     html! {
         <>
-            <p class="ask">{ ask }</p>
-            <div ref={node.clone()} role="status" class="told">
-                if props.is_over() || is_shown {
-                    <p>
-                        if is_shown {
-                            { texts.solution() }
-                        } else {
-                            <strong class="good">{ texts.done() }</strong>
-                        }
-                        { " " }
-                        if props.is_over() { { reading.say(&reading.card().why, lang) } }
-                    </p>
-                } else {
-                    { for given.map(|hint| html! { <p>{ reading.say(hint, lang) }</p> }) }
-                }
-            </div>
-            if !is_shown { { conditions(props, lang) } }
-            if reading.card().task.is_homework() {
-                { homework::form(props.handed.as_ref(), &props.on_command, lang) }
-            }
+            <h2>
+                { verdict }{ " " }
+                if let Some(right) = right { { for lead_in }<span class="right">{ says(&right.text) }</span> }
+            </h2>
+            <p>{ for chosen.or(right).map(|answer| says(&answer.why)) }{ " " }{ says(&card.why) }</p>
         </>
     }
 }
 
-/// How far the reader has come, and what the task forbids.
+fn task(props: &CardProps, ask: &Phrase, hints: &[Phrase], lang: Lang) -> Html {
+    let (texts, reading) = (LessonTexts::new(lang), &props.reading);
+    let says = |phrase: &Phrase| reading.say(phrase, lang);
+    let is_shown = reading.phase != Phase::Untouched;
+    html! {
+        <>
+            <h2 class="ask">{ says(ask) }</h2>
+            <p>
+                if is_shown {
+                    { texts.solution() }
+                } else if props.is_over() {
+                    <strong class="good">{ texts.done() }</strong>
+                } else {
+                    { says(&reading.card().text) }
+                    { for hints.iter().take(reading.hints).map(|hint| html! { <>{ " " }<em>{ says(hint) }</em></> }) }
+                }
+                if props.is_over() { { " " }{ says(&reading.card().why) } }
+            </p>
+            if !is_shown { { conditions(props, lang) } }
+        </>
+    }
+}
+
+/// The parts of the goal, and the verbs that the task forbids.
 fn conditions(props: &CardProps, lang: Lang) -> Html {
     let texts = LessonTexts::new(lang);
     let is_open = !props.is_over();
@@ -272,17 +269,9 @@ fn conditions(props: &CardProps, lang: Lang) -> Html {
     }
 }
 
-/// What can be done with the card, and below it the ways out of it, which are always in the same place.
-fn foot(props: &CardProps, lang: Lang) -> Html {
-    let texts = LessonTexts::new(lang);
-    let reading = &props.reading;
+fn buttons(props: &CardProps, lang: Lang) -> Html {
+    let (texts, reading) = (LessonTexts::new(lang), &props.reading);
     let (lesson, card) = (reading.lesson(), reading.card());
-    let button = |name: &str, class: &'static str, command: Command| {
-        let onclick = props
-            .on_command
-            .reform(move |_: MouseEvent| command.clone());
-        html! { <button type="button" {class} {onclick}>{ name }</button> }
-    };
     let is_last = reading.place + 1 == lesson.cards.len() && !props.repeats;
     let next = match (is_last, shelf::after(&lesson.id)) {
         (false, _) => texts.next(),
@@ -290,17 +279,11 @@ fn foot(props: &CardProps, lang: Lang) -> Html {
         (true, None) => texts.finish(),
     };
     let (on, class) = match props.onward {
-        Onward::Show => (texts.show_me(), ""),
+        Onward::Show => (texts.show_me(), "quiet"),
         Onward::Skip if matches!(card.task, Task::Look(_)) => (texts.skip_on(), ""),
         Onward::Skip => (texts.skip(), ""),
         Onward::Next => (next, "primary"),
         Onward::Leave => (next, ""),
-    };
-    let is_untouched = reading.phase == Phase::Untouched;
-    let is_welcome = reading.place == 0 && is_untouched && shelf::ids().next() == Some(&lesson.id);
-    let lab = match is_welcome {
-        true => button(texts.play(), "quiet", Command::Play),
-        false => button(texts.lab(), "quiet", Command::Lab(true)),
     };
     let is_seen = matches!(reading.phase, Phase::WhatIf { .. });
     let what_if = card.what_if.as_ref().filter(|_| !is_seen);
@@ -308,59 +291,75 @@ fn foot(props: &CardProps, lang: Lang) -> Html {
         Task::Do { hints, .. } => html! {
             <>
                 if !props.is_over() && reading.phase == Phase::Untouched && reading.hints < hints.len() {
-                    { button(texts.hint(), "", Command::Hint) }
+                    { props.button(texts.hint(), "quiet", Command::Hint) }
                 }
-                { button(texts.restart(), "", Command::Go(reading.place)) }
+                { props.button(texts.restart(), "quiet", Command::Go(reading.place)) }
             </>
         },
-        Task::Predict { .. } if props.is_over() => html! {
+        Task::Predict { .. } | Task::Look(Some(_)) if props.is_over() => html! {
             <>
-                { for what_if.map(|what_if| {
-                    button(&reading.say(&what_if.text, lang), "what-if", Command::WhatIf)
-                }) }
-                { button(texts.again(), "", Command::Again) }
+                { props.button(texts.again(), "", Command::Again) }
+                { for what_if.map(|what_if| props.button(&reading.say(&what_if.text, lang), "what-if", Command::WhatIf)) }
             </>
         },
-        Task::Look(Some(_)) => button(texts.again(), "", Command::Again),
         _ => Html::default(),
     };
+    let onward = props.onward;
     html! {
-        <>
-            <div class="buttons">{ more }</div>
-            <footer>
-                { lab }
-                <div class="buttons ways">
-                    if reading.place > 0 { { button(texts.back(), "", Command::Go(reading.place - 1)) } }
-                    { button(on, class, Command::On(props.onward)) }
-                </div>
-            </footer>
-        </>
+        <div class="buttons">
+            if props.is_asking() { { props.button(texts.not_sure(), "quiet", Command::Answer(Choice::NotSure)) } }
+            <button type="button" id={ONWARD} {class} onclick={props.on_command.reform(move |_| Command::On(onward))}>{ on }</button>
+            { more }
+            if reading.place > 0 { { props.button(texts.back(), "quiet", Command::Go(reading.place - 1)) } }
+            if card.task.is_homework() { { homework::form(props.handed.as_ref(), &props.on_command, lang) } }
+        </div>
     }
 }
 
-/// While the lesson is on its way.
-pub(super) fn loading(on_command: &Callback<Command>, lang: Lang) -> Html {
+/// The lesson's title, and a dot for each of its cards.
+pub(super) fn position(reading: &Reading, lang: Lang) -> Html {
+    let lesson = reading.lesson();
+    let dot =
+        |place| html! { <i class={classes!((place <= reading.place).then_some("reached"))}></i> };
+    html! {
+        <p class="lesson-position">
+            <strong>{ lesson.title.get(lang) }</strong>
+            <span class="dots" aria-hidden="true">{ for (0..lesson.cards.len()).map(dot) }</span>
+            <span class="card-place">{ LessonTexts::new(lang).place(reading.place + 1, lesson.cards.len()) }</span>
+        </p>
+    }
+}
+
+/// Before the very first answer it starts a fresh cluster; later the lab continues the card's run.
+pub(super) fn lab_button(
+    reading: Option<&Reading>,
+    on_command: &Callback<Command>,
+    lang: Lang,
+) -> Html {
     let texts = LessonTexts::new(lang);
+    let is_first = |reading: &Reading| {
+        reading.place == 0
+            && reading.phase == Phase::Untouched
+            && shelf::ids().next() == Some(&reading.lesson().id)
+    };
+    let (name, class, command) = match reading {
+        None => (texts.play(), "", Command::Lab(true)),
+        Some(reading) if is_first(reading) => (texts.play(), "", Command::Play),
+        Some(_) => (texts.lab(), "quiet", Command::Lab(true)),
+    };
+    html! { <button type="button" {class} onclick={on_command.reform(move |_| command.clone())}>{ name }</button> }
+}
+
+pub(super) fn loading(lang: Lang) -> Html {
+    notice(html! { <p role="status">{ LessonTexts::new(lang).loading() }</p> })
+}
+
+pub(super) fn failed(why: &str, lang: Lang) -> Html {
     notice(
-        html! { <p role="status">{ texts.loading() }</p> },
-        on_command,
-        texts,
+        html! { <p role="alert"><strong>{ LessonTexts::new(lang).failed() }</strong>{ " " }{ why }</p> },
     )
 }
 
-/// When it did not come.
-pub(super) fn failed(why: &str, on_command: &Callback<Command>, lang: Lang) -> Html {
-    let texts = LessonTexts::new(lang);
-    let told = html! { <p role="alert"><strong>{ texts.failed() }</strong>{ " " }{ why }</p> };
-    notice(told, on_command, texts)
-}
-
-fn notice(told: Html, on_command: &Callback<Command>, texts: LessonTexts) -> Html {
-    let onclick = on_command.reform(|_: MouseEvent| Command::Lab(true));
-    html! {
-        <article class="card">
-            { told }
-            <footer><button type="button" {onclick}>{ texts.play() }</button></footer>
-        </article>
-    }
+fn notice(words: Html) -> Html {
+    html! { <article class="card"><div class="words">{ words }</div></article> }
 }

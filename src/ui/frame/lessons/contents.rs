@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use web_sys::{HtmlDialogElement, HtmlInputElement};
+use web_sys::HtmlInputElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -12,6 +12,7 @@ use super::shelf;
 use super::texts::LessonTexts;
 use crate::scenario::Scenario;
 use crate::scenario::lesson::{Card, Lesson, Names, Phrase, Task};
+use crate::ui::widgets::dialog::Dialog;
 use crate::ui::widgets::download;
 use crate::ui::widgets::text::{Lang, use_lang};
 
@@ -30,9 +31,9 @@ pub(super) fn buttons(
     html! {
         <>
             if has_card {
-                <button type="button" class="to-card" onclick={press(Command::Lab(false))}>
-                    <span class="whole">{ texts.back_to_card() }</span>
-                    <span class="short" aria-hidden="true">{ "‹ " }{ texts.lesson() }</span>
+                <button type="button" class="quiet to-card" aria-label={texts.back_to_card()} onclick={press(Command::Lab(false))}>
+                    <span class="if-wide">{ texts.back_to_card() }</span>
+                    <span class="if-narrow">{ "‹ " }{ texts.lesson() }</span>
                 </button>
             }
             <button type="button" class="quiet" onclick={press(Command::Contents(true))}
@@ -44,14 +45,11 @@ pub(super) fn buttons(
     }
 }
 
-/// Properties of [`Contents`].
 #[derive(Properties, PartialEq)]
 pub(super) struct ContentsProps {
-    /// What the reader knows.
     pub(super) progress: Progress,
-    /// How many questions return today.
+    /// Number of questions that return today.
     pub(super) due: usize,
-    /// What the reader does.
     pub(super) on_command: Callback<Command>,
 }
 
@@ -60,7 +58,6 @@ pub(super) struct ContentsProps {
 pub(super) fn Contents(props: &ContentsProps) -> Html {
     let lang = use_lang();
     let texts = LessonTexts::new(lang);
-    let dialog = use_node_ref();
     let fetched = use_lessons_of_shelf();
     let lessons: Vec<_> = fetched.iter().flatten().flatten().cloned().collect();
     let lacks = match fetched.iter().any(Option::is_none) {
@@ -68,21 +65,6 @@ pub(super) fn Contents(props: &ContentsProps) -> Html {
         false => (lessons.len() < fetched.len()).then(|| texts.not_all()),
     };
     let wanted = use_state_eq(String::new);
-    use_effect_with(dialog.clone(), |dialog| {
-        if let Some(dialog) = dialog.cast::<HtmlDialogElement>() {
-            // It fails only for a dialog that is open already.
-            let _ = dialog.show_modal();
-        }
-    });
-    let onclose = props.on_command.reform(|_: Event| Command::Contents(false));
-    let onclick = {
-        let dialog = dialog.clone();
-        move |_: MouseEvent| {
-            if let Some(dialog) = dialog.cast::<HtmlDialogElement>() {
-                dialog.close();
-            }
-        }
-    };
     let oninput = {
         let wanted = wanted.setter();
         move |event: InputEvent| {
@@ -92,11 +74,7 @@ pub(super) fn Contents(props: &ContentsProps) -> Html {
     };
     let repeat = props.on_command.reform(|_: MouseEvent| Command::Repeat);
     html! {
-        <dialog class="help contents" ref={dialog} {onclose} aria-labelledby="contents-title">
-            <header>
-                <h2 id="contents-title">{ texts.lessons() }</h2>
-                <button type="button" class="quiet" {onclick}>{ texts.close() }</button>
-            </header>
+        <Dialog title={texts.lessons()} class="help contents" on_close={props.on_command.reform(|()| Command::Contents(false))}>
             <div class="contents-top">
                 <input type="search" placeholder={texts.find()} aria-label={texts.find()} {oninput} />
                 if props.due > 0 {
@@ -113,7 +91,7 @@ pub(super) fn Contents(props: &ContentsProps) -> Html {
                 { for lacks.map(|lacks| html! { <p role="status">{ lacks }</p> }) }
             </div>
             <Keeping progress={props.progress.clone()} on_command={props.on_command.clone()} />
-        </dialog>
+        </Dialog>
     }
 }
 
@@ -239,14 +217,13 @@ fn found(
     }
 }
 
-/// Properties of [`Keeping`].
 #[derive(Properties, PartialEq)]
 struct KeepingProps {
     progress: Progress,
     on_command: Callback<Command>,
 }
 
-/// What can be done with the progress: saved, added to, deleted.
+/// Buttons that save, import and delete the progress.
 #[component]
 fn Keeping(props: &KeepingProps) -> Html {
     let texts = LessonTexts::new(use_lang());

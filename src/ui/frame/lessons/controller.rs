@@ -29,6 +29,8 @@ pub(super) struct LessonState {
     pub(super) shows_contents: bool,
     /// *Next* leads to the next due question instead of the next card.
     pub(super) is_repeating: bool,
+    /// The first card of a first visit is open, and its timers run from the start.
+    pub(super) is_welcome: bool,
     pub(super) progress: Progress,
     pub(super) student: Student,
     /// The students who solved tasks of this homework here. The card waits until the reader has chosen among them.

@@ -201,12 +201,9 @@ pub(super) fn student_question(
         html! { <li><button type="button" {onclick}>{ text }</button></li> }
     };
     html! {
-        <article class="card asks" aria-labelledby="card-title">
-            <header><h2 id="card-title">{ reading.lesson().title.get(lang) }</h2></header>
-            <p class="ask" role="status">{ texts.who_goes_on() }</p>
-            <ul class="answers">
-                { for students.iter().map(Some).chain([None]).map(answer) }
-            </ul>
+        <article class="card asks" aria-label={reading.lesson().title.get(lang).to_owned()}>
+            <div class="words"><h2 class="ask" aria-live="polite">{ texts.who_goes_on() }</h2></div>
+            <div class="turn"><ul class="answers">{ for students.iter().map(Some).chain([None]).map(answer) }</ul></div>
         </article>
     }
 }

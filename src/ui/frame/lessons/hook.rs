@@ -13,15 +13,12 @@ use super::progress::Progress;
 use super::reading::Choice;
 use super::{card, contents, homework};
 use crate::raft::Span;
-use crate::scenario::lesson::{May, Show};
+use crate::scenario::lesson::{May, Show, Task};
 use crate::ui::session::act::Act;
 use crate::ui::session::selection::Selection;
 use crate::ui::session::{RunView, Session, view::View};
 use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::Lang;
-
-/// The verbs that have a button in the toolbar below the cluster.
-const TOOLBAR: [&str; 6] = ["partition", "heal", "add", "load", "chaos", "network"];
 
 pub(crate) struct Lessons {
     state: Rc<RefCell<LessonState>>,
@@ -119,13 +116,23 @@ impl Lessons {
         state.loading.is_some() || state.error.is_some() || is_card && state.reading.is_some()
     }
 
-    /// `true` if the task allows a verb of the toolbar.
-    pub(crate) fn is_task(&self) -> bool {
-        let reading = &self.state.borrow().reading;
-        reading.as_ref().is_some_and(|reading| {
-            let may = reading.card().task.may();
-            TOOLBAR.iter().any(|verb| may.allows(verb))
-        })
+    /// The verbs that the open card allows, if it is a task that the reader can begin.
+    pub(crate) fn task(&self) -> Option<May> {
+        let state = self.state.borrow();
+        let task = &state.reading.as_ref()?.card().task;
+        (matches!(task, Task::Do { .. }) && state.earlier_students.is_empty()).then(|| task.may())
+    }
+
+    pub(crate) fn title(&self, lang: Lang) -> Option<String> {
+        let state = self.state.borrow();
+        Some(state.reading.as_ref()?.lesson().title.get(lang).to_owned())
+    }
+
+    /// The lesson's title and the place of the card, for the header.
+    pub(crate) fn position(&self, lang: Lang) -> Html {
+        let state = self.state.borrow();
+        let reading = state.reading.as_ref().filter(|_| state.loading.is_none());
+        reading.map_or_else(Html::default, |reading| card::position(reading, lang))
     }
 
     /// `true` if the author asks for this view beside the cluster, or the task needs it.
@@ -141,13 +148,14 @@ impl Lessons {
         })
     }
 
-    pub(crate) fn card(&self, view: &View, run: &RunView, lang: Lang) -> Html {
+    /// The card shows the run's `headline` while the reader watches.
+    pub(crate) fn card(&self, view: &View, run: &RunView, headline: Html, lang: Lang) -> Html {
         let state = self.state.borrow();
         if let Some(why) = &state.error {
-            return card::failed(why, &self.on_command, lang);
+            return card::failed(why, lang);
         }
         let Some(reading) = state.reading.as_ref().filter(|_| state.loading.is_none()) else {
-            return card::loading(&self.on_command, lang);
+            return card::loading(lang);
         };
         if !state.earlier_students.is_empty() {
             return homework::student_question(
@@ -158,18 +166,24 @@ impl Lessons {
             );
         }
         let onward = reading.onward(view.now, run.has_reached);
+        let is_welcome = state.is_welcome && run.playing && view.now < reading.opens_at();
         html! {
-            <card::CardView reading={reading.clone()} {onward} handed={state.hand_in.clone()} repeats={state.is_repeating}
+            <card::CardView reading={reading.clone()} {onward} {headline} {is_welcome}
+                handed={state.hand_in.clone()} repeats={state.is_repeating}
                 so_far={run.goal_so_far.map(tenths)} parts={run.goal_parts.clone()} on_command={self.on_command.clone()} />
         }
     }
 
-    /// The button that opens the list of lessons, and the one that leads back to the card.
-    pub(crate) fn buttons(&self, is_card: bool, lang: Lang) -> Html {
+    /// The header's buttons: the list of lessons, and the way to the lab or back to the card.
+    pub(crate) fn buttons(&self, is_lesson: bool, lang: Lang) -> Html {
         let state = self.state.borrow();
-        let due = state.due().count();
-        let has_card = state.reading.is_some() && !is_card;
-        contents::buttons(due, has_card, &self.on_command, lang)
+        let has_card = state.reading.is_some() && !is_lesson;
+        html! {
+            <>
+                { contents::buttons(state.due().count(), has_card, &self.on_command, lang) }
+                if is_lesson { { card::lab_button(state.reading.as_ref(), &self.on_command, lang) } }
+            </>
+        }
     }
 
     /// The list of lessons; empty while it is closed.

@@ -1,4 +1,4 @@
-//! Lessons in the page. A lesson is a row of cards beside the cluster; a card asks the reader to predict something, sets
+//! Lessons in the page. A lesson is a row of cards above the cluster; a card asks the reader to predict something, sets
 //! a task, or shows a moment. Buttons send a `Command`, the `Controller` carries it out on the session, and the
 //! components draw the resulting `Reading`.
 //!
@@ -14,7 +14,6 @@
 //! | `homework`, `solved` | the link to hand in, and each student's solved tasks |
 //! | `shelf` | fetches the lessons of the course |
 //! | `card`, `contents`, `goal` | draw a card, the list of lessons, and a goal in words |
-//! | `sight` | scrolls the card on a narrow screen |
 //! | `link` | links from the lab to a lesson |
 
 mod address;
@@ -31,9 +30,9 @@ mod opening;
 mod progress;
 mod reading;
 mod shelf;
-mod sight;
 mod solved;
 mod texts;
 
-pub(crate) use hook::use_lessons;
+pub(crate) use card::press_answer;
+pub(crate) use hook::{Lessons, use_lessons};
 pub(crate) use link::{lesson_sign, to_lesson};

@@ -3,7 +3,7 @@
 use super::command::Command;
 use super::controller::Controller;
 use super::reading::{Onward, Phase, Reading};
-use super::{shelf, sight};
+use super::shelf;
 use crate::sim::Config;
 use crate::ui::frame::files::show_in_address;
 use crate::ui::session::act::Act;
@@ -91,8 +91,7 @@ impl Controller {
     fn leave_card(&self, act: Act) {
         self.stop_loading();
         // The pressed button disappears with the card.
-        focus_from(".card", &[CLUSTER]);
-        sight::leave();
+        focus_from(".card, .page-head", &[CLUSTER]);
         show_in_address("");
         self.on_act.emit(act);
         self.update.force_update();

@@ -8,6 +8,7 @@ use super::controller::Controller;
 use super::progress::{Progress, key};
 use super::reading::Reading;
 use super::shelf;
+use crate::raft::Time;
 use crate::scenario::lesson::{Task, deal};
 use crate::scenario::{Scenario, parse, write};
 use crate::ui::frame::files::{is_return, is_same, is_told_of_a_run};
@@ -32,10 +33,24 @@ impl Controller {
         let first = shelf::ids().next().unwrap_or_default();
         self.load(first.to_owned(), |controller, lesson| {
             match is_bare(&controller.session.shared(None).branches) {
-                true => controller.open_fetched(lesson, None),
+                true => {
+                    controller.open_fetched(lesson, None);
+                    controller.play_to_question();
+                }
                 false => controller.open_lab(),
             }
         });
+    }
+
+    /// Plays the run from its start to the moment of the open card.
+    fn play_to_question(&self) {
+        if let Some(reading) = self.reading() {
+            self.state.borrow_mut().is_welcome = true;
+            self.perform(vec![
+                Act::Seek(Time::ZERO),
+                Act::PlayUntil(reading.opens_at()),
+            ]);
+        }
     }
 
     /// Opens a lesson of the course.
@@ -168,7 +183,7 @@ impl Controller {
         (state.answered).retain(|other| Arc::ptr_eq(&other.written, &reading.written));
         state.reading = Some(reading.clone());
         (state.loading, state.error, state.hand_in) = (None, None, None);
-        state.shows_contents = false;
+        (state.shows_contents, state.is_welcome) = (false, false);
     }
 
     /// Abandons the lesson that is being fetched, or the error of one that failed.

@@ -164,6 +164,11 @@ impl Reading {
         &self.scenario.clients
     }
 
+    /// The time at which the card opens.
+    pub(super) fn opens_at(&self) -> Time {
+        self.open.run.world().now()
+    }
+
     pub(super) fn seed(&self) -> u64 {
         self.seed
     }

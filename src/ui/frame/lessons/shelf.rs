@@ -16,19 +16,6 @@ fn volumes() -> impl DoubleEndedIterator<Item = &'static Volume> {
     COURSE.iter().copied().flatten()
 }
 
-/// The number of a card in its chapter, from 1, and the chapter's number of cards.
-pub(super) fn place(id: &str, card: usize) -> Option<(usize, usize)> {
-    let chapter = COURSE
-        .iter()
-        .find(|chapter| chapter.iter().any(|volume| volume.id == id))?;
-    let before = chapter.iter().take_while(|volume| volume.id != id);
-    let before: usize = before.map(|volume| volume.cards).sum();
-    Some((
-        before + card + 1,
-        chapter.iter().map(|volume| volume.cards).sum(),
-    ))
-}
-
 /// The ids of all lessons, in the order of the course.
 pub(super) fn ids() -> impl DoubleEndedIterator<Item = &'static str> {
     volumes().map(|volume| volume.id)

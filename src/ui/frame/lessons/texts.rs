@@ -17,8 +17,9 @@ catalogue! {
         loading: "The lesson is loading…", "La lección se está cargando…", "A lição está carregando…";
         failed: "This lesson could not be opened.", "No se pudo abrir esta lección.",
             "Não foi possível abrir esta lição.";
-        click: "Click a server, or choose here:", "Pulsa un servidor, o elige aquí:",
-            "Clique num servidor, ou escolha aqui:";
+        press_server: "Press a server.", "Pulsa un servidor.", "Pressione um servidor.";
+        welcome: "Five servers. No leader yet.", "Cinco servidores. Aún no hay líder.", "Cinco servidores. Ainda sem líder.";
+        yours(answer: &str): "Your answer: {0}", "Tu respuesta: {0}", "A sua resposta: {0}";
         not_sure: "Not sure", "No lo sé", "Não sei";
         watch: "Now watch what happens.", "Ahora mira lo que pasa.", "Agora veja o que acontece.";
         skip: "Skip to the answer", "Ir a la respuesta", "Ir para a resposta";
@@ -79,6 +80,5 @@ catalogue! {
             "Este arquivo não tem progresso.";
         forget: "Delete it", "Borrarlo", "Apagá-lo";
         really: "Really delete it?", "¿Borrarlo de verdad?", "Apagar mesmo?";
-        close: "Close", "Cerrar", "Fechar";
     }
 }

@@ -8,18 +8,15 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-pub(crate) use prepare::{Prepare, prepare, use_prepare};
+pub(crate) use prepare::{Preparing, prepare, use_prepare};
 
-use super::transport::{back_button, play_button};
+use super::details::OPERATIONS;
+use super::page::Page;
 use crate::scenario::LIVE_TITLE;
-use crate::timeline::BranchId;
 use crate::timeline::share::Presentation;
 use crate::ui::session::Session;
 use crate::ui::session::act::Act;
-use crate::ui::session::live::presenting::Presenting;
-use crate::ui::session::view::View;
 use crate::ui::widgets::hooks::{CLUSTER, focus};
-use crate::ui::widgets::text::Lang;
 use texts::PresentationTexts;
 
 /// The id of the tab where a presentation is prepared.
@@ -51,74 +48,93 @@ pub(crate) fn show(session: &Session, is_shown: bool) -> Act {
     })))
 }
 
-/// Tells the style sheet whether a presentation is shown. What has the focus goes with the lab, or comes with it.
+/// Asks the browser for the whole screen. A frame or a phone may refuse; the presentation then fills the window.
+pub(crate) fn fill_screen() {
+    let document = web_sys::window().and_then(|window| window.document());
+    let document = document.filter(web_sys::Document::fullscreen_enabled);
+    if let Some(root) = document.and_then(|document| document.document_element()) {
+        let _ = root.request_fullscreen();
+    }
+}
+
+/// The presentation while an audience sees it, and the callback that shows it or the lab.
 #[hook]
-pub(crate) fn use_shown(is_shown: bool) {
+pub(crate) fn use_presented(
+    session: &Session,
+    on_act: &Callback<Act>,
+    is_lesson: bool,
+) -> (Option<Rc<Presentation>>, Callback<bool>) {
+    let presented = session
+        .presenting()
+        .of
+        .filter(|of| of.is_shown && !is_lesson);
     let was_shown = use_mut_ref(|| false);
-    use_effect_with(is_shown, move |&is_shown| {
-        let document = web_sys::window().and_then(|window| window.document());
-        if let Some(root) = document.and_then(|document| document.document_element()) {
-            // Setting an attribute of a valid name does not fail.
+    use_effect_with(presented.is_some(), move |&is_shown| {
+        let Some(document) = web_sys::window().and_then(|window| window.document()) else {
+            return;
+        };
+        if let Some(root) = document.document_element() {
+            // A valid name cannot fail.
             let _ = root.toggle_attribute_with_force("data-presentation", is_shown);
+        }
+        if !is_shown && document.fullscreen_element().is_some() {
+            document.exit_fullscreen();
         }
         if was_shown.replace(is_shown) != is_shown {
             focus(&[CLUSTER]);
         }
     });
+    let on_presented = use_callback(
+        (session.clone(), on_act.clone()),
+        |is_shown, (session, on_act)| {
+            on_act.emit(show(session, is_shown));
+        },
+    );
+    (presented, on_presented)
 }
 
-/// What an audience sees.
-pub(crate) struct Shown<'a> {
-    pub(crate) of: &'a Presentation,
-    pub(crate) presenting: &'a Presenting,
-    pub(crate) view: &'a View,
-    pub(crate) branch: Option<BranchId>,
-    pub(crate) cluster: Html,
-    pub(crate) beside: Option<Html>,
-    pub(crate) playing: bool,
-    pub(crate) on_act: &'a Callback<Act>,
-    /// Shows the presentation, or the lab again.
-    pub(crate) on_presented: &'a Callback<bool>,
-}
+/// Captions with more characters get smaller type and more room.
+const LONG_CAPTION: usize = 100;
 
-impl Shown<'_> {
-    pub(crate) fn html(&self, lang: Lang) -> Html {
-        let texts = PresentationTexts::new(lang);
-        let leave = texts.leave();
+impl Page {
+    /// The page as an audience sees it.
+    pub(super) fn presentation(self: &Rc<Self>, of: &Presentation) -> Html {
+        let leave = PresentationTexts::new(self.lang).leave();
+        let views = self.presentable();
+        let beside = views.iter().find(|view| view.id == of.panel);
+        let beside = beside.or(views.first()).filter(|_| of.panel != NOTHING);
+        // After an act that the lecturer did not prepare, the stop's caption may be untrue.
+        let stop = self
+            .session
+            .presenting()
+            .reached
+            .and_then(|reached| of.stops.get(reached));
+        let stop =
+            stop.filter(|stop| Some(stop.branch) == self.still.0 && !stop.caption.is_empty());
+        let is_long = of
+            .stops
+            .iter()
+            .any(|stop| stop.caption.chars().count() > LONG_CAPTION);
         html! {
-            <main class="presentation">
-                <header>
-                    if self.of.title.is_empty() {
-                        <h1 class="visually-hidden">{ "Flotilla" }</h1>
-                    } else {
-                        <h1>{ self.of.title.clone() }</h1>
-                    }
-                    <button type="button" class="quiet icon-button" aria-label={leave} title={leave}
-                        onclick={self.on_presented.reform(|_: MouseEvent| false)}>{ "×" }</button>
-                </header>
-                <div class="presentation-cluster" id={CLUSTER} tabindex="-1">{ self.cluster.clone() }</div>
-                if let Some(beside) = &self.beside {
-                    <div class="presentation-beside">{ beside.clone() }</div>
+            <main class="presentation" style={format!("--servers: {}", self.view.nodes.len())}>
+                if of.title.is_empty() {
+                    <h1 class="visually-hidden">{ "Flotilla" }</h1>
+                } else {
+                    <h1>{ of.title.clone() }</h1>
                 }
-                <footer>
-                    <div class="buttons">
-                        if !self.of.stops.is_empty() { { back_button(texts.last(), self.on_act) } }
-                        { play_button(self.playing, self.on_act, lang) }
-                    </div>
-                    <p role="status">{ self.caption(lang) }</p>
-                </footer>
+                <div class={classes!("words", is_long.then_some("long"))}>
+                    if let Some(stop) = stop {
+                        <p class="narration" role="status">{ stop.caption.clone() }</p>
+                    } else {
+                        { self.headline() }
+                    }
+                </div>
+                <div class="stage-slot" id={CLUSTER} tabindex="-1">{ self.cluster() }</div>
+                if let Some(beside) = beside { <div class="side">{ beside.panel.emit(()) }</div> }
+                if beside.is_some_and(|view| view.id == OPERATIONS) && !self.run.is_trace { { self.actions() } }
+                <button type="button" class="quiet icon-button leave" aria-label={leave} title={leave}
+                    onclick={self.on_presented.reform(|_| false)}>{ "✕" }</button>
             </main>
-        }
-    }
-
-    /// That of the last stop. Where there is none, and after somebody has acted otherwise, what happened last that
-    /// matters.
-    fn caption(&self, lang: Lang) -> String {
-        let stop = { self.presenting.reached }.and_then(|reached| self.of.stops.get(reached));
-        let stop = stop.filter(|stop| Some(stop.branch) == self.branch && !stop.caption.is_empty());
-        match stop {
-            Some(stop) => stop.caption.clone(),
-            None => self.view.narration.line.say(lang).to_string(),
         }
     }
 }

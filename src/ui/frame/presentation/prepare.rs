@@ -1,10 +1,8 @@
-//! Where a presentation is prepared: its title, the view beside the cluster, and the stops.
+//! The tab that edits a presentation: its title, the view beside the cluster, and the stops.
 
 use std::rc::Rc;
 
-use gloo_timers::future::TimeoutFuture;
 use web_sys::HtmlInputElement;
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::texts::PresentationTexts;
@@ -16,14 +14,13 @@ use crate::ui::frame::files::texts::RunTexts;
 use crate::ui::session::Session;
 use crate::ui::session::act::Act;
 use crate::ui::widgets::choice::Choice;
-use crate::ui::widgets::hooks::{RUN, focus};
+use crate::ui::widgets::hooks::{RUN, focus, focus_new};
 use crate::ui::widgets::panel::panel;
 use crate::ui::widgets::text::Lang;
 
 /// The id of the button that puts a deleted stop back.
 const PUT_BACK: &str = "put-back";
 
-/// What a presentation is prepared with.
 #[derive(Clone)]
 pub(crate) struct Prepare {
     pub(crate) session: Session,
@@ -36,14 +33,20 @@ pub(crate) struct Prepare {
     pub(crate) on_close: Callback<()>,
 }
 
-/// What a presentation is prepared with while somebody does so, and the way to begin. How often a link to it has
-/// been asked for, and at which stop it is to open.
+pub(crate) struct Preparing {
+    /// Present while the tab *Presentation* is open.
+    pub(crate) prepare: Option<Prepare>,
+    pub(crate) on_prepare: Callback<()>,
+    /// Number of requests for a link, and the stop at which the last one opens.
+    pub(crate) linked: (u32, usize),
+}
+
 #[hook]
 pub(crate) fn use_prepare(
     session: &Session,
     on_act: &Callback<Act>,
     on_tab: &Callback<&'static str>,
-) -> (Option<Prepare>, Callback<()>, (u32, usize)) {
+) -> Preparing {
     let prepares = use_state_eq(|| false);
     let linked = use_state_eq(|| (0, 0));
     let deleted = use_state_eq(|| None::<(usize, Stop)>);
@@ -70,7 +73,11 @@ pub(crate) fn use_prepare(
             close.set(false);
         }),
     });
-    (prepare, on_prepare, *linked)
+    Preparing {
+        prepare,
+        on_prepare,
+        linked: *linked,
+    }
 }
 
 impl Prepare {
@@ -125,7 +132,7 @@ impl Prepare {
         })
     }
 
-    /// Whether a stop was deleted whose branch is still there.
+    /// A deleted stop can be put back only while its branch exists.
     fn is_deleted_of_a_branch(&self) -> bool {
         let branches = self.session.time().branches;
         let is_there = |stop: &Stop| branches.iter().any(|branch| branch.id == stop.branch);
@@ -229,14 +236,6 @@ fn row(props: &Prepare, place: usize, stop: &Stop, texts: PresentationTexts) -> 
             </label>
         </li>
     }
-}
-
-/// Puts the focus on what comes with the next rendering.
-fn focus_new(id: String) {
-    spawn_local(async move {
-        TimeoutFuture::new(0).await;
-        focus(&[&id]);
-    });
 }
 
 fn caption_id(place: usize) -> String {

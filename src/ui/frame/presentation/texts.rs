@@ -1,4 +1,4 @@
-//! What is said of presentations.
+//! The texts of presentations.
 
 use crate::catalogue::catalogue;
 use crate::raft::Time;
@@ -8,6 +8,7 @@ catalogue! {
     pub(crate) PresentationTexts {
         presentation: "Presentation", "Presentación", "Apresentação";
         present: "Present", "Presentar", "Apresentar";
+        full_screen: "Present full screen", "Presentar a pantalla completa", "Apresentar em tela cheia";
         prepare: "Prepare a presentation", "Preparar una presentación", "Preparar uma apresentação";
         hint:
             "An audience sees the cluster, one other view and your captions. Time stops at each stop; PageDown plays to the next.",
@@ -30,6 +31,7 @@ catalogue! {
         link(number: usize): "Copy a link that opens at stop {0}",
             "Copiar un enlace que abre en la parada {0}", "Copiar um link que abre na parada {0}";
         last: "Last stop", "Última parada", "Última parada";
+        next: "Next stop", "Parada siguiente", "Próxima parada";
         close: "Close", "Cerrar", "Fechar";
         leave: "Back to the lab (Esc)", "Volver al laboratorio (Esc)", "Voltar ao laboratório (Esc)";
     }

@@ -1,4 +1,4 @@
-//! What the user has typed for a new run, and the configuration that it means.
+//! The typed settings of a new run, and the configuration that they give.
 
 use std::collections::BTreeMap;
 
@@ -22,7 +22,7 @@ const COUNT_MAX: u64 = 10_000;
 pub(crate) struct Field {
     /// The key of its setting, if it is of one.
     key: &'static str,
-    /// Whether it takes the upper end of a range.
+    /// The field takes the upper end of a range.
     is_end: bool,
 }
 
@@ -49,7 +49,6 @@ impl Field {
     }
 }
 
-/// What is wrong with a field.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Problem {
     /// It must be a whole number in this range.
@@ -67,7 +66,6 @@ impl Problem {
     pub(crate) fn text(self, lang: Lang) -> String {
         let texts = SettingsTexts::new(lang);
         match self {
-            // The only one that a field can have that is always in view.
             Self::Whole(low, high) => SetupTexts::new(lang).whole(low, high),
             Self::Millis(low, high) => texts.millis(low, high),
             Self::Bound => texts.bound().to_owned(),
@@ -76,10 +74,9 @@ impl Problem {
     }
 }
 
-/// What is wrong, field by field.
+/// The problem of each wrong field.
 pub(crate) type Problems = Vec<(Field, Problem)>;
 
-/// What is chosen and typed.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct SetupDraft {
     /// The configuration but for what is typed. What the form does not ask for is as in the run before.
@@ -92,7 +89,7 @@ impl SetupDraft {
     pub(crate) fn of(config: &Config, seed: u64) -> Self {
         let mut config = config.clone();
         let mut typed = BTreeMap::from([
-            (Field::NODES, config.nodes.len().to_string()),
+            (Field::NODES, config.nodes.len().min(NODES_MAX).to_string()),
             (Field::SEED, seed.to_string()),
         ]);
         for setting in in_form() {
@@ -124,7 +121,6 @@ impl SetupDraft {
         draft
     }
 
-    /// What is typed in a field.
     pub(crate) fn get(&self, field: Field) -> &str {
         self.typed.get(&field).map_or("", String::as_str)
     }
@@ -137,7 +133,7 @@ impl SetupDraft {
     /// The configuration and the seed that it means.
     ///
     /// # Errors
-    /// What is wrong, field by field.
+    /// The problem of each wrong field.
     pub(crate) fn check(&self) -> Result<(Config, u64), Problems> {
         let mut reader = Reader {
             draft: self,
@@ -161,7 +157,7 @@ impl SetupDraft {
                 Kind::Range(of) => *of(config) = reader.range(field, 0),
                 Kind::PositiveRange(of) => *of(config) = reader.range(field, 1),
                 Kind::ClockBound(of) => *of(config) = reader.bound(field),
-                // What is chosen is in the configuration already.
+                // Switches and choices are in the configuration already.
                 _ => {}
             }
         }

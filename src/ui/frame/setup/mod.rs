@@ -5,4 +5,4 @@ mod form;
 mod settings;
 pub(crate) mod texts;
 
-pub(crate) use form::{Setup, use_draft};
+pub(crate) use form::Setup;

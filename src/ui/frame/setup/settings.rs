@@ -4,37 +4,21 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::draft::Field;
-use super::form::FormState;
+use super::form::SetupForm;
 use super::texts::SettingsTexts;
 use crate::raft::Mutant;
 use crate::scenario::settings::{Group, Kind, Setting, of_group};
 use crate::sim::{Config, ReadMode};
-use crate::ui::frame::broken::wrong_rule;
+use crate::ui::frame::safety::wrong_rule;
 use crate::ui::frame::wrong_rules::WrongRulesTexts;
 use crate::ui::widgets::choice::Choice;
 
-/// The settings.
-pub(crate) fn settings(state: &FormState) -> Html {
-    let texts = SettingsTexts::new(state.texts.lang());
-    let defaults = state.change(|draft, _: MouseEvent| *draft = draft.with_defaults());
-    html! {
-        <>
-            <div class="settings-groups">
-                { for Group::ALL.map(|group| self::group(state, group)) }
-            </div>
-            { wrong_rules(state) }
-            <div class="settings-end">
-                <span class="hint">{ texts.hint() }</span>
-                <button type="button" class="quiet" onclick={defaults}>{ texts.defaults() }</button>
-                // On a small screen, the settings cover the other one.
-                <button type="submit" class="primary">{ state.texts.new_run() }</button>
-            </div>
-        </>
-    }
+pub(super) fn settings(state: &SetupForm) -> Html {
+    html! { <>{ for Group::ALL.map(|one| group(state, one)) }</> }
 }
 
-/// Settings about one thing, under its name.
-fn group(state: &FormState, group: Group) -> Html {
+/// A closed group names its settings.
+fn group(state: &SetupForm, group: Group) -> Html {
     let texts = SettingsTexts::new(state.texts.lang());
     let title = match group {
         Group::Elections => texts.elections(),
@@ -44,15 +28,18 @@ fn group(state: &FormState, group: Group) -> Html {
     };
     let settings = of_group(group);
     let settings = settings.map(|(it, name)| setting(state, it, name[texts.lang() as usize]));
+    let names: Vec<_> = of_group(group)
+        .map(|(_, name)| name[texts.lang() as usize])
+        .collect();
     html! {
-        <fieldset>
-            <legend>{ title }</legend>
+        <details>
+            <summary>{ title }<small aria-hidden="true">{ names.join(", ") }</small></summary>
             { for settings }
-        </fieldset>
+        </details>
     }
 }
 
-fn setting(state: &FormState, setting: &Setting, title: &'static str) -> Html {
+fn setting(state: &SetupForm, setting: &Setting, title: &'static str) -> Html {
     let field = Field::of(setting.key);
     match setting.kind {
         Kind::Whole { .. } | Kind::ClockBound(_) => number(state, field, title, ""),
@@ -65,21 +52,19 @@ fn setting(state: &FormState, setting: &Setting, title: &'static str) -> Html {
     }
 }
 
-/// One number.
-fn number(state: &FormState, field: Field, title: &'static str, unit: &'static str) -> Html {
+fn number(state: &SetupForm, field: Field, title: &'static str, unit: &'static str) -> Html {
     html! {
         <div class="setting">
             <label>
                 <span>{ title }</span>
                 <span class="with-unit">{ state.number(field, Some(title.to_owned())) }{ unit }</span>
             </label>
-            { state.problems(&[field]) }
         </div>
     }
 }
 
 /// A range of milliseconds: two fields under one name, each with a name of its own.
-fn range(state: &FormState, low: Field, title: &'static str) -> Html {
+fn range(state: &SetupForm, low: Field, title: &'static str) -> Html {
     let texts = SettingsTexts::new(state.texts.lang());
     let end = |(field, word): (Field, &'static str)| {
         html! {
@@ -94,12 +79,11 @@ fn range(state: &FormState, low: Field, title: &'static str) -> Html {
         <div class="setting" role="group" aria-label={title}>
             <span>{ title }</span>
             <span class="range">{ for ends.map(end) }</span>
-            { state.problems(&[low, low.end()]) }
         </div>
     }
 }
 
-fn switch(state: &FormState, title: &'static str, of: fn(&mut Config) -> &mut bool) -> Html {
+fn switch(state: &SetupForm, title: &'static str, of: fn(&mut Config) -> &mut bool) -> Html {
     let onchange = state.change(move |draft, event: Event| {
         *of(&mut draft.config) = event.target_unchecked_into::<HtmlInputElement>().checked();
     });
@@ -112,8 +96,7 @@ fn switch(state: &FormState, title: &'static str, of: fn(&mut Config) -> &mut bo
     }
 }
 
-/// A choice of rules to break, each with what is then wrong and what falls.
-fn wrong_rules(state: &FormState) -> Html {
+pub(super) fn wrong_rules(state: &SetupForm, is_open: bool) -> Html {
     let texts = WrongRulesTexts::new(state.texts.lang());
     let rule = |mutant: Mutant| {
         let onchange = state.change(move |draft, event: Event| {
@@ -131,14 +114,14 @@ fn wrong_rules(state: &FormState) -> Html {
     };
     let broken = state.draft.config.raft.policy.iter().count();
     html! {
-        <details class="wrong-rules">
+        <details class="wrong-rules" open={is_open}>
             <summary>{ texts.title() }if broken > 0 { { format!(" ({broken})") } }</summary>
             <div class="wrong-rules-list">{ for Mutant::ALL.map(rule) }</div>
         </details>
     }
 }
 
-fn reads(state: &FormState, title: &'static str, of: fn(&mut Config) -> &mut ReadMode) -> Html {
+fn reads(state: &SetupForm, title: &'static str, of: fn(&mut Config) -> &mut ReadMode) -> Html {
     let on_choose = state.change(move |draft, chosen: String| {
         let mode = ReadMode::ALL.into_iter().find(|mode| mode.name() == chosen);
         *of(&mut draft.config) = mode.unwrap_or_default();

@@ -4,15 +4,14 @@ use yew::prelude::*;
 
 use crate::raft::Time;
 use crate::ui::frame::transport::texts::TransportTexts;
-use crate::ui::session::view::MovingRef;
+use crate::ui::session::Session;
 use crate::ui::widgets::hooks::{After, use_frames};
 use crate::ui::widgets::text::use_lang;
 
-/// Properties of [`Clock`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct ClockProps {
-    /// What knows the time.
-    pub(crate) moving: MovingRef,
+    pub(crate) session: Session,
+    pub(crate) has_micros: bool,
 }
 
 /// The clock. It moves every frame, so its text is set directly and not rendered. Another text node would have the
@@ -22,9 +21,13 @@ pub(crate) fn Clock(props: &ClockProps) -> Html {
     let texts = TransportTexts::new(use_lang());
     let node = use_node_ref();
     let draw = use_callback(
-        (node.clone(), props.moving.clone()),
-        |_: f64, (node, moving)| {
-            let text = Time(moving.0.now().max(0.0) as u64).to_string();
+        (node.clone(), props.session.clone(), props.has_micros),
+        |_: f64, (node, session, has_micros)| {
+            let now = session.now().max(0.0) as u64;
+            let text = match has_micros {
+                true => Time(now).to_string(),
+                false => format!("{}.{:03} s", now / 1_000_000, now / 1_000 % 1_000),
+            };
             if let Some(written) = node.get().and_then(|node| node.first_child())
                 && written.node_value().as_deref() != Some(text.as_str())
             {
@@ -35,7 +38,7 @@ pub(crate) fn Clock(props: &ClockProps) -> Html {
     );
     use_frames(draw);
     html! {
-        <span class="clock" title={texts.time()}>
+        <span class="mono">
             <span class="visually-hidden">{ texts.time() }{ " " }</span>
             <span ref={node}>{ " " }</span>
         </span>

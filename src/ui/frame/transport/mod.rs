@@ -8,5 +8,6 @@ mod strip;
 pub(crate) mod texts;
 mod until;
 
-pub(crate) use bar::{TransportBar, back_button, play_button};
-pub(crate) use until::{jump, run_until};
+pub(crate) use bar::{TransportBar, TransportMode};
+pub(crate) use said::Remark;
+pub(crate) use until::{jump, run_until, use_until};

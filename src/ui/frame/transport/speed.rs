@@ -1,4 +1,4 @@
-//! How fast simulated time runs: a slider over round speeds, logarithmic.
+//! The speed of simulated time: its word under the clock, and a logarithmic slider over round speeds.
 
 use js_sys::Math::log;
 use web_sys::HtmlInputElement;
@@ -8,7 +8,6 @@ use crate::ui::frame::transport::texts::TransportTexts;
 use crate::ui::session::AUTOMATIC;
 use crate::ui::session::act::Act;
 use crate::ui::widgets::text::Decimal;
-use crate::ui::widgets::text::use_lang;
 
 /// The speeds that the slider stops at, slowest first: those below real time by what they divide it
 /// by, then those from real time on. Each is about a quarter more than the one before.
@@ -48,64 +47,51 @@ fn factor_text(speed: f64) -> String {
     }
 }
 
-/// Properties of [`Speed`].
-#[derive(Properties, PartialEq)]
-pub(crate) struct SpeedProps {
-    /// Simulated seconds a second; `None`: the pace is automatic.
-    pub(crate) speed: Option<f64>,
-    /// What is reached instead, if that is less.
-    pub(crate) reached: Option<f64>,
-    /// What the user does.
-    pub(crate) on_act: Callback<Act>,
+/// The speed in a word or a number. `chosen` is `None` for the automatic pace.
+pub(super) fn pace(
+    chosen: Option<f64>,
+    reached: Option<f64>,
+    hurries: bool,
+    texts: TransportTexts,
+) -> String {
+    match (reached, chosen) {
+        (Some(speed), _) => texts.only(&factor_text(speed)),
+        (None, Some(speed)) => format!("{} ×", factor_text(speed)),
+        (None, None) if hurries => texts.fast().to_owned(),
+        (None, None) => texts.slow().to_owned(),
+    }
 }
 
-/// The slider and what it says, and the button for the automatic pace.
-#[component]
-pub(crate) fn Speed(props: &SpeedProps) -> Html {
-    let texts = TransportTexts::new(use_lang());
-    let chosen = match props.speed {
+/// The slider, and the button for the automatic pace.
+pub(super) fn speed(
+    chosen: Option<f64>,
+    reached: Option<f64>,
+    on_act: &Callback<Act>,
+    texts: TransportTexts,
+) -> Html {
+    let mut said = match chosen {
         Some(speed) => texts.times_real(&factor_text(speed)),
-        None => texts.automatic().to_owned(),
+        None => texts.automatic_hint().to_owned(),
     };
-    let reached = props.reached.map(|speed| texts.only(&factor_text(speed)));
-    let title = reached.as_ref().map(|_| texts.too_fast());
-    // What is reached changes all the time, which is not to be read out.
-    let spoken = match title {
-        Some(too_fast) => format!("{chosen}. {too_fast}"),
-        None => chosen.clone(),
-    };
-    let oninput = {
-        let on_act = props.on_act.clone();
-        move |event: InputEvent| {
-            let input = event.target_unchecked_into::<HtmlInputElement>();
-            let stop = (input.value_as_number() as usize).min(STOPS - 1);
-            on_act.emit(Act::Speed(speed_at(stop)));
-        }
-    };
-    let on_automatic = props.on_act.reform(|_: MouseEvent| Act::Speed(AUTOMATIC));
-    let is_automatic = props.speed.is_none();
+    if reached.is_some() {
+        said = format!("{said}. {}", texts.too_fast());
+    }
+    let oninput = on_act.reform(|event: InputEvent| {
+        let stop = event
+            .target_unchecked_into::<HtmlInputElement>()
+            .value_as_number();
+        Act::Speed(speed_at((stop as usize).min(STOPS - 1)))
+    });
     html! {
         <div class="speed">
             <label>
                 <span>{ texts.speed() }</span>
-                <input
-                    type="range"
-                    min="0"
-                    max={(STOPS - 1).to_string()}
-                    step="1"
-                    value={stop_of(props.speed.unwrap_or(AUTOMATIC)).to_string()}
-                    aria-label={texts.speed()}
-                    aria-valuetext={spoken}
-                    {oninput}
-                />
+                <input type="range" min="0" max={(STOPS - 1).to_string()} step="1"
+                    value={stop_of(chosen.unwrap_or(AUTOMATIC)).to_string()} aria-valuetext={said.clone()} {oninput} />
             </label>
-            if !is_automatic {
-                <output aria-hidden="true" {title}>{ reached.unwrap_or(chosen) }</output>
-            }
-            <button type="button" class="quiet" aria-pressed={is_automatic.to_string()}
-                title={texts.automatic_hint()} onclick={on_automatic}>
-                { texts.automatic() }
-            </button>
+            <button type="button" class="quiet" aria-pressed={chosen.is_none().to_string()}
+                onclick={on_act.reform(|_| Act::Speed(AUTOMATIC))}>{ texts.automatic() }</button>
+            <small aria-hidden="true">{ said }</small>
         </div>
     }
 }

@@ -9,8 +9,9 @@ use yew::prelude::*;
 use super::until::jump;
 use crate::raft::Time;
 use crate::ui::frame::transport::texts::TransportTexts;
+use crate::ui::session::Session;
 use crate::ui::session::act::Act;
-use crate::ui::session::view::{MovingRef, StripRef, TimeView};
+use crate::ui::session::view::TimeView;
 use crate::ui::views::stage::ribbon::Ribbon;
 use crate::ui::widgets::hooks::{After, use_frames, wake};
 use crate::ui::widgets::pen::{Pen, canvas_context};
@@ -23,10 +24,7 @@ use crate::ui::widgets::theme::{use_size, use_theme};
 pub(crate) struct StripProps {
     /// Where in time the page is.
     pub(crate) time: TimeView,
-    /// The time between events.
-    pub(crate) moving: MovingRef,
-    /// What there is to draw.
-    pub(crate) strip: StripRef,
+    pub(crate) session: Session,
     /// Whether time runs.
     pub(crate) playing: bool,
     /// What the user does.
@@ -207,7 +205,7 @@ fn use_picture(props: &StripProps, canvas: &NodeRef, axis: Time) {
         use_theme(),
         use_size(canvas),
         use_lang(),
-        props.strip.0.clone(),
+        props.session.clone(),
     );
     let mut content = None;
     session.timeline(&mut |timeline| {
@@ -237,10 +235,10 @@ fn use_picture(props: &StripProps, canvas: &NodeRef, axis: Time) {
 fn use_playhead(props: &StripProps, axis: Time) -> (Rc<RefCell<Drag>>, NodeRef) {
     let (drag, head) = (use_mut_ref(Drag::default), use_node_ref());
     let under_way = props.time.under_way.is_some();
-    let parts = (props.moving.clone(), props.on_act.clone(), axis, under_way);
+    let parts = (props.session.clone(), props.on_act.clone(), axis, under_way);
     let frame = use_callback(parts, {
         let (drag, head) = (drag.clone(), head.clone());
-        move |_: f64, (moving, on_act, axis, under_way)| {
+        move |_: f64, (session, on_act, axis, under_way)| {
             let mut now = drag.borrow_mut();
             let seek = now.held.filter(|held| now.sought != Some(*held));
             if now.held.is_some() {
@@ -248,7 +246,7 @@ fn use_playhead(props: &StripProps, axis: Time) -> (Rc<RefCell<Drag>>, NodeRef) 
             } else if !under_way {
                 now.sought = None;
             }
-            let at = now.sought.map_or_else(|| moving.0.now(), |at| at.0 as f64);
+            let at = now.sought.map_or_else(|| session.now(), |at| at.0 as f64);
             let drawn = (at / axis.0 as f64 * 1e4).min(1e4).round();
             let moved = std::mem::replace(&mut now.drawn, drawn) != drawn;
             drop(now);

@@ -1,4 +1,4 @@
-//! What the transport bar says.
+//! The texts of the transport bar and of the remarks under the headline.
 
 use crate::catalogue::catalogue;
 use crate::raft::Time;
@@ -18,7 +18,6 @@ catalogue! {
         end: "To the end", "Al final", "Ao fim";
         previous_event: "Previous event that matters", "Evento importante anterior", "Evento importante anterior";
         next_event: "Next event that matters", "Evento importante siguiente", "Evento importante seguinte";
-        more: "More controls", "Más controles", "Mais controles";
         playhead: "Playhead", "Cabezal", "Cursor do tempo";
         at(now: Time, end: Time): "{0} of {1}", "{0} de {1}", "{0} de {1}";
         until: "Run until…", "Avanzar hasta…", "Avançar até…";
@@ -35,13 +34,11 @@ catalogue! {
         until_violation: "a property is violated", "se viola una propiedad", "uma propriedade é violada";
         until_message: "a message is sent…", "se envía un mensaje…", "uma mensagem é enviada…";
         undo_nothing: "Undo", "Deshacer", "Desfazer";
-        undo_act(act: &str): "Undo {0} (go back before it)",
-            "Deshacer {0} (volver a antes)", "Desfazer {0} (voltar para antes)";
+        undo_act(act: &str): "Undo {0}", "Deshacer {0}", "Desfazer {0}";
         undo_run: "Undo: go back to the last run",
             "Deshacer: volver a la última ejecución", "Desfazer: voltar à última execução";
         redo_nothing: "Redo", "Rehacer", "Refazer";
-        redo_act(act: &str): "Redo {0} (go on to after it)",
-            "Rehacer {0} (ir a después)", "Refazer {0} (ir para depois)";
+        redo_act(act: &str): "Redo {0}", "Rehacer {0}", "Refazer {0}";
         redo_run: "Redo: go on to the later run",
             "Rehacer: ir a la ejecución posterior", "Refazer: ir para a execução posterior";
         undone(act: &str):
@@ -104,9 +101,7 @@ catalogue! {
             "That run is back, where you left it. Press Play to go on.",
             "Esa ejecución ha vuelto, donde la dejaste. Pulsa Reproducir para seguir.",
             "Essa execução está de volta, onde você a deixou. Pressione Reproduzir para continuar.";
-        /// What leads back to the future that was left.
         old_future: "Show the old future", "Ver el futuro anterior", "Ver o futuro anterior";
-        /// What leads back to the run that was shown before.
         last_run: "Go back to the last run", "Volver a la última ejecución", "Voltar à última execução";
         under_way: "On the way", "En camino", "A caminho";
         stop: "Stop", "Detener", "Parar";
@@ -116,10 +111,8 @@ catalogue! {
             "Slow while something happens, fast in between",
             "Lenta mientras pasa algo, rápida entre medias",
             "Lenta enquanto acontece algo, rápida nos intervalos";
-        hurries:
-            "Nothing happens for a moment: time passes faster",
-            "No pasa nada por un momento: el tiempo corre más rápido",
-            "Nada acontece por um momento: o tempo passa mais rápido";
+        slow: "slow", "lenta", "lenta";
+        fast: "fast", "rápida", "rápida";
         times_real(factor: &str): "{0} × real time", "{0} × tiempo real", "{0} × tempo real";
         /// The speed that is reached, when it is less than the one chosen.
         only(factor: &str): "only {0} ×", "solo {0} ×", "só {0} ×";
@@ -134,8 +127,7 @@ catalogue! {
 }
 
 impl TransportTexts {
-    /// What one can run until, in the order of the menu; the last leads to the kinds of message.
-    pub(crate) fn untils(self) -> [&'static str; 8] {
+    pub(crate) fn untils(self) -> [&'static str; 7] {
         [
             self.until_leader(),
             self.until_commit(),
@@ -144,11 +136,9 @@ impl TransportTexts {
             self.until_answer(),
             self.until_network(),
             self.until_violation(),
-            self.until_message(),
         ]
     }
 
-    /// What undoing does.
     pub(crate) fn undo(self, what: Option<&Change>) -> String {
         match what {
             Some(Change::Act(act)) => self.undo_act(&act.text(self.lang())),
@@ -157,7 +147,6 @@ impl TransportTexts {
         }
     }
 
-    /// What redoing does.
     pub(crate) fn redo(self, what: Option<&Change>) -> String {
         match what {
             Some(Change::Act(act)) => self.redo_act(&act.text(self.lang())),
@@ -166,7 +155,6 @@ impl TransportTexts {
         }
     }
 
-    /// What there is to say of the last move in time.
     pub(crate) fn said(self, said: &Said) -> String {
         match said {
             Said::Undone(act) => self.undone(&act.text(self.lang())),
@@ -193,7 +181,6 @@ impl TransportTexts {
         }
     }
 
-    /// How many events there have been.
     pub(crate) fn events(self, count: u64) -> String {
         match count {
             1 => self.one_event().to_owned(),

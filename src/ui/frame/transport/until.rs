@@ -6,10 +6,7 @@ use crate::raft::MessageKind;
 use crate::timeline::{Kind, Kinds, Sought, Wanted};
 use crate::ui::frame::transport::texts::TransportTexts;
 use crate::ui::session::act::Act;
-use crate::ui::widgets::menu::{Item, Menu, focus};
-use crate::ui::widgets::point::Point;
-use crate::ui::widgets::text::use_lang;
-use web_sys::Element;
+use crate::ui::widgets::popover::close_around;
 
 /// Goes to the previous or next event that matters to the cluster, whatever is selected.
 pub(crate) fn jump(back: bool) -> Act {
@@ -26,7 +23,7 @@ pub(crate) const fn run_until(kinds: Kinds) -> Act {
     Act::Find { wanted, back }
 }
 
-/// What one can run until, as the texts name it; after these come the kinds of message.
+/// In the order of [`TransportTexts::untils`].
 const UNTIL: [&[Kind]; 7] = [
     &[Kind::Leader],
     &[Kind::Commit],
@@ -37,104 +34,37 @@ const UNTIL: [&[Kind]; 7] = [
     &[Kind::Violation],
 ];
 
-/// Which list is open.
-#[derive(Clone, Copy, PartialEq)]
-enum Open {
-    /// What one can run until.
-    Kinds,
-    /// The kinds of message.
-    Messages,
+/// The kinds of event that were last run to, at first a leader, and the callback that runs to others.
+#[hook]
+pub(crate) fn use_until(on_act: &Callback<Act>) -> (Kinds, Callback<Kinds>) {
+    let until = use_state_eq(|| Kinds::from(Kind::Leader));
+    let run = use_callback(
+        (on_act.clone(), until.setter()),
+        |kinds: Kinds, (on_act, set)| {
+            set.set(kinds);
+            on_act.emit(run_until(kinds));
+        },
+    );
+    (*until, run)
 }
 
-/// Properties of [`Until`].
-#[derive(Properties, PartialEq)]
-pub(crate) struct UntilProps {
-    /// One of the kinds of event is to be run to.
-    pub(crate) on_until: Callback<Kinds>,
-}
-
-/// The button and its menu.
-#[component]
-pub(crate) fn Until(props: &UntilProps) -> Html {
-    let texts = TransportTexts::new(use_lang());
-    let open = use_state_eq(|| None::<Open>);
-    let button = use_node_ref();
-    let close = {
-        let (open, button) = (open.clone(), button.clone());
-        Callback::from(move |back: bool| {
-            open.set(None);
-            if let Some(button) = button.cast::<Element>().filter(|_| back) {
-                focus(&button);
-            }
-        })
+pub(super) fn until_list(on_until: &Callback<Kinds>, texts: TransportTexts) -> Html {
+    let button = |name: &'static str, kinds: Kinds| {
+        let onclick = on_until.reform(move |event: MouseEvent| {
+            close_around(&event);
+            kinds
+        });
+        html! { <button type="button" {onclick}>{ name }</button> }
     };
-    let on_pick = {
-        let (open, close, on_until) = (open.clone(), close.clone(), props.on_until.clone());
-        Callback::from(move |place: usize| {
-            let kinds = match *open {
-                Some(Open::Kinds) => UNTIL
-                    .get(place)
-                    .map(|kinds| kinds.iter().copied().collect()),
-                _ => MessageKind::ALL
-                    .get(place)
-                    .map(|&kind| Kind::Message(kind).into()),
-            };
-            let Some(kinds) = kinds else {
-                return open.set(Some(Open::Messages));
-            };
-            close.emit(true);
-            on_until.emit(kinds);
-        })
-    };
-    let names: Vec<&'static str> = match *open {
-        Some(Open::Messages) => MessageKind::ALL.map(MessageKind::name).to_vec(),
-        _ => texts.untils().to_vec(),
-    };
-    let label = names
-        .last()
-        .copied()
-        .filter(|_| *open == Some(Open::Messages));
-    let items: Vec<Item> = names
-        .into_iter()
-        .map(|name| Item::new(name, None))
-        .collect();
-    // A press on the button while the menu is open closes it, and does not open it again.
-    let is_open = open.is_some();
-    let onpointerdown = move |event: PointerEvent| {
-        if is_open {
-            event.stop_propagation();
-        }
-    };
-    let onmousedown = move |event: MouseEvent| {
-        if is_open {
-            event.prevent_default();
-        }
-    };
-    let onclick = move |_: MouseEvent| open.set((!is_open).then_some(Open::Kinds));
+    let events = texts.untils().into_iter().zip(UNTIL);
     html! {
-        <div class="until">
-            <button ref={button} type="button" aria-haspopup="menu" aria-expanded={is_open.to_string()}
-                title={format!("{} (u)", texts.until())} {onpointerdown} {onmousedown} {onclick}>
-                { texts.until() }
-            </button>
-            if is_open {
-                <Menu label={label.unwrap_or(texts.until())} at={Point::default()} {items} {on_pick} on_close={close} />
-            }
+        <div class="until" role="group" aria-label={texts.until()}>
+            <h2>{ texts.until() }{ " " }<kbd>{ "u" }</kbd></h2>
+            { for events.map(|(name, kinds)| button(name, kinds.iter().copied().collect())) }
+            <details>
+                <summary>{ texts.until_message() }</summary>
+                { for MessageKind::ALL.map(|kind| button(kind.name(), Kind::Message(kind).into())) }
+            </details>
         </div>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use wasm_bindgen_test::wasm_bindgen_test as test;
-
-    use super::*;
-    use crate::ui::widgets::text::Lang;
-
-    #[test]
-    fn what_one_can_run_until_has_a_name_and_the_messages_come_last() {
-        for lang in Lang::ALL {
-            assert_eq!(TransportTexts::new(lang).untils().len(), UNTIL.len() + 1);
-        }
     }
 }

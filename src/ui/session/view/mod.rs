@@ -36,14 +36,6 @@ pub use time::{BranchView, Change, ComparisonView, Said, SideView, TimeView};
 /// Identifies the moment while time stands: the branch, the time, and the number of events.
 pub type Still = (Option<crate::timeline::BranchId>, Time, u64);
 
-/// The session, for components that read it in every frame.
-#[derive(Clone, PartialEq)]
-pub struct MovingRef(pub super::Session);
-
-/// The session, for the ribbon.
-#[derive(Clone, PartialEq)]
-pub struct StripRef(pub super::Session);
-
 /// One moment of the run.
 #[derive(Clone, PartialEq)]
 pub struct View {

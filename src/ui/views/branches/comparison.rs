@@ -10,7 +10,7 @@ use super::texts::BranchesTexts;
 use crate::kv::SharedCommand;
 use crate::raft::{Log, LogIndex, NodeId, NodeSet, Time};
 use crate::timeline::{NodeDifferences, Parted, Parting};
-use crate::ui::session::act::Act;
+use crate::ui::session::act::{Act, use_act};
 use crate::ui::session::view::{ComparisonView, NodeView, RoleView, SideView};
 use crate::ui::views::cluster::role;
 use crate::ui::views::logs::entry::{entry_state, nodes_text, payload_text};
@@ -36,13 +36,12 @@ const SAME_BEFORE: u64 = 2;
 pub(crate) struct ComparisonProps {
     /// The two branches.
     pub(crate) view: Shared<ComparisonView>,
-    /// What the user does.
-    pub(crate) on_act: Callback<Act>,
 }
 
 /// The comparison.
 #[component]
 pub(crate) fn Comparison(props: &ComparisonProps) -> Html {
+    let on_act = use_act();
     let lang = use_lang();
     let table = Table {
         view: &props.view,
@@ -50,8 +49,8 @@ pub(crate) fn Comparison(props: &ComparisonProps) -> Html {
         lang,
     };
     let texts = table.branches;
-    let act = |act: Act| props.on_act.reform(move |_: MouseEvent| act.clone());
-    let leave = props.on_act.reform(|_: MouseEvent| {
+    let act = |act: Act| on_act.reform(move |_: MouseEvent| act.clone());
+    let leave = on_act.reform(|_: MouseEvent| {
         // The button that has the focus goes: on from where the comparison was asked for.
         focus(&[BRANCHES, CLUSTER]);
         Act::Compare(None)

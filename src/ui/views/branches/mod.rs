@@ -6,7 +6,7 @@ pub(crate) mod texts;
 mod tree;
 
 pub(crate) use comparison::Comparison;
-pub(crate) use panel::{Branches, BranchesProps};
+pub(crate) use panel::Branches;
 use texts::BranchesTexts;
 
 use crate::words::Told;

@@ -6,7 +6,7 @@ use super::name_of;
 use super::texts::BranchesTexts;
 use super::tree::{Row, percent, rows};
 use crate::timeline::BranchId;
-use crate::ui::session::act::Act;
+use crate::ui::session::act::{Act, use_act};
 use crate::ui::session::view::{BranchView, TimeView};
 use crate::ui::widgets::hooks::{BRANCHES, CLUSTER, focus};
 use crate::ui::widgets::text::Decimal;
@@ -19,14 +19,13 @@ pub(crate) struct BranchesProps {
     pub(crate) time: TimeView,
     /// The branch that the one that is shown is compared with.
     pub(crate) compared: Option<BranchId>,
-    /// What the user does.
-    pub(crate) on_act: Callback<Act>,
 }
 
 /// The button that opens the tree, and the tree. While there is one branch there is nothing.
 #[component]
 pub(crate) fn Branches(props: &BranchesProps) -> Html {
     let texts = BranchesTexts::new(use_lang());
+    let on_act = use_act();
     let open = use_state_eq(|| false);
     // The branch that is discarded when that is asked for once more.
     let doomed = use_state_eq(|| None::<BranchId>);
@@ -49,7 +48,7 @@ pub(crate) fn Branches(props: &BranchesProps) -> Html {
         }
     };
     let on_discard = {
-        let (on_act, doomed) = (props.on_act.clone(), doomed.clone());
+        let (on_act, doomed) = (on_act.clone(), doomed.clone());
         Callback::from(move |id: BranchId| {
             if *doomed == Some(id) {
                 // The button that has the focus goes.
@@ -62,7 +61,7 @@ pub(crate) fn Branches(props: &BranchesProps) -> Html {
         })
     };
     let on_compare = {
-        let (on_act, open) = (props.on_act.clone(), open.setter());
+        let (on_act, open) = (on_act.clone(), open.setter());
         // The tree makes way for what was asked for.
         Callback::from(move |with: Option<BranchId>| {
             open.set(false);
@@ -79,7 +78,7 @@ pub(crate) fn Branches(props: &BranchesProps) -> Html {
         html! {
             <div class={classes!("branch", branch.shown.then_some("shown"))} key={branch.id.0}
                 style={place(branch, row, props)}>
-                { choice(branch, props, texts) }
+                { choice(branch, &on_act, texts) }
                 <span class="branch-acts">
                     if !branch.shown {
                         { compare(branch, props.compared, &on_compare, texts) }
@@ -94,7 +93,7 @@ pub(crate) fn Branches(props: &BranchesProps) -> Html {
     };
     html! {
         <div class="branches" {onkeydown}>
-            <button type="button" id={BRANCHES} aria-expanded={open.to_string()} onclick={toggle}>
+            <button type="button" id={BRANCHES} class="quiet" aria-expanded={open.to_string()} onclick={toggle}>
                 { format!("{} ({})", texts.title(), branches.len()) }
             </button>
             if *open {
@@ -120,12 +119,12 @@ fn place(branch: &BranchView, row: Row, props: &BranchesProps) -> String {
     )
 }
 
-fn choice(branch: &BranchView, props: &BranchesProps, texts: BranchesTexts) -> Html {
+fn choice(branch: &BranchView, on_act: &Callback<Act>, texts: BranchesTexts) -> Html {
     let show = Act::Show(branch.id);
     html! {
         <label>
             <input type="radio" name="branch" checked={branch.shown}
-                onchange={props.on_act.reform(move |_: Event| show.clone())} />
+                onchange={on_act.reform(move |_: Event| show.clone())} />
             <span class="branch-lane" aria-hidden="true">
                 if branch.parent.is_some() {
                     <i class="branch-down"></i>

@@ -1,4 +1,4 @@
-//! The conditions of the whole network: what is lost, doubled, late.
+//! The form for loss, duplication and latency on all links.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -16,40 +16,35 @@ use crate::ui::widgets::text::Lang;
 /// The longest latency that can be set.
 const LATENCY_MS_MAX: f64 = 10_000.0;
 
-/// What [`conditions`] shows, and what it does.
-pub struct ConditionsProps {
-    /// The network as it is.
-    pub network: NetworkConfig,
-    /// What the user does.
-    pub on_act: Callback<Act>,
-    /// It is to close; whether the focus goes back.
-    pub on_close: Callback<bool>,
-}
-
-/// The form: what is set there holds at once.
-pub fn conditions(props: &ConditionsProps, lang: Lang) -> Html {
+/// The form. Every change acts at once.
+pub fn conditions(
+    network: NetworkConfig,
+    on_act: &Callback<Act>,
+    on_close: Callback<()>,
+    lang: Lang,
+) -> Html {
     let NetworkConfig {
         latency,
         loss,
         duplicate,
         reorder,
-    } = props.network;
+    } = network;
     let change = |make: fn(f64) -> NetworkChange| {
-        let act = props.on_act.clone();
+        let act = on_act.clone();
         Callback::from(move |value| act.emit(Act::Do(Verb::Network(make(value)))))
     };
-    let on_reorder = props.on_act.reform(|event: Event| {
+    let on_reorder = on_act.reform(|event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
         Act::Do(Verb::Network(NetworkChange {
             reorder: Some(input.checked()),
             ..NetworkChange::default()
         }))
     });
-    let from = delay(props, |low, high| (low, high.max(low)), true);
-    let to = delay(props, |low, high| (low.min(high), high), false);
+    let from = delay(network, on_act, |low, high| (low, high.max(low)), true);
+    let to = delay(network, on_act, |low, high| (low.min(high), high), false);
     html! {
-        <Dialog title={StageText::Conditions.get(lang)} hint={MenuText::ConditionsHint.get(lang)}
-            on_close={props.on_close.clone()}>
+        <Dialog title={StageText::Conditions.get(lang)} class="form-dialog" {on_close}>
+            <p class="hint">{ MenuText::ConditionsHint.get(lang) }</p>
             <div class="stage-form">
                 { field(MenuText::Loss, "%", (percent(loss), 100.0), change(lose), lang) }
                 { field(MenuText::Duplication, "%", (percent(duplicate), 100.0), change(double), lang) }
@@ -95,11 +90,12 @@ fn double(percent: f64) -> NetworkChange {
 
 /// A change of one end of the latency, `keep` moving the other out of its way.
 fn delay(
-    props: &ConditionsProps,
+    network: NetworkConfig,
+    on_act: &Callback<Act>,
     keep: fn(Span, Span) -> (Span, Span),
     is_low: bool,
 ) -> Callback<f64> {
-    let (act, now) = (props.on_act.clone(), props.network.latency);
+    let (act, now) = (on_act.clone(), network.latency);
     Callback::from(move |millis: f64| {
         let span = span_of_millis(millis);
         let (low, high) = if is_low {

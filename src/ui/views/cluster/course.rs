@@ -1,4 +1,4 @@
-//! What a load or a chaos is to be, before it begins.
+//! The form that sets up a load or a chaos.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -7,9 +7,10 @@ use super::course_texts::CourseTexts;
 use crate::raft::{Span, Time};
 use crate::scenario::{MAX_DURATION, MAX_LOAD_CLIENTS, MAX_LOAD_KEYS, Verb};
 use crate::sim::{Activity, ENDLESS, LoadConfig, Probability};
-use crate::ui::session::act::Act;
-use crate::ui::session::view::MovingRef;
+use crate::ui::session::Session;
+use crate::ui::session::act::{Act, use_act};
 use crate::ui::widgets::dialog::Dialog;
+use crate::ui::widgets::form::{refuse, typed};
 use crate::ui::widgets::number::NumberField;
 use crate::ui::widgets::text::use_lang;
 
@@ -18,24 +19,17 @@ const RATE_MAX: f64 = 1_000.0;
 /// The longest that it may go on, in seconds.
 const LASTS_MAX: f64 = 3_600.0;
 
-/// Props of [`CourseForm`].
 #[derive(Properties, PartialEq)]
 pub struct CourseFormProps {
-    /// Which of the two.
     pub course: Activity,
-    /// What knows the time.
-    pub moving: MovingRef,
-    /// The run's seed.
-    pub seed: u64,
-    /// What the user does.
-    pub on_act: Callback<Act>,
-    /// It is to close; whether the focus goes back.
-    pub on_close: Callback<bool>,
+    pub session: Session,
+    /// The settings with which the last load or chaos began.
+    pub last: UseStateHandle<CourseDraft>,
+    pub on_close: Callback<()>,
 }
 
-/// What is set.
 #[derive(Clone, PartialEq)]
-struct CourseDraft {
+pub struct CourseDraft {
     clients: f64,
     rate: f64,
     keys: f64,
@@ -46,7 +40,7 @@ struct CourseDraft {
 }
 
 impl CourseDraft {
-    const fn usual() -> Self {
+    pub const fn usual() -> Self {
         Self {
             clients: 3.0,
             rate: 50.0,
@@ -58,8 +52,8 @@ impl CourseDraft {
         }
     }
 
-    /// What it is as a step taken at `now`; `None` when the seed is none.
-    fn verb(&self, course: Activity, now: Time) -> Option<Verb> {
+    /// The step that begins it at `now`; `None` if the seed is not a number.
+    pub fn verb(&self, course: Activity, now: Time) -> Option<Verb> {
         let until = match self.endless {
             true => ENDLESS,
             // So late no scenario can have it end.
@@ -96,21 +90,19 @@ fn whole(number: f64) -> f64 {
 #[function_component]
 pub fn CourseForm(props: &CourseFormProps) -> Html {
     let texts = CourseTexts::new(use_lang());
-    let draft = use_state_eq(CourseDraft::usual);
-    let wrong = use_state_eq(|| false);
+    let act = use_act();
+    let draft = use_state_eq(|| (*props.last).clone());
     let onsubmit = {
-        let (draft, wrong) = (draft.clone(), wrong.clone());
-        let (act, close) = (props.on_act.clone(), props.on_close.clone());
-        let (course, moving) = (props.course, props.moving.clone());
+        let (draft, last, close) = (draft.clone(), props.last.setter(), props.on_close.clone());
+        let (course, session) = (props.course, props.session.clone());
         move |event: SubmitEvent| {
             event.prevent_default();
-            match draft.verb(course, Time(moving.0.now() as u64)) {
-                Some(verb) => {
-                    act.emit(Act::Do(verb));
-                    close.emit(true);
-                }
-                None => wrong.set(true),
-            }
+            let Some(verb) = draft.verb(course, session.time().now) else {
+                return refuse("dialog", "seed", texts.seed_wrong());
+            };
+            last.set((*draft).clone());
+            act.emit(Act::Do(verb));
+            close.emit(());
         }
     };
     let (title, hint) = match props.course {
@@ -118,12 +110,13 @@ pub fn CourseForm(props: &CourseFormProps) -> Html {
         Activity::Chaos => (texts.chaos(), texts.chaos_hint()),
     };
     html! {
-        <Dialog {title} {hint} on_close={props.on_close.clone()}>
+        <Dialog {title} class="form-dialog" on_close={props.on_close.clone()}>
+            <p class="hint">{ hint }</p>
             <form class="stage-form" {onsubmit}>
                 if props.course == Activity::Load { { load(&draft, &texts) } }
                 { duration(&draft, &texts) }
-                if props.course == Activity::Chaos { { seed(&draft, props.seed, *wrong, &texts) } }
-                <button type="submit">{ texts.begin() }</button>
+                if props.course == Activity::Chaos { { seed(&draft, props.session.run().seed, &texts) } }
+                <button type="submit" class="primary">{ texts.begin() }</button>
             </form>
         </Dialog>
     }
@@ -195,27 +188,21 @@ fn duration(draft: &UseStateHandle<CourseDraft>, texts: &CourseTexts) -> Html {
     }
 }
 
-fn seed(draft: &UseStateHandle<CourseDraft>, run: u64, wrong: bool, texts: &CourseTexts) -> Html {
+fn seed(draft: &UseStateHandle<CourseDraft>, run: u64, texts: &CourseTexts) -> Html {
     let oninput = {
         let draft = draft.clone();
         move |event: InputEvent| {
-            let input: HtmlInputElement = event.target_unchecked_into();
             draft.set(CourseDraft {
-                seed: input.value(),
+                seed: typed(&event),
                 ..(*draft).clone()
             });
         }
     };
     html! {
-        <>
-            <label title={texts.seed_hint()}>
-                <span>{ texts.seed() }</span>
-                <input type="text" inputmode="numeric" autocomplete="off" value={draft.seed.clone()}
-                    placeholder={run.to_string()} aria-invalid={wrong.to_string()} {oninput} />
-            </label>
-            <p class="stage-note-when" role="status">
-                if wrong { { texts.seed_wrong() } } else { { texts.seed_hint() } }
-            </p>
-        </>
+        <label title={texts.seed_hint()}>
+            <span>{ texts.seed() }</span>
+            <input type="text" name="seed" inputmode="numeric" autocomplete="off" value={draft.seed.clone()}
+                placeholder={run.to_string()} {oninput} />
+        </label>
     }
 }

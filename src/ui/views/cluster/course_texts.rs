@@ -1,4 +1,4 @@
-//! What is said of loads and chaos that are to begin.
+//! The texts of the forms for a load and a chaos.
 
 use crate::catalogue::catalogue;
 

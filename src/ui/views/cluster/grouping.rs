@@ -3,13 +3,15 @@
 use crate::raft::{NodeId, NodeSet};
 use crate::ui::session::view::{NodeView, RoleView};
 
-/// How many groups can be chosen from.
-pub const GROUPS: usize = 3;
+/// The most groups of a cut.
+const GROUPS: usize = 3;
 
 /// The group of each node, by its place on the ring.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Grouping {
     groups: Vec<(NodeId, usize)>,
+    /// Number of groups through which a press moves a server.
+    parts: usize,
 }
 
 impl Grouping {
@@ -29,6 +31,7 @@ impl Grouping {
         let ids = nodes.iter().map(|node| node.id).enumerate();
         Self {
             groups: ids.map(|(seat, id)| (id, group(seat, id))).collect(),
+            parts: if fits { in_force.len() } else { 2 },
         }
     }
 
@@ -46,13 +49,40 @@ impl Grouping {
                 *now = group;
             }
         }
-        Self { groups }
+        Self { groups, ..*self }
     }
 
     /// With `id` in the next group.
     pub fn toggled(&self, id: NodeId) -> Self {
-        let most = GROUPS.min(self.groups.len());
-        self.with(id, (self.group(id) + 1) % most.max(1))
+        self.with(id, (self.group(id) + 1) % self.parts)
+    }
+
+    pub const fn has_three_parts(&self) -> bool {
+        self.parts == GROUPS
+    }
+
+    /// Splits the largest group in two, or joins the third group to the second.
+    pub fn with_other_parts(&self) -> Self {
+        let groups = self.groups();
+        let largest = groups
+            .iter()
+            .copied()
+            .max_by_key(|group| group.len())
+            .unwrap_or_default();
+        let (moved, parts) = match self.has_three_parts() {
+            true => (groups[2], 2),
+            false => (
+                largest.iter().skip(largest.len().div_ceil(2)).collect(),
+                GROUPS,
+            ),
+        };
+        let start = Self {
+            parts,
+            ..self.clone()
+        };
+        moved
+            .iter()
+            .fold(start, |draft, id| draft.with(id, parts - 1))
     }
 
     /// The nodes, in order.
@@ -60,7 +90,7 @@ impl Grouping {
         self.groups.iter().map(|&(id, _)| id)
     }
 
-    /// Whether it is about these nodes.
+    /// A new run may have other servers.
     pub fn is_about(&self, nodes: &[NodeView]) -> bool {
         self.ids().eq(nodes.iter().map(|node| node.id))
     }
@@ -115,6 +145,19 @@ mod tests {
                 assert!(sets[1].len() > count / 2);
             }
         }
+    }
+
+    #[wasm_bindgen_test]
+    fn a_press_moves_a_server_across_and_back_until_there_are_three_parts() {
+        let (two, id) = (
+            Grouping::new(&cluster(5, Some(0)), &[]),
+            NodeId::from_index(0),
+        );
+        assert_eq!(two.toggled(id).toggled(id), two);
+        let three = two.with_other_parts();
+        assert_eq!(three.sets().len(), 3);
+        assert_eq!(three.toggled(id).toggled(id).group(id), 2);
+        assert_eq!(three.with_other_parts(), two);
     }
 
     #[wasm_bindgen_test]

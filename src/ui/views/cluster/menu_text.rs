@@ -25,19 +25,9 @@ catalogue! {
         Link: "Link", "Enlace", "Enlace";
         CutBoth: "Cut both directions", "Cortar en ambos sentidos", "Cortar nos dois sentidos";
         Cut: "Cut", "Cortar", "Cortar";
+        CutLink: "Cut a link", "Cortar un enlace", "Cortar um enlace";
         IsCut: "It is cut already.", "Ya está cortado.", "Já está cortado.";
         IsWhole: "It is not cut.", "No está cortado.", "Não está cortado.";
-        PartitionHint:
-            "Nodes in different groups do not hear each other. Click a node or drag it to the others of its group, or choose here.",
-            "Los nodos de grupos distintos no se oyen. Haz clic en un nodo, arrástralo junto a los de su grupo o elige aquí.",
-            "Nós de grupos diferentes não se ouvem. Clique em um nó, arraste-o para junto do seu grupo ou escolha aqui.";
-        NeedsTwoGroups:
-            "Put the nodes in at least two groups.",
-            "Reparte los nodos en al menos dos grupos.",
-            "Reparta os nós em pelo menos dois grupos.";
-        Group: "Group of", "Grupo de", "Grupo de";
-        Apply: "Apply", "Aplicar", "Aplicar";
-        Cancel: "Cancel", "Cancelar", "Cancelar";
         ConditionsHint:
             "On every link, for what is sent from now on. The tab Network has each link's own.",
             "En todos los enlaces, para lo que se envíe desde ahora. La pestaña Red tiene las de cada enlace.",
@@ -115,7 +105,7 @@ catalogue! {
     }
 }
 
-/// What the page calls a verb of a scenario: its item in a menu, or its button. What has neither keeps its name.
+/// The label of the verb's menu item or button. A verb without one keeps its name.
 pub fn item(verb: &'static str, lang: Lang) -> &'static str {
     let Some(key) = VerbKey::named(verb) else {
         return verb;
@@ -144,7 +134,7 @@ pub fn item(verb: &'static str, lang: Lang) -> &'static str {
         VerbKey::Resume => MenuText::Resume,
         VerbKey::Wipe => MenuText::WipeDisk,
         VerbKey::Timeout => MenuText::TimeOutNow,
-        VerbKey::Cut => MenuText::Cut,
+        VerbKey::Cut => MenuText::CutLink,
         VerbKey::Isolate => MenuText::Isolate,
         VerbKey::Drop => MenuText::Drop,
         VerbKey::Clock => MenuText::Clock,
@@ -158,7 +148,7 @@ pub fn item(verb: &'static str, lang: Lang) -> &'static str {
     menu.get(lang)
 }
 
-/// What is said of one node: `S1 is down.`
+/// Such as `S1 is down.`
 pub fn of_node(id: NodeId, text: MenuText, lang: Lang) -> String {
     format!("{id} {}", text.get(lang))
 }

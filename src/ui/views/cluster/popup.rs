@@ -1,5 +1,4 @@
-//! What floats over the figure: the menu of a node or a link, the note of a message, what a load, a chaos
-//! or the network is to be like. One at a time.
+//! The one thing that floats over the stage: the menu of a server or a link, or the note of a message.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -7,39 +6,31 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::conditions::{ConditionsProps, conditions};
-use super::course::CourseForm;
-use super::menus::{Choice, link_name, of_link, of_node_menu};
+use super::menus::{Menus, link_name};
 use super::note::Note;
 use crate::raft::NodeId;
 use crate::scenario::{InFlight, Verb};
-use crate::sim::{Activity, NetworkConfig};
 use crate::ui::session::act::Act;
 use crate::ui::session::selection::Selection;
-use crate::ui::session::view::{Flight, FlightKey, Freight, MovingRef, NodeView};
+use crate::ui::session::view::{Flight, FlightKey, Freight};
 use crate::ui::widgets::hooks::{After, use_frames_while};
-use crate::ui::widgets::menu::{Item, Menu, focus};
+use crate::ui::widgets::menu::{Item, focus};
 use crate::ui::widgets::point::Point;
-use crate::ui::widgets::text::{Lang, sentence, use_lang};
+use crate::ui::widgets::popover::ContextMenu;
 
-/// What floats, at a point in pixels of the page from the figure's corner.
+/// Points are in page pixels from the stage's corner.
 #[derive(Clone, PartialEq)]
 pub enum Popup {
     /// The menu of a node.
     Node(NodeId, Point),
     /// The menu of a link.
     Link(NodeId, NodeId, Point),
-    /// What a load or a chaos is to be.
-    Course(Activity),
-    /// What the network is like.
-    Conditions,
     /// The note of a message.
     Note {
         /// The message.
         flight: Flight,
-        /// Where it was.
         at: Point,
-        /// Whether it has arrived or died since.
+        /// The message has arrived or was lost since.
         gone: bool,
     },
 }
@@ -73,33 +64,18 @@ impl Popup {
     }
 }
 
-/// Props of [`Floating`].
 #[derive(Properties, PartialEq, Clone)]
 pub struct FloatingProps {
-    /// What floats.
     pub popup: UseStateHandle<Option<Popup>>,
-    /// The nodes.
-    pub nodes: Rc<[NodeView]>,
-    /// What is cut.
-    pub cuts: Rc<[(NodeId, NodeId)]>,
-    /// What moves.
-    pub moving: MovingRef,
-    /// What the network is like.
-    pub network: NetworkConfig,
-    /// The run's seed.
-    pub seed: u64,
-    /// The selected node.
+    pub menus: Menus,
     pub selected: Option<NodeId>,
-    /// Another selection.
-    pub on_select: Callback<Option<NodeId>>,
-    /// What the user does.
-    pub on_act: Callback<Act>,
+    pub(crate) on_select: Callback<Option<Selection>>,
 }
 
-/// What floats over the figure now, if anything; the focus goes back to what had it before.
+/// Closing a popup returns the focus to its opener.
 #[function_component]
 pub fn Floating(props: &FloatingProps) -> Html {
-    let lang = use_lang();
+    let (menus, lang) = (&props.menus, props.menus.lang);
     let opener = use_opener(props.popup.is_some());
     // While time runs, the reasons in a menu can change.
     let update = use_force_update();
@@ -120,42 +96,18 @@ pub fn Floating(props: &FloatingProps) -> Html {
     };
     match &*props.popup {
         None => Html::default(),
-        Some(Popup::Node(id, at)) => match props.nodes.iter().find(|node| node.id == *id) {
-            Some(node) => {
-                let selected = props.selected == Some(*id);
-                let items = of_node_menu(node, &props.nodes, &props.cuts, selected, lang);
-                choices(props, lang, id.to_string(), *at, items, close)
-            }
-            None => Html::default(),
-        },
-        Some(Popup::Link(one, other, at)) => {
-            let items = of_link(*one, *other, &props.cuts, lang);
-            choices(
-                props,
-                lang,
-                link_name(*one, *other, lang),
-                *at,
-                items,
-                close,
-            )
+        Some(Popup::Node(id, at)) => {
+            let items = menus.of_server(*id, props.selected == Some(*id), &props.on_select);
+            menu(id.to_string(), *at, items, close)
         }
-        Some(Popup::Course(course)) => {
-            let (moving, seed) = (props.moving.clone(), props.seed);
-            let on_act = props.on_act.clone();
-            html! { <CourseForm course={*course} {moving} {seed} {on_act} on_close={close} /> }
-        }
-        Some(Popup::Conditions) => {
-            let on_act = props.on_act.clone();
-            let network = props.network;
-            let form = ConditionsProps {
-                network,
-                on_act,
-                on_close: close,
-            };
-            conditions(&form, lang)
-        }
+        Some(Popup::Link(one, other, at)) => menu(
+            link_name(*one, *other, lang),
+            *at,
+            menus.of_link(*one, *other),
+            close,
+        ),
         Some(Popup::Note { flight, at, gone }) => {
-            let act = props.on_act.clone();
+            let act = menus.on_act.clone();
             let then = close.clone();
             let on_drop = Callback::from(move |id| {
                 act.emit(Act::DoToMessage(id, Verb::Drop(InFlight::default())));
@@ -167,7 +119,7 @@ pub fn Floating(props: &FloatingProps) -> Html {
     }
 }
 
-/// What had the focus when something first floated.
+/// The element that had the focus when the popup opened.
 #[hook]
 fn use_opener(open: bool) -> Rc<RefCell<Option<Element>>> {
     let opener = use_mut_ref(|| None::<Element>);
@@ -181,36 +133,14 @@ fn use_opener(open: bool) -> Rc<RefCell<Option<Element>>> {
     opener
 }
 
-/// A menu each of whose items is a choice.
-fn choices(
-    props: &FloatingProps,
-    lang: Lang,
-    label: String,
-    at: Point,
-    all: Vec<(Item, Choice)>,
-    on_close: Callback<bool>,
-) -> Html {
-    let (mut items, choices): (Vec<Item>, Vec<Choice>) = all.into_iter().unzip();
-    for (item, choice) in items.iter_mut().zip(&choices) {
-        if let Choice::Act(Act::Do(verb)) = choice
-            && item.barred.is_none()
-        {
-            let obstacle = props.moving.0.obstacle(verb);
-            item.barred = obstacle.map(|obstacle| sentence(obstacle.say(lang)).into());
-        }
+/// Every item also closes the menu.
+fn menu(label: String, at: Point, mut items: Vec<Item>, on_close: Callback<bool>) -> Html {
+    for item in &mut items {
+        let (on_pick, on_close) = (item.on_pick.clone(), on_close.clone());
+        item.on_pick = Callback::from(move |()| {
+            on_pick.emit(());
+            on_close.emit(true);
+        });
     }
-    let (act, select, close) = (
-        props.on_act.clone(),
-        props.on_select.clone(),
-        on_close.clone(),
-    );
-    let on_pick = Callback::from(move |index: usize| {
-        match choices.get(index) {
-            Some(Choice::Act(then)) => act.emit(then.clone()),
-            Some(Choice::Select(then)) => select.emit(*then),
-            None => {}
-        }
-        close.emit(true);
-    });
-    html! { <Menu {label} {at} {items} {on_pick} {on_close} /> }
+    html! { if !items.is_empty() { <ContextMenu {label} {at} {items} {on_close} /> } }
 }

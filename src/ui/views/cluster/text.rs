@@ -20,8 +20,7 @@ catalogue! {
         Client: "client", "cliente", "cliente";
         Proxy: "proxy", "proxy", "proxy";
         Heal: "Heal", "Reparar", "Reparar";
-        NothingCut: "No link is cut.", "Ningún enlace está cortado.", "Nenhum enlace está cortado.";
-        Partition: "Partition", "Particionar", "Particionar";
+        Partition: "Cut the network", "Cortar la red", "Cortar a rede";
         NeedsTwoNodes:
             "A partition needs at least two nodes.",
             "Una partición necesita al menos dos nodos.",
@@ -32,10 +31,6 @@ catalogue! {
         Chaos: "Chaos", "Caos", "Caos";
         StopChaos: "Stop the chaos", "Detener el caos", "Parar o caos";
         WhyLeader: "Who leads, and why?", "¿Quién lidera, y por qué?", "Quem lidera, e por quê?";
-        PressNode:
-            "Press a node to crash or restart it; right click or hold it for more.",
-            "Pulsa un nodo para hacerlo caer o reiniciarlo; clic derecho o mantenlo pulsado para más.",
-            "Pressione um nó para derrubá-lo ou reiniciá-lo; clique direito ou segure-o para mais.";
         Conditions: "Loss and latency", "Pérdida y latencia", "Perda e latência";
         Waiting: "waiting", "en espera", "em espera";
         Ok: "ok", "ok", "ok";
@@ -45,20 +40,11 @@ catalogue! {
         Learner: "learner", "aprendiz", "aprendiz";
         Outside: "not a member", "no es miembro", "não é membro";
         AddServer: "Add a server", "Añadir un servidor", "Adicionar um servidor";
-        AddServerHint:
-            "It learns the log first, and votes when it has caught up.",
-            "Primero aprende el registro, y vota cuando está al día.",
-            "Primeiro aprende o registro, e vota quando está em dia.";
         NoMoreServers: "There can be no more servers.",
             "No puede haber más servidores.", "Não pode haver mais servidores.";
         NobodyAdds: "Nobody leads: a leader adds it.",
             "Nadie lidera: lo añade un líder.", "Ninguém lidera: quem o adiciona é um líder.";
     }
-}
-
-/// What the stage is called when the cluster is on it.
-pub(crate) fn cluster(lang: Lang) -> &'static str {
-    StageText::Cluster.get(lang)
 }
 
 /// The word of a node's role.
@@ -85,11 +71,6 @@ pub fn node_name(node: &NodeView, lang: Lang) -> String {
         true => format!("{name}, {}", StageText::DiskHangs.get(lang)),
         false => name,
     }
-}
-
-/// A group's letter: `A`, `B`, …
-pub fn group_letter(group: usize) -> char {
-    char::from(b'A' + (group % 26) as u8)
 }
 
 /// Terms, as in `2, 2, 3, …`; `more`: there are more than these.

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use crate::catalogue::Lang;
 use crate::raft::NodeId;
-use crate::ui::session::act::Act;
+use crate::ui::session::act::{Act, use_act};
 use crate::ui::session::view::{EventKind, EventLine, EventLog};
 use crate::ui::views::events::texts::EventsTexts;
 use crate::ui::widgets::choice::{NodeChoiceProps, node_choice};
@@ -36,8 +36,6 @@ pub(crate) struct EventsProps {
     pub(crate) end: u64,
     /// The nodes, for the filter.
     pub(crate) nodes: Vec<NodeId>,
-    /// What the user does.
-    pub(crate) on_act: Callback<Act>,
 }
 
 /// The lines that pass the filter now, of this log.
@@ -65,6 +63,7 @@ fn use_kept_place(scroll: &Scroll, dropped: usize) {
 /// The event log.
 #[component]
 pub(crate) fn Events(props: &EventsProps) -> Html {
+    let on_act = use_act();
     let texts = EventsTexts::new(use_lang());
     let filter = use_state_eq(Filter::default);
     // A node that this run does not have is nobody's filter.
@@ -93,7 +92,7 @@ pub(crate) fn Events(props: &EventsProps) -> Html {
     };
     let content = match passing.len() {
         0 => html! { <p class="empty">{ empty }</p> },
-        _ => lines(&props.log, &passing, &scroll, &props.on_act, texts),
+        _ => lines(&props.log, &passing, &scroll, &on_act, texts),
     };
     let content = scroller(&scroll, texts.title(), content);
     panel("panel-events", texts.title(), controls, content)

@@ -12,7 +12,7 @@ use crate::measure::{Line, Part, Side};
 use crate::raft::NodeId;
 use crate::timeline::{Sought, Wanted};
 use crate::ui::frame::lessons::lesson_sign;
-use crate::ui::session::act::Act;
+use crate::ui::session::act::{Act, use_act};
 use crate::ui::session::view::{FigureView, FiredView};
 use crate::ui::widgets::choice::{NodeChoiceProps, node_choice};
 use crate::ui::widgets::panel::panel;
@@ -46,13 +46,12 @@ pub(crate) struct FigureProps {
     pub(crate) nodes: Vec<NodeId>,
     /// Another node is selected, or none.
     pub(crate) on_select: Callback<Option<NodeId>>,
-    /// What the user does.
-    pub(crate) on_act: Callback<Act>,
 }
 
 /// Figure 2.
 #[component]
 pub(crate) fn Figure(props: &FigureProps) -> Html {
+    let on_act = use_act();
     let lang = use_lang();
     let texts = FigureTexts::new(lang);
     // The line that is reached by the tab key; the arrows lead to the others.
@@ -60,7 +59,7 @@ pub(crate) fn Figure(props: &FigureProps) -> Html {
     let page = use_node_ref();
     let view = &props.view;
     let onkeydown = {
-        let (current, page, on_act) = (current.clone(), page.clone(), props.on_act.clone());
+        let (current, page, on_act) = (current.clone(), page.clone(), on_act.clone());
         let node = view.node;
         move |event: KeyboardEvent| {
             if event.ctrl_key() || event.alt_key() || event.meta_key() {
@@ -195,7 +194,6 @@ fn row(line: Line, props: &FigureProps, is_current: bool, on_current: &Callback<
             counts={[Side::Fired, Side::Blocked].map(count)}
             now={fired.cloned().collect::<Vec<_>>()}
             on_current={on_current.clone()}
-            on_act={props.on_act.clone()}
         />
     }
 }
@@ -213,12 +211,12 @@ struct RowProps {
     /// What fired in the last event.
     now: Vec<FiredView>,
     on_current: Callback<Line>,
-    on_act: Callback<Act>,
 }
 
 /// A line, which is made anew only when it is that which has changed.
 #[component]
 fn Row(props: &RowProps) -> Html {
+    let on_act = use_act();
     let texts = FigureTexts::new(use_lang());
     let (line, node) = (props.line, props.node);
     let lit = match props.now.as_slice() {
@@ -229,7 +227,7 @@ fn Row(props: &RowProps) -> Html {
     let text = texts.line(line);
     let go = |back| {
         let on_current = props.on_current.clone();
-        props.on_act.reform(move |_: MouseEvent| {
+        on_act.reform(move |_: MouseEvent| {
             on_current.emit(line);
             find(line, node, back)
         })

@@ -1,4 +1,4 @@
-//! The caption of the figure: why what is selected is as it is, in a sentence.
+//! The card beside the stage, which explains the selected server, entry, message or operation.
 
 use yew::prelude::*;
 
@@ -10,39 +10,35 @@ use crate::ui::session::view::Still;
 use crate::ui::widgets::hooks::{CLUSTER, focus};
 use crate::ui::widgets::text::{sentence, use_lang};
 
-/// Properties of [`Caption`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct CaptionProps {
-    /// Who knows why.
     pub(crate) session: Session,
-    /// The moment: at another one it may be otherwise.
+    /// Renders the card again at another moment.
     pub(crate) still: Still,
-    /// Whether time runs: then it is not read out each time.
+    /// While time runs, screen readers do not read every change.
     pub(crate) running: bool,
-    /// How far what is found from frame to frame has come.
+    /// Renders the card again when a search of the past has found more.
     pub(crate) frame: u32,
-    /// What is selected.
     pub(crate) selection: Selection,
-    /// Nothing is to be selected.
     pub(crate) on_select: Callback<Option<Selection>>,
-    /// The inspector is to be shown.
     pub(crate) on_inspect: Callback<()>,
+    /// The actions of a server.
+    pub(crate) children: Html,
 }
 
-/// The caption.
 #[component]
 pub(crate) fn Caption(props: &CaptionProps) -> Html {
     let lang = use_lang();
     let texts = InspectorTexts::new(lang);
     let subject = props.selection.into();
     let why = props.session.why(subject);
-    let mut name = is_named(props.selection).then(|| title(props.selection, None, lang));
+    let mut name = title(props.selection, None, lang);
     let said = match why {
         Some(why) => sentence(why.sentence(lang)),
         None => {
-            // What has become of it may have to be found first.
+            // Its fate may have to be found first.
             let inspected = props.session.inspect(subject);
-            name = Some(title(props.selection, inspected.inspection.as_ref(), lang));
+            name = title(props.selection, inspected.inspection.as_ref(), lang);
             gone(props.selection, &inspected, texts)
         }
     };
@@ -53,28 +49,14 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
         focus(&[CLUSTER]);
         None
     });
-    // What two lines do not hold is in the inspector.
     html! {
-        <div class="caption">
-            <p class="caption-said" aria-live={live} aria-label={texts.caption()} role="group" title={said.clone()}>
-                if let Some(name) = name {
-                    <strong>{ name }</strong>{ " " }
-                }
-                { said }
-            </p>
-            <button type="button" class="quiet" onclick={inspect}>{ texts.inspect() }</button>
-            <button type="button" class="quiet caption-end" aria-label={texts.unselect()}
-                title={texts.unselect()} onclick={unselect}>
-                <span aria-hidden="true">{ "✕" }</span>
-            </button>
-        </div>
-    }
-}
-
-/// Whether the sentence does not say itself what it is about.
-const fn is_named(selection: Selection) -> bool {
-    match selection {
-        Selection::Entry { .. } | Selection::Operation(_) => true,
-        Selection::Leader | Selection::Node(_) | Selection::Message(_) => false,
+        <section class="caption" aria-label={name.clone()}>
+            <h2>{ name }</h2>
+            <button type="button" class="quiet caption-inspect" onclick={inspect}>{ texts.inspect() }</button>
+            <button type="button" class="quiet icon-button" aria-label={texts.unselect()} title={texts.unselect()}
+                onclick={unselect}>{ "✕" }</button>
+            <p class="caption-said" aria-live={live} aria-label={texts.caption()} role="group" tabindex="0">{ said }</p>
+            { props.children.clone() }
+        </section>
     }
 }

@@ -13,7 +13,7 @@ use super::value::Links;
 use crate::inspect::Name;
 use crate::raft::NodeId;
 use crate::ui::session::Session;
-use crate::ui::session::act::Act;
+use crate::ui::session::act::use_act;
 use crate::ui::session::selection::Selection;
 use crate::ui::session::view::{Inspected, Still};
 use crate::ui::widgets::hooks::{CLUSTER, focus, use_kept_focus};
@@ -39,13 +39,12 @@ pub(crate) struct InspectorProps {
     pub(crate) selected: Option<Selection>,
     /// Something else is to be selected.
     pub(crate) on_select: Callback<Option<Selection>>,
-    /// What the user does.
-    pub(crate) on_act: Callback<Act>,
 }
 
 /// The inspector.
 #[component]
 pub(crate) fn Inspector(props: &InspectorProps) -> Html {
+    let on_act = use_act();
     let lang = use_lang();
     let texts = InspectorTexts::new(lang);
     let scroller = use_scroller(props.selected);
@@ -67,7 +66,7 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
     let links = Links {
         lang,
         on_select: props.on_select.clone(),
-        on_act: props.on_act.clone(),
+        on_act: on_act.clone(),
     };
     let name = title(selection, inspected.inspection.as_ref(), lang);
     let text = {

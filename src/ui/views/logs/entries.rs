@@ -10,14 +10,13 @@ use yew::prelude::*;
 use crate::raft::{LogIndex, NodeId};
 use crate::ui::session::selection::Selection;
 use crate::ui::session::view::LogView;
+use crate::ui::widgets::hooks::Axis;
 
 /// An entry of a node's log.
 pub(crate) type Place = (NodeId, LogIndex);
 
-/// What the entries need to know of what is chosen.
 #[derive(Clone, Copy)]
 pub(crate) struct Chosen {
-    /// The selected entry.
     pub(crate) selected: Option<Place>,
     /// The one that the tab key reaches.
     pub(crate) stop: Option<Place>,
@@ -63,7 +62,7 @@ fn entry_of(event: &Event) -> Option<(Place, Element)> {
     Some((place, entry))
 }
 
-/// What a press in the table does: it selects the entry that is pressed.
+/// Selects the entry that is pressed.
 pub(crate) fn on_click(on_select: &Callback<Option<Selection>>) -> Callback<MouseEvent> {
     let on_select = on_select.clone();
     Callback::from(move |event: MouseEvent| {
@@ -73,7 +72,7 @@ pub(crate) fn on_click(on_select: &Callback<Option<Selection>>) -> Callback<Mous
     })
 }
 
-/// What is done when an entry comes to have the focus: it stays the one that the tab key reaches.
+/// The entry that gets the focus stays the one that the tab key reaches.
 pub(crate) fn on_focus(focused: UseStateSetter<Option<Place>>) -> Callback<FocusEvent> {
     Callback::from(move |event: FocusEvent| {
         if let Some((place, _)) = entry_of(&event) {
@@ -82,15 +81,15 @@ pub(crate) fn on_focus(focused: UseStateSetter<Option<Place>>) -> Callback<Focus
     })
 }
 
-/// What a key in the table does: the arrows move the focus to the next entry that is there.
-pub(crate) fn on_key(nodes: Vec<NodeId>) -> Callback<KeyboardEvent> {
+/// The arrows move the focus to the next entry that is there.
+pub(crate) fn on_key(nodes: Vec<NodeId>, axis: Axis) -> Callback<KeyboardEvent> {
     Callback::from(move |event: KeyboardEvent| {
         let Some((place, entry)) = entry_of(&event) else {
             return;
         };
         let table = entry.closest("table").ok().flatten();
         let mut next = place;
-        while let Some(there) = step(next, &nodes, &event.key()) {
+        while let Some(there) = step(next, &nodes, axis, &event.key()) {
             let selector = format!("[data-entry=\"{}\"]", name(there));
             let found = table
                 .as_ref()
@@ -101,7 +100,7 @@ pub(crate) fn on_key(nodes: Vec<NodeId>) -> Callback<KeyboardEvent> {
                 let _ = found.unchecked_into::<HtmlElement>().focus();
                 return;
             }
-            // Along a row there are no gaps: what is not in the table is beyond its end.
+            // A log has no gaps: a missing entry is beyond its end.
             if next.0 == there.0 {
                 return;
             }
@@ -110,14 +109,20 @@ pub(crate) fn on_key(nodes: Vec<NodeId>) -> Callback<KeyboardEvent> {
     })
 }
 
-/// Where an arrow leads from an entry, whether one is there or not.
-fn step((node, index): Place, nodes: &[NodeId], key: &str) -> Option<Place> {
-    let row = nodes.iter().position(|id| *id == node)?;
-    Some(match key {
-        "ArrowRight" => (node, index.next()),
-        "ArrowLeft" if index.0 > 1 => (node, index.previous()),
-        "ArrowDown" => (*nodes.get(row + 1)?, index),
-        "ArrowUp" => (*nodes.get(row.checked_sub(1)?)?, index),
+/// The place to which an arrow leads, even if it has no entry.
+fn step((node, index): Place, nodes: &[NodeId], axis: Axis, key: &str) -> Option<Place> {
+    let server = nodes.iter().position(|id| *id == node)?;
+    Some(match (axis, key) {
+        (Axis::Across, "ArrowRight") | (Axis::Down, "ArrowDown") => (node, index.next()),
+        (Axis::Across, "ArrowLeft") | (Axis::Down, "ArrowUp") if index.0 > 1 => {
+            (node, index.previous())
+        }
+        (Axis::Across, "ArrowDown") | (Axis::Down, "ArrowRight") => {
+            (*nodes.get(server + 1)?, index)
+        }
+        (Axis::Across, "ArrowUp") | (Axis::Down, "ArrowLeft") => {
+            (*nodes.get(server.checked_sub(1)?)?, index)
+        }
         _ => return None,
     })
 }
@@ -132,7 +137,7 @@ mod tests {
     fn the_arrows_lead_along_a_log_and_to_the_other_nodes() {
         let nodes = [0, 1].map(NodeId::from_index);
         let [one, two] = nodes;
-        let from = |place, key| step(place, &nodes, key);
+        let from = |place, key| step(place, &nodes, Axis::Across, key);
         let at = LogIndex;
         assert_eq!(from((one, at(2)), "ArrowRight"), Some((one, at(3))));
         assert_eq!(from((one, at(1)), "ArrowLeft"), None);

@@ -8,6 +8,7 @@ use crate::raft::{Configuration, Entry, LogIndex, NodeId, NodeSet, Payload, Term
 use crate::ui::session::view::LogView;
 use crate::ui::views::logs::texts::EntryState;
 use crate::ui::views::logs::texts::LogsTexts;
+use crate::ui::widgets::hooks::Axis;
 use crate::ui::widgets::text::command_text;
 
 /// The colour of a term: term 0 is paper, the others cycle through the seven fills.
@@ -18,8 +19,13 @@ fn term_colour(term: Term) -> String {
     }
 }
 
-/// The square of an entry: its term, in its colour, drawn as it stands on its node.
+/// A chip with the entry's term.
 pub(crate) fn entry_mark(term: Term, state: EntryState) -> Html {
+    chip(term, state, term.to_string())
+}
+
+/// An entry in the colour of its term: open while it is only stored, full once the server knows that it is committed.
+fn chip(term: Term, state: EntryState, text: String) -> Html {
     let EntryState {
         durable,
         committed,
@@ -32,11 +38,10 @@ pub(crate) fn entry_mark(term: Term, state: EntryState) -> Html {
         applied.then_some("applied"),
     );
     html! {
-        <span {class} style={term_colour(term)} aria-hidden="true">{ term.0 }</span>
+        <bdi {class} style={term_colour(term)} aria-hidden="true">{ text }</bdi>
     }
 }
 
-/// What an entry of this log at `index` is on its node.
 pub(crate) fn entry_state(log: &LogView, index: LogIndex) -> EntryState {
     EntryState {
         durable: index <= log.durable,
@@ -45,7 +50,6 @@ pub(crate) fn entry_state(log: &LogView, index: LogIndex) -> EntryState {
     }
 }
 
-/// What an entry says, as short as the table needs it.
 pub(crate) fn payload_text(entry: &Entry<SharedCommand>) -> String {
     match &entry.payload {
         Payload::Noop => "no-op".to_owned(),
@@ -86,9 +90,8 @@ pub(crate) fn nodes_text(nodes: NodeSet) -> String {
     texts.collect::<Vec<_>>().join(", ")
 }
 
-/// What is marked at an index: up to where the node knows that all is committed, and what the leader believes
-/// of it.
-#[derive(Clone, Copy, PartialEq)]
+/// The server's commit index, and the leader's beliefs about the server.
+#[derive(Clone, Copy, PartialEq, Default)]
 struct Marks {
     /// `▲`: all up to here is committed.
     commit: bool,
@@ -99,7 +102,10 @@ struct Marks {
 }
 
 impl Marks {
-    fn of(log: &LogView, index: LogIndex) -> Self {
+    fn of(log: &LogView, index: LogIndex, are_shown: bool) -> Self {
+        if !are_shown {
+            return Self::default();
+        }
         let (next, matches) = log.progress.unzip();
         Self {
             commit: !log.down && log.commit == index,
@@ -129,19 +135,19 @@ impl Marks {
     }
 }
 
-/// The cell of `index` in the row of `log`: the entry, when the node has one there. `usual` is the term
-/// that the leader has there, or most nodes.
+/// `usual` is the term that the leader has at the index, or else most servers.
 pub(crate) fn entry_cell(
     log: &LogView,
     (index, usual): (LogIndex, Option<Term>),
     chosen: Chosen,
+    has_marks: bool,
     texts: LogsTexts,
 ) -> Html {
     let entry = log.log.get(index);
     let place = (log.id, index);
     html! {
-        <Cell key={index.0} {place} entry={entry.cloned()} state={entry_state(log, index)}
-            marks={Marks::of(log, index)}
+        <Cell key={name(place)} {place} entry={entry.cloned()} state={entry_state(log, index)}
+            marks={Marks::of(log, index, has_marks)}
             differs={entry.zip(usual).is_some_and(|(entry, usual)| usual != entry.term)}
             is_stop={chosen.stop == Some(place)} is_selected={chosen.selected == Some(place)} {texts} />
     }
@@ -184,15 +190,17 @@ fn Cell(props: &CellProps) -> Html {
     if differs {
         said = format!("{said}, {}", texts.differs());
     }
-    // What is seen is too short to be read aloud: the title is the button's name.
+    let text = match entry.payload {
+        Payload::Noop | Payload::Unknown => entry.term.to_string(),
+        _ => short(command).replacen('←', "=", 1),
+    };
+    // The text is too short to be read aloud: the title is the button's name.
     html! {
         <td {class}>
             { marks }
             <button type="button" class="entry" title={said} tabindex={if props.is_stop { "0" } else { "-1" }}
                 data-entry={name(place)} aria-pressed={props.is_selected.to_string()}>
-                { entry_mark(entry.term, state) }
-                if differs { <span class="differs" aria-hidden="true">{ "≠" }</span> }
-                <bdi class="entry-command" aria-hidden="true">{ short(command) }</bdi>
+                { chip(entry.term, state, text) }
             </button>
         </td>
     }
@@ -200,7 +208,7 @@ fn Cell(props: &CellProps) -> Html {
 
 /// A command that fits the column: of a write, the key makes room for the value.
 fn short(mut command: String) -> String {
-    const FIT: usize = 6;
+    const FIT: usize = 5;
     if let Some(arrow) = command.find('←') {
         let [key, value] = [&command[..arrow], &command[arrow..]].map(|text| text.chars().count());
         if key > 1 && key + value > FIT {
@@ -212,26 +220,32 @@ fn short(mut command: String) -> String {
     command
 }
 
-/// What stands in the place of the entries that a snapshot covers.
+/// Stands in place of the entries that a snapshot covers.
 pub(crate) fn snapshot_mark(words: String) -> Html {
     html! { <span class="snapshot-mark">{ words }</span> }
 }
 
-/// The one cell of the columns that the snapshot of `log` covers, of which there is at least one.
-pub(crate) fn snapshot_cell(log: &LogView, covered: &[LogIndex], texts: LogsTexts) -> Html {
+/// One cell for the `covered` rendered indices of the log's snapshot.
+pub(crate) fn snapshot_cell(
+    log: &LogView,
+    covered: usize,
+    axis: Axis,
+    has_marks: bool,
+    texts: LogsTexts,
+) -> Html {
     let (base, _) = log.log.base();
     let range = match base.0 {
         1 => "1".to_owned(),
         last => format!("1–{last}"),
     };
     let said = format!("{range} {}", texts.snapshot());
+    let span = |along| (axis == along).then(|| covered.to_string());
     html! {
-        <td key="snapshot" class="marked" colspan={covered.len().to_string()}>
-            { for covered.iter().map(|&index| Marks::of(log, index).html(texts)) }
-            <div class="snapshot" title={said.clone()}>
-                { snapshot_mark(range) }
-                <bdi class="entry-command">{ texts.snapshot() }</bdi>
-            </div>
+        <td key={format!("snapshot {}", log.id)} class="marked snapshot" colspan={span(Axis::Across)}
+            rowspan={span(Axis::Down)} title={said}>
+            { Marks::of(log, base, has_marks).html(texts) }
+            { snapshot_mark(range) }
+            <span class="visually-hidden">{ texts.snapshot() }</span>
         </td>
     }
 }
@@ -246,7 +260,7 @@ mod tests {
     fn of_a_write_one_sees_the_value() {
         for (command, seen) in [
             ("pet←1", "pet←1"),
-            ("pet←cat", "p…←cat"),
+            ("pet←42", "p…←42"),
             ("color←blue", "…←blue"),
             ("x←a long value", "x←a long value"),
             ("del color", "del color"),

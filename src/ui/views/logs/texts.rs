@@ -1,8 +1,9 @@
-//! What the logs say.
+//! The texts of the table of logs.
 
 use crate::catalogue::catalogue;
+use crate::raft::NodeId;
 
-/// What an entry of a log is on its node.
+/// An entry's progress on one server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct EntryState {
     pub(crate) durable: bool,
@@ -11,10 +12,11 @@ pub(crate) struct EntryState {
 }
 
 catalogue! {
-    /// The logs.
     pub(crate) LogsTexts {
         title: "Logs", "Registros", "Registros";
         node: "Node", "Nodo", "Nó";
+        full: "full: committed", "llena: confirmada", "cheia: confirmada";
+        about(node: NodeId): "Show the card of {0}", "Mostrar la ficha de {0}", "Mostrar o cartão de {0}";
         jump: "Jump to head", "Ir al final", "Ir para o fim";
         empty:
             "No entries yet. A new leader appends the first; each write appends one more.",

@@ -8,7 +8,7 @@ use super::{Choice, direction, toggled};
 use crate::catalogue::fill;
 use crate::raft::NodeId;
 use crate::sim::{NetworkChange, SpanRange};
-use crate::ui::session::act::Act;
+use crate::ui::session::act::use_act;
 use crate::ui::widgets::number::{millis, percent};
 use crate::ui::widgets::text::Decimal;
 use crate::ui::widgets::text::use_lang;
@@ -32,18 +32,17 @@ pub(crate) struct CellProps {
     pub(crate) is_chosen: bool,
     /// It is chosen.
     pub(crate) on_choose: Callback<Choice>,
-    /// What the user does.
-    pub(crate) on_act: Callback<Act>,
 }
 
 /// The cell.
 #[component]
 pub(crate) fn Cell(props: &CellProps) -> Html {
+    let on_act = use_act();
     let name = name(props, NetworkTexts::new(use_lang()));
     let (place, link) = (props.place, props.link);
     let onclick = props.on_choose.reform(move |_: MouseEvent| (place, link));
     let toggle = toggled(direction(link.0, link.1), props.cut);
-    let ondblclick = props.on_act.reform(move |_: MouseEvent| toggle.clone());
+    let ondblclick = on_act.reform(move |_: MouseEvent| toggle.clone());
     let shown = match (props.cut, props.messages) {
         (true, _) => "×".to_owned(),
         (false, 0) => String::new(),

@@ -9,7 +9,7 @@ use crate::catalogue::fill;
 use crate::raft::NodeId;
 use crate::scenario::{Links, NodeSelector, Verb};
 use crate::sim::{NetworkChange, NetworkConfig, Probability, SpanRange};
-use crate::ui::session::act::Act;
+use crate::ui::session::act::{Act, use_act};
 use crate::ui::widgets::number::{NumberField, millis, percent, span_of_millis};
 use crate::ui::widgets::text::use_lang;
 
@@ -29,8 +29,6 @@ pub(crate) struct LinkFormProps {
     pub(crate) own: Option<NetworkChange>,
     /// Whether it is cut.
     pub(crate) cut: bool,
-    /// What the user does.
-    pub(crate) on_act: Callback<Act>,
 }
 
 impl LinkFormProps {
@@ -70,6 +68,7 @@ fn change(was: Figures, then: Figures) -> NetworkChange {
 /// The form of a link.
 #[component]
 pub(crate) fn LinkForm(props: &LinkFormProps) -> Html {
+    let on_act = use_act();
     let texts = NetworkTexts::new(use_lang());
     let was = figures(props.conditions());
     let figures = use_state_eq(|| was);
@@ -81,7 +80,7 @@ pub(crate) fn LinkForm(props: &LinkFormProps) -> Html {
     let both = use_state_eq(|| false);
     let links = props.links(*both);
     let onsubmit = {
-        let (figures, links, act) = (figures.clone(), links.clone(), props.on_act.clone());
+        let (figures, links, act) = (figures.clone(), links.clone(), on_act.clone());
         // What is this direction's own becomes the other's, too.
         let own = props.own.filter(|_| *both).unwrap_or_default();
         move |event: SubmitEvent| {
@@ -95,16 +94,14 @@ pub(crate) fn LinkForm(props: &LinkFormProps) -> Html {
     };
     let reset = {
         let links = links.clone();
-        props.on_act.reform(move |_: MouseEvent| {
+        on_act.reform(move |_: MouseEvent| {
             let (links, change) = (links.clone(), None);
             Act::Do(Verb::Link { links, change })
         })
     };
     let toggle = {
         let cut = props.cut;
-        props
-            .on_act
-            .reform(move |_: MouseEvent| toggled(links.clone(), cut))
+        on_act.reform(move |_: MouseEvent| toggled(links.clone(), cut))
     };
     let on_both = {
         let both = both.setter();

@@ -8,9 +8,10 @@ use super::texts::NetworkTexts;
 use crate::catalogue::fill;
 use crate::raft::{MessageKind, NodeId, Time};
 use crate::scenario::{InFlight, Verb};
-use crate::ui::session::act::Act;
+use crate::ui::session::Session;
+use crate::ui::session::act::{Act, use_act};
 use crate::ui::session::selection::Selection;
-use crate::ui::session::view::{Flight, MovingRef, Place};
+use crate::ui::session::view::{Flight, Place};
 use crate::ui::views::inspector::term_of;
 use crate::ui::widgets::number::{NumberField, span_of_millis};
 use crate::ui::widgets::text::use_lang;
@@ -57,8 +58,8 @@ impl Message {
 }
 
 /// Every message between nodes, those that arrive first first.
-pub(crate) fn between_nodes(moving: &MovingRef) -> Vec<Message> {
-    let mut messages = Vec::from_iter(moving.0.flights().iter().filter_map(Message::of));
+pub(crate) fn between_nodes(session: &Session) -> Vec<Message> {
+    let mut messages = Vec::from_iter(session.flights().iter().filter_map(Message::of));
     messages.sort_by_key(|message| (message.arrives, message.id));
     messages
 }
@@ -74,8 +75,6 @@ pub(crate) struct UnderWayProps {
     pub(crate) selected: Option<u64>,
     /// Something else is to be selected.
     pub(crate) on_select: Callback<Option<Selection>>,
-    /// What the user does.
-    pub(crate) on_act: Callback<Act>,
 }
 
 /// What is under way.
@@ -109,7 +108,6 @@ pub(crate) fn UnderWay(props: &UnderWayProps) -> Html {
                 has_acts={is_its_own}
                 delay={*delay}
                 on_select={props.on_select.clone()}
-                on_act={props.on_act.clone()}
             />
         }
     };
@@ -148,20 +146,19 @@ struct RowProps {
     delay: f64,
     /// Something else is to be selected.
     on_select: Callback<Option<Selection>>,
-    /// What the user does.
-    on_act: Callback<Act>,
 }
 
 /// A message, and what can be done to it: a component, since most stay as they are when another is sent or
 /// arrives.
 #[component]
 fn Row(props: &RowProps) -> Html {
+    let on_act = use_act();
     let texts = NetworkTexts::new(use_lang());
     let message = &props.message;
     let id = message.id;
     let link = fill(texts.link(), &[&message.from, &message.to]);
     let button = |text: &'static str, verb: Verb| {
-        let onclick = props.on_act.reform(move |event: MouseEvent| {
+        let onclick = on_act.reform(move |event: MouseEvent| {
             if let Verb::Drop(_) = verb {
                 // The row that has the focus goes.
                 go_on_from(&event);

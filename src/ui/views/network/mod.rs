@@ -16,9 +16,10 @@ use crate::raft::NodeId;
 use crate::scenario::{Links, Verb};
 use crate::sim::{NetworkChange, NetworkConfig};
 use crate::timeline::BranchId;
+use crate::ui::session::Session;
 use crate::ui::session::act::Act;
 use crate::ui::session::selection::Selection;
-use crate::ui::session::view::{MovingRef, NodeView};
+use crate::ui::session::view::NodeView;
 use crate::ui::widgets::hooks::use_kept_focus;
 use crate::ui::widgets::panel::panel;
 use crate::ui::widgets::text::use_lang;
@@ -39,7 +40,7 @@ pub(crate) struct NetworkProps {
     /// The conditions of the network.
     pub(crate) network: NetworkConfig,
     /// What is under way.
-    pub(crate) moving: MovingRef,
+    pub(crate) session: Session,
     /// The branch, and how many events there have been: what is under way changes with them alone.
     pub(crate) at: (Option<BranchId>, u64),
     /// Whether time runs.
@@ -48,8 +49,6 @@ pub(crate) struct NetworkProps {
     pub(crate) selected: Option<u64>,
     /// Something else is to be selected.
     pub(crate) on_select: Callback<Option<Selection>>,
-    /// What the user does.
-    pub(crate) on_act: Callback<Act>,
 }
 
 impl NetworkProps {
@@ -67,7 +66,7 @@ impl NetworkProps {
 #[component]
 pub(crate) fn Network(props: &NetworkProps) -> Html {
     let texts = NetworkTexts::new(use_lang());
-    let messages = between_nodes(&props.moving);
+    let messages = between_nodes(&props.session);
     // The cell that is reached by the tab key; the arrows lead to the others.
     let current = use_state_eq(|| (0, 1));
     let chosen = use_state_eq(|| None::<(NodeId, NodeId)>);
@@ -112,7 +111,7 @@ pub(crate) fn Network(props: &NetworkProps) -> Html {
             </table>
             { link(props, &chosen) }
             <UnderWay {messages} playing={props.playing} selected={props.selected}
-                on_select={props.on_select.clone()} on_act={props.on_act.clone()} />
+                on_select={props.on_select.clone()} />
         </div>
     };
     panel("panel-network", texts.title(), Html::default(), content)
@@ -129,8 +128,7 @@ fn link(props: &NetworkProps, chosen: &UseStateHandle<Option<(NodeId, NodeId)>>)
     let cut = props.is_cut(from, to);
     // What is being typed is of this link.
     let key = format!("{from} {to}");
-    let on_act = props.on_act.clone();
-    html! { <LinkForm {key} {from} {to} {own} {network} {cut} {on_act} /> }
+    html! { <LinkForm {key} {from} {to} {own} {network} {cut} /> }
 }
 
 fn head(props: &NetworkProps, texts: NetworkTexts) -> Html {
@@ -180,7 +178,6 @@ impl Matrix<'_> {
                 is_current={**self.current == place}
                 is_chosen={**self.chosen == Some(link)}
                 on_choose={self.on_choose.clone()}
-                on_act={self.props.on_act.clone()}
             />
         }
     }

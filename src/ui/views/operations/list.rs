@@ -1,34 +1,32 @@
-//! What became of every operation, the newest first.
+//! The list of all operations with their outcomes, the newest first.
 
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::Element;
 use yew::prelude::*;
 
 use crate::ui::session::selection::Selection;
 use crate::ui::session::view::{OperationView, OutcomeView};
 use crate::ui::views::operations::texts::OperationsTexts;
+use crate::ui::widgets::arrows::move_focus;
 use crate::ui::widgets::hooks::{Axis, Scroll, length, use_kept_focus, use_media, use_scroll};
+use crate::ui::widgets::panel::{panel, scroller};
 use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::use_lang;
 
-/// How high a row is, in pixels, and for fingers; `--row` in the style sheet.
+/// The height of a row in pixels, for a mouse and for fingers; `--row` in the style sheet.
 const ROW: f64 = 28.0;
 const FINGER_ROW: f64 = 44.0;
-/// How many rows out of view are rendered on either side.
+/// Rows that are rendered out of view on either side.
 const SPARE: usize = 4;
 
-/// Properties of [`OperationList`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct OperationListProps {
     /// The operations, the newest first.
     pub(crate) operations: Shared<[OperationView]>,
-    /// The selected operation.
     pub(crate) selected: Option<u64>,
-    /// Something else is to be selected.
     pub(crate) on_select: Callback<Option<Selection>>,
 }
 
-/// The list of operations.
 #[component]
 pub(crate) fn OperationList(props: &OperationListProps) -> Html {
     let texts = OperationsTexts::new(use_lang());
@@ -38,22 +36,12 @@ pub(crate) fn OperationList(props: &OperationListProps) -> Html {
     };
     let scroll = use_scroll(Axis::Down, props.operations.len() as f64 * row, false);
     use_kept_focus(&scroll.node, &[]);
-    html! {
-        <div
-            class="scroller"
-            ref={scroll.node.clone()}
-            onscroll={scroll.onscroll.clone()}
-            tabindex="0"
-            role="group"
-            aria-label={texts.title()}
-        >
-            if props.operations.is_empty() {
-                <p class="empty">{ texts.empty() }</p>
-            } else {
-                { table(props, &scroll, row, texts) }
-            }
-        </div>
-    }
+    let content = match props.operations.is_empty() {
+        true => html! { <p class="empty">{ texts.empty() }</p> },
+        false => table(props, &scroll, row, texts),
+    };
+    let content = scroller(&scroll, texts.title(), content);
+    panel("panel-operations", texts.title(), Html::default(), content)
 }
 
 fn table(props: &OperationListProps, scroll: &Scroll, high: f64, texts: OperationsTexts) -> Html {
@@ -138,24 +126,12 @@ fn on_click(on_select: &Callback<Option<Selection>>) -> Callback<MouseEvent> {
     })
 }
 
-/// The arrows lead to the rows above and below.
 fn on_key(event: KeyboardEvent) {
-    let row = row_of(&event);
-    let next = row.and_then(|row| match event.key().as_str() {
-        "ArrowDown" => row.next_element_sibling(),
-        "ArrowUp" => row.previous_element_sibling(),
-        _ => None,
-    });
-    let button = next.and_then(|row| row.query_selector("button").ok()?);
-    if let Some(button) = button {
-        event.prevent_default();
-        // A button that is there can be focused.
-        let _ = button.unchecked_into::<HtmlElement>().focus();
-    }
+    move_focus(&event, "table", "button");
 }
 
-/// What a read has read, after what it asked.
-fn value_read(outcome: &OutcomeView, texts: OperationsTexts) -> Html {
+/// The result of a read, such as ` → 1`.
+pub(super) fn value_read(outcome: &OutcomeView, texts: OperationsTexts) -> Html {
     match outcome {
         OutcomeView::Ok(Some(Some(value))) => html! { <>{ " → " }<bdi>{ &**value }</bdi></> },
         OutcomeView::Ok(Some(None)) => {
@@ -165,7 +141,7 @@ fn value_read(outcome: &OutcomeView, texts: OperationsTexts) -> Html {
     }
 }
 
-/// How the operation stands: a word, and a sign of its own beside the colour.
+/// The outcome as a word, a sign and a colour.
 pub(crate) fn chip(operation: &OperationView, texts: OperationsTexts) -> Html {
     let (class, sign, text) = match &operation.outcome {
         OutcomeView::Waiting(None) => ("waiting", "…", texts.waiting().to_owned()),

@@ -1,4 +1,4 @@
-//! What the clients' operations say.
+//! The texts of the clients' operations.
 
 use crate::catalogue::catalogue;
 use crate::raft::{NodeId, Span};
@@ -6,7 +6,6 @@ use crate::sim::OperationFailure;
 use crate::ui::widgets::text::latency_text;
 
 catalogue! {
-    /// The clients' operations.
     pub(crate) OperationsTexts {
         title: "Operations", "Operaciones", "Operações";
         key: "Key", "Clave", "Chave";
@@ -18,11 +17,6 @@ catalogue! {
         leader: "leader", "líder", "líder";
         read_leader: "from the leader", "del líder", "do líder";
         read_followers: "from followers", "de seguidores", "de seguidores";
-        read_mode: "answered by {0}: see Settings", "se responde por {0}: véase Ajustes",
-            "respondida por {0}: veja Ajustes";
-        one_follower: "All reads of a key go to the same follower while it runs",
-            "Todas las lecturas de una clave van al mismo seguidor mientras funcione",
-            "Todas as leituras de uma chave vão ao mesmo seguidor enquanto ele funcionar";
         key_missing: "Type a key first.", "Escribe primero una clave.", "Escreva primeiro uma chave.";
         key_long(has: usize, most: usize):
             "The key has {0} characters; at most {1} are allowed.",
@@ -32,6 +26,9 @@ catalogue! {
             "The value has {0} characters; at most {1} are allowed.",
             "El valor tiene {0} caracteres; se permiten {1} como máximo.",
             "O valor tem {0} caracteres; no máximo {1} são permitidos.";
+        clients: "Clients", "Clientes", "Clientes";
+        more_clients(count: usize): "and {0} more", "y {0} más", "e mais {0}";
+        by(node: NodeId): "by {0}", "por {0}", "por {0}";
         client: "Client", "Cliente", "Cliente";
         operation: "Operation", "Operación", "Operação";
         outcome: "Outcome", "Resultado", "Resultado";

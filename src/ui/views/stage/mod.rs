@@ -16,7 +16,6 @@ mod poster;
 pub(crate) mod ribbon;
 mod river;
 mod server;
-#[allow(dead_code)]
 mod signs;
 mod sizes;
 mod target;
@@ -39,7 +38,6 @@ use frame::Attention;
 use gestures::{Gestures, Held, server_of};
 pub(crate) use headline::headline;
 use player::{Overlay, Player, ServerButton, Setting};
-#[allow(unused_imports)]
 pub(crate) use signs::{Key, legend};
 use texts::SceneTexts;
 

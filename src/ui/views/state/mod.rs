@@ -16,9 +16,9 @@ use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::use_lang;
 use rows::{Held, Standing, held, keys};
 
-/// How high a row is, in pixels; `--row` in the style sheet.
+/// The height of a row in pixels; `--row` in the style sheet.
 const ROW: f64 = 28.0;
-/// How many rows out of view are rendered on either side.
+/// Rows that are rendered out of view on either side.
 const SPARE: usize = 4;
 /// The most characters of a value in a cell; the whole is a click away.
 const CELL_CHARS: usize = 64;
@@ -26,12 +26,11 @@ const CELL_CHARS: usize = 64;
 /// The id of the button of the key that is shown in full.
 const OPEN_KEY: &str = "open-key";
 
-/// Properties of [`State`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct StateProps {
     /// The state machines, in order of the nodes.
     pub(crate) states: Shared<[StateView]>,
-    /// Whether they were seen elsewhere.
+    /// A trace has no keys and values.
     pub(crate) is_trace: bool,
 }
 

@@ -1,20 +1,20 @@
-//! What the state table says: which keys there are, what each node has, who differs.
+//! The content of the state table: the keys, each node's value, and the differences.
 
 use std::rc::Rc;
 
 use crate::raft::LogIndex;
 use crate::ui::session::view::StateView;
 
-/// What a node has for a key.
+/// A node's value of a key.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct Held {
     /// The value; `None`: the key is absent.
     pub(crate) value: Option<Rc<str>>,
-    /// How it compares to what the node that has applied most has.
+    /// Compared with the node that has applied most.
     pub(crate) standing: Standing,
 }
 
-/// How a value compares to the newest.
+/// A value compared with the newest.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Standing {
     /// It is the same.
@@ -47,7 +47,7 @@ fn merged(keys: &[Rc<str>], pairs: &[(Rc<str>, Rc<str>)]) -> Vec<Rc<str>> {
     all
 }
 
-/// What each node has for `key`, in order of the nodes; `None` for a node that is down.
+/// Each node's value of `key`; `None` for a node that is down.
 pub(crate) fn held(states: &[StateView], key: &str) -> Vec<Option<Held>> {
     let up = states.iter().filter(|state| !state.down);
     let newest = up.max_by_key(|state| state.applied);

@@ -1,4 +1,4 @@
-//! What the state machines say.
+//! The texts of the table of state machines.
 
 use crate::catalogue::catalogue;
 

@@ -8,9 +8,9 @@ use yew::prelude::*;
 
 use super::hand::Surface;
 
-/// How far a pointer moves before it drags, in pixels.
+/// A pointer that moves more pixels than this drags.
 const SLACK: f64 = 5.0;
-/// How much the wheel zooms for a pixel, and how many pixels a line and a page are.
+/// The zoom per pixel of the wheel, and the pixels in a line and in a page.
 const WHEEL: f64 = 0.0016;
 const LINE: f64 = 16.0;
 const PAGE: f64 = 320.0;
@@ -21,7 +21,7 @@ pub(crate) struct Gestures {
     held: Rc<RefCell<Held>>,
     area: NodeRef,
     surface: Rc<dyn Surface>,
-    /// How many pixels of the page a pixel of what is drawn is.
+    /// Page pixels per drawing pixel.
     scale: f64,
 }
 
@@ -29,7 +29,7 @@ pub(crate) struct Gestures {
 #[derive(Default)]
 pub(crate) struct Held {
     down: Vec<(i32, (f64, f64))>,
-    /// Where the only one went down, for as long as nothing has been dragged.
+    /// The place of a single pointer's press, until it drags.
     pressed: Option<(f64, f64)>,
 }
 
@@ -49,7 +49,7 @@ impl Gestures {
         }
     }
 
-    /// Where a pointer is on the element.
+    /// The pointer's place within the element.
     fn place(&self, event: &MouseEvent) -> Option<(f64, f64)> {
         let area = self.area.cast::<Element>()?.get_bounding_client_rect();
         let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));

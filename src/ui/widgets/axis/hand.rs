@@ -9,7 +9,7 @@ use super::texts::AxisTexts;
 use crate::ui::widgets::hooks::wake;
 use crate::ui::widgets::text::Lang;
 
-/// How much one press on a button or a key zooms, and how much of the window it moves by.
+/// The zoom per press, and the share of the window that a press moves.
 const ZOOM: f64 = 0.6;
 const PAN: f64 = 0.5;
 

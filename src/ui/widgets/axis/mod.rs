@@ -1,5 +1,4 @@
-//! What views have in common in which time runs right: the stretch that is in view, the times on its
-//! edge, what it is drawn on, and the hand that moves it.
+//! Shared parts of the views with a time axis: the window in view, its labels, the canvas, and the gestures.
 
 mod gestures;
 mod hand;
@@ -13,8 +12,8 @@ pub(crate) use sheet::{context, use_sheet};
 pub(crate) use times::{round, seconds};
 pub(crate) use window::Window;
 
-/// How wide a time on the edge is, with its line: where there is less room, none is written.
+/// The width of a time label with its line. With less room, the label is left out.
 pub(crate) const TIME: f64 = 52.0;
-/// How near one must come to a thing, in pixels, with a mouse and with a finger.
+/// The distance in pixels within which a mouse, and a finger, hits something.
 pub(crate) const REACH: f64 = 9.0;
 pub(crate) const FINGER: f64 = 22.0;

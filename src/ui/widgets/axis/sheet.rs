@@ -10,12 +10,12 @@ use crate::ui::widgets::pen::canvas_context;
 use crate::ui::widgets::hooks::{After, use_frames, wake};
 use crate::ui::widgets::theme::{Theme, use_size, use_theme};
 
-/// What a view is drawn on.
+/// The canvas of a view.
 pub(crate) struct Sheet<'a> {
     pub(crate) canvas: HtmlCanvasElement,
     /// The sentence below.
     pub(crate) caption: HtmlElement,
-    /// How large the canvas is, in the pixels of what is drawn: for a projector, each is larger.
+    /// In drawing pixels, which are larger on a projector.
     pub(crate) size: (f64, f64),
     pub(crate) theme: &'a Rc<Theme>,
 }
@@ -27,12 +27,12 @@ pub(crate) struct Refs {
     pub(crate) area: NodeRef,
     pub(crate) canvas: NodeRef,
     pub(crate) caption: NodeRef,
-    /// How many pixels of the page a pixel of what is drawn is.
+    /// Page pixels per drawing pixel.
     pub(crate) scale: f64,
     pub(crate) theme: Rc<Theme>,
 }
 
-/// What is drawn with, on a canvas of that size.
+/// Sizes the canvas and returns its context.
 pub(crate) fn context(
     canvas: &HtmlCanvasElement,
     (width, height): (f64, f64),
@@ -74,7 +74,7 @@ pub(crate) fn use_sheet<P: PartialEq + 'static>(
         draw(&sheet, parts)
     });
     use_frames(frame);
-    // What it is rendered for may change the picture, too.
+    // Any rendering may change the picture.
     use_effect(wake);
     refs
 }

@@ -1,4 +1,4 @@
-//! What the tools above a view say.
+//! The texts of the tools above a view.
 
 use crate::catalogue::catalogue;
 

@@ -8,15 +8,13 @@ const SHORTEST: f64 = 200.0;
 const FIRST: f64 = 250_000.0;
 /// The longest is the whole run, with so much room after it.
 const ROOM: f64 = 1.15;
-/// Where in the window the playhead is kept while it is followed.
+/// The playhead's place while it is followed, as a share of the window.
 const PLAYHEAD: f64 = 0.86;
 
 /// A stretch of time, in microseconds.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct Window {
-    /// Where it begins.
     pub(crate) from: f64,
-    /// How long it is.
     pub(crate) span: f64,
 }
 
@@ -30,7 +28,6 @@ impl Default for Window {
 }
 
 impl Window {
-    /// Where it ends.
     pub(crate) fn until(&self) -> f64 {
         self.from + self.span
     }
@@ -82,7 +79,6 @@ impl Window {
         self.stay(end);
     }
 
-    /// Whether that time is in it.
     pub(crate) fn contains(&self, at: f64) -> bool {
         (self.from..=self.until()).contains(&at)
     }

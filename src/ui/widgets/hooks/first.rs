@@ -1,4 +1,4 @@
-//! What comes first.
+//! Orders the work at the start, so that the page answers early.
 
 use gloo_timers::callback::Timeout;
 use gloo_timers::future::TimeoutFuture;
@@ -6,7 +6,7 @@ use js_sys::Promise;
 use wasm_bindgen_futures::JsFuture;
 use yew::prelude::*;
 
-/// When no frame has come for so long, in milliseconds, nobody sees the page.
+/// Without a frame for this long, the page counts as unseen.
 const OUT_OF_SIGHT_MS: i32 = 200;
 
 /// Resolves when something of the document has been painted, or at once where nobody sees it: what says that
@@ -32,8 +32,8 @@ pub(crate) async fn first_painted() {
     TimeoutFuture::new(0).await;
 }
 
-/// How many tasks have passed since the component came, up to `last`: what is not looked at first comes in a
-/// later one, so that none keeps the page from answering for long.
+/// Counts the browser's tasks since the component came, up to `last`. Less urgent parts wait for a later task, so that
+/// no task is long.
 #[hook]
 pub(crate) fn use_tasks(last: u8) -> u8 {
     let passed = use_state_eq(|| 0);

@@ -1,7 +1,9 @@
-//! Where the keyboard goes on when what it was on goes away.
+//! Moves the focus when its element goes away.
 
+use gloo_timers::future::TimeoutFuture;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 /// The id of the button that opens the tree of the branches.
@@ -19,7 +21,7 @@ pub(crate) fn focus(ids: &[&str]) {
     };
     for id in ids {
         if let Some(element) = document.get_element_by_id(id) {
-            // Whether it has taken it is seen from what has it.
+            // The active element shows whether this worked.
             let _ = element.unchecked_ref::<HtmlElement>().focus();
             if document.active_element().as_ref() == Some(&element) {
                 return;
@@ -28,7 +30,21 @@ pub(crate) fn focus(ids: &[&str]) {
     }
 }
 
-/// The same, if the focus is within what the selector says.
+/// Focuses an element that the next rendering adds. On a slow machine, Yew spreads a rendering over several tasks.
+pub(crate) fn focus_new(id: String) {
+    const TASKS_MAX: usize = 20;
+    spawn_local(async move {
+        for _ in 0..TASKS_MAX {
+            TimeoutFuture::new(0).await;
+            let document = web_sys::window().and_then(|window| window.document());
+            if document.is_some_and(|document| document.get_element_by_id(&id).is_some()) {
+                return focus(&[&id]);
+            }
+        }
+    });
+}
+
+/// Like [`focus`], but only if the focus is within an element that matches the selector.
 pub(crate) fn focus_from(selector: &str, ids: &[&str]) {
     let document = web_sys::window().and_then(|window| window.document());
     let focused = document.and_then(|document| document.active_element());
@@ -37,8 +53,7 @@ pub(crate) fn focus_from(selector: &str, ids: &[&str]) {
     }
 }
 
-/// Whether somebody is at what the selector says, with the focus or the pointer: then it is not to go
-/// away.
+/// `true` while the element has the focus or the pointer, and so must stay.
 pub(crate) fn is_attended(selector: &str) -> bool {
     let document = web_sys::window().and_then(|window| window.document());
     let attended = format!("{selector}:is(:focus-within, :hover)");
@@ -63,7 +78,7 @@ pub(crate) fn use_kept_focus(element: &NodeRef, ids: &'static [&'static str]) {
     });
 }
 
-/// Whether the focus is there or on something within.
+/// Also `true` if a descendant has the focus.
 fn has_focus(element: &NodeRef) -> bool {
     let element = element.cast::<HtmlElement>();
     element.is_some_and(|element| matches!(element.matches(":focus, :focus-within"), Ok(true)))

@@ -12,7 +12,7 @@ use yew::prelude::*;
 /// it stood and does not catch up.
 const FRAME_SECONDS_MAX: f64 = 0.1;
 
-/// What is to come after a frame, as far as one knows who was called in it.
+/// A listener's wish for the next frame.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum After {
     /// There is more to do, in the next one.
@@ -60,17 +60,16 @@ thread_local! {
     static FRAMES: RefCell<Frames> = RefCell::default();
 }
 
-/// Who is called before every picture, in the order in which they came. The browser is asked once for
-/// all of them.
+/// The listeners, in the order in which they joined. One request to the browser serves all of them.
 #[derive(Default)]
 struct Frames {
     members: Vec<Rc<Member>>,
-    /// How many there have been.
+    /// Number of listeners that ever joined.
     joined: u64,
-    /// What the browser calls, once it has been asked for the first time.
+    /// The browser's callback, made at the first request.
     frame: Option<Closure<dyn FnMut(f64)>>,
     next: Next,
-    /// When the last one was, if the page has not rested since.
+    /// The time of the last frame, unless the page has rested since.
     last_millis: Option<f64>,
 }
 
@@ -79,7 +78,6 @@ struct Member {
     each: Callback<f64, After>,
 }
 
-/// What is known of the next frame.
 #[derive(Clone, Copy, PartialEq, Eq, Default)]
 enum Next {
     /// Nobody has asked for it.

@@ -1,4 +1,4 @@
-//! What the window is like: wide or narrow.
+//! Media queries.
 
 use gloo_events::EventListener;
 use web_sys::MediaQueryList;
@@ -8,7 +8,7 @@ fn query_list(query: &str) -> Option<MediaQueryList> {
     web_sys::window()?.match_media(query).ok()?
 }
 
-/// Whether a media query holds, now and as the window changes.
+/// The query's result, kept current as the window changes.
 #[hook]
 pub(crate) fn use_media(query: &'static str) -> bool {
     let holds = use_state_eq(|| query_list(query).is_some_and(|list| list.matches()));

@@ -1,5 +1,4 @@
-//! What the components share of the browser: events of the document, frames, media, scrolling,
-//! what is remembered from visit to visit.
+//! Hooks for the browser: document events, frames, media queries, scrolling and storage.
 
 mod event;
 mod first;
@@ -12,7 +11,9 @@ mod stored;
 
 pub(crate) use event::use_document_event;
 pub(crate) use first::{first_painted, use_tasks};
-pub(crate) use focus::{BRANCHES, CLUSTER, RUN, focus, focus_from, is_attended, use_kept_focus};
+pub(crate) use focus::{
+    BRANCHES, CLUSTER, RUN, focus, focus_from, focus_new, is_attended, use_kept_focus,
+};
 pub(crate) use frames::{After, use_frames, use_frames_while, wake};
 pub(crate) use media::use_media;
 pub(crate) use scroll::{Axis, Scroll, length, use_scroll};

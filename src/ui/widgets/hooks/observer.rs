@@ -1,4 +1,4 @@
-//! What the browser tells of the sizes of elements.
+//! Observes the sizes of elements.
 
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -7,12 +7,12 @@ use web_sys::{Element, ResizeObserver};
 /// Calls something when an element has been laid out.
 pub(crate) struct Observer {
     observer: Option<ResizeObserver>,
-    /// What the browser calls.
+    /// Must live as long as the observer.
     _then: Closure<dyn Fn(JsValue, ResizeObserver)>,
 }
 
 impl Observer {
-    /// What calls that, once there is an element to look at.
+    /// Calls `then` only after [`Self::observe`].
     pub(crate) fn new(then: impl Fn(&ResizeObserver) + 'static) -> Self {
         let then = Closure::new(move |_, observer| then(&observer));
         Self {

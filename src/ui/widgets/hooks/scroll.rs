@@ -11,7 +11,7 @@ use super::observer::Observer;
 use crate::ui::widgets::text::Decimal;
 use crate::ui::widgets::theme::use_theme;
 
-/// Which way a table is long.
+/// The direction in which a table grows.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Axis {
     /// From left to right.
@@ -50,22 +50,22 @@ impl Axis {
     }
 }
 
-/// How near the end, in pixels, counts as at the end: offsets are rounded.
+/// Offsets are rounded, so this many pixels before the end count as the end.
 const END_SLACK: f64 = 4.0;
 
-/// Where a long table stands, and the means to keep that known.
+/// The scroll position of a long table.
 pub(crate) struct Scroll {
     /// For the element that scrolls.
     pub(crate) node: NodeRef,
     /// For its `onscroll`.
     pub(crate) onscroll: Callback<Event>,
-    /// How many pixels of the page a pixel of the table is.
+    /// Page pixels per table pixel.
     pub(crate) unit: f64,
-    /// How far it is scrolled, in pixels of the table.
+    /// In table pixels.
     pub(crate) offset: f64,
-    /// How much of it is in view, in pixels of the table.
+    /// The length in view, in table pixels.
     pub(crate) extent: f64,
-    /// Whether it keeps to the end as it grows.
+    /// The view stays at the end as the table grows.
     pub(crate) follows: bool,
     /// Goes to the end, and keeps to it.
     pub(crate) jump: Callback<MouseEvent>,
@@ -74,16 +74,15 @@ pub(crate) struct Scroll {
 }
 
 impl Scroll {
-    /// Which of `count` items of `size` pixels are in view, and `spare` more on either side so that
-    /// a short scroll shows no gap.
+    /// The items in view among `count` of `size` pixels, and `spare` more on either side so that a short scroll shows
+    /// no gap.
     pub(crate) fn window(&self, size: f64, count: usize, spare: usize) -> Range<usize> {
         let first = (self.offset / size) as usize;
         let last = ((self.offset + self.extent) / size).ceil() as usize;
         first.saturating_sub(spare).min(count)..last.saturating_add(spare).min(count)
     }
 
-    /// Which of `count` items of `size` pixels are in view as a whole, where `beside` pixels of the element are
-    /// taken by what does not move; where none is, the first that is in part.
+    /// The items that are wholly in view, or else the first that is partly. Fixed headings take `beside` pixels.
     pub(crate) fn in_sight(&self, size: f64, count: usize, beside: f64) -> Range<usize> {
         let first = (self.offset / size).ceil() as usize;
         let end = ((self.offset + self.extent - beside) / size) as usize;
@@ -92,8 +91,7 @@ impl Scroll {
     }
 }
 
-/// What is remembered of the element. While it follows, its offset is the end, wherever that is, so
-/// that following costs no rendering of its own.
+/// While the view follows the end, `offset` is unused, so that following costs no rendering.
 #[derive(Clone, Copy, PartialEq)]
 struct Place {
     offset: f64,
@@ -105,7 +103,7 @@ enum Change {
     Scrolled {
         offset: f64,
         at_end: bool,
-        /// Whether nothing but the user can have done it.
+        /// The content has not changed its size, so the user has scrolled.
         by_user: bool,
     },
     Resized {
@@ -220,10 +218,10 @@ pub(crate) fn use_scroll(axis: Axis, content: f64, may_follow: bool) -> Scroll {
     }
 }
 
-/// How long the content was, and how much of it in view, when it was last brought to its end.
+/// The content's length and the length in view at the last scroll to the end.
 type Settled = Rc<RefCell<(i32, f64)>>;
 
-/// What brings an element to its end.
+/// Scrolls the element to its end after the next layout.
 #[hook]
 fn use_settler(node: NodeRef, axis: Axis, settled: Settled) -> Rc<Observer> {
     let settler = use_memo((), move |()| {

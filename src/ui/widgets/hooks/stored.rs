@@ -1,10 +1,8 @@
-//! What the browser remembers, from visit to visit or for as long as the tab is there. A browser may
-//! keep nothing, or refuse even to be asked: the page then works all the same and starts from its
-//! defaults. Within somebody else's page it neither asks nor tells: what is shown there is theirs.
+//! The browser's storage. It may keep nothing or refuse access: the page then starts from its defaults. Inside a frame
+//! the page does not use it, because the host decides what is shown.
 
 use web_sys::Storage;
 
-/// Where something is remembered.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Store {
     /// From visit to visit, for every tab.
@@ -26,7 +24,6 @@ impl Store {
         }
     }
 
-    /// What was remembered under `name`.
     pub(crate) fn recall(self, name: &str) -> Option<String> {
         self.storage()?.get_item(name).ok()?
     }
@@ -45,7 +42,7 @@ impl Store {
     /// Forgets what was remembered under `name`.
     pub(crate) fn forget(self, name: &str) {
         if let Some(storage) = self.storage() {
-            // What cannot be taken away was not put there.
+            // A storage that refuses this has also refused the value.
             let _ = storage.remove_item(name);
         }
     }

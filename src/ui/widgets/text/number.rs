@@ -1,4 +1,4 @@
-//! What is written the same in every language: numbers with their units, commands, terms of art.
+//! Texts that are the same in every language: numbers with their units, and commands.
 
 use std::fmt;
 
@@ -34,7 +34,7 @@ pub(crate) fn count_text(number: u64) -> String {
     text
 }
 
-/// How long an operation took: whole milliseconds, or less than one.
+/// Whole milliseconds, or microseconds below 1 ms.
 pub(crate) fn latency_text(span: Span) -> String {
     match span.as_micros() {
         micros @ 0..1_000 => format!("{micros} µs"),

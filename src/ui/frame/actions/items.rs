@@ -1,0 +1,143 @@
+//! The menus of the row of actions.
+
+use yew::Callback;
+
+use super::ActionsProps;
+use crate::raft::NodeId;
+use crate::scenario::Verb;
+use crate::sim::{Activity, ReadFrom};
+use crate::ui::frame::arrangement::Sheet;
+use crate::ui::frame::transport::texts::TransportTexts;
+use crate::ui::session::act::Act;
+use crate::ui::session::selection::Selection;
+use crate::ui::session::view::{NODES_MAX, NodeView, RoleView};
+use crate::ui::views::cluster::StageText;
+use crate::ui::views::operations::form::OperationKind;
+use crate::ui::views::operations::texts::OperationsTexts;
+use crate::ui::widgets::menu::Item;
+
+impl ActionsProps {
+    pub(super) fn write_items(&self) -> Vec<Item> {
+        let mut items = self.write_variants();
+        if self.may.allows("load") {
+            items.extend(self.course_items(Activity::Load));
+        }
+        items
+    }
+
+    fn write_variants(&self) -> Vec<Item> {
+        let delete = OperationsTexts::new(self.menus.lang).delete();
+        let mut items =
+            self.for_each_server(OperationKind::Write, |name| self.texts().write_to(name));
+        items.push(Item::new(delete, self.operation.send(OperationKind::Delete, None)).beginning());
+        items
+    }
+
+    pub(super) fn read_items(&self) -> Vec<Item> {
+        let words = OperationsTexts::new(self.menus.lang);
+        let sources = [
+            (ReadFrom::Leader, words.read_leader()),
+            (ReadFrom::Followers, words.read_followers()),
+        ];
+        let mut items = Vec::from(sources.map(|(source, name)| {
+            let item = self.menus.item(name, Verb::Reads(source));
+            item.in_row(words.reads_from(), name, source == self.read_from)
+        }));
+        items.extend(self.for_each_server(OperationKind::Read, |name| self.texts().read_at(name)));
+        items
+    }
+
+    /// Items that send the operation straight to one server.
+    fn for_each_server(&self, kind: OperationKind, label: impl Fn(&str) -> String) -> Vec<Item> {
+        let item = |node: &NodeView| {
+            Item::new(
+                label(&self.described(node)),
+                self.operation.send(kind, Some(node.id)),
+            )
+        };
+        self.menus.nodes.iter().map(item).collect()
+    }
+
+    /// Such as `S3, the old leader`.
+    fn described(&self, node: &NodeView) -> String {
+        let is_newest = self.leader().is_some_and(|leader| leader.id == node.id);
+        match node.role {
+            RoleView::Leader if is_newest => self.texts().the_leader(node.id),
+            RoleView::Leader => self.texts().the_old_leader(node.id),
+            _ => node.id.to_string(),
+        }
+    }
+
+    pub(super) fn crash_items(&self) -> Vec<Item> {
+        let item = |node: &NodeView| of_server(self.menus.crash(node), node.id);
+        self.menus.nodes.iter().map(item).collect()
+    }
+
+    /// An item that begins a load or a chaos as it was last set, and one that opens its form.
+    fn course_items(&self, course: Activity) -> [Item; 2] {
+        let texts = self.texts();
+        let (begin, set_up) = match course {
+            Activity::Load => (texts.load(), texts.set_up_load()),
+            Activity::Chaos => (texts.chaos(), texts.set_up_chaos()),
+        };
+        let (session, on_act) = (self.menus.session.clone(), self.menus.on_act.clone());
+        let last = self.arrangement.course(course).clone();
+        let on_begin = Callback::from(move |()| {
+            if let Some(verb) = last.verb(course, session.time().now) {
+                on_act.emit(Act::Do(verb));
+            }
+        });
+        [
+            Item::new(begin, on_begin),
+            Item::new(set_up, self.arrangement.open(Some(Sheet::Course(course)))).beside_previous(),
+        ]
+    }
+
+    pub(super) fn more_items(&self) -> Vec<Item> {
+        let (texts, lang, on_act) = (self.texts(), self.menus.lang, &self.menus.on_act);
+        let sheet = |label, sheet| Item::new(label, self.arrangement.open(Some(sheet)));
+        let mut items = Vec::new();
+        if self.may.allows("add") {
+            let reason = match self.menus.nodes.len() {
+                NODES_MAX.. => Some(StageText::NoMoreServers),
+                _ => self.leader().is_none().then_some(StageText::NobodyAdds),
+            };
+            let add = Item::new(
+                StageText::AddServer.get(lang),
+                on_act.reform(|()| Act::AddServer),
+            );
+            items.push(add.barred(reason.map(|reason| reason.get(lang))));
+        }
+        for (verb, course) in [("load", Activity::Load), ("chaos", Activity::Chaos)] {
+            if self.may.allows(verb) {
+                items.extend(self.course_items(course));
+            }
+        }
+        if self.may.allows("network") {
+            items.push(sheet(texts.conditions(), Sheet::Conditions));
+        }
+        if !self.is_lesson {
+            let why = self.on_select.reform(|()| Some(Selection::Leader));
+            items.push(sheet(texts.break_rule(), Sheet::BreakRule));
+            items.push(Item::new(StageText::WhyLeader.get(lang), why).beginning());
+        }
+        let transport = TransportTexts::new(lang);
+        let redo = Item::new(
+            transport.redo(self.redo.as_ref()),
+            on_act.reform(|()| Act::Redo),
+        );
+        items.push(redo.barred(self.redo.is_none().then(|| transport.nothing_to_redo())));
+        if self.arrangement.window.is_phone && self.may.allows("put") {
+            let mut writes = self.write_variants().into_iter();
+            items.extend(writes.next().map(Item::beginning).into_iter().chain(writes));
+            items.extend(self.read_items());
+        }
+        items
+    }
+}
+
+/// Adds the server to the item's label: `Crash S3`.
+pub(super) fn of_server(mut item: Item, id: NodeId) -> Item {
+    item.label = format!("{} {id}", item.label).into();
+    item
+}

@@ -1,0 +1,120 @@
+//! *Details*: the tabs between the stage and the logs. The browser remembers whether they are open, the tab and the
+//! width.
+
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::texts::ShellTexts;
+use crate::ui::widgets::hooks::{RUN, Store, focus, focus_new};
+use crate::ui::widgets::tabs::{Tab, Tabs};
+use crate::ui::widgets::text::use_lang;
+
+pub(super) const INSPECTOR: &str = "inspector";
+pub(super) const COMPARISON: &str = "comparison";
+pub(super) const OPERATIONS: &str = "operations";
+pub(super) const NETWORK: &str = "network";
+/// The id of the header's button.
+pub(super) const DETAILS: &str = "details";
+
+const OPEN_KEY: &str = "flotilla-details";
+const TAB_KEY: &str = "flotilla-details-tab";
+const WIDTH_KEY: &str = "flotilla-details-width";
+/// In pixels.
+const WIDTH_MIN: i32 = 420;
+const WIDTH_MAX: i32 = 700;
+const WIDTH_STEP: i32 = 20;
+
+#[derive(Clone, PartialEq)]
+pub(super) struct DetailsState {
+    pub(super) is_open: bool,
+    tab: AttrValue,
+    pub(super) on_open: Callback<bool>,
+    on_choose: Callback<&'static str>,
+    /// Opens Details at that tab, and moves the focus there.
+    pub(super) on_tab: Callback<&'static str>,
+}
+
+#[hook]
+pub(super) fn use_details() -> DetailsState {
+    let is_open = use_state_eq(|| Store::Browser.recall(OPEN_KEY).as_deref() == Some("open"));
+    let tab = use_state_eq(|| AttrValue::from(Store::Browser.recall(TAB_KEY).unwrap_or_default()));
+    let on_open = use_callback(is_open.setter(), |is_open, set| {
+        Store::Browser.remember(OPEN_KEY, if is_open { "open" } else { "closed" });
+        set.set(is_open);
+    });
+    let on_choose = use_callback(tab.setter(), |tab: &'static str, set| {
+        Store::Browser.remember(TAB_KEY, tab);
+        set.set(tab.into());
+    });
+    let on_tab = use_callback(
+        (on_open.clone(), on_choose.clone()),
+        |tab, (on_open, on_choose)| {
+            on_open.emit(true);
+            on_choose.emit(tab);
+            focus_new(format!("tab-{tab}"));
+        },
+    );
+    DetailsState {
+        is_open: *is_open,
+        tab: (*tab).clone(),
+        on_open,
+        on_choose,
+        on_tab,
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct DetailsProps {
+    pub(super) state: DetailsState,
+    pub(super) tabs: Vec<Tab>,
+}
+
+#[component]
+pub(super) fn Details(props: &DetailsProps) -> Html {
+    let texts = ShellTexts::new(use_lang());
+    let node = use_node_ref();
+    let width = use_state_eq(|| Store::Browser.recall(WIDTH_KEY)?.parse::<i32>().ok());
+    let widen = {
+        let (node, width) = (node.clone(), width.setter());
+        move |pixels: i32| {
+            let now = node.cast::<Element>().map_or(0, |node| node.client_width());
+            let then = (now + pixels).clamp(WIDTH_MIN, WIDTH_MAX);
+            Store::Browser.remember(WIDTH_KEY, &then.to_string());
+            width.set(Some(then));
+        }
+    };
+    let onpointerdown = |event: PointerEvent| {
+        // Fails only for a pointer that is gone.
+        let _ = (event.target_unchecked_into::<Element>()).set_pointer_capture(event.pointer_id());
+    };
+    let onpointermove = {
+        let widen = widen.clone();
+        move |event: PointerEvent| {
+            let edge: Element = event.target_unchecked_into();
+            if edge.has_pointer_capture(event.pointer_id()) {
+                widen(edge.client_width() / 2 - event.offset_x());
+            }
+        }
+    };
+    let onkeydown = move |event: KeyboardEvent| match event.key().as_str() {
+        "ArrowLeft" => widen(WIDTH_STEP),
+        "ArrowRight" => widen(-WIDTH_STEP),
+        _ => {}
+    };
+    let onclick = props.state.on_open.reform(|_| {
+        focus(&[DETAILS, RUN]);
+        false
+    });
+    html! {
+        <div ref={node} class="details" style={width.map(|width| format!("--details: {width}px"))}>
+            <Tabs label={texts.details()} tabs={props.tabs.clone()} chosen={&props.state.tab}
+                on_choose={&props.state.on_choose} />
+            <button type="button" class="quiet icon-button details-close" aria-label={texts.close_details()}
+                title={texts.close_details()} {onclick}>{ "✕" }</button>
+            <div class="details-edge" role="separator" tabindex="0" aria-orientation="vertical"
+                aria-label={texts.details_width()} aria-valuemin={WIDTH_MIN.to_string()}
+                aria-valuemax={WIDTH_MAX.to_string()} aria-valuenow={width.unwrap_or(WIDTH_MIN).to_string()}
+                {onpointerdown} {onpointermove} {onkeydown}></div>
+        </div>
+    }
+}

@@ -1,0 +1,326 @@
+//! The regions of the page: headline, stage, Details, the column of the logs, the row of actions, and the run.
+//! `layout.css` places them.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::actions::{ActionTexts, Actions, Cutting};
+use super::arrangement::{Arrangement, Sheet};
+use super::details::{Details, INSPECTOR, NETWORK};
+use super::help::{Asked, Help};
+use super::lessons::Lessons;
+use super::preference::Preferences;
+use super::presentation::Preparing;
+use super::safety::warnings;
+use super::selecting::Selecting;
+use super::setup::Setup;
+use super::texts::ShellTexts;
+use super::transport::{Remark, TransportBar, TransportMode};
+use crate::scenario::lesson::{May, Show};
+use crate::timeline::Kinds;
+use crate::timeline::share::Presentation;
+use crate::ui::session::act::Act;
+use crate::ui::session::selection::Selection;
+use crate::ui::session::view::{Change, RoleView, Still, TimeView, View};
+use crate::ui::session::{RunView, Session};
+use crate::ui::views::branches::Branches;
+use crate::ui::views::cluster::conditions::conditions;
+use crate::ui::views::cluster::course::CourseForm;
+use crate::ui::views::cluster::menus::Menus;
+use crate::ui::views::cluster::{Stage, StageText};
+use crate::ui::views::inspector::Caption;
+use crate::ui::views::logs::texts::LogsTexts;
+use crate::ui::views::operations::Clients;
+use crate::ui::views::operations::form::OperationDraft;
+use crate::ui::views::stage::{Key, headline};
+use crate::ui::views::state::texts::StateTexts;
+use crate::ui::widgets::hooks::{CLUSTER, focus};
+use crate::ui::widgets::shared::Shared;
+use crate::ui::widgets::text::Lang;
+
+/// Everything that one rendering of the page reads.
+pub(super) struct Page {
+    pub(super) session: Session,
+    pub(super) view: View,
+    pub(super) run: RunView,
+    pub(super) time: TimeView,
+    pub(super) still: Still,
+    pub(super) lang: Lang,
+    /// From 1 on the stage is rendered, from 2 on the rest.
+    pub(super) parts_ready: u8,
+    /// In a lesson, it turns a click on a server into an answer.
+    pub(super) on_act: Callback<Act>,
+    pub(super) on_until: Callback<Kinds>,
+    pub(super) selecting: Selecting,
+    pub(super) arrangement: Arrangement,
+    pub(super) operation: OperationDraft,
+    pub(super) preferences: Preferences,
+    pub(super) lessons: Lessons,
+    pub(super) is_lesson: bool,
+    /// The presentation, while an audience sees it.
+    pub(super) presented: Option<Rc<Presentation>>,
+    /// `true` shows the presentation, `false` the lab.
+    pub(super) on_presented: Callback<bool>,
+    pub(super) preparing: Preparing,
+}
+
+impl Page {
+    pub(super) fn texts(&self) -> ShellTexts {
+        ShellTexts::new(self.lang)
+    }
+
+    /// The title of the browser's tab: the headline's first words, or the lesson's title.
+    pub(super) fn title(&self) -> String {
+        let lesson = self.lessons.title(self.lang).filter(|_| self.is_lesson);
+        let words = lesson.unwrap_or_else(|| self.view.narration.line.say(self.lang).to_string());
+        let first = [". ", ": ", ", "]
+            .iter()
+            .filter_map(|stop| words.find(stop))
+            .min();
+        let first = words[..first.unwrap_or(words.len())].trim_end_matches('.');
+        format!("{first} · Flotilla")
+    }
+
+    pub(super) fn main(self: &Rc<Self>) -> Html {
+        if let Some(presentation) = &self.presented {
+            return self.presentation(presentation);
+        }
+        let Arrangement {
+            details, window, ..
+        } = &self.arrangement;
+        let has_details = details.is_open && !self.is_lesson;
+        let is_ready = self.parts_ready >= 2;
+        let class = classes!(
+            "lab",
+            self.is_lesson.then_some("lesson"),
+            self.is_task().then_some("task"),
+            self.run.is_trace.then_some("trace"),
+            has_details.then_some("has-details"),
+        );
+        html! {
+            <main {class} style={format!("--servers: {}", self.view.nodes.len())}>
+                if self.is_lesson {
+                    { self.lessons.card(&self.view, &self.run, self.headline(), self.lang) }
+                } else {
+                    <div class="words">{ self.headline() }{ self.why_nobody_leads() }</div>
+                }
+                if !self.is_lesson { { warnings(self) } }
+                <Remark said={self.time.said.clone()} playing={self.run.playing} branches={Rc::clone(&self.time.branches)} />
+                <div class="stage-slot" id={CLUSTER} tabindex="-1">
+                    if self.parts_ready >= 1 {
+                        { if self.arrangement.shows_messages { self.diagram() } else { self.cluster() } }
+                    }
+                </div>
+                if has_details && is_ready { <Details state={details.clone()} tabs={self.tabs()} /> }
+                if self.is_lesson {
+                    { self.lesson_side() }
+                } else if !(has_details && window.is_tight) {
+                    <div class="side">if is_ready { { self.side() } }</div>
+                }
+                // A recorded run cannot be changed.
+                if self.is_task() || !self.is_lesson && !self.run.is_trace { { self.actions() } }
+                <Asked />
+            </main>
+        }
+    }
+
+    fn is_task(&self) -> bool {
+        self.is_lesson && self.lessons.task().is_some()
+    }
+
+    /// The last event that matters. A press goes to its moment.
+    pub(super) fn headline(&self) -> Html {
+        if self.arrangement.cut.is_some() {
+            return html! { <p class="narration" role="status">{ ActionTexts::new(self.lang).where_to_cut() }</p> };
+        }
+        let told = &self.view.narration;
+        let act = match told.event {
+            0 => Act::Seek(told.at),
+            event => Act::SeekEvent(event),
+        };
+        let letters = told.line.say(self.lang).chars().count();
+        html! {
+            <p class="narration" role="status" style={format!("--letters: {letters}")}>
+                <button type="button" title={self.texts().narration()} onclick={self.on_act.reform(move |_| act.clone())}>
+                    { headline(told, self.lang) }
+                </button>
+            </p>
+        }
+    }
+
+    fn why_nobody_leads(&self) -> Html {
+        let has_leader = self
+            .view
+            .nodes
+            .iter()
+            .any(|node| node.role == RoleView::Leader);
+        let onclick = self.selecting.on_select.reform(|_| {
+            // The button goes when somebody leads.
+            focus(&[CLUSTER]);
+            Some(Selection::Leader)
+        });
+        html! {
+            if !has_leader && self.arrangement.cut.is_none() {
+                <button type="button" class="quiet why" title={StageText::WhyLeader.get(self.lang)} {onclick}>
+                    { self.texts().why() }
+                </button>
+            }
+        }
+    }
+
+    pub(super) fn cluster(&self) -> Html {
+        html! {
+            <Stage menus={self.menus()} run={(Shared::new(&self.run.config), self.still.0)}
+                selected={self.selecting.selected} on_select={&self.selecting.on_select}
+                draft={self.arrangement.cut.clone()} on_draft={&self.arrangement.on_cut} />
+        }
+    }
+
+    /// The logs or the state, the card of the selection, and the clients.
+    fn side(&self) -> Html {
+        let shows_state = self.arrangement.shows_state.clone();
+        let (table, other) = match *shows_state {
+            true => (self.state(), LogsTexts::new(self.lang).title()),
+            false => (self.logs(), StateTexts::new(self.lang).title()),
+        };
+        html! {
+            <>
+                <div class="side-table">
+                    <button type="button" class="quiet side-switch" onclick={move |_| shows_state.set(!*shows_state)}>
+                        { other }
+                    </button>
+                    { table }
+                </div>
+                { self.selecting.selected.map_or_else(|| self.key(), |selection| self.card(selection)) }
+                <Clients ..self.operation_list() />
+            </>
+        }
+    }
+
+    /// The views that the card names. The selection has no card here: it would tell the answer.
+    fn lesson_side(&self) -> Html {
+        let shows = |show| self.lessons.shows(show);
+        html! {
+            <div class="side">
+                if shows(Show::Logs) { { self.logs() } }
+                if shows(Show::State) { { self.state() } }
+                if shows(Show::Events) { { self.events() } }
+                if shows(Show::Operations) { { self.operations() } }
+                if shows(Show::Logs) && ![Show::State, Show::Events, Show::Operations].into_iter().any(shows) { { self.key() } }
+            </div>
+        }
+    }
+
+    /// *In the picture now*.
+    fn key(&self) -> Html {
+        let (texts, key) = (self.texts(), &self.preferences.key);
+        let onclick = key.on_switch.reform(|_| {
+            focus(&[CLUSTER]);
+            false
+        });
+        html! {
+            if key.is_on && !self.arrangement.shows_messages && !self.arrangement.window.is_phone {
+                <aside class="picture-key" aria-label={texts.key()}>
+                    <h2>{ texts.key() }</h2>
+                    <button type="button" class="quiet icon-button" aria-label={texts.hide_key()} title={texts.hide_key()}
+                        {onclick}>{ "✕" }</button>
+                    <Key session={self.session.clone()} />
+                </aside>
+            }
+        }
+    }
+
+    fn card(&self, selection: Selection) -> Html {
+        html! {
+            <Caption session={self.session.clone()} still={self.still} running={self.run.playing}
+                frame={self.session.found()} {selection} on_select={&self.selecting.on_select}
+                on_inspect={self.arrangement.details.on_tab.reform(|()| INSPECTOR)}>
+                { for selection.node().map(|id| self.server_actions(id)) }
+            </Caption>
+        }
+    }
+
+    pub(super) fn menus(&self) -> Menus {
+        Menus {
+            nodes: Rc::clone(&self.view.nodes),
+            cuts: Rc::clone(&self.view.cuts),
+            session: self.session.clone(),
+            on_act: self.on_act.clone(),
+            lang: self.lang,
+        }
+    }
+
+    pub(super) fn actions(&self) -> Html {
+        let arrangement = &self.arrangement;
+        let may = self.lessons.task().filter(|_| self.is_lesson);
+        // The run before a task is another card.
+        let within_card = |change: &Option<Change>| {
+            change
+                .clone()
+                .filter(|change| !self.is_lesson || *change != Change::Run)
+        };
+        html! {
+            <div class="act">
+                if let Some(groups) = &arrangement.cut {
+                    <Cutting groups={groups.clone()} set={arrangement.set_cut.clone()}
+                        on_link={(!self.is_lesson).then(|| arrangement.details.on_tab.reform(|()| NETWORK))} />
+                } else {
+                    <Actions menus={self.menus()} groups={Rc::clone(&self.view.groups)}
+                        arrangement={arrangement.clone()} operation={self.operation.clone()}
+                        is_lesson={self.is_lesson} may={may.unwrap_or(May::Not(Vec::new()))}
+                        read_from={self.run.read_from} under_load={self.run.under_load} in_chaos={self.run.in_chaos}
+                        undo={within_card(&self.time.undo)} redo={within_card(&self.time.redo)}
+                        on_select={&self.selecting.on_select} />
+                }
+            </div>
+        }
+    }
+
+    pub(super) fn transport(&self) -> Html {
+        let arrangement = &self.arrangement;
+        let mode = match &self.presented {
+            Some(presentation) => TransportMode::Audience {
+                has_stops: !presentation.stops.is_empty(),
+            },
+            None if self.is_task() => TransportMode::Task,
+            None if self.is_lesson => TransportMode::Question,
+            None if arrangement.details.is_open => TransportMode::Details,
+            None => TransportMode::Lab,
+        };
+        let swap = match arrangement.shows_messages {
+            true => self.texts().show_cluster(),
+            false => self.texts().show_messages(),
+        };
+        let compared = self.session.comparison().map(|view| view.sides[1].branch);
+        html! {
+            <TransportBar {mode} is_phone={arrangement.window.is_phone} playing={self.run.playing} speed={self.run.speed}
+                hurries={self.run.hurries} reached={self.run.reached} time={self.time.clone()}
+                session={self.session.clone()}
+                events={self.view.events} on_until={&self.on_until}
+                swap={(swap, arrangement.toggle_messages())}>
+                <Branches time={self.time.clone()} {compared} />
+            </TransportBar>
+        }
+    }
+
+    pub(super) fn sheet(&self) -> Html {
+        let on_close = self.arrangement.open(None);
+        match *self.arrangement.sheet {
+            None => Html::default(),
+            Some(Sheet::Help) => html! {
+                <Help shortcuts={self.preferences.shortcuts.clone()} picture_key={self.preferences.key.clone()} {on_close} />
+            },
+            Some(sheet @ (Sheet::NewRun | Sheet::BreakRule)) => html! {
+                <Setup config={Shared::new(&self.run.config)} seed={self.run.seed}
+                    shows_rules={sheet == Sheet::BreakRule} {on_close} />
+            },
+            Some(Sheet::Course(course)) => html! {
+                <CourseForm {course} session={self.session.clone()} last={self.arrangement.course(course).clone()} {on_close} />
+            },
+            Some(Sheet::Conditions) => {
+                conditions(self.run.network, &self.on_act, on_close, self.lang)
+            }
+        }
+    }
+}

@@ -1,0 +1,63 @@
+//! A line for each client: its operation, and why it waits or how it ended.
+
+use yew::prelude::*;
+
+use super::list::{OperationListProps, chip, value_read};
+use super::texts::OperationsTexts;
+use crate::ui::session::selection::Selection;
+use crate::ui::session::view::{OperationView, OutcomeView};
+use crate::ui::widgets::text::use_lang;
+
+/// Further clients are only counted.
+const LINES_MAX: usize = 4;
+/// A client that has done nothing within this many operations has no line.
+const RECENT: usize = 128;
+
+#[component]
+pub(crate) fn Clients(props: &OperationListProps) -> Html {
+    let texts = OperationsTexts::new(use_lang());
+    let current = current_operations(&props.operations);
+    if current.is_empty() {
+        return Html::default();
+    }
+    let line = |operation: &&OperationView| {
+        let selection = Selection::Operation(operation.number);
+        let more = match &operation.outcome {
+            OutcomeView::Waiting(Some(waiting)) => waiting.proxy_next(texts.lang()),
+            _ => operation.answered_by.map(|node| texts.by(node)),
+        };
+        html! {
+            <li key={&*operation.client}>
+                <button type="button" onclick={props.on_select.reform(move |_| Some(selection))}>
+                    <b><bdi>{ &*operation.client }</bdi></b>{ " " }
+                    <span class="mono"><bdi>{ &*operation.what }</bdi>{ value_read(&operation.outcome, texts) }</span>
+                    <small>{ chip(operation, texts) }{ for more.map(|more| format!(" · {more}")) }</small>
+                </button>
+            </li>
+        }
+    };
+    html! {
+        <section class="clients" aria-label={texts.clients()}>
+            <h2>
+                { texts.clients() }
+                if current.len() > LINES_MAX { <small>{ texts.more_clients(current.len() - LINES_MAX) }</small> }
+            </h2>
+            <ul>{ for current.iter().take(LINES_MAX).map(line) }</ul>
+        </section>
+    }
+}
+
+/// Each client's newest waiting operation, or else its newest. Waiting clients come first.
+fn current_operations(newest_first: &[OperationView]) -> Vec<&OperationView> {
+    let waits = |operation: &OperationView| matches!(operation.outcome, OutcomeView::Waiting(_));
+    let waiting = newest_first.iter().filter(|operation| waits(operation));
+    let mut current: Vec<&OperationView> = Vec::new();
+    for operation in waiting.take(RECENT).chain(newest_first.iter().take(RECENT)) {
+        if current.iter().all(|other| other.client != operation.client) {
+            let key = |of: &OperationView| (!waits(of), of.client.clone());
+            let place = current.partition_point(|other| key(other) < key(operation));
+            current.insert(place, operation);
+        }
+    }
+    current
+}

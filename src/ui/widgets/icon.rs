@@ -1,0 +1,16 @@
+//! Small signs on buttons, as paths in a square of 16.
+
+use yew::prelude::*;
+
+pub(crate) const PLAY: &str = "M5 2.5v11l8.5-5.5z";
+pub(crate) const PAUSE: &str = "M3.5 3h3v10h-3zM9.5 3h3v10h-3z";
+pub(crate) const STOP: &str = "M4 4h8v8H4z";
+pub(crate) const NEXT: &str = "M5.5 1.5 12 8l-6.5 6.5-1.2-1.2L9.6 8 4.3 2.7z";
+pub(crate) const STEP: &str = "M3 3h2v10H3zM7 3v10l6.5-5z";
+pub(crate) const END: &str = "M11 3h2v10h-2zM3 2.5v11L10.5 8z";
+pub(crate) const UNDO: &str = "M6.5 2v3H10a4.5 4.5 0 0 1 0 9H5v-2h5a2.5 2.5 0 0 0 0-5H6.5v3l-5-4z";
+pub(crate) const DOWN: &str = "M4 6h8l-4 5z";
+
+pub(crate) fn icon(path: &'static str) -> Html {
+    html! { <svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d={path} /></svg> }
+}

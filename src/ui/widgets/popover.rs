@@ -1,0 +1,129 @@
+//! Panels that float over the page: one that a button opens, and a menu at a point.
+//!
+//! The browser's `popover` attribute puts them on top, and the style sheet anchors them.
+
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement, Node};
+use yew::prelude::*;
+
+use super::hooks::use_document_event;
+use super::menu::{Item, Menu, focus, place};
+use super::point::Point;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct DropdownProps {
+    /// The button's id.
+    pub(crate) id: &'static str,
+    #[prop_or_default]
+    pub(crate) class: &'static str,
+    /// The button's name, if its text is only a sign.
+    #[prop_or_default]
+    pub(crate) label: Option<AttrValue>,
+    /// Renders the panel. Called only while the panel is open.
+    pub(crate) panel: Callback<(), Html>,
+    /// The button's text.
+    pub(crate) children: Html,
+}
+
+/// A button and the panel that it opens. Escape and a press elsewhere close the panel.
+#[component]
+pub(crate) fn Dropdown(props: &DropdownProps) -> Html {
+    let panel = use_node_ref();
+    let is_open = use_state_eq(|| false);
+    use_effect_with((*is_open, panel.clone()), |(_, panel)| focus_first(panel));
+    let ontoggle = use_callback(is_open.setter(), {
+        let panel = panel.clone();
+        move |_: Event, is_open| {
+            let panel = panel.cast::<Element>();
+            is_open.set(panel.is_some_and(|panel| panel.matches(":popover-open") == Ok(true)));
+        }
+    });
+    let panel_id = format!("{}-panel", props.id);
+    html! {
+        <>
+            <button type="button" id={props.id} class={props.class} popovertarget={panel_id.clone()}
+                aria-haspopup="true" aria-expanded={is_open.to_string()} aria-label={&props.label} title={&props.label}>
+                { props.children.clone() }
+            </button>
+            <div ref={panel} id={panel_id} class="popover" popover="auto" {ontoggle}>
+                if *is_open { { props.panel.emit(()) } }
+            </div>
+        </>
+    }
+}
+
+/// A menu as the panel of a [`Dropdown`].
+pub(crate) fn menu_panel(
+    label: impl Into<AttrValue>,
+    items: impl Fn() -> Vec<Item> + 'static,
+) -> Callback<(), Html> {
+    let label = label.into();
+    Callback::from(move |()| html! { <Menu label={label.clone()} items={items()} /> })
+}
+
+/// Closes the popover in which the event happened.
+pub(crate) fn close_around(event: &Event) {
+    let target = event.target_dyn_into::<Element>();
+    if let Some(popover) = target.and_then(|target| target.closest("[popover]").ok()?) {
+        // Fails only for a popover that is closed already.
+        let _ = popover.unchecked_into::<HtmlElement>().hide_popover();
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct ContextMenuProps {
+    pub(crate) label: AttrValue,
+    /// In pixels from the corner of the parent element.
+    pub(crate) at: Point,
+    pub(crate) items: Vec<Item>,
+    /// `true` returns the focus.
+    pub(crate) on_close: Callback<bool>,
+}
+
+/// A menu beside a point. It closes itself: the browser would close an automatic popover as soon as the button or
+/// finger that opened it lifts.
+#[component]
+pub(crate) fn ContextMenu(props: &ContextMenuProps) -> Html {
+    let panel = use_node_ref();
+    use_effect_with((panel.clone(), props.label.clone()), |(panel, _)| {
+        if let Some(panel) = panel.cast::<HtmlElement>() {
+            // Fails only for a popover that is open already.
+            let _ = panel.show_popover();
+        }
+        focus_first(panel);
+    });
+    let on_press = use_callback(
+        (panel.clone(), props.on_close.clone()),
+        |event: Event, (panel, on_close)| {
+            let target = event.target_dyn_into::<Node>();
+            if (panel.get()).is_some_and(|panel| !panel.contains(target.as_ref())) {
+                on_close.emit(false);
+            }
+        },
+    );
+    use_document_event("pointerdown", on_press);
+    let on_close = props.on_close.clone();
+    let onkeydown = move |event: KeyboardEvent| {
+        if matches!(event.key().as_str(), "Escape" | "Tab") {
+            event.prevent_default();
+            event.stop_propagation();
+            on_close.emit(true);
+        }
+    };
+    html! {
+        <>
+            <i class="menu-anchor" style={place(props.at, 0)}></i>
+            <div ref={panel} class="popover stage-menu" popover="manual" {onkeydown}>
+                <Menu label={&props.label} items={props.items.clone()} />
+            </div>
+        </>
+    }
+}
+
+fn focus_first(panel: &NodeRef) {
+    let panel = panel.cast::<Element>();
+    let first = panel.and_then(|panel| panel.query_selector("button, input, [tabindex]").ok()?);
+    if let Some(first) = first {
+        focus(&first);
+    }
+}
