@@ -1,14 +1,14 @@
-//! The page: components, drawing, texts.
+//! The web page, built with Yew.
 //!
-//! Data flows one way: what the user does (`session::act::Act`) changes the session, the session gives a
-//! new `session::view::View`, and the components draw that.
+//! Data flows one way: an `Act` of the user changes the session, the session makes a new `View`,
+//! and the components render it.
 //!
-//! | module | what it has |
+//! | module | contents |
 //! | --- | --- |
 //! | `frame` | the page around the views: header, set-up, transport, presentation, help, files |
 //! | `views` | a folder for each view, with its drawing, gestures and texts |
-//! | `session` | the run that is shown: what the views see of it, and the way to act on it |
-//! | `widgets` | what several views use: menus, fields, hooks, the time axis |
+//! | `session` | the shown run, its views, and the acts on it |
+//! | `widgets` | shared parts: menus, fields, hooks, the time axis |
 
 pub(crate) mod frame;
 pub(crate) mod repeating;
@@ -19,7 +19,7 @@ pub(crate) mod widgets;
 use frame::{App, AppProps};
 use session::Session;
 
-/// Starts the page: a fresh cluster, shown and running. In a worker, it repeats scenarios instead.
+/// Starts the page with a fresh, running cluster. In a worker, repeats scenarios instead.
 pub fn start() {
     if web_sys::window().is_none() {
         return repeating::serve();
@@ -37,7 +37,7 @@ pub fn start() {
     });
 }
 
-/// The page's root element, without the text that it shows while loading.
+/// Returns the page's root element, cleared of the loading message.
 fn place() -> Option<web_sys::Element> {
     let place = web_sys::window()?.document()?.get_element_by_id("app")?;
     place.set_inner_html("");

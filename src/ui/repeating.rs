@@ -1,4 +1,4 @@
-//! The program in a worker: it repeats a scenario with many seeds, while the page goes on.
+//! The worker, which repeats a scenario with many seeds while the page stays responsive.
 
 use std::sync::Arc;
 
@@ -11,10 +11,10 @@ use crate::experiment::Experiment;
 use crate::scenario::{self, Scenario};
 
 pub(crate) const SEEDS: u64 = 200;
-/// The time between two reports to the page, in milliseconds.
+/// The time between two reports to the page.
 const TOLD_MILLIS: f64 = 200.0;
 
-/// Says that it is ready, and repeats each scenario that the page sends.
+/// Reports that the worker is ready, then repeats each scenario that the page sends.
 pub(super) fn serve() {
     let scope: DedicatedWorkerGlobalScope = js_sys::global().unchecked_into();
     let on_message = Closure::<dyn FnMut(_)>::new({
@@ -38,7 +38,7 @@ fn repeat(scenario: &Arc<Scenario>, scope: &DedicatedWorkerGlobalScope) {
         experiment.run(scenario, seed);
         if seed == SEEDS || Date::now() - told > TOLD_MILLIS {
             told = Date::now();
-            // Numbers and lists can always be written.
+            // Serialising numbers and lists cannot fail.
             tell(
                 scope,
                 &serde_json::to_string(&experiment).unwrap_or_default(),
@@ -48,6 +48,6 @@ fn repeat(scenario: &Arc<Scenario>, scope: &DedicatedWorkerGlobalScope) {
 }
 
 fn tell(scope: &DedicatedWorkerGlobalScope, text: &str) {
-    // It fails only for what cannot be copied.
+    // Posting fails only for values that cannot be copied.
     let _ = scope.post_message(&text.into());
 }

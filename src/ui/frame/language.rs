@@ -1,4 +1,4 @@
-//! The language of the page: the one the reader chose, or the browser's.
+//! The language of the page: the user's choice, or else the browser's.
 
 use yew::prelude::*;
 
@@ -8,7 +8,7 @@ use crate::ui::widgets::text::Lang;
 /// The storage key of the choice.
 const LANGUAGE: &str = "flotilla-language";
 
-/// The language that was chosen, or else the first of the browser's that the page speaks.
+/// Returns the chosen language, or else the first supported one of the browser.
 fn wanted() -> Lang {
     let chosen = Store::Browser
         .recall(LANGUAGE)
@@ -23,14 +23,14 @@ fn browser_lang() -> Option<Lang> {
         .find_map(|code| Lang::from_code(&code.as_string()?))
 }
 
-/// The language of the page, and the way to change it.
+/// Returns the language and a callback that changes it.
 #[hook]
 pub(crate) fn use_language() -> (Lang, Callback<Lang>) {
     let lang = use_state_eq(wanted);
     use_effect_with(*lang, |lang| {
         let document = web_sys::window().and_then(|window| window.document());
         if let Some(root) = document.and_then(|document| document.document_element()) {
-            // Setting an attribute of a valid name does not fail.
+            // Setting a valid attribute cannot fail.
             let _ = root.set_attribute("lang", lang.code());
         }
     });

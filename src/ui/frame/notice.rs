@@ -1,4 +1,4 @@
-//! The notice of an act that failed.
+//! The notice that an act has failed, with a button for a new run.
 
 use std::rc::Rc;
 
@@ -10,14 +10,13 @@ use crate::ui::session::RunView;
 use crate::ui::session::act::Act;
 use crate::ui::widgets::hooks::{CLUSTER, focus};
 
-/// The notice of the last act where it has failed, which is `failure`; nothing is shown where it has not.
 pub(crate) fn notice(
     failure: &UseStateHandle<Option<Obstacle>>,
     run: &RunView,
     on_act: &Callback<Act>,
     texts: ShellTexts,
 ) -> Html {
-    // The element stays, so that a screen reader is told when something comes into it.
+    // The live region always exists, so that screen readers announce new content.
     html! {
         <div role="alert">
             if let Some(obstacle) = &**failure {
@@ -39,13 +38,13 @@ pub(crate) fn notice(
 
 fn dismiss(failure: UseStateSetter<Option<Obstacle>>) -> Callback<MouseEvent> {
     Callback::from(move |_| {
-        // The button that has the focus goes.
+        // The focused button is about to disappear.
         focus(&[CLUSTER]);
         failure.set(None);
     })
 }
 
-/// Starts a new run as this one was started.
+/// Starts a new run with this run's settings and seed.
 fn again(run: &RunView, on_act: &Callback<Act>) -> Callback<MouseEvent> {
     let (config, seed) = (Rc::clone(&run.config), run.seed);
     on_act.reform(move |_| {

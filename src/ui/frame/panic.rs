@@ -1,5 +1,4 @@
-//! The last notice: the program has panicked. Nothing of the page can be relied on then, so this is
-//! written into the document without it.
+//! The notice after a panic. It uses the DOM directly, because Yew's state is unreliable by then.
 
 use std::panic::PanicHookInfo;
 
@@ -10,16 +9,15 @@ use super::files::note_panic;
 use super::texts::ShellTexts;
 use crate::ui::widgets::text::Lang;
 
-/// Shows a notice when the program panics, and the panic itself in the console. To be called before
-/// anything else.
+/// Makes a panic show a notice and print to the console. Call this first.
 pub fn install() {
     let hook = |info: &PanicHookInfo<'_>| {
         console_error_panic_hook::hook(info);
         note_panic();
-        // The console has the panic even if this fails.
+        // If this fails too, the console still has the message.
         let _ = show(info);
     };
-    // By way of Yew, which would else put its own in place of this one.
+    // Yew would replace a hook that was set directly.
     yew::set_custom_panic_hook(Box::new(hook));
 }
 
@@ -29,7 +27,7 @@ fn show(info: &PanicHookInfo<'_>) -> Result<(), JsValue> {
     let document = web_sys::window()
         .and_then(|window| window.document())
         .ok_or(JsValue::NULL)?;
-    // The first panic is the cause; what follows it is only noise.
+    // The first panic is the cause; later ones are noise.
     if document.get_element_by_id(NOTICE).is_some() {
         return Ok(());
     }
@@ -58,8 +56,7 @@ fn notice(document: &Document, texts: ShellTexts, why: &str) -> Result<Element, 
         element.set_text_content(Some(text));
         notice.append_child(&element)?;
     }
-    // A form that asks for the page itself, without what its address says of a run, needs nothing of
-    // the program.
+    // A plain form loads the page without its fragment, and works without the program.
     let form = document.create_element("form")?;
     let path = document.location().ok_or(JsValue::NULL)?.pathname()?;
     form.set_attribute("action", &path)?;

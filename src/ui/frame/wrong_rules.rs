@@ -1,11 +1,10 @@
-//! The descriptions of the rules that can be broken on purpose.
+//! The texts about the rules that can be broken on purpose.
 
 use crate::catalogue::catalogue;
 use crate::check::Falls;
 use crate::raft::Mutant;
 
 catalogue! {
-    /// The rules that are wrong on purpose.
     pub(crate) WrongRulesTexts {
         title: "Break a rule", "Romper una regla", "Quebrar uma regra";
         show: "Show me", "Muéstramelo", "Mostre-me";
@@ -179,7 +178,7 @@ catalogue! {
 }
 
 impl WrongRulesTexts {
-    /// Names the property that a wrong rule violates.
+    /// Names the property that the wrong rule violates.
     pub(crate) fn falls(self, falls: Falls) -> String {
         match falls {
             Falls::Property(property) => self.falls_of(property.title(self.lang())),

@@ -1,13 +1,13 @@
-//! `window.flotilla`: the page for embedding, slides and tests.
+//! `window.flotilla` lets embedding pages, slides and tests control the run.
 //!
-//! | function | what it does |
+//! | function | effect |
 //! | --- | --- |
-//! | `state()` | the runner's JSON object for this moment |
-//! | `load(toml)` | shows that scenario from its start; throws an `Error` with every mistake and its line |
-//! | `run_until(us)` | runs to that simulated time, at most 24 h, or to the scenario's end, at once |
-//! | `seek(us)` | goes to that simulated time at once, forward or back |
-//! | `play()`, `pause()` | lets time run, or stand |
-//! | `panic()` | a fire drill: fails as a mistake in the program would, to see that the page says so |
+//! | `state()` | returns the command line's JSON report for this moment |
+//! | `load(toml)` | shows a scenario from its start; throws an `Error` with every mistake and its line |
+//! | `run_until(us)` | runs at once to that simulated time (at most 24 h) or the scenario's end |
+//! | `seek(us)` | jumps to that simulated time, forward or back |
+//! | `play()`, `pause()` | start and stop playing |
+//! | `panic()` | panics like a bug would, to test the page's error message |
 
 use js_sys::{Error, Function, JSON, Object, Reflect};
 use wasm_bindgen::prelude::*;
@@ -18,10 +18,7 @@ use crate::scenario::MAX_DURATION;
 use super::Session;
 use super::act::Act;
 
-/// Puts the functions on the window, for as long as the page lives.
-///
-/// # Errors
-/// When the window does not take them.
+/// Installs the functions for the life of the page. Fails if the window refuses the property.
 pub fn offer(session: &Session) -> Result<(), JsValue> {
     let api = Object::new();
     let of = session.clone();
@@ -29,8 +26,8 @@ pub fn offer(session: &Session) -> Result<(), JsValue> {
         Closure::<dyn Fn() -> Result<JsValue, JsValue>>::new(move || JSON::parse(&of.report()));
     put(&api, "state", state)?;
     let of = session.clone();
-    // Arguments are taken as whatever they are: the glue would take what is no string for a place in
-    // memory, and what is no number for one.
+    // Arguments arrive as `JsValue`: the generated glue would read a non-string as a memory
+    // address, and coerce a non-number.
     let load = Closure::<dyn Fn(JsValue) -> Result<(), JsValue>>::new(move |text: JsValue| {
         let text = text
             .as_string()
@@ -49,7 +46,7 @@ pub fn offer(session: &Session) -> Result<(), JsValue> {
     Reflect::set(&window, &"flotilla".into(), &api).map(|_| ())
 }
 
-/// A function that is given a simulated time.
+/// Wraps `go` in a function that checks its argument, a simulated time in µs.
 fn to_time(
     session: &Session,
     go: fn(&Session, Time),

@@ -1,4 +1,4 @@
-//! Who looks at a stretch of the run, and goes from there to what is in it.
+//! The properties shared by the views that show a stretch of the run.
 
 use yew::prelude::*;
 
@@ -6,23 +6,17 @@ use super::Session;
 use super::act::Act;
 use super::selection::Selection;
 
-/// The run, and what is done from where it is looked at.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Looker {
-    /// The run.
     pub(crate) session: Session,
-    /// Whether time runs.
     pub(crate) playing: bool,
-    /// What is selected.
     pub(crate) selected: Option<Selection>,
-    /// Something else is selected, or nothing.
     pub(crate) on_select: Callback<Option<Selection>>,
-    /// What the user does.
     pub(crate) on_act: Callback<Act>,
 }
 
 impl Looker {
-    /// Goes to a moment, and stays there.
+    /// Pauses, then applies a move in time.
     pub(crate) fn go(&self, act: Act) {
         if self.playing {
             self.on_act.emit(Act::Halt);

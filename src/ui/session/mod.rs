@@ -1,4 +1,4 @@
-//! The run that is shown: [`Session`] is the one handle by which the components see it and act on it.
+//! The shown run. Components read it and act on it only through [`Session`].
 
 pub(crate) mod act;
 pub(crate) mod api;
@@ -16,47 +16,42 @@ use crate::sim::{Config, NetworkConfig, ReadFrom};
 pub(crate) use live::AUTOMATIC;
 pub use live::Session;
 
-/// How a run goes on and what it was started from.
+/// The state of playing, and the settings that the run began with.
 #[derive(Clone, PartialEq, Debug)]
 pub struct RunView {
-    /// Whether time runs.
     pub playing: bool,
-    /// Simulated seconds a second; `None`: the pace is automatic.
+    /// Simulated seconds per second, or `None` for the automatic pace.
     pub speed: Option<f64>,
-    /// Whether the automatic pace hurries on to what comes next.
+    /// `true` while the automatic pace fast-forwards.
     pub hurries: bool,
-    /// What is reached instead, when the machine cannot hold that speed.
+    /// The real speed, if the machine cannot reach `speed`.
     pub reached: Option<f64>,
-    /// The conditions of the network now.
+    /// The current conditions, which may differ from `config`.
     pub network: NetworkConfig,
-    /// Whether a load is under way.
     pub under_load: bool,
-    /// Whether chaos reigns.
     pub in_chaos: bool,
-    /// Where the proxy sends reads now.
     pub read_from: ReadFrom,
-    /// What the run was started with.
+    /// The settings at the start of the run.
     pub config: Rc<Config>,
-    /// Its seed.
     pub seed: u64,
-    /// Whether it plays a trace: then it has no scenario.
+    /// A trace has no scenario.
     pub is_trace: bool,
-    /// Whether there is another run to go back to.
+    /// `true` if the user can go back to another run.
     pub has_last: bool,
-    /// Whether it is the run of a lesson's card.
+    /// `true` while a lesson's card is open.
     pub is_card: bool,
-    /// Whether the goal of the card is reached.
+    /// `true` once the card's goal is reached.
     pub has_reached: bool,
-    /// For how long the goal has been true, of how long it has to be, when one moment is not enough.
+    /// For a goal that must hold for a while: the time it has held, and the time it must hold.
     pub goal_so_far: Option<(Span, Span)>,
-    /// Which parts of the goal are true.
+    /// The truth of each part of the goal.
     pub goal_parts: Vec<bool>,
 }
 
-/// Whether there is nothing of the user's in the branches of a run: the page begins with such a run. It
-/// takes no other's place.
+/// Returns `true` if the branches hold nothing of the user's, like the page's first run. Such a run
+/// never replaces a kept one.
 pub(crate) fn is_bare(branches: &[Scenario]) -> bool {
-    // Before there was an attentive proxy, the page began with the default.
+    // Older versions of the page began with the default, whose proxy is not attentive.
     let is_first = |config: &Config| [Config::fresh(), Config::default()].contains(config);
     let bare =
         |branch: &Scenario| branch.is_live() && branch.steps.is_empty() && is_first(&branch.config);

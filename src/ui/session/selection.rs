@@ -1,32 +1,27 @@
-//! What the user has selected.
+//! The thing that the user has selected.
 
 use yew::virtual_dom::Key;
 
 use crate::raft::{LogIndex, NodeId};
 use crate::why::Subject;
 
-/// Something that is selected.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Selection {
-    /// That there is a leader, or none.
+    /// The presence or absence of a leader.
     Leader,
-    /// A node.
     Node(NodeId),
-    /// An entry of a node's log.
     Entry {
-        /// Whose.
         node: NodeId,
-        /// Where.
         index: LogIndex,
     },
-    /// A message, by its number within the run.
+    /// By its number within the run.
     Message(u64),
-    /// A client's operation, by its number within the run.
+    /// By its number within the run.
     Operation(u64),
 }
 
 impl Selection {
-    /// As the key of what is shown of it: another for each.
+    /// Returns a Yew key that differs for each selection.
     pub(crate) fn key(self) -> Key {
         let (kind, node, number) = match self {
             Self::Leader => ('l', 0, 0),
@@ -38,35 +33,31 @@ impl Selection {
         format!("{kind}{node} {number}").into()
     }
 
-    /// The node, if it is one.
     pub(crate) const fn node(self) -> Option<NodeId> {
         match self {
             Self::Node(node) => Some(node),
-            Self::Leader | Self::Entry { .. } | Self::Message(_) | Self::Operation(_) => None,
+            _ => None,
         }
     }
 
-    /// The message, if it is one.
     pub(crate) const fn message(self) -> Option<u64> {
         match self {
             Self::Message(id) => Some(id),
-            Self::Leader | Self::Node(_) | Self::Entry { .. } | Self::Operation(_) => None,
+            _ => None,
         }
     }
 
-    /// The operation, if it is one.
     pub(crate) const fn operation(self) -> Option<u64> {
         match self {
             Self::Operation(number) => Some(number),
-            Self::Leader | Self::Node(_) | Self::Entry { .. } | Self::Message(_) => None,
+            _ => None,
         }
     }
 
-    /// The entry, if it is one.
     pub(crate) const fn entry(self) -> Option<(NodeId, LogIndex)> {
         match self {
             Self::Entry { node, index } => Some((node, index)),
-            Self::Leader | Self::Node(_) | Self::Message(_) | Self::Operation(_) => None,
+            _ => None,
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The views of a run, each in a folder with its drawing, gestures and texts.
+//! The views of a run. Each folder holds one view's drawing, gestures and texts.
 
 pub(crate) mod branches;
 pub(crate) mod cluster;

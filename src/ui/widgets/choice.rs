@@ -1,4 +1,4 @@
-//! A list to choose from.
+//! A drop-down list.
 
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -8,31 +8,28 @@ use crate::raft::NodeId;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct ChoiceProps {
-    /// Its id, if something looks for it.
     #[prop_or_default]
     pub id: Option<AttrValue>,
     #[prop_or_default]
     pub class: Classes,
-    /// Its name, if no label gives it one.
+    /// The accessible name, if no visible label gives one.
     #[prop_or_default]
     pub label: Option<AttrValue>,
-    /// More about it.
     #[prop_or_default]
     pub title: Option<AttrValue>,
-    /// The value of each option, and what it says.
+    /// The value and the text of each option.
     pub options: Vec<(AttrValue, AttrValue)>,
-    /// The value that holds.
     pub chosen: AttrValue,
-    /// Another value is to hold.
     pub on_choose: Callback<String>,
 }
 
-/// The browser's own list. It shows what holds, also where that changes by itself or a choice comes to nothing:
-/// in a list from which somebody has chosen no attribute of an option chooses another.
+/// A native `<select>` that always shows `chosen`, even if that changes by itself or a choice is
+/// refused. An effect sets the value, because the browser ignores `selected` attributes after the
+/// user has chosen.
 #[function_component]
 pub(crate) fn Choice(props: &ChoiceProps) -> Html {
     let list = use_node_ref();
-    // From a choice to the next frame, in which it is known what has come of it.
+    // `true` from a choice until the next frame, when its result is known.
     let is_new = use_state_eq(|| false);
     let settle = use_callback(is_new.setter(), |_, is_new| {
         is_new.set(false);
@@ -65,19 +62,17 @@ pub(crate) fn Choice(props: &ChoiceProps) -> Html {
 }
 
 pub(crate) struct NodeChoiceProps {
-    /// Its name, if no label gives it one.
+    /// The accessible name, if no visible label gives one.
     pub label: Option<AttrValue>,
-    /// The nodes that there are.
     pub nodes: Vec<NodeId>,
-    /// The text of the option for all nodes.
+    /// The text of the option for all servers.
     pub all: AttrValue,
-    /// The node that is chosen; one that is not there is none.
+    /// A server that is not in `nodes` counts as `None`.
     pub chosen: Option<NodeId>,
-    /// Another node is to be chosen, or none in particular.
     pub on_choose: Callback<Option<NodeId>>,
 }
 
-/// A choice of a node, or of all of them.
+/// Renders a choice of one server or all.
 pub(crate) fn node_choice(props: &NodeChoiceProps) -> Html {
     let name = |node: NodeId| AttrValue::from(node.to_string());
     let all = (AttrValue::default(), props.all.clone());

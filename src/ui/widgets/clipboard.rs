@@ -1,11 +1,11 @@
-//! The clipboard.
+//! Copies text to the clipboard.
 
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Clipboard;
 use yew::platform::spawn_local;
 
-/// Puts a text on the clipboard, then says whether the browser let it.
+/// Calls `done` with `true` if the browser allowed the copy.
 pub(crate) fn copy(text: &str, done: impl FnOnce(bool) + 'static) {
     let written = clipboard().map(|clipboard| clipboard.write_text(text));
     spawn_local(async move {
@@ -16,8 +16,7 @@ pub(crate) fn copy(text: &str, done: impl FnOnce(bool) + 'static) {
     });
 }
 
-/// The clipboard; none where the browser has none for a page like this, which the binding does not
-/// say.
+/// Browsers offer no clipboard to an insecure page, but the binding assumes that there is one.
 fn clipboard() -> Option<Clipboard> {
     let navigator = web_sys::window()?.navigator();
     let clipboard = js_sys::Reflect::get(&navigator, &"clipboard".into()).ok()?;

@@ -1,4 +1,4 @@
-//! Files that the page gives to the user.
+//! Saves files through the browser's downloads.
 
 use gloo_timers::callback::Timeout;
 use js_sys::Array;
@@ -6,37 +6,34 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::JsValue;
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url};
 
-/// The MIME type of a plain text.
 const PLAIN: &str = "text/plain;charset=utf-8";
 
-/// For how long the browser may read a file that it saves, in milliseconds.
+/// The time that the browser has to read a saved file.
 const KEPT_MILLIS: u32 = 60_000;
 
-/// Lets the browser save `content` as a text file of this name. Where the browser refuses, it says so
-/// itself.
+/// Saves a plain text. The browser itself reports a refusal.
 pub(crate) fn text(name: &str, content: &str) {
     file(name, PLAIN, content);
 }
 
-/// The same with a text of another kind, which is its MIME type.
+/// Saves a text with the MIME type `kind`.
 pub(crate) fn file(name: &str, kind: &str, content: &str) {
-    // Every step fails only where the browser forbids downloads, of which it tells the user.
+    // This fails only if the browser forbids downloads, and then the browser tells the user.
     let _ = blob(kind, content).and_then(|blob| save(name, &blob));
 }
 
-/// A piece of a long plain text, which from here on is the browser's to keep, and not in the memory of
-/// the page.
+/// Hands a piece of a long text to the browser, which frees the page's memory.
 pub(crate) fn piece(content: &str) -> JsValue {
     let blob = blob(PLAIN, content).map(JsValue::from);
     blob.unwrap_or_else(|_| content.into())
 }
 
-/// The same with a plain text in [pieces](piece).
+/// Saves a plain text that consists of [pieces](piece).
 pub(crate) fn pieces(name: &str, content: &Array) {
     let _ = joined(PLAIN, content).and_then(|blob| save(name, &blob));
 }
 
-/// A text of that kind (its MIME type) as a file has it.
+/// `kind` is a MIME type.
 pub(crate) fn blob(kind: &str, content: &str) -> Result<Blob, JsValue> {
     joined(kind, &Array::of1(&JsValue::from_str(content)))
 }
@@ -47,7 +44,6 @@ fn joined(kind: &str, pieces: &Array) -> Result<Blob, JsValue> {
     Blob::new_with_str_sequence_and_options(pieces, &properties)
 }
 
-/// Lets the browser save a file under this name.
 pub(crate) fn save(name: &str, blob: &Blob) -> Result<(), JsValue> {
     let url = Url::create_object_url_with_blob(blob)?;
     let document = web_sys::window()
@@ -57,7 +53,7 @@ pub(crate) fn save(name: &str, blob: &Blob) -> Result<(), JsValue> {
     anchor.set_href(&url);
     anchor.set_download(name);
     anchor.click();
-    // Some browsers have only begun to read then.
+    // Some browsers start reading only after the click has returned.
     let revoke = Timeout::new(KEPT_MILLIS, move || drop(Url::revoke_object_url(&url)));
     revoke.forget();
     Ok(())

@@ -1,19 +1,16 @@
-//! Files of the page itself that are fetched when they are needed.
+//! Fetches files of the site on demand.
 
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Response;
 
-/// The text at that address, which is relative to the page.
-///
-/// # Errors
-/// The address, and what the browser says of it.
+/// `address` is relative to the page. The error names it and gives the browser's reason.
 pub(crate) async fn text(address: &str) -> Result<String, String> {
     let text = fetch(address).await;
-    text.map_err(|why| format!("{address}: {}", told(&why)))
+    text.map_err(|why| format!("{address}: {}", message_of(&why)))
 }
 
-/// The address with the version that a published site has: so no cache gives the file of another version.
+/// Appends the site's version, so that no cache serves a file of another version.
 pub(crate) fn versioned(address: &str) -> String {
     let document = web_sys::window().and_then(|window| window.document());
     let root = document.and_then(|page| page.document_element());
@@ -32,8 +29,8 @@ async fn fetch(address: &str) -> Result<String, JsValue> {
     text.as_string().ok_or(JsValue::NULL)
 }
 
-fn told(why: &JsValue) -> String {
+fn message_of(why: &JsValue) -> String {
     let error = why.dyn_ref::<js_sys::Error>();
-    let told = error.map(|error| error.message().into());
-    told.or_else(|| why.as_string()).unwrap_or_default()
+    let message = error.map(|error| error.message().into());
+    message.or_else(|| why.as_string()).unwrap_or_default()
 }

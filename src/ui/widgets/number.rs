@@ -1,4 +1,4 @@
-//! A field for a number, and numbers as people give them.
+//! A field for a number, and conversions to the units that users type.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -7,7 +7,6 @@ use super::text::Decimal;
 use crate::raft::Span;
 use crate::sim::Probability;
 
-/// A span in milliseconds.
 pub fn millis(span: Span) -> f64 {
     span.as_micros() as f64 / 1e3
 }
@@ -17,29 +16,26 @@ pub fn span_of_millis(millis: f64) -> Span {
     Span((millis * 1e3).round() as u64)
 }
 
-/// A probability in percent, to the hundredth.
+/// Rounds to a hundredth of a percent.
 pub fn percent(probability: Probability) -> f64 {
     (probability.as_f64() * 1e4).round() / 1e2
 }
 
 #[derive(Properties, PartialEq)]
 pub struct NumberFieldProps {
-    /// Its name, where no label holds it.
+    /// The accessible name, if no visible label gives one.
     #[prop_or_default]
     pub label: Option<&'static str>,
-    /// Its value now.
     pub value: f64,
-    /// The most it can be.
     pub most: f64,
-    /// Another value, from 0 to `most`.
     pub on_change: Callback<f64>,
 }
 
-/// A field for a figure from 0 up.
+/// A field for a number from 0 to `most`.
 #[function_component]
 pub fn NumberField(props: &NumberFieldProps) -> Html {
     let NumberFieldProps { value, most, .. } = *props;
-    // The typed text must survive a rendering.
+    // The text being typed must survive a render.
     let typed = use_state_eq(|| None::<String>);
     let oninput = {
         let typed = typed.clone();
@@ -52,7 +48,7 @@ pub fn NumberField(props: &NumberFieldProps) -> Html {
         let (typed, on_change) = (typed.clone(), props.on_change.clone());
         Callback::from(move |event: Event| {
             let input: HtmlInputElement = event.target_unchecked_into();
-            // Other text than a number changes nothing. A number out of range is clamped.
+            // Ignore a text that is no number, and clamp a number that is out of range.
             let number = Some(input.value_as_number()).filter(|number| number.is_finite());
             let then = number.map_or(value, |number| number.max(0.0).min(most));
             input.set_value(&Decimal(then).to_string());
@@ -62,7 +58,7 @@ pub fn NumberField(props: &NumberFieldProps) -> Html {
             }
         })
     };
-    // The browser sends no change if the old value is typed again.
+    // The browser sends no `change` if the user retypes the old value.
     let onblur = {
         let typed = typed.clone();
         move |_: FocusEvent| typed.set(None)

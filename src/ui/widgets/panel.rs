@@ -1,11 +1,10 @@
-//! The frame of a panel: a named region with a heading, controls and content.
+//! The frame that all panels share.
 
 use yew::prelude::*;
 
 use super::hooks::Scroll;
 
-/// A panel: a region with its heading, and beside that its controls. `class` is what it is called in
-/// the style sheet.
+/// Renders a named region with a heading, the `controls` beside it, and the `content`.
 pub(crate) fn panel(
     class: &'static str,
     title: &'static str,
@@ -23,7 +22,7 @@ pub(crate) fn panel(
     }
 }
 
-/// The part of a panel that is scrolled.
+/// Renders the scrolling part of a panel.
 pub(crate) fn scroller(scroll: &Scroll, label: &'static str, content: Html) -> Html {
     html! {
         <div

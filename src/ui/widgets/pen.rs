@@ -206,7 +206,7 @@ impl<'a> Pen<'a> {
     }
 }
 
-/// The canvas as it is, at the resolution of the screen; at another size it is cleared.
+/// Returns the context at the screen's resolution. The canvas is cleared only if its size changes.
 pub(crate) fn canvas_context(
     canvas: &HtmlCanvasElement,
     width: f64,

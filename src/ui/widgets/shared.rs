@@ -1,17 +1,16 @@
-//! Parts of a view as properties of components.
+//! A property of a component that is compared by pointer.
 
 use std::ops::Deref;
 use std::rc::Rc;
 
-/// A shared part of a view that is equal only to itself.
+/// An `Rc` that equals only itself.
 ///
-/// The session replaces a part when it has changed and never otherwise, so whether a component must
-/// be rendered again is one comparison of pointers, not one of logs of 10,000 entries.
+/// The session replaces a part of a view exactly when it changes. So a component compares one
+/// pointer instead of, say, a log of 10,000 entries.
 #[derive(Debug)]
 pub struct Shared<T: ?Sized>(Rc<T>);
 
 impl<T: ?Sized> Shared<T> {
-    /// The part that `part` points at.
     pub fn new(part: &Rc<T>) -> Self {
         Self(Rc::clone(part))
     }

@@ -1,4 +1,5 @@
-//! The style sheet's colours and fonts, reduced motion and sizes, for canvases. Each is read again only after a change.
+//! The facts about the page that a canvas needs: the style sheet's colours and fonts, the wish for
+//! reduced motion, and an element's size. Each is read again only after a change.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -7,15 +8,15 @@ use gloo_events::EventListener;
 use js_sys::Number;
 use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, intern};
-use web_sys::{Element, MediaQueryList, MutationObserver, MutationObserverInit, ResizeObserver};
+use web_sys::{Element, MutationObserver, MutationObserverInit};
 use yew::prelude::*;
 
 use crate::raft::Term;
+use crate::ui::widgets::hooks::{Observer, media_query, use_media};
 
-/// The tokens that the canvas draws with.
+/// The style sheet's tokens.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Theme {
-    /// The page.
     pub paper: String,
     pub panel: String,
     pub hairline: String,
@@ -26,41 +27,34 @@ pub struct Theme {
     lines: [String; 7],
     pub water: String,
     pub bank: String,
-    /// Ink.
     pub ink: String,
-    /// Muted ink.
     pub muted: String,
-    /// Focus and selection.
+    /// Marks focus and selection.
     pub accent: String,
-    /// The colour of faults and errors.
     pub bad: String,
-    /// The fills of the terms, in order.
+    /// The fills of the terms.
     pub terms: [String; 7],
-    /// The font of words.
     pub sans: String,
-    /// The mono font.
     pub mono: String,
-    /// Page pixels per drawing pixel.
+    /// Page pixels per pixel of a drawing.
     pub figure: f64,
 }
 
-/// The ink on the terms' fills in both themes. It is spelled like the light theme's ink, so that the canvas need not
-/// switch colours.
+/// The text colour on a term's fill in both themes. It is spelled like the light theme's ink, so
+/// that the canvas need not switch between the two.
 pub const ON_TERM: &str = "#1b1f24";
 
 thread_local! {
-    /// Reading them has the browser work out the styles of the page: it is done once for all who draw.
+    /// Reading the tokens forces the browser to compute styles, so all canvases share one reading.
     static LAST: RefCell<Option<Rc<Theme>>> = const { RefCell::new(None) };
 }
 
 impl Theme {
-    /// The tokens as they were read last.
     fn last() -> Rc<Self> {
         let last = LAST.with_borrow(Clone::clone);
         last.unwrap_or_else(Self::renew)
     }
 
-    /// The tokens as they are now.
     fn renew() -> Rc<Self> {
         let theme = Rc::new(Self::read());
         LAST.replace(Some(theme.clone()));
@@ -75,11 +69,11 @@ impl Theme {
         let token = |name: &str| {
             let value = style.as_ref().map(|style| style.get_property_value(name));
             let value = value.and_then(Result::ok).unwrap_or_default();
-            // The canvas is told them again and again.
+            // Interning saves copying the string for each call to the canvas.
             intern(value.trim()).to_owned()
         };
         intern(ON_TERM);
-        // Rust's own reading of such numbers is 14 KB of the page.
+        // Rust's own parser of floats would add 14 kB to the download.
         let figure = Number::parse_float(&token("--unit"));
         let (paper, panel, accent) = (token("--paper"), token("--panel"), token("--accent"));
         let terms: [String; 7] = std::array::from_fn(|term| token(&format!("--term-{term}")));
@@ -103,7 +97,6 @@ impl Theme {
         }
     }
 
-    /// The fill of a term.
     pub fn term(&self, term: Term) -> &str {
         term_colour(term).map_or(&self.paper, |colour| &self.terms[colour])
     }
@@ -135,7 +128,7 @@ fn mix(colour: &str, percent: u32, ground: &str) -> String {
     intern(&format!("rgb({},{},{})", mixed(0), mixed(1), mixed(2))).to_owned()
 }
 
-/// The theme, read again when the system's or the page's changes.
+/// Returns the theme, and renders again when the system or the page changes it.
 #[hook]
 pub fn use_theme() -> Rc<Theme> {
     let theme = use_state_eq(Theme::last);
@@ -144,14 +137,14 @@ pub fn use_theme() -> Rc<Theme> {
         let is_unread = set.paper.is_empty();
         let reread = move || set.set(Theme::renew());
         if is_unread {
-            // The style sheet may have come after the first reading.
+            // The style sheet may have loaded after the first reading.
             reread();
         }
-        let system = media("(prefers-color-scheme: dark)").map(|query| {
+        let system = media_query("(prefers-color-scheme: dark)").map(|query| {
             let reread = reread.clone();
             EventListener::new(&query, "change", move |_| reread())
         });
-        // Before an audience, everything is as large as the window allows.
+        // In a presentation, `--unit` depends on the window's size.
         let window = web_sys::window().map(|window| {
             let reread = reread.clone();
             EventListener::new(&window, "resize", move |_| reread())
@@ -167,54 +160,34 @@ pub fn use_theme() -> Rc<Theme> {
 
 #[hook]
 pub fn use_reduced_motion() -> bool {
-    const QUERY: &str = "(prefers-reduced-motion: reduce)";
-    let reduced = use_state_eq(|| media(QUERY).is_some_and(|query| query.matches()));
-    let set = reduced.clone();
-    use_effect_with((), move |()| {
-        let listener = media(QUERY).map(|query| {
-            let list = query.clone();
-            EventListener::new(&query, "change", move |_| set.set(list.matches()))
-        });
-        move || drop(listener)
-    });
-    *reduced
+    use_media("(prefers-reduced-motion: reduce)")
 }
 
-/// The width and height of an element in CSS pixels; `None` before it is in the page.
+/// Returns an element's width and height in CSS pixels, or `None` until it is visible.
 #[hook]
 pub fn use_size(node: &NodeRef) -> Option<(f64, f64)> {
     let size = use_state_eq(|| None);
     let set = size.clone();
     use_effect_with(node.clone(), move |node| {
-        let observed = node.cast::<Element>().and_then(|element| {
+        let observer = node.cast::<Element>().map(|element| {
             let measured = element.clone();
-            let measure = Closure::<dyn Fn()>::new(move || {
+            let observer = Observer::new(move |_| {
                 let width = f64::from(measured.client_width());
                 let height = f64::from(measured.client_height());
                 set.set((width > 0.0 && height > 0.0).then_some((width, height)));
             });
-            let observer = ResizeObserver::new(measure.as_ref().unchecked_ref()).ok()?;
             observer.observe(&element);
-            Some((observer, measure))
+            observer
         });
-        move || {
-            if let Some((observer, measure)) = observed {
-                observer.disconnect();
-                drop(measure);
-            }
-        }
+        move || observer.iter().for_each(Observer::disconnect)
     });
     *size
 }
 
-fn media(query: &str) -> Option<MediaQueryList> {
-    web_sys::window()?.match_media(query).ok()?
-}
-
-/// Watches the attributes of the root element by which a page sets its theme.
+/// Watches the root element's attributes, which select the theme.
 struct RootWatch {
     observer: MutationObserver,
-    /// Lives as long as the observer may call it.
+    /// Must live as long as the observer may call it.
     _changed: Closure<dyn Fn()>,
 }
 

@@ -1,4 +1,4 @@
-//! Pictures of a part of the page, at one moment or at several.
+//! Takes and saves pictures of a part of the page, at one moment or at several.
 
 use std::rc::Rc;
 
@@ -20,44 +20,39 @@ use crate::ui::widgets::picture::{Ground, Part, Picture, Shot, frame};
 use crate::ui::widgets::text::{Lang, use_lang};
 use crate::ui::widgets::theme::{Theme, use_theme};
 
-/// So long after a move in time everything is drawn where it is, in milliseconds.
+/// The time that the page needs to draw a new moment.
 pub(super) const SETTLED_MILLIS: u32 = 250;
-/// Browsers take one file after the other.
+/// The pause between two downloads, because browsers accept one at a time.
 const APART_MILLIS: u32 = 200;
 
-/// What a picture is saved as.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Format {
-    /// Shapes.
+pub(super) enum ImageFormat {
     Svg,
-    /// A bitmap.
     Png,
 }
 
-/// Of which moments pictures are taken.
+/// The moments of a series, which starts at the playhead.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Moments {
-    /// The one that is shown.
     One,
-    /// That one, and then the events that matter.
+    /// Each important event.
     Events,
-    /// That one, and then others at equal intervals.
+    /// Equal intervals.
     Every,
 }
 
-/// What is asked for.
 #[derive(Clone, PartialEq)]
 pub(super) struct Wish {
     /// The name of a part of the page.
     pub(super) part: String,
-    pub(super) format: Format,
+    pub(super) format: ImageFormat,
     pub(super) ground: Ground,
     pub(super) moments: Moments,
-    /// The interval, in milliseconds.
+    /// In milliseconds.
     pub(super) interval: f64,
-    /// How many pictures a series has at the most.
+    /// The most pictures in a series.
     pub(super) count: usize,
-    /// Whether the pictures of a series are one file.
+    /// `true` saves a series as one file.
     pub(super) is_sheet: bool,
 }
 
@@ -65,7 +60,7 @@ impl Default for Wish {
     fn default() -> Self {
         Self {
             part: String::new(),
-            format: Format::Png,
+            format: ImageFormat::Png,
             ground: Ground::Page,
             moments: Moments::One,
             interval: 50.0,
@@ -75,7 +70,7 @@ impl Default for Wish {
     }
 }
 
-/// Takes pictures of the run that is shown.
+/// Takes pictures of the shown run, in the page's theme and language.
 #[derive(Clone)]
 pub(super) struct Camera {
     session: Session,
@@ -83,7 +78,6 @@ pub(super) struct Camera {
     lang: Lang,
 }
 
-/// A camera for that run, in the colours and the language of the page.
 #[hook]
 pub(super) fn use_camera(session: &Session) -> Camera {
     Camera {
@@ -100,14 +94,13 @@ impl Camera {
         part.take(format!("Flotilla · {seed} {run} · {at}"))
     }
 
-    /// A picture of a part of the page at this moment.
     pub(super) fn picture(&self, part: &Part, ground: Ground) -> Result<Picture, JsValue> {
         let shots = [self.shoot(part)?];
         Picture::new(&shots, frame(&shots), ground, &self.theme)
     }
 
-    /// Takes the pictures and saves them. `goes_on` hears after each how many there are, and says whether there are
-    /// to be more; otherwise nothing is saved.
+    /// Takes the pictures and saves them. `goes_on` receives the count after each picture; if it
+    /// returns `false`, nothing is saved.
     pub(super) async fn save(
         &self,
         wish: &Wish,
@@ -128,14 +121,14 @@ impl Camera {
             let script = self.session.script();
             let name = |ending| name::of_picture(&script, &wish.part, times[0], ending);
             match wish.format {
-                Format::Svg => download::file(&name("svg"), "image/svg+xml", &picture.svg()?),
-                Format::Png => save_bitmap(&picture.bitmap()?, &name("png")).await?,
+                ImageFormat::Svg => download::file(&name("svg"), "image/svg+xml", &picture.svg()?),
+                ImageFormat::Png => save_bitmap(&picture.bitmap()?, &name("png")).await?,
             }
         }
         Ok(())
     }
 
-    /// Takes the pictures, and gives each with its time. Afterwards the page shows the same moment as before.
+    /// Returns the shots and their times, then moves the playhead back.
     async fn series(
         &self,
         wish: &Wish,
@@ -145,7 +138,7 @@ impl Camera {
         let (began, event) = (self.session.time().now, self.session.view().events);
         let (mut shots, mut times, mut last) = (Vec::new(), Vec::new(), (event, began));
         loop {
-            // It may be another element at another moment.
+            // Another moment may render another element.
             let part = Part::all().into_iter().find(|part| part.name == wish.part);
             shots.push(self.shoot(&part.ok_or(JsValue::NULL)?)?);
             times.push(self.session.time().now);
@@ -164,7 +157,7 @@ impl Camera {
             let now = (self.session.view().events, self.session.time().now);
             let has_ended = match wish.moments {
                 Moments::Every => now.1 == last.1,
-                // Nothing more comes that matters.
+                // No important event follows.
                 Moments::One | Moments::Events => now.0 == last.0,
             };
             if has_ended {
@@ -174,13 +167,13 @@ impl Camera {
         }
         self.go(on_act, Act::SeekEvent(event)).await;
         if self.session.time().now < began {
-            // Time had gone on after that event.
+            // The playhead was later than its last event.
             self.go(on_act, Act::Seek(began)).await;
         }
         Ok((shots, times))
     }
 
-    /// Goes to a moment, and waits until it is drawn.
+    /// Applies a move and waits until the page has drawn the new moment.
     async fn go(&self, on_act: &Callback<Act>, act: Act) {
         on_act.emit(act);
         loop {
@@ -193,8 +186,8 @@ impl Camera {
 }
 
 async fn save_bitmap(canvas: &HtmlCanvasElement, name: &str) -> Result<(), JsValue> {
-    // It does not fail for a canvas that is the page's own.
+    // This cannot fail for the page's own canvas.
     let blob = Promise::new(&mut |resolve, _| drop(canvas.to_blob(&resolve)));
-    // A canvas that is too large for the browser has none.
+    // A canvas that is too large for the browser yields no blob.
     download::save(name, &JsFuture::from(blob).await?.dyn_into::<Blob>()?)
 }

@@ -1,4 +1,4 @@
-//! Files that are dropped on the page, wherever.
+//! Accepts files that are dropped anywhere on the page.
 
 use wasm_bindgen::JsCast;
 use web_sys::{DragEvent, FileList};
@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::ui::widgets::hooks::use_document_event;
 
-/// Calls `take` with files that are dropped; says whether one is being dragged over the page.
+/// Calls `take` with dropped files. Returns `true` while a file is dragged over the page.
 #[hook]
 pub(crate) fn use_drop(take: Callback<FileList>) -> bool {
     let over = use_state_eq(|| false);
@@ -14,7 +14,7 @@ pub(crate) fn use_drop(take: Callback<FileList>) -> bool {
         let over = over.setter();
         use_callback((), move |event: Event, ()| {
             if let Some(event) = of_files(event) {
-                // Without this the browser would not let it be dropped here.
+                // By default the browser refuses the drop.
                 event.prevent_default();
                 over.set(true);
             }
@@ -23,7 +23,7 @@ pub(crate) fn use_drop(take: Callback<FileList>) -> bool {
     let leave = {
         let over = over.setter();
         use_callback((), move |event: Event, ()| {
-            // From one element to another it is still over the page.
+            // A drag from one element to another stays over the page.
             if of_files(event).is_some_and(|event| event.related_target().is_none()) {
                 over.set(false);
             }
@@ -33,7 +33,7 @@ pub(crate) fn use_drop(take: Callback<FileList>) -> bool {
         let over = over.setter();
         use_callback(take, move |event: Event, take| {
             if let Some(event) = of_files(event) {
-                // Without this the browser would go to the file.
+                // By default the browser navigates to the file.
                 event.prevent_default();
                 over.set(false);
                 if let Some(files) = event.data_transfer().and_then(|data| data.files()) {
@@ -49,7 +49,7 @@ pub(crate) fn use_drop(take: Callback<FileList>) -> bool {
     *over
 }
 
-/// The event, when it is files that are dragged, and not a piece of text.
+/// Returns the event if it drags files rather than text.
 fn of_files(event: Event) -> Option<DragEvent> {
     let event = event.dyn_into::<DragEvent>().ok()?;
     let types = event.data_transfer()?.types();

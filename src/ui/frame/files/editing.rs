@@ -1,4 +1,4 @@
-//! The text in the editor: where it comes from, and what becomes of it.
+//! Opens the editor, keeps its draft, and runs its text.
 
 use std::rc::Rc;
 
@@ -10,46 +10,44 @@ use super::work::Work;
 use crate::scenario::{self, Error, Failure, Scenario, lesson};
 use crate::ui::widgets::hooks::Store;
 
-/// The tab's storage key for the editor's text.
+/// The storage key of the tab's draft.
 pub(super) const DRAFT: &str = "flotilla-draft";
 
-/// A lesson is checked with this many seeds before it opens.
+/// Number of a lesson's seeds that the page checks before opening it.
 const SEEDS_LOOKED_AT: u64 = 5;
 
-/// A text in the editor, or the text that was there when it was closed.
+/// The editor's text. It survives closing the editor.
 #[derive(Clone, PartialEq)]
 pub(super) struct EditorDraft {
-    /// The text.
     pub(super) text: String,
     pub(super) errors: Vec<Error>,
     pub(super) by: Author,
-    /// The text remains from an earlier opening of the editor.
+    /// `true` if the text is left from an earlier opening of the editor.
     pub(super) is_kept: bool,
 }
 
-/// The source of the editor's text.
+/// The origin of a draft.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Author {
-    /// It is what the run is of.
+    /// The scenario of the shown run.
     Run,
-    /// A file that is no scenario.
+    /// An opened file with errors.
     File,
-    /// Somebody has written here.
+    /// The user's typing.
     Hand,
 }
 
+/// An action in the editor.
 pub(super) enum Edited {
-    /// A run of this text, which is a scenario.
+    /// Runs this text, which is a valid scenario.
     Run(String),
-    /// The text that the run is of, in place of what was written.
+    /// Replaces the draft with the scenario of the shown run.
     Revert,
-    /// Another text.
     Draft(EditorDraft),
-    /// It is closed.
     Close,
 }
 
-/// The editor's text from before a reload.
+/// Returns the draft from before the page was reloaded.
 pub(super) fn kept_draft() -> Option<EditorDraft> {
     let text = Store::Tab.recall(DRAFT)?;
     Some(EditorDraft {
@@ -60,7 +58,7 @@ pub(super) fn kept_draft() -> Option<EditorDraft> {
     })
 }
 
-/// The mistakes that the lesson's first seeds reveal. The command line checks all seeds.
+/// Returns the errors that a lesson shows in its first seeds. The command line checks all of them.
 pub(super) fn wrong_lesson(scenario: &Scenario) -> Vec<Error> {
     let seeds = scenario.lesson.as_ref().map(|lesson| {
         let first = *lesson.seeds.start();
@@ -76,7 +74,7 @@ pub(super) fn wrong_lesson(scenario: &Scenario) -> Vec<Error> {
 }
 
 impl Work {
-    /// The text of the branch that is shown.
+    /// Returns the scenario of the shown branch as text.
     pub(super) fn text(&self) -> String {
         own::text_of(&self.session.script(), &self.own.borrow())
     }
@@ -87,12 +85,12 @@ impl Work {
         }
     }
 
-    /// `true` if the editor has text that was not run yet.
+    /// Returns `true` if the user has typed a text and not run it.
     pub(super) fn has_written(&self) -> bool {
         matches!(&*self.draft, Some(draft) if draft.by == Author::Hand)
     }
 
-    /// Also stores the text, so that it survives a reload.
+    /// A typed draft is stored, so that it survives a reload.
     pub(super) fn set_draft(&self, draft: EditorDraft) {
         match draft.by {
             Author::Hand => drop(Store::Tab.remember(DRAFT, &draft.text)),
@@ -101,7 +99,7 @@ impl Work {
         self.draft.set(Some(draft));
     }
 
-    /// Opens the editor, with what was written there when it was closed, or else with the run of now.
+    /// Opens the editor with its earlier draft, or else with the shown run.
     pub(super) fn edit(&self) {
         match (*self.draft).clone() {
             Some(draft) if draft.by != Author::Run => {
@@ -122,7 +120,6 @@ impl Work {
         });
     }
 
-    /// The editor, open or closed.
     pub(super) fn editor(&self) -> Html {
         html! { <Editor draft={self.draft_shown()} on_edit={self.on_edit()} /> }
     }
@@ -135,7 +132,7 @@ impl Work {
         let work = self.clone();
         Callback::from(move |edited| match edited {
             Edited::Run(text) => {
-                // It has just been looked at.
+                // The editor has just validated the text.
                 if let Ok(scenario) = scenario::parse(&text) {
                     let errors = wrong_lesson(&scenario);
                     if !errors.is_empty() {

@@ -1,5 +1,5 @@
-//! The events of a run as a file for other programs: the run is gone through once more, a slice a
-//! frame, and on while the tab is hidden.
+//! Exports a run's events for other programs. The export replays the run a slice per frame, and
+//! continues while the tab is hidden.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -19,18 +19,17 @@ use crate::ui::widgets::hooks::{After, use_frames};
 use crate::ui::widgets::text::Decimal;
 use crate::ui::widgets::text::use_lang;
 
-/// The work in one frame.
+/// The time that a frame may spend on the export.
 const FRAME_MILLIS: f64 = 12.0;
-/// A hidden tab gets no frames, and browsers allow no shorter interval.
+/// A hidden tab has no frames, and browsers run its timers at most this often.
 const HIDDEN_EVERY_MILLIS: u32 = 1_000;
-/// The work in each such interval: nobody waits for a hidden page.
+/// The time per slice in a hidden tab, where the page need not respond.
 const HIDDEN_MILLIS: f64 = 500.0;
-/// Items exported between two readings of the clock.
+/// Ticks between two looks at the clock.
 const SLICE: usize = 200;
-/// The browser is given the text in pieces of so many bytes.
+/// The browser receives the text in pieces of this many bytes.
 const PIECE: usize = 1 << 20;
 
-/// An export under way.
 pub(crate) struct Export {
     run: Run,
     until: Moment,
@@ -41,7 +40,7 @@ pub(crate) struct Export {
 }
 
 impl Export {
-    /// Of the branch that is shown, up to the moment that is shown.
+    /// Starts exporting the shown branch up to the playhead.
     pub(crate) fn new(session: &Session, format: Format) -> Self {
         let (run, until) = session.replay();
         let ending = match format {
@@ -61,7 +60,7 @@ impl Export {
         }
     }
 
-    /// Goes on for so long; says whether it is done.
+    /// Works for `millis`. Returns `true` when the export is complete.
     fn work(&mut self, millis: f64) -> bool {
         let begun = Date::now();
         while Date::now() - begun < millis {
@@ -93,12 +92,11 @@ impl Export {
     }
 }
 
-/// An [`Export`] to hand to components: equal when it is the very same one.
+/// An [`Export`] as a property, compared by pointer.
 #[derive(Clone)]
 pub(crate) struct ExportRef(Rc<RefCell<Export>>);
 
 impl ExportRef {
-    /// The handle of an export.
     pub(crate) fn new(export: Export) -> Self {
         Self(Rc::new(RefCell::new(export)))
     }
@@ -113,11 +111,11 @@ impl PartialEq for ExportRef {
 #[derive(Properties, PartialEq)]
 pub(crate) struct ExportingProps {
     pub(crate) export: ExportRef,
-    /// It is done, or has been stopped.
+    /// Called when the export completes or is stopped.
     pub(crate) on_end: Callback<()>,
 }
 
-/// The progress of an export, with a button that stops it.
+/// Drives an export, and shows its progress and a button that stops it.
 #[component]
 pub(crate) fn Exporting(props: &ExportingProps) -> Html {
     let texts = EditorTexts::new(use_lang());
@@ -134,7 +132,7 @@ pub(crate) fn Exporting(props: &ExportingProps) -> Html {
             }
         },
     );
-    // Until it is done, and then it is taken away.
+    // The frames end when `on_end` unmounts this component.
     let frame = use_callback(work.clone(), |_: f64, work| {
         work.emit(FRAME_MILLIS);
         After::Frame

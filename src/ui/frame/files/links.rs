@@ -1,4 +1,4 @@
-//! Links that hold a run: in the address bar, on the clipboard, and left from the last visit.
+//! Opens the run in the address bar or from the last visit, and copies links to runs.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -9,7 +9,7 @@ use web_sys::Location;
 use yew::prelude::*;
 
 use super::handed_in::HandedIn;
-use super::memory::{self, Left};
+use super::memory::{self, RememberedRun};
 use super::note::Note;
 use super::opening::TEXT;
 use super::own::{self, Own};
@@ -22,9 +22,9 @@ use crate::ui::session::act::Act;
 use crate::ui::widgets::clipboard;
 use crate::ui::widgets::hooks::Store;
 
-/// The prefix of a card's address.
+/// The prefix of the fragment of a lesson's card.
 pub(crate) const LESSON: &str = "lesson/";
-/// The prefix of the address of a run that shows a wrong rule.
+/// The prefix of the fragment of a run that demonstrates a wrong rule.
 pub(crate) const RULE: &str = "rule/";
 
 thread_local! {
@@ -37,7 +37,7 @@ pub(super) fn seen() -> String {
     SEEN.with_borrow(String::clone)
 }
 
-/// The fragment of the address, which counts as opened from now on.
+/// Returns the fragment and marks it as opened.
 pub(super) fn see() -> String {
     let fragment = fragment();
     SEEN.set(fragment.clone());
@@ -48,18 +48,17 @@ fn location() -> Option<Location> {
     Some(web_sys::window()?.location())
 }
 
-/// The fragment of the address, without its `#`; empty where there is none.
+/// Returns the fragment without its `#`, or an empty string.
 pub(crate) fn fragment() -> String {
     let hash = location().and_then(|location| location.hash().ok());
     hash.map_or_else(String::new, |hash| hash.trim_start_matches('#').to_owned())
 }
 
-/// The address of the page with this fragment.
 pub(crate) fn address(fragment: &str) -> String {
     let href = location().and_then(|location| location.href().ok());
     let href = href.unwrap_or_default();
     let page = href.split('#').next().unwrap_or_default();
-    // A form that was sent, as after a panic, leaves an empty query.
+    // Submitting a form, as after a panic, leaves an empty query.
     let page = page.trim_end_matches('?');
     match fragment {
         "" => page.to_owned(),
@@ -67,17 +66,17 @@ pub(crate) fn address(fragment: &str) -> String {
     }
 }
 
-/// Shows this fragment, or none, in the address bar, where going back leads where it would have led before.
+/// Replaces the fragment in the address bar without adding to the browser's history.
 pub(crate) fn show(fragment: &str) {
     SEEN.set(fragment.to_owned());
     let history = web_sys::window().and_then(|window| window.history().ok());
     if let Some(history) = history {
-        // It fails where a page may have no address of its own: the link is copied all the same.
+        // This fails in a page without an address of its own. Copying the link still works.
         let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&address(fragment)));
     }
 }
 
-/// `true` after a reload, or after the browser's Back or Forward.
+/// Returns `true` after a reload or the back button, and `false` after following a link.
 pub(crate) fn is_return() -> bool {
     let performance = web_sys::window().and_then(|window| window.performance());
     performance.is_some_and(|performance| {
@@ -85,8 +84,8 @@ pub(crate) fn is_return() -> bool {
     })
 }
 
-/// Opens the run of the address, or else the run that was left here, and then every link that comes into
-/// the address.
+/// Opens the run in the address, or else the remembered run. Then opens each link that enters the
+/// address bar.
 #[hook]
 pub(super) fn use_links(work: &Work) {
     let now = use_mut_ref(|| work.clone());
@@ -116,11 +115,11 @@ pub(super) fn use_links(work: &Work) {
 }
 
 impl Work {
-    /// The run that was left here, where it was left.
-    fn resume(&self, left: Left) {
+    /// Continues a remembered run where the user left it.
+    fn resume(&self, left: RememberedRun) {
         self.memory.resumed(&left);
         self.go_to(left.shared);
-        // The text is compared with the run only when it is needed.
+        // `own::text_of` checks later whether the text belongs to the run.
         let own = Store::Tab.recall(TEXT).and_then(|text| {
             let scenario = scenario::parse(&text).ok()?;
             Some(Own { text, scenario })
@@ -129,9 +128,8 @@ impl Work {
         self.say_in_lab(Note::Restored);
     }
 
-    /// The run of somebody's link.
     fn open_link(&self, mut shared: Shared) {
-        // Saves the acts since the last write.
+        // Save the current run's latest changes first.
         self.memory.write();
         self.memory.opened(&shared);
         let homework = HandedIn::of(&shared);
@@ -146,21 +144,20 @@ impl Work {
         self.say_in_lab(note);
     }
 
-    /// Says something of the run, unless a card opens, which that would cover.
+    /// Shows a note, unless it would cover a card that is about to open.
     fn say_in_lab(&self, note: Note) {
         if self.session.lesson().is_none_or(|(_, has_acted)| has_acted) {
             self.say(note);
         }
     }
 
-    /// A run at its moment.
     fn go_to(&self, shared: Shared) {
         self.on_select.emit(shared.selected);
         self.forget();
         self.on_act.emit(Act::OpenLink(Rc::new(shared)));
     }
 
-    /// Opens the link of the address, unless that is done already.
+    /// Opens the link in the address bar, unless it is already open.
     fn open_new_address(&self) {
         if seen() != fragment() {
             self.open_address();
@@ -197,7 +194,8 @@ impl Work {
         }
     }
 
-    /// Copies a link to the presentation, which opens at that stop, or at the moment that is shown if there is none.
+    /// Copies a link that opens the presentation at `stop`, or at the playhead if that stop does
+    /// not exist.
     pub(super) fn copy_presentation(&self, stop: usize) {
         let mut shared = self.session.shared(None);
         let mut presentation =

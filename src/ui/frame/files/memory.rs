@@ -1,5 +1,5 @@
-//! Remembers the last run as its link. The tab keeps it for a reload. The browser keeps it for the next visit, once the
-//! user has acted on it.
+//! Remembers the last run as a link. The tab's storage restores it after a reload. Once the user
+//! has made the run their own, the browser's storage also keeps it for the next visit.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -19,28 +19,28 @@ use crate::ui::session::{Session, is_bare};
 use crate::ui::widgets::hooks::{After, Store, use_document_event, use_frames, wake};
 use crate::ui::widgets::shared::Shared as Same;
 
-/// The shortest interval between two writes.
+/// The least time between two writes.
 const EVERY_MILLIS: u32 = 2_000;
 
 const RUN: &str = "flotilla-run";
-/// The fragment that the page had seen to when the tab's run was written.
+/// Stores the fragment that the page had opened when it wrote the tab's run.
 const ADDRESS: &str = "flotilla-run-address";
-/// That the tab's run came by a link, and nobody has acted on it here.
+/// Present if the tab's run came from a link and the user has not acted on it.
 const GUEST: &str = "flotilla-run-guest";
-/// That the program has panicked in the tab.
+/// Present after a panic in this tab.
 const PANICKED: &str = "flotilla-panicked";
 const SPEED: &str = "flotilla-speed";
 
-/// A run that was left here.
-pub(crate) struct Left {
+/// A remembered run.
+pub(crate) struct RememberedRun {
     pub(crate) shared: Shared,
-    /// The run came by a link, and the user has not acted on it.
+    /// `true` if it came from a link and the user has not acted on it.
     is_guest: bool,
 }
 
-/// The run that was left here, if the address does not say another. A page that is loaded anew goes
-/// on where it was, though the address still has the link that it came by.
-pub(crate) fn left() -> Option<Left> {
+/// Returns the remembered run, unless the address names another. A reload continues where the user
+/// was, even if the address still holds the link that began the run.
+pub(crate) fn left() -> Option<RememberedRun> {
     let panicked = Store::Tab.recall(PANICKED).is_some();
     Store::Tab.forget(PANICKED);
     let is_return = links::is_return();
@@ -51,18 +51,18 @@ pub(crate) fn left() -> Option<Left> {
     }
     if panicked && !is_return {
         forget_panicked(is_guest);
-        // A new run was asked for, unless it is a link that was gone to.
+        // Without a link, the user has asked for a new run.
         if fragment.is_empty() {
             links::show("");
             return None;
         }
     }
     let goes_on = is_return && Store::Tab.recall(ADDRESS).as_ref() == Some(&fragment);
-    // A damaged entry counts as missing.
+    // A damaged link counts as forgotten.
     let run = |store: Store, is_guest| {
-        // Another tab may have written it since the page asked whether there is a run.
+        // Another tab may have changed the entry since the page checked for a run.
         let shared = decode(&store.recall(RUN)?).ok()?;
-        Some(Left { shared, is_guest })
+        Some(RememberedRun { shared, is_guest })
     };
     match fragment.is_empty() {
         true => run(Store::Tab, is_guest).or_else(|| run(Store::Browser, false)),
@@ -71,7 +71,7 @@ pub(crate) fn left() -> Option<Left> {
     }
 }
 
-/// The run of the tab, which panicked, is not to come back. What the browser has of another stays.
+/// Forgets the run that panicked. The browser's storage keeps a run from another tab.
 fn forget_panicked(is_guest: bool) {
     let run = Store::Tab.recall(RUN);
     Store::Tab.forget(RUN);
@@ -81,13 +81,13 @@ fn forget_panicked(is_guest: bool) {
     }
 }
 
-/// The program has panicked: when the page is asked for again, rather than loaded anew, it is for
-/// another run.
+/// Records a panic. The next navigation, unlike a reload, then starts another run.
 pub(crate) fn note_panic() {
     Store::Tab.remember(PANICKED, "1");
 }
 
-/// `true` if the address, the last visit or the editor has a run to continue.
+/// Returns `true` if there is a run to continue: in the address, from the last visit, or in the
+/// editor.
 pub(crate) fn is_told_of_a_run() -> bool {
     let left = [
         (Store::Tab, RUN),
@@ -98,33 +98,32 @@ pub(crate) fn is_told_of_a_run() -> bool {
     !links::fragment().is_empty() || left.into_iter().any(is_left)
 }
 
-/// The speed that was chosen last.
+/// Returns the speed that the user chose last.
 pub(crate) fn speed() -> Option<f64> {
     let speed = f64::from_bits(Store::Browser.recall(SPEED)?.parse().ok()?);
     (1e-3..=10.0).contains(&speed).then_some(speed)
 }
 
-/// Remembers the speed that was chosen.
 pub(crate) fn remember_speed(speed: f64) {
     Store::Browser.remember(SPEED, &speed.to_bits().to_string());
 }
 
 #[derive(Clone)]
-pub(crate) struct Memory(Rc<RefCell<Writer>>);
+pub(crate) struct Memory(Rc<RefCell<MemoryWriter>>);
 
-struct Writer {
+struct MemoryWriter {
     session: Session,
     selected: Option<NodeId>,
     on_forgotten: Callback<()>,
-    /// `false` while a fresh page only plays by itself.
+    /// `false` while a fresh page only plays by itself, which is not worth remembering.
     is_used: bool,
-    /// The runs of the last two links, since the user can go back by one run.
+    /// The last two runs from links. Two suffice, because the user can go back by one run.
     guests: Vec<Shared>,
     written: Option<Shared>,
 }
 
-/// Writes the run down some time after it has changed, and when the page is hidden or left. Calls `on_forgotten` when
-/// a run can no longer be remembered that was.
+/// Stores the run shortly after each change, and when the page is hidden or left. Calls
+/// `on_forgotten` when a stored run can no longer be stored.
 #[hook]
 pub(crate) fn use_memory(
     session: &Session,
@@ -133,7 +132,7 @@ pub(crate) fn use_memory(
     on_forgotten: Callback<()>,
 ) -> Memory {
     let first = use_memo((), |()| config.clone());
-    let writer = use_mut_ref(|| Writer {
+    let writer = use_mut_ref(|| MemoryWriter {
         session: session.clone(),
         selected,
         on_forgotten: Callback::noop(),
@@ -177,16 +176,16 @@ pub(crate) fn use_memory(
     memory
 }
 
-/// Writes the run down some time after a frame: where there are none, nothing has changed.
+/// Schedules a write after each frame. Without frames, nothing changes.
 #[hook]
 fn use_writing_later(memory: &Memory) {
-    let (later, is_meant) = (use_mut_ref(|| None), use_memo((), |()| Cell::new(false)));
+    let (later, is_scheduled) = (use_mut_ref(|| None), use_memo((), |()| Cell::new(false)));
     let memory = memory.clone();
     let frame = use_callback((), move |_: f64, ()| {
-        if !is_meant.replace(true) {
-            let (memory, is_meant) = (memory.clone(), is_meant.clone());
+        if !is_scheduled.replace(true) {
+            let (memory, is_scheduled) = (memory.clone(), is_scheduled.clone());
             let write = Timeout::new(EVERY_MILLIS, move || {
-                is_meant.set(false);
+                is_scheduled.set(false);
                 memory.write();
             });
             later.replace(Some(write));
@@ -197,26 +196,25 @@ fn use_writing_later(memory: &Memory) {
 }
 
 impl Memory {
-    /// The run of somebody's link is shown.
+    /// Notes that the shown run came from a link.
     pub(crate) fn opened(&self, shared: &Shared) {
         let guests = &mut self.0.borrow_mut().guests;
         guests.insert(0, shared.clone());
         guests.truncate(2);
     }
 
-    /// A run that was left here is shown again: that alone is no reason to write it down.
-    pub(crate) fn resumed(&self, left: &Left) {
+    /// Notes that a remembered run is shown again, which alone needs no write.
+    pub(crate) fn resumed(&self, left: &RememberedRun) {
         if left.is_guest {
             self.opened(&left.shared);
         }
-        // A tab that was opened for another visit has a run of its own from now on.
+        // A new tab gets its own copy of the browser's run.
         if let Ok(link) = encode(&left.shared) {
             Store::Tab.remember(RUN, &link);
         }
         self.0.borrow_mut().written = Some(left.shared.clone());
     }
 
-    /// Writes down what is there now.
     pub(crate) fn write(&self) {
         let on_forgotten = self.0.borrow_mut().write();
         if let Some(on_forgotten) = on_forgotten {
@@ -225,14 +223,15 @@ impl Memory {
     }
 }
 
-impl Writer {
-    /// Returns a callback if the run can no longer be remembered.
+impl MemoryWriter {
+    /// Returns `on_forgotten` if the run can no longer be stored.
     fn write(&mut self) -> Option<Callback<()>> {
-        // The address says which card is open.
+        // The address already names the open card.
         if !self.is_used || links::seen().starts_with(links::LESSON) {
             return None;
         }
-        // No link holds a trace: the tab has nothing to go on with, which is not the browser's run.
+        // A link cannot hold a trace. The empty entry keeps a reload from opening the browser's
+        // run.
         if self.session.run().is_trace {
             Store::Tab.remember(RUN, "");
             self.written = None;
@@ -241,11 +240,11 @@ impl Writer {
         let shared = self.session.shared(self.selected);
         let written = self.written.as_ref();
         if written == Some(&shared) {
-            // A link to the run may have been copied since.
+            // The user may have copied a link since the last write.
             Store::Tab.remember(ADDRESS, &links::seen());
             return None;
         }
-        // A journey has not reached its moment yet, but the acts before it count.
+        // During a move, the playhead is not final. Write only if the branches have changed.
         let is_under_way = self.session.time().under_way.is_some();
         if is_under_way && written.is_none_or(|old| are_same(&old.branches, &shared.branches)) {
             return None;
@@ -262,7 +261,7 @@ impl Writer {
         let is_kept = write(Store::Tab);
         Store::Tab.remember(ADDRESS, &links::seen());
         let mut guests = self.guests.iter();
-        // A lesson on whose run nobody has acted is its author's.
+        // An untouched lesson still belongs to its author.
         let is_lesson = shared.branches[0].lesson.is_some() && !self.session.has_acted();
         let is_guest = is_lesson && shared.stops().is_empty()
             || guests.any(|guest| {
@@ -281,7 +280,7 @@ impl Writer {
     }
 }
 
-/// `true` if nobody has acted since the branches were `guest`.
+/// Returns `true` if the user has not acted on `branches` since they were `guest`.
 fn are_same(guest: &[Scenario], branches: &[Scenario]) -> bool {
     let mut pairs = guest.iter().zip(branches);
     guest.len() == branches.len() && pairs.all(|(one, other)| is_same(one, other))

@@ -8,12 +8,12 @@ use crate::scenario::{LIVE_TITLE, Scenario};
 /// The most letters of a title in a name.
 const TITLE_MAX: usize = 40;
 
-/// A name that says which run it is: `flotilla-seed7.toml`, `leader-crash-seed7.jsonl`.
+/// For example `flotilla-seed7.toml` or `leader-crash-seed7.jsonl`.
 pub(crate) fn of(scenario: &Scenario, ending: &str) -> String {
     of_run(scenario) + "." + ending
 }
 
-/// The name of a picture of a part of the page: `flotilla-seed7-logs-1.250s.svg`.
+/// For example `flotilla-seed7-logs-1.250s.svg`.
 pub(crate) fn of_picture(scenario: &Scenario, part: &str, at: Time, ending: &str) -> String {
     let millis = at.0 / 1_000;
     let (seconds, millis) = (millis / 1_000, millis % 1_000);
@@ -35,9 +35,9 @@ fn of_run(scenario: &Scenario) -> String {
     name + "-seed" + &scenario.seed.to_string()
 }
 
-/// The title in letters and digits that every file system takes, joined by hyphens.
+/// Reduces a title to ASCII words joined by hyphens, which every file system accepts.
 fn plain(title: &str) -> String {
-    // An accent becomes a sign of its own after its letter, and goes.
+    // NFD separates accents from their letters, so that they can be removed.
     let title = String::from(JsString::from(title).normalize("NFD"));
     let title = title.replace(|sign: char| ('\u{300}'..='\u{36f}').contains(&sign), "");
     let words = title.split(|letter: char| !letter.is_ascii_alphanumeric());

@@ -1,4 +1,5 @@
-//! The notes under the header: one about a link or a file, and the progress of an export.
+//! The note about links and files under the header. It shows one message at a time, beside a
+//! running export.
 
 use std::rc::Rc;
 
@@ -14,44 +15,42 @@ use crate::ui::frame::texts::ShellTexts;
 use crate::ui::frame::wrong_rules::WrongRulesTexts;
 use crate::ui::widgets::text::{Lang, use_lang};
 
-/// Discord takes no longer messages.
+/// The length limit of a message on Discord.
 const CUT_LINK_CHARS: usize = 2_000;
 
 #[derive(Clone, PartialEq)]
 pub(crate) enum Note {
-    /// The link is on the clipboard, and has this many characters.
+    /// A link of this many characters is on the clipboard.
     Copied(usize),
-    /// The same, and the link contains steps that somebody took in a homework.
+    /// Like `Copied`, for a link that contains the steps of a homework.
     CopiedHomework(usize),
-    /// The browser does not let the page write on the clipboard: this is the link.
+    /// The browser refused the clipboard, so the user must copy this link.
     CopyYourself(String),
     /// The run does not fit in a link.
     NoLink(ShareError),
-    /// A link was not opened.
+    /// A link could not be opened.
     BadLink(ShareError),
-    /// A scenario was opened; its title.
+    /// A scenario with this title was opened.
     Opened(String),
-    /// A run is shown in which this rule does harm.
+    /// The shown run demonstrates this wrong rule.
     Broken(Mutant),
-    /// A file is no scenario or no trace: all that is wrong with it.
+    /// A file is not a valid scenario or trace.
     Wrong(Rc<[Error]>),
-    /// A lesson was opened, and this is wrong with it.
+    /// A lesson was opened despite these errors.
     WrongLesson(Rc<[Error]>),
-    /// A file has more bytes than it may have.
     TooLarge,
-    /// The browser could not read a file.
     Unreadable,
-    /// The run that was left here is shown again.
+    /// The remembered run is shown again.
     Restored,
-    /// The run of somebody's link is shown; for homework, the student and the number of attempted tasks.
+    /// A link was opened; for homework, the student and the number of attempted tasks.
     Shared(Option<String>, usize),
     /// The run can no longer be remembered.
     Forgotten,
-    /// The browser did not draw a picture.
+    /// The browser could not draw a picture.
     NoPicture,
-    /// A file of the page itself could not be fetched: why.
+    /// A file of the site could not be fetched, for this reason.
     Unfetched(String),
-    /// Of so many files the first was taken; what there is to say of that one.
+    /// Only the first of this many files was opened, with this result.
     FirstOf(usize, Box<Note>),
 }
 
@@ -69,7 +68,7 @@ impl Note {
         )
     }
 
-    /// A passing note goes by itself.
+    /// Returns `true` if the note disappears by itself.
     pub(crate) fn is_passing(&self) -> bool {
         match self.of_one() {
             Self::Copied(_) => !self.is_cut_elsewhere(),
@@ -87,7 +86,7 @@ impl Note {
         characters > CUT_LINK_CHARS
     }
 
-    /// Without that there were several files.
+    /// Unwraps `FirstOf`.
     fn of_one(&self) -> &Self {
         match self {
             Self::FirstOf(_, note) => note,
@@ -99,21 +98,16 @@ impl Note {
 pub(crate) struct NotedProps {
     pub(crate) note: Option<Note>,
     pub(crate) export: Option<ExportRef>,
-    /// The export is done, or given up.
     pub(crate) on_export_end: Callback<()>,
-    /// Takes it away.
     pub(crate) on_close: Callback<()>,
-    /// Starts a new run.
     pub(crate) on_new_run: Callback<()>,
-    /// Saves the run as a file.
     pub(crate) on_save: Callback<()>,
 }
 
-/// The note.
 pub(crate) fn noted(props: &NotedProps, lang: Lang) -> Html {
     let bad = props.note.as_ref().is_some_and(Note::is_bad);
     let class = classes!("run-note", bad.then_some("bad"));
-    // The elements stay, so that a screen reader is told when something comes into them.
+    // The live regions always exist, so that screen readers announce new content.
     html! {
         <div class="run-notes">
             <div role="status">
@@ -196,18 +190,17 @@ fn said(note: &Note, props: &NotedProps, lang: Lang) -> Html {
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct LinkFieldProps {
-    /// The link.
     pub(crate) link: String,
 }
 
-/// The link, selected, to be copied by hand.
+/// A field with the link selected, for copying by hand.
 #[component]
 pub(crate) fn LinkField(props: &LinkFieldProps) -> Html {
     let texts = RunTexts::new(use_lang());
     let node = use_node_ref();
     use_effect_with(node.clone(), |node| {
         if let Some(field) = node.cast::<HtmlInputElement>() {
-            // A field that is there can be focused.
+            // Focusing a mounted field cannot fail.
             let _ = field.focus();
             field.select();
         }

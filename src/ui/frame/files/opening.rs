@@ -1,4 +1,4 @@
-//! Files that the user opens: scenarios and traces.
+//! Opens the user's files, which are scenarios or traces.
 
 use std::rc::Rc;
 
@@ -19,26 +19,23 @@ use crate::trace::{self, MAX_TRACE_BYTES, Trace};
 use crate::ui::session::act::Act;
 use crate::ui::widgets::hooks::Store;
 
-/// The tab's storage key for the last opened scenario, in its author's text.
+/// The storage key of the last opened scenario's original text.
 pub(super) const TEXT: &str = "flotilla-text";
 
+/// The result of reading a file.
 enum Incoming {
-    /// A scenario, and its text.
+    /// A scenario and its text.
     Scenario(Rc<Scenario>, String),
-    /// A trace.
     Trace(Trace),
-    /// The text is no scenario: all that is wrong with it.
+    /// An invalid scenario's text and errors.
     Wrong(String, Vec<Error>),
-    /// The text is no trace: all that is wrong with it.
     WrongTrace(Vec<Error>),
-    /// It has more bytes than it may have.
     TooLarge,
-    /// The browser could not read it.
     Unreadable,
 }
 
-/// Reads the first of the files, and the others if they are traces too: those are of one cluster. Tells what
-/// came of them, and how many were read.
+/// Reads the first file, and the following ones if all are traces, which then belong to one
+/// cluster. Also returns the number of files read.
 async fn read(files: &[File]) -> (Incoming, usize) {
     let mut texts = Vec::new();
     let mut size = 0.0;
@@ -79,7 +76,7 @@ async fn read(files: &[File]) -> (Incoming, usize) {
     (incoming, parts.len())
 }
 
-/// An error of a file as a whole.
+/// Returns an error about a file as a whole.
 const fn whole(message: String) -> Error {
     Error {
         line: 1,
@@ -88,13 +85,13 @@ const fn whole(message: String) -> Error {
     }
 }
 
-/// No scenario begins with a brace, and none has the field in which an event of a trace names its node.
+/// No scenario begins with a brace or contains `"nid":`, the field that names a trace's node.
 fn is_trace(text: &str) -> bool {
     let begin = text.trim_start_matches(['\u{feff}', ' ', '\t', '\r', '\n']);
     begin.starts_with('{') || text.contains("\"nid\":") || text.contains("\\\"nid\\\":")
 }
 
-/// The scenario of a text, and the bytes that it had in the file.
+/// Parses `text`, which was decoded from `bytes`.
 fn scenario(text: String, bytes: &[u8]) -> Incoming {
     if text.len() > MAX_FILE_BYTES {
         return Incoming::TooLarge;
@@ -108,7 +105,7 @@ fn scenario(text: String, bytes: &[u8]) -> Incoming {
     }
 }
 
-/// The trace's name, and the server that stands for each of its nodes.
+/// Returns a trace's title: its file names, and its own names for the servers.
 fn title(names: &str, trace: &Trace) -> String {
     let renamed = trace.renamed().map(|(id, name)| format!("{id} = {name}"));
     let renamed = renamed.collect::<Vec<_>>().join(", ");
@@ -119,7 +116,7 @@ fn title(names: &str, trace: &Trace) -> String {
 }
 
 impl Work {
-    /// Takes a file that is opened: of several, the first, or all if they are traces.
+    /// Returns a callback that opens the first of the files, or all if they are traces.
     pub(super) fn take(&self) -> Callback<FileList> {
         let work = self.clone();
         Callback::from(move |files: FileList| {
@@ -137,7 +134,8 @@ impl Work {
         })
     }
 
-    /// That came of the files of these names, which are not all that were opened if it tells `of` how many.
+    /// Shows the result of reading the files `names`. `of` is the total number of files, if some
+    /// were not read.
     fn took(&self, incoming: Incoming, names: &str, of: Option<usize>) {
         let noted = |note| match of {
             None => note,
@@ -149,7 +147,7 @@ impl Work {
                 let is_lesson = scenario.lesson.is_some();
                 match errors.is_empty() {
                     false => self.say(noted(Note::WrongLesson(errors.into()))),
-                    // A lesson shows its card, which the note would cover.
+                    // The note would cover the lesson's card.
                     true if is_lesson && of.is_none() => self.note.set(None),
                     true => self.say(noted(Note::Opened(scenario.title.clone()))),
                 }
@@ -161,7 +159,7 @@ impl Work {
                 self.say(noted(Note::Opened(title(names, &trace))));
                 self.on_act.emit(Act::OpenTrace(trace));
             }
-            // In the editor one would not see that there were others.
+            // The editor could not say that other files were skipped.
             Incoming::Wrong(text, errors) if of.is_none() => self.show_wrong(text, errors),
             Incoming::Wrong(_, errors) | Incoming::WrongTrace(errors) => {
                 self.complain(noted(Note::Wrong(errors.into())));
@@ -171,7 +169,7 @@ impl Work {
         }
     }
 
-    /// A run of the scenario, from its start.
+    /// Runs the scenario from its start, and remembers its text.
     pub(super) fn run(&self, text: String, scenario: Rc<Scenario>) {
         Store::Tab.remember(TEXT, &text);
         let own = Own {
@@ -187,7 +185,7 @@ impl Work {
         self.on_act.emit(Act::Open(scenario));
     }
 
-    /// A text that is no scenario is shown where it can be mended, if nobody has written there.
+    /// Shows an invalid scenario in the editor, unless that would overwrite the user's draft.
     fn show_wrong(&self, text: String, errors: Vec<Error>) {
         if self.has_written() {
             return self.complain(Note::Wrong(errors.into()));

@@ -1,9 +1,9 @@
-//! The text of a scenario as its author wrote it: kept while the run is the one that it says.
+//! Keeps a scenario's original text, with its comments, for as long as it describes the run.
 
 use crate::scenario::lesson::deal;
 use crate::scenario::{self, Scenario, Step};
 
-/// An example step for a run that has none.
+/// The example that a scenario without steps gets.
 const EXAMPLE: &str = r#"
 # Steps say what happens, and when. Remove each # below, and the leader crashes:
 # [[step]]
@@ -11,14 +11,13 @@ const EXAMPLE: &str = r#"
 # crash = "leader"
 "#;
 
-/// A text, and the scenario that it is.
 #[derive(Clone)]
 pub(crate) struct Own {
     pub(crate) text: String,
     pub(crate) scenario: Scenario,
 }
 
-/// The text of the branch that is shown: its author's, until somebody has acted; else that of a file
+/// Returns the original text of `script` if the user has not acted, and otherwise writes a file
 /// that gives the same run.
 pub(crate) fn text_of(script: &Scenario, own: &[Own]) -> String {
     let is_it = |own: &&Own| is_same(&own.scenario, script);
@@ -32,8 +31,8 @@ pub(crate) fn text_of(script: &Scenario, own: &[Own]) -> String {
     }
 }
 
-/// The lesson that is run, until somebody has acted: the run has the names of another seed, and of a task only the
-/// steps up to there.
+/// Finds the original of a lesson on which the user has not acted. The run itself differs: its seed
+/// renames the servers, and a task cuts off the later steps.
 pub(crate) fn lesson<'a>(script: &Scenario, own: &'a [Own]) -> Option<&'a Own> {
     let is_it = |own: &&Own| {
         let dealt = deal(&own.scenario, script.seed);
@@ -43,7 +42,8 @@ pub(crate) fn lesson<'a>(script: &Scenario, own: &'a [Own]) -> Option<&'a Own> {
     own.iter().filter(|_| is_untouched).find(is_it)
 }
 
-/// Compares the run with the file, ignoring its end and the line numbers of its steps.
+/// Returns `true` if the run still matches the file, ignoring its end and the line numbers of
+/// steps.
 pub(crate) fn is_same(own: &Scenario, script: &Scenario) -> bool {
     let what = |scenario: &Scenario| (scenario.seed, scenario.steps.len());
     what(own) == what(script)
@@ -53,7 +53,7 @@ pub(crate) fn is_same(own: &Scenario, script: &Scenario) -> bool {
 }
 
 fn is_same_step((own, step): (&Step, &Step)) -> bool {
-    // The user's acts have line 0.
+    // Line 0 marks an act of the user.
     let line = if step.line == 0 { 0 } else { own.line };
     *own == Step {
         line,

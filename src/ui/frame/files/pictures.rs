@@ -1,4 +1,4 @@
-//! The form in which one says what a picture is to be like, with a preview.
+//! The dialog that sets up and previews a picture.
 
 use gloo_timers::callback::Timeout;
 use js_sys::parse_float;
@@ -6,7 +6,7 @@ use web_sys::{FormData, HtmlCanvasElement, HtmlDialogElement, HtmlFormElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use super::camera::{Camera, Format, Moments, SETTLED_MILLIS, Wish, use_camera};
+use super::camera::{Camera, ImageFormat, Moments, SETTLED_MILLIS, Wish, use_camera};
 use super::printing::Light;
 use super::texts::{EditorTexts, PicturesTexts};
 use crate::ui::session::Session;
@@ -14,41 +14,37 @@ use crate::ui::session::act::Act;
 use crate::ui::widgets::picture::{Ground, Part};
 use crate::ui::widgets::text::use_lang;
 
-/// What can be chosen, in the order of the lists.
-const FORMATS: [Format; 2] = [Format::Png, Format::Svg];
+/// The options in the order of their lists.
+const FORMATS: [ImageFormat; 2] = [ImageFormat::Png, ImageFormat::Svg];
 const GROUNDS: [Ground; 3] = [Ground::Page, Ground::White, Ground::Transparent];
 const MOMENTS: [Moments; 3] = [Moments::One, Moments::Events, Moments::Every];
 const SHEET: [bool; 2] = [true, false];
-/// The most pictures of a series, and the longest interval between two, in milliseconds.
+/// The most pictures in a series, and the longest interval in milliseconds.
 const COUNT_MAX: f64 = 24.0;
 const INTERVAL_MAX: f64 = 60_000.0;
 
-/// Properties of [`Pictures`].
 #[derive(Properties, PartialEq)]
 pub(super) struct PicturesProps {
-    /// The run.
     pub(super) session: Session,
-    /// What the user does.
     pub(super) on_act: Callback<Act>,
-    /// What was asked for last.
+    /// The last settings, which outlive the dialog.
     pub(super) wish: UseStateHandle<Wish>,
-    /// It is to close; whether all that was asked for could be drawn.
+    /// Closes the dialog; `false` reports that a picture could not be drawn.
     pub(super) on_close: Callback<bool>,
 }
 
-/// The form.
 #[component]
 pub(super) fn Pictures(props: &PicturesProps) -> Html {
     let lang = use_lang();
     let texts = PicturesTexts::new(lang);
     let (dialog, form) = (use_node_ref(), use_node_ref());
     let camera = use_camera(&props.session);
-    // How many pictures of a series have been taken, and whether it was stopped.
+    // The progress of a series, and the user's wish to stop it.
     let taken = use_state_eq(|| None::<usize>);
     let is_stopped = use_mut_ref(|| false);
     use_effect_with(dialog.clone(), |dialog| {
         if let Some(dialog) = dialog.cast::<HtmlDialogElement>() {
-            // It fails only for a dialog that is open already.
+            // This fails only for a dialog that is already open.
             let _ = dialog.show_modal();
         }
     });
@@ -100,7 +96,7 @@ pub(super) fn Pictures(props: &PicturesProps) -> Html {
         let (on_close, is_busy) = (props.on_close.clone(), taken.is_some());
         move |_: Event| {
             is_stopped.replace(true);
-            // Who takes pictures says so when the page is back where it was.
+            // A running series calls `on_close` itself, after it has moved the playhead back.
             if !is_busy {
                 on_close.emit(true);
             }
@@ -163,7 +159,7 @@ fn place<T: PartialEq>(all: &[T], chosen: T) -> usize {
         .unwrap_or_default()
 }
 
-/// A list to choose from; the value of each option is its place.
+/// Renders a list whose options have their indices as values.
 fn list(name: &'static str, label: &'static str, says: &[&str], chosen: usize) -> Html {
     let option = |(place, says): (usize, &&str)| {
         html! { <option value={place.to_string()} selected={place == chosen}>{ *says }</option> }
@@ -193,7 +189,7 @@ fn number(
     }
 }
 
-/// What the form says. What is not asked there stays as it was.
+/// Reads the form. Settings without a field keep their values from `before`.
 fn read(form: &HtmlFormElement, before: &Wish) -> Option<Wish> {
     let form = FormData::new_with_form(form).ok()?;
     let number = |name: &str| {
@@ -213,7 +209,6 @@ fn read(form: &HtmlFormElement, before: &Wish) -> Option<Wish> {
     })
 }
 
-/// What a picture of that part would look like.
 #[hook]
 fn use_preview(
     camera: &Camera,

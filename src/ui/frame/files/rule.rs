@@ -1,4 +1,4 @@
-//! Runs that show what a wrong rule leads to.
+//! Opens the runs that demonstrate wrong rules.
 
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -15,16 +15,17 @@ use crate::timeline::share::ShareError;
 use crate::ui::session::act::Act;
 use crate::ui::widgets::fetch;
 
-/// The run opens this many simulated µs before the harm: at least a few messages, at most 15 s of watching.
+/// The run opens this many simulated µs before the violation: at least a few messages, and at most
+/// 15 seconds of watching.
 const BEFORE: RangeInclusive<u64> = 60_000..=500_000;
 
 impl Work {
-    /// Opens the scenario that forces a wrong rule to do harm, before the last thing that leads to it, and plays up
-    /// to the harm.
+    /// Opens the rule's scenario before the last step that leads to the violation, and plays up to
+    /// it.
     pub(super) fn show_rule(&self, name: String) {
         let work = self.clone();
         spawn_local(async move {
-            // Whatever the address says, only these are fetched.
+            // The address is user input, so fetch only known rules.
             let Some(rule) = Mutant::ALL.into_iter().find(|rule| rule.name() == name) else {
                 return work.say(Note::BadLink(ShareError::Damaged));
             };
@@ -32,7 +33,7 @@ impl Work {
             let text = match text {
                 Ok(text) => text,
                 Err(why) => {
-                    // The same address can then be tried again.
+                    // Clear the address, so that the same link can be tried again.
                     show("");
                     return work.say(Note::Unfetched(why));
                 }

@@ -1,14 +1,14 @@
-//! The glossary.
+//! The glossary of Raft's terms.
 
 use crate::catalogue::catalogue;
 
-/// A term, its name, and what it means.
+/// Each row has a term's slug, its names and its meanings.
 macro_rules! glossary {
     ($( $slug:literal $name:ident: $names:tt, $means:ident: $meanings:tt; )+) => {
         glossary!(@texts $( $name $names $means $meanings )+);
 
         impl GlossaryTexts {
-            /// Every term: what elements have in `data-term`, its name, what it means.
+            /// Returns each term's slug (as in `data-term`), name and meaning.
             pub(crate) fn all(self) -> impl Iterator<Item = (&'static str, &'static str, &'static str)> {
                 [$( ($slug, self.$name(), self.$means()), )+].into_iter()
             }
@@ -16,7 +16,6 @@ macro_rules! glossary {
     };
     (@texts $( $name:ident ($e:literal, $s:literal, $p:literal) $means:ident ($me:literal, $ms:literal, $mp:literal) )+) => {
         catalogue! {
-            /// The glossary.
             pub(crate) GlossaryTexts {
                 $( $name: $e, $s, $p; $means: $me, $ms, $mp; )+
             }

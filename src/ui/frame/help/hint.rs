@@ -1,6 +1,6 @@
-//! Explains a term beside the pointer that rests on it.
+//! A tooltip that explains the term under the pointer.
 //!
-//! Elements say with `data-term` which term of the glossary they show.
+//! An element names its term of the glossary in `data-term`.
 
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
@@ -12,31 +12,30 @@ use crate::ui::widgets::hooks::use_document_event;
 use crate::ui::widgets::text::Decimal;
 use crate::ui::widgets::text::{Lang, use_lang};
 
-/// For how long the pointer rests before the hint comes, and after it has left before it goes, in
-/// milliseconds.
+/// The delay in ms before a hint appears or disappears.
 const PATIENCE: u32 = 450;
 
-/// Elements on which a tap acts.
+/// Elements on which a tap already has an effect.
 const CONTROLS: &str =
     "button, a, input, select, summary, [role=button], [role=tab], [role=application]";
 
-/// A term whose meaning is asked for, and the box of what shows it: left, top, bottom.
+/// A term to explain, and the position of the element that shows it.
 #[derive(Clone, PartialEq)]
-struct Wanted {
+struct HintTarget {
     term: String,
     left: f64,
     top: f64,
     bottom: f64,
 }
 
-/// Waits for a pointer that rests on a term.
+/// Shows a hint when the pointer rests on a term.
 #[component]
 pub(crate) fn Asked() -> Html {
-    let wanted = use_state_eq(|| None::<Wanted>);
+    let wanted = use_state_eq(|| None::<HintTarget>);
     let timer = use_mut_ref(|| None::<Timeout>);
     let later = {
         let (wanted, timer) = (wanted.setter(), timer.clone());
-        move |then: Option<Wanted>| {
+        move |then: Option<HintTarget>| {
             let wanted = wanted.clone();
             *timer.borrow_mut() = Some(Timeout::new(PATIENCE, move || wanted.set(then)));
         }
@@ -46,7 +45,7 @@ pub(crate) fn Asked() -> Html {
         Callback::from(move |event: Event| {
             let Some(target) = target(&event) else { return };
             if matches!(target.closest(".tooltip"), Ok(Some(_))) {
-                // The hint stays under the pointer, so that it can be read and copied.
+                // Keep the hint open, so that the user can read and copy it.
                 timer.borrow_mut().take();
                 return;
             }
@@ -59,7 +58,7 @@ pub(crate) fn Asked() -> Html {
         })
     };
     use_document_event("pointerover", over);
-    // A finger that stays on a term asks, and so does the focus that the keyboard brings to one.
+    // A long touch shows a hint, and so does the keyboard's focus.
     let with_keys = use_mut_ref(|| false);
     let rests = use_callback((), {
         let (wanted, timer) = (wanted.setter(), timer.clone());
@@ -85,7 +84,7 @@ pub(crate) fn Asked() -> Html {
     use_document_event("keydown", rests.clone());
     use_document_event("pointerdown", rests.clone());
     use_document_event("focusin", rests);
-    // So does a tap, where it does nothing else.
+    // So does a tap outside of controls.
     let lifts = use_callback(wanted.setter(), move |event: Event, wanted| {
         timer.borrow_mut().take();
         let is_tap = event.type_() == "pointerup" && is_by(&event, "touch");
@@ -110,11 +109,11 @@ fn is_by(event: &Event, kind: &str) -> bool {
     event.is_some_and(|event| event.pointer_type() == kind)
 }
 
-/// The term that an element shows.
-fn of(target: &Element) -> Option<Wanted> {
+/// Returns the term of the element or its nearest ancestor.
+fn of(target: &Element) -> Option<HintTarget> {
     let shows = target.closest("[data-term]").ok()??;
     let place = shows.get_bounding_client_rect();
-    Some(Wanted {
+    Some(HintTarget {
         term: shows.get_attribute("data-term")?,
         left: place.left(),
         top: place.top(),
@@ -122,14 +121,14 @@ fn of(target: &Element) -> Option<Wanted> {
     })
 }
 
-/// The first term within an element that is pressed.
-fn within(target: &Element) -> Option<Wanted> {
+/// Returns the first term inside a control or a heading.
+fn within(target: &Element) -> Option<HintTarget> {
     let is_pressed = matches!(target.matches("button, a, label, th"), Ok(true));
     let shows = target.query_selector("[data-term]").ok()??;
     of(&shows).filter(|_| is_pressed)
 }
 
-fn hint(wanted: &Wanted, lang: Lang) -> Html {
+fn hint(wanted: &HintTarget, lang: Lang) -> Html {
     let texts = GlossaryTexts::new(lang);
     let Some((_, name, means)) = texts.all().find(|(term, ..)| *term == wanted.term) else {
         return Html::default();
@@ -140,7 +139,7 @@ fn hint(wanted: &Wanted, lang: Lang) -> Html {
         Decimal(wanted.top),
         Decimal(wanted.bottom)
     );
-    // Under what shows the term; over it, in the lower half of the window.
+    // In the lower half of the window, the hint goes above its term.
     let height = web_sys::window().and_then(|window| window.inner_height().ok()?.as_f64());
     let above = height.is_some_and(|height| wanted.bottom > height / 2.0);
     html! {

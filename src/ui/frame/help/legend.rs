@@ -1,4 +1,4 @@
-//! The legend: what is drawn, each thing by what draws it on the stage.
+//! The legend. The stage's own code draws the signs that it explains.
 
 use yew::prelude::*;
 
@@ -11,7 +11,6 @@ use crate::ui::views::spacetime::texts::SpaceTimeTexts;
 use crate::ui::views::stage;
 use crate::ui::widgets::text::Lang;
 
-/// The legend.
 pub(crate) fn legend(lang: Lang) -> Html {
     let texts = HelpTexts::new(lang);
     let entry = |durable, committed, applied| {

@@ -1,4 +1,4 @@
-//! The strip: the whole run at a glance, with a playhead to go anywhere in it.
+//! The strip shows the whole run, with a playhead that the user can drag.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -19,24 +19,20 @@ use crate::ui::widgets::text::Decimal;
 use crate::ui::widgets::text::use_lang;
 use crate::ui::widgets::theme::{use_size, use_theme};
 
-/// Properties of [`Strip`].
 #[derive(Clone, Properties, PartialEq)]
 pub(crate) struct StripProps {
-    /// Where in time the page is.
     pub(crate) time: TimeView,
     pub(crate) session: Session,
-    /// Whether time runs.
     pub(crate) playing: bool,
-    /// What the user does.
+
     pub(crate) on_act: Callback<Act>,
 }
 
-/// The strip.
 #[component]
 pub(crate) fn Strip(props: &StripProps) -> Html {
     let texts = TransportTexts::new(use_lang());
     let (track, canvas, tip) = (use_node_ref(), use_node_ref(), use_node_ref());
-    // While the playhead is held, the axis stays as it is under the pointer.
+    // The axis must not change under the pointer during a drag.
     let fixed = use_state_eq(|| None::<Time>);
     let TimeView { now, end, .. } = props.time;
     let axis = fixed.unwrap_or_else(|| props.time.axis());
@@ -89,7 +85,6 @@ pub(crate) fn Strip(props: &StripProps) -> Html {
     }
 }
 
-/// What a key does on the strip.
 fn key(event: &KeyboardEvent, props: &StripProps) -> Option<Act> {
     if event.ctrl_key() || event.alt_key() || event.meta_key() {
         return None;
@@ -112,20 +107,18 @@ fn key(event: &KeyboardEvent, props: &StripProps) -> Option<Act> {
     })
 }
 
-/// What the pointer does with the playhead.
 #[derive(Default)]
 struct Drag {
-    /// Where it holds the playhead.
+    /// The time under the pointer during a drag.
     held: Option<Time>,
-    /// Where it last asked to go, until that is reached.
+    /// The last requested time, until the playhead reaches it.
     sought: Option<Time>,
-    /// Whether time ran before.
+    /// `true` if the run was playing before the drag.
     played: bool,
-    /// Where the playhead is drawn, in hundredths of a percent: it is moved only when that is seen.
+    /// The drawn position in hundredths of a percent. Smaller moves are invisible, and skipped.
     drawn: f64,
 }
 
-/// The pointer on the strip.
 #[derive(Clone)]
 struct Pointer {
     drag: Rc<RefCell<Drag>>,
@@ -134,7 +127,7 @@ struct Pointer {
 }
 
 impl Pointer {
-    /// It takes the playhead; says whether it does.
+    /// Starts a drag. Returns `true` if it did.
     fn takes(&self, event: &PointerEvent, track: &NodeRef) -> bool {
         let Some(track) = track.cast::<Element>().filter(|_| event.button() == 0) else {
             return false;
@@ -154,7 +147,7 @@ impl Pointer {
         true
     }
 
-    /// It moves, with the playhead if it holds that; the tip says where it is.
+    /// Moves the tip, and the playhead during a drag.
     fn moves(&self, event: &PointerEvent, track: &NodeRef, tip: &NodeRef) {
         let Some((track, tip)) = track.cast::<Element>().zip(tip.cast::<HtmlElement>()) else {
             return;
@@ -169,7 +162,7 @@ impl Pointer {
         set_style(&tip, "left", &format!("{}%", Decimal(part * 100.0)));
     }
 
-    /// It lets go of the playhead: time goes on from there if it ran before.
+    /// Ends the drag, and resumes playing if it was interrupted.
     fn leaves(&self) {
         let mut drag = self.drag.borrow_mut();
         let Some(there) = drag.held.take() else {
@@ -191,7 +184,7 @@ impl Pointer {
     }
 }
 
-/// Where on the track the pointer is: 0 at the left edge, 1 at the right.
+/// Returns the pointer's position on the track, from 0 to 1.
 fn part(event: &PointerEvent, track: &Element) -> f64 {
     let track = track.get_bounding_client_rect();
     let part = (f64::from(event.client_x()) - track.left()) / track.width().max(1.0);
@@ -207,12 +200,11 @@ fn use_picture(props: &StripProps, canvas: &NodeRef, axis: Time) {
         use_lang(),
         props.session.clone(),
     );
-    let mut content = None;
-    session.timeline(&mut |timeline| {
+    let content = session.timeline(|timeline| {
         let branch = timeline.branch();
         let column = branch.end().at.0 as f64 / axis.0 as f64 * size.unwrap_or_default().0;
         let changes = (!props.playing).then(|| (branch.end(), branch.marks().len()));
-        content = Some((branch.id(), column as u64, changes));
+        (branch.id(), column as u64, changes)
     });
     let (canvas, run) = (canvas.cast::<HtmlCanvasElement>(), session.run_identity());
     use_effect_with(
@@ -223,14 +215,13 @@ fn use_picture(props: &StripProps, canvas: &NodeRef, axis: Time) {
             {
                 ctx.clear_rect(0.0, 0.0, size.0, size.1);
                 let (ribbon, pen) = (Ribbon { size, axis, lang }, Pen::new(&ctx, theme));
-                session.timeline(&mut |timeline| ribbon.draw(&pen, timeline));
+                session.timeline(|timeline| ribbon.draw(&pen, timeline));
             }
         },
     );
 }
 
-/// Moves the playhead frame by frame, and time to where it is held: a frame asks for the latest
-/// place only.
+/// Moves the playhead in each frame. During a drag, a frame seeks only the latest position.
 #[hook]
 fn use_playhead(props: &StripProps, axis: Time) -> (Rc<RefCell<Drag>>, NodeRef) {
     let (drag, head) = (use_mut_ref(Drag::default), use_node_ref());
@@ -265,6 +256,6 @@ fn use_playhead(props: &StripProps, axis: Time) -> (Rc<RefCell<Drag>>, NodeRef) 
 }
 
 fn set_style(element: &HtmlElement, name: &str, value: &str) {
-    // It fails only for a style that is read-only.
+    // This fails only for a read-only style.
     let _ = element.style().set_property(name, value);
 }

@@ -1,4 +1,4 @@
-//! What the user does.
+//! Applies the user's acts to the session.
 
 use std::rc::Rc;
 
@@ -11,12 +11,12 @@ use crate::words::Told;
 
 use super::comparing::Comparing;
 use super::pace::Pace;
-use super::state::{Card, State};
+use super::state::{CardMode, SessionState};
 use super::{time, verbs};
 use crate::ui::session::act::Act;
 use crate::ui::session::view::Said;
 
-impl State {
+impl SessionState {
     pub(crate) fn act(&mut self, act: Act) -> Result<(), Obstacle> {
         self.touched = true;
         self.said = None;
@@ -47,7 +47,7 @@ impl State {
             Act::Turn { back } => self.turn_to_stop(back),
             Act::GoToStop(place) => self.go_to_stop(place),
             Act::Free => {
-                (self.card, self.stop) = (Card::Left, None);
+                (self.card, self.stop) = (CardMode::Left, None);
                 self.timeline.continue_script();
                 self.play_on();
                 let run = self.timeline.run();
@@ -102,7 +102,7 @@ impl State {
         Ok(())
     }
 
-    /// Time runs, beyond the end of a scenario, too.
+    /// Starts playing, even beyond the end of a scenario.
     pub(super) fn play_on(&mut self) {
         if self.timeline.run().has_ended() {
             self.timeline.extend();
@@ -130,8 +130,8 @@ impl State {
         let clients = &self.timeline.run().scenario().clients;
         let name = verb_name(&verb, clients);
         let mut begins = false;
-        if let Card::Open(may, opened) = &self.card {
-            // Time waits for the first act of a task.
+        if let CardMode::Open(may, opened) = &self.card {
+            // A task is paused until the first act.
             begins = self.timeline.moment() == *opened;
             let refused = match may {
                 May::Only(allowed) if !may.allows(name) => {
@@ -147,7 +147,8 @@ impl State {
             }
         }
         self.timeline.check(&verb)?;
-        // Of an act between the parts of a step, and of one of several parts, each is in the log.
+        // An act may pass through several states: it has several parts, or falls between the parts
+        // of a step. The log needs each state.
         let mut seen = Vec::new();
         let see = &mut |run: &Run| seen.push(run.clone());
         self.timeline

@@ -1,25 +1,23 @@
-//! The clock on the wall, by which a frame's work is measured.
+//! The wall clock, which limits the work of a frame.
 
-/// A part of a frame: work goes on until it is over.
-pub(crate) struct Slice {
-    over: f64,
+/// The wall time at which a frame must stop a piece of work.
+pub(crate) struct Deadline {
+    at_ms: f64,
 }
 
-impl Slice {
-    /// So many milliseconds from now on.
-    pub(crate) fn of(millis: f64) -> Self {
+impl Deadline {
+    pub(crate) fn after_ms(millis: f64) -> Self {
         Self {
-            over: now() + millis,
+            at_ms: now() + millis,
         }
     }
 
-    /// Whether it is over.
-    pub(crate) fn is_over(&self) -> bool {
-        now() >= self.over
+    pub(crate) fn has_passed(&self) -> bool {
+        now() >= self.at_ms
     }
 }
 
-/// Milliseconds, to fractions of them.
+/// Returns fractional milliseconds.
 fn now() -> f64 {
     let performance = web_sys::window().and_then(|window| window.performance());
     performance.map_or_else(js_sys::Date::now, |performance| performance.now())

@@ -1,4 +1,4 @@
-//! Figure 2 as it is at a moment of the run.
+//! Makes the view of Figure 2 for one moment of the run.
 
 use crate::measure::Line;
 use crate::raft::{NodeId, Policy};
@@ -7,7 +7,7 @@ use crate::sim::{Happening, Server, World};
 
 use crate::ui::session::view::{FigureView, FiredView, ServerView};
 
-/// Of that node, or of all.
+/// `None` stands for all servers.
 pub(crate) fn view(run: &Run, node: Option<NodeId>) -> FigureView {
     let world = run.world();
     let happenings = world.happenings();

@@ -1,62 +1,60 @@
-//! Going elsewhere in time: to a moment, to an event that is looked for, into another branch.
+//! Moves the playhead to a moment, a searched event or another branch. A long move takes several
+//! frames.
 
 use crate::raft::{Span, Time};
-use crate::timeline::{Direction, Progress, Wanted};
+use crate::timeline::{Direction, EventFilter, JourneyProgress};
 
-use super::clock::Slice;
+use super::clock::Deadline;
 use super::pace::Pace;
-use super::state::{REFILL_MILLIS, State};
+use super::state::{REFILL_MILLIS, SessionState};
 use super::time;
 use crate::ui::session::act::Act;
 use crate::ui::session::view::Said;
 
-/// How many things are done of a journey between two looks at the clock.
+/// Ticks between two looks at the clock.
 const SLICE: usize = 500;
-/// How long a frame may be at work on a journey, in milliseconds.
+/// The time that a frame may spend on a move.
 pub(crate) const FRAME_MILLIS: f64 = 10.0;
-/// How far ahead an event is looked for that has not come yet.
-const SEARCH: Span = Span::from_secs(60);
+/// A forward search looks this far beyond the known end of the branch.
+const SEARCH_AHEAD: Span = Span::from_secs(60);
 
-/// What is meant with the journey under way.
+/// The move of the playhead that is under way.
 #[derive(Default)]
-pub(crate) struct Journey {
-    /// How far it has come, if it takes longer than a frame.
+pub(crate) struct Move {
+    /// `Some` if the move takes more than a frame; inside, the progress from 0 to 1 if it is known.
     pub(crate) under_way: Option<Option<f32>>,
-    /// What it looks for, if it does.
     search: Option<Search>,
-    /// The moves asked for meanwhile, which go on from where it leads.
+    /// Acts that arrived during the move. They apply at its destination.
     pub(crate) next: Vec<Act>,
 }
 
-/// How something is looked for.
 #[derive(Clone, Copy)]
 enum Search {
-    /// Back to the start.
     Back,
-    /// Forward, until then.
+    /// Forward, up to this time.
     Forward(Time),
 }
 
-impl State {
-    /// Goes on with the journey for so long; when it is at its end, what it led to is shown.
+impl SessionState {
+    /// Continues the move for at most `millis`, and shows the destination on arrival.
     pub(crate) fn travel(&mut self, millis: f64) {
-        let slice = Slice::of(millis);
+        let deadline = Deadline::after_ms(millis);
         loop {
             let watch = &self.watch;
             let progress = self.timeline.work(SLICE, &mut |run| watch.pass(run));
             match progress {
-                Progress::UnderWay(part) => self.journey.under_way = Some(part),
-                Progress::NotFound => {
+                JourneyProgress::UnderWay(part) => self.journey.under_way = Some(part),
+                JourneyProgress::NotFound => {
                     self.not_found();
                     break;
                 }
-                Progress::TooLarge => {
+                JourneyProgress::TooLarge => {
                     self.stop_too_large();
                     break;
                 }
-                Progress::Arrived | Progress::Idle => break,
+                JourneyProgress::Arrived | JourneyProgress::Idle => break,
             }
-            if slice.is_over() {
+            if deadline.has_passed() {
                 return;
             }
         }
@@ -64,10 +62,10 @@ impl State {
         self.go_on();
     }
 
-    /// Goes on with what was asked for on the way here. What begins another way leaves the rest for its end.
+    /// Applies the queued acts. If one starts another long move, the rest queue up again.
     fn go_on(&mut self) {
         for act in std::mem::take(&mut self.journey.next) {
-            // No move in time is refused.
+            // A move in time cannot fail.
             self.act(act).ok();
         }
     }
@@ -77,7 +75,7 @@ impl State {
             let said = match search {
                 Search::Back => Said::NotBefore,
                 Search::Forward(until) => {
-                    self.vain = Some((self.timeline.branch().id(), until));
+                    self.failed_search = Some((self.timeline.branch().id(), until));
                     Said::NotBy(until)
                 }
             };
@@ -85,25 +83,25 @@ impl State {
         }
     }
 
-    /// The journey under way is over, or another begins: what was meant for its end is not done.
+    /// Forgets the current move and the acts queued behind it.
     pub(crate) fn leave(&mut self) {
-        self.journey = Journey::default();
+        self.journey = Move::default();
     }
 
-    /// The playhead is where a journey led.
     pub(crate) fn arrived(&mut self) {
         self.journey.under_way = None;
         self.journey.search = None;
         self.pace = Pace::default();
         self.tempo.forget();
         self.watch.moved(self.timeline.run());
-        self.watch.refill(&self.timeline, &Slice::of(REFILL_MILLIS));
+        self.watch
+            .refill(&self.timeline, &Deadline::after_ms(REFILL_MILLIS));
         self.settled();
         let (branch, at) = (self.timeline.branch().id(), self.timeline.moment());
         self.presenting.find(branch, at);
     }
 
-    /// One event, then time stands.
+    /// Pauses and advances by one event.
     pub(crate) fn step(&mut self) {
         self.playing = false;
         self.step_on();
@@ -118,14 +116,14 @@ impl State {
         self.settled();
     }
 
-    /// To that time, for so many milliseconds before the next frame.
+    /// Starts a move to `at` and works on it for at most `millis`.
     pub(crate) fn seek(&mut self, at: Time, millis: f64) {
         self.leave();
         self.timeline.seek(at);
         self.travel(millis);
     }
 
-    /// Begins a journey.
+    /// Starts the move that `act` asks for.
     pub(crate) fn go(&mut self, act: &Act) {
         self.playing &= matches!(act, Act::Seek(_) | Act::SeekEnd | Act::Show(_));
         self.leave();
@@ -159,18 +157,18 @@ impl State {
         self.travel(FRAME_MILLIS);
     }
 
-    fn find(&mut self, wanted: Wanted, back: bool) {
+    fn find(&mut self, wanted: EventFilter, back: bool) {
         let branch = self.timeline.branch();
         let (direction, search) = if back {
             (Direction::Back, Search::Back)
         } else {
-            // A trace says nothing of what comes after its end.
+            // A trace has no events after its end.
             let until = if self.is_trace {
                 branch.script().until
             } else {
-                let vain = self.vain.filter(|(of, _)| *of == branch.id());
+                let failed_search = self.failed_search.filter(|(of, _)| *of == branch.id());
                 let known = branch.known_until();
-                vain.map_or(known, |(_, until)| known.max(until)) + SEARCH
+                failed_search.map_or(known, |(_, until)| known.max(until)) + SEARCH_AHEAD
             };
             (Direction::Forward { until }, Search::Forward(until))
         };

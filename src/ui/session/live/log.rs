@@ -8,56 +8,54 @@ use crate::words;
 
 use crate::ui::session::view::{EventLine, EventLog};
 
-/// The most lines kept: the oldest go as new ones come.
+/// Beyond this number, new lines push out the oldest.
 pub(crate) const LINES_MAX: usize = if cfg!(test) { 400 } else { 20_000 };
 
-/// The lines of one branch.
+/// The event log of one branch.
 #[derive(Default)]
-pub(crate) struct LiveLog(RefCell<Lines>);
+pub(crate) struct LiveLog(RefCell<LogLines>);
 
-/// The lines of some events, one after another without a gap.
+/// The lines of consecutive events.
 #[derive(Clone)]
-struct Lines {
+struct LogLines {
     kept: VecDeque<EventLine>,
     dropped: u64,
-    /// The first event whose lines are there.
+    /// The first event covered.
     from: u64,
-    /// The last one.
+    /// The last event covered.
     last: u64,
-    /// So many of the lines kept are of events up to the one that is shown.
+    /// Number of kept lines up to the playhead.
     shown: usize,
 }
 
-impl Default for Lines {
+impl Default for LogLines {
     fn default() -> Self {
         Self::after(0)
     }
 }
 
 impl LiveLog {
-    /// One that begins after that event.
     pub(crate) fn after(event: u64) -> Self {
-        Self(RefCell::new(Lines::after(event)))
+        Self(RefCell::new(LogLines::after(event)))
     }
 
-    /// Whether it has every line that it may keep of the events up to that one, but for those before
-    /// its first.
+    /// Returns `true` if the log has no gap between its first event and `event`.
     pub(crate) fn covers(&self, event: u64) -> bool {
         let lines = self.0.borrow();
         (lines.from - 1..=lines.last).contains(&event)
     }
 
-    /// The last event before those whose lines are there; 0: there is none.
+    /// Returns the last event before the covered ones, or 0.
     pub(crate) fn begin(&self) -> u64 {
         self.0.borrow().from - 1
     }
 
-    /// How many lines there are up to the moment that is shown.
+    /// Returns the number of lines up to the playhead.
     pub(crate) fn shown(&self) -> usize {
         self.0.borrow().shown
     }
 
-    /// A log of the same lines up to that event, for a branch that begins there.
+    /// Copies the lines up to `event`, for a branch that begins there.
     pub(crate) fn up_to(&self, event: u64) -> Self {
         let mut lines = self.0.borrow().clone();
         lines.kept.truncate(lines.count_up_to(event));
@@ -65,8 +63,8 @@ impl LiveLog {
         Self(RefCell::new(lines))
     }
 
-    /// The same log with the lines of earlier events, the first of them after `begin`. When there are
-    /// too many, the last to come after the moment that is shown go first.
+    /// Returns a copy that begins with `earlier`, the lines after the event `begin`. If that makes
+    /// too many, the last lines after the playhead go first.
     pub(crate) fn with_earlier(&self, begin: u64, earlier: VecDeque<EventLine>) -> Self {
         let mut lines = self.0.borrow().clone();
         lines.truncate(lines.shown + LINES_MAX / 2);
@@ -80,8 +78,7 @@ impl LiveLog {
         Self(RefCell::new(lines))
     }
 
-    /// Adds what happened in the world's last event, if that is the next, but for what happens all
-    /// the time.
+    /// Adds the lines of the world's last event, if it directly follows the covered events.
     pub(crate) fn record(&self, world: &World) {
         let mut lines = self.0.borrow_mut();
         if world.events() != lines.last + 1 {
@@ -96,14 +93,14 @@ impl LiveLog {
         }
     }
 
-    /// The moment after that event is shown.
+    /// Moves the playhead to just after `event`.
     pub(crate) fn show(&self, event: u64) {
         let mut lines = self.0.borrow_mut();
         lines.shown = lines.count_up_to(event);
     }
 }
 
-/// The lines of the world's last event.
+/// Returns the lines of the world's last event, without routine happenings.
 pub(crate) fn told(world: &World) -> impl Iterator<Item = EventLine> {
     let told = world.happenings().iter();
     let told = told.filter_map(|happening| words::tell(happening, world));
@@ -114,7 +111,7 @@ pub(crate) fn told(world: &World) -> impl Iterator<Item = EventLine> {
     })
 }
 
-impl Lines {
+impl LogLines {
     const fn after(event: u64) -> Self {
         Self {
             kept: VecDeque::new(),
@@ -129,7 +126,7 @@ impl Lines {
         self.kept.partition_point(|line| line.event <= event)
     }
 
-    /// The lines of the oldest event that has some go: an event is there with all its lines.
+    /// Drops all lines of the oldest event, so that no event is listed in part.
     fn forget_oldest(&mut self) {
         let Some(oldest) = self.kept.front().map(|line| line.event) else {
             return;
@@ -142,12 +139,12 @@ impl Lines {
         {}
         let gone = before - self.kept.len();
         self.dropped += gone as u64;
-        // On a long way much is recorded before anything more is shown.
+        // A long move records many lines before `shown` is updated.
         self.shown = self.shown.saturating_sub(gone);
         self.from = oldest + 1;
     }
 
-    /// So many lines stay at the most, and the events to which they belong.
+    /// Keeps at most `count` lines, and only whole events.
     fn truncate(&mut self, count: usize) {
         if let Some(line) = self.kept.get(count) {
             self.last = line.event - 1;

@@ -1,5 +1,5 @@
-//! What somebody looks at: why it is so, everything that is known of it, what the last event changed of
-//! it, and the way of an entry.
+//! Collects the facts about the inspected subject: its fields, its explanation, its changes in the
+//! last event, and its history.
 
 use crate::inspect::{Inspection, Past, Way, changes, inspect};
 use crate::raft::{LogIndex, NodeId, Role, Term};
@@ -7,31 +7,29 @@ use crate::scenario::{Advance, Run};
 use crate::timeline::{BranchId, Timeline};
 use crate::why::{Subject, Why};
 
-use super::clock::Slice;
+use super::clock::Deadline;
 use crate::ui::session::view::Inspected;
 
-/// How long a frame may be at work on what is followed, or on coming to before the last event, in
-/// milliseconds.
-const WAY_MILLIS: f64 = 3.0;
-/// How many things are done of it between two looks at the clock.
-const WAY_SLICE: usize = 64;
+/// The time that a frame may spend on replaying the past.
+const REPLAY_MILLIS: f64 = 3.0;
+/// Ticks between two looks at the clock.
+const REPLAY_SLICE: usize = 64;
 
-/// What is kept of what is looked at, from one frame to the next.
+/// The replays for the inspected subject, which continue from frame to frame.
 #[derive(Default)]
-pub(crate) struct Looking {
-    /// The run before the last event of that branch, or on its way there.
+pub(crate) struct Inspecting {
+    /// The run just before the last event of that branch, or on its way there.
     before: Option<(BranchId, Run)>,
-    /// The way of an entry, or the past of a message.
     followed: Option<Followed>,
-    /// Whether that has been followed as far as the playhead.
-    there: bool,
-    /// Whether somebody has asked for it since the last frame.
+    /// `true` once `followed` has reached the playhead.
+    has_caught_up: bool,
+    /// `true` if a view has asked for a replay since the last frame.
     asked: bool,
-    /// How often more has been found of it.
+    /// Increases whenever a replay finds more.
     pub(crate) found: u32,
 }
 
-/// What is found by going through the past once more.
+/// The way of an entry or the past of a message. Both need a replay.
 enum Followed {
     Way(Way),
     Past(Past),
@@ -46,13 +44,8 @@ impl Followed {
     }
 }
 
-/// Why it is so; `None`: there is no such thing.
-pub(crate) fn why(timeline: &Timeline, subject: Subject) -> Option<Why> {
-    timeline.run().why(subject)
-}
-
-impl Looking {
-    /// Everything that is known of it; what changed of it only where time stands.
+impl Inspecting {
+    /// Changes are only computed while time `stands`.
     pub(crate) fn inspect(
         &mut self,
         timeline: &Timeline,
@@ -63,16 +56,16 @@ impl Looking {
         let event = run.world().events();
         self.follow(timeline, subject);
         let (way, past) = match &self.followed {
-            Some(Followed::Way(way)) => (Some(way.milestones(event, self.there)), None),
+            Some(Followed::Way(way)) => (Some(way.milestones(event, self.has_caught_up)), None),
             Some(Followed::Past(past)) => (None, Some(past)),
             None => (None, None),
         };
-        // What has been found of a message is more than what is known of it at once.
+        // The replay knows more about a message than the present world does.
         let inspection = past
             .and_then(|past| past.inspection(event))
             .or_else(|| inspect(run.world(), run.witness(), subject));
         let ended = past.and_then(|past| past.ended(event));
-        let searching = past.is_some() && !self.there;
+        let searching = past.is_some() && !self.has_caught_up;
         let changes = match (&inspection, stands, subject) {
             (Some(now), true, Subject::Node(_)) => self
                 .before(timeline, subject)
@@ -91,7 +84,7 @@ impl Looking {
         }
     }
 
-    /// What has to be found of it is wanted.
+    /// Starts or continues the replay that `subject` needs.
     fn follow(&mut self, timeline: &Timeline, subject: Subject) {
         let is_known = |followed: &Followed| match (followed, subject) {
             (Followed::Way(way), Subject::Entry { .. }) => entry_of(timeline.run(), subject)
@@ -100,7 +93,7 @@ impl Looking {
             _ => false,
         };
         if !self.followed.as_ref().is_some_and(is_known) {
-            self.there = false;
+            self.has_caught_up = false;
             self.followed = match subject {
                 Subject::Message(id) => Some(Followed::Past(Past::new(timeline, id))),
                 subject => entry_of(timeline.run(), subject)
@@ -110,41 +103,40 @@ impl Looking {
         self.asked |= self.followed.is_some();
     }
 
-    /// Whether nobody waits for something to be found.
     pub(crate) const fn rests(&self) -> bool {
         !self.asked
     }
 
-    /// Goes on with what is followed, while somebody looks at it; says whether there is more of it to show.
+    /// Continues the replay while a view asks for it. Returns `true` if there is more to show.
     pub(crate) fn work(&mut self, timeline: &Timeline) -> bool {
         if !std::mem::take(&mut self.asked) {
             return false;
         }
-        let slice = Slice::of(WAY_MILLIS);
+        let deadline = Deadline::after_ms(REPLAY_MILLIS);
         let Some(followed) = self.followed.as_mut() else {
-            let has_come = self.go_on(timeline, &slice);
+            let has_come = self.go_on(timeline, &deadline);
             self.found = self.found.wrapping_add(has_come.into());
             return has_come;
         };
-        let (was_there, began) = (self.there, followed.ticks());
-        self.there = false;
-        while !self.there && !slice.is_over() {
-            self.there = match followed {
-                Followed::Way(way) => way.follow(timeline, WAY_SLICE),
-                Followed::Past(past) => past.follow(timeline, WAY_SLICE),
+        let (was_there, began) = (self.has_caught_up, followed.ticks());
+        self.has_caught_up = false;
+        while !self.has_caught_up && !deadline.has_passed() {
+            self.has_caught_up = match followed {
+                Followed::Way(way) => way.follow(timeline, REPLAY_SLICE),
+                Followed::Past(past) => past.follow(timeline, REPLAY_SLICE),
             };
         }
-        let is_new = !(was_there && self.there) || began != followed.ticks();
+        let is_new = !(was_there && self.has_caught_up) || began != followed.ticks();
         self.found = self.found.wrapping_add(is_new.into());
         is_new
     }
 
-    /// The same thing before the last event, if that has been come to.
+    /// Inspects `subject` just before the last event, or returns `None` until the replay is there.
     fn before(&mut self, timeline: &Timeline, subject: Subject) -> Option<Inspection> {
         let (branch, event) = (timeline.branch().id(), timeline.run().world().events());
         let last = event.checked_sub(1)?;
         let events = |run: &Run| run.world().events();
-        // One event on, it is at hand.
+        // After a single step, the previous replay is nearly there.
         let known = self.before.take();
         let known = known.filter(|(of, run)| *of == branch && events(run) <= last);
         let run = match known {
@@ -156,13 +148,13 @@ impl Looking {
             }
         };
         self.before = Some((branch, run));
-        self.go_on(timeline, &Slice::of(WAY_MILLIS));
+        self.go_on(timeline, &Deadline::after_ms(REPLAY_MILLIS));
         let (_, run) = self.before.as_ref()?;
         (events(run) == last).then(|| inspect(run.world(), run.witness(), subject))?
     }
 
-    /// Goes on to before the last event, as far as the slice allows; says whether it has come there.
-    fn go_on(&mut self, timeline: &Timeline, slice: &Slice) -> bool {
+    /// Replays towards the moment before the last event. Returns `true` on arrival.
+    fn go_on(&mut self, timeline: &Timeline, deadline: &Deadline) -> bool {
         let last = timeline.run().world().events().saturating_sub(1);
         let Some((of, run)) = self.before.as_mut() else {
             return false;
@@ -172,8 +164,8 @@ impl Looking {
             return false;
         }
         timeline.lead(run);
-        while run.world().events() < last && !slice.is_over() {
-            for _ in 0..WAY_SLICE {
+        while run.world().events() < last && !deadline.has_passed() {
+            for _ in 0..REPLAY_SLICE {
                 let is_there = run.world().events() >= last;
                 if is_there || run.advance(timeline.run().world().now()) == Advance::Idle {
                     break;
@@ -186,7 +178,6 @@ impl Looking {
     }
 }
 
-/// Index and term of the entry, if it is one and is there.
 fn entry_of(run: &Run, subject: Subject) -> Option<(LogIndex, Term)> {
     let Subject::Entry { node, index } = subject else {
         return None;
@@ -195,7 +186,7 @@ fn entry_of(run: &Run, subject: Subject) -> Option<(LogIndex, Term)> {
     Some((index, term))
 }
 
-/// Of a candidate, why each other voter votes for it or not.
+/// Explains each other voter's decision, if `subject` is a candidate.
 fn votes(run: &Run, subject: Subject) -> Vec<(NodeId, Why)> {
     let Subject::Node(candidate) = subject else {
         return Vec::new();

@@ -1,5 +1,5 @@
-//! What is counted of the branch that is shown: made again when it has changed, and while time runs a few
-//! times a second.
+//! Makes the metrics of the shown branch. They are rebuilt after a change, and a few times a second
+//! while playing.
 
 use std::rc::Rc;
 
@@ -9,37 +9,32 @@ use crate::timeline::{BranchId, Moment, Timeline};
 
 use crate::ui::session::view::MetricsView;
 
-/// For how long it is shown while time runs, in milliseconds.
+/// Time between two updates of the metrics while playing.
 const SHOWN_MS: f64 = 200.0;
-/// About so many bins the time is divided into, at the most.
+/// The approximate maximum number of bins in a plot.
 const BINS: u64 = 80;
 
-/// What was made.
 #[derive(Default)]
-pub(crate) struct Counted {
-    /// The bins, of which branch.
+pub(crate) struct MetricsCache {
     plot: Option<(BranchId, Plot)>,
-    /// From when to when it is looked at; `None`: all of it.
+    /// The zoomed range, or `None` for the whole branch.
     within: Option<(Time, Time)>,
-    view: Option<(Print, f64, Rc<MetricsView>)>,
+    view: Option<(Fingerprint, f64, Rc<MetricsView>)>,
 }
 
-/// What it was made of: the branch, how far that has been run, where the playhead is, the times at the
-/// edges, and how exactly.
-type Print = (BranchId, Moment, Moment, (Time, Time), Last);
+/// The branch, its end, the playhead, the times at the edges, and the precision of the last bin.
+type Fingerprint = (BranchId, Moment, Moment, (Time, Time), Last);
 
-impl Counted {
-    /// From when to when it is looked at; `None`: all of it.
+impl MetricsCache {
     pub(crate) const fn within(&self) -> Option<(Time, Time)> {
         self.within
     }
 
-    /// It is looked at from then to then, or all of it.
     pub(crate) const fn look(&mut self, within: Option<(Time, Time)>) {
         self.within = within;
     }
 
-    /// As it is now; whether there is more to count.
+    /// Returns the current view, and `true` if bins remain to be counted.
     pub(crate) fn view(
         &mut self,
         timeline: &Timeline,
@@ -48,7 +43,7 @@ impl Counted {
     ) -> (Rc<MetricsView>, bool) {
         let branch = timeline.branch();
         if self.within.is_some_and(|(from, _)| from > branch.end().at) {
-            // Another branch is shown, which ends before.
+            // The user switched to a branch that ends before the range.
             self.within = None;
         }
         let edges = self.within.unwrap_or((Time::ZERO, axis));
@@ -61,9 +56,9 @@ impl Counted {
             last_bin,
         );
         let now = js_sys::Date::now();
-        if let Some((made_of, at, view)) = &self.view
+        if let Some((fingerprint, at, view)) = &self.view
             && view.complete
-            && (*made_of == print || playing && made_of.3 == edges && now - at < SHOWN_MS)
+            && (*fingerprint == print || playing && fingerprint.3 == edges && now - at < SHOWN_MS)
         {
             return (view.clone(), false);
         }
@@ -73,7 +68,7 @@ impl Counted {
             _ => Plot::of(width),
         };
         let (_, plot) = self.plot.insert((branch.id(), plot));
-        // The bin before the first tells how much has grown in that.
+        // The growth in the first bin is measured against the bin before it.
         let first = (Metrics::cell(edges.0) / width).saturating_sub(1) * width;
         let cells = first..=Metrics::cell(edges.1);
         let end = Metrics::cell(branch.end().at);
@@ -118,7 +113,7 @@ fn made(
     }
 }
 
-/// How many cells a bin has: a round number of them.
+/// Returns the cells per bin: 1, 2 or 5 times a power of ten.
 fn width(axis: Time) -> u32 {
     let cells = u64::from(Metrics::cell(axis)) + 1;
     let mut unit = 1;

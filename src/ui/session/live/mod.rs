@@ -1,8 +1,7 @@
-//! The session on the real simulator: it goes through a [`Timeline`] at
-//! the user's pace, and gives what the page shows of it.
+//! The session moves through a [`Timeline`] at the user's pace and makes the views of the page.
 //!
-//! The simulation advances by events, never by frames: a frame says how much simulated time has come,
-//! and every event up to there is taken, whatever the frame rate.
+//! A frame only decides how much simulated time passes. The simulation takes every event up to that
+//! time, so the frame rate never changes a run.
 
 mod acting;
 mod clock;
@@ -45,18 +44,17 @@ use crate::ui::session::view::{
     ComparisonView, EventLog, FigureView, Flight, Inspected, MetricsView, Scene, TimeView, View,
 };
 use crate::ui::widgets::hooks::wake;
-pub(crate) use clock::Slice;
+pub(crate) use clock::Deadline;
 use presenting::Presenting;
 pub(crate) use state::AUTOMATIC;
-use state::{Card, State};
+use state::{CardMode, SessionState};
 
-/// The seed of the first run.
 const FIRST_SEED: u64 = 1;
 
-/// A run that is shown: what it is now, and what can be done to it. A clone is the same session.
+/// A handle to the shown run. Clones share one session.
 #[derive(Clone)]
 pub struct Session {
-    state: Rc<RefCell<State>>,
+    state: Rc<RefCell<SessionState>>,
 }
 
 impl PartialEq for Session {
@@ -67,22 +65,19 @@ impl PartialEq for Session {
 
 impl Default for Session {
     fn default() -> Self {
-        let state = State::live(Config::fresh(), FIRST_SEED);
+        let state = SessionState::live(Config::fresh(), FIRST_SEED);
         let state = Rc::new(RefCell::new(state));
         Self { state }
     }
 }
 
 impl Session {
-    /// What the headless runner would print of this moment, in JSON.
+    /// Returns the JSON report that the command line would print for this moment.
     pub fn report(&self) -> String {
         Report::of(self.state.borrow().timeline.run(), None).to_json()
     }
 
-    /// Shows another scenario, from its start.
-    ///
-    /// # Errors
-    /// What is wrong with the text, a line an error, when it is not a scenario.
+    /// Shows a scenario from its start. The error has one line for each mistake in `text`.
     pub fn load(&self, text: &str) -> Result<(), String> {
         let scenario = scenario::parse(text).map_err(|errors| {
             let lines: Vec<String> = errors.iter().map(ToString::to_string).collect();
@@ -93,7 +88,7 @@ impl Session {
         Ok(())
     }
 
-    /// Runs to that simulated time, or to the end of the scenario if that comes first, at once.
+    /// Runs to `until` or the end of the scenario, whichever comes first, within this call.
     pub fn run_until(&self, until: Time) {
         let mut state = self.state.borrow_mut();
         state.run_until(until);
@@ -101,7 +96,7 @@ impl Session {
         wake();
     }
 
-    /// Goes to that simulated time, forward or back, at once.
+    /// Moves the playhead forward or back within this call.
     pub fn seek(&self, at: Time) {
         let mut state = self.state.borrow_mut();
         state.seek(at, f64::INFINITY);
@@ -109,12 +104,10 @@ impl Session {
         wake();
     }
 
-    /// The moment that is shown.
     pub fn view(&self) -> View {
         self.state.borrow_mut().view()
     }
 
-    /// How the run goes on and what it was started from.
     pub fn run(&self) -> RunView {
         let state = self.state.borrow();
         let (config, seed) = state.started_with.clone();
@@ -132,75 +125,71 @@ impl Session {
             seed,
             is_trace: state.is_trace,
             has_last: state.last.is_some(),
-            is_card: matches!(state.card, Card::Open(..)),
+            is_card: matches!(state.card, CardMode::Open(..)),
             has_reached: state.timeline.run().reached_goal().is_some(),
             goal_so_far: state.timeline.run().goal_so_far(),
             goal_parts: state.timeline.run().goal_parts(),
         }
     }
 
-    /// Where in time it is, and where it could be.
     pub fn time(&self) -> TimeView {
         self.state.borrow().time()
     }
 
-    /// The presentation of the run, and where in it the page is.
     pub(crate) fn presenting(&self) -> Presenting {
         self.state.borrow().presenting.clone()
     }
 
-    /// The moment that is shown.
     pub(crate) fn moment(&self) -> Moment {
         self.state.borrow().timeline.moment()
     }
 
-    /// The branch that is shown beside another one, if it is.
     pub fn comparison(&self) -> Option<Rc<ComparisonView>> {
         self.state.borrow().comparing.as_ref()?.view()
     }
 
-    /// The branch that is shown, as a scenario that gives the same run up to its end.
+    /// Returns a scenario that reproduces the shown branch up to its end.
     pub fn script(&self) -> Scenario {
         self.state.borrow().timeline.branch().saved()
     }
 
-    /// The scenario, if it is a lesson of which no card is shown, and whether somebody has acted on its run.
+    /// Returns the scenario if it is a lesson with no card shown, and `true` if the user has acted.
     pub(crate) fn lesson(&self) -> Option<(Arc<Scenario>, bool)> {
         let state = self.state.borrow();
         let script = state.timeline.run().script();
-        // An audience is not asked.
+        // A presentation asks its audience no questions.
         let is_shown = { state.presenting.of.as_ref() }.is_some_and(|of| of.is_shown);
-        let is_lesson = state.card == Card::None && script.lesson.is_some() && !is_shown;
+        let is_lesson = state.card == CardMode::None && script.lesson.is_some() && !is_shown;
         is_lesson.then(|| (script.clone(), state.has_acted()))
     }
 
-    /// Whether somebody has acted on the run, or presents it.
+    /// Returns `true` if the user has acted on the run or made it a presentation.
     pub(crate) fn has_acted(&self) -> bool {
         self.state.borrow().has_acted()
     }
 
-    /// Whether it is the run of a lesson with homework, and somebody has acted on it.
+    /// Returns `true` if the user has acted on a lesson with homework.
     pub(crate) fn has_homework(&self) -> bool {
         self.state.borrow().has_homework()
     }
 
-    /// The whole run at the moment that is shown, as a link holds it, with that node selected.
+    /// Returns the whole run and the playhead in the form that a link holds.
     pub fn shared(&self, selected: Option<NodeId>) -> Shared {
         self.state.borrow().shared(selected)
     }
 
-    /// The branch that is shown once more from its start, and the moment that is shown of it.
+    /// Returns the shown branch at its start, and the playhead.
     pub fn replay(&self) -> (Run, Moment) {
         let timeline = &self.state.borrow().timeline;
         (timeline.start(), timeline.moment())
     }
 
-    /// Why something is so at the moment that is shown; `None`: there is no such thing.
+    /// Returns `None` if the subject does not exist at the playhead.
     pub fn why(&self, subject: Subject) -> Option<Why> {
-        looking::why(&self.state.borrow().timeline, subject)
+        self.state.borrow().timeline.run().why(subject)
     }
 
-    /// Everything that is known of it. What takes long is found from frame to frame.
+    /// Facts that need a replay arrive in later frames; see [`Self::found`].
     pub fn inspect(&self, subject: Subject) -> Inspected {
         let state = &mut *self.state.borrow_mut();
         let stands = !state.playing && !state.timeline.is_under_way();
@@ -211,7 +200,7 @@ impl Session {
         inspected
     }
 
-    /// How often more has been found of what is inspected.
+    /// Increases whenever more is found about the inspected subject.
     pub fn found(&self) -> u32 {
         self.state.borrow().looking.found
     }
@@ -221,15 +210,14 @@ impl Session {
         crate::ui::widgets::shared::Shared::new(&self.state.borrow().started_with.0)
     }
 
-    /// The event log of the run; a new run has another one.
+    /// Each run has an event log of its own.
     pub fn events(&self) -> Rc<dyn EventLog> {
         self.state.borrow().watch.log()
     }
 
-    /// Shows the branches of the run and what is kept of their past to `look`: for views of stretches of
-    /// time, which find again what they need.
-    pub fn timeline(&self, look: &mut dyn FnMut(&Timeline)) {
-        look(&self.state.borrow().timeline);
+    /// Lends the timeline to views that replay a stretch of it.
+    pub fn timeline<R>(&self, look: impl FnOnce(&Timeline) -> R) -> R {
+        look(&self.state.borrow().timeline)
     }
 
     /// Returns the simulated time in µs. It advances smoothly between events.
@@ -255,30 +243,29 @@ impl Session {
         self.state.borrow().timeline.run().check(verb).err()
     }
 
-    /// Figure 2 at the moment that is shown, of that node or of all.
+    /// Returns Figure 2 for one server, or for all with `None`.
     pub fn figure(&self, node: Option<NodeId>) -> FigureView {
         figure2::view(self.state.borrow().timeline.run(), node)
     }
 
-    /// What is counted of the branch that is shown.
     pub fn metrics(&self) -> Rc<MetricsView> {
         let state = &mut *self.state.borrow_mut();
         let axis = state.time().axis();
         let (view, more) = state.counted.view(&state.timeline, axis, state.playing);
         if more {
-            // It is done in the next frame.
+            // The next frame counts the rest.
             state.touched = true;
             wake();
         }
         view
     }
 
-    /// From when to when they are looked at, as it is now; `None`: all of them.
+    /// Returns the zoomed range of the metrics, or `None` for the whole branch.
     pub fn metrics_in_view(&self) -> Option<(Time, Time)> {
         self.state.borrow().counted.within()
     }
 
-    /// They are looked at from then to then, or all of them.
+    /// Zooms the metrics to a range, or to the whole branch with `None`.
     pub fn look_at_metrics(&self, within: Option<(Time, Time)>) {
         let state = &mut *self.state.borrow_mut();
         state.counted.look(within);
@@ -286,23 +273,19 @@ impl Session {
         wake();
     }
 
-    /// Does what the user asks.
-    ///
-    /// # Errors
-    /// What stands in the way, when it cannot be done now; the run is then as before.
+    /// A refused act leaves the run unchanged.
     pub fn act(&self, act: Act) -> Result<(), Obstacle> {
         wake();
         self.state.borrow_mut().act(act)
     }
 
-    /// Lets `wall` seconds pass on the wall. Called once a frame with at most a tenth of a second,
-    /// also while time stands. Says whether anything that is shown has changed.
+    /// Lets `wall` seconds pass, at most 0.1. The page calls this in every frame, also while
+    /// paused. Returns `true` if a view has changed.
     pub fn tick(&self, wall: f64) -> bool {
         self.state.borrow_mut().tick(wall)
     }
 
-    /// Whether nothing will change until somebody acts or asks for something that has to be found: then the
-    /// page is woken.
+    /// Returns `true` if the page needs no frames until an act or a query wakes it.
     pub fn rests(&self) -> bool {
         self.state.borrow().rests()
     }

@@ -1,11 +1,10 @@
-//! How fast time really runs, where it cannot run as fast as it should.
+//! Measures the real speed of playing, to report when the machine cannot keep up.
 
-/// Over how many seconds on the wall it is measured.
+/// Length of one measurement in wall time.
 const SECONDS: f64 = 0.5;
-/// What is not even this part of the speed asked for falls short of it.
+/// A speed below this fraction of the requested one falls short.
 const SHORT: f64 = 0.95;
 
-/// The pace.
 #[derive(Default)]
 pub(crate) struct Pace {
     wall: f64,
@@ -14,7 +13,7 @@ pub(crate) struct Pace {
 }
 
 impl Pace {
-    /// So many seconds have passed on the wall and so many in the run, which should go at `speed`.
+    /// Adds `wall` seconds in which `simulated` seconds passed, at the requested `speed`.
     pub(crate) fn note(&mut self, wall: f64, simulated: f64, speed: f64) {
         self.wall += wall;
         self.simulated += simulated;
@@ -28,7 +27,7 @@ impl Pace {
         }
     }
 
-    /// The speed that is reached, in simulated seconds a second, when it falls short.
+    /// Returns the reached speed in simulated seconds per second, if it falls short.
     pub(crate) const fn short(&self) -> Option<f64> {
         self.short
     }

@@ -1,4 +1,4 @@
-//! A presentation of the run: time runs from stop to stop.
+//! Plays a presentation from stop to stop.
 
 use std::rc::Rc;
 
@@ -6,13 +6,13 @@ use crate::timeline::share::{Presentation, Stop};
 use crate::timeline::{BranchId, Moment};
 
 use super::journey::FRAME_MILLIS;
-use super::state::State;
+use super::state::SessionState;
 use crate::ui::session::act::Act;
 
-/// A presentation, and where in it the page is.
+/// A presentation and the page's position in it.
 #[derive(Clone, Default)]
 pub(crate) struct Presenting {
-    /// The presentation, if somebody has prepared or shown one.
+    /// `None` unless the user has prepared or shown a presentation.
     pub(crate) of: Option<Rc<Presentation>>,
     /// The stop that was reached last.
     pub(crate) reached: Option<usize>,
@@ -21,7 +21,7 @@ pub(crate) struct Presenting {
 }
 
 impl Presenting {
-    /// At that moment of that branch: at the stop that is there, or after the last one before.
+    /// Starts at the stop at `at`, or else at the last stop of the branch before it.
     pub(crate) fn new(of: Option<Rc<Presentation>>, branch: BranchId, at: Moment) -> Self {
         let stops = of.as_ref().map_or(&[][..], |of| &of.stops);
         let is_there = |stop: &Stop| (stop.branch, stop.at) == (branch, at);
@@ -40,7 +40,7 @@ impl Presenting {
         self.of.as_ref()?.stops.get(place)
     }
 
-    /// The playhead is there. Beside the branches of the stops, the last stop stays the one that was reached.
+    /// Updates `reached` for a new playhead. It stays unchanged on a branch without stops.
     pub(super) fn find(&mut self, branch: BranchId, at: Moment) {
         let mut stops = self.of.iter().flat_map(|of| &of.stops);
         if stops.any(|stop| stop.branch == branch) {
@@ -49,9 +49,9 @@ impl Presenting {
     }
 }
 
-impl State {
-    /// Whether a presentation is shown and has a stop to which time does not run yet. After somebody has acted,
-    /// another branch is shown than that of the stop: then time runs on there.
+impl SessionState {
+    /// Returns `true` if playing should run to the next stop. After an act the shown branch differs
+    /// from the stop's, and time simply runs on.
     pub(super) fn is_before_a_stop(&self) -> bool {
         let Presenting { of, reached, next } = &self.presenting;
         let after = reached.map_or(0, |reached| reached + 1);
@@ -62,7 +62,6 @@ impl State {
             && near.is_some_and(|stop| stop.branch == self.timeline.branch().id())
     }
 
-    /// Time has run to where it was to stop.
     pub(super) fn arrive_at_stop(&mut self) {
         let Some(next) = self.presenting.next.take() else {
             return;
@@ -70,12 +69,12 @@ impl State {
         self.presenting.reached = Some(next);
         let at = self.presenting.stop(next).map(|stop| stop.at);
         if at.is_some_and(|at| at < self.timeline.moment()) {
-            // What was done at that time after the stop had been set does not belong to it.
+            // Acts at the same time, made after the stop was set, do not belong to the stop.
             self.go_to_stop(next);
         }
     }
 
-    /// Another presentation, or none. An audience sees its first stop first.
+    /// Replaces or removes the presentation. Showing it to an audience starts at the first stop.
     pub(super) fn present(&mut self, of: Option<Rc<Presentation>>) {
         let is_shown = |of: &Option<Rc<Presentation>>| of.as_ref().is_some_and(|of| of.is_shown);
         let begins = is_shown(&of) && !is_shown(&self.presenting.of);
@@ -87,15 +86,15 @@ impl State {
         }
     }
 
-    /// Time runs to no stop any more.
+    /// Cancels playing to the next stop.
     pub(super) fn leave_presented(&mut self) {
         if self.presenting.next.take().is_some() {
             self.stop = None;
         }
     }
 
-    /// Time runs on from the last stop to the next, or is there at once if it runs there already. Back: to
-    /// the last stop, or from there to the one before.
+    /// Plays to the next stop, or jumps there if already playing to it. With `back`, returns to the
+    /// last stop, or from there to the one before.
     pub(super) fn turn_to_stop(&mut self, back: bool) {
         let Presenting { reached, next, .. } = self.presenting;
         let here = (self.timeline.branch().id(), self.timeline.moment());
@@ -110,7 +109,7 @@ impl State {
         }
         let to = next.unwrap_or_else(|| reached.map_or(0, |reached| reached + 1));
         let Some(&Stop { branch, at, .. }) = self.presenting.stop(to) else {
-            // After the last stop, somebody may have acted.
+            // The user may have acted after the last stop.
             return reached.map_or((), |reached| self.go_to_stop(reached));
         };
         let is_ahead = here.0 == branch && here.1 <= at;
@@ -118,7 +117,7 @@ impl State {
         match from {
             _ if next.is_some() => return self.go_to_stop(to),
             _ if is_ahead => {}
-            // Somebody has acted since, or the stop is on another branch: it is played to from the last one.
+            // The user has acted, or the stop is on another branch: play from the last stop.
             Some(from) => self.go_on_branch(branch, from),
             None => return self.go_to_stop(to),
         }
@@ -127,7 +126,7 @@ impl State {
         self.presenting.next = Some(to);
     }
 
-    /// To that stop at once, where time stands.
+    /// Jumps to the stop and pauses.
     pub(super) fn go_to_stop(&mut self, place: usize) {
         if let Some(&Stop { branch, at, .. }) = self.presenting.stop(place) {
             self.playing = false;

@@ -1,5 +1,4 @@
-//! The lines of the event log before those that are kept, found again by going through their events
-//! once more: after a jump to where the log does not reach.
+//! Replays earlier events to recover their lines, after a jump beyond the reach of the event log.
 
 use std::collections::VecDeque;
 
@@ -10,12 +9,12 @@ use crate::timeline::Timeline;
 use super::log::told;
 use crate::ui::session::view::EventLine;
 
-/// So many lines before the moment that is shown are enough.
+/// A refill ends once this many lines precede the playhead.
 pub(crate) const LINES: usize = if cfg!(test) { 100 } else { 2_000 };
-/// So many events before it are gone through again at the most, and those to the moment kept before.
+/// A refill replays at most this many events, plus those since the checkpoint before them.
 pub(crate) const EVENTS_MAX: u64 = 250_000;
 
-/// The way from a moment that is kept to where the lines begin that are known.
+/// A replay from a checkpoint to the first event that the log covers.
 pub(crate) struct Refill {
     run: Run,
     begin: u64,
@@ -24,7 +23,7 @@ pub(crate) struct Refill {
 }
 
 impl Refill {
-    /// The lines up to that event.
+    /// Prepares to recover the lines up to `event`.
     pub(crate) fn before(timeline: &Timeline, event: u64) -> Self {
         let run = timeline.run_before(event);
         Self {
@@ -35,13 +34,12 @@ impl Refill {
         }
     }
 
-    /// The last event whose lines are looked for.
     pub(crate) const fn end(&self) -> u64 {
         self.end
     }
 
-    /// Goes through so many events at the most. At the end of the way, gives the event after which
-    /// the lines begin, and them.
+    /// Replays at most `most` events. At the end, returns the event before the lines, and the
+    /// lines.
     pub(crate) fn work(&mut self, most: usize) -> Option<(u64, VecDeque<EventLine>)> {
         for _ in 0..most {
             let is_there = self.run.world().events() >= self.end;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::state::{Card, State};
+use super::state::{CardMode, SessionState};
 use super::{flights, standing};
 use crate::kv::{ClientId, Operation, SharedCommand};
 use crate::raft::{Configuration, Entry, LogIndex, NodeId, NodeSet, Payload, Span};
@@ -19,7 +19,7 @@ use crate::why::waiting;
 const LATE: Span = Span::from_millis(100);
 const LID_PAIRS_MAX: usize = 8;
 
-impl State {
+impl SessionState {
     /// `before` is the scene of the last frame, if any: it saves decoding the same snapshots again.
     pub(super) fn scene(&self, before: Option<&Scene>) -> Scene {
         let (run, take) = (self.timeline.run(), Shared::new(&self.watch.take));
@@ -48,7 +48,7 @@ impl State {
         Scene {
             now: self.drawn,
             servers: servers.collect(),
-            is_lab: !self.is_trace && !matches!(self.card, Card::Open(..)),
+            is_lab: !self.is_trace && !matches!(self.card, CardMode::Open(..)),
             last_index,
             cuts: standing::cuts(world).filter(is_within).collect(),
             latencies: latencies.collect(),

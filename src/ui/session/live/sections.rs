@@ -1,4 +1,4 @@
-//! What stands still, as the page shows it: each part made anew only when it has changed.
+//! Maintains the [`View`]. Each section is rebuilt only after it may have changed.
 
 use std::rc::Rc;
 
@@ -12,25 +12,24 @@ use crate::words::narration::Narration;
 use super::standing::{cuts, nodes, operations, own_conditions};
 use crate::ui::session::view::{LogView, SafetyView, StateView, View};
 
-/// The parts as they were last shown, and what may have changed since.
+/// The last view, and the sections that may have changed since.
 pub(crate) struct Sections {
     view: View,
-    logs: Vec<LogPrint>,
+    logs: Vec<LogFingerprint>,
     states: Vec<(NodeId, bool, LogIndex, Configuration)>,
-    /// How many lines there are of the event log.
+    /// Number of lines in the event log.
     lines: u64,
-    /// Which may have changed, by their places in [`Section::ALL`].
+    /// Indexed like [`Section::ALL`].
     stale: [bool; Section::ALL.len()],
-    /// Whose turn it is, of the tables.
+    /// The table whose turn it is to be rebuilt.
     turn: Section,
-    /// Whether another run or moment is to be shown, of which no table may be left behind.
+    /// `true` after a jump or a new run: the next view must rebuild every table.
     renewed: bool,
 }
 
-/// A part of what is shown.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Section {
-    /// The nodes, whether all is safe, the groups of a partition.
+    /// The servers, the safety checks and the groups of a partition.
     Cluster,
     Links,
     Logs,
@@ -49,7 +48,7 @@ impl Section {
         Self::Events,
     ];
 
-    /// Whether it takes long to show.
+    /// Tables are slow to render.
     const fn is_table(self) -> bool {
         match self {
             Self::Cluster | Self::Links => false,
@@ -57,7 +56,6 @@ impl Section {
         }
     }
 
-    /// The table whose turn comes after it.
     const fn next(self) -> Self {
         match self {
             Self::Logs => Self::States,
@@ -68,19 +66,17 @@ impl Section {
     }
 }
 
-/// Which tables are shown as they are now.
+/// The tables that a view brings up to date.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Tables {
-    /// All of them.
     All,
-    /// That one whose turn it is, a frame each, and the others as they were some frames before: while time runs.
+    /// One table per frame, while playing. The others lag by a few frames.
     InTurns,
 }
 
-/// What tells one state of a log from another, without comparing entries: by log matching, logs that
-/// end alike are alike.
+/// Detects a changed log without comparing entries: by Log Matching, logs that end alike are equal.
 #[derive(Clone, Copy, PartialEq, Eq)]
-struct LogPrint {
+struct LogFingerprint {
     id: NodeId,
     down: bool,
     leads: bool,
@@ -91,7 +87,6 @@ struct LogPrint {
 }
 
 impl Sections {
-    /// The parts of a run that has just begun.
     pub(crate) fn of(run: &Run) -> Self {
         let empty = View {
             now: run.world().now(),
@@ -118,8 +113,7 @@ impl Sections {
         }
     }
 
-    /// Everything may have changed, and the logs be those of another future, in which the same place
-    /// and term need not mean the same entry.
+    /// Invalidates everything. On another branch, the same index and term may hold another entry.
     pub(crate) fn renew(&mut self) {
         self.logs.clear();
         self.states.clear();
@@ -128,12 +122,12 @@ impl Sections {
         self.renewed = true;
     }
 
-    /// Something has happened: notes what it may have changed.
+    /// Marks the sections that the last event may have changed.
     pub(crate) fn observe(&mut self, world: &World) {
         for part in [Section::Cluster, Section::Logs, Section::States] {
             self.note(part);
         }
-        // Why an operation waits may change with anything.
+        // Any event can change the reason why an operation waits.
         if world.tally().pending > 0 {
             self.note(Section::Operations);
         }
@@ -149,14 +143,12 @@ impl Sections {
         }
     }
 
-    /// So many lines are there now of the event log.
     pub(crate) fn set_lines(&mut self, lines: u64) {
         if std::mem::replace(&mut self.lines, lines) != lines {
             self.note(Section::Events);
         }
     }
 
-    /// Whether something is not shown yet as it is now.
     pub(crate) fn is_stale(&self) -> bool {
         self.stale.contains(&true)
     }
@@ -165,7 +157,6 @@ impl Sections {
         self.stale[part as usize] = true;
     }
 
-    /// The moment as it is now, with those tables.
     pub(crate) fn view(&mut self, run: &Run, tables: Tables) -> View {
         self.view.now = run.world().now();
         self.turn = self.turn.next();
@@ -207,7 +198,7 @@ impl Sections {
     fn renew_logs(&mut self, world: &World) {
         let leader = world.leader().and_then(|id| world.server(id));
         let prints = world.servers().iter().map(|s| print(s, leader));
-        let prints: Vec<LogPrint> = prints.collect();
+        let prints: Vec<LogFingerprint> = prints.collect();
         if prints != self.logs {
             let servers = world.servers().iter().zip(&prints);
             self.view.logs = servers.map(|(server, print)| log(server, print)).collect();
@@ -246,7 +237,7 @@ impl Sections {
     }
 }
 
-/// Puts the new values in place of the old if they differ.
+/// Keeps the old `Rc` if the values are equal, so that components do not render again.
 fn replace<T: PartialEq>(part: &mut Rc<[T]>, new: impl Iterator<Item = T>) {
     let new: Rc<[T]> = new.collect();
     if *part != new {
@@ -254,9 +245,9 @@ fn replace<T: PartialEq>(part: &mut Rc<[T]>, new: impl Iterator<Item = T>) {
     }
 }
 
-fn print(server: &Server, leader: Option<&Server>) -> LogPrint {
+fn print(server: &Server, leader: Option<&Server>) -> LogFingerprint {
     let progress = leader.and_then(|leader| leader.node()?.progress(server.id()));
-    LogPrint {
+    LogFingerprint {
         id: server.id(),
         down: !server.is_up(),
         leads: server.is_leader(),
@@ -271,7 +262,7 @@ fn print(server: &Server, leader: Option<&Server>) -> LogPrint {
     }
 }
 
-fn log(server: &Server, print: &LogPrint) -> LogView {
+fn log(server: &Server, print: &LogFingerprint) -> LogView {
     let [commit, applied, durable] = print.marks;
     LogView {
         id: print.id,

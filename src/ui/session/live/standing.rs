@@ -1,4 +1,4 @@
-//! What the page shows of nodes, links and operations.
+//! Makes the views of servers, links and operations.
 
 use std::rc::Rc;
 
@@ -10,7 +10,7 @@ use crate::sim::{NetworkChange, OperationRecord, Outcome, Server, World};
 use crate::ui::session::view::{DiskView, NodeView, OperationView, OutcomeView, RoleView};
 use crate::why::waiting;
 
-/// The nodes, in order of their numbers.
+/// Returns the servers in order of their numbers.
 pub(crate) fn nodes(world: &World) -> impl Iterator<Item = NodeView> {
     let members = world.configuration();
     let servers = world.servers().iter();
@@ -40,7 +40,8 @@ fn role(server: &Server, members: &Configuration) -> RoleView {
         Some(_) if server.is_paused() => RoleView::Paused,
         Some(node) => match node.role() {
             Role::Follower if members.is_voter(id) => RoleView::Follower,
-            // In a partition it may go by a list that the newest leader does not know.
+            // In a partition, the server may use a configuration that the newest leader does not
+            // know.
             Role::Follower if members.learners().contains(id) => {
                 match node.configuration().is_voter(id) {
                     true => RoleView::Follower,
@@ -61,7 +62,7 @@ fn role(server: &Server, members: &Configuration) -> RoleView {
     }
 }
 
-/// Every link, in each direction.
+/// Returns every link, once for each direction.
 pub(super) fn links(world: &World) -> impl Iterator<Item = (NodeId, NodeId)> {
     let all: NodeSet = world.servers().iter().map(Server::id).collect();
     all.iter()
@@ -69,20 +70,18 @@ pub(super) fn links(world: &World) -> impl Iterator<Item = (NodeId, NodeId)> {
         .filter(|(from, to)| from != to)
 }
 
-/// What is cut.
 pub(crate) fn cuts(world: &World) -> impl Iterator<Item = (NodeId, NodeId)> {
     links(world).filter(|&(from, to)| !world.carries(from, to))
 }
 
-/// The links that have conditions of their own.
 pub(crate) fn own_conditions(
     world: &World,
 ) -> impl Iterator<Item = (NodeId, NodeId, NetworkChange)> {
     links(world).filter_map(|(from, to)| Some((from, to, world.own_conditions(from, to)?)))
 }
 
-/// The operations, the newest first; `shown` are those that were shown before of the same run. Of an operation
-/// that is over only one thing can change.
+/// Returns the operations, newest first. Finished ones are copied from `shown`, the previous view
+/// of the same run, because only `is_stale` can still change.
 pub(crate) fn operations<'a>(
     run: &'a Run,
     shown: &'a [OperationView],
@@ -107,7 +106,6 @@ fn is_stale(record: &OperationRecord, run: &Run) -> bool {
     run.monitor().stale_reads().contains(&record.number)
 }
 
-/// An operation.
 fn operation(record: &OperationRecord, run: &Run) -> OperationView {
     let world = run.world();
     let client = world.client(record.client);

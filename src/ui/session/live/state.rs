@@ -1,5 +1,5 @@
-//! The state of the session: a timeline, whether and how fast time runs, and what the page keeps. What is
-//! done to it is in `acting`, how it goes elsewhere in time in `journey`.
+//! The state of the session: the timeline, the speed of playing, and the caches of the views.
+//! `acting` applies acts to it, and `journey` moves its playhead.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -12,12 +12,12 @@ use crate::sim::Config;
 use crate::timeline::share::{Presentation, Shared};
 use crate::timeline::{Branch, BranchId, Moment, Played, Tempo, Timeline};
 
-use super::clock::Slice;
+use super::clock::Deadline;
 use super::comparing::Comparing;
-use super::journey::{FRAME_MILLIS, Journey};
-use super::last::Last;
-use super::looking::Looking;
-use super::metrics::Counted;
+use super::journey::{FRAME_MILLIS, Move};
+use super::last::OtherRun;
+use super::looking::Inspecting;
+use super::metrics::MetricsCache;
 use super::pace::Pace;
 use super::presenting::Presenting;
 use super::sections::Tables;
@@ -28,88 +28,76 @@ use crate::ui::session::view::{EventLog, Said, TimeView, View};
 
 pub(crate) use crate::timeline::share::AUTOMATIC;
 
-/// When the automatic pace is faster than this, the page shows that it is fast-forwarding.
+/// Above this speed, the page shows that the automatic pace is fast-forwarding.
 const FAST: f64 = 1.0 / 30.0;
-/// How long a frame may be at work on playing, in milliseconds: half of a frame, so that the page
-/// stays alive at any speed.
+/// The time that a frame may spend on playing. Half a frame keeps the page responsive at any speed.
 const PLAY_MILLIS: f64 = 8.0;
-/// While time runs, the page is rendered so many seconds apart when something has happened, and when nothing has.
-/// What moves is drawn in every frame.
+/// Time between two renders while playing: after news, and without news. The stage is drawn in
+/// every frame.
 const NEWS_SECONDS: f64 = 0.025;
 const QUIET_SECONDS: f64 = 0.1;
-/// Within how many seconds a goal that has to last does so.
+/// The longest wall time that the user waits for a goal that must hold for a while.
 const GOAL_SECONDS: f64 = 6.0;
-/// How many things are done of it between two looks at the clock.
+/// Ticks between two looks at the clock.
 const PLAY_SLICE: usize = 32;
-/// How long a frame may be at work on finding lines of the log again, in milliseconds.
+/// The time that a frame may spend on recovering lines of the event log.
 pub(crate) const REFILL_MILLIS: f64 = 4.0;
 
-/// Whether the run is that of a lesson's card.
+/// The run's relation to a lesson's card.
 #[derive(PartialEq)]
-pub(crate) enum Card {
-    /// It is not.
+pub(crate) enum CardMode {
     None,
-    /// The card is shown, and this is what its reader may do, from the moment on when it opened.
+    /// The card is shown: the allowed acts, and the moment at which it opened.
     Open(May, Moment),
-    /// The reader has gone on from the card to the lab.
+    /// The user has continued from the card into the lab.
     Left,
 }
 
-/// The state.
-pub(crate) struct State {
+pub(crate) struct SessionState {
     pub(crate) timeline: Timeline,
     pub(crate) watch: Watch,
     pub(crate) comparing: Option<Comparing>,
-    pub(crate) counted: Counted,
+    pub(crate) counted: MetricsCache,
     pub(crate) playing: bool,
-    /// Simulated seconds a second, or [`AUTOMATIC`].
+    /// Simulated seconds per second, or [`AUTOMATIC`].
     pub(crate) speed: f64,
     pub(crate) tempo: Tempo,
-    /// Whether the automatic pace hurries on to what comes next.
+    /// `true` while the automatic pace fast-forwards.
     pub(crate) hurries: bool,
-    /// The simulated time that is drawn, in microseconds: the world's, or a little after its last
-    /// event.
+    /// The drawn simulated time in µs. It can be slightly later than the last event.
     pub(crate) drawn: f64,
     pub(crate) started_with: (Rc<Config>, u64),
-    /// What is meant with the journey under way.
-    pub(crate) journey: Journey,
-    /// The last search in vain: the branch, and until when nothing was found.
-    pub(crate) vain: Option<(BranchId, Time)>,
-    /// How fast time has run lately.
+    pub(crate) journey: Move,
+    /// The branch and the end time of the last forward search that found nothing.
+    pub(crate) failed_search: Option<(BranchId, Time)>,
     pub(crate) pace: Pace,
-    /// How many seconds ago the page was last rendered because time runs.
+    /// Wall seconds since playing last caused a render.
     pub(crate) unrendered: f64,
     pub(crate) said: Option<(u32, Said)>,
-    /// How often there has been something to say.
-    pub(crate) says: u32,
-    /// Whether something has changed since the last frame other than by time passing.
+    /// Number of notices so far.
+    pub(crate) notice_count: u32,
+    /// `true` if anything but time has changed since the last frame.
     pub(crate) touched: bool,
-    /// What is looked at.
-    pub(crate) looking: Looking,
-    /// Whether it plays a trace.
+    pub(crate) looking: Inspecting,
     pub(crate) is_trace: bool,
-    /// Whether the user has acted since it was shown.
+    /// `true` if the user has acted since this run appeared.
     pub(crate) acted: bool,
-    /// The run that was shown before, or after.
-    pub(crate) last: Option<Last>,
-    /// Where playing stops once.
+    pub(crate) last: Option<OtherRun>,
+    /// Playing pauses once at this time.
     pub(crate) stop: Option<Time>,
-    pub(crate) card: Card,
+    pub(crate) card: CardMode,
     pub(crate) presenting: Presenting,
 }
 
-impl State {
-    /// A fresh cluster.
+impl SessionState {
     pub(crate) fn live(config: Config, seed: u64) -> Self {
         Self::of(Run::live(config, seed))
     }
 
-    /// A run at its start.
     pub(crate) fn of(run: Run) -> Self {
         Self::on(Timeline::new(run))
     }
 
-    /// A timeline at its start.
     fn on(timeline: Timeline) -> Self {
         let world = timeline.run().world();
         let started_with = (Rc::new(world.config().clone()), world.seed());
@@ -117,41 +105,39 @@ impl State {
             watch: Watch::new(timeline.run(), timeline.branch().id()),
             timeline,
             comparing: None,
-            counted: Counted::default(),
+            counted: MetricsCache::default(),
             playing: true,
             speed: AUTOMATIC,
             tempo: Tempo::default(),
             hurries: false,
             drawn: 0.0,
             started_with,
-            journey: Journey::default(),
-            vain: None,
+            journey: Move::default(),
+            failed_search: None,
             pace: Pace::default(),
             unrendered: 0.0,
             said: None,
-            says: 0,
+            notice_count: 0,
             touched: true,
-            looking: Looking::default(),
+            looking: Inspecting::default(),
             is_trace: false,
             acted: false,
             last: None,
             stop: None,
-            card: Card::None,
+            card: CardMode::None,
             presenting: Presenting::default(),
         }
     }
 
-    /// The run that a link holds, on its way to its moment.
-    ///
-    /// # Errors
-    /// When its branches are not those of one run.
+    /// Opens a link and starts the move to its moment. Fails if its branches do not belong to one
+    /// run.
     pub(crate) fn of_link(shared: &Shared) -> Result<Self, Obstacle> {
         let scripts = shared.branches.iter().cloned().map(Arc::new).collect();
         let timeline = Timeline::of_branches(scripts, shared.shown);
         let mut state = Self::on(timeline.ok_or(Obstacle::DamagedLink)?);
         state.playing = false;
         state.timeline.tell_ends(&shared.ends);
-        // The slider goes from 1/1000 to 10; a link may say anything.
+        // The slider goes from 1/1000 to 10; a link may hold any number.
         state.speed = shared.speed.clamp(1e-3, 10.0);
         let at = Moment {
             tick: shared.tick,
@@ -164,8 +150,7 @@ impl State {
         Ok(state)
     }
 
-    /// Shows a card of a lesson. Undoing does not lead from one card to the one before, nor back to the lesson before
-    /// its first card.
+    /// Undo leads neither to the previous card nor to the lesson before its first card.
     pub(crate) fn show_card(&mut self, stand: &Stand) {
         let mut run = Run::new(stand.script.clone(), stand.seed);
         run.extend();
@@ -174,18 +159,18 @@ impl State {
         }
         let mut new = Self::of(run);
         (new.playing, new.speed) = (false, self.speed);
-        new.card = Card::Open(stand.may.clone(), stand.at);
+        new.card = CardMode::Open(stand.may.clone(), stand.at);
         new.timeline.seek_moment(stand.at);
         new.travel(FRAME_MILLIS);
         let lesson = |script: &Scenario| Some(script.lesson.as_ref()?.id.clone());
         let is_same_lesson = lesson(self.timeline.run().script()) == lesson(&stand.script);
-        if is_same_lesson && (matches!(self.card, Card::Open(..)) || !self.has_acted()) {
-            new.says = self.says;
+        if is_same_lesson && (matches!(self.card, CardMode::Open(..)) || !self.has_acted()) {
+            new.notice_count = self.notice_count;
             new.last = self.last.take();
             *self = new;
         } else {
             self.put(new);
-            // The card says what it is.
+            // The card explains the new run.
             self.said = None;
         }
         if stand.goal.is_some() {
@@ -193,7 +178,7 @@ impl State {
         }
     }
 
-    /// Whether somebody has acted on the run, or presents it.
+    /// Returns `true` if the user has acted on the run or made it a presentation.
     pub(crate) fn has_acted(&self) -> bool {
         let mut steps = self.timeline.run().script().steps.iter();
         self.timeline.branches().len() > 1
@@ -201,13 +186,11 @@ impl State {
             || self.presenting.of.is_some()
     }
 
-    /// Whether it is the run of a lesson with homework, and somebody has acted on it.
     pub(crate) fn has_homework(&self) -> bool {
         let lesson = self.timeline.run().script().lesson.as_ref();
         self.has_acted() && lesson.is_some_and(|lesson| lesson.has_homework())
     }
 
-    /// The whole run as a link holds it.
     pub(crate) fn shared(&self, selected: Option<NodeId>) -> Shared {
         let branches = self.timeline.branches();
         let place = |id| branches.iter().position(|branch| branch.id() == id);
@@ -215,7 +198,7 @@ impl State {
         let presentation = self.presenting.of.as_ref().map(|of| {
             let mut of = Presentation::clone(of);
             for stop in &mut of.stops {
-                // A stop goes with its branch, so there is one.
+                // Discarding a branch removes its stops, so the branch exists.
                 stop.branch = BranchId(place(stop.branch).unwrap_or_default() as u32);
             }
             of
@@ -233,7 +216,7 @@ impl State {
         }
     }
 
-    /// Another run in place of this one, which goes on as this one did.
+    /// Shows another run with the current speed, playing or paused as before.
     pub(crate) fn replace(&mut self, new: Self) {
         let (playing, speed) = (self.playing, self.speed);
         self.put(Self {
@@ -243,7 +226,6 @@ impl State {
         });
     }
 
-    /// A run of that scenario, from its start.
     pub(crate) fn open(&mut self, scenario: Scenario) {
         let seed = scenario.seed;
         self.replace(Self::of(Run::new(Arc::new(scenario), seed)));
@@ -271,22 +253,21 @@ impl State {
         )
     }
 
-    /// Time passes on the wall.
+    /// Lets `wall` seconds pass. Returns `true` if a view has changed.
     pub(crate) fn tick(&mut self, wall: f64) -> bool {
         let changed = self.pass(wall);
         let changed = self.looking.work(&self.timeline) || changed;
-        // On its way, the playhead is not where the page will show it.
+        // During a move, the playhead is not yet at the moment to compare.
         !self.timeline.is_under_way() && self.compare() || changed
     }
 
-    /// Whether nothing changes until somebody acts.
     pub(crate) fn rests(&self) -> bool {
         let is_busy = self.playing || self.touched || self.timeline.is_under_way();
         let compared = self.comparing.as_ref().is_none_or(Comparing::rests);
         !is_busy && self.watch.rests() && self.looking.rests() && compared
     }
 
-    /// Takes the comparison on, if there is one; says whether it has changed.
+    /// Continues the comparison, if any. Returns `true` if it changed.
     pub(crate) fn compare(&mut self) -> bool {
         let Some(comparing) = &mut self.comparing else {
             return false;
@@ -305,8 +286,8 @@ impl State {
             self.travel(FRAME_MILLIS);
             return true;
         }
-        let slice = Slice::of(REFILL_MILLIS);
-        let refilled = self.watch.refill(&self.timeline, &slice);
+        let deadline = Deadline::after_ms(REFILL_MILLIS);
+        let refilled = self.watch.refill(&self.timeline, &deadline);
         if !self.playing {
             return touched || refilled;
         }
@@ -323,10 +304,10 @@ impl State {
         touched || refilled || renders
     }
 
-    /// Time runs, for so many seconds on the wall: as far as the frame allows.
+    /// Plays for `wall` seconds, as far as the frame's time allows.
     fn play(&mut self, wall: f64) {
-        let (from, slice) = (self.drawn, Slice::of(PLAY_MILLIS));
-        // Somebody may have gone beyond where time was to stop.
+        let (from, deadline) = (self.drawn, Deadline::after_ms(PLAY_MILLIS));
+        // The user may have jumped past the stop.
         if self.stop.is_some_and(|stop| (stop.0 as f64) < from) {
             self.leave_presented();
             self.stop = None;
@@ -342,7 +323,7 @@ impl State {
         let speed = (target - from) / (wall * 1e6);
         self.hurries = self.speed == AUTOMATIC && speed > FAST;
         let mut played = Played::Part;
-        while played == Played::Part && !slice.is_over() {
+        while played == Played::Part && !deadline.has_passed() {
             played = self.take(Time(target as u64), PLAY_SLICE);
         }
         self.played(played);
@@ -350,7 +331,7 @@ impl State {
         if played == Played::All && !has_ended {
             self.drawn = target;
         }
-        // Until everything of that moment has happened, it is not there yet.
+        // The stop is reached only after all events of its time.
         let is_there = |stop: Time| played == Played::All && self.drawn >= stop.0 as f64;
         let stops = self.stop.is_some_and(is_there);
         if stops {
@@ -366,8 +347,8 @@ impl State {
         }
     }
 
-    /// How fast time runs at least, in simulated seconds a second: while a goal is true that has to last, its reader
-    /// waits for that.
+    /// Returns the minimum speed in simulated seconds per second. It shortens the wait while a goal
+    /// is true and must hold for a while.
     fn goal_speed(&self) -> f64 {
         match self.timeline.run().goal_so_far() {
             Some((held, whole)) if held > Span::ZERO && held < whole => {
@@ -377,7 +358,7 @@ impl State {
         }
     }
 
-    /// Takes every event up to `until`, from where a journey under way leads.
+    /// Finishes the current move, then takes every event up to `until`.
     pub(crate) fn run_until(&mut self, until: Time) {
         while self.timeline.is_under_way() {
             self.travel(f64::INFINITY);
@@ -390,14 +371,13 @@ impl State {
         self.tempo.forget();
     }
 
-    /// Takes events up to `until`, so many things at the most; says how far that was.
+    /// Plays at most `most` ticks up to `until`.
     fn take(&mut self, until: Time, most: usize) -> Played {
         let watch = &mut self.watch;
         self.timeline
             .play(until, most, &mut |run| watch.observe(run))
     }
 
-    /// So far has been played.
     fn played(&mut self, played: Played) {
         self.settled();
         if played == Played::TooLarge {
@@ -410,14 +390,14 @@ impl State {
         self.say(Said::TooLarge);
     }
 
-    /// Nothing more happens before this is shown.
+    /// Prepares the current moment for showing.
     pub(crate) fn settled(&mut self) {
         self.watch.settle(self.timeline.run());
         self.drawn = self.timeline.moment().at.0 as f64;
     }
 
     pub(crate) fn say(&mut self, said: Said) {
-        self.says += 1;
-        self.said = Some((self.says, said));
+        self.notice_count += 1;
+        self.said = Some((self.notice_count, said));
     }
 }

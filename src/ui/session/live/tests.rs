@@ -1,4 +1,4 @@
-//! What is shown after going through time is what was shown when it was first played.
+//! Tests that a moment looks the same after any move in time as when it was first played.
 
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
@@ -6,11 +6,11 @@ use super::log::LINES_MAX;
 use super::*;
 use crate::raft::Span;
 use crate::scenario::{InFlight, Verb};
-use crate::timeline::{Kind, Sought, Wanted};
+use crate::timeline::{EventFilter, Kind, SearchTarget};
 use crate::ui::session::act::{Act, Stand};
 use crate::ui::session::view::{EventLine, Said};
 
-/// A loss of many messages, and more lines than the log keeps of the tests.
+/// Loses many messages and makes more lines than the log keeps in tests.
 const BUSY: &str = r#"
 title = "Many writes, many losses"
 until = "30s"
@@ -25,7 +25,7 @@ load = { clients = 2, rate = 20, keys = 3, writes = 1.0, until = "30s" }
 
 const SECOND: u64 = 1_000_000;
 
-/// A session that stands at that time of the run, which was played to there.
+/// Returns a session that has played to `seconds` and is paused.
 fn at(seconds: u64) -> Session {
     let session = Session::default();
     session.load(BUSY).unwrap();
@@ -41,7 +41,7 @@ fn do_all(session: &Session, act: Act) {
     }
 }
 
-/// Lets frames go by while time stands.
+/// Runs frames while paused, so that background work finishes.
 fn rest(session: &Session) {
     for _ in 0..500 {
         session.tick(0.016);
@@ -57,14 +57,13 @@ fn events(session: &Session) -> u64 {
     session.state.borrow().timeline.run().world().events()
 }
 
-/// The lines before the playhead.
+/// Returns the lines before the playhead.
 fn lines(session: &Session) -> Vec<EventLine> {
     let log = session.events();
     let numbers = log.first()..log.end();
     numbers.map(|number| log.get(number).unwrap()).collect()
 }
 
-/// Steps on to just after an event in which a message was lost.
 fn step_to_loss(session: &Session) -> Time {
     loop {
         session.act(Act::Step).unwrap();
@@ -99,7 +98,7 @@ fn what_was_lost_is_drawn_once_however_one_came_there() {
 fn nothing_lost_is_drawn_after_a_jump_to_where_nothing_was_lost() {
     let session = at(2);
     let before = {
-        // Where nothing was lost in the last event.
+        // Find an event that loses no message.
         while !session
             .state
             .borrow()
@@ -181,8 +180,8 @@ fn the_log_before_a_moment_is_what_it_was_wherever_one_goes() {
     do_all(&session, Act::Step);
     rest(&session);
     assert_ends_alike(&lines(&session), &late);
-    let wanted = Wanted {
-        sought: Sought::Kinds(Kind::Leader.into()),
+    let wanted = EventFilter {
+        sought: SearchTarget::Kinds(Kind::Leader.into()),
         node: None,
     };
     do_all(&session, Act::Find { wanted, back: true });
@@ -196,7 +195,7 @@ fn the_log_before_a_moment_is_what_it_was_wherever_one_goes() {
     assert_ends_alike(&lines(&leap), &late);
 }
 
-/// Plays on to that time, so little at once that all is written into the log as it comes.
+/// Plays in steps so small that every event is written to the log at once.
 fn play_to(session: &Session, seconds: u64) {
     let end = Time(seconds * SECOND);
     while session.view().now < end {
@@ -206,7 +205,7 @@ fn play_to(session: &Session, seconds: u64) {
     }
 }
 
-/// The last lines are the same, as many as are always found again.
+/// Compares as many of the last lines as a refill guarantees.
 fn assert_ends_alike(one: &[EventLine], other: &[EventLine]) {
     let wanted = refill::LINES.min(other.len());
     assert!(one.len() >= wanted, "only {} lines", one.len());
@@ -217,8 +216,8 @@ fn assert_ends_alike(one: &[EventLine], other: &[EventLine]) {
 fn moves_asked_for_on_the_way_are_taken_from_where_it_leads() {
     let there = at(20);
     let event = events(&there);
-    let wanted = Wanted {
-        sought: Sought::Kinds(Kind::Leader.into()),
+    let wanted = EventFilter {
+        sought: SearchTarget::Kinds(Kind::Leader.into()),
         node: None,
     };
     let find = Act::Find { wanted, back: true };
@@ -227,7 +226,7 @@ fn moves_asked_for_on_the_way_are_taken_from_where_it_leads() {
         (vec![find], events(&there)),
         (vec![Act::Step], event + 1),
         (vec![Act::Step, Act::Step], event + 2),
-        // Time has passed since the last event, to which the first step back leads.
+        // Time has passed since the last event, so the first step back leads to that event.
         (vec![Act::StepBack], event),
         (vec![Act::StepBack, Act::StepBack, Act::StepBack], event - 2),
     ] {
@@ -255,7 +254,6 @@ fn a_way_that_is_given_up_takes_its_steps_with_it() {
     assert_eq!(events(&session), event);
 }
 
-/// What a run is told by, wherever it stands.
 fn moment_of(session: &Session) -> (String, Moment) {
     let moment = session.state.borrow().timeline.moment();
     (session.report(), moment)
@@ -274,7 +272,7 @@ fn a_run_that_is_gone_back_to_is_where_it_was_left_however_much_is_kept_of_it() 
             .unwrap();
         let left = moment_of(&session);
         session.load(BUSY).unwrap();
-        // Nothing has been done in that one.
+        // The new run has no act to undo.
         do_all(&session, Act::Undo);
         assert_eq!(moment_of(&session), left);
         assert!(!session.run().playing);
@@ -283,7 +281,7 @@ fn a_run_that_is_gone_back_to_is_where_it_was_left_however_much_is_kept_of_it() 
         do_all(&session, Act::Undo);
         do_all(&session, Act::Redo);
         assert_eq!(moment_of(&session), left);
-        // Nor has anything since it was gone back to, so that the later run is there again.
+        // The user has not acted since going back, so redo leads to the later run.
         do_all(&session, Act::Redo);
         assert_eq!(events(&session), 0);
     }
@@ -294,8 +292,8 @@ fn a_search_in_vain_leaves_nothing_of_the_future() {
     let session = Session::default();
     session.act(Act::Halt).unwrap();
     session.run_until(Time(SECOND));
-    let wanted = Wanted {
-        sought: Sought::Kinds(Kind::Violation.into()),
+    let wanted = EventFilter {
+        sought: SearchTarget::Kinds(Kind::Violation.into()),
         node: None,
     };
     let axis = session.time().axis();
@@ -345,7 +343,7 @@ fn nobody_acts_at_the_start_of_a_link_that_is_on_its_way_and_a_script_runs_on_fr
     assert_eq!(session.time().branches.len(), 1);
 }
 
-/// A client and a node of their own, and a step of the author's after a task.
+/// Has settings for a single client and server, and a scripted step after a task.
 const OWN: &str = r#"
 title = "A task, and a step after it"
 [[client]]

@@ -1,4 +1,4 @@
-//! Where in time the page is, as it shows it.
+//! Makes the view of the playhead and the branches.
 
 use crate::scenario::Step;
 use crate::timeline::{Branch, Timeline};
@@ -6,8 +6,7 @@ use crate::words::Told;
 
 use crate::ui::session::view::{BranchView, Change, Said, TimeView};
 
-/// What is shown of time, but for what is under way and what there is to say. Whether undoing, or doing
-/// again, leads to another run, `turns` says.
+/// `turns(again)` returns `true` if undo, or redo with `again`, leads to another run.
 pub(crate) fn view(
     timeline: &Timeline,
     under_way: Option<Option<f32>>,
@@ -31,7 +30,6 @@ pub(crate) fn view(
     }
 }
 
-/// What was done in a step.
 pub(crate) fn act(step: &Step) -> Told {
     Told::of_act(&step.verb)
 }
@@ -48,7 +46,7 @@ fn branches(timeline: &Timeline) -> impl Iterator<Item = BranchView> {
     })
 }
 
-/// What was done where the branch begins; the first branch begins with nothing.
+/// Returns the act that began the branch, or `None` for the first branch.
 pub(crate) fn name(branch: &Branch) -> Option<Told> {
     branch.act().map(act)
 }

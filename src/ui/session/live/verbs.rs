@@ -1,11 +1,11 @@
-//! What the user does to the world, as a step of a scenario: what depends on the world is looked up in it.
+//! Turns acts whose meaning depends on the world into verbs of a scenario.
 
 use crate::obstacle::Obstacle;
 use crate::raft::NodeId;
 use crate::scenario::{InFlight, Target, Verb};
 use crate::sim::World;
 
-/// A crash of a node that is up, a restart of one that is down; a paused one goes on.
+/// Crashes a running server, restarts a crashed one, and resumes a paused one.
 pub(crate) fn click(id: NodeId, world: &World) -> Verb {
     match world.server(id) {
         Some(server) if !server.is_up() => Verb::Restart(id.into()),
@@ -14,7 +14,7 @@ pub(crate) fn click(id: NodeId, world: &World) -> Verb {
     }
 }
 
-/// The next server that is not there yet is added.
+/// Adds the server with the lowest free number.
 pub(crate) fn add_server(world: &World) -> Result<Verb, Obstacle> {
     let absent = |id: &NodeId| world.server(*id).is_none();
     let mut ids = (1..=NodeId::MAX).filter_map(NodeId::new);
@@ -23,7 +23,7 @@ pub(crate) fn add_server(world: &World) -> Result<Verb, Obstacle> {
     Ok(Verb::Add(next.into()))
 }
 
-/// The verb, done to the message of that number.
+/// Aims `verb` at the message `id`.
 pub(crate) fn to_message(id: u64, mut verb: Verb, world: &World) -> Result<Verb, Obstacle> {
     if let Target::Messages(messages) = verb.target() {
         *messages = in_flight(id, world)?;
@@ -31,7 +31,7 @@ pub(crate) fn to_message(id: u64, mut verb: Verb, world: &World) -> Result<Verb,
     Ok(verb)
 }
 
-/// The message of that number, as a file can name it: which of its kind on its link.
+/// Names a message as a scenario file does: by kind, link and position among its like.
 fn in_flight(id: u64, world: &World) -> Result<InFlight, Obstacle> {
     let flight = world.flights().find(|flight| flight.id() == id);
     let message = flight.ok_or(Obstacle::MessageGone)?.message();

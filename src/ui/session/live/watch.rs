@@ -1,5 +1,5 @@
-//! What the page keeps of what happens: the event log of each branch, what was lost lately, and
-//! which parts of the view may have changed.
+//! Observes the run for the page. It keeps the event log of each branch and the recently lost
+//! messages, and marks the sections of the view that may have changed.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -8,7 +8,7 @@ use crate::raft::{Span, Time};
 use crate::scenario::Run;
 use crate::timeline::{BranchId, Timeline};
 
-use super::clock::Slice;
+use super::clock::Deadline;
 use super::flights;
 use super::log::LiveLog;
 use super::refill::{self, Refill};
@@ -17,32 +17,29 @@ use crate::ui::session::view::LostFlight;
 
 /// A lost message is kept for this simulated time after it would have arrived, so that a frame sees it.
 const LOST_KEPT: Span = Span::from_millis(30);
-/// So many events on the way to the moment that will be shown are written into the log as they come. Of
-/// more, nearly all lines would be forgotten before anybody sees them: those that are looked at are found
-/// again afterwards.
+/// A move logs at most this many events directly. Later lines would mostly be dropped unseen, so a
+/// refill recovers the needed ones afterwards.
 pub(crate) const WRITTEN_MAX: u64 = 500;
-/// How many events are gone through again for the log between two looks at the clock.
+/// Events that a refill replays between two looks at the clock.
 const REFILL_SLICE: usize = 100;
 
-/// What is kept.
 pub(crate) struct Watch {
     pub(crate) parts: Sections,
-    /// Messages that were lost in the last event, or shortly before it if nobody has jumped since.
+    /// Messages lost in the last event, or shortly before it if the user has not jumped since.
     pub(crate) lost: VecDeque<LostFlight>,
     /// Replaced at every jump; see [`Scene::take`](crate::ui::session::view::Scene::take).
     pub(crate) take: Rc<()>,
-    /// The log of each branch that has been shown.
+    /// The event log of each branch that has been shown.
     logs: Vec<(BranchId, Rc<LiveLog>)>,
     branch: BranchId,
-    /// The last event of what was shown last.
+    /// The last event of the moment that was shown last.
     shown: u64,
-    /// The event from which on back the log may lack lines that it had.
+    /// The log may lack lines before this event.
     lacks: Option<u64>,
     refill: Option<Refill>,
 }
 
 impl Watch {
-    /// Of a run at its start.
     pub(crate) fn new(run: &Run, branch: BranchId) -> Self {
         Self {
             parts: Sections::of(run),
@@ -56,7 +53,7 @@ impl Watch {
         }
     }
 
-    /// The log of the branch that is shown.
+    /// Returns the log of the shown branch.
     pub(crate) fn log(&self) -> Rc<LiveLog> {
         self.log_of(self.branch).cloned().unwrap_or_default()
     }
@@ -66,13 +63,13 @@ impl Watch {
         log.map(|(_, log)| log)
     }
 
-    /// Something happens before the user's eyes.
+    /// Records an event that the user watches.
     pub(crate) fn observe(&mut self, run: &Run) {
         self.log().record(run.world());
         self.see(run);
     }
 
-    /// The same, on a long way that nothing is shown of but its end.
+    /// Records an event of a long stretch of playing, of which the user sees only the end.
     pub(crate) fn leap(&mut self, run: &Run) {
         self.pass(run);
         self.see(run);
@@ -85,7 +82,7 @@ impl Watch {
         self.parts.observe(world);
     }
 
-    /// Something happens on the way to the moment that will be shown: only the log goes on with it.
+    /// Records an event during a move, in the log only.
     pub(crate) fn pass(&self, run: &Run) {
         let world = run.world();
         if world.events().saturating_sub(self.shown) <= WRITTEN_MAX {
@@ -98,14 +95,13 @@ impl Watch {
         self.logs.push((self.branch, log));
     }
 
-    /// A branch has begun here, after that event, and is shown.
+    /// Switches to a new branch that begins after the event `begin`.
     pub(crate) fn fork(&mut self, branch: BranchId, begin: u64) {
         let log = self.log().up_to(begin);
         self.branch = branch;
         self.set_log(Rc::new(log));
     }
 
-    /// Another branch is shown.
     pub(crate) fn show(&mut self, branch: BranchId) {
         self.branch = branch;
         if self.log_of(branch).is_none() {
@@ -113,13 +109,11 @@ impl Watch {
         }
     }
 
-    /// A branch is forgotten.
     pub(crate) fn discard(&mut self, branch: BranchId) {
         self.logs.retain(|(id, _)| *id != branch);
     }
 
-    /// The playhead is somewhere else: everything may have changed, and nothing is left of how it was
-    /// where one came from.
+    /// Resets everything that depends on the previous position of the playhead.
     pub(crate) fn moved(&mut self, run: &Run) {
         let world = run.world();
         self.parts.renew();
@@ -131,7 +125,7 @@ impl Watch {
         self.settle(run);
     }
 
-    /// Nothing more happens before the run is shown.
+    /// Prepares the log for showing the current moment.
     pub(crate) fn settle(&mut self, run: &Run) {
         self.shown = run.world().events();
         if !self.log().covers(self.shown) {
@@ -141,20 +135,18 @@ impl Watch {
         self.log().show(self.shown);
     }
 
-    /// Lines that the log lacks before that event are to be found again.
+    /// Schedules a refill of the lines before `event`.
     fn look_back(&mut self, event: u64) {
         self.lacks = Some(event);
         self.refill = None;
     }
 
-    /// Whether no line of the log is to be found again.
     pub(crate) const fn rests(&self) -> bool {
         self.lacks.is_none()
     }
 
-    /// Finds lines of the log again that it lacks, for so long at the most; says whether it now has
-    /// more.
-    pub(crate) fn refill(&mut self, timeline: &Timeline, slice: &Slice) -> bool {
+    /// Recovers missing lines until the deadline. Returns `true` if the log has grown.
+    pub(crate) fn refill(&mut self, timeline: &Timeline, deadline: &Deadline) -> bool {
         let mut has_more = false;
         while let Some(from) = self.lacks {
             let log = self.log();
@@ -167,7 +159,7 @@ impl Watch {
                 break;
             }
             let refill = self.refill.take();
-            // The oldest lines may have gone while it was on its way.
+            // The log may have dropped its oldest lines during the refill.
             let refill = refill.filter(|refill| refill.end() == begin);
             let mut refill = refill.unwrap_or_else(|| Refill::before(timeline, begin));
             match refill.work(REFILL_SLICE) {
@@ -177,7 +169,7 @@ impl Watch {
                 }
                 None => self.refill = Some(refill),
             }
-            if slice.is_over() {
+            if deadline.has_passed() {
                 break;
             }
         }

@@ -1,9 +1,9 @@
-//! The time that the strip and the plots show.
+//! The time axis of the ribbon and the plots.
 
 use crate::raft::Time;
 
-/// The time at the right edge: the end of the scenario, or a round time not before the end of what
-/// has been run, so that what is drawn seldom moves as time goes on.
+/// Returns the time at the right edge: the end of the scenario, or `end` rounded up, so that the
+/// drawing seldom rescales as the run grows.
 pub(crate) fn axis(end: Time, until: Option<Time>) -> Time {
     match until {
         Some(until) => until.max(end).max(Time(1)),

@@ -1,57 +1,47 @@
-//! Figure 2 as the page shows it: what has fired, and the state of a server.
+//! The view of Figure 2: the rules that fired, and the state of a server.
 
 use crate::measure::{Firings, Line, Side};
 use crate::raft::{LogIndex, NodeId, Rule, Term};
 
-/// Figure 2 at a moment.
 #[derive(Clone, PartialEq, Debug)]
 pub struct FigureView {
-    /// Of which node; `None`: of all.
+    /// `None` stands for all servers.
     pub node: Option<NodeId>,
-    /// How often each line has fired so far.
+    /// The count for each line so far.
     pub firings: Firings,
-    /// What fired in the last event, on that node or any.
+    /// The rules that fired in the last event.
     pub fired: Vec<FiredView>,
-    /// The state of that node.
     pub server: Option<ServerView>,
-    /// Whether some rules of the run are wrong on purpose.
+    /// `true` if the run uses deliberately wrong rules.
     pub wrong: bool,
 }
 
-/// Something that fired, or held back.
+/// A rule that fired or held back.
 #[derive(Clone, PartialEq, Debug)]
 pub struct FiredView {
-    /// On which node.
     pub node: NodeId,
-    /// Which line that is.
     pub line: Line,
-    /// On which side.
     pub side: Side,
-    /// The rule with its numbers; `None`: it is none of the core's.
+    /// `None` if the line is not a rule of the core.
     pub rule: Option<Rule>,
-    /// The entry that was applied, where that is what was done.
+    /// The applied entry, if the line applies one.
     pub applied: Option<LogIndex>,
 }
 
-/// The state of a server, as Figure 2 has it.
+/// The state of a server in the terms of Figure 2.
 #[derive(Clone, PartialEq, Debug)]
 pub struct ServerView {
-    /// Whether it is down: then only what its disk has is known.
+    /// A server that is down shows only the contents of its disk.
     pub down: bool,
-    /// Its term.
     pub current_term: Term,
-    /// Who has its vote in that term.
     pub voted_for: Option<NodeId>,
-    /// The first and the last index of its log, and the last one's term; `None`: it is empty.
+    /// The first index, the last index and the last term, or `None` for an empty log.
     pub log: Option<(LogIndex, LogIndex, Term)>,
-    /// The last index that its snapshot covers; 0: it has none.
+    /// The last index that the snapshot covers, or 0 without a snapshot.
     pub snapshot: LogIndex,
-    /// Its commit index.
     pub commit_index: LogIndex,
-    /// The last index it has applied.
     pub last_applied: LogIndex,
-    /// Of each other member, next and match index; empty when it does not lead.
+    /// The next and match index of each other member. Empty unless the server leads.
     pub progress: Vec<(NodeId, LogIndex, LogIndex)>,
-    /// Whether it leads.
     pub leads: bool,
 }

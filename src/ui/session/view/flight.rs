@@ -5,7 +5,6 @@ use std::rc::Rc;
 use super::scene::{Chip, Label};
 use crate::raft::{AppendResult, InstallResult, LogIndex, MessageKind, NodeId, Term, Time};
 
-/// One end of a flight.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Place {
     Node(NodeId),

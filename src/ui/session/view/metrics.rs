@@ -1,71 +1,70 @@
-//! What is counted, as the page shows it.
+//! The view of the metrics.
 
 use std::rc::Rc;
 
 use crate::measure::{Bin, CELL, Traffic};
 use crate::raft::{MessageKind, Span, Time};
 
-/// What is counted of the branch that is shown.
+/// The metrics of the shown branch.
 #[derive(Clone, PartialEq, Debug)]
 pub struct MetricsView {
-    /// The stretch of its time that is in view, in bins.
+    /// The bins of the visible range.
     pub bins: Vec<Bin>,
-    /// How many bins there are before these.
+    /// Number of bins before the visible range.
     pub first: u32,
-    /// The last of them.
+    /// The last bin before the visible range.
     pub before: Option<Bin>,
-    /// How many cells a bin has.
+    /// Cells per bin.
     pub width: u32,
-    /// How far the branch has been run.
+    /// The simulated end of the branch.
     pub end: Time,
     /// The time at the left edge.
     pub from: Time,
     /// The time at the right edge.
     pub axis: Time,
-    /// Whether that is all of it.
+    /// `true` if the range is the whole branch.
     pub whole: bool,
-    /// Whether all bins are there.
+    /// `false` while bins remain to be counted.
     pub complete: bool,
     /// The counts up to the playhead, in the order of [`Total::ALL`](crate::measure::Total::ALL).
     pub totals: Vec<u64>,
-    /// What became of the messages of each kind up to there.
+    /// The fates of the messages of each kind up to the playhead.
     pub traffic: Vec<(MessageKind, Traffic)>,
-    /// And of all.
+    /// The sum of `traffic`.
     pub all: Traffic,
-    /// For how long nothing could be committed up to there.
+    /// The time up to the playhead in which nothing could be committed.
     pub stood_still: Span,
-    /// The playhead.
     pub now: Time,
-    /// The same counts, for other programs.
+    /// The same counts as CSV.
     pub csv: Rc<str>,
 }
 
 impl MetricsView {
-    /// How long a bin is.
+    /// Returns the duration of a bin.
     pub fn bin(&self) -> Span {
         CELL * u64::from(self.width)
     }
 
-    /// When the bin at that place begins.
+    /// Returns the start of the bin at `place`.
     pub fn begin(&self, place: usize) -> Time {
         Time((u64::from(self.first) + place as u64) * self.bin().as_micros())
     }
 
-    /// When the bin at that place ends: it may be under way.
+    /// Returns the end of the bin at `place`, or of the branch if that is earlier.
     pub fn until(&self, place: usize) -> Time {
         self.begin(place + 1).min(self.end)
     }
 
-    /// In which bin that time is, of those that are there.
+    /// Returns the place of the visible bin nearest to `at`.
     pub fn place(&self, at: Time) -> usize {
-        // At its end the bin that begins there has nothing yet.
+        // A bin that begins exactly at the end is still empty.
         let at = at.0 - u64::from(at == self.end).min(at.0);
         let place = at / self.bin().as_micros().max(1);
         let place = place.saturating_sub(u64::from(self.first)) as usize;
         place.min(self.bins.len().saturating_sub(1))
     }
 
-    /// Where on the axis a time is: 0 at the left edge, 1 at the right one.
+    /// Returns the position of `at` on the axis, from 0 at the left edge to 1 at the right.
     pub fn part(&self, at: Time) -> f64 {
         (at.0 as f64 - self.from.0 as f64) / self.axis.since(self.from).as_micros().max(1) as f64
     }

@@ -1,9 +1,8 @@
-//! What the page shows of one moment: plain values made from the world by [`crate::ui::session`], given
-//! to the components, which know nothing else.
+//! Plain values that describe one moment. The [session](crate::ui::session) makes them from the
+//! world, and components render them.
 //!
-//! What stands still is in [`View`], each part behind an `Rc` that is replaced only when the part has
-//! changed, so that a component is rendered again only then. The stage draws a new [`Scene`] in
-//! every frame.
+//! Each part of a [`View`] is an `Rc` that is replaced only when the part changes, so a component
+//! renders only then. The stage draws a new [`Scene`] in every frame.
 
 mod axis;
 mod events;
@@ -39,100 +38,83 @@ pub type Still = (Option<crate::timeline::BranchId>, Time, u64);
 /// One moment of the run.
 #[derive(Clone, PartialEq)]
 pub struct View {
-    /// The simulated time.
     pub now: Time,
-    /// What was last told of the run.
     pub narration: Narration,
-    /// How many events there have been.
+    /// Number of events so far.
     pub events: u64,
-    /// How many lines of the event log there are.
+    /// Number of lines in the event log.
     pub lines: u64,
-    /// The nodes, in order of their numbers.
+    /// In order of their numbers.
     pub nodes: Rc<[NodeView]>,
-    /// The links that are cut, each in one direction.
+    /// Directed links that are cut.
     pub cuts: Rc<[(NodeId, NodeId)]>,
-    /// The links that have conditions of their own, each in one direction, and what these are.
+    /// Directed links with conditions of their own.
     pub own: Rc<[(NodeId, NodeId, NetworkChange)]>,
-    /// The groups of the partition in force; empty when there is none.
+    /// Empty without a partition.
     pub groups: Rc<[NodeSet]>,
-    /// The logs.
     pub logs: Rc<[LogView]>,
-    /// The state machines.
     pub states: Rc<[StateView]>,
-    /// The operations of the clients, the newest first.
+    /// The newest comes first.
     pub operations: Rc<[OperationView]>,
-    /// Whether a property has been violated.
     pub safety: Rc<SafetyView>,
 }
 
-/// Everything that is known of one thing.
+/// The facts about one subject.
 #[derive(Clone, PartialEq)]
 pub struct Inspected {
-    /// Its fields; `None`: it is not there at this moment.
+    /// `None` if the subject does not exist at this moment.
     pub inspection: Option<Inspection>,
-    /// Why it is so.
     pub why: Option<Why>,
-    /// Of a candidate: why each voter votes for it, or not.
+    /// For a candidate, the reason for each voter's decision.
     pub votes: Vec<(NodeId, Why)>,
     /// The number of the last event.
     pub event: u64,
-    /// What that changed of it; `None`: time runs, it is no node, or it would take too long.
+    /// Changes in the last event. `None` while playing, for anything but a server, or if the replay
+    /// would take too long.
     pub changes: Option<Vec<inspect::Change>>,
-    /// Of an entry: its way, as far as it is known yet.
+    /// For an entry, the milestones found so far.
     pub way: Option<Milestones>,
-    /// Of a message that has ended: how and when, if that has been found.
+    /// For a message that has ended, its fate and the moment, once they are found.
     pub ended: Option<(Fate, Stop)>,
-    /// Whether it may be found in the past, and is not yet.
+    /// `true` while a replay may still find the subject in the past.
     pub searching: bool,
 }
 
 /// The most nodes that the page has room for.
 pub const NODES_MAX: usize = 9;
 
-/// What a node is now.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RoleView {
-    /// It follows.
     Follower,
-    /// It asks whether it would get votes.
     PreCandidate {
-        /// Who would vote for it, itself included.
+        /// The servers that would vote for it, itself included.
         votes: NodeSet,
-        /// How many it needs.
         needed: usize,
     },
-    /// It asks for votes.
     Candidate {
-        /// Who has granted, itself included.
+        /// The granted votes, its own included.
         votes: NodeSet,
-        /// How many it needs.
         needed: usize,
     },
-    /// It leads.
     Leader,
-    /// It is down.
     Down,
-    /// It stands still.
     Paused,
-    /// It follows without a vote.
+    /// Follows without a vote.
     Learner,
-    /// It runs and is no member of the cluster.
+    /// Runs, but is not a member of the cluster.
     Outside,
 }
 
-/// The disk of a node.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct DiskView {
-    /// Whether it hangs.
     pub hangs: bool,
-    /// How long it takes for a write.
+    /// The duration of a write.
     pub sync: SpanRange,
-    /// How long the disks of the cluster take, where a node has no own.
+    /// The duration of a write on the cluster's default disk.
     pub usual: SpanRange,
 }
 
 impl DiskView {
-    /// One that writes at once.
     pub const FAST: Self = Self {
         hangs: false,
         sync: SpanRange::exactly(Span::ZERO),
@@ -140,96 +122,74 @@ impl DiskView {
     };
 }
 
-/// A node on the stage.
 #[derive(Clone, PartialEq, Debug)]
 pub struct NodeView {
-    /// Which.
     pub id: NodeId,
-    /// What it is.
     pub role: RoleView,
-    /// Its current term.
     pub term: Term,
-    /// The rate of its clock.
     pub clock: ClockRate,
-    /// Its disk.
     pub disk: DiskView,
 }
 
-/// The log of one node.
 #[derive(Clone, PartialEq, Debug)]
 pub struct LogView {
-    /// Whose.
     pub id: NodeId,
-    /// Whether the node is down (its log is then what its disk holds).
+    /// A server that is down shows the log on its disk.
     pub down: bool,
-    /// Whether it leads.
     pub leads: bool,
-    /// Its entries. A clone is cheap; show only the rows in view.
+    /// A clone is cheap. Render only the visible rows.
     pub log: Log<SharedCommand>,
-    /// Its commit index.
     pub commit: LogIndex,
-    /// The last index it has applied.
     pub applied: LogIndex,
-    /// The last index its disk holds.
+    /// The last index on the disk.
     pub durable: LogIndex,
-    /// What the current leader believes of it: next and match index.
+    /// The current leader's next and match index for this server.
     pub progress: Option<(LogIndex, LogIndex)>,
 }
 
-/// The state machine of one node.
 #[derive(Clone, PartialEq, Debug)]
 pub struct StateView {
-    /// Whose.
     pub id: NodeId,
-    /// Whether it is down: its state machine is then gone until it restarts.
+    /// A server that is down has no state machine until it restarts.
     pub down: bool,
-    /// The last index it has applied.
     pub applied: LogIndex,
-    /// The configuration that it goes by: the newest in its log.
+    /// The newest configuration in its log.
     pub members: Configuration,
-    /// Keys and values in order of the keys.
+    /// In order of the keys.
     pub pairs: Vec<(Rc<str>, Rc<str>)>,
 }
 
-/// How an operation stands.
 #[derive(Clone, PartialEq, Debug)]
 pub enum OutcomeView {
-    /// It waits for an answer, and why.
     Waiting(Option<Rc<Waiting>>),
-    /// It was done; a read's value, `None` inside: absent.
+    /// `Some` for a read; inside, `None` if the key is absent.
     Ok(Option<Option<Rc<str>>>),
-    /// It was definitely not done, and why.
+    /// The operation certainly had no effect.
     Failed(OperationFailure),
-    /// Whether it was done is not known.
+    /// The operation may have taken effect.
     Unknown,
 }
 
-/// An operation of a client.
 #[derive(Clone, PartialEq, Debug)]
 pub struct OperationView {
-    /// A number of its own, rising.
+    /// Increases with each operation of the run.
     pub number: u64,
-    /// The client's name.
     pub client: Rc<str>,
-    /// What was asked, in words: `put x=1`.
+    /// For example `put x=1`.
     pub what: Rc<str>,
-    /// How it stands.
     pub outcome: OutcomeView,
-    /// Who answered.
     pub answered_by: Option<NodeId>,
-    /// How long it took.
     pub latency: Option<Span>,
-    /// How often the proxy has tried.
+    /// Number of tries by the proxy.
     pub tries: u32,
-    /// Whether it read a value that had been written over before it was asked.
+    /// `true` for a read of a value that was overwritten before the read began.
     pub is_stale: bool,
 }
 
-/// What the oracles say.
+/// The verdicts of the safety checks.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct SafetyView {
-    /// The violations so far, the first first.
+    /// The oldest comes first.
     pub violations: Vec<Violation>,
-    /// What the clients saw.
     pub linearizability: Linearizability,
 }

@@ -1,125 +1,109 @@
-//! Where in time the page is, its branches, and what became of a move in time.
+//! The view of the playhead and the branches, and the notices about moves in time.
 
 use std::rc::Rc;
 
 use super::{View, axis};
 use crate::raft::Time;
-use crate::timeline::{BranchId, Differences, Parted};
+use crate::timeline::{BranchId, Differences, PartingStatus};
 use crate::words::Told;
 
-/// Where in time the page is, and where it could be.
 #[derive(Clone, PartialEq, Debug)]
 pub struct TimeView {
-    /// The playhead.
     pub now: Time,
-    /// How far the branch has been run.
+    /// The simulated end of the branch.
     pub end: Time,
-    /// The end of the scenario, when it has one and does not go on.
+    /// The end of the scenario, unless the run continues beyond it.
     pub until: Option<Time>,
-    /// The branches, in the order in which they were made; one at least.
+    /// In order of creation; never empty.
     pub branches: Rc<[BranchView]>,
-    /// A way that takes longer than a frame: how much of it is done, if that is known.
+    /// `Some` during a move that takes more than a frame; inside, the progress if it is known.
     pub under_way: Option<Option<f32>>,
-    /// What undoing goes back before.
     pub undo: Option<Change>,
-    /// What doing again goes on to.
     pub redo: Option<Change>,
-    /// What there is to say of the last move in time; the number tells one from the next.
+    /// The last notice. The number tells equal notices apart.
     pub said: Option<(u32, Said)>,
 }
 
 impl TimeView {
-    /// The time at the right edge of whatever shows the whole branch.
+    /// Returns the time at the right edge of a view of the whole branch.
     pub fn axis(&self) -> Time {
         axis::axis(self.end, self.until)
     }
 }
 
-/// What can be undone, or done again.
+/// The target of undo or redo.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Change {
-    /// An act of the user.
     Act(Told),
-    /// That another run was shown in place of the last one.
+    /// The replacement of the previous run.
     Run,
 }
 
-/// A branch.
 #[derive(Clone, PartialEq, Debug)]
 pub struct BranchView {
-    /// Which.
     pub id: BranchId,
-    /// The branch that it parts from.
     pub parent: Option<BranchId>,
-    /// Where it parts from that.
+    /// The time at which it leaves its parent.
     pub begin: Time,
-    /// How far it has been run.
+    /// The simulated end of the branch.
     pub end: Time,
-    /// What was done there; `None`: it is the first.
+    /// The act that began it, or `None` for the first branch.
     pub name: Option<Told>,
-    /// Whether it is the one that is shown.
     pub shown: bool,
 }
 
-/// The branch that is shown beside another one, at the same time.
+/// Two branches at the same simulated time.
 #[derive(Clone, PartialEq)]
 pub struct ComparisonView {
-    /// The one that is shown, and the other.
+    /// The shown branch, then the other.
     pub sides: [SideView; 2],
-    /// Whether the other has come to that time; else it is on its way.
+    /// `true` once the other branch has caught up.
     pub there: bool,
-    /// What differs.
     pub differences: Differences,
-    /// Where they part.
-    pub parted: Parted,
+    pub parted: PartingStatus,
 }
 
-/// One side of a comparison.
 #[derive(Clone, PartialEq)]
 pub struct SideView {
-    /// The branch.
     pub branch: BranchId,
-    /// What was done where it begins; `None`: it is the first.
+    /// The act that began the branch, or `None` for the first branch.
     pub name: Option<Told>,
-    /// What it is like now.
     pub view: View,
 }
 
-/// Something to say of a move in time.
+/// A notice from the session to the user.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Said {
-    /// The playhead is before this act, which is undone by that; acting begins a branch.
+    /// The playhead is now before this act. Another act begins a branch.
     Undone(Told),
     /// The playhead is after this act again.
     Redone(Told),
-    /// Nobody has acted before the playhead.
     NothingToUndo,
-    /// Nobody acts after the playhead.
     NothingToRedo,
-    /// What was looked for is not there before the playhead.
+    /// A backward search found nothing.
     NotBefore,
-    /// What was looked for does not come by then.
+    /// A forward search found nothing up to this time.
     NotBy(Time),
-    /// A branch began with this act; the old future is kept.
+    /// This act began a branch; the old future is kept.
     Branched(Told),
-    /// In this card of a lesson only these verbs can be used; none of them when it is empty.
+    /// The lesson's card allows only these verbs, which may be none.
     NotInCard(Rc<[&'static str]>),
-    /// The task opened at that time, and the playhead is before it.
+    /// The playhead is before the task, which opened at this time.
     BeforeTask(Time),
-    /// This verb is forbidden in this task.
+    /// The task forbids this verb.
     Forbidden(&'static str),
-    /// A task begins with its reader's first act.
+    /// The task is paused until the first act.
     TimeWaits,
-    /// The lab goes on with the run of a lesson, whose script is not over.
+    /// The lab continues a lesson's run, whose script has steps left.
     LessonGoesOn,
-    /// The run is so large that it does not go on.
+    /// The run is too large to continue.
     TooLarge,
-    /// The branch that began with this act is forgotten.
+    /// The user discarded the branch that began with this act.
     Discarded(Told),
-    /// A new run has begun; there is a last one to go back to.
+    /// A new run has begun, and the user can go back to the previous one.
     NewRun,
-    /// The same, after a run that had something for single clients or servers.
+    /// A new run has begun without the previous run's settings for single clients or servers.
     NewRunOfEquals,
-    /// The run that was shown before is shown again.
+    /// The previous run is shown again.
     LastRun,
 }

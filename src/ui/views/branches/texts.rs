@@ -1,15 +1,13 @@
-//! What is said of branches.
+//! The texts of the tree of branches and of the comparison.
 
 use crate::catalogue::catalogue;
 use crate::raft::Time;
 
 catalogue! {
-    /// The branches, and two of them side by side.
     pub(crate) BranchesTexts {
         title: "Branches", "Ramas", "Ramos";
-        /// The name of the first branch.
         first: "original run", "ejecución original", "execução original";
-        /// What stands before the time at which a branch begins.
+        /// Precedes the time at which a branch begins.
         from: "from", "desde", "desde";
         comparison: "Comparison", "Comparación", "Comparação";
         compare: "Compare", "Comparar", "Comparar";
@@ -30,10 +28,9 @@ catalogue! {
             "As far as both have been run, they do not part.",
             "Hasta donde se han ejecutado ambas, no se separan.",
             "Até onde ambos foram executados, não se separam.";
-        /// What is looked for.
         where_they_part: "Looking for where they part", "Buscando dónde se separan", "Procurando onde se separam";
         go: "Go there", "Ir allí", "Ir para lá";
-        /// The heading of the row that says what came where they part.
+        /// Heads the row with the first differing events.
         then: "Then", "Luego", "Depois";
         nobody: "nobody", "nadie", "ninguém";
         term: "term", "mandato", "mandato";

@@ -1,20 +1,18 @@
-//! How the branches stand under each other.
+//! Arranges the branches as a tree.
 
 use crate::raft::Time;
 use crate::timeline::BranchId;
 use crate::ui::session::view::BranchView;
 
-/// A row of the tree.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Row {
-    /// The place of the branch among those that were given.
+    /// An index into the given branches.
     pub(crate) branch: usize,
-    /// How many rows it is below the branch that it parts from; 0: it parts from none.
+    /// Rows between the branch and its parent; 0 for the first branch.
     pub(crate) below: usize,
 }
 
-/// Every branch under the one that it parts from, those that part later first: so none of the lines
-/// that go down from a branch crosses another one.
+/// Lists each branch under its parent, later ones first, so that no connecting lines cross.
 pub(crate) fn rows(branches: &[BranchView]) -> Vec<Row> {
     let mut rows = Vec::with_capacity(branches.len());
     add(branches, None, 0, &mut rows);
@@ -34,7 +32,7 @@ fn add(branches: &[BranchView], parent: Option<BranchId>, at: usize, rows: &mut 
     }
 }
 
-/// Where a time is on an axis up to `end`, in hundredths of it.
+/// Returns the position of `at` on an axis up to `end`.
 pub(crate) fn percent(at: Time, end: Time) -> f64 {
     at.0 as f64 * 100.0 / end.0.max(1) as f64
 }

@@ -1,9 +1,8 @@
-//! The texts of the forms for a load and a chaos.
+//! The texts of the form that starts a load or chaos.
 
 use crate::catalogue::catalogue;
 
 catalogue! {
-    /// A load or a chaos that is to begin.
     pub(crate) CourseTexts {
         load: "Load", "Carga", "Carga";
         load_hint: "Clients write and read at random.", "Unos clientes escriben y leen al azar.",

@@ -1,4 +1,4 @@
-//! The note of a selected message: what it is, what it carries, and a button that loses it.
+//! The note beside a selected message: its kind, its content, and a button that drops it.
 
 use yew::prelude::*;
 
@@ -11,25 +11,20 @@ use crate::ui::widgets::menu::{focus, place};
 use crate::ui::widgets::point::Point;
 use crate::ui::widgets::text::{Lang, use_lang};
 
-/// How many lines a note has at most, in heights of a menu's line, for keeping it in the figure.
+/// The greatest height of a note in menu lines, used to keep it inside the figure.
 const LINES: usize = 5;
 
-/// Props of [`Note`].
 #[derive(Properties, PartialEq)]
 pub struct NoteProps {
-    /// The message.
     pub flight: Flight,
-    /// Where it was clicked.
+    /// The point of the click.
     pub at: Point,
-    /// Whether it has arrived or died since.
+    /// `true` if the message has since arrived or been lost.
     pub gone: bool,
-    /// It is to be lost.
     pub on_drop: Callback<u64>,
-    /// It is to close.
     pub on_close: Callback<()>,
 }
 
-/// A note beside a message.
 #[function_component]
 pub fn Note(props: &NoteProps) -> Html {
     let lang = use_lang();
@@ -41,21 +36,21 @@ pub fn Note(props: &NoteProps) -> Html {
     });
     let flight = &props.flight;
     let id = flight.id;
-    // Below the message, so that it stays in sight.
+    // Keep the message visible above the note.
     let at = Point::new(props.at.x + 14.0, props.at.y + 20.0);
     let onclose = props.on_close.reform(|_: MouseEvent| ());
     let onkeydown = {
         let close = props.on_close.clone();
         move |event: KeyboardEvent| {
             if event.key() == "Escape" {
-                // What is selected stays so.
+                // Escape must not also end the selection.
                 event.stop_propagation();
                 close.emit(());
             }
         }
     };
     let ondrop = props.on_drop.reform(move |_: MouseEvent| id);
-    // Between clients, proxy and nodes nothing is lost.
+    // Only messages between servers can be lost.
     let droppable = flight.kind.is_some() && !props.gone;
     html! {
         <div class="stage-note" role="dialog" aria-label={title(flight, lang)} style={place(at, LINES)}

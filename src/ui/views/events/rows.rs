@@ -1,11 +1,11 @@
-//! Which lines of the event log pass the filters, kept up to date as the log grows.
+//! Filters the event log as it grows.
 
 use std::collections::VecDeque;
 
 use crate::raft::NodeId;
 use crate::ui::session::view::{EventKind, EventLine, EventLog};
 
-/// The kinds of event, in the order of their switches.
+/// In the order of their switches.
 pub(crate) const KINDS: [EventKind; 4] = [
     EventKind::Election,
     EventKind::Replication,
@@ -13,12 +13,11 @@ pub(crate) const KINDS: [EventKind; 4] = [
     EventKind::Fault,
 ];
 
-/// Which events are shown.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Filter {
-    /// Only those about this node; all if `None`.
+    /// `None` stands for all servers.
     pub(crate) node: Option<NodeId>,
-    /// Whether each of [`KINDS`] is shown.
+    /// Indexed like [`KINDS`].
     pub(crate) kinds: [bool; KINDS.len()],
 }
 
@@ -32,7 +31,7 @@ impl Default for Filter {
 }
 
 impl Filter {
-    /// Whether it lets everything pass.
+    /// Returns `true` if every line passes.
     fn is_open(&self) -> bool {
         *self == Self::default()
     }
@@ -45,7 +44,6 @@ impl Filter {
         kind && (self.node.is_none() || self.node == line.told.node)
     }
 
-    /// This filter with one kind switched.
     pub(crate) fn switched(mut self, kind: usize) -> Self {
         if let Some(shown) = self.kinds.get_mut(kind) {
             *shown = !*shown;
@@ -54,20 +52,20 @@ impl Filter {
     }
 }
 
-/// The lines that pass a filter. Each line is looked at once, so the cost of a new line does not grow
-/// with the length of the log.
+/// The lines that pass a filter. Each line is tested once, so a new line costs the same however
+/// long the log is.
 #[derive(Default)]
 pub(crate) struct Passing {
     filter: Filter,
     numbers: VecDeque<u64>,
     looked_at: u64,
     dropped: usize,
-    /// What the log kept when it was last looked at.
+    /// The log's range at the last update.
     kept: std::ops::Range<u64>,
 }
 
 impl Passing {
-    /// Brings it up to date with the log, or starts again when the filter is another.
+    /// Catches up with the log, or starts again if the filter has changed.
     pub(crate) fn update(&mut self, log: &dyn EventLog, filter: Filter) {
         if self.filter != filter {
             *self = Self {
@@ -102,7 +100,6 @@ impl Passing {
         self.looked_at = self.kept.end;
     }
 
-    /// How many lines pass.
     pub(crate) fn len(&self) -> usize {
         if self.filter.is_open() {
             (self.kept.end - self.kept.start) as usize
@@ -111,12 +108,12 @@ impl Passing {
         }
     }
 
-    /// How many lines that passed have gone because the log no longer keeps them.
+    /// Returns the number of passing lines that the log has dropped.
     pub(crate) fn dropped(&self) -> usize {
         self.dropped
     }
 
-    /// The number of the line at `place` among those that pass.
+    /// Returns the log's number for the passing line at `place`.
     pub(crate) fn number(&self, place: usize) -> Option<u64> {
         if self.filter.is_open() {
             let number = self.kept.start + place as u64;
@@ -140,9 +137,9 @@ mod tests {
 
     /// A log that keeps its last four lines.
     #[derive(Default)]
-    struct Lines(RefCell<Vec<EventLine>>);
+    struct ShortLog(RefCell<Vec<EventLine>>);
 
-    impl Lines {
+    impl ShortLog {
         fn add(&self, kind: EventKind, node: usize) {
             let (event, node) = (self.end(), NodeId::from_index(node));
             let happening = match kind {
@@ -159,7 +156,7 @@ mod tests {
         }
     }
 
-    impl EventLog for Lines {
+    impl EventLog for ShortLog {
         fn first(&self) -> u64 {
             self.end().saturating_sub(4)
         }
@@ -181,7 +178,7 @@ mod tests {
 
     #[test]
     fn an_open_filter_shows_what_the_log_keeps() {
-        let (log, mut passing) = (Lines::default(), Passing::default());
+        let (log, mut passing) = (ShortLog::default(), Passing::default());
         for _ in 0..6 {
             log.add(EventKind::Election, 0);
         }
@@ -191,7 +188,7 @@ mod tests {
 
     #[test]
     fn a_filter_follows_the_log_as_it_grows_and_forgets() {
-        let (log, mut passing) = (Lines::default(), Passing::default());
+        let (log, mut passing) = (ShortLog::default(), Passing::default());
         let elections = Filter {
             node: None,
             kinds: [true, false, false, false],
@@ -210,7 +207,7 @@ mod tests {
 
     #[test]
     fn another_filter_starts_again() {
-        let (log, mut passing) = (Lines::default(), Passing::default());
+        let (log, mut passing) = (ShortLog::default(), Passing::default());
         log.add(EventKind::Election, 0);
         log.add(EventKind::Fault, 1);
         let of = |node| Filter {

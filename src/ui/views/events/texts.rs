@@ -1,9 +1,8 @@
-//! What the event log says.
+//! The texts of the event log.
 
 use crate::catalogue::catalogue;
 
 catalogue! {
-    /// The event log.
     pub(crate) EventsTexts {
         title: "Events", "Eventos", "Eventos";
         node: "Node", "Nodo", "Nó";

@@ -1,4 +1,4 @@
-//! The box of Figure 2 that has the state of a server, with its values.
+//! The box "State" of Figure 2, filled with a server's values.
 
 use yew::prelude::*;
 
@@ -7,7 +7,7 @@ use crate::catalogue::fill;
 use crate::raft::{LogIndex, NodeId};
 use crate::ui::session::view::ServerView;
 
-/// The box; of no node, it says what is in it.
+/// Without a server, the box describes the fields.
 pub(crate) fn state(server: Option<&ServerView>, node: Option<NodeId>, texts: FigureTexts) -> Html {
     let field = |name: &'static str, about: &'static str, value: Option<Html>| {
         html! {

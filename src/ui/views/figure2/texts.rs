@@ -1,10 +1,9 @@
-//! What the view of Figure 2 says: the paper's page in our own words.
+//! The texts of Figure 2: the paper's page in our own words.
 
 use crate::catalogue::catalogue;
 use crate::measure::{Line, Part};
 
 catalogue! {
-    /// The view of Figure 2.
     pub(crate) FigureTexts {
         title: "Figure 2", "Figura 2", "Figura 2";
         hint:

@@ -1,12 +1,12 @@
-//! A picture of the history that is being drawn: at once, or some operations in each frame.
+//! Draws the history, either at once or a few operations per frame.
 
 use std::rc::Rc;
 
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
-use super::ledger::{AXIS, LANE, Place, clients, record};
-use super::paint::{Mark, Picture};
+use super::paint::{Emphasis, HistoryPainter};
+use super::state::{AXIS, LANE, OperationPlace, clients, record};
 use super::texts::HistoryTexts;
 use crate::check::{Linearizability, NotLinearizable};
 use crate::kv::ClientId;
@@ -17,12 +17,11 @@ use crate::ui::session::view::Still;
 use crate::ui::widgets::axis::{Window, context};
 use crate::ui::widgets::theme::Theme;
 
-/// The most operations that are drawn.
 const DRAWN_MAX: usize = 4_000;
 
-/// What a picture depends on: the same again need not be drawn.
+/// Everything that a drawing depends on. Equal inputs need no new drawing.
 #[derive(Clone, PartialEq)]
-pub(crate) struct Wanted {
+pub(crate) struct DrawInputs {
     pub(crate) size: (f64, f64),
     pub(crate) theme: Rc<Theme>,
     pub(crate) texts: HistoryTexts,
@@ -35,9 +34,9 @@ pub(crate) struct Wanted {
     pub(crate) selected: Option<Selection>,
 }
 
-impl Wanted {
-    /// Whether the other one differs in nothing but the time and what that leads to.
-    pub(crate) fn is_but_earlier(&self, later: &Self) -> bool {
+impl DrawInputs {
+    /// Returns `true` if `later` differs only in the time and the window.
+    pub(crate) fn differs_only_in_time(&self, later: &Self) -> bool {
         let now = Self {
             window: self.window,
             still: self.still,
@@ -47,52 +46,47 @@ impl Wanted {
         *self == now
     }
 
-    /// The middle of a client's lane.
+    /// Returns the y of the middle of a client's lane.
     fn lane(&self, client: ClientId) -> f64 {
         AXIS + (f64::from(client.0) + 0.5) * LANE - self.scrolled
     }
 
-    /// What is drawn with on a canvas, which gets the size if it has another.
+    /// Returns the canvas's context, resizing the canvas if needed.
     pub(crate) fn context(&self, canvas: &HtmlCanvasElement) -> Option<CanvasRenderingContext2d> {
         context(canvas, self.size, self.theme.figure)
     }
 }
 
-/// The picture.
-pub(crate) struct Drawing {
-    /// Of what.
-    pub(crate) wanted: Wanted,
-    /// Where what has been drawn is.
-    pub(crate) places: Vec<Place>,
-    /// Whether there is more than can be drawn.
+/// A drawing in progress.
+pub(crate) struct HistoryDrawing {
+    pub(crate) inputs: DrawInputs,
+    pub(crate) places: Vec<OperationPlace>,
+    /// `true` if the window holds more than [`DRAWN_MAX`] operations.
     pub(crate) is_dense: bool,
-    /// On what.
     pub(crate) ctx: CanvasRenderingContext2d,
-    /// The numbers of what is left to be drawn, the next one last.
+    /// The numbers of the remaining operations, the next one last.
     left: Vec<u64>,
 }
 
-impl Drawing {
-    /// The whole picture.
-    pub(crate) fn of_all(wanted: Wanted, run: &Run, ctx: CanvasRenderingContext2d) -> Self {
-        let mut drawing = Self::begin(wanted, run, ctx);
+impl HistoryDrawing {
+    pub(crate) fn of_all(inputs: DrawInputs, run: &Run, ctx: CanvasRenderingContext2d) -> Self {
+        let mut drawing = Self::begin(inputs, run, ctx);
         drawing.go_on(run, usize::MAX);
         drawing
     }
 
-    /// The beginning of one.
-    pub(crate) fn begin(wanted: Wanted, run: &Run, ctx: CanvasRenderingContext2d) -> Self {
+    pub(crate) fn begin(inputs: DrawInputs, run: &Run, ctx: CanvasRenderingContext2d) -> Self {
         let broken = broken(run).map(|broken| broken.at.0 as f64);
-        ctx.clear_rect(0.0, 0.0, wanted.size.0, wanted.size.1);
-        Picture::new(&ctx, &wanted, clients(run.world())).begin(broken);
-        let Wanted { window, now, .. } = wanted;
+        ctx.clear_rect(0.0, 0.0, inputs.size.0, inputs.size.1);
+        HistoryPainter::new(&ctx, &inputs, clients(run.world())).begin(broken);
+        let DrawInputs { window, now, .. } = inputs;
         let from = Time(window.from.max(0.0) as u64);
         let until = Time(window.until().min(now).max(0.0) as u64);
-        let key = Some(&*wanted.key).filter(|key| !key.is_empty());
+        let key = Some(&*inputs.key).filter(|key| !key.is_empty());
         let all = run.world().operations_between(from, until, key, DRAWN_MAX);
         let left = all.found.iter().rev().map(|record| record.number).collect();
         Self {
-            wanted,
+            inputs,
             places: Vec::new(),
             is_dense: all.more,
             ctx,
@@ -100,15 +94,15 @@ impl Drawing {
         }
     }
 
-    /// Draws so many operations more, at the most; says whether that was all.
+    /// Draws at most `most` more operations. Returns `true` when none remain.
     pub(crate) fn go_on(&mut self, run: &Run, most: usize) -> bool {
-        let picture = Picture::new(&self.ctx, &self.wanted, clients(run.world()));
+        let painter = HistoryPainter::new(&self.ctx, &self.inputs, clients(run.world()));
         let now = self.left.split_off(self.left.len().saturating_sub(most));
         self.ctx.save();
-        picture.clip();
+        painter.clip();
         for number in now.into_iter().rev() {
             self.places
-                .extend(operation(&picture, &self.wanted, run, number));
+                .extend(operation(&painter, &self.inputs, run, number));
         }
         self.ctx.restore();
         if self.left.is_empty() {
@@ -116,40 +110,45 @@ impl Drawing {
             let rows = (0..clients(world)).map(|row| {
                 let client = ClientId(row as u32);
                 let name = world.client(client).map_or("?", |client| client.name());
-                (name, self.wanted.lane(client))
+                (name, self.inputs.lane(client))
             });
-            picture.end(rows);
+            painter.end(rows);
         }
         self.left.is_empty()
     }
 
-    /// Puts it where it is seen.
+    /// Copies an off-screen drawing to the visible canvas.
     pub(crate) fn show_on(&self, canvas: &HtmlCanvasElement) {
-        if let Some((ctx, drawn)) = self.wanted.context(canvas).zip(self.ctx.canvas()) {
-            let (width, height) = self.wanted.size;
+        if let Some((ctx, drawn)) = self.inputs.context(canvas).zip(self.ctx.canvas()) {
+            let (width, height) = self.inputs.size;
             ctx.clear_rect(0.0, 0.0, width, height);
-            // It fails only for a canvas without a size.
+            // This fails only for a canvas without a size.
             let _ = ctx
                 .draw_image_with_html_canvas_element_and_dw_and_dh(&drawn, 0.0, 0.0, width, height);
         }
     }
 }
 
-/// Draws the operation of that number, if it is in view; says where it is.
-fn operation(picture: &Picture, wanted: &Wanted, run: &Run, number: u64) -> Option<Place> {
+/// Draws an operation and returns its place, unless its lane is out of view.
+fn operation(
+    painter: &HistoryPainter,
+    inputs: &DrawInputs,
+    run: &Run,
+    number: u64,
+) -> Option<OperationPlace> {
     let record = record(run.world(), number)?;
-    let y = wanted.lane(record.client);
-    if y < AXIS - LANE || y > wanted.size.1 + LANE {
+    let y = inputs.lane(record.client);
+    if y < AXIS - LANE || y > inputs.size.1 + LANE {
         return None;
     }
-    let mark = Mark {
+    let emphasis = Emphasis {
         is_stale: run.monitor().stale_reads().contains(&number),
         is_misfit: broken(run).is_some_and(|broken| broken.operation == number),
-        is_selected: wanted.selected == Some(Selection::Operation(number)),
-        is_pointed: wanted.pointed == Some(number),
+        is_selected: inputs.selected == Some(Selection::Operation(number)),
+        is_pointed: inputs.pointed == Some(number),
     };
-    let x = picture.operation(record, y, mark);
-    Some(Place { number, x, y })
+    let x = painter.operation(record, y, emphasis);
+    Some(OperationPlace { number, x, y })
 }
 
 fn broken(run: &Run) -> Option<&NotLinearizable> {
@@ -159,8 +158,7 @@ fn broken(run: &Run) -> Option<&NotLinearizable> {
     }
 }
 
-/// A canvas to draw on beside that one.
-pub(crate) fn beside(canvas: &HtmlCanvasElement) -> Option<HtmlCanvasElement> {
+pub(crate) fn off_screen(canvas: &HtmlCanvasElement) -> Option<HtmlCanvasElement> {
     let canvas = canvas.owner_document()?.create_element("canvas");
     canvas.ok()?.dyn_into().ok()
 }

@@ -1,10 +1,10 @@
-//! The history of the clients: a lane a client, each operation an interval from its call to its answer,
-//! and whether all of it is linearizable.
+//! The history of the clients. Each client has a lane, and each operation is an interval from its
+//! call to its answer. A verdict says whether the history is linearizable.
 
 mod drawing;
-mod hand;
-mod ledger;
 mod paint;
+mod state;
+mod surface;
 pub(crate) mod texts;
 
 use std::rc::Rc;
@@ -17,89 +17,83 @@ use crate::check::Linearizability;
 use crate::ui::session::act::Act;
 use crate::ui::session::looker::Looker;
 use crate::ui::session::view::Still;
-use crate::ui::widgets::axis::{Surface, tools, use_hand, use_sheet};
+use crate::ui::widgets::axis::{Surface, tools, use_sheet, use_surface};
 use crate::ui::widgets::hooks::After;
-use crate::ui::widgets::panel::panel;
 use crate::ui::widgets::picture::use_drawn_again;
+use crate::ui::widgets::panel::panel;
 use crate::ui::widgets::text::use_lang;
-use hand::Hand;
-use ledger::{Frame, Ledger};
+use state::{HistoryFrame, HistoryState};
+use surface::HistorySurface;
 use texts::HistoryTexts;
 
-/// The sentence that says what is pointed at.
+/// The id of the caption.
 const CAPTION: &str = "history-caption";
-/// The keys that the field for one offers.
+/// The id of the list of suggested keys.
 const KEYS: &str = "history-keys";
 
-/// Properties of [`History`].
 #[derive(Properties, Clone, PartialEq)]
 pub(crate) struct HistoryProps {
-    /// Who looks at it.
     pub(crate) looker: Looker,
-    /// The moment.
     pub(crate) still: Still,
 }
 
-/// The history.
 #[component]
 pub(crate) fn History(props: &HistoryProps) -> Html {
     let texts = HistoryTexts::new(use_lang());
     let lanes = use_node_ref();
-    let ledger = use_mut_ref(Ledger::default);
+    let history = use_mut_ref(HistoryState::default);
     let whole = use_state_eq(|| true);
     let key = use_state_eq(|| Rc::<str>::from(""));
-    ledger.borrow_mut().whole = *whole;
+    history.borrow_mut().whole = *whole;
     let parts = (props.clone(), texts, (*key).clone(), lanes.clone());
     let refs = use_sheet(parts, {
-        let ledger = ledger.clone();
+        let history = history.clone();
         move |sheet, (props, texts, key, lanes)| {
-            let frame = Frame {
+            let frame = HistoryFrame {
                 props,
                 size: sheet.size,
                 theme: sheet.theme,
                 texts: *texts,
                 key,
-                scrolled: ledger.borrow().scrolled / sheet.theme.figure,
+                scrolled: history.borrow().scrolled / sheet.theme.figure,
             };
-            let mut ledger = ledger.borrow_mut();
-            ledger.frame(&frame, &sheet.canvas, &sheet.caption);
+            let mut history = history.borrow_mut();
+            history.frame(&frame, &sheet.canvas, &sheet.caption);
             if let Some(lanes) = lanes.cast::<HtmlElement>() {
-                ledger.stretch(&lanes, sheet.theme.figure);
+                history.stretch(&lanes, sheet.theme.figure);
             }
             After::Rest
         }
     });
     use_drawn_again(&refs.canvas, refs.scale, {
-        let (ledger, session) = (ledger.clone(), props.looker.session.clone());
+        let (history, session) = (history.clone(), props.looker.session.clone());
         let theme = refs.theme.clone();
-        move |ctx| {
-            session.timeline(&mut |timeline| ledger.borrow().paint(ctx, timeline.run(), &theme))
-        }
+        move |ctx| session.timeline(|timeline| history.borrow().paint(ctx, timeline.run(), &theme))
     });
-    let hand = Rc::new(Hand {
-        ledger,
+    let gestures = Rc::new(HistorySurface {
+        history,
         whole: whole.setter(),
         area: refs.area.clone(),
         scale: refs.scale,
         key: key.clone(),
         props: props.clone(),
     });
-    let surface: Rc<dyn Surface> = hand.clone();
+    let surface: Rc<dyn Surface> = gestures.clone();
     let onscroll = {
-        let hand = hand.clone();
-        move |_: Event| hand.scrolled()
+        let gestures = gestures.clone();
+        move |_: Event| gestures.scrolled()
     };
-    let on = use_hand(&refs.area, surface.clone(), refs.scale);
-    let known = Known::of(&props.looker);
+    let on = use_surface(&refs.area, surface.clone(), refs.scale);
+    let summary = Summary::of(&props.looker);
     let content = html! {
         <div class="history">
-            { verdict(&known, &hand, texts) }
-            if known.operations == 0 {
+            { verdict(&summary, &gestures, texts) }
+            if summary.operations == 0 {
                 <p class="empty">{ texts.nothing() }</p>
             }
-            // It is there from the beginning, so that its size is known as soon as it has one.
-            <div class="history-shown" hidden={known.operations == 0}>
-                { tools(&surface, Some(*whole), key_field(&known, &key, texts), texts.lang()) }
+            // Always render this, so that its size is known as soon as it appears.
+            <div class="history-shown" hidden={summary.operations == 0}>
+                { tools(&surface, Some(*whole), key_field(&summary, &key, texts), texts.lang()) }
                 <div ref={refs.area} class="history-area" role="application" tabindex="0"
                     aria-label={texts.intervals()} aria-describedby={CAPTION}
                     onpointerdown={on.down} onpointermove={on.moved} onpointerup={on.up}
@@ -115,27 +109,24 @@ pub(crate) fn History(props: &HistoryProps) -> Html {
     panel("panel-history", texts.title(), Html::default(), content)
 }
 
-/// What is known of the history as a whole.
-struct Known {
+struct Summary {
     operations: usize,
     stale: usize,
     linearizability: Linearizability,
-    /// The keys that there are on the node that has applied the most.
+    /// The keys of the server that has applied the most.
     keys: Vec<Rc<str>>,
 }
 
-/// So many keys are offered at the most.
 const KEYS_MAX: usize = 100;
 
-impl Known {
+impl Summary {
     fn of(looker: &Looker) -> Self {
-        let mut known = None;
-        looker.session.timeline(&mut |timeline| {
+        looker.session.timeline(|timeline| {
             let (world, monitor) = (timeline.run().world(), timeline.run().monitor());
             let stores = world.servers().iter();
             let store = stores.max_by_key(|server| server.last_applied());
             let keys = store.into_iter().flat_map(|server| server.store().iter());
-            known = Some(Self {
+            Self {
                 operations: world.operations().len(),
                 stale: monitor.stale_reads().size(),
                 linearizability: monitor.linearizability().clone(),
@@ -143,23 +134,17 @@ impl Known {
                     .take(KEYS_MAX)
                     .map(|(key, _)| Rc::from(&**key))
                     .collect(),
-            });
-        });
-        known.unwrap_or(Self {
-            operations: 0,
-            stale: 0,
-            linearizability: Linearizability::Holds,
-            keys: Vec::new(),
+            }
         })
     }
 }
 
-/// Whether the history is linearizable, in words.
-fn verdict(known: &Known, hand: &Rc<Hand>, texts: HistoryTexts) -> Html {
-    if known.operations == 0 {
+/// Renders the verdict on linearizability, with buttons that lead to the offending operations.
+fn verdict(summary: &Summary, gestures: &Rc<HistorySurface>, texts: HistoryTexts) -> Html {
+    if summary.operations == 0 {
         return Html::default();
     }
-    let (said, broken) = match &known.linearizability {
+    let (said, broken) = match &summary.linearizability {
         Linearizability::Holds => (texts.holds().to_owned(), None),
         Linearizability::Broken(broken) => {
             let told = fill(
@@ -170,16 +155,16 @@ fn verdict(known: &Known, hand: &Rc<Hand>, texts: HistoryTexts) -> Html {
         }
         Linearizability::Undecided { key, at } => (fill(texts.undecided(), &[at, key]), None),
     };
-    let stale = match known.stale {
+    let stale = match summary.stale {
         0 => None,
         1 => Some(texts.stale_one().to_owned()),
         some => Some(fill(texts.stale_some(), &[&some])),
     };
     let step = |name: &'static str, sign: &'static str, back: bool| {
-        let hand = hand.clone();
+        let gestures = gestures.clone();
         html! {
             <button type="button" class="icon-button" aria-label={name} title={name}
-                onclick={move |_: MouseEvent| hand.step_stale(back)}>
+                onclick={move |_: MouseEvent| gestures.step_stale(back)}>
                 { sign }
             </button>
         }
@@ -192,7 +177,7 @@ fn verdict(known: &Known, hand: &Rc<Hand>, texts: HistoryTexts) -> Html {
                     { " " }{ stale }
                 }
             </p>
-            if known.stale > 0 {
+            if summary.stale > 0 {
                 <span class="stale-steps" role="group" aria-label={texts.stale_reads()}>
                     <span aria-hidden="true">{ texts.stale_reads() }</span>
                     { step(texts.stale_before(), "‹", true) }
@@ -201,8 +186,8 @@ fn verdict(known: &Known, hand: &Rc<Hand>, texts: HistoryTexts) -> Html {
             }
             if let Some((operation, event)) = broken {
                 <button type="button" onclick={
-                    let hand = hand.clone();
-                    move |_: MouseEvent| hand.go_to(operation, Act::SeekEvent(event))
+                    let gestures = gestures.clone();
+                    move |_: MouseEvent| gestures.go_to(operation, Act::SeekEvent(event))
                 }>
                     { texts.go_to_first() }
                 </button>
@@ -211,8 +196,8 @@ fn verdict(known: &Known, hand: &Rc<Hand>, texts: HistoryTexts) -> Html {
     }
 }
 
-/// The field for the only key whose operations are shown.
-fn key_field(known: &Known, key: &UseStateHandle<Rc<str>>, texts: HistoryTexts) -> Html {
+/// Renders the field that filters by key.
+fn key_field(summary: &Summary, key: &UseStateHandle<Rc<str>>, texts: HistoryTexts) -> Html {
     let set = key.setter();
     let oninput = move |event: InputEvent| {
         let field: HtmlInputElement = event.target_unchecked_into();
@@ -226,7 +211,7 @@ fn key_field(known: &Known, key: &UseStateHandle<Rc<str>>, texts: HistoryTexts) 
                     placeholder={texts.any_key()} {oninput} autocomplete="off" spellcheck="false" />
             </label>
             <datalist id={KEYS}>
-                { for known.keys.iter().map(|key| html! { <option value={key.to_string()} /> }) }
+                { for summary.keys.iter().map(|key| html! { <option value={key.to_string()} /> }) }
             </datalist>
         </>
     }

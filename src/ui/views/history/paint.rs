@@ -1,78 +1,73 @@
-//! The picture: a lane a client, and its operations on it.
+//! Paints the history's lanes, operations and axis.
 
 use std::cell::Cell;
 use std::rc::Rc;
 
 use web_sys::CanvasRenderingContext2d;
 
-use super::drawing::Wanted;
-use super::ledger::{AXIS, LANE, NAMES, label};
+use super::drawing::DrawInputs;
+use super::state::{AXIS, LANE, NAMES, label};
 use crate::sim::{OperationRecord, Outcome};
-use crate::ui::widgets::axis::{TIME, Window, round, seconds};
+use crate::ui::widgets::axis::{TIME, Window};
 use crate::ui::widgets::theme::Theme;
 
-/// How high an operation is, in pixels.
-const HIGH: f64 = 20.0;
-/// How wide at the least, so that it can be seen and pressed.
-const LEAST: f64 = 3.0;
-/// How wide a letter is.
+/// The height of an operation in pixels.
+const HEIGHT: f64 = 20.0;
+/// The least width at which an operation can be seen and pressed.
+const WIDTH_MIN: f64 = 3.0;
+/// The width of a letter in the mono font.
 const LETTER: f64 = 7.2;
-/// How far what has no end goes on.
+/// The length of the dashed tail of an operation without an end.
 const OPEN: f64 = 16.0;
-/// Times on the axis are no nearer to each other than this.
-const TIMES_APART: f64 = 92.0;
 
-/// What there is to say of an operation beside what became of it.
 #[derive(Clone, Copy)]
-pub(crate) struct Mark {
+pub(crate) struct Emphasis {
     pub(crate) is_stale: bool,
     pub(crate) is_misfit: bool,
     pub(crate) is_selected: bool,
     pub(crate) is_pointed: bool,
 }
 
-impl Mark {
+impl Emphasis {
     const fn is_plain(self) -> bool {
         !(self.is_stale || self.is_misfit || self.is_selected || self.is_pointed)
     }
 }
 
-/// What is drawn on.
-pub(crate) struct Picture<'a> {
+pub(crate) struct HistoryPainter<'a> {
     ctx: &'a CanvasRenderingContext2d,
     theme: &'a Rc<Theme>,
     size: (f64, f64),
     window: Window,
-    /// Where the playhead is, in microseconds.
+    /// The playhead in µs.
     now: f64,
-    /// What is filled with, while operations are drawn that are no wider than they must be: another is set
-    /// only when it is another, since that takes longer than to fill.
+    /// The current fill colour, while thin operations are drawn. Setting a colour costs more than
+    /// filling with it.
     thin: Cell<Option<&'a str>>,
-    /// Whether the mono font is set, which takes longest.
+    /// Setting a font is the slowest call, so the painter remembers it.
     is_mono: Cell<bool>,
 }
 
-impl<'a> Picture<'a> {
-    /// On which nothing is known to be set, as high as the lanes of so many clients.
+impl<'a> HistoryPainter<'a> {
+    /// Assumes nothing about the context's state. The height covers the lanes of `clients`.
     pub(crate) fn new(
         ctx: &'a CanvasRenderingContext2d,
-        wanted: &'a Wanted,
+        inputs: &'a DrawInputs,
         clients: usize,
     ) -> Self {
-        let (width, height) = wanted.size;
-        let lanes = AXIS + clients as f64 * LANE - wanted.scrolled;
+        let (width, height) = inputs.size;
+        let lanes = AXIS + clients as f64 * LANE - inputs.scrolled;
         Self {
             ctx,
-            theme: &wanted.theme,
+            theme: &inputs.theme,
             size: (width, lanes.min(height)),
-            window: wanted.window,
-            now: wanted.now,
+            window: inputs.window,
+            now: inputs.now,
             thin: Cell::new(None),
             is_mono: Cell::new(false),
         }
     }
 
-    /// Where a time is.
     fn x(&self, at: f64) -> f64 {
         let part = (at - self.window.from) / self.window.span;
         NAMES + part * (self.size.0 - NAMES)
@@ -84,7 +79,7 @@ impl<'a> Picture<'a> {
         }
     }
 
-    /// What is behind the operations. Up to `fits` the history is linearizable, if not to its end.
+    /// Paints the background. `fits` ends the linearizable part of a broken history.
     pub(crate) fn begin(&self, fits: Option<f64>) {
         let (ctx, (width, height)) = (self.ctx, self.size);
         ctx.set_text_baseline("alphabetic");
@@ -103,7 +98,7 @@ impl<'a> Picture<'a> {
         }
     }
 
-    /// Operations are seen beside the names and below the times.
+    /// Keeps operations out of the names and the axis.
     pub(crate) fn clip(&self) {
         let (ctx, (width, height)) = (self.ctx, self.size);
         ctx.begin_path();
@@ -111,36 +106,41 @@ impl<'a> Picture<'a> {
         ctx.clip();
     }
 
-    /// An operation; says from where to where it is.
-    pub(crate) fn operation(&self, record: &OperationRecord, y: f64, mark: Mark) -> (f64, f64) {
+    /// Paints an operation and returns its left and right ends.
+    pub(crate) fn operation(
+        &self,
+        record: &OperationRecord,
+        y: f64,
+        emphasis: Emphasis,
+    ) -> (f64, f64) {
         let (ctx, theme) = (self.ctx, self.theme);
         let now = self.x(self.now);
         let asked = self.x(record.asked.0 as f64);
         let Some(began) = record.began else {
-            return self.queued(asked, y, mark);
+            return self.queued(asked, y, emphasis);
         };
         let from = self.x(began.0 as f64);
         let to = record.ended.map_or(now, |at| self.x(at.0 as f64));
-        let to = to.max(from + LEAST);
+        let to = to.max(from + WIDTH_MIN);
         let left = asked.max(NAMES);
-        if to <= from + LEAST && from - left < 1.0 && mark.is_plain() {
+        if to <= from + WIDTH_MIN && from - left < 1.0 && emphasis.is_plain() {
             self.thin(record, from, y);
             return (from, to);
         }
         self.thin.set(None);
         if from > left {
-            // It waits for its client.
+            // The line shows the wait for the client's previous operation.
             ctx.set_fill_style_str(&theme.muted);
             ctx.fill_rect(left, y - 0.5, from - left, 1.0);
         }
-        let bad = mark.is_stale || mark.is_misfit;
-        let accent = mark.is_selected || mark.is_pointed;
+        let bad = emphasis.is_stale || emphasis.is_misfit;
+        let accent = emphasis.is_selected || emphasis.is_pointed;
         ctx.set_stroke_style_str(match (accent, bad) {
             (true, _) => &theme.accent,
             (false, true) => &theme.bad,
             (false, false) => &theme.ink,
         });
-        ctx.set_line_width(match (mark.is_misfit, accent) {
+        ctx.set_line_width(match (emphasis.is_misfit, accent) {
             (true, _) => 2.5,
             (false, true) => 2.0,
             (false, false) => 1.0,
@@ -148,23 +148,24 @@ impl<'a> Picture<'a> {
         let is_open = matches!(record.outcome, Outcome::Pending | Outcome::Unknown);
         self.fill(record, (from, to), y);
         self.outline((from, to), y, is_open);
-        if mark.is_misfit {
-            self.cross((from + to) / 2.0, y - HIGH / 2.0 - 3.0);
-        } else if mark.is_stale {
-            self.wedge((from + to) / 2.0, y - HIGH / 2.0 - 1.0);
+        if emphasis.is_misfit {
+            self.cross((from + to) / 2.0, y - HEIGHT / 2.0 - 3.0);
+        } else if emphasis.is_stale {
+            self.wedge((from + to) / 2.0, y - HEIGHT / 2.0 - 1.0);
         }
         self.label(record, (from.max(NAMES), to), y);
         (left.min(from), to + if is_open { OPEN } else { 0.0 })
     }
 
-    /// One that has no room for an outline.
+    /// Paints an operation that is too short for an outline.
     fn thin(&self, record: &OperationRecord, from: f64, y: f64) {
         let colour: &'a str = match record.operation.is_read() {
             true => &self.theme.muted,
             false => &self.theme.accent,
         };
         self.fill_thin(colour);
-        self.ctx.fill_rect(from, y - HIGH / 2.0, LEAST - 1.0, HIGH);
+        self.ctx
+            .fill_rect(from, y - HEIGHT / 2.0, WIDTH_MIN - 1.0, HEIGHT);
     }
 
     fn fill_thin(&self, colour: &'a str) {
@@ -173,20 +174,20 @@ impl<'a> Picture<'a> {
         }
     }
 
-    /// An operation that waits for the one before it: a dot under that, where it was asked.
-    fn queued(&self, x: f64, y: f64, mark: Mark) -> (f64, f64) {
-        let is_marked = mark.is_selected || mark.is_pointed;
+    /// Paints a dot for an operation that still waits for the client's previous one.
+    fn queued(&self, x: f64, y: f64, emphasis: Emphasis) -> (f64, f64) {
+        let is_marked = emphasis.is_selected || emphasis.is_pointed;
         self.fill_thin(match is_marked {
             true => &self.theme.accent,
             false => &self.theme.muted,
         });
         let size = if is_marked { 4.0 } else { 3.0 };
         self.ctx
-            .fill_rect(x - size / 2.0, y + HIGH / 2.0 + 1.0, size, size);
-        (x - LEAST, x + LEAST)
+            .fill_rect(x - size / 2.0, y + HEIGHT / 2.0 + 1.0, size, size);
+        (x - WIDTH_MIN, x + WIDTH_MIN)
     }
 
-    /// A write is tinted, a read is paper; what was not done is hollow.
+    /// A write is tinted, a read is plain, and a failed operation is hollow.
     fn fill(&self, record: &OperationRecord, (from, to): (f64, f64), y: f64) {
         let (ctx, theme) = (self.ctx, self.theme);
         if matches!(record.outcome, Outcome::Failed(_)) {
@@ -194,7 +195,7 @@ impl<'a> Picture<'a> {
         }
         let fill = |colour: &str| {
             ctx.set_fill_style_str(colour);
-            ctx.fill_rect(from, y - HIGH / 2.0, to - from, HIGH);
+            ctx.fill_rect(from, y - HEIGHT / 2.0, to - from, HEIGHT);
         };
         fill(&theme.paper);
         if !record.operation.is_read() {
@@ -204,10 +205,10 @@ impl<'a> Picture<'a> {
         }
     }
 
-    /// All four sides, or, of what has no end, all but the right one, which fades away.
+    /// An operation without an end has dashes instead of a right side.
     fn outline(&self, (from, to): (f64, f64), y: f64, is_open: bool) {
         let ctx = self.ctx;
-        let (top, bottom) = (y - HIGH / 2.0 + 0.5, y + HIGH / 2.0 - 0.5);
+        let (top, bottom) = (y - HEIGHT / 2.0 + 0.5, y + HEIGHT / 2.0 - 0.5);
         let (from, to) = (from.max(-4.0), to.min(self.size.0 + 4.0));
         ctx.begin_path();
         if !is_open {
@@ -250,7 +251,7 @@ impl<'a> Picture<'a> {
         ctx.fill();
     }
 
-    /// As much of what was asked and answered as there is room for.
+    /// Writes as much of the label as fits.
     fn label(&self, record: &OperationRecord, (from, to): (f64, f64), y: f64) {
         let room = ((to - from - 8.0) / LETTER).floor();
         if room < 3.0 {
@@ -268,14 +269,14 @@ impl<'a> Picture<'a> {
             text.pop();
             text.push('…');
         }
-        // It fails for a place that is no number.
+        // This cannot fail for numbers.
         let _ = ctx.fill_text(&text, from + 4.0, y + 4.0);
     }
 
-    /// The edges: times, names, the playhead.
+    /// Paints the names, the axis and the playhead.
     pub(crate) fn end<'b>(&self, rows: impl Iterator<Item = (&'b str, f64)>) {
         let (ctx, theme, (width, height)) = (self.ctx, self.theme, self.size);
-        // The clip has taken back what was set.
+        // Restoring the clip has also reset the font.
         self.is_mono.set(false);
         self.set_mono();
         ctx.set_fill_style_str(&theme.ink);
@@ -286,7 +287,7 @@ impl<'a> Picture<'a> {
                 name.truncate(name.char_indices().nth(most - 1).map_or(0, |(at, _)| at));
                 name.push('…');
             }
-            // It fails for a place that is no number.
+            // This cannot fail for numbers.
             let _ = ctx.fill_text(&name, 0.0, y + 4.0);
             ctx.set_global_alpha(0.15);
             ctx.fill_rect(0.0, (y + LANE / 2.0).round() - 1.0, width, 1.0);
@@ -302,21 +303,18 @@ impl<'a> Picture<'a> {
 
     fn axis(&self) {
         let (ctx, theme, (width, height)) = (self.ctx, self.theme, self.size);
-        let window = self.window;
-        let step = round(window.span * TIMES_APART / (width - NAMES));
+
         ctx.set_font(&format!("12px {}", theme.sans));
         ctx.set_fill_style_str(&theme.muted);
-        let mut at = (window.from / step as f64).ceil() as u64 * step;
-        while at as f64 <= window.until() {
-            let x = self.x(at as f64).round();
+        for (at, label) in self.window.ticks(width - NAMES) {
+            let x = self.x(at).round();
             ctx.set_global_alpha(0.25);
             ctx.fill_rect(x, 4.0, 1.0, height - 4.0);
             ctx.set_global_alpha(1.0);
             if x + TIME < width {
-                // It fails for a place that is no number.
-                let _ = ctx.fill_text(&seconds(at, step), x + 4.0, 14.0);
+                // This cannot fail for numbers.
+                let _ = ctx.fill_text(&label, x + 4.0, 14.0);
             }
-            at += step;
         }
     }
 }

@@ -1,9 +1,8 @@
-//! What the history of the clients says.
+//! The texts of the history.
 
 use crate::catalogue::catalogue;
 
 catalogue! {
-    /// The history.
     pub(crate) HistoryTexts {
         title: "History", "Historial", "Histórico";
         intervals: "Operations in time", "Operaciones en el tiempo", "Operações no tempo";

@@ -1,4 +1,4 @@
-//! What the last event changed: before and after of each field that differs.
+//! The table of fields that the last event changed, with their values before and after.
 
 use yew::prelude::*;
 
@@ -7,7 +7,6 @@ use crate::inspect::{Change, Value};
 
 use super::value::Links;
 
-/// The fields that the event of that number changed.
 pub(crate) fn changes(all: &[Change], event: u64, links: &Links) -> Html {
     let texts = links.texts();
     let side = |value: &Option<Value>| links.value(value.as_ref().unwrap_or(&Value::None));

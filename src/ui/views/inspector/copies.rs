@@ -1,4 +1,5 @@
-//! Where an entry is: on each node since when it is stored, on its disk, known to be committed, applied.
+//! The table of an entry's copies: when each server stored it, wrote it to disk, learned of its
+//! commit and applied it.
 
 use yew::prelude::*;
 
@@ -9,10 +10,10 @@ use crate::inspect::{Field, Group, GroupName, Milestones, Stop, Value};
 use crate::raft::NodeId;
 use crate::ui::session::selection::Selection;
 
-/// The stages of the way, as the fields of a copy have them.
+/// The names of a copy's fields, in the order of the columns.
 const STAGES: [&str; 4] = ["stored", "durable", "committed", "applied"];
 
-/// The table of the copies, with the times as far as the way is known.
+/// Shows times as far as `way` is known, and otherwise yes or no.
 pub(crate) fn copies(group: &Group, way: Option<&Milestones>, links: &Links) -> Html {
     let texts = links.texts();
     let rows = group.fields.iter().find_map(|field| match &field.value {

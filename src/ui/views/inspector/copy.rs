@@ -1,4 +1,4 @@
-//! The button that copies something, and says whether it did.
+//! A button that copies a text and reports the result.
 
 use yew::prelude::*;
 
@@ -6,25 +6,22 @@ use super::texts::InspectorTexts;
 use crate::ui::widgets::clipboard::copy;
 use crate::ui::widgets::text::use_lang;
 
-/// Properties of [`Copy`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct CopyProps {
-    /// Makes what is copied.
+    /// Makes the text on demand.
     pub(crate) text: Callback<(), String>,
-    /// Whose text it is: of another one, nothing has been copied yet.
+    /// Identifies the subject. A new subject clears the report.
     pub(crate) of: String,
 }
 
-/// What became of it.
 #[derive(Clone, PartialEq)]
 enum Copied {
     NotYet,
     Done,
-    /// The browser does not let the page: this is the text.
+    /// The browser refused, so the page shows the text for copying by hand.
     ByHand(String),
 }
 
-/// The button.
 #[component]
 pub(crate) fn Copy(props: &CopyProps) -> Html {
     let texts = InspectorTexts::new(use_lang());

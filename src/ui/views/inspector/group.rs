@@ -1,4 +1,4 @@
-//! A group of fields: a heading, and the fields with their values, or a table with a row for each node.
+//! Renders a group of fields under its heading, as a list or as a table with a row for each server.
 
 use yew::prelude::*;
 
@@ -7,7 +7,6 @@ use super::value::Links;
 use crate::inspect::{Field, Group, Name, Value};
 use crate::ui::session::selection::Selection;
 
-/// The group.
 pub(crate) fn group(group: &Group, links: &Links) -> Html {
     let texts = links.texts();
     html! {
@@ -49,7 +48,7 @@ fn fields(all: &[Field], links: &Links) -> Html {
 }
 
 fn row(name: String, value: &Value, links: &Links) -> Html {
-    // Of a field within another, the last name tells.
+    // The last part of a nested field's name selects the term.
     let term = name.rsplit('.').next().and_then(term_of);
     html! { <div><dt data-term={term}>{ name }</dt><dd>{ links.value(value) }</dd></div> }
 }

@@ -1,5 +1,4 @@
-//! The inspector: everything that is known of what is selected; and the caption of the figure, which
-//! says why it is so.
+//! The inspector shows all facts about the selection, and the caption explains it.
 
 mod caption;
 mod changes;

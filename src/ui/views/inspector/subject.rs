@@ -1,4 +1,4 @@
-//! What the selected thing is called.
+//! The title of the selection, and the text for one that does not exist.
 
 use super::texts::InspectorTexts;
 use crate::catalogue::{Lang, fill};
@@ -7,7 +7,7 @@ use crate::sim::LossCause;
 use crate::ui::session::selection::Selection;
 use crate::ui::session::view::Inspected;
 
-/// That it is not there, or no longer: of a message, what became of it.
+/// Says that the selection does not exist at this moment; for a message, says how it ended.
 pub(crate) fn gone(selection: Selection, inspected: &Inspected, texts: InspectorTexts) -> String {
     if inspected.searching && inspected.ended.is_none() {
         return texts.looking().to_owned();
@@ -29,7 +29,7 @@ pub(crate) fn gone(selection: Selection, inspected: &Inspected, texts: Inspector
     fill(said, &[&stop.at])
 }
 
-/// Its name: of a message, its kind and its ends, where they are known.
+/// A message's title names its kind and its ends, if they are known.
 pub(crate) fn title(selection: Selection, inspection: Option<&Inspection>, lang: Lang) -> String {
     let texts = InspectorTexts::new(lang);
     match selection {

@@ -1,8 +1,8 @@
-//! Which term of the glossary a name of the paper or of the code is about.
+//! Maps names from the paper and the code to terms of the glossary.
 
 use crate::inspect::Name;
 
-/// That of a field, or of a kind of message.
+/// `name` is a field or a kind of message.
 pub(crate) fn term_of(name: &str) -> Option<&'static str> {
     Some(match name {
         "currentTerm" | "term" | "lastTerm" | "campaignTerm" | "prevLogTerm" | "lastLogTerm"
@@ -33,7 +33,6 @@ pub(crate) fn term_of(name: &str) -> Option<&'static str> {
     })
 }
 
-/// That of a group of fields.
 pub(crate) const fn of_group(name: Name) -> Option<&'static str> {
     Some(match name {
         Name::Leader => "leader",

@@ -1,10 +1,9 @@
-//! What the inspector says, and the caption of the figure.
+//! The texts of the inspector and the caption.
 
 use crate::catalogue::catalogue;
 use crate::inspect::GroupName;
 
 catalogue! {
-    /// The inspector and the caption.
     pub(crate) InspectorTexts {
         title: "Inspector", "Inspector", "Inspetor";
         empty:

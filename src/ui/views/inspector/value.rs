@@ -1,4 +1,4 @@
-//! Values of fields, as the page shows them: what can be selected is a button that selects it.
+//! Renders the values of fields. A value that can be selected becomes a button.
 
 use yew::prelude::*;
 
@@ -11,7 +11,7 @@ use crate::ui::session::selection::Selection;
 use crate::ui::views::cluster::StageText;
 use crate::ui::views::logs::entry::members_text;
 
-/// What the values lead to.
+/// Renders values, with the callbacks for their buttons.
 #[derive(Clone)]
 pub(crate) struct Links {
     pub(crate) lang: Lang,
@@ -24,7 +24,8 @@ impl Links {
         InspectorTexts::new(self.lang)
     }
 
-    /// A button that selects something; `name` says what it is where the text alone does not.
+    /// Renders a button that selects `to`. `name` is its accessible name, if the text is not
+    /// enough.
     pub(crate) fn select(&self, to: Selection, text: String, name: Option<String>) -> Html {
         let onclick = self.on_select.reform(move |_: MouseEvent| Some(to));
         html! {
@@ -40,7 +41,7 @@ impl Links {
         html! { <span class="several">{ for each }</span> }
     }
 
-    /// A button that leads to just after an event.
+    /// Renders an event's number and a button that goes to just after it.
     fn event(&self, event: u64) -> Html {
         let texts = self.texts();
         let go = self
@@ -59,7 +60,7 @@ impl Links {
         }
     }
 
-    /// A word of the code; that of a role as the cluster says it.
+    /// Translates the name of a role, and leaves other words of the code unchanged.
     fn word(&self, word: &'static str) -> &'static str {
         let role = match word {
             "follower" => StageText::Follower,
@@ -81,7 +82,6 @@ impl Links {
         }
     }
 
-    /// A value.
     pub(crate) fn value(&self, value: &Value) -> Html {
         match value {
             Value::None => self.nothing(),
@@ -122,12 +122,12 @@ impl Links {
             Value::Event(event) => self.event(*event),
             Value::List(values) if values.is_empty() => self.nothing(),
             Value::List(values) => self.list(values),
-            // A group shows each of their fields.
+            // `group` renders these field by field.
             Value::Fields(_) | Value::Table(_) => Html::default(),
         }
     }
 
-    /// Values one under the other; fields of each in a line.
+    /// Renders one value per line.
     fn list(&self, values: &[Value]) -> Html {
         let item = |value: &Value| match value {
             Value::Fields(fields) => {
@@ -139,7 +139,6 @@ impl Links {
         html! { <ol class="values">{ for values.iter().map(item) }</ol> }
     }
 
-    /// A field in a line with others.
     fn short(&self, field: &Field) -> Html {
         html! {
             <span class="short"><span class="sub">{ field.name }</span>{ " " }{ self.value(&field.value) }</span>
@@ -147,7 +146,7 @@ impl Links {
     }
 }
 
-/// What of the entries in a message is shown there: the rest is shown of the entry itself.
+/// Selects the fields of an entry that a message shows. The entry's own inspection has the rest.
 fn is_told(field: &Field) -> bool {
     matches!(field.name, "index" | "term" | "command" | "members")
         || field.name == "kind" && field.value != Value::Word("command")

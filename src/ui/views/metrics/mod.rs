@@ -1,4 +1,5 @@
-//! The metrics: plots on one axis of time, which are read and gone to by pointer and keyboard, and counts.
+//! The metrics: plots on a common time axis, and the totals up to the playhead. Pointer and keys
+//! read the plots at a time, or move the playhead there.
 
 pub(crate) mod plots;
 pub(crate) mod texts;
@@ -15,7 +16,7 @@ use crate::raft::Time;
 use crate::ui::session::act::Act;
 use crate::ui::session::looker::Looker;
 use crate::ui::session::view::MetricsView;
-use crate::ui::widgets::axis::{Surface, Window, tools, use_hand};
+use crate::ui::widgets::axis::{Surface, Window, tools, use_surface};
 use crate::ui::widgets::panel::panel;
 use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::Decimal;
@@ -24,19 +25,15 @@ use plots::{Plotted, plots};
 use texts::MetricsTexts;
 use totals::Totals;
 
-/// So many bins are gone over with a key for a larger step.
+/// Bins per Page Up or Page Down.
 const LEAP: usize = 10;
 
-/// Properties of [`Metrics`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct MetricsProps {
-    /// What is counted.
     pub(crate) view: Shared<MetricsView>,
-    /// Who looks at it.
     pub(crate) looker: Looker,
 }
 
-/// The metrics.
 #[component]
 pub(crate) fn Metrics(props: &MetricsProps) -> Html {
     let texts = MetricsTexts::new(use_lang());
@@ -58,12 +55,12 @@ pub(crate) fn Metrics(props: &MetricsProps) -> Html {
     panel("panel-metrics", texts.title(), Html::default(), content)
 }
 
-/// The plots: a slider, whose value is the time that is read.
+/// The plots act as a slider whose value is the time being read.
 #[component]
 fn Plots(props: &MetricsProps) -> Html {
     let texts = MetricsTexts::new(use_lang());
     let view = &props.view;
-    // The time that is read; none: that of the playhead.
+    // `None` reads at the playhead.
     let read = use_state_eq(|| None::<Time>);
     let area = use_node_ref();
     let place = view.place((*read).unwrap_or(view.now));
@@ -72,21 +69,22 @@ fn Plots(props: &MetricsProps) -> Html {
         texts.stretch(),
         &[&seconds(view.begin(place)), &seconds(view.until(place))],
     );
-    // What all the plots say would take a minute at every step; the counts of messages are in a table.
+    // A screen reader would need a minute per step for all plots. A table has the counts of
+    // messages.
     let said = plots
         .iter()
         .filter(|plot| !plot.is_of_messages)
         .map(|plot| format!("; {}: {}", plot.name, plot.said()));
     let said = from_to.clone() + &said.collect::<String>();
-    let surface: Rc<dyn Surface> = Rc::new(Hand {
+    let surface: Rc<dyn Surface> = Rc::new(PlotSurface {
         view: view.clone(),
         looker: props.looker.clone(),
         area: area.clone(),
         read: read.setter(),
         place,
     });
-    let on = use_hand(&area, surface.clone(), 1.0);
-    // The page has more plots than there is room for: they are scrolled as other lists are.
+    let on = use_surface(&area, surface.clone(), 1.0);
+    // The plain wheel scrolls the plots, because they do not all fit.
     let onwheel = move |event: WheelEvent| {
         if event.ctrl_key() || event.shift_key() || event.delta_x().abs() > event.delta_y().abs() {
             on.wheel.emit(event);
@@ -113,7 +111,7 @@ fn Plots(props: &MetricsProps) -> Html {
     }
 }
 
-/// Where a key leads from a bin.
+/// Returns the bin to which `key` leads.
 fn place_after(place: usize, last: usize, key: &str) -> Option<usize> {
     Some(match key {
         "ArrowLeft" | "ArrowDown" => place.saturating_sub(1),
@@ -126,26 +124,25 @@ fn place_after(place: usize, last: usize, key: &str) -> Option<usize> {
     })
 }
 
-/// The hand on the plots.
-struct Hand {
+struct PlotSurface {
     view: Shared<MetricsView>,
     looker: Looker,
     area: NodeRef,
     read: UseStateSetter<Option<Time>>,
-    /// The bin that is read.
+    /// The bin being read.
     place: usize,
 }
 
-/// The shortest stretch in view, in microseconds: some bins.
+/// The shortest window in µs.
 const SHORTEST: f64 = 10.0 * CELL.as_micros() as f64;
 
-impl Hand {
+impl PlotSurface {
     fn width(&self) -> f64 {
         let area = self.area.cast::<HtmlElement>();
         area.map_or(1.0, |area| f64::from(area.client_width().max(1)))
     }
 
-    /// What is looked at now: a hand moves more often than the view is made.
+    /// Asks the session, because gestures come faster than new views.
     fn window(&self) -> Window {
         let all = (self.view.from, self.view.axis);
         let (from, until) = self.looker.session.metrics_in_view().unwrap_or(all);
@@ -155,7 +152,7 @@ impl Hand {
         }
     }
 
-    /// The time there, of what has been run.
+    /// Returns the time at `x`, limited to the simulated part of the run.
     fn time(&self, x: f64) -> Time {
         let window = self.window();
         let at = window.from + x / self.width() * window.span;
@@ -169,7 +166,7 @@ impl Hand {
     }
 }
 
-impl Surface for Hand {
+impl Surface for PlotSurface {
     fn drag(&self, right: f64, _: f64) {
         if self.looker.session.metrics_in_view().is_some() {
             self.pan(-right / self.width());
@@ -230,18 +227,18 @@ fn bar(view: &MetricsView, place: usize) -> String {
     format!("{}; width: {width}%", left(view, begin))
 }
 
-/// The times below the plots.
+/// Renders the time axis below the plots.
 fn ticks(view: &MetricsView) -> Html {
     let (from, span) = (view.from, view.axis.since(view.from));
     let tick = |quarter: u64| {
         let at = Time(from.0 + span.as_micros() * quarter / 4);
-        // To a millisecond: what is shorter than a cell is not seen.
+        // Whole milliseconds suffice, because a cell is longer.
         html! { <span>{ seconds(Time(at.0 / 1_000 * 1_000)) }</span> }
     };
     html! { <p class="metrics-ticks mono">{ for (0..=4).map(tick) }</p> }
 }
 
-/// A time with no more digits than it needs.
+/// Formats a time without trailing zeros.
 pub(crate) fn seconds(at: Time) -> String {
     format!("{}\u{a0}s", Decimal(at.0 as f64 / 1e6))
 }

@@ -1,4 +1,4 @@
-//! The plots: what each shows of the bins, and reads at one of them.
+//! Makes the plots from the bins, each with its reading at one bin.
 
 use std::fmt::Write;
 
@@ -12,30 +12,25 @@ use crate::ui::session::view::MetricsView;
 use crate::ui::views::inspector::term_of;
 use crate::ui::widgets::text::{Decimal, count_text};
 
-/// How wide and how high a plot is drawn; the style sheet stretches it.
+/// The size of a plot's view box. The style sheet stretches it.
 const WIDTH: f64 = 1_000.0;
 const HEIGHT: f64 = 40.0;
-/// A band that is narrower than such a part of the axis has no room for words.
+/// A band narrower than this fraction of the axis gets no label.
 const WORDS: f64 = 0.09;
 
-/// A plot.
 pub(crate) struct Plotted {
-    /// What it shows.
     pub(crate) name: String,
-    /// What the glossary calls that.
+    /// A term of the glossary.
     term: Option<&'static str>,
-    /// What it reads: what that is, if there is more than one thing, and the value.
+    /// The name and value of each line. A single line has an empty name.
     reading: Vec<(&'static str, String)>,
-    /// The values at its lower and its upper edge; none: it has no values.
+    /// The range of the vertical axis, if the plot has one.
     range: Option<String>,
-    /// What is drawn.
     drawn: Html,
-    /// Whether it is about messages.
     pub(crate) is_of_messages: bool,
 }
 
 impl Plotted {
-    /// It is about that term of the glossary.
     fn about(self, term: &'static str) -> Self {
         Self {
             term: Some(term),
@@ -43,7 +38,7 @@ impl Plotted {
         }
     }
 
-    /// What it reads, in words.
+    /// Returns the reading as text for a screen reader.
     pub(crate) fn said(&self) -> String {
         let each = self.reading.iter().map(|(key, value)| match *key {
             "" => value.clone(),
@@ -83,7 +78,7 @@ impl Plotted {
     }
 }
 
-/// All of them, read at that bin.
+/// Returns all plots, read at the bin `place`.
 pub(crate) fn plots(view: &MetricsView, place: usize, texts: MetricsTexts) -> Vec<Plotted> {
     let latency = |name: &str, of: fn(&Bin) -> Option<Percentiles>| {
         let [half, most] = [
@@ -139,7 +134,7 @@ pub(crate) fn plots(view: &MetricsView, place: usize, texts: MetricsTexts) -> Ve
 /// The values of a line, by bin.
 type Values<'a> = &'a dyn Fn(usize) -> Option<f64>;
 
-/// How much a count grew a second in a bin; of one that has just begun, that says nothing.
+/// Returns a count's growth per second, or `None` for a bin that is less than half over.
 fn rate(view: &MetricsView, place: usize, measure: Measure) -> Option<f64> {
     let begin = view.begin(place);
     let lasted = view.until(place).since(begin).as_micros();
@@ -189,7 +184,7 @@ fn line_plot(
     }
 }
 
-/// Steps, a bin each; where there is no value, a gap.
+/// Returns a path with one step per bin, and gaps for missing values.
 fn path(view: &MetricsView, values: Values<'_>, part: &dyn Fn(f64) -> f64) -> String {
     let x = |at: Time| Decimal((view.part(at) * WIDTH * 10.0).round() / 10.0);
     let mut path = String::new();
@@ -210,7 +205,7 @@ fn path(view: &MetricsView, values: Values<'_>, part: &dyn Fn(f64) -> f64) -> St
     path
 }
 
-/// A number with three digits that count, at the most.
+/// Keeps one decimal below 100, and none above.
 fn number_text(value: f64) -> String {
     match value {
         value if value >= 1_000.0 => count_text(value.round() as u64),
@@ -219,12 +214,11 @@ fn number_text(value: f64) -> String {
     }
 }
 
-/// How a value stands on its axis.
 #[derive(Clone, Copy)]
 enum Scale {
-    /// From 0 on.
+    /// Starts at 0.
     Linear,
-    /// From 1 on, each power of ten as far from the next: for what is mostly short, and sometimes long.
+    /// Starts at 1. Suits values that are mostly small and sometimes large.
     Logarithmic,
 }
 
@@ -236,7 +230,7 @@ impl Scale {
         }
     }
 
-    /// A round number that is not less than that.
+    /// Rounds `value` up for the top of the axis.
     fn top(self, value: f64) -> f64 {
         let (round, mut unit): (&[f64], f64) = match self {
             Self::Linear => (&[1.0, 2.0, 5.0], 1.0),
@@ -251,7 +245,7 @@ impl Scale {
         }
     }
 
-    /// How high that stands, as a part of the height.
+    /// Returns the value's height as a fraction of the plot.
     fn part(self, value: f64, top: f64) -> f64 {
         match self {
             Self::Linear => value / top,
@@ -260,7 +254,7 @@ impl Scale {
     }
 }
 
-/// Bins that are alike, one after the other: from the first to before the last, and what they have.
+/// Returns the runs of equal bins: the first, the one after the last, and their value.
 fn bands<T: PartialEq + Copy>(
     view: &MetricsView,
     of: impl Fn(&Bin) -> T,
@@ -276,8 +270,8 @@ fn bands<T: PartialEq + Copy>(
     bands
 }
 
-/// Where a band is, and which part of the axis it takes.
-fn stands(view: &MetricsView, from: usize, to: usize) -> (String, f64) {
+/// Returns a band's CSS position, and its width as a fraction of the axis.
+fn band_position(view: &MetricsView, from: usize, to: usize) -> (String, f64) {
     let part = |at: Time| view.part(at).clamp(0.0, 1.0);
     let (begin, end) = (part(view.begin(from)), part(view.until(to - 1)));
     let style = format!(
@@ -288,7 +282,7 @@ fn stands(view: &MetricsView, from: usize, to: usize) -> (String, f64) {
     (style, end - begin)
 }
 
-/// The node of that number; 0: none.
+/// The metrics store "no server" as 0.
 fn node_of(number: u32) -> Option<NodeId> {
     u8::try_from(number).ok().and_then(NodeId::new)
 }
@@ -300,7 +294,7 @@ fn leader(view: &MetricsView, place: usize, texts: MetricsTexts) -> Plotted {
     };
     let band = |(from, to, leads): (usize, usize, Option<(NodeId, u32)>)| {
         let (node, term) = leads?;
-        let (style, part) = stands(view, from, to);
+        let (style, part) = band_position(view, from, to);
         let colour = term.saturating_sub(1) % 7;
         Some(html! {
             <span class="plot-band" style={format!("{style}; background: var(--term-{colour})")}>
@@ -325,7 +319,7 @@ fn leader(view: &MetricsView, place: usize, texts: MetricsTexts) -> Plotted {
 
 fn standstill(view: &MetricsView, place: usize, texts: MetricsTexts) -> Plotted {
     let band = |(from, to, stood_still): (usize, usize, bool)| {
-        let (style, _) = stands(view, from, to);
+        let (style, _) = band_position(view, from, to);
         stood_still.then(|| html! { <span class="plot-band bad" {style}></span> })
     };
     let bands = bands(view, |bin| bin.stood_still)

@@ -1,10 +1,9 @@
-//! What the view of the metrics says.
+//! The texts of the metrics.
 
 use crate::catalogue::catalogue;
 use crate::measure::Total;
 
 catalogue! {
-    /// The view of the metrics.
     pub(crate) MetricsTexts {
         title: "Metrics", "Métricas", "Métricas";
         hint:

@@ -1,4 +1,4 @@
-//! The counts up to the playhead, in a table that can be copied.
+//! The table of totals up to the playhead, which the user can copy.
 
 use yew::prelude::*;
 
@@ -13,14 +13,11 @@ use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::count_text;
 use crate::ui::widgets::text::use_lang;
 
-/// Properties of [`Totals`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct TotalsProps {
-    /// What is counted.
     pub(crate) view: Shared<MetricsView>,
 }
 
-/// The counts.
 #[component]
 pub(crate) fn Totals(props: &TotalsProps) -> Html {
     let texts = MetricsTexts::new(use_lang());

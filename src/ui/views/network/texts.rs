@@ -1,9 +1,8 @@
-//! What the network's view says.
+//! The texts of the network's view.
 
 use crate::catalogue::catalogue;
 
 catalogue! {
-    /// The network's view.
     pub(crate) NetworkTexts {
         title: "Network", "Red", "Rede";
         matrix: "Who can send to whom", "Quién puede enviar a quién", "Quem pode enviar a quem";

@@ -1,13 +1,13 @@
-//! The diagram's state from frame to frame: what is in view, what is pointed at, what has been drawn.
+//! The diagram's state between frames: the visible range, the pointer and the last drawing.
 
 use std::rc::Rc;
 
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlElement};
 
 use super::SpaceTimeProps;
-use super::lanes::{Lane, Lanes, Thing};
-use super::paint::Picture;
-use super::store::Store;
+use super::lanes::{Item, Lane, LaneGeometry};
+use super::paint::DiagramPainter;
+use super::store::StretchCache;
 use super::texts::SpaceTimeTexts;
 use crate::catalogue::fill;
 use crate::raft::Time;
@@ -15,39 +15,36 @@ use crate::sim::Host;
 use crate::timeline::spacetime::{Cargo, Cone, End, SpaceTime as Stretch};
 use crate::timeline::{Moment, Timeline};
 use crate::ui::session::selection::Selection;
-use crate::ui::widgets::axis::{Window, context};
+use crate::ui::widgets::axis::{Window, context, set_caption};
 use crate::ui::widgets::hooks::After;
 use crate::ui::widgets::theme::Theme;
 
-/// What a frame is drawn from.
-pub(crate) struct Frame<'a> {
+pub(crate) struct DiagramFrame<'a> {
     pub(crate) props: &'a SpaceTimeProps,
-    /// How large the canvas is, in pixels.
+    /// In pixels of the drawing.
     pub(crate) size: (f64, f64),
     pub(crate) theme: &'a Rc<Theme>,
     pub(crate) texts: SpaceTimeTexts,
 }
 
-/// Something in the diagram, wherever it comes to stand.
+/// Identifies a point or a line across rebuilds of the stretch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Key {
-    /// What an event did to a host.
+pub(crate) enum ItemKey {
+    /// The effect of an event on a host.
     Point(u64, Host),
-    /// A message.
     Message(u64),
-    /// An operation or an answer on its way.
+    /// An operation or its answer on one hop.
     Leg(u64),
 }
 
-impl Key {
-    /// That of a thing.
-    pub(crate) fn of(stretch: &Stretch, thing: Thing) -> Option<Self> {
-        Some(match thing {
-            Thing::Point(place) => {
+impl ItemKey {
+    pub(crate) fn of(stretch: &Stretch, item: Item) -> Option<Self> {
+        Some(match item {
+            Item::Point(place) => {
                 let point = stretch.points().get(place)?;
                 Self::Point(point.event, point.host)
             }
-            Thing::Line(place) => {
+            Item::Line(place) => {
                 let line = stretch.lines().get(place)?;
                 match line.cargo {
                     Cargo::Message { .. } => Self::Message(line.id),
@@ -57,7 +54,7 @@ impl Key {
         })
     }
 
-    fn find(self, stretch: &Stretch) -> Option<Thing> {
+    fn find(self, stretch: &Stretch) -> Option<Item> {
         let (lines, points) = (stretch.lines(), stretch.points());
         match self {
             Self::Point(event, host) => {
@@ -66,18 +63,18 @@ impl Key {
                     .iter()
                     .take_while(|point| point.event == event);
                 let place = of_event.into_iter().position(|point| point.host == host)?;
-                Some(Thing::Point(first + place))
+                Some(Item::Point(first + place))
             }
             Self::Message(_) | Self::Leg(_) => (0..lines.len())
-                .map(Thing::Line)
+                .map(Item::Line)
                 .find(|&line| Self::of(stretch, line) == Some(self)),
         }
     }
 }
 
-/// What a picture depends on: the same again need not be drawn.
+/// Everything that a drawing depends on. Equal inputs need no new drawing.
 #[derive(Clone, PartialEq)]
-struct Drawn {
+struct DiagramInputs {
     size: (f64, f64),
     theme: Rc<Theme>,
     texts: SpaceTimeTexts,
@@ -85,28 +82,25 @@ struct Drawn {
     version: u64,
     now: f64,
     end: Moment,
-    pointed: Option<Key>,
+    pointed: Option<ItemKey>,
     selected: Option<Selection>,
 }
 
-/// The state.
 pub(crate) struct Diagram {
     pub(crate) window: Window,
-    /// Whether the playhead is kept in view while time runs.
+    /// `true` if the window follows the playhead while playing.
     pub(crate) follows: bool,
-    pub(crate) store: Store,
-    /// What the pointer is on.
-    pub(crate) hovered: Option<Key>,
-    /// What the arrows have come to, or what was pressed last.
-    pub(crate) cursor: Option<Key>,
-    /// Where everything was drawn last.
-    pub(crate) lanes: Option<Lanes>,
-    /// How far the branch has been run, and where the playhead is, in microseconds.
+    pub(crate) store: StretchCache,
+    pub(crate) hovered: Option<ItemKey>,
+    /// The point or line that the arrows or the last press chose.
+    pub(crate) cursor: Option<ItemKey>,
+    /// The geometry of the last drawing.
+    pub(crate) lanes: Option<LaneGeometry>,
+    /// The simulated end of the branch and the playhead, in µs.
     pub(crate) end: f64,
     pub(crate) now: f64,
-    cone: Option<(Key, u64, Cone)>,
-    drawn: Option<Drawn>,
-    said: Option<String>,
+    cone: Option<(ItemKey, u64, Cone)>,
+    drawn: Option<DiagramInputs>,
 }
 
 impl Default for Diagram {
@@ -114,7 +108,7 @@ impl Default for Diagram {
         Self {
             window: Window::default(),
             follows: true,
-            store: Store::default(),
+            store: StretchCache::default(),
             hovered: None,
             cursor: None,
             lanes: None,
@@ -122,24 +116,22 @@ impl Default for Diagram {
             now: f64::NAN,
             cone: None,
             drawn: None,
-            said: None,
         }
     }
 }
 
 impl Diagram {
-    /// Goes on by a part of a frame, and draws what has changed; in the next there may be more.
+    /// Continues the replay for part of a frame, and redraws if anything has changed.
     pub(crate) fn frame(
         &mut self,
-        frame: &Frame,
+        frame: &DiagramFrame,
         canvas: &HtmlCanvasElement,
         caption: &HtmlElement,
     ) -> After {
         let session = &frame.props.looker.session;
         let run = session.run_identity();
         let now = session.now();
-        let mut more = false;
-        session.timeline(&mut |timeline| {
+        let more = session.timeline(|timeline| {
             let branch = timeline.branch();
             self.end = branch.end().at.0 as f64;
             if self.store.look_at(&run, branch, frame.texts.lang()) {
@@ -148,21 +140,22 @@ impl Diagram {
             }
             let moved = self.now != now;
             self.now = now;
-            // Where time stands, the playhead goes where it is told to: what is in view need not move.
+            // While paused, the window moves only if the playhead has left it.
             let is_out = !frame.props.looker.playing && !self.window.contains(now);
             if moved && (is_out || frame.props.looker.playing && self.follows) {
                 self.window.follow(now);
             }
-            more = self.store.work(branch, self.window);
+            let more = self.store.work(branch, self.window);
             self.draw(frame, timeline, canvas);
+            more
         });
         self.say(frame.texts, caption);
         After::frame_if(more)
     }
 
-    fn draw(&mut self, frame: &Frame, timeline: &Timeline, canvas: &HtmlCanvasElement) {
+    fn draw(&mut self, frame: &DiagramFrame, timeline: &Timeline, canvas: &HtmlCanvasElement) {
         let branch = timeline.branch();
-        let drawn = Drawn {
+        let drawn = DiagramInputs {
             size: frame.size,
             theme: frame.theme.clone(),
             texts: frame.texts,
@@ -181,13 +174,13 @@ impl Diagram {
             return;
         };
         let with_clients = frame.props.with_clients;
-        let lanes = Lanes::new(branch.nodes(), with_clients, frame.size, self.window);
+        let lanes = LaneGeometry::new(branch.nodes(), with_clients, frame.size, self.window);
         self.lanes = Some(lanes);
-        self.see(frame.props.looker.selected);
+        self.update_cone(frame.props.looker.selected);
         self.paint(&ctx, timeline, frame.theme);
     }
 
-    /// Draws what was drawn last.
+    /// Paints the last drawing's state on `ctx`.
     pub(crate) fn paint(
         &self,
         ctx: &CanvasRenderingContext2d,
@@ -198,9 +191,9 @@ impl Diagram {
             return;
         };
         let stretch = self.store.drawn(self.window);
-        let thing = self.cone.as_ref().zip(stretch);
-        let thing = thing.and_then(|((key, _, cone), stretch)| Some((key.find(stretch)?, cone)));
-        Picture {
+        let item = self.cone.as_ref().zip(stretch);
+        let item = item.and_then(|((key, _, cone), stretch)| Some((key.find(stretch)?, cone)));
+        DiagramPainter {
             ctx,
             theme,
             lanes,
@@ -208,23 +201,23 @@ impl Diagram {
             branch: timeline.branch(),
             now: self.now,
             stretch,
-            thing,
+            item,
             selected: drawn.selected,
         }
         .draw();
     }
 
-    /// What is pointed at: by the pointer, by the arrows, or by being selected.
-    fn pointed(&self, selected: Option<Selection>) -> Option<Key> {
+    /// Returns the hovered item, else the cursor's, else the selected message.
+    fn pointed(&self, selected: Option<Selection>) -> Option<ItemKey> {
         let selected = match selected {
-            Some(Selection::Message(id)) => Some(Key::Message(id)),
+            Some(Selection::Message(id)) => Some(ItemKey::Message(id)),
             _ => None,
         };
         self.hovered.or(self.cursor).or(selected)
     }
 
-    /// Sees to it that what led to what is pointed at, and what came of it, is known.
-    fn see(&mut self, selected: Option<Selection>) {
+    /// Computes the causes and effects of the pointed item, unless they are cached.
+    fn update_cone(&mut self, selected: Option<Selection>) {
         let Some(key) = self.pointed(selected) else {
             self.cone = None;
             return;
@@ -234,18 +227,18 @@ impl Diagram {
             return;
         }
         let stretch = self.store.drawn(self.window);
-        let thing = stretch.and_then(|stretch| Some((stretch, key.find(stretch)?)));
-        self.cone = thing.map(|(stretch, thing)| {
-            let cone = match thing {
-                Thing::Point(point) => stretch.cone(point),
-                Thing::Line(line) => stretch.cone_of_line(line),
+        let item = stretch.and_then(|stretch| Some((stretch, key.find(stretch)?)));
+        self.cone = item.map(|(stretch, item)| {
+            let cone = match item {
+                Item::Point(point) => stretch.cone(point),
+                Item::Line(line) => stretch.cone_of_line(line),
             };
             (key, version, cone)
         });
     }
 
-    /// Says what is pointed at, or what one can do.
-    fn say(&mut self, texts: SpaceTimeTexts, caption: &HtmlElement) {
+    /// Writes the caption: the pointed item, or a hint.
+    fn say(&self, texts: SpaceTimeTexts, caption: &HtmlElement) {
         let stretch = self.store.drawn(self.window);
         let told = self.hovered.or(self.cursor).and_then(|key| {
             let stretch = stretch?;
@@ -259,14 +252,10 @@ impl Diagram {
             }
             .to_owned()
         });
-        if self.said.as_ref() != Some(&told) {
-            caption.set_text_content(Some(&told));
-            self.said = Some(told);
-        }
+        set_caption(caption, &told);
     }
 
-    /// Goes with the arrows: to the next thing on the lane, to another lane, along a message.
-    pub(crate) fn step(&mut self, step: Step) {
+    pub(crate) fn step(&mut self, step: DiagramStep) {
         let Some(stretch) = self.store.drawn(self.window) else {
             return;
         };
@@ -274,50 +263,40 @@ impl Diagram {
             return;
         };
         let at = match self.cursor.and_then(|key| key.find(stretch)) {
-            Some(Thing::Point(place)) => Some(place),
-            Some(Thing::Line(_)) | None => None,
+            Some(Item::Point(place)) => Some(place),
+            Some(Item::Line(_)) | None => None,
         };
         let next = match at {
             None => first(stretch, lanes, self.now),
             Some(at) => after(stretch, lanes, at, step),
         };
         if let Some(next) = next {
-            self.cursor = Key::of(stretch, Thing::Point(next));
+            self.cursor = ItemKey::of(stretch, Item::Point(next));
             self.hovered = None;
             let shown = stretch.points()[next].at.0 as f64;
             self.window.reveal(shown, self.end);
         }
     }
 
-    /// The thing of that key, where it is drawn.
-    pub(crate) fn find(&self, key: Key) -> Option<(&Stretch, Thing)> {
+    pub(crate) fn find(&self, key: ItemKey) -> Option<(&Stretch, Item)> {
         let stretch = self.store.drawn(self.window)?;
         Some((stretch, key.find(stretch)?))
     }
 }
 
-/// A step with the arrows.
+/// A move of the cursor.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Step {
-    /// On the lane: on, or back.
-    Along {
-        /// Back.
-        back: bool,
-    },
-    /// To another lane: up, or down.
-    Across {
-        /// Up.
-        up: bool,
-    },
-    /// To where a message went that was sent there, or to where one came from.
-    Message {
-        /// To where it came from.
-        back: bool,
-    },
+pub(crate) enum DiagramStep {
+    /// To the next or previous point of the lane.
+    Along { back: bool },
+    /// To the nearest point of another lane.
+    Across { up: bool },
+    /// To the receipt of a message sent here, or back to the sending of one received here.
+    Message { back: bool },
 }
 
-/// Where the arrows begin: at the last thing before the playhead, or at the first.
-fn first(stretch: &Stretch, lanes: &Lanes, now: f64) -> Option<usize> {
+/// Returns the cursor's first point: the last visible one before the playhead, or else the next.
+fn first(stretch: &Stretch, lanes: &LaneGeometry, now: f64) -> Option<usize> {
     let points = stretch.points();
     let before = points.partition_point(|point| point.at.0 as f64 <= now);
     let is_seen = |place: &usize| {
@@ -328,19 +307,19 @@ fn first(stretch: &Stretch, lanes: &Lanes, now: f64) -> Option<usize> {
     all.find(is_seen)
 }
 
-fn after(stretch: &Stretch, lanes: &Lanes, at: usize, step: Step) -> Option<usize> {
+fn after(stretch: &Stretch, lanes: &LaneGeometry, at: usize, step: DiagramStep) -> Option<usize> {
     let points = stretch.points();
     let lane = |place: usize| Lane::of(points[place].host);
     let is_told = |place: &usize| !points[*place].text.is_empty();
     match step {
-        Step::Along { back } => {
+        DiagramStep::Along { back } => {
             let is_next = |place: &usize| lane(*place) == lane(at) && is_told(place);
             match back {
                 true => (0..at).rev().find(is_next),
                 false => (at + 1..points.len()).find(is_next),
             }
         }
-        Step::Across { up } => {
+        DiagramStep::Across { up } => {
             let row = lanes.all.iter().position(|&other| other == lane(at))?;
             let rows: Vec<Lane> = match up {
                 true => lanes.all[..row].iter().rev().copied().collect(),
@@ -353,7 +332,7 @@ fn after(stretch: &Stretch, lanes: &Lanes, at: usize, step: Step) -> Option<usiz
                 of_row.filter(is_told).filter(in_view).min_by_key(away)
             })
         }
-        Step::Message { back } => {
+        DiagramStep::Message { back } => {
             let mut lines = stretch.lines().iter();
             lines.find_map(|line| {
                 let End::Received(receipt) = line.end else {
@@ -368,14 +347,14 @@ fn after(stretch: &Stretch, lanes: &Lanes, at: usize, step: Step) -> Option<usiz
     }
 }
 
-/// A thing in words.
-fn tell(stretch: &Stretch, thing: Thing, texts: SpaceTimeTexts) -> String {
-    match thing {
-        Thing::Point(place) => {
+/// Describes an item for the caption.
+fn tell(stretch: &Stretch, item: Item, texts: SpaceTimeTexts) -> String {
+    match item {
+        Item::Point(place) => {
             let point = &stretch.points()[place];
             format!("{}: {}", point.at, point.text)
         }
-        Thing::Line(place) => {
+        Item::Line(place) => {
             let line = &stretch.lines()[place];
             let sent: Time = line.sent;
             let template = match line.end {

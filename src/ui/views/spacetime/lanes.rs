@@ -1,30 +1,25 @@
-//! Where everything is in the diagram: a lane a host, time running right.
+//! The diagram's geometry: one lane per host, with time running to the right.
 
 use crate::raft::{NodeId, NodeSet};
 use crate::sim::Host;
 use crate::timeline::spacetime::{End, Line, Point, SpaceTime};
 use crate::ui::widgets::axis::Window;
 
-/// How wide the names are, in pixels.
+/// The width of the names in pixels.
 const NAMES: f64 = 52.0;
-/// How high the row of times is.
+/// The height of the row of times.
 const AXIS: f64 = 22.0;
-/// The furthest that lanes are apart.
 const PITCH_MAX: f64 = 84.0;
 
-/// A lane: of a node, of the proxy, or of all clients.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Lane {
-    /// All clients.
+    /// All clients share one lane.
     Clients,
-    /// The proxy.
     Proxy,
-    /// A node.
     Node(NodeId),
 }
 
 impl Lane {
-    /// Whose lane it is.
     pub(crate) const fn of(host: Host) -> Self {
         match host {
             Host::Client(_) => Self::Clients,
@@ -34,30 +29,26 @@ impl Lane {
     }
 }
 
-/// The lanes, on a canvas of some size.
 #[derive(Clone, PartialEq, Debug)]
-pub(crate) struct Lanes {
-    /// From above.
+pub(crate) struct LaneGeometry {
+    /// From top to bottom.
     pub(crate) all: Vec<Lane>,
-    /// How wide the canvas is, and how high, in pixels.
+    /// The size of the canvas in pixels.
     pub(crate) size: (f64, f64),
-    /// How far lanes are apart.
+    /// The distance between two lanes.
     pub(crate) pitch: f64,
-    /// What is in view.
     pub(crate) window: Window,
 }
 
-/// Something in the diagram, by its place.
+/// An index into the points or the lines of a stretch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Thing {
-    /// A point.
+pub(crate) enum Item {
     Point(usize),
-    /// A line.
     Line(usize),
 }
 
-impl Lanes {
-    /// Those of these nodes, with clients unless what is shown was seen elsewhere.
+impl LaneGeometry {
+    /// A trace has no clients, so it passes `with_clients: false`.
     pub(crate) fn new(
         nodes: NodeSet,
         with_clients: bool,
@@ -76,39 +67,35 @@ impl Lanes {
         }
     }
 
-    /// Where time begins.
+    /// Returns the x at which the window begins.
     pub(crate) const fn left(&self) -> f64 {
         NAMES
     }
 
-    /// The base of the times.
+    /// Returns the y at which the lanes begin.
     pub(crate) const fn axis(&self) -> f64 {
         AXIS
     }
 
-    /// Where a time is.
     pub(crate) fn x(&self, at: f64) -> f64 {
         let part = (at - self.window.from) / self.window.span;
         NAMES + part * (self.size.0 - NAMES)
     }
 
-    /// What time is there.
     pub(crate) fn time(&self, x: f64) -> f64 {
         self.window.from + self.part(x) * self.window.span
     }
 
-    /// How far to the right of the window that is: from 0 to 1.
+    /// Converts `x` to a fraction of the window.
     pub(crate) fn part(&self, x: f64) -> f64 {
         (x - NAMES) / (self.size.0 - NAMES).max(1.0)
     }
 
-    /// Where a lane is.
     pub(crate) fn y(&self, lane: Lane) -> Option<f64> {
         let row = self.all.iter().position(|&other| other == lane)?;
         Some(AXIS + (row as f64 + 0.5) * self.pitch)
     }
 
-    /// The lane there.
     pub(crate) fn lane(&self, y: f64) -> Option<Lane> {
         let row = (y - AXIS) / self.pitch;
         (row >= 0.0)
@@ -116,13 +103,12 @@ impl Lanes {
             .flatten()
     }
 
-    /// Where a point is.
     pub(crate) fn of_point(&self, point: &Point) -> Option<(f64, f64)> {
         let y = self.y(Lane::of(point.host))?;
         Some((self.x(point.at.0 as f64), y))
     }
 
-    /// From where to where a line is drawn that is known up to `end`.
+    /// Returns the ends of a line in a branch that is simulated up to `end`.
     pub(crate) fn of_line(
         &self,
         line: &Line,
@@ -136,7 +122,7 @@ impl Lanes {
             End::Lost(at, _) => at.0 as f64,
             End::UnderWay => due.min(end),
         };
-        // What waits at a node that stands still has come there when it was due.
+        // A message that waits at a paused server arrived when it was due.
         let due = match line.end {
             End::Received(_) => last,
             End::Lost(..) | End::UnderWay => due,
@@ -151,14 +137,14 @@ impl Lanes {
         Some(((self.x(sent), from), (self.x(x), y)))
     }
 
-    /// What is nearest to that place, not further away than `reach`.
+    /// Returns the nearest item within `reach` of a position.
     pub(crate) fn hit(
         &self,
         stretch: &SpaceTime,
         (x, y): (f64, f64),
         reach: f64,
         end: f64,
-    ) -> Option<Thing> {
+    ) -> Option<Item> {
         let points = stretch.points();
         let (from, until) = (self.time(x - reach), self.time(x + reach));
         let first = points.partition_point(|point| (point.at.0 as f64) < from);
@@ -167,26 +153,26 @@ impl Lanes {
         let near = near.filter(|(_, point)| !point.text.is_empty());
         let near = near.filter_map(|(place, point)| {
             let (at, lane) = self.of_point(point)?;
-            // What matters is taken first.
+            // More important signs win a tie.
             let away = (at - x).hypot(lane - y) - f64::from(point.sign as u8);
-            Some((away, Thing::Point(first + place)))
+            Some((away, Item::Point(first + place)))
         });
         let lines = stretch.lines().iter().enumerate();
         let lines = lines.filter_map(|(place, line)| {
             let (one, other) = self.of_line(line, points, end)?;
             (one.0 <= x + reach && other.0 >= x - reach).then_some(())?;
-            Some((distance((x, y), one, other) + 2.0, Thing::Line(place)))
+            Some((distance((x, y), one, other) + 2.0, Item::Line(place)))
         });
         let nearest = near
             .chain(lines)
             .min_by(|one, other| one.0.total_cmp(&other.0));
         nearest
             .filter(|&(away, _)| away <= reach)
-            .map(|(_, thing)| thing)
+            .map(|(_, item)| item)
     }
 }
 
-/// How far a place is from a stroke.
+/// Returns the distance from a point to a segment.
 fn distance(at: (f64, f64), one: (f64, f64), other: (f64, f64)) -> f64 {
     let (dx, dy) = (other.0 - one.0, other.1 - one.1);
     let length = dx * dx + dy * dy;
@@ -214,7 +200,7 @@ mod tests {
     #[test]
     fn a_time_is_where_it_is_found_again() {
         let nodes = NodeSet::first(5);
-        let lanes = Lanes::new(nodes, true, (800.0, 400.0), Window::default());
+        let lanes = LaneGeometry::new(nodes, true, (800.0, 400.0), Window::default());
         assert_eq!(lanes.all.len(), 7);
         let at = 123_456.0;
         assert!((lanes.time(lanes.x(at)) - at).abs() < 1e-6);

@@ -1,4 +1,4 @@
-//! What the signs look like, in the picture and in its legend.
+//! The shapes of the signs, in the diagram and in its legend.
 
 use web_sys::CanvasRenderingContext2d;
 use yew::prelude::*;
@@ -7,27 +7,24 @@ use super::texts::SpaceTimeTexts;
 use crate::timeline::spacetime::Sign;
 use crate::ui::widgets::text::Decimal;
 
-/// A place about that of the sign, in pixels.
+/// An offset from the sign's centre in pixels.
 type Spot = (f64, f64);
 
-/// What a sign is.
 #[derive(Clone, Copy)]
 enum Shape {
-    /// Lines from corner to corner, and back to the first.
+    /// A closed polygon.
     Corners(&'static [Spot]),
-    /// A disc of that radius.
+    /// A disc of this radius.
     Disc(f64),
-    /// Strokes, each from there to there.
     Strokes(&'static [[Spot; 2]]),
 }
 
-/// What a sign looks like.
 #[derive(Clone, Copy)]
-pub(crate) struct Look {
+pub(crate) struct SignStyle {
     shape: Shape,
-    /// Whether what is within is paper, not ink.
+    /// A hollow sign is filled with paper instead of ink.
     pub(crate) is_hollow: bool,
-    /// How thick its lines are.
+    /// The width of its lines.
     pub(crate) thick: f64,
 }
 
@@ -52,7 +49,7 @@ const TICK: Shape = Shape::Strokes(&[[(0.0, -9.0), (0.0, 0.0)]]);
 const BARS: Shape = Shape::Strokes(&[[(-2.0, -6.0), (-2.0, 6.0)], [(2.0, -6.0), (2.0, 6.0)]]);
 const CROSS: Shape = Shape::Strokes(&[[(-5.0, -5.0), (5.0, 5.0)], [(5.0, -5.0), (-5.0, 5.0)]]);
 
-impl Look {
+impl SignStyle {
     const fn new(shape: Shape, is_hollow: bool) -> Self {
         Self {
             shape,
@@ -61,7 +58,7 @@ impl Look {
         }
     }
 
-    /// That of a sign; none: it is not drawn.
+    /// Returns `None` for a sign that is not drawn.
     pub(crate) const fn of(sign: Sign) -> Option<Self> {
         Some(match sign {
             Sign::Silent | Sign::Plain => return None,
@@ -83,15 +80,14 @@ impl Look {
         })
     }
 
-    /// That of what is of no node, above the lanes.
+    /// The sign above the lanes, for events that concern no single server.
     pub(crate) const ABOVE: Self = Self::new(POINTER, false);
 
-    /// Whether its lines are drawn: what is filled with ink has none.
     pub(crate) const fn has_outline(self) -> bool {
         self.is_hollow || matches!(self.shape, Shape::Strokes(_))
     }
 
-    /// Adds it to the path of a canvas.
+    /// Adds the sign to the canvas's path.
     pub(crate) fn path(self, ctx: &CanvasRenderingContext2d, (x, y): Spot) {
         let stroke = |corners: &[Spot]| {
             for (place, (right, down)) in corners.iter().enumerate() {
@@ -107,12 +103,12 @@ impl Look {
                 ctx.close_path();
             }
             Shape::Strokes(strokes) => strokes.iter().for_each(|ends| stroke(ends)),
-            // It fails for a radius below nothing.
+            // This fails only for a negative radius.
             Shape::Disc(radius) => drop(ctx.arc(x, y, radius, 0.0, std::f64::consts::TAU)),
         }
     }
 
-    /// The same beside the pictures.
+    /// Renders the sign as SVG for the legend.
     fn html(self, class: &'static str) -> Html {
         let mut path = String::new();
         let mut add = |letter: char, (right, down): Spot| {
@@ -147,7 +143,7 @@ impl Look {
     }
 }
 
-/// The signs in the order in which one meets them.
+/// The legend lists the signs in the order in which a run shows them.
 const ORDER: [Sign; 12] = [
     Sign::Timer,
     Sign::Election,
@@ -165,10 +161,9 @@ const ORDER: [Sign; 12] = [
 // The other two are not drawn.
 const _: () = assert!(ORDER.len() + 2 == Sign::ALL.len());
 
-/// What the signs mean: those of the lanes, and those above them.
 pub(crate) fn legend(texts: SpaceTimeTexts) -> Html {
     let sign = |sign: Sign| {
-        let look = Look::of(sign)?;
+        let look = SignStyle::of(sign)?;
         let (name, term) = name(sign, texts);
         Some(html! { <li data-term={term}>{ look.html("sign") }{ name }</li> })
     };
@@ -178,14 +173,14 @@ pub(crate) fn legend(texts: SpaceTimeTexts) -> Html {
         ("violation", texts.violation()),
     ];
     let above = above.map(|(class, name)| {
-        html! { <li>{ Look::ABOVE.html(class) }{ name }</li> }
+        html! { <li>{ SignStyle::ABOVE.html(class) }{ name }</li> }
     });
     html! {
         <ul class="spacetime-legend">{ for ORDER.into_iter().filter_map(sign) }{ for above }</ul>
     }
 }
 
-/// What a sign is called, and which term of the glossary it is about.
+/// Returns a sign's name and its term in the glossary.
 fn name(sign: Sign, texts: SpaceTimeTexts) -> (&'static str, Option<&'static str>) {
     match sign {
         Sign::Silent | Sign::Plain => ("", None),

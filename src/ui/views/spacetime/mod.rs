@@ -1,15 +1,14 @@
-//! The space-time diagram, in the place of the cluster: a lane a node, time running right, on the same
-//! playhead.
+//! The space-time diagram: one lane per server, with time running to the right.
 //!
-//! What stands (the tools, the sentence below) is DOM; the picture is one canvas, drawn when something
-//! in it has changed. What happened in the stretch in view is found again as it is wanted (`store`).
+//! The buttons and the caption are DOM. The diagram is one canvas, redrawn when its content
+//! changes. `store` replays the events of the visible range on demand.
 
 mod diagram;
-mod hand;
 mod lanes;
 mod look;
 mod paint;
 mod store;
+mod surface;
 pub(crate) mod texts;
 
 use std::rc::Rc;
@@ -17,27 +16,23 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::ui::session::looker::Looker;
-use crate::ui::widgets::axis::{Surface, tools, use_hand, use_sheet};
+use crate::ui::widgets::axis::{Surface, tools, use_sheet, use_surface};
 use crate::ui::widgets::picture::use_drawn_again;
 use crate::ui::widgets::text::use_lang;
-use diagram::{Diagram, Frame};
-use hand::Hand;
+use diagram::{Diagram, DiagramFrame};
 pub(crate) use look::legend as signs;
+use surface::DiagramSurface;
 use texts::SpaceTimeTexts;
 
-/// The sentence that says what is pointed at.
+/// The id of the caption.
 const CAPTION: &str = "spacetime-caption";
 
-/// Properties of [`SpaceTime`].
 #[derive(Properties, Clone, PartialEq)]
 pub(crate) struct SpaceTimeProps {
-    /// Who looks at it.
     pub(crate) looker: Looker,
-    /// Whether clients have lanes.
     pub(crate) with_clients: bool,
 }
 
-/// The diagram.
 #[component]
 pub(crate) fn SpaceTime(props: &SpaceTimeProps) -> Html {
     let texts = SpaceTimeTexts::new(use_lang());
@@ -46,7 +41,7 @@ pub(crate) fn SpaceTime(props: &SpaceTimeProps) -> Html {
     diagram.borrow_mut().follows = *follows;
     use_effect_with(props.looker.playing, {
         let follow = follows.setter();
-        // Who lets time run wants to see where it goes.
+        // Starting to play follows the playhead again.
         move |&playing| {
             if playing {
                 follow.set(true);
@@ -56,7 +51,7 @@ pub(crate) fn SpaceTime(props: &SpaceTimeProps) -> Html {
     let refs = use_sheet((props.clone(), texts), {
         let diagram = diagram.clone();
         move |sheet, (props, texts)| {
-            let frame = Frame {
+            let frame = DiagramFrame {
                 props,
                 size: sheet.size,
                 theme: sheet.theme,
@@ -69,14 +64,14 @@ pub(crate) fn SpaceTime(props: &SpaceTimeProps) -> Html {
     use_drawn_again(&refs.canvas, refs.scale, {
         let (diagram, session) = (diagram.clone(), props.looker.session.clone());
         let theme = refs.theme.clone();
-        move |ctx| session.timeline(&mut |timeline| diagram.borrow().paint(ctx, timeline, &theme))
+        move |ctx| session.timeline(|timeline| diagram.borrow().paint(ctx, timeline, &theme))
     });
-    let surface: Rc<dyn Surface> = Rc::new(Hand {
+    let surface: Rc<dyn Surface> = Rc::new(DiagramSurface {
         diagram,
         follow: follows.setter(),
         props: props.clone(),
     });
-    let on = use_hand(&refs.area, surface.clone(), refs.scale);
+    let on = use_surface(&refs.area, surface.clone(), refs.scale);
     let onclick = {
         let (follow, then) = (follows.setter(), !*follows);
         move |_: MouseEvent| follow.set(then)

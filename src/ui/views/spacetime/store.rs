@@ -1,49 +1,48 @@
-//! What happened in the stretch that is in view, and some around it: found again a part of a frame at a
-//! time, and kept for as long as it is looked at.
+//! Replays the events in and around the window, a part of a frame at a time, and caches them while
+//! they stay in view.
 
 use crate::catalogue::Lang;
 use crate::raft::Time;
 use crate::sim::Config;
 use crate::timeline::spacetime::SpaceTime;
 use crate::timeline::{Branch, BranchId, Moment};
-use crate::ui::session::live::Slice;
+use crate::ui::session::live::Deadline;
 use crate::ui::widgets::axis::Window;
 use crate::ui::widgets::shared::Shared;
 
-/// How long a frame may be at work on it, in milliseconds.
+/// The time that a frame may spend on the replay.
 const MILLIS: f64 = 4.0;
-/// How many things are gone through between two looks at the clock.
+/// Ticks between two looks at the clock.
 const SLICE: usize = 64;
-/// Where so many things were done, only what the timeline keeps is shown.
+/// A window with more ticks is not replayed, and shows only the timeline's marks.
 const GLANCE_MAX: u64 = 2_048;
 /// The most points that are kept.
 const KEPT_MAX: usize = 6_000;
 /// The most points that are drawn.
 const DRAWN_MAX: usize = 2_000;
-/// How much of the window is looked for before it, and after.
+/// The margin that is replayed on each side, as a fraction of the window.
 const AROUND: f64 = 0.5;
 
-/// What is known of a branch.
 #[derive(Default)]
-pub(crate) struct Store {
+pub(crate) struct StretchCache {
     of: Option<(Shared<Config>, BranchId)>,
     lang: Lang,
     shown: Option<SpaceTime>,
-    /// What will be shown instead.
+    /// The stretch that will replace `shown`.
     next: Option<SpaceTime>,
-    /// The end of the branch when it was last looked at.
+    /// The end of the branch in the previous frame.
     end: Option<Moment>,
-    /// Whether somebody has acted since at the time of that end: then more has happened in what is shown.
+    /// `true` if the user has since acted at the time of that end, so `shown` lacks events.
     is_outdated: bool,
-    /// A stretch in which there was too much.
+    /// A window that proved to hold too many points.
     full: Option<Window>,
     is_dense: bool,
-    /// How often what is shown has changed.
+    /// Increases whenever `shown` changes.
     version: u64,
 }
 
-impl Store {
-    /// Looks at that branch of that run, in that language; says whether any of them is another one.
+impl StretchCache {
+    /// Resets the cache and returns `true` if the run, the branch or the language has changed.
     pub(crate) fn look_at(&mut self, run: &Shared<Config>, branch: &Branch, lang: Lang) -> bool {
         let of = Some((run.clone(), branch.id()));
         if self.of == of && self.lang == lang {
@@ -58,7 +57,7 @@ impl Store {
         true
     }
 
-    /// Looks for what is in the window, for a part of a frame; says whether there is more to look for.
+    /// Replays towards the window for part of a frame. Returns `true` if work remains.
     pub(crate) fn work(&mut self, branch: &Branch, window: Window) -> bool {
         let last = self.end.replace(branch.end());
         if last.is_some_and(|last| last.at == branch.end().at && last.tick != branch.end().tick) {
@@ -73,7 +72,7 @@ impl Store {
         }
         self.full = None;
         let around = window.span * AROUND;
-        let slice = Slice::of(MILLIS);
+        let deadline = Deadline::after_ms(MILLIS);
         let has = |stretch: &SpaceTime, from| {
             stretch.begin() <= from && stretch.until().is_some_and(|until| until >= from)
         };
@@ -93,18 +92,18 @@ impl Store {
             if is_there && shown.until() >= Some(late) {
                 return false;
             }
-            let grown = grow(shown, branch, late, &slice);
+            let grown = grow(shown, branch, late, &deadline);
             self.version += u64::from(grown.has_changed);
             return grown.goes_on;
         }
         let begin = time(window.from - around);
         let next = self.next.take().filter(|next| {
-            // It is on its way to where the window is, or was a moment ago.
+            // Keep a replay that began shortly before the window.
             next.begin() <= from && next.begin().0 as f64 >= window.from - 4.0 * window.span
         });
         let mut next =
             next.unwrap_or_else(|| SpaceTime::from(branch, begin).in_language(self.lang));
-        let Grown { goes_on, .. } = grow(&mut next, branch, late, &slice);
+        let Grown { goes_on, .. } = grow(&mut next, branch, late, &deadline);
         if next.points().len() > KEPT_MAX {
             self.give_up(Some(window));
             return false;
@@ -126,7 +125,7 @@ impl Store {
         self.is_dense = true;
     }
 
-    /// What is there to be drawn of the window: nothing, when it would be too much to see anything.
+    /// Returns the stretch, or `None` if the window holds too many points to be readable.
     pub(crate) fn drawn(&self, window: Window) -> Option<&SpaceTime> {
         let shown = self.shown.as_ref()?;
         let points = shown.points();
@@ -135,32 +134,30 @@ impl Store {
         (until - before <= DRAWN_MAX).then_some(shown)
     }
 
-    /// Whether there is too much in the window to look for it, or to draw it.
+    /// Returns `true` if the window holds too much to replay or to draw.
     pub(crate) fn is_dense(&self, window: Window) -> bool {
         self.is_dense || self.shown.is_some() && self.drawn(window).is_none()
     }
 
-    /// A number that changes with what there is.
     pub(crate) const fn version(&self) -> u64 {
         self.version
     }
 }
 
-/// How a stretch has grown in a part of a frame.
 struct Grown {
     has_changed: bool,
-    /// Whether it is to grow on in the next frame.
+    /// `true` if work remains for the next frame.
     goes_on: bool,
 }
 
-/// Goes on to that time, for as long as there is of the frame.
-fn grow(stretch: &mut SpaceTime, branch: &Branch, until: Time, slice: &Slice) -> Grown {
+/// Extends the stretch towards `until`, up to the deadline.
+fn grow(stretch: &mut SpaceTime, branch: &Branch, until: Time, deadline: &Deadline) -> Grown {
     let before = (stretch.points().len(), stretch.until());
     let goes_on = loop {
         if stretch.work(branch, until, SLICE) {
             break false;
         }
-        if stretch.points().len() > KEPT_MAX || slice.is_over() {
+        if stretch.points().len() > KEPT_MAX || deadline.has_passed() {
             break true;
         }
     };
@@ -171,6 +168,5 @@ fn grow(stretch: &mut SpaceTime, branch: &Branch, until: Time, slice: &Slice) ->
 }
 
 fn time(micros: f64) -> Time {
-    // Before the start there is nothing.
     Time(micros.max(0.0) as u64)
 }

@@ -1,9 +1,8 @@
-//! What the space-time diagram says.
+//! The texts of the space-time diagram.
 
 use crate::catalogue::catalogue;
 
 catalogue! {
-    /// The space-time diagram.
     pub(crate) SpaceTimeTexts {
         diagram: "Space-time diagram", "Diagrama espacio-tiempo", "Diagrama espaço-tempo";
         clients: "clients", "clientes", "clientes";

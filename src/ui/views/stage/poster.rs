@@ -49,7 +49,7 @@ pub(super) fn draw(ctx: &CanvasRenderingContext2d, setting: &Setting) {
             axis,
             lang,
         };
-        session.timeline(&mut |timeline| ribbon.draw(pen, timeline));
+        session.timeline(|timeline| ribbon.draw(pen, timeline));
         let x = ribbon::NAMES + (width - ribbon::NAMES - 2.0) * scene.now / axis.0 as f64;
         pen.block(
             Point::new(x, 0.0),

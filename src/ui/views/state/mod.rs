@@ -1,4 +1,4 @@
-//! The state machines: a row a key, a column a node.
+//! The table of the state machines, with a row for each key and a column for each server.
 
 pub(crate) mod rows;
 pub(crate) mod texts;
@@ -14,27 +14,25 @@ use crate::ui::widgets::hooks::{Axis, CLUSTER, Scroll, focus, length, use_scroll
 use crate::ui::widgets::panel::{panel, scroller};
 use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::use_lang;
-use rows::{Held, Standing, held, keys};
+use rows::{KeyValue, Standing, key_values, keys};
 
 /// The height of a row in pixels; `--row` in the style sheet.
 const ROW: f64 = 28.0;
-/// Rows that are rendered out of view on either side.
+/// Rows rendered beyond each end of the visible part.
 const SPARE: usize = 4;
-/// The most characters of a value in a cell; the whole is a click away.
+/// A cell cuts longer values. A click shows them in full.
 const CELL_CHARS: usize = 64;
 
-/// The id of the button of the key that is shown in full.
+/// The id of the button of the expanded key.
 const OPEN_KEY: &str = "open-key";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct StateProps {
-    /// The state machines, in order of the nodes.
+    /// In order of the servers.
     pub(crate) states: Shared<[StateView]>,
-    /// A trace has no keys and values.
     pub(crate) is_trace: bool,
 }
 
-/// The state machines of all nodes.
 #[component]
 pub(crate) fn State(props: &StateProps) -> Html {
     let texts = StateTexts::new(use_lang());
@@ -106,7 +104,7 @@ fn table(
     }
 }
 
-/// A node, and whom it takes for the members where not all agree.
+/// Renders a column's heading. `with_members` adds the server's configuration.
 fn head(state: &StateView, with_members: bool, texts: StateTexts) -> Html {
     let how = if state.down {
         texts.down().to_owned()
@@ -151,12 +149,12 @@ fn row(
                     <bdi>{ &**key }</bdi>
                 </button>
             </th>
-            { for held(states, key).iter().map(|held| cell(held.as_ref(), texts)) }
+            { for key_values(states, key).iter().map(|held| cell(held.as_ref(), texts)) }
         </tr>
     }
 }
 
-fn cell(held: Option<&Held>, texts: StateTexts) -> Html {
+fn cell(held: Option<&KeyValue>, texts: StateTexts) -> Html {
     let Some(held) = held else {
         return html! { <td class="down"></td> };
     };
@@ -178,7 +176,7 @@ fn cell(held: Option<&Held>, texts: StateTexts) -> Html {
     }
 }
 
-/// A value as a cell shows it. Absent and empty are told apart.
+/// Distinguishes an absent value from an empty one.
 fn value(value: Option<&str>, texts: StateTexts) -> Html {
     match value {
         None => html! {
@@ -195,7 +193,7 @@ fn value(value: Option<&str>, texts: StateTexts) -> Html {
     }
 }
 
-/// Every node's value of a key, in full.
+/// Renders every server's full value of `key`.
 fn in_full(
     states: &[StateView],
     key: &Rc<str>,
@@ -205,14 +203,14 @@ fn in_full(
     let close = {
         let (toggle, key) = (toggle.clone(), Rc::clone(key));
         move |_| {
-            // The button that has the focus goes.
+            // The focused button is about to disappear.
             focus(&[OPEN_KEY, CLUSTER]);
             toggle.emit(Rc::clone(&key));
         }
     };
     let rows = states
         .iter()
-        .zip(held(states, key))
+        .zip(key_values(states, key))
         .filter_map(|(state, held)| {
             let held = held?;
             let value = match held.value {

@@ -1,38 +1,36 @@
-//! The content of the state table: the keys, each node's value, and the differences.
+//! Computes the rows of the state table: the keys, each server's value, and the differences.
 
 use std::rc::Rc;
 
 use crate::raft::LogIndex;
 use crate::ui::session::view::StateView;
 
-/// A node's value of a key.
+/// A server's value for one key.
 #[derive(Clone, PartialEq, Debug)]
-pub(crate) struct Held {
-    /// The value; `None`: the key is absent.
+pub(crate) struct KeyValue {
+    /// `None` if the key is absent.
     pub(crate) value: Option<Rc<str>>,
-    /// Compared with the node that has applied most.
     pub(crate) standing: Standing,
 }
 
-/// A value compared with the newest.
+/// The comparison of a value with that of the server that has applied the most.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Standing {
-    /// It is the same.
     Same,
-    /// It is another, and the node has applied less.
+    /// The value differs, and the server has applied less.
     Behind,
-    /// It is another, though the node has applied as much.
+    /// The value differs although the server has applied as much.
     Differs,
 }
 
-/// Every key that any node has, in order.
+/// Returns the keys of all servers in order.
 pub(crate) fn keys(states: &[StateView]) -> Vec<Rc<str>> {
     states
         .iter()
         .fold(Vec::new(), |keys, state| merged(&keys, &state.pairs))
 }
 
-/// The keys with those of `pairs`, both in order.
+/// Merges two sorted lists of keys.
 fn merged(keys: &[Rc<str>], pairs: &[(Rc<str>, Rc<str>)]) -> Vec<Rc<str>> {
     let mut all = Vec::with_capacity(keys.len().max(pairs.len()));
     let (mut keys, mut pairs) = (keys, pairs);
@@ -47,8 +45,8 @@ fn merged(keys: &[Rc<str>], pairs: &[(Rc<str>, Rc<str>)]) -> Vec<Rc<str>> {
     all
 }
 
-/// Each node's value of `key`; `None` for a node that is down.
-pub(crate) fn held(states: &[StateView], key: &str) -> Vec<Option<Held>> {
+/// Returns each server's value, or `None` for a server that is down.
+pub(crate) fn key_values(states: &[StateView], key: &str) -> Vec<Option<KeyValue>> {
     let up = states.iter().filter(|state| !state.down);
     let newest = up.max_by_key(|state| state.applied);
     let most = newest.map_or(LogIndex::ZERO, |state| state.applied);
@@ -63,7 +61,7 @@ pub(crate) fn held(states: &[StateView], key: &str) -> Vec<Option<Held>> {
                     false if state.applied < most => Standing::Behind,
                     false => Standing::Differs,
                 };
-                Held { value, standing }
+                KeyValue { value, standing }
             })
         })
         .collect()
@@ -121,11 +119,8 @@ mod tests {
                 ..state(3, 0, &[])
             },
         ];
-        let held = held(&states, "x");
-        let standings: Vec<_> = held
-            .iter()
-            .map(|held| held.as_ref().map(|held| held.standing))
-            .collect();
+        let values = key_values(&states, "x").into_iter();
+        let standings: Vec<_> = values.map(|held| Some(held?.standing)).collect();
         let (differs, behind) = (Some(Standing::Differs), Some(Standing::Behind));
         assert_eq!(standings, [differs, behind, Some(Standing::Same), None]);
     }

@@ -1,9 +1,8 @@
-//! The texts of the table of state machines.
+//! The texts of the state table.
 
 use crate::catalogue::catalogue;
 
 catalogue! {
-    /// The state machines.
     pub(crate) StateTexts {
         title: "State", "Estado", "Estado";
         key: "Key", "Clave", "Chave";

@@ -1,4 +1,4 @@
-//! The hand on a view: pointers and the wheel.
+//! Turns pointer and wheel events into drags, zooms and presses on a [`Surface`].
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -6,37 +6,34 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::hand::Surface;
+use super::surface::Surface;
 
-/// A pointer that moves more pixels than this drags.
+/// Pixels that a pointer must move before it drags.
 const SLACK: f64 = 5.0;
-/// The zoom per pixel of the wheel, and the pixels in a line and in a page.
+/// The zoom per pixel of the wheel, and the pixels in a wheel's line and page.
 const WHEEL: f64 = 0.0016;
 const LINE: f64 = 16.0;
 const PAGE: f64 = 320.0;
 
-/// The hand: pointers that are down on an element, and what they do to what is in it.
 #[derive(Clone)]
-pub(crate) struct Gestures {
-    held: Rc<RefCell<Held>>,
+pub(crate) struct AxisGestures {
+    held: Rc<RefCell<Pointers>>,
     area: NodeRef,
     surface: Rc<dyn Surface>,
-    /// Page pixels per drawing pixel.
+    /// Page pixels per pixel of the drawing.
     scale: f64,
 }
 
-/// The pointers that are down.
 #[derive(Default)]
-pub(crate) struct Held {
+pub(crate) struct Pointers {
     down: Vec<(i32, (f64, f64))>,
-    /// The place of a single pointer's press, until it drags.
+    /// The point where the only pointer went down, until it drags.
     pressed: Option<(f64, f64)>,
 }
 
-impl Gestures {
-    /// Those on an element; what is held is kept from one rendering to the next.
+impl AxisGestures {
     pub(crate) const fn new(
-        held: Rc<RefCell<Held>>,
+        held: Rc<RefCell<Pointers>>,
         area: NodeRef,
         surface: Rc<dyn Surface>,
         scale: f64,
@@ -49,7 +46,7 @@ impl Gestures {
         }
     }
 
-    /// The pointer's place within the element.
+    /// Returns the pointer's position in pixels of the drawing.
     fn place(&self, event: &MouseEvent) -> Option<(f64, f64)> {
         let area = self.area.cast::<Element>()?.get_bounding_client_rect();
         let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
@@ -57,8 +54,7 @@ impl Gestures {
         Some((place(x - area.left()), place(y - area.top())))
     }
 
-    /// A pointer goes down.
-    pub(crate) fn takes(&self, event: &PointerEvent) {
+    pub(crate) fn pointer_down(&self, event: &PointerEvent) {
         let area = self.area.cast::<Element>();
         let Some((area, at)) = area.zip(self.place(event)) else {
             return;
@@ -72,13 +68,12 @@ impl Gestures {
         held.pressed = (held.down.len() == 1).then_some(at);
     }
 
-    /// A pointer moves: it drags, pinches, or points.
-    pub(crate) fn moves(&self, event: &PointerEvent) {
+    pub(crate) fn pointer_move(&self, event: &PointerEvent) {
         let Some(at) = self.place(event) else {
             return;
         };
         let mut held = self.held.borrow_mut();
-        let Held { down, pressed } = &mut *held;
+        let Pointers { down, pressed } = &mut *held;
         let Some(place) = down.iter().position(|&(id, _)| id == event.pointer_id()) else {
             drop(held);
             if event.pointer_type() == "mouse" {
@@ -109,31 +104,29 @@ impl Gestures {
         self.surface.drag((at.0 - before.0) / 2.0, 0.0);
     }
 
-    /// A pointer goes up: where it has not dragged, it has pressed what is there.
-    pub(crate) fn lets_go(&self, event: &PointerEvent) {
-        if let Some(at) = self.leave_hold(event) {
+    /// A pointer that has not dragged presses the surface.
+    pub(crate) fn pointer_up(&self, event: &PointerEvent) {
+        if let Some(at) = self.release(event) {
             self.surface.press(at, event.pointer_type() == "mouse");
         }
     }
 
-    /// The browser takes a pointer for something else.
-    pub(crate) fn gives_up(&self, event: &PointerEvent) {
-        self.leave_hold(event);
+    pub(crate) fn pointer_cancel(&self, event: &PointerEvent) {
+        self.release(event);
     }
 
-    fn leave_hold(&self, event: &PointerEvent) -> Option<(f64, f64)> {
+    fn release(&self, event: &PointerEvent) -> Option<(f64, f64)> {
         let mut held = self.held.borrow_mut();
         held.down.retain(|&(id, _)| id != event.pointer_id());
         held.pressed.take()
     }
 
-    /// The pointer is no longer on the element.
-    pub(crate) fn leaves(&self, _: &PointerEvent) {
+    pub(crate) fn pointer_leave(&self, _: &PointerEvent) {
         self.surface.point(None);
     }
 
-    /// The wheel is turned: down shows more, sideways moves.
-    pub(crate) fn turns(&self, event: &WheelEvent) {
+    /// Vertical scrolling zooms, and horizontal scrolling pans.
+    pub(crate) fn wheel(&self, event: &WheelEvent) {
         event.prevent_default();
         let unit = match event.delta_mode() {
             WheelEvent::DOM_DELTA_LINE => LINE,

@@ -1,19 +1,20 @@
-//! Shared parts of the views with a time axis: the window in view, its labels, the canvas, and the gestures.
+//! The common parts of views in which time runs to the right: the visible range, the labels of the
+//! axis, the canvas and the gestures.
 
 mod gestures;
-mod hand;
 mod sheet;
+mod surface;
 mod texts;
 mod times;
 mod window;
 
-pub(crate) use hand::{Surface, tools, use_hand};
-pub(crate) use sheet::{context, use_sheet};
-pub(crate) use times::{round, seconds};
+pub(crate) use sheet::{context, set_caption, use_sheet};
+pub(crate) use surface::{Surface, tools, use_surface};
+
 pub(crate) use window::Window;
 
-/// The width of a time label with its line. With less room, the label is left out.
+/// The pixels that a time label and its tick need.
 pub(crate) const TIME: f64 = 52.0;
-/// The distance in pixels within which a mouse, and a finger, hits something.
+/// The hit radius in pixels, for a mouse and for a finger.
 pub(crate) const REACH: f64 = 9.0;
 pub(crate) const FINGER: f64 = 22.0;

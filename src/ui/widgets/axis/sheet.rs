@@ -1,4 +1,4 @@
-//! The canvas of a view with the sentence below it, drawn in the frames of the browser.
+//! A view's canvas and its caption, drawn in the browser's frames.
 
 use std::rc::Rc;
 
@@ -10,29 +10,33 @@ use crate::ui::widgets::pen::canvas_context;
 use crate::ui::widgets::hooks::{After, use_frames, wake};
 use crate::ui::widgets::theme::{Theme, use_size, use_theme};
 
-/// The canvas of a view.
 pub(crate) struct Sheet<'a> {
     pub(crate) canvas: HtmlCanvasElement,
-    /// The sentence below.
     pub(crate) caption: HtmlElement,
-    /// In drawing pixels, which are larger on a projector.
+    /// In pixels of the drawing, which are larger on a projector.
     pub(crate) size: (f64, f64),
     pub(crate) theme: &'a Rc<Theme>,
 }
 
-/// The elements.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Refs {
-    /// The element that the hand is on.
+    /// The element that receives gestures.
     pub(crate) area: NodeRef,
     pub(crate) canvas: NodeRef,
     pub(crate) caption: NodeRef,
-    /// Page pixels per drawing pixel.
+    /// Page pixels per pixel of the drawing.
     pub(crate) scale: f64,
     pub(crate) theme: Rc<Theme>,
 }
 
-/// Sizes the canvas and returns its context.
+/// Writes the caption only if it differs, because screen readers announce each change.
+pub(crate) fn set_caption(caption: &HtmlElement, text: &str) {
+    if caption.text_content().as_deref() != Some(text) {
+        caption.set_text_content(Some(text));
+    }
+}
+
+/// Returns a context that draws in pixels of the drawing.
 pub(crate) fn context(
     canvas: &HtmlCanvasElement,
     (width, height): (f64, f64),
@@ -43,8 +47,8 @@ pub(crate) fn context(
     Some(ctx)
 }
 
-/// Draws what depends on `parts` in every frame in which the elements are there; `draw` says whether there is
-/// more to do in the next.
+/// Calls `draw` in each frame once the elements exist. `draw` returns whether it needs another
+/// frame.
 #[hook]
 pub(crate) fn use_sheet<P: PartialEq + 'static>(
     parts: P,
@@ -74,7 +78,7 @@ pub(crate) fn use_sheet<P: PartialEq + 'static>(
         draw(&sheet, parts)
     });
     use_frames(frame);
-    // Any rendering may change the picture.
+    // The cause of a render may change the drawing, too.
     use_effect(wake);
     refs
 }

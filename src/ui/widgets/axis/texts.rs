@@ -1,9 +1,8 @@
-//! The texts of the tools above a view.
+//! The texts of the buttons above a view with a time axis.
 
 use crate::catalogue::catalogue;
 
 catalogue! {
-    /// The tools.
     pub(crate) AxisTexts {
         tools: "What is in view", "Qué se ve", "O que se vê";
         zoom_in: "Zoom in", "Acercar", "Aproximar";

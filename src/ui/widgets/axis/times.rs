@@ -1,8 +1,8 @@
-//! Times on the edge of a view.
+//! The labels of a time axis.
 
 use crate::raft::Time;
 
-/// The round time, in microseconds, that is not less: one at the least.
+/// Rounds up to 1, 2 or 5 times a power of ten, and at least to 1 µs.
 pub(crate) fn round(micros: f64) -> u64 {
     let mut unit = 1;
     loop {
@@ -15,14 +15,14 @@ pub(crate) fn round(micros: f64) -> u64 {
     }
 }
 
-/// A time, with as many decimals as tell it from one that is a step further.
+/// Formats `at` with just enough decimals to tell it from `at + step`.
 pub(crate) fn seconds(at: u64, step: u64) -> String {
     let whole = Time(at).to_string();
-    // It has six decimals, and the unit.
+    // A formatted time has six decimals and a unit.
     let (number, unit) = whole.split_once(' ').unwrap_or((&whole, ""));
     let cut = match step.to_string().len() - 1 {
         zeros if zeros < 6 => zeros,
-        // The point goes with them.
+        // Cut the decimal point, too.
         _ => 7,
     };
     format!("{} {unit}", &number[..number.len() - cut])

@@ -1,17 +1,20 @@
-//! The stretch of time that is in view.
+//! The visible range of time.
 
+use super::times::{round, seconds};
 use crate::ui::widgets::text::within;
 
-/// The shortest stretch, in microseconds.
+/// The least distance between two ticks in pixels.
+const TICKS_APART: f64 = 92.0;
+/// The shortest window in µs.
 const SHORTEST: f64 = 200.0;
-/// That of the beginning: some flights long.
+/// The initial window in µs, which holds a few flights of messages.
 const FIRST: f64 = 250_000.0;
-/// The longest is the whole run, with so much room after it.
+/// The longest window as a multiple of the run.
 const ROOM: f64 = 1.15;
-/// The playhead's place while it is followed, as a share of the window.
+/// The position of a followed playhead, as a fraction of the window.
 const PLAYHEAD: f64 = 0.86;
 
-/// A stretch of time, in microseconds.
+/// A range of time in µs. The methods take the simulated end of the run as `end`.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct Window {
     pub(crate) from: f64,
@@ -32,8 +35,16 @@ impl Window {
         self.from + self.span
     }
 
-    /// Shows so many times as much, of a run that has come to `end`; what is at `about` stays where it
-    /// is.
+    /// Returns the time in µs and the label of each tick on an axis of `width` pixels.
+    pub(crate) fn ticks(self, width: f64) -> impl Iterator<Item = (f64, String)> {
+        let step = round(self.span * TICKS_APART / width);
+        let first = (self.from / step as f64).ceil() as u64;
+        let times = (first..).map(move |count| count * step);
+        let visible = times.take_while(move |&at| at as f64 <= self.until());
+        visible.map(move |at| (at as f64, seconds(at, step)))
+    }
+
+    /// Shows `times` as much time. The moment `about` stays in place.
     pub(crate) fn zoom(&mut self, times: f64, about: f64, end: f64) {
         let longest = (end * ROOM).max(2.0 * FIRST);
         let span = within(self.span * times, SHORTEST, longest);
@@ -43,32 +54,31 @@ impl Window {
         self.stay(end);
     }
 
-    /// Shows all of a run that has come to `end`.
     pub(crate) fn show_all(&mut self, end: f64) {
         self.zoom(f64::INFINITY, self.from, end);
         self.from = 0.0;
     }
 
-    /// Moves by so much of itself.
+    /// Moves by a fraction of the window.
     pub(crate) fn pan(&mut self, part: f64, end: f64) {
         self.from += part * self.span;
         self.stay(end);
     }
 
-    /// Some of the run is in view, and nothing from before it.
+    /// Keeps part of the run in view, and no time before its start.
     fn stay(&mut self, end: f64) {
         let last = end - self.span * (1.0 - PLAYHEAD);
         self.from = self.from.min(last).max(0.0);
     }
 
-    /// Time goes on to `now`, which is kept in view.
+    /// Keeps the advancing playhead in view.
     pub(crate) fn follow(&mut self, now: f64) {
         if now < self.from || now > self.from + self.span * PLAYHEAD {
             self.from = (now - self.span * PLAYHEAD).max(0.0);
         }
     }
 
-    /// Moves as little as shows that time, and some around it.
+    /// Moves just enough to show `at` with a margin.
     pub(crate) fn reveal(&mut self, at: f64, end: f64) {
         let room = self.span * (1.0 - PLAYHEAD);
         if at < self.from + room {

@@ -1,10 +1,9 @@
-//! Events that reach the document, whatever they happen to.
+//! A hook for events that bubble up to the document.
 
 use gloo_events::{EventListener, EventListenerOptions};
 use yew::prelude::*;
 
-/// Calls `callback` with every event of this name that bubbles up to the document, for as long as
-/// the component is there.
+/// Calls `callback` for each event of this name while the component is mounted.
 #[hook]
 pub(crate) fn use_document_event(name: &'static str, callback: Callback<Event>) {
     use_effect_with(callback, move |callback| {

@@ -1,4 +1,4 @@
-//! Orders the work at the start, so that the page answers early.
+//! Orders the work of starting the page, so that it appears and responds early.
 
 use gloo_timers::callback::Timeout;
 use gloo_timers::future::TimeoutFuture;
@@ -6,12 +6,12 @@ use js_sys::Promise;
 use wasm_bindgen_futures::JsFuture;
 use yew::prelude::*;
 
-/// Without a frame for this long, the page counts as unseen.
+/// Without a frame for this long, the page counts as invisible.
 const OUT_OF_SIGHT_MS: i32 = 200;
 
-/// Resolves when something of the document has been painted, or at once where nobody sees it: what says that
-/// the page is loading is there to be read while a slow machine makes the page. No frame comes within a
-/// frame of another page that is out of sight (the next slide): there it resolves after a moment.
+/// Resolves after the first paint, so that a slow machine shows the loading message while it builds
+/// the page. Resolves at once in a hidden tab, and after a timeout in an invisible `<iframe>` such
+/// as the next slide, which gets no frames.
 pub(crate) async fn first_painted() {
     let Some(window) = web_sys::window() else {
         return;
@@ -22,7 +22,7 @@ pub(crate) async fn first_painted() {
     if is_hidden || is_painted {
         return;
     }
-    // The frame's own call comes before it is painted, a task that is asked for in it after.
+    // The frame's callback runs before the paint; a task queued in it runs after.
     let frame = Promise::new(&mut |resolve, _| {
         let _ = window.request_animation_frame(&resolve);
         let _ =
@@ -32,8 +32,8 @@ pub(crate) async fn first_painted() {
     TimeoutFuture::new(0).await;
 }
 
-/// Counts the browser's tasks since the component came, up to `last`. Less urgent parts wait for a later task, so that
-/// no task is long.
+/// Counts the browser's tasks since mounting, up to `last`. Components render their less urgent
+/// parts in later tasks, so that no single task blocks input for long.
 #[hook]
 pub(crate) fn use_tasks(last: u8) -> u8 {
     let passed = use_state_eq(|| 0);

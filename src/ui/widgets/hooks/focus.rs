@@ -1,4 +1,4 @@
-//! Moves the focus when its element goes away.
+//! Moves the keyboard focus when the focused element disappears.
 
 use gloo_timers::future::TimeoutFuture;
 use wasm_bindgen::JsCast;
@@ -6,22 +6,21 @@ use web_sys::HtmlElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// The id of the button that opens the tree of the branches.
+/// The id of the button that opens the tree of branches.
 pub(crate) const BRANCHES: &str = "branches";
-/// The id of the cluster, which is always there.
+/// The id of the cluster, which is always present.
 pub(crate) const CLUSTER: &str = "cluster";
 /// The id of the button of the run's menu.
 pub(crate) const RUN: &str = "run";
 
-/// Puts the focus on the first of the elements with these ids that can take it: one may not be there,
-/// or not be shown.
+/// Focuses the first of these elements that exists and is visible.
 pub(crate) fn focus(ids: &[&str]) {
     let Some(document) = web_sys::window().and_then(|window| window.document()) else {
         return;
     };
     for id in ids {
         if let Some(element) = document.get_element_by_id(id) {
-            // The active element shows whether this worked.
+            // `active_element` shows whether it worked.
             let _ = element.unchecked_ref::<HtmlElement>().focus();
             if document.active_element().as_ref() == Some(&element) {
                 return;
@@ -53,15 +52,15 @@ pub(crate) fn focus_from(selector: &str, ids: &[&str]) {
     }
 }
 
-/// `true` while the element has the focus or the pointer, and so must stay.
+/// Returns `true` if the focus or the pointer is within `selector`, which should then stay open.
 pub(crate) fn is_attended(selector: &str) -> bool {
     let document = web_sys::window().and_then(|window| window.document());
     let attended = format!("{selector}:is(:focus-within, :hover)");
     document.is_some_and(|document| matches!(document.query_selector(&attended), Ok(Some(_))))
 }
 
-/// Keeps the focus where it is: when what has it within the element goes, the element has it, and where that
-/// has gone, too, the first of the elements with these ids that can take it.
+/// If a render removes the focused child of `element`, focuses `element`. If that is gone too,
+/// focuses the first available of `ids`.
 #[hook]
 pub(crate) fn use_kept_focus(element: &NodeRef, ids: &'static [&'static str]) {
     let had_focus = has_focus(element);
@@ -71,14 +70,13 @@ pub(crate) fn use_kept_focus(element: &NodeRef, ids: &'static [&'static str]) {
             return;
         }
         match element.cast::<HtmlElement>() {
-            // An element that is there can be focused.
+            // Focusing a mounted element cannot fail.
             Some(element) => drop(element.focus()),
             None => focus(ids),
         }
     });
 }
 
-/// Also `true` if a descendant has the focus.
 fn has_focus(element: &NodeRef) -> bool {
     let element = element.cast::<HtmlElement>();
     element.is_some_and(|element| matches!(element.matches(":focus, :focus-within"), Ok(true)))

@@ -1,5 +1,5 @@
-//! The frames of the browser: one call before each picture, none while the tab is hidden, and none while
-//! the page rests: then nobody asks for one, until something is done.
+//! Calls components before each of the browser's frames. Frames stop while the tab is hidden, and
+//! while the page rests until [`wake`] is called.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -8,21 +8,20 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use yew::prelude::*;
 
-/// The most seconds that one frame tells of: after a hidden tab or a slow frame, time goes on where
-/// it stood and does not catch up.
+/// The longest time that a frame reports. Time does not catch up after a hidden tab or a slow
+/// frame.
 const FRAME_SECONDS_MAX: f64 = 0.1;
 
-/// A listener's wish for the next frame.
+/// A callback's wish after a frame.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum After {
-    /// There is more to do, in the next one.
+    /// Work remains for the next frame.
     Frame,
-    /// There is nothing to do until something changes.
+    /// No work remains until something changes.
     Rest,
 }
 
 impl After {
-    /// A frame, if there is more to do.
     pub(crate) const fn frame_if(more: bool) -> Self {
         match more {
             true => Self::Frame,
@@ -31,14 +30,14 @@ impl After {
     }
 }
 
-/// Calls `each` before pictures with the seconds since the one before: before the next one, and then as long
-/// as it or anybody else who is called asks for another, and whenever the page is woken.
+/// Calls `each` with the seconds since the previous frame. The calls continue while any callback
+/// asks for another frame, and resume after [`wake`].
 #[hook]
 pub(crate) fn use_frames(each: Callback<f64, After>) {
     use_frames_while(true, each);
 }
 
-/// The same, while `wanted` says so.
+/// Like [`use_frames`], but only while `wanted`.
 #[hook]
 pub(crate) fn use_frames_while(wanted: bool, each: Callback<f64, After>) {
     use_effect_with((wanted, each), |(wanted, each)| {
@@ -51,24 +50,24 @@ pub(crate) fn use_frames_while(wanted: bool, each: Callback<f64, After>) {
     });
 }
 
-/// Something has changed that a frame is to do something about, or to show.
+/// Requests a frame.
 pub(crate) fn wake() {
-    FRAMES.with_borrow_mut(Frames::ask);
+    FRAMES.with_borrow_mut(Frames::request);
 }
 
 thread_local! {
     static FRAMES: RefCell<Frames> = RefCell::default();
 }
 
-/// The listeners, in the order in which they joined. One request to the browser serves all of them.
+/// The callbacks in order of joining. They share one `requestAnimationFrame`.
 #[derive(Default)]
 struct Frames {
     members: Vec<Rc<Member>>,
-    /// Number of listeners that ever joined.
+    /// Number of members so far.
     joined: u64,
-    /// The browser's callback, made at the first request.
+    /// Created at the first request.
     frame: Option<Closure<dyn FnMut(f64)>>,
-    next: Next,
+    next: NextFrame,
     /// The time of the last frame, unless the page has rested since.
     last_millis: Option<f64>,
 }
@@ -79,15 +78,12 @@ struct Member {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Default)]
-enum Next {
-    /// Nobody has asked for it.
+enum NextFrame {
     #[default]
-    Unasked,
-    /// The browser has been asked.
-    Asked,
-    /// One is under way, and the browser is asked after it, so that a program that panics in it stands
-    /// still.
-    Later(After),
+    Idle,
+    Requested,
+    /// A frame is running. The next request waits for its end, so that a panic stops the frames.
+    Running(After),
 }
 
 impl Frames {
@@ -96,7 +92,7 @@ impl Frames {
             frames.joined += 1;
             let number = frames.joined;
             frames.members.push(Rc::new(Member { number, each }));
-            frames.ask();
+            frames.request();
             number
         })
     }
@@ -109,19 +105,19 @@ impl Frames {
         self.members.iter().any(|member| member.number == number)
     }
 
-    fn ask(&mut self) {
+    fn request(&mut self) {
         match self.next {
-            Next::Asked => {}
-            Next::Later(_) => self.next = Next::Later(After::Frame),
-            Next::Unasked if self.members.is_empty() => {}
-            Next::Unasked => {
+            NextFrame::Requested => {}
+            NextFrame::Running(_) => self.next = NextFrame::Running(After::Frame),
+            NextFrame::Idle if self.members.is_empty() => {}
+            NextFrame::Idle => {
                 let frame = (self.frame).get_or_insert_with(|| Closure::new(Self::frame));
                 if let Some(window) = web_sys::window()
                     && window
                         .request_animation_frame(frame.as_ref().unchecked_ref())
                         .is_ok()
                 {
-                    self.next = Next::Asked;
+                    self.next = NextFrame::Requested;
                 }
             }
         }
@@ -129,26 +125,26 @@ impl Frames {
 
     fn frame(now_millis: f64) {
         let (members, last_millis) = FRAMES.with_borrow_mut(|frames| {
-            frames.next = Next::Later(After::Rest);
+            frames.next = NextFrame::Running(After::Rest);
             let last_millis = frames.last_millis.replace(now_millis);
             (frames.members.clone(), last_millis)
         });
         let seconds = last_millis.map_or(0.0, |last| (now_millis - last) / 1_000.0);
         let seconds = seconds.clamp(0.0, FRAME_SECONDS_MAX);
         for member in members {
-            // One called before it may have taken it away.
+            // An earlier callback may have removed this one.
             if FRAMES.with_borrow(|frames| frames.has(member.number))
                 && member.each.emit(seconds) == After::Frame
             {
                 wake();
             }
         }
-        FRAMES.with_borrow_mut(
-            |frames| match std::mem::replace(&mut frames.next, Next::Unasked) {
-                Next::Later(After::Frame) => frames.ask(),
-                // Of a rest no frame tells how long it was.
+        FRAMES.with_borrow_mut(|frames| {
+            match std::mem::replace(&mut frames.next, NextFrame::Idle) {
+                NextFrame::Running(After::Frame) => frames.request(),
+                // The next frame must not count the time of the rest.
                 _ => frames.last_millis = None,
-            },
-        );
+            }
+        });
     }
 }

@@ -1,4 +1,5 @@
-//! Hooks for the browser: document events, frames, media queries, scrolling and storage.
+//! Hooks and helpers for the browser: events of the document, focus, frames, media queries,
+//! scrolling and storage.
 
 mod event;
 mod first;
@@ -15,6 +16,7 @@ pub(crate) use focus::{
     BRANCHES, CLUSTER, RUN, focus, focus_from, focus_new, is_attended, use_kept_focus,
 };
 pub(crate) use frames::{After, use_frames, use_frames_while, wake};
-pub(crate) use media::use_media;
+pub(crate) use media::{media_query, use_media};
+pub(crate) use observer::Observer;
 pub(crate) use scroll::{Axis, Scroll, length, use_scroll};
 pub(crate) use stored::Store;

@@ -1,18 +1,17 @@
-//! Observes the sizes of elements.
+//! A wrapper of the browser's `ResizeObserver`.
 
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, ResizeObserver};
 
-/// Calls something when an element has been laid out.
+/// Calls a function after an element has been laid out.
 pub(crate) struct Observer {
     observer: Option<ResizeObserver>,
-    /// Must live as long as the observer.
+    /// Must live as long as the browser may call it.
     _then: Closure<dyn Fn(JsValue, ResizeObserver)>,
 }
 
 impl Observer {
-    /// Calls `then` only after [`Self::observe`].
     pub(crate) fn new(then: impl Fn(&ResizeObserver) + 'static) -> Self {
         let then = Closure::new(move |_, observer| then(&observer));
         Self {
@@ -21,8 +20,8 @@ impl Observer {
         }
     }
 
-    /// Calls it as soon as the browser has laid out what the page says now, which then need not be done
-    /// before its time to know how large the element is; and whenever that has another size.
+    /// Calls the function after the next layout, and after every change of the element's size. This
+    /// avoids forcing an early layout just to measure.
     pub(crate) fn observe(&self, element: &Element) {
         if let Some(observer) = &self.observer {
             observer.unobserve(element);
@@ -30,7 +29,6 @@ impl Observer {
         }
     }
 
-    /// Looks at none of them any more.
     pub(crate) fn disconnect(&self) {
         if let Some(observer) = &self.observer {
             observer.disconnect();

@@ -1,4 +1,4 @@
-//! Scrolling of long tables, of which only what is in view is rendered.
+//! Scrolling for long tables that render only their visible part.
 
 use std::cell::RefCell;
 use std::ops::Range;
@@ -11,12 +11,10 @@ use super::observer::Observer;
 use crate::ui::widgets::text::Decimal;
 use crate::ui::widgets::theme::use_theme;
 
-/// The direction in which a table grows.
+/// The direction in which a table scrolls.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Axis {
-    /// From left to right.
     Across,
-    /// From top to bottom.
     Down,
 }
 
@@ -50,39 +48,39 @@ impl Axis {
     }
 }
 
-/// Offsets are rounded, so this many pixels before the end count as the end.
+/// Offsets are rounded, so this many pixels from the end count as the end.
 const END_SLACK: f64 = 4.0;
 
-/// The scroll position of a long table.
+/// The scroll position of a table, and the handles that keep it up to date.
 pub(crate) struct Scroll {
-    /// For the element that scrolls.
+    /// Attach this and `onscroll` to the scrolling element.
     pub(crate) node: NodeRef,
-    /// For its `onscroll`.
     pub(crate) onscroll: Callback<Event>,
-    /// Page pixels per table pixel.
+    /// Page pixels per pixel of the table.
     pub(crate) unit: f64,
-    /// In table pixels.
+    /// In pixels of the table.
     pub(crate) offset: f64,
-    /// The length in view, in table pixels.
+    /// The visible length in pixels of the table.
     pub(crate) extent: f64,
-    /// The view stays at the end as the table grows.
+    /// `true` while the table stays at its end as it grows.
     pub(crate) follows: bool,
-    /// Goes to the end, and keeps to it.
+    /// Scrolls to the end and follows it.
     pub(crate) jump: Callback<MouseEvent>,
-    /// Goes to so many pixels from the beginning.
+    /// Scrolls to this many pixels from the start.
     pub(crate) go: Callback<f64>,
 }
 
 impl Scroll {
-    /// The items in view among `count` of `size` pixels, and `spare` more on either side so that a short scroll shows
-    /// no gap.
+    /// Returns the visible ones of `count` items of `size` pixels, plus `spare` on each side so
+    /// that a short scroll shows no gap.
     pub(crate) fn window(&self, size: f64, count: usize, spare: usize) -> Range<usize> {
         let first = (self.offset / size) as usize;
         let last = ((self.offset + self.extent) / size).ceil() as usize;
         first.saturating_sub(spare).min(count)..last.saturating_add(spare).min(count)
     }
 
-    /// The items that are wholly in view, or else the first that is partly. Fixed headings take `beside` pixels.
+    /// Returns the fully visible items, or else the first partly visible one. Fixed content covers
+    /// `beside` pixels of the element.
     pub(crate) fn in_sight(&self, size: f64, count: usize, beside: f64) -> Range<usize> {
         let first = (self.offset / size).ceil() as usize;
         let end = ((self.offset + self.extent - beside) / size) as usize;
@@ -91,19 +89,19 @@ impl Scroll {
     }
 }
 
-/// While the view follows the end, `offset` is unused, so that following costs no rendering.
+/// While `follows` is set, the offset is implicitly the end, so following causes no extra render.
 #[derive(Clone, Copy, PartialEq)]
-struct Place {
+struct ScrollPosition {
     offset: f64,
     extent: f64,
     follows: bool,
 }
 
-enum Change {
+enum ScrollChange {
     Scrolled {
         offset: f64,
         at_end: bool,
-        /// The content has not changed its size, so the user has scrolled.
+        /// `true` if no change of size can have caused the scroll.
         by_user: bool,
     },
     Resized {
@@ -112,40 +110,40 @@ enum Change {
     Jump,
 }
 
-impl Reducible for Place {
-    type Action = Change;
+impl Reducible for ScrollPosition {
+    type Action = ScrollChange;
 
-    fn reduce(self: Rc<Self>, change: Change) -> Rc<Self> {
+    fn reduce(self: Rc<Self>, change: ScrollChange) -> Rc<Self> {
         Rc::new(match change {
-            Change::Scrolled { at_end: true, .. } | Change::Jump => Self {
+            ScrollChange::Scrolled { at_end: true, .. } | ScrollChange::Jump => Self {
                 offset: 0.0,
                 follows: true,
                 ..*self
             },
-            // The content has just changed its size, and will be brought to its end.
-            Change::Scrolled { by_user: false, .. } if self.follows => *self,
-            Change::Scrolled { offset, .. } => Self {
+            // The content has just changed its size, and will be scrolled to its end.
+            ScrollChange::Scrolled { by_user: false, .. } if self.follows => *self,
+            ScrollChange::Scrolled { offset, .. } => Self {
                 offset,
                 follows: false,
                 ..*self
             },
-            Change::Resized { extent } => Self { extent, ..*self },
+            ScrollChange::Resized { extent } => Self { extent, ..*self },
         })
     }
 }
 
-/// A length of so many pixels of a table, for a style.
+/// Returns a CSS length for `pixels` of a table.
 pub(crate) fn length(pixels: f64) -> String {
     format!("calc({} * var(--unit))", Decimal(pixels))
 }
 
-/// The scrolling of an element whose content is `content` pixels long along `axis`. It keeps to the
-/// end as the content grows if `may_follow` says so, until the user scrolls back.
+/// Tracks an element whose content is `content` pixels long. With `may_follow`, it stays at the end
+/// as the content grows, until the user scrolls back.
 #[hook]
 pub(crate) fn use_scroll(axis: Axis, content: f64, may_follow: bool) -> Scroll {
     let node = use_node_ref();
     let unit = use_theme().figure;
-    let place = use_reducer_eq(|| Place {
+    let place = use_reducer_eq(|| ScrollPosition {
         offset: 0.0,
         extent: 0.0,
         follows: may_follow,
@@ -172,7 +170,7 @@ pub(crate) fn use_scroll(axis: Axis, content: f64, may_follow: bool) -> Scroll {
             };
             let offset = axis.offset(&element);
             let (length, extent) = (axis.length(&element), axis.extent(&element));
-            dispatcher.dispatch(Change::Scrolled {
+            dispatcher.dispatch(ScrollChange::Scrolled {
                 offset,
                 at_end: may_follow && f64::from(length) - extent - offset <= END_SLACK,
                 by_user: *settled.borrow() == (length, extent),
@@ -183,10 +181,10 @@ pub(crate) fn use_scroll(axis: Axis, content: f64, may_follow: bool) -> Scroll {
         let (node, dispatcher) = (node.clone(), place.dispatcher());
         use_callback((), move |_: MouseEvent, ()| {
             if let Some(element) = node.cast::<HtmlElement>() {
-                // The button that has the focus goes, and what is scrolled can take it.
+                // The focused button disappears, so the table takes the focus.
                 let _ = element.focus();
             }
-            dispatcher.dispatch(Change::Jump)
+            dispatcher.dispatch(ScrollChange::Jump)
         })
     };
     let go = {
@@ -194,7 +192,7 @@ pub(crate) fn use_scroll(axis: Axis, content: f64, may_follow: bool) -> Scroll {
         use_callback(unit, move |pixels: f64, unit| {
             if let Some(element) = node.cast::<Element>() {
                 axis.set_offset(&element, (pixels * unit) as i32);
-                dispatcher.dispatch(Change::Scrolled {
+                dispatcher.dispatch(ScrollChange::Scrolled {
                     offset: axis.offset(&element),
                     at_end: false,
                     by_user: true,
@@ -218,21 +216,20 @@ pub(crate) fn use_scroll(axis: Axis, content: f64, may_follow: bool) -> Scroll {
     }
 }
 
-/// The content's length and the length in view at the last scroll to the end.
+/// The length of the content and the visible extent at the last automatic scroll to the end.
 type Settled = Rc<RefCell<(i32, f64)>>;
 
-/// Scrolls the element to its end after the next layout.
+/// Returns an observer that scrolls the element to its end once after each `observe`.
 #[hook]
 fn use_settler(node: NodeRef, axis: Axis, settled: Settled) -> Rc<Observer> {
     let settler = use_memo((), move |()| {
         Observer::new(move |observer| {
-            // Until it is wanted again.
             observer.disconnect();
             let Some(element) = node.cast::<Element>() else {
                 return;
             };
             let length = axis.length(&element);
-            // The browser stops at the end by itself.
+            // The browser clamps the offset.
             axis.set_offset(&element, length);
             settled.replace((length, axis.extent(&element)));
         })
@@ -242,16 +239,16 @@ fn use_settler(node: NodeRef, axis: Axis, settled: Settled) -> Rc<Observer> {
     settler
 }
 
-/// Keeps the extent true as the element changes size; it is 0 while the element is hidden.
+/// Tracks the element's extent, which is 0 while it is hidden.
 #[hook]
-fn use_resize(node: NodeRef, axis: Axis, place: UseReducerDispatcher<Place>) {
+fn use_resize(node: NodeRef, axis: Axis, place: UseReducerDispatcher<ScrollPosition>) {
     use_effect_with(node, move |node| {
         let element = node.cast::<Element>();
         let measure = {
             let element = element.clone();
             move || {
                 if let Some(element) = &element {
-                    place.dispatch(Change::Resized {
+                    place.dispatch(ScrollChange::Resized {
                         extent: axis.extent(element),
                     });
                 }

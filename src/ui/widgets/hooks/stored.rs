@@ -1,20 +1,20 @@
-//! The browser's storage. It may keep nothing or refuse access: the page then starts from its defaults. Inside a frame
-//! the page does not use it, because the host decides what is shown.
+//! The browser's storage. If the browser refuses it, the page works with its defaults. An embedded
+//! page never uses storage, because the embedding site decides what it shows.
 
 use web_sys::Storage;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Store {
-    /// From visit to visit, for every tab.
+    /// Lasts between visits and is shared by all tabs.
     Browser,
-    /// For as long as the tab is there, also when the page is loaded anew.
+    /// Lasts as long as the tab, across reloads.
     Tab,
 }
 
 impl Store {
     fn storage(self) -> Option<Storage> {
         let window = web_sys::window()?;
-        // In a frame the window around it is another one; in a tab it is the same.
+        // Only an embedded page has a parent other than itself.
         if window.parent().ok()?.is_none_or(|around| around != window) {
             return None;
         }
@@ -28,8 +28,7 @@ impl Store {
         self.storage()?.get_item(name).ok()?
     }
 
-    /// Remembers `value` under `name`, and says whether the browser let it; if not, nothing older
-    /// stays there, either.
+    /// Returns `true` on success. A failure also removes the older value.
     pub(crate) fn remember(self, name: &str, value: &str) -> bool {
         let storage = self.storage();
         let kept = storage.is_some_and(|storage| storage.set_item(name, value).is_ok());
@@ -39,10 +38,9 @@ impl Store {
         kept
     }
 
-    /// Forgets what was remembered under `name`.
     pub(crate) fn forget(self, name: &str) {
         if let Some(storage) = self.storage() {
-            // A storage that refuses this has also refused the value.
+            // A storage that refuses removal has stored nothing.
             let _ = storage.remove_item(name);
         }
     }

@@ -1,4 +1,5 @@
-//! Draws a part of the page as the browser has laid it out: boxes, text, shapes, and what is on canvases.
+//! Draws a part of the page onto a canvas as the browser has laid it out: boxes, text, shapes and
+//! other canvases.
 
 use js_sys::{Reflect, parse_float};
 use wasm_bindgen::{JsCast, JsValue};
@@ -10,18 +11,18 @@ use web_sys::{
 use super::svg::DATA;
 use super::{DRAW_AGAIN, document};
 
-/// What only a hand needs, or an eye in the page.
+/// Controls and aids that have no use in a picture.
 const NOT_DRAWN: &str = ".stage-sheet > :not(canvas), .quiet, .spacer, input, select, progress";
-/// A cell that is left out when it is not in view as a whole.
+/// Such a cell is drawn only if it is fully visible.
 const CELL: &str = "td:not([colspan])";
 
-/// Draws that part of the page, its corner at the origin.
+/// Draws `part` with its corner at the origin.
 pub(super) fn draw(
     ctx: &CanvasRenderingContext2d,
     part: &Element,
     ground: &str,
 ) -> Result<(), JsValue> {
-    let camera = Camera {
+    let painter = PagePainter {
         ctx,
         ground,
         window: web_sys::window().ok_or(JsValue::NULL)?,
@@ -30,27 +31,27 @@ pub(super) fn draw(
     let view = part.get_bounding_client_rect();
     ctx.save();
     ctx.translate(-view.left(), -view.top())?;
-    let room = Room {
+    let room = Visible {
         left: f64::MIN,
         right: f64::MAX,
         top: f64::MIN,
         bottom: f64::MAX,
     };
-    camera.element(part, room, 1.0)?;
+    painter.element(part, room, 1.0)?;
     ctx.restore();
     Ok(())
 }
 
-/// What of the page can be seen, in pixels of the window.
+/// The visible rectangle in pixels of the window.
 #[derive(Clone, Copy)]
-struct Room {
+struct Visible {
     left: f64,
     right: f64,
     top: f64,
     bottom: f64,
 }
 
-impl Room {
+impl Visible {
     fn within(self, place: &DomRect) -> Self {
         Self {
             left: self.left.max(place.left()),
@@ -60,26 +61,26 @@ impl Room {
         }
     }
 
-    /// How much of something as wide as that is seen: less than nothing, when it is outside.
+    /// Returns the visible width of `place`, which is negative if it lies outside.
     fn across(self, place: &DomRect) -> f64 {
         self.right.min(place.right()) - self.left.max(place.left())
     }
 }
 
-struct Camera<'a> {
+struct PagePainter<'a> {
     ctx: &'a CanvasRenderingContext2d,
-    /// What the part stands on: that is the picture's to draw.
+    /// The background colour, which the picture paints itself.
     ground: &'a str,
     window: Window,
     range: Range,
 }
 
-/// What the style sheet says of an element.
+/// The computed style of an element.
 struct Style(CssStyleDeclaration);
 
 impl Style {
     fn get(&self, name: &str) -> String {
-        // A name of the style sheet's can be asked for.
+        // Reading a valid property cannot fail.
         self.0.get_property_value(name).unwrap_or_default()
     }
 
@@ -88,14 +89,14 @@ impl Style {
     }
 
     fn number(&self, name: &str) -> f64 {
-        // The browser reads numbers: from the standard library that would have to be sent.
+        // Rust's own parser of floats would enlarge the download.
         let number = parse_float(&self.get(name));
         if number.is_finite() { number } else { 0.0 }
     }
 }
 
-impl Camera<'_> {
-    fn element(&self, element: &Element, mut room: Room, alpha: f64) -> Result<(), JsValue> {
+impl PagePainter<'_> {
+    fn element(&self, element: &Element, mut room: Visible, alpha: f64) -> Result<(), JsValue> {
         let Some(style) = self.window.get_computed_style(element)? else {
             return Ok(());
         };
@@ -140,8 +141,8 @@ impl Camera<'_> {
         Ok(())
     }
 
-    /// The room beside an element: what is scrolled goes on under a row of headings and under names.
-    fn beside(&self, element: &Element, mut room: Room) -> Result<Room, JsValue> {
+    /// Returns `room` without the area of a sticky heading, under which the content scrolls.
+    fn beside(&self, element: &Element, mut room: Visible) -> Result<Visible, JsValue> {
         let heading = match &*element.local_name() {
             "thead" => element.query_selector("th")?,
             "th" => Some(element.clone()),
@@ -162,7 +163,6 @@ impl Camera<'_> {
         Ok(room)
     }
 
-    /// A shape of an SVG in the page.
     fn shape(&self, shape: &SvgGeometryElement, style: &Style) -> Result<(), JsValue> {
         let ctx = self.ctx;
         let Some(matrix) = shape.get_screen_ctm() else {
@@ -214,20 +214,20 @@ impl Camera<'_> {
         self.ctx.set_line_dash(&lengths)
     }
 
-    /// Who draws on a canvas draws that once more.
+    /// Asks the canvas's owner to draw its content again.
     fn canvas(&self, canvas: &Element, place: &DomRect) -> Result<(), JsValue> {
         self.ctx.save();
         self.ctx.translate(place.left(), place.top())?;
-        let asked = CustomEventInit::new();
-        asked.set_detail(self.ctx);
-        let asked = CustomEvent::new_with_event_init_dict(DRAW_AGAIN, &asked)?;
-        canvas.dispatch_event(&asked)?;
+        let request = CustomEventInit::new();
+        request.set_detail(self.ctx);
+        let request = CustomEvent::new_with_event_init_dict(DRAW_AGAIN, &request)?;
+        canvas.dispatch_event(&request)?;
         self.ctx.restore();
         Ok(())
     }
 
-    /// What is behind the content of an element, and round it.
-    fn boxed(&self, style: &Style, place: &DomRect, room: Room) {
+    /// Draws an element's background, inset shadows and border.
+    fn boxed(&self, style: &Style, place: &DomRect, room: Visible) {
         let seen = room.within(place);
         let (x, y) = (seen.left, seen.top);
         let (width, height) = (seen.right - x, seen.bottom - y);
@@ -246,7 +246,7 @@ impl Camera<'_> {
             ctx.set_fill_style_str(&colour);
             ctx.fill_rect(x, y, width, height);
         }
-        // The first of them lies over the others.
+        // The first shadow lies on top.
         let shadows = style.get("box-shadow");
         for shadow in shadows
             .split(" inset")
@@ -262,7 +262,7 @@ impl Camera<'_> {
         }
         if is_framed {
             let is_dashed = style.is("border-top-style", "dashed");
-            // It does not fail for numbers.
+            // This cannot fail for numbers.
             let _ = self.dash(if is_dashed { &[3.0, 2.0] } else { &[] });
             ctx.set_stroke_style_str(&style.get("border-top-color"));
             self.frame([x, y, width, height], 0.0, sides[0].1);
@@ -280,7 +280,7 @@ impl Camera<'_> {
         }
     }
 
-    /// A line within a box, so far from its edge and so wide.
+    /// Strokes a line of width `wide`, `away` pixels inside a box.
     fn frame(&self, [x, y, width, height]: [f64; 4], away: f64, wide: f64) {
         let inset = away + wide / 2.0;
         self.ctx.set_line_width(wide);
@@ -292,7 +292,7 @@ impl Camera<'_> {
         );
     }
 
-    /// What the style sheet adds to an element: a text over its middle, or the corner of an entry that is applied.
+    /// Draws a pseudo-element: a centred text, or the corner mark of an applied entry.
     fn added(&self, element: &Element, side: &str, place: &DomRect) -> Result<(), JsValue> {
         let style = self
             .window
@@ -331,13 +331,13 @@ impl Camera<'_> {
         )
     }
 
-    /// A text, line by line as it is broken.
+    /// Draws a text with the browser's line breaks.
     fn text(
         &self,
         node: &Node,
         parent: &Element,
         style: &Style,
-        room: Room,
+        room: Visible,
     ) -> Result<(), JsValue> {
         let text = node.text_content().unwrap_or_default();
         let mut lines: Vec<(String, [f64; 4])> = Vec::new();
@@ -393,7 +393,7 @@ impl Camera<'_> {
             }
             let mut align = align;
             if right > room.right + 1.0 {
-                // As much of it as there is room for.
+                // Cut the line to the visible width.
                 let letters = line.chars().count() as f64;
                 let fit = (letters * (room.right - left) / (right - left)) as usize;
                 line = line
@@ -408,7 +408,6 @@ impl Camera<'_> {
         Ok(())
     }
 
-    /// Writes a line there, over its halo if it has one.
     fn write(
         &self,
         text: &str,
@@ -445,7 +444,7 @@ impl Camera<'_> {
     }
 }
 
-/// The lengths of the dashes of a line, in the units that it is drawn in; none: it has no gaps.
+/// Returns the dash pattern in the shape's units; empty for a solid line.
 fn dashes(shape: &SvgGeometryElement, style: &Style) -> Vec<f64> {
     let dashes = style.get("stroke-dasharray");
     let unit = match shape.get_attribute("pathLength") {
@@ -462,7 +461,7 @@ fn dashes(shape: &SvgGeometryElement, style: &Style) -> Vec<f64> {
     }
 }
 
-/// The outline of a shape as the data of a path.
+/// Returns the shape as SVG path data.
 fn outline(shape: &Element) -> String {
     let number = |name: &str| {
         let number = shape

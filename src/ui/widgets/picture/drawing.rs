@@ -1,4 +1,5 @@
-//! A canvas that keeps what is drawn on it, to be drawn again: on another canvas, or as the text of an SVG.
+//! A stand-in for a canvas that records its calls, to replay them on another canvas or write them
+//! as SVG.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -8,8 +9,8 @@ use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::CanvasRenderingContext2d;
 
-/// The fields that say how it is done.
-const LOOK: [&str; 9] = [
+/// The properties of a context that are recorded with each painting call.
+const STYLE: [&str; 9] = [
     "fillStyle",
     "strokeStyle",
     "lineWidth",
@@ -21,56 +22,54 @@ const LOOK: [&str; 9] = [
     "textBaseline",
 ];
 
-/// Something that was asked of the canvas.
-pub(super) struct Asked {
+pub(super) struct RecordedCall {
     pub(super) method: String,
-    pub(super) given: Vec<JsValue>,
-    /// The values of the fields then, where something is drawn.
-    pub(super) look: Vec<JsValue>,
+    pub(super) arguments: Vec<JsValue>,
+    /// The values of [`STYLE`] at the call; empty unless the call paints.
+    pub(super) style: Vec<JsValue>,
 }
 
 /// The name of a method, and its arguments. Optional arguments can be missing.
 type Call = dyn Fn(String, JsValue, JsValue, JsValue, JsValue, JsValue, JsValue) -> JsValue;
 
-/// What has been drawn.
-pub(crate) struct Drawing {
-    /// What is drawn with: it has the methods of a canvas, and does nothing but to keep what is asked.
+pub(crate) struct Recording {
+    /// Has the methods of a real context, but only records their calls.
     pub(crate) ctx: CanvasRenderingContext2d,
-    pub(super) asked: Rc<RefCell<Vec<Asked>>>,
+    pub(super) calls: Rc<RefCell<Vec<RecordedCall>>>,
     _call: Closure<Call>,
 }
 
-impl Drawing {
-    /// An empty one. The real canvas knows how wide texts are.
+impl Recording {
+    /// `real` measures the texts.
     pub(crate) fn new(real: CanvasRenderingContext2d) -> Result<Self, JsValue> {
         let canvas = real.clone();
-        let (ctx, asked) = (Object::new(), Rc::new(RefCell::new(Vec::new())));
+        let (ctx, calls) = (Object::new(), Rc::new(RefCell::new(Vec::new())));
         let call = Closure::<Call>::new({
-            let (ctx, asked) = (ctx.clone(), asked.clone());
+            let (ctx, calls) = (ctx.clone(), calls.clone());
             let saved = RefCell::new(Vec::new());
             move |method: String, a, b, c, d, e, f| {
-                let mut given = vec![a, b, c, d, e, f];
-                while given.last().is_some_and(JsValue::is_undefined) {
-                    given.pop();
+                let mut arguments = vec![a, b, c, d, e, f];
+                while arguments.last().is_some_and(JsValue::is_undefined) {
+                    arguments.pop();
                 }
-                let mut look = Vec::new();
+                let mut style = Vec::new();
                 match &*method {
                     "measureText" => {
-                        return measure(&real, &ctx, &given).unwrap_or(JsValue::UNDEFINED);
+                        return measure(&real, &ctx, &arguments).unwrap_or(JsValue::UNDEFINED);
                     }
-                    // Nothing has been drawn there yet but what the picture stands on.
+                    // The recording has only its background so far.
                     "clearRect" => return JsValue::UNDEFINED,
-                    "save" => saved.borrow_mut().push(look_of(&ctx)),
-                    "restore" => set_look(&ctx, &saved.borrow_mut().pop().unwrap_or_default()),
+                    "save" => saved.borrow_mut().push(style_of(&ctx)),
+                    "restore" => set_style(&ctx, &saved.borrow_mut().pop().unwrap_or_default()),
                     "fill" | "fillRect" | "fillText" | "stroke" | "strokeRect" | "strokeText" => {
-                        look = look_of(&ctx)
+                        style = style_of(&ctx)
                     }
                     _ => {}
                 }
-                asked.borrow_mut().push(Asked {
+                calls.borrow_mut().push(RecordedCall {
                     method,
-                    given,
-                    look,
+                    arguments,
+                    style,
                 });
                 JsValue::UNDEFINED
             }
@@ -81,43 +80,51 @@ impl Drawing {
                 Reflect::set(&ctx, &name, &method.bind1(&JsValue::NULL, &name))?;
             }
         }
-        set_look(&ctx, &look_of(&canvas));
+        set_style(&ctx, &style_of(&canvas));
         Ok(Self {
             ctx: ctx.unchecked_into(),
-            asked,
+            calls,
             _call: call,
         })
     }
 
-    /// Draws the same on another canvas.
+    /// Replays the calls on `ctx`.
     pub(crate) fn draw_on(&self, ctx: &CanvasRenderingContext2d) -> Result<(), JsValue> {
-        for Asked {
+        for RecordedCall {
             method,
-            given,
-            look,
-        } in &*self.asked.borrow()
+            arguments,
+            style,
+        } in &*self.calls.borrow()
         {
-            set_look(ctx, look);
+            set_style(ctx, style);
             let method: Function = Reflect::get(ctx, &method.into())?.unchecked_into();
-            Reflect::apply(&method, ctx, &given.iter().collect::<Array>())?;
+            Reflect::apply(&method, ctx, &arguments.iter().collect::<Array>())?;
         }
         Ok(())
     }
 }
 
-fn look_of(ctx: &JsValue) -> Vec<JsValue> {
+fn style_of(ctx: &JsValue) -> Vec<JsValue> {
     let field = |name: &str| Reflect::get(ctx, &name.into()).unwrap_or_default();
-    LOOK.into_iter().map(field).collect()
+    STYLE.into_iter().map(field).collect()
 }
 
-fn set_look(ctx: &JsValue, look: &[JsValue]) {
-    for (name, value) in LOOK.into_iter().zip(look) {
-        // A canvas has these fields.
+fn set_style(ctx: &JsValue, style: &[JsValue]) {
+    for (name, value) in STYLE.into_iter().zip(style) {
+        // Every context has these properties.
         let _ = Reflect::set(ctx, &name.into(), value);
     }
 }
 
-fn measure(real: &CanvasRenderingContext2d, ctx: &JsValue, given: &[JsValue]) -> Option<JsValue> {
+fn measure(
+    real: &CanvasRenderingContext2d,
+    ctx: &JsValue,
+    arguments: &[JsValue],
+) -> Option<JsValue> {
     real.set_font(&Reflect::get(ctx, &"font".into()).ok()?.as_string()?);
-    Some(real.measure_text(&given.first()?.as_string()?).ok()?.into())
+    Some(
+        real.measure_text(&arguments.first()?.as_string()?)
+            .ok()?
+            .into(),
+    )
 }

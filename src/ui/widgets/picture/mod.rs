@@ -1,12 +1,7 @@
-//! Pictures of parts of the page, as shapes or as a bitmap.
+//! Takes pictures of parts of the page, as SVG or as a bitmap.
 //!
-//! | module | what it does |
-//! | --- | --- |
-//! | `camera` | draws a part of the page on a canvas as it is laid out there |
-//! | `drawing` | is such a canvas, and keeps what is drawn on it |
-//! | `svg` | writes that as SVG |
-//!
-//! What is on a canvas of the page is drawn once more by who drew it: [`use_drawn_again`].
+//! `camera` draws a part as the browser has laid it out, `drawing` records the calls, and `svg`
+//! writes them. A canvas in the page draws its own content again through [`use_drawn_again`].
 
 mod camera;
 mod drawing;
@@ -22,27 +17,26 @@ use yew::prelude::*;
 
 use super::text::Decimal;
 use super::theme::Theme;
-use drawing::Drawing;
+use drawing::Recording;
 
-/// Asks who draws on a canvas to do so on what the event brings.
+/// The event that asks a canvas's owner to draw on the context in its `detail`.
 const DRAW_AGAIN: &str = "draw-again";
-/// What pictures can be taken of. The section around it says what it is called.
+/// The parts that offer pictures. The enclosing section gives each its name.
 const PARTS: &str = ".stage-sheet, .spacetime-area, .history-area, .scroller:not(.prepare)";
-/// What a part has while a picture of it is taken.
+/// The attribute that a part has while its picture is taken.
 const PICTURED: &str = "data-pictured";
-/// Between what is drawn and the edge of the picture.
 const MARGIN: f64 = 16.0;
-/// How far a line is drawn beyond where it is, at the most.
+/// The farthest that a stroke reaches beyond its path.
 const LINE: f64 = 3.0;
-/// The height of the line under it.
+/// The height of the caption.
 const CAPTION: f64 = 24.0;
-/// How many pixels of a bitmap there are to one of the page.
+/// Bitmap pixels per page pixel.
 const SCALE: f64 = 2.0;
-/// How wide a sheet of several pictures is, for a height of 1.
+/// The preferred aspect ratio of a sheet of several pictures.
 const SHEET: f64 = 1.4;
 
-/// Lets `draw` draw what is on a canvas of the page once more, in a picture. There as in the page a pixel of what is
-/// drawn is as large as `scale` says.
+/// Calls `draw` when a picture needs the content of `canvas`. `scale` is the number of page pixels
+/// per pixel of the drawing.
 #[hook]
 pub(crate) fn use_drawn_again(
     canvas: &NodeRef,
@@ -51,16 +45,16 @@ pub(crate) fn use_drawn_again(
 ) {
     let last = use_mut_ref(|| None::<Box<dyn Fn(&CanvasRenderingContext2d)>>);
     *last.borrow_mut() = Some(Box::new(move |ctx| {
-        // It does not fail for numbers.
+        // This cannot fail for numbers.
         let _ = ctx.scale(scale, scale);
         draw(ctx);
     }));
     use_effect_with(canvas.clone(), move |canvas| {
         let listener = canvas.cast::<HtmlCanvasElement>().map(|canvas| {
             EventListener::new(&canvas, DRAW_AGAIN, move |event| {
-                let asked = event.unchecked_ref::<CustomEvent>().detail();
+                let target = event.unchecked_ref::<CustomEvent>().detail();
                 if let Some(draw) = &*last.borrow() {
-                    draw(asked.unchecked_ref());
+                    draw(target.unchecked_ref());
                 }
             })
         });
@@ -68,16 +62,15 @@ pub(crate) fn use_drawn_again(
     });
 }
 
-/// A part of the page that a picture can be taken of.
+/// A part of the page that offers a picture.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Part {
-    /// What it is called.
     pub(crate) name: String,
     element: Element,
 }
 
 impl Part {
-    /// Those that are in the page now.
+    /// Returns the parts that are visible now.
     pub(crate) fn all() -> Vec<Self> {
         let found = document().and_then(|document| document.query_selector_all(PARTS));
         let found = found.into_iter().flat_map(|found| {
@@ -98,11 +91,10 @@ impl Part {
             .collect()
     }
 
-    /// Takes a picture of it as it is now, with a line under it.
     pub(crate) fn take(&self, caption: String) -> Result<Shot, JsValue> {
         let (_, real) = canvas(1.0, 1.0)?;
-        let (drawing, ground) = (Drawing::new(real.clone())?, self.ground());
-        // The style sheet shows the rows of all nodes then.
+        let (drawing, ground) = (Recording::new(real.clone())?, self.ground());
+        // With this attribute, the style sheet shows the rows of all servers.
         self.element.set_attribute(PICTURED, "")?;
         let drawn = camera::draw(&drawing.ctx, &self.element, &ground);
         let whole = self.element.get_bounding_client_rect();
@@ -127,7 +119,7 @@ impl Part {
         })
     }
 
-    /// The colour that it stands on.
+    /// Returns the background colour behind the part.
     fn ground(&self) -> String {
         let window = web_sys::window();
         let mut element = Some(self.element.clone());
@@ -145,29 +137,25 @@ impl Part {
     }
 }
 
-/// A part of the page at a moment.
+/// A recording of one part at one moment.
 pub(crate) struct Shot {
-    drawing: Drawing,
-    /// Where something is drawn: left, top, right, bottom.
+    drawing: Recording,
+    /// Left, top, right and bottom of the drawn area.
     bounds: [f64; 4],
-    /// The colour that it stands on.
+    /// The background colour.
     ground: String,
-    /// The line under it.
     caption: String,
 }
 
-/// What a picture stands on.
+/// The background of a picture.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Ground {
-    /// The same as in the page.
     Page,
-    /// White.
     White,
-    /// Nothing.
     Transparent,
 }
 
-/// The place that each of them needs, so that they fit over each other.
+/// Returns bounds that hold every shot, so that the shots line up.
 pub(crate) fn frame(shots: &[Shot]) -> [f64; 4] {
     let bounds = |place: usize| shots.iter().map(move |shot| shot.bounds[place]);
     let least = |place| bounds(place).fold(f64::MAX, f64::min).floor();
@@ -175,17 +163,16 @@ pub(crate) fn frame(shots: &[Shot]) -> [f64; 4] {
     [least(0), least(1), most(2), most(3)]
 }
 
-/// A picture that is done.
 pub(crate) struct Picture {
-    drawing: Drawing,
+    drawing: Recording,
     size: (f64, f64),
-    /// What colours are mixed with that are seen through.
+    /// Translucent colours are mixed with this background colour.
     ground: String,
     title: String,
 }
 
 impl Picture {
-    /// One picture of some shots, in rows, each in such a frame.
+    /// Arranges the shots in rows, each within the given bounds.
     pub(crate) fn new(
         shots: &[Shot],
         [left, top, right, bottom]: [f64; 4],
@@ -204,7 +191,7 @@ impl Picture {
             .max(1.0)
             .min(count);
         let size = (wide * columns, high * (count / columns).ceil());
-        let drawing = Drawing::new(canvas(1.0, 1.0)?.1)?;
+        let drawing = Recording::new(canvas(1.0, 1.0)?.1)?;
         let ctx = &drawing.ctx;
         ctx.set_fill_style_str(match ground {
             Ground::Page => &first.ground,
@@ -233,7 +220,6 @@ impl Picture {
         })
     }
 
-    /// As shapes.
     pub(crate) fn svg(&self) -> Result<String, JsValue> {
         let elements = svg::elements(&self.drawing, &canvas(1.0, 1.0)?.1, &self.ground)?;
         let (width, height) = (Decimal(self.size.0), Decimal(self.size.1));
@@ -245,7 +231,6 @@ impl Picture {
         ))
     }
 
-    /// As a bitmap, twice as large as on the screen.
     pub(crate) fn bitmap(&self) -> Result<HtmlCanvasElement, JsValue> {
         let (canvas, ctx) = canvas(self.size.0 * SCALE, self.size.1 * SCALE)?;
         ctx.scale(SCALE, SCALE)?;
@@ -254,12 +239,12 @@ impl Picture {
     }
 }
 
-/// Where the elements of an SVG draw something: left, top, right, bottom.
+/// Returns left, top, right and bottom of the area that the SVG elements cover.
 fn bounds(text: &str) -> Result<[f64; 4], JsValue> {
     let document = document()?;
     let drawing = document.create_element_ns(Some("http://www.w3.org/2000/svg"), "svg")?;
     drawing.set_inner_html(text);
-    // Only what is in the page has been laid out.
+    // The browser lays out only elements of the document.
     let body = document.body().ok_or(JsValue::NULL)?;
     body.append_child(&drawing)?;
     let drawn = drawing.unchecked_ref::<SvgGraphicsElement>().get_b_box();
@@ -270,7 +255,7 @@ fn bounds(text: &str) -> Result<[f64; 4], JsValue> {
     Ok([x - LINE, y - LINE, x + width + LINE, y + height + LINE])
 }
 
-/// A canvas of so many pixels, out of sight.
+/// Creates an off-screen canvas.
 fn canvas(
     width: f64,
     height: f64,

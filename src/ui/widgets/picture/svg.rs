@@ -1,8 +1,8 @@
-//! Writes a drawing as SVG.
+//! Writes a recorded drawing as SVG.
 //!
-//! Programs other than browsers know only some of SVG. So each element says itself where it is and how it is drawn,
-//! text has no parts in it, what is seen through is mixed with the ground, and of what is drawn beyond a box only the
-//! part within is written.
+//! Programs other than browsers support only part of SVG. So each element carries its own position
+//! and style, texts have no spans, translucent colours are mixed with the background, and shapes
+//! are cut to rectangular clips before they are written.
 
 use std::cell::Cell;
 use std::f64::consts::TAU;
@@ -13,26 +13,26 @@ use js_sys::{Array, Reflect, parse_float};
 use wasm_bindgen::JsValue;
 use web_sys::CanvasRenderingContext2d;
 
-use super::drawing::{Asked, Drawing};
+use super::drawing::{RecordedCall, Recording};
 use crate::ui::widgets::text::Decimal;
 
-/// The field of a `Path2D` that says what it was made of.
+/// The property in which a `Path2D` keeps its path data.
 pub(super) const DATA: &str = "data";
-/// The middle of capitals is so far above the line that text stands on, for a size of 1.
+/// The height of the middle of capitals above the baseline, in em.
 const MIDDLE: f64 = 0.36;
 
 thread_local! {
-    /// How many shapes have been cut out: each has a name of its own, also where there are several pictures.
+    /// Numbers the clip paths, so that ids are unique across pictures.
     static CUTS: Cell<u32> = const { Cell::new(0) };
 }
 
-/// The elements of a drawing on a ground of that colour. The real canvas knows colours.
+/// Returns the SVG elements of `drawing` on the colour `ground`. `real` parses the colours.
 pub(super) fn elements(
-    drawing: &Drawing,
+    drawing: &Recording,
     real: &CanvasRenderingContext2d,
     ground: &str,
 ) -> Result<String, JsValue> {
-    let mut writer = Writer {
+    let mut writer = SvgWriter {
         real,
         ground: pixel(real, ground)?,
         text: String::new(),
@@ -40,31 +40,31 @@ pub(super) fn elements(
         at: ((0.0, 0.0), false),
         frame: None,
         filled: None,
-        now: State::default(),
+        now: CanvasState::default(),
         saved: Vec::new(),
     };
-    for asked in &*drawing.asked.borrow() {
-        writer.write(asked)?;
+    for calls in &*drawing.calls.borrow() {
+        writer.write(calls)?;
     }
     Ok(writer.text)
 }
 
-/// Left, top, right, bottom, on the ground.
-type Room = [f64; 4];
+/// Left, top, right and bottom, after transformation.
+type Clip = [f64; 4];
 
-/// What is saved and restored.
+/// The state that `save` and `restore` handle.
 #[derive(Clone)]
-struct State {
+struct CanvasState {
     /// The first two rows of the matrix, column by column.
     matrix: [f64; 6],
     dash: Vec<f64>,
-    /// Beyond this nothing is seen.
-    room: Room,
-    /// How many elements have been begun since it was saved.
+    /// The rectangular clip.
+    room: Clip,
+    /// Number of groups opened since the last `save`.
     begun: usize,
 }
 
-impl Default for State {
+impl Default for CanvasState {
     fn default() -> Self {
         Self {
             matrix: [1.0, 0.0, 0.0, 1.0, 0.0, 0.0],
@@ -75,8 +75,8 @@ impl Default for State {
     }
 }
 
-impl State {
-    /// Where a point is on the ground.
+impl CanvasState {
+    /// Applies the matrix to a point.
     fn place(&self, (x, y): Point) -> Point {
         let [a, b, c, d, e, f] = self.matrix;
         (a * x + c * y + e, b * x + d * y + f)
@@ -95,12 +95,10 @@ impl State {
         ];
     }
 
-    /// How much larger than it says everything is drawn.
     fn scale(&self) -> f64 {
         self.matrix[0].hypot(self.matrix[1])
     }
 
-    /// The matrix as an attribute.
     fn attribute(&self) -> String {
         let numbers = self.matrix.map(|number| Decimal(number).to_string());
         format!(" transform=\"matrix({})\"", numbers.join(","))
@@ -111,7 +109,7 @@ impl State {
         (left..=right).contains(&x) && (top..=bottom).contains(&y)
     }
 
-    /// The part of a line that there is room for.
+    /// Returns the part of a line inside the clip.
     fn within(&self, from: Point, to: Point) -> Option<(Point, Point)> {
         let [left, top, right, bottom] = self.room;
         let (mut begin, mut end) = (0.0_f64, 1.0_f64);
@@ -139,25 +137,24 @@ impl State {
     }
 }
 
-/// To the right and down.
 type Point = (f64, f64);
 
-struct Writer<'a> {
+struct SvgWriter<'a> {
     real: &'a CanvasRenderingContext2d,
     ground: [f64; 4],
     text: String,
     path: String,
-    /// Where the path has come to, and whether it is written so far.
+    /// The current point, and `true` if the path is written up to it.
     at: (Point, bool),
-    /// The box that the path is, if it is one.
-    frame: Option<Room>,
-    /// The last thing written, if that is a path that is filled.
+    /// `Some` if the path is a single rectangle.
+    frame: Option<Clip>,
+    /// The last element, if it is a filled path.
     filled: Option<String>,
-    now: State,
-    saved: Vec<State>,
+    now: CanvasState,
+    saved: Vec<CanvasState>,
 }
 
-/// The places of the fields of a look.
+/// Indices into a call's style.
 const FILL: usize = 0;
 const STROKE: usize = 1;
 const WIDTH: usize = 2;
@@ -168,17 +165,17 @@ const FONT: usize = 6;
 const ALIGN: usize = 7;
 const BASELINE: usize = 8;
 
-impl Writer<'_> {
-    fn write(&mut self, asked: &Asked) -> Result<(), JsValue> {
-        let given = |place: usize| {
-            asked
-                .given
+impl SvgWriter<'_> {
+    fn write(&mut self, calls: &RecordedCall) -> Result<(), JsValue> {
+        let arguments = |place: usize| {
+            calls
+                .arguments
                 .get(place)
                 .and_then(JsValue::as_f64)
                 .unwrap_or_default()
         };
-        let [x, y, a, b, c, d] = [0, 1, 2, 3, 4, 5].map(given);
-        match &*asked.method {
+        let [x, y, a, b, c, d] = [0, 1, 2, 3, 4, 5].map(arguments);
+        match &*calls.method {
             "beginPath" => {
                 self.path.clear();
                 self.frame = None;
@@ -195,19 +192,19 @@ impl Writer<'_> {
             "rect" => self.rect([x, y, a, b], 0.0),
             "roundRect" => self.rect([x, y, a, b], c),
             "arc" => self.arc((x, y), a, b, c),
-            "fill" => self.fill(asked)?,
-            "stroke" => self.stroke(asked)?,
+            "fill" => self.fill(calls)?,
+            "stroke" => self.stroke(calls)?,
             "fillRect" | "strokeRect" => {
-                // The path that was begun stays.
+                // These calls leave the current path unchanged.
                 let path = std::mem::take(&mut self.path);
                 self.rect([x, y, a, b], 0.0);
-                match &*asked.method {
-                    "fillRect" => self.fill(asked)?,
-                    _ => self.stroke(asked)?,
+                match &*calls.method {
+                    "fillRect" => self.fill(calls)?,
+                    _ => self.stroke(calls)?,
                 }
                 self.path = path;
             }
-            "fillText" | "strokeText" => self.words(asked, (y, a))?,
+            "fillText" | "strokeText" => self.words(calls, (y, a))?,
             "save" => {
                 self.saved.push(self.now.clone());
                 self.now.begun = 0;
@@ -224,7 +221,7 @@ impl Writer<'_> {
                 .transform([cos(x), sin(x), -sin(x), cos(x), 0.0, 0.0]),
             "transform" => self.now.transform([x, y, a, b, c, d]),
             "setLineDash" => {
-                let lengths = asked.given.first().map(Array::from).unwrap_or_default();
+                let lengths = calls.arguments.first().map(Array::from).unwrap_or_default();
                 self.now.dash = lengths
                     .iter()
                     .filter_map(|length| length.as_f64())
@@ -240,14 +237,14 @@ impl Writer<'_> {
                     self.now.begun += 1;
                 }
             },
-            // There is nothing that could be cleared.
+            // The remaining calls leave no trace in an SVG.
             _ => {}
         }
         Ok(())
     }
 
     fn add(&mut self, what: impl Display) {
-        // Writing to a string never fails.
+        // Writing to a string cannot fail.
         let _ = write!(self.text, "{what}");
         self.filled = None;
     }
@@ -256,7 +253,7 @@ impl Writer<'_> {
         let _ = write!(self.path, "{letter}{} {}", Decimal(x), Decimal(y));
     }
 
-    /// From where the path is to a point on the ground.
+    /// `to` is already transformed.
     fn line(&mut self, to: Point) {
         let (from, is_written) = self.at;
         let part = self.now.within(from, to);
@@ -275,8 +272,8 @@ impl Writer<'_> {
         }
     }
 
-    /// Round a corner, or along part of a circle, to a point.
-    fn round(&mut self, radius: f64, to: Point) {
+    /// Adds a clockwise arc to `to`.
+    fn arc_to(&mut self, radius: f64, to: Point) {
         let _ = write!(
             self.path,
             "A{0} {0} 0 0 1",
@@ -285,7 +282,7 @@ impl Writer<'_> {
         self.go(' ', self.now.place(to));
     }
 
-    /// With corners that are as round as that.
+    /// `corner` is the radius of the corners.
     fn rect(&mut self, [x, y, width, height]: [f64; 4], corner: f64) {
         let (right, bottom) = (x + width, y + height);
         if corner <= 0.0 && self.now.matrix[1] == 0.0 {
@@ -313,13 +310,13 @@ impl Writer<'_> {
         for (place, (from, to)) in corners.into_iter().enumerate() {
             self.go(if place == 0 { 'M' } else { 'L' }, self.now.place(from));
             if corner > 0.0 {
-                self.round(corner, to);
+                self.arc_to(corner, to);
             }
         }
         self.close();
     }
 
-    /// In two halves, since an arc that ends where it began is none.
+    /// Writes two halves, because SVG omits an arc that ends at its start.
     fn arc(&mut self, (x, y): Point, radius: f64, from: f64, to: f64) {
         if !self.now.has_room(self.now.place((x, y))) {
             return;
@@ -330,27 +327,27 @@ impl Writer<'_> {
             (x + radius * cos(angle), y + radius * sin(angle))
         };
         self.go('M', self.now.place(point(0.0)));
-        self.round(radius, point(0.5));
-        self.round(radius, point(1.0));
+        self.arc_to(radius, point(0.5));
+        self.arc_to(radius, point(1.0));
         if sweep >= TAU {
             self.close();
         }
     }
 
-    /// A colour of a look as an attribute of that name; `None`: it is not seen.
+    /// Returns a colour of the style as the attribute `name`, or `None` if it is invisible.
     fn colour(
         &self,
-        look: &[JsValue],
+        style: &[JsValue],
         which: usize,
         name: &str,
     ) -> Result<Option<String>, JsValue> {
-        let [red, green, blue, seen] = pixel(self.real, &text(look, which))?;
-        let seen = seen / 255.0 * number(look, ALPHA);
+        let [red, green, blue, seen] = pixel(self.real, &text(style, which))?;
+        let seen = seen / 255.0 * number(style, ALPHA);
         let [paper @ .., _] = self.ground;
         Ok(if seen <= 0.0 {
             None
         } else if seen < 1.0 && [red, green, blue] == paper {
-            // A veil over what is there. Mixed with the ground it would hide that.
+            // This is a veil. Mixed with the background, it would hide the shapes below.
             let colour = format!(" {name}=\"rgb({red},{green},{blue})\"");
             Some(format!("{colour} {name}-opacity=\"{}\"", Decimal(seen)))
         } else {
@@ -364,23 +361,26 @@ impl Writer<'_> {
         })
     }
 
-    /// The path that is given, or the one that has been drawn, as the beginning of an element; `None`: there is none.
-    fn shape(&self, asked: &Asked) -> Result<Option<String>, JsValue> {
-        Ok(match asked.given.first().filter(|path| path.is_object()) {
-            Some(path) => {
-                let data = Reflect::get(path, &DATA.into())?
-                    .as_string()
-                    .unwrap_or_default();
-                Some(format!("<path d=\"{data}\"{}", self.now.attribute()))
-            }
-            None => (!self.path.is_empty()).then(|| format!("<path d=\"{}\"", self.path)),
-        })
+    /// Returns the start of an element for the call's `Path2D` or else the current path, or `None`
+    /// if the path is empty.
+    fn shape(&self, calls: &RecordedCall) -> Result<Option<String>, JsValue> {
+        Ok(
+            match calls.arguments.first().filter(|path| path.is_object()) {
+                Some(path) => {
+                    let data = Reflect::get(path, &DATA.into())?
+                        .as_string()
+                        .unwrap_or_default();
+                    Some(format!("<path d=\"{data}\"{}", self.now.attribute()))
+                }
+                None => (!self.path.is_empty()).then(|| format!("<path d=\"{}\"", self.path)),
+            },
+        )
     }
 
-    fn fill(&mut self, asked: &Asked) -> Result<(), JsValue> {
+    fn fill(&mut self, calls: &RecordedCall) -> Result<(), JsValue> {
         if let Some((shape, colour)) =
-            self.shape(asked)?
-                .zip(self.colour(&asked.look, FILL, "fill")?)
+            self.shape(calls)?
+                .zip(self.colour(&calls.style, FILL, "fill")?)
         {
             self.add(format_args!("{shape}{colour}/>"));
             self.filled = Some(shape);
@@ -388,22 +388,22 @@ impl Writer<'_> {
         Ok(())
     }
 
-    fn stroke(&mut self, asked: &Asked) -> Result<(), JsValue> {
-        let colour = self.colour(&asked.look, STROKE, "stroke")?;
-        let Some((shape, mut look)) = self.shape(asked)?.zip(colour) else {
+    fn stroke(&mut self, calls: &RecordedCall) -> Result<(), JsValue> {
+        let colour = self.colour(&calls.style, STROKE, "stroke")?;
+        let Some((shape, mut style)) = self.shape(calls)?.zip(colour) else {
             return Ok(());
         };
-        // What has a matrix is scaled by that.
-        let has_matrix = asked.given.first().is_some_and(JsValue::is_object);
+        // The `transform` attribute already scales a `Path2D`.
+        let has_matrix = calls.arguments.first().is_some_and(JsValue::is_object);
         let scale = if has_matrix { 1.0 } else { self.now.scale() };
         let _ = write!(
-            look,
+            style,
             " stroke-width=\"{}\"",
-            Decimal(number(&asked.look, WIDTH) * scale)
+            Decimal(number(&calls.style, WIDTH) * scale)
         );
         for (field, name) in [(CAP, "stroke-linecap"), (JOIN, "stroke-linejoin")] {
-            if text(&asked.look, field) == "round" {
-                let _ = write!(look, " {name}=\"round\"");
+            if text(&calls.style, field) == "round" {
+                let _ = write!(style, " {name}=\"round\"");
             }
         }
         if !self.now.dash.is_empty() {
@@ -413,52 +413,52 @@ impl Writer<'_> {
                 .iter()
                 .map(|length| Decimal(length * scale).to_string());
             let _ = write!(
-                look,
+                style,
                 " stroke-dasharray=\"{}\"",
                 lengths.collect::<Vec<_>>().join(",")
             );
         }
         if self.filled.as_ref() == Some(&shape) {
-            // One element, filled and outlined.
+            // Fill and outline share one element.
             self.text.truncate(self.text.len() - "/>".len());
-            self.add(format_args!("{look}/>"));
+            self.add(format_args!("{style}/>"));
         } else {
-            self.add(format_args!("{shape}{look}/>"));
+            self.add(format_args!("{shape}{style}/>"));
         }
         Ok(())
     }
 
-    fn words(&mut self, asked: &Asked, (x, y): (f64, f64)) -> Result<(), JsValue> {
-        let (look, scale) = (&asked.look, self.now.scale());
-        let colour = match &*asked.method {
+    fn words(&mut self, calls: &RecordedCall, (x, y): (f64, f64)) -> Result<(), JsValue> {
+        let (style, scale) = (&calls.style, self.now.scale());
+        let colour = match &*calls.method {
             _ if !self.now.has_room(self.now.place((x, y))) => None,
-            "strokeText" => self.colour(look, STROKE, "stroke")?.map(|colour| {
-                let width = Decimal(number(look, WIDTH) * scale);
+            "strokeText" => self.colour(style, STROKE, "stroke")?.map(|colour| {
+                let width = Decimal(number(style, WIDTH) * scale);
                 format!("{colour} stroke-width=\"{width}\" stroke-linejoin=\"round\"")
             }),
-            _ => self.colour(look, FILL, "fill")?,
+            _ => self.colour(style, FILL, "fill")?,
         };
         let Some(colour) = colour else {
             return Ok(());
         };
-        // `600 12px "JetBrains Mono", monospace`
-        let font = text(look, FONT);
+        // For example `600 12px "JetBrains Mono", monospace`.
+        let font = text(style, FONT);
         let (size, family) = font.split_once("px ").unwrap_or(("12", &font));
         let (weight, size) = size.rsplit_once(' ').unwrap_or(("400", size));
         let (size, family) = (parse_float(size), escaped(&family.replace('"', "'")));
-        let anchor = match &*text(look, ALIGN) {
+        let anchor = match &*text(style, ALIGN) {
             "center" => "middle",
             "right" => "end",
             _ => "start",
         };
-        let high = if text(look, BASELINE) == "middle" {
+        let high = if text(style, BASELINE) == "middle" {
             size * MIDDLE
         } else {
             0.0
         };
         let (x, y) = self.now.place((x, y + high));
         let (x, y, size) = (Decimal(x), Decimal(y), Decimal(size * scale));
-        let words = escaped(&text(&asked.given, 0));
+        let words = escaped(&text(&calls.arguments, 0));
         self.add(format_args!(
             "<text x=\"{x}\" y=\"{y}\"{colour} font-family=\"{family}\" font-size=\"{size}\" \
              font-weight=\"{weight}\" text-anchor=\"{anchor}\">{words}</text>"
@@ -481,7 +481,7 @@ fn number(values: &[JsValue], place: usize) -> f64 {
         .unwrap_or_default()
 }
 
-/// A colour as the browser draws it: red, green, blue, and how much of it is seen, to 255.
+/// Returns red, green, blue and alpha from 0 to 255, as the browser paints the colour.
 fn pixel(real: &CanvasRenderingContext2d, colour: &str) -> Result<[f64; 4], JsValue> {
     real.clear_rect(0.0, 0.0, 1.0, 1.0);
     real.set_fill_style_str(colour);
@@ -490,7 +490,7 @@ fn pixel(real: &CanvasRenderingContext2d, colour: &str) -> Result<[f64; 4], JsVa
     Ok(std::array::from_fn(|place| f64::from(data[place])))
 }
 
-/// Text as XML has it. What it cannot have at all is left out.
+/// Escapes a text for XML, and drops the characters that XML forbids.
 pub(super) fn escaped(text: &str) -> String {
     let mut out = String::new();
     for c in text.chars() {

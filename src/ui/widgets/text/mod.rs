@@ -1,7 +1,6 @@
-//! The language of the page, and numbers and names as it writes them.
+//! The language of the page, and the formatting of numbers and commands.
 //!
-//! Each view has a catalogue of its own texts ([`catalogue`](crate::catalogue)), and components never
-//! contain a word themselves.
+//! Components contain no words: each view has its own [`catalogue`](crate::catalogue) of texts.
 
 mod number;
 
@@ -11,14 +10,13 @@ pub use crate::catalogue::Lang;
 
 pub(crate) use number::{Decimal, command_text, count_text, latency_text, within};
 
-/// The language that the components around are in; English where none was said.
+/// Returns the language of the enclosing context, or English.
 #[hook]
 pub fn use_lang() -> Lang {
     use_context::<Lang>().unwrap_or_default()
 }
 
-/// As sentences, one for each part between semicolons: with a capital letter at the beginning and a full stop
-/// at the end.
+/// Turns each part between semicolons into a sentence with a capital and a full stop.
 pub(crate) fn sentence(said: String) -> String {
     let parts = said.split("; ").map(|part| {
         let mut letters = part.chars();

@@ -1,27 +1,27 @@
-//! Texts that are the same in every language: numbers with their units, and commands.
+//! Formats numbers and commands, which look the same in every language.
 
 use std::fmt;
 
 use crate::kv::Operation;
 use crate::raft::Span;
 
-/// A number to at most three decimal places.
+/// Displays at most three decimals.
 pub(crate) struct Decimal(pub(crate) f64);
 
 impl fmt::Display for Decimal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        // Zero has no sign.
+        // Adding 0 turns −0 into 0.
         ((self.0 * 1e3).round() / 1e3 + 0.0).fmt(f)
     }
 }
 
-/// The number, or the bound that it is beyond; the upper one goes before the lower one. `f64::clamp` would
-/// write floating point.
+/// Clamps `number`; `low` wins if the bounds cross. The panic message of `f64::clamp` would add
+/// float formatting to the download.
 pub(crate) const fn within(number: f64, low: f64, high: f64) -> f64 {
     number.min(high).max(low)
 }
 
-/// A number in groups of three digits, apart by a narrow space that does not break.
+/// Groups the digits in threes with a narrow no-break space.
 pub(crate) fn count_text(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::with_capacity(digits.len() + digits.len() / 3 * 3);
@@ -34,7 +34,7 @@ pub(crate) fn count_text(number: u64) -> String {
     text
 }
 
-/// Whole milliseconds, or microseconds below 1 ms.
+/// Formats whole milliseconds, or microseconds below 1 ms.
 pub(crate) fn latency_text(span: Span) -> String {
     match span.as_micros() {
         micros @ 0..1_000 => format!("{micros} µs"),
@@ -42,7 +42,7 @@ pub(crate) fn latency_text(span: Span) -> String {
     }
 }
 
-/// A command as an entry of a log shows it: `x←1`.
+/// Formats a command for a log entry, such as `x←1`.
 pub(crate) fn command_text(operation: &Operation) -> String {
     match operation {
         Operation::Put { key, value } => format!("{}←{}", clip(key), clip(value)),
@@ -54,8 +54,7 @@ pub(crate) fn command_text(operation: &Operation) -> String {
     }
 }
 
-/// The most characters of a key or value that an entry carries into the page: the whole value is
-/// shown with the state.
+/// An entry shows at most this much of a key or value. The view of the state shows all of it.
 const CLIP_CHARS: usize = 80;
 
 fn clip(text: &str) -> String {

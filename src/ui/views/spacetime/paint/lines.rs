@@ -1,31 +1,30 @@
-//! What went from one to another, what is pointed at, and what led to that and came of it.
+//! Paints the messages, and highlights the pointed item with its causes and effects.
 
-use super::Picture;
+use super::DiagramPainter;
 use crate::timeline::spacetime::{Cargo, End, Line, SpaceTime};
 use crate::ui::session::selection::Selection;
-use crate::ui::views::spacetime::lanes::Thing;
+use crate::ui::views::spacetime::lanes::Item;
 
-/// So many lines are strokes; more are a texture.
+/// Beyond this number of lines, they fade and lose their arrowheads.
 const QUIET: f64 = 400.0;
 
-impl Picture<'_> {
-    /// What went from one to another, of each colour in one stroke.
+impl DiagramPainter<'_> {
+    /// Paints all lines of one colour in one stroke.
     pub(crate) fn lines(&self, stretch: &SpaceTime) {
         let seen = stretch.lines().iter().filter(|line| self.is_in_view(line));
         let seen = seen.count() as f64;
-        // Many are a texture, few are strokes with heads.
         let faint = (QUIET / seen.max(1.0)).clamp(0.2, 1.0);
         let with_heads = seen < QUIET;
-        for (look, colour, alpha) in [
-            (Look::Routine, &self.theme.muted, 0.55),
-            (Look::Said, &self.theme.ink, 0.85),
-            (Look::Lost, &self.theme.bad, 0.9),
+        for (style, colour, alpha) in [
+            (LineStyle::Routine, &self.theme.muted, 0.55),
+            (LineStyle::Notable, &self.theme.ink, 0.85),
+            (LineStyle::Lost, &self.theme.bad, 0.9),
         ] {
             self.stroke(colour, 1.0);
             self.ctx.set_global_alpha(alpha * faint);
             self.ctx.begin_path();
             for line in stretch.lines() {
-                if Look::of(line) == look {
+                if LineStyle::of(line) == style {
                     self.line(line, stretch, with_heads);
                 }
             }
@@ -39,7 +38,7 @@ impl Picture<'_> {
         line.sent.0 as f64 <= window.until() && line.due.0 as f64 >= window.from
     }
 
-    /// Adds a line to the stroke, with a cross where it was lost.
+    /// Adds a line to the path, with a cross if the message was lost.
     fn line(&self, line: &Line, stretch: &SpaceTime, with_head: bool) {
         let end = self.end();
         let Some((from, to)) = self.lanes.of_line(line, stretch.points(), end) else {
@@ -62,7 +61,6 @@ impl Picture<'_> {
         }
     }
 
-    /// The head of an arrow.
     fn head(&self, from: (f64, f64), to: (f64, f64)) {
         let (dx, dy) = (to.0 - from.0, to.1 - from.1);
         let length = dx.hypot(dy);
@@ -75,7 +73,7 @@ impl Picture<'_> {
         self.ctx.line_to(to.0 - dx + dy / 2.0, to.1 - dy - dx / 2.0);
     }
 
-    /// What is pointed at, with what led to it and what came of it; and what is selected.
+    /// Highlights the selection, and the pointed item with its causes and effects.
     pub(crate) fn pointed(&self, stretch: &SpaceTime) {
         let (ctx, accent) = (self.ctx, &self.theme.accent);
         let is_selected = |line: &Line| match (self.selected, line.cargo) {
@@ -83,7 +81,7 @@ impl Picture<'_> {
             (Some(Selection::Operation(of)), Cargo::Operation { number, .. }) => number == of,
             _ => false,
         };
-        let in_cone = |place: usize| self.thing.is_some_and(|(_, cone)| cone.lines[place]);
+        let in_cone = |place: usize| self.item.is_some_and(|(_, cone)| cone.lines[place]);
         self.stroke(accent, 1.5);
         ctx.begin_path();
         for (place, line) in stretch.lines().iter().enumerate() {
@@ -92,7 +90,7 @@ impl Picture<'_> {
             }
         }
         ctx.stroke();
-        let Some((thing, cone)) = self.thing else {
+        let Some((item, cone)) = self.item else {
             return;
         };
         ctx.set_fill_style_str(accent);
@@ -112,31 +110,28 @@ impl Picture<'_> {
         }
         self.stroke(accent, 2.5);
         ctx.begin_path();
-        match thing {
-            Thing::Point(place) => {
+        match item {
+            Item::Point(place) => {
                 if let Some((x, y)) = self.lanes.of_point(&stretch.points()[place]) {
-                    // It fails for a radius below nothing.
+                    // This fails only for a negative radius.
                     let _ = ctx.arc(x, y, 8.0, 0.0, std::f64::consts::TAU);
                 }
             }
-            Thing::Line(place) => self.line(&stretch.lines()[place], stretch, true),
+            Item::Line(place) => self.line(&stretch.lines()[place], stretch, true),
         }
         ctx.stroke();
     }
 }
 
-/// What a line looks like.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Look {
-    /// What comes and goes all the time: heartbeats and their answers, and what clients are told.
+enum LineStyle {
+    /// Heartbeats, replies to the leader, and answers to clients.
     Routine,
-    /// All else.
-    Said,
-    /// It was lost.
+    Notable,
     Lost,
 }
 
-impl Look {
+impl LineStyle {
     fn of(line: &Line) -> Self {
         use crate::raft::MessageKind::{AppendEntriesReply, InstallSnapshotReply, ReadIndexReply};
         match (line.end, line.cargo) {
@@ -149,11 +144,11 @@ impl Look {
             ) => Self::Routine,
             (_, Cargo::Message { kind, .. }) => match kind {
                 AppendEntriesReply | InstallSnapshotReply | ReadIndexReply => Self::Routine,
-                _ => Self::Said,
+                _ => Self::Notable,
             },
             (_, Cargo::Operation { answer, .. }) => match answer {
                 true => Self::Routine,
-                false => Self::Said,
+                false => Self::Notable,
             },
         }
     }

@@ -1,11 +1,7 @@
-//! The picture: lanes, terms, lines and signs, as much of each as is in view.
+//! Paints the visible part of the diagram.
 //!
-//! | module | what it draws |
-//! | --- | --- |
-//! | `states` | what each node was: its term as a band, its lane on it |
-//! | `lines` | what went from one to another, and what led to what is pointed at |
-//! | `texture` | how much went, where it is too much to be drawn line by line |
-//! | `signs` | what mattered of what happened |
+//! `states` paints each server's terms and roles, `lines` the messages, and `signs` the important
+//! events. `texture` replaces the lines where they are too many.
 
 mod lines;
 mod signs;
@@ -19,31 +15,27 @@ use web_sys::CanvasRenderingContext2d;
 use crate::timeline::Branch;
 use crate::timeline::spacetime::{Cone, SpaceTime};
 use crate::ui::session::selection::Selection;
-use crate::ui::views::spacetime::lanes::{Lane, Lanes, Thing};
-use crate::ui::widgets::axis::{TIME, round, seconds};
+use crate::ui::views::spacetime::lanes::{Item, Lane, LaneGeometry};
+use crate::ui::widgets::axis::TIME;
 use crate::ui::widgets::theme::Theme;
 
-/// Times on the axis are no nearer to each other than this.
-const TIMES_APART: f64 = 92.0;
-
-/// What is drawn.
-pub(crate) struct Picture<'a> {
+pub(crate) struct DiagramPainter<'a> {
     pub(crate) ctx: &'a CanvasRenderingContext2d,
     pub(crate) theme: &'a Rc<Theme>,
-    pub(crate) lanes: &'a Lanes,
-    /// The names of the lanes of the clients and the proxy.
+    pub(crate) lanes: &'a LaneGeometry,
+    /// The names of the clients' and the proxy's lanes.
     pub(crate) names: [&'a str; 2],
     pub(crate) branch: &'a Branch,
-    /// Where the playhead is, in microseconds.
+    /// The playhead in µs.
     pub(crate) now: f64,
-    /// What happened, unless there is too much of it.
+    /// `None` if the window holds too many events.
     pub(crate) stretch: Option<&'a SpaceTime>,
-    /// What is pointed at, and what led to it and came of it.
-    pub(crate) thing: Option<(Thing, &'a Cone)>,
+    /// The pointed item with its causes and effects.
+    pub(crate) item: Option<(Item, &'a Cone)>,
     pub(crate) selected: Option<Selection>,
 }
 
-impl Picture<'_> {
+impl DiagramPainter<'_> {
     pub(crate) fn draw(&self) {
         let (width, height) = self.lanes.size;
         self.ctx.clear_rect(0.0, 0.0, width, height);
@@ -82,7 +74,7 @@ impl Picture<'_> {
         self.ctx.clip();
     }
 
-    /// How far the branch has been run.
+    /// Returns the simulated end of the branch in µs.
     fn end(&self) -> f64 {
         self.branch.end().at.0 as f64
     }
@@ -97,22 +89,21 @@ impl Picture<'_> {
     }
 
     fn text(&self, text: &str, x: f64, y: f64) {
-        // It fails for a place that is no number.
+        // This cannot fail for numbers.
         let _ = self.ctx.fill_text(text, x, y);
     }
 
-    /// The times, and a hairline down from each.
+    /// Paints the time labels, each with a hairline.
     fn axis(&self) {
         let (ctx, lanes) = (self.ctx, self.lanes);
-        let step = round(lanes.window.span * TIMES_APART / (lanes.size.0 - lanes.left()));
+
         ctx.set_font(&format!("12px {}", self.theme.sans));
         ctx.set_text_align("left");
         ctx.set_text_baseline("alphabetic");
         self.stroke(&self.theme.muted, 1.0);
         ctx.set_fill_style_str(&self.theme.muted);
-        let mut at = (lanes.window.from / step as f64).ceil() as u64 * step;
-        while at as f64 <= lanes.window.until() {
-            let x = lanes.x(at as f64).round() + 0.5;
+        for (at, label) in lanes.window.ticks(lanes.size.0 - lanes.left()) {
+            let x = lanes.x(at).round() + 0.5;
             ctx.set_global_alpha(0.25);
             ctx.begin_path();
             ctx.move_to(x, 4.0);
@@ -120,13 +111,12 @@ impl Picture<'_> {
             ctx.stroke();
             ctx.set_global_alpha(1.0);
             if x + TIME < lanes.size.0 {
-                self.text(&seconds(at, step), x + 4.0, 14.0);
+                self.text(&label, x + 4.0, 14.0);
             }
-            at += step;
         }
     }
 
-    /// What comes after the playhead is faint.
+    /// Fades everything after the playhead.
     fn future(&self) {
         let x = self.lanes.x(self.now);
         if self.now < self.end() && x < self.lanes.size.0 {
@@ -173,7 +163,7 @@ impl Picture<'_> {
         self.ctx.stroke();
         self.ctx.set_fill_style_str(&self.theme.ink);
         self.ctx.begin_path();
-        // It fails for a radius below nothing.
+        // This fails only for a negative radius.
         let _ = self
             .ctx
             .arc(x, self.lanes.axis() - 4.0, 4.0, 0.0, std::f64::consts::TAU);

@@ -1,20 +1,21 @@
-//! Signs of what mattered: on the lanes what an event did, above them what was of no node.
+//! Paints the signs of important events: on a server's lane, or above the lanes if they concern no
+//! single server.
 
 use crate::raft::NodeId;
 use crate::timeline::spacetime::{Sign, SpaceTime};
 use crate::timeline::{Kind, LaneChange, LaneState, Mark};
 
-use super::Picture;
+use super::DiagramPainter;
 use crate::ui::views::spacetime::lanes::Lane;
-use crate::ui::views::spacetime::look::Look;
+use crate::ui::views::spacetime::look::SignStyle;
 
-/// Marks of the timeline are no nearer to each other than this, on a lane.
+/// The least distance between the timeline's marks on a lane, in pixels.
 const APART: f64 = 4.0;
-/// Signs on a lane are no nearer to each other than this.
+/// The least distance between signs on a lane, in pixels.
 const SIGNS_APART: f64 = 7.0;
 
-impl Picture<'_> {
-    /// The signs, of those that would cover each other the one that matters most.
+impl DiagramPainter<'_> {
+    /// Of overlapping signs, paints only the most important.
     pub(crate) fn signs(&self, stretch: &SpaceTime) {
         let window = self.lanes.window;
         let points = stretch.points();
@@ -52,7 +53,7 @@ impl Picture<'_> {
     }
 
     fn sign(&self, sign: Sign, x: f64, y: f64) {
-        let Some(look) = Look::of(sign) else {
+        let Some(look) = SignStyle::of(sign) else {
             return;
         };
         let (ctx, theme) = (self.ctx, self.theme);
@@ -69,7 +70,7 @@ impl Picture<'_> {
         }
     }
 
-    /// What the timeline keeps, where there is too much else.
+    /// Paints the timeline's marks, when the window holds too many events for `signs`.
     pub(crate) fn marks(&self) {
         let mut last: [f64; NodeId::MAX as usize] = [f64::MIN; _];
         for mark in self.marks_in_view() {
@@ -94,7 +95,7 @@ impl Picture<'_> {
         }
     }
 
-    /// The sign of what was done to a node: its lane knows what it was before and after.
+    /// Derives the sign of a fault from the lane's state before and after it.
     fn done_to(&self, node: NodeId, tick: u64) -> Sign {
         let changes = self.branch.lanes();
         let known = changes.partition_point(|change| change.tick <= tick);
@@ -115,7 +116,7 @@ impl Picture<'_> {
         marks.take_while(move |mark| mark.at.0 as f64 <= window.until())
     }
 
-    /// What is of no node: acts, the network, violations.
+    /// Paints acts, changes of the network and violations above the lanes.
     pub(crate) fn above(&self) {
         let mut last = f64::MIN;
         let y = self.lanes.axis() - 3.0;
@@ -133,7 +134,7 @@ impl Picture<'_> {
             last = x;
             self.ctx.set_fill_style_str(colour);
             self.ctx.begin_path();
-            Look::ABOVE.path(self.ctx, (x, y));
+            SignStyle::ABOVE.path(self.ctx, (x, y));
             self.ctx.fill();
             if mark.kind != Kind::Act {
                 self.ctx.fill_rect(x - 0.5, y, 1.0, self.bottom() - y);

@@ -1,35 +1,35 @@
-//! What the nodes were: terms as bands, and the lanes on them.
+//! Paints each server's terms as bands, and its roles as lines on them.
 
-use super::Picture;
+use super::DiagramPainter;
 use crate::raft::{NodeId, Term};
 use crate::timeline::{LaneChange, LaneState};
 use crate::ui::views::spacetime::lanes::Lane;
 use crate::ui::widgets::theme::ON_TERM;
 
-/// How high the band of a term is, at the most.
+/// The greatest height of a term's band.
 const BAND: f64 = 20.0;
 
-/// Numbers of terms are no nearer to each other than this, on a lane.
+/// The least gap between two term numbers on a lane.
 const NUMBERS_APART: f64 = 8.0;
 
-/// Which terms of a node have had their numbers written, from left to right.
+/// Places the term numbers of one lane from left to right.
 #[derive(Clone, Copy, Default)]
-struct Numbers {
-    /// The last of them.
+struct TermNumbers {
+    /// The last term placed.
     term: Option<Term>,
-    /// Where the next may begin, of a term that has begun by then.
+    /// The first x that the next number may use.
     free: f64,
 }
 
-impl Numbers {
-    /// Where the number of a term goes that a node is in from there to there; none: it is written
-    /// already, or there is no room for it.
+impl TermNumbers {
+    /// Returns the x for the number of a term that spans `from` to `to`, or `None` if the number is
+    /// already placed or does not fit.
     fn place(&mut self, term: Term, (from, to): (f64, f64), begins: bool) -> Option<f64> {
         if self.term == Some(term) {
             return None;
         }
         let at = from + if begins { 9.0 } else { 0.0 };
-        // Beside the one before, where the term lasts as long as that.
+        // Move the number behind the previous one, if the term lasts that long.
         let x = if from >= self.free {
             at
         } else {
@@ -44,13 +44,13 @@ impl Numbers {
     }
 }
 
-/// How wide the number of a term is with its box.
+/// Returns the width of a term's number with its box.
 fn chip_width(term: Term) -> f64 {
     let digits = term.0.checked_ilog10().unwrap_or(0) + 1;
     8.5 + 7.2 * f64::from(digits)
 }
 
-impl Picture<'_> {
+impl DiagramPainter<'_> {
     pub(crate) fn hairline(&self, lane: Lane) {
         let Some(y) = self.lanes.y(lane) else {
             return;
@@ -64,7 +64,6 @@ impl Picture<'_> {
         self.ctx.set_global_alpha(1.0);
     }
 
-    /// What the nodes were: terms as bands, and the lanes on them.
     pub(crate) fn nodes(&self) {
         let changes = self.branch.lanes();
         let window = self.lanes.window;
@@ -83,7 +82,7 @@ impl Picture<'_> {
         }
         let later = changes[first..].iter();
         let later = later.take_while(|change| change.at.0 as f64 <= window.until());
-        let mut numbers: [Numbers; NodeId::MAX as usize] = [Numbers::default(); _];
+        let mut numbers: [TermNumbers; NodeId::MAX as usize] = [TermNumbers::default(); _];
         let mut chips = Vec::new();
         let mut lane = |was: &LaneChange, until: f64| {
             let from = self.lanes.x(was.at.0 as f64).max(self.lanes.left());
@@ -92,7 +91,7 @@ impl Picture<'_> {
                 return;
             };
             self.lane(was, from, to, y);
-            // Left of the view it began before.
+            // A state that began left of the window needs no gap for a sign.
             let begins = was.at.0 as f64 >= window.from;
             let numbers = &mut numbers[was.node.index()];
             if let Some(x) = numbers.place(was.term, (from, to), begins) {
@@ -112,7 +111,7 @@ impl Picture<'_> {
         }
     }
 
-    /// What a node was from there to there.
+    /// Paints one state of a server between `from` and `to`.
     fn lane(&self, was: &LaneChange, from: f64, to: f64, y: f64) {
         if to - from < 0.25 {
             return;
@@ -147,7 +146,7 @@ impl Picture<'_> {
         }
     }
 
-    /// Dashes that stay where they are in time, as far as pixels let them.
+    /// Anchors the dashes in time, so that they move with the lane.
     fn dashes(
         &self,
         colour: &str,
@@ -168,7 +167,7 @@ impl Picture<'_> {
         }
     }
 
-    /// The number of a term, a little after it begins.
+    /// Paints a term's number in its box.
     fn chip(&self, x: f64, y: f64, term: Term) {
         let ctx = self.ctx;
         let text = term.to_string();
@@ -190,9 +189,9 @@ mod tests {
 
     use super::*;
 
-    /// Where the numbers of terms go that last so long, one after the other.
+    /// Places the numbers of consecutive terms, each given with its width.
     fn places(lasted: &[(u64, f64)]) -> Vec<Option<f64>> {
-        let mut numbers = Numbers::default();
+        let mut numbers = TermNumbers::default();
         let mut from = 0.0;
         let places = lasted.iter().map(|&(term, long)| {
             let to = from + long;

@@ -1,30 +1,28 @@
-//! How much went from node to node, where it is too much to be drawn line by line: a texture of strokes
-//! between the lanes, the darker the more was sent then, and in the colour of what is wrong the more of it
-//! was lost.
+//! Paints a texture of strokes between the lanes when the messages are too many for lines. Darker
+//! strokes mean more messages, and red ones mean lost messages.
 
 use crate::measure::{Measure, Metrics};
 use crate::raft::{MessageKind, Time};
 
-use super::Picture;
+use super::DiagramPainter;
 use crate::ui::views::spacetime::lanes::Lane;
 
-/// How far strokes are apart, and how far each leans.
+/// The distance between strokes, and their slant, in pixels.
 const APART: f64 = 4.0;
 const LEAN: f64 = 6.0;
-/// In so many steps it grows darker.
+/// Number of shades.
 const STEPS: usize = 6;
-/// How dark it is at the most.
+/// The alpha of the darkest shade.
 const DARKEST: f64 = 0.55;
 
-impl Picture<'_> {
-    /// The texture of what is in view.
+impl DiagramPainter<'_> {
     pub(crate) fn texture(&self) {
         let columns = self.columns();
         let most = columns.iter().map(|column| column.sent).fold(0.0, f64::max);
         if most <= 0.0 {
             return;
         }
-        // A quiet time is still to be told from none.
+        // The square root keeps a quiet time distinct from a silent one.
         let shade = |rate: f64| ((rate / most).sqrt() * STEPS as f64).ceil() as usize;
         let sent = columns.iter().map(|column| (column.x, shade(column.sent)));
         self.strokes(&self.theme.muted, DARKEST, &sent.collect::<Vec<_>>());
@@ -33,7 +31,7 @@ impl Picture<'_> {
         self.strokes(&self.theme.bad, 1.0, &lost.collect::<Vec<_>>());
     }
 
-    /// Strokes of one colour, a column each as dark as is said.
+    /// Paints one stroke per column, each given as its x and its shade.
     fn strokes(&self, colour: &str, darkest: f64, columns: &[(f64, usize)]) {
         let is_node = |lane: &&Lane| matches!(lane, Lane::Node(_));
         let nodes: Vec<f64> = (self.lanes.all.iter().filter(is_node))
@@ -46,7 +44,7 @@ impl Picture<'_> {
             self.ctx.begin_path();
             for &(x, _) in columns.iter().filter(|&&(_, dark)| dark == step) {
                 for (row, pair) in nodes.windows(2).enumerate() {
-                    // Up in one gap, down in the next: what is sent goes both ways.
+                    // Alternate the slant, because messages go both ways.
                     let (from, to) = match row % 2 {
                         0 => (pair[0], pair[1]),
                         _ => (pair[1], pair[0]),
@@ -60,7 +58,7 @@ impl Picture<'_> {
         self.ctx.set_global_alpha(1.0);
     }
 
-    /// What was sent and lost a second, from left to right, as far as the branch has been run.
+    /// Returns the traffic of each visible column, up to the end of the branch.
     fn columns(&self) -> Vec<Column> {
         let (lanes, metrics) = (self.lanes, self.branch.metrics());
         let until = lanes.window.until().min(self.end());
@@ -68,7 +66,7 @@ impl Picture<'_> {
         let mut x = lanes.x(lanes.window.from.max(0.0)).max(lanes.left());
         while lanes.time(x) < until {
             let cell = |x: f64| Metrics::cell(Time(lanes.time(x).max(0.0) as u64));
-            // What is shorter than a cell is as the cell is.
+            // A column narrower than a cell takes the whole cell's rate.
             let (from, to) = (cell(x), cell(x + APART).max(cell(x) + 1));
             let grown = |measure| f64::from(metrics.grown(measure, from, to));
             let kinds = MessageKind::ALL.into_iter();
@@ -85,7 +83,7 @@ impl Picture<'_> {
     }
 }
 
-/// So much was sent and lost then, a cell of the metrics.
+/// Messages sent and lost per cell of the metrics.
 struct Column {
     x: f64,
     sent: f64,

@@ -1,15 +1,15 @@
-//! Pointer, wheel and keyboard on a view whose horizontal axis is time, and the buttons above it.
+//! The pointer, wheel and key listeners of a view with a time axis, and the buttons above it.
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::gestures::Gestures;
+use super::gestures::AxisGestures;
 use super::texts::AxisTexts;
 use crate::ui::widgets::hooks::wake;
 use crate::ui::widgets::text::Lang;
 
-/// The zoom per press, and the share of the window that a press moves.
+/// The zoom factor of one press, and the fraction of the window that one press pans.
 const ZOOM: f64 = 0.6;
 const PAN: f64 = 0.5;
 
@@ -17,17 +17,16 @@ const PAN: f64 = 0.5;
 pub(crate) trait Surface {
     /// Moves the content by this many pixels, to the right and down.
     fn drag(&self, right: f64, down: f64);
-    /// Moves by this part of the visible time; negative: back.
+    /// Moves by this fraction of the visible time; negative moves back.
     fn pan(&self, part: f64);
-    /// Shows `times` as much time. What is at `x` stays there.
+    /// Shows `times` as much time. The moment at `x` stays in place.
     fn zoom(&self, times: f64, x: Option<f64>);
-    /// Shows the whole run.
     fn show_all(&self) {}
-    /// The pointer is there, or has left.
+    /// Reports the mouse's position, or `None` when it leaves.
     fn point(&self, at: Option<(f64, f64)>);
-    /// A click or a tap.
+    /// Handles a click or a tap.
     fn press(&self, at: (f64, f64), is_mouse: bool);
-    /// Handles a key that neither zooms nor moves; returns whether it did anything.
+    /// Handles a key that neither zooms nor pans. Returns `true` if the key had an effect.
     fn key(&self, key: &str, with_shift: bool) -> bool;
 }
 
@@ -45,10 +44,10 @@ pub(crate) struct Listeners {
 /// Listeners that pass the gestures on `area` to `surface`. `scale` is the number of page pixels for one
 /// pixel of the drawing. The result of a gesture appears in the next frame.
 #[hook]
-pub(crate) fn use_hand(area: &NodeRef, surface: Rc<dyn Surface>, scale: f64) -> Listeners {
+pub(crate) fn use_surface(area: &NodeRef, surface: Rc<dyn Surface>, scale: f64) -> Listeners {
     let held = use_mut_ref(Default::default);
-    let gestures = Gestures::new(held, area.clone(), surface.clone(), scale);
-    let on = |act: fn(&Gestures, &PointerEvent)| {
+    let gestures = AxisGestures::new(held, area.clone(), surface.clone(), scale);
+    let on = |act: fn(&AxisGestures, &PointerEvent)| {
         let gestures = gestures.clone();
         Callback::from(move |event: PointerEvent| {
             act(&gestures, &event);
@@ -56,15 +55,15 @@ pub(crate) fn use_hand(area: &NodeRef, surface: Rc<dyn Surface>, scale: f64) -> 
         })
     };
     Listeners {
-        down: on(Gestures::takes),
-        moved: on(Gestures::moves),
-        up: on(Gestures::lets_go),
-        cancel: on(Gestures::gives_up),
-        leave: on(Gestures::leaves),
+        down: on(AxisGestures::pointer_down),
+        moved: on(AxisGestures::pointer_move),
+        up: on(AxisGestures::pointer_up),
+        cancel: on(AxisGestures::pointer_cancel),
+        leave: on(AxisGestures::pointer_leave),
         wheel: {
             let gestures = gestures.clone();
             Callback::from(move |event: WheelEvent| {
-                gestures.turns(&event);
+                gestures.wheel(&event);
                 wake();
             })
         },
@@ -90,8 +89,8 @@ fn press_key(surface: &dyn Surface, event: &KeyboardEvent) {
     wake();
 }
 
-/// The buttons above a view, and what stands after them. `whole`: whether the whole run is in view; `None`
-/// if the view has no button for that.
+/// Renders the zoom and pan buttons, followed by `after`. `whole` is `true` if the whole run is
+/// visible; `None` leaves out the button for that.
 pub(crate) fn tools(
     surface: &Rc<dyn Surface>,
     whole: Option<bool>,

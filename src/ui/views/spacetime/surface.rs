@@ -1,4 +1,4 @@
-//! What the hand and the keys do to the diagram.
+//! The gestures and keys of the diagram.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -6,8 +6,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::SpaceTimeProps;
-use super::diagram::{Diagram, Key, Step};
-use super::lanes::{Lane, Thing};
+use super::diagram::{Diagram, DiagramStep, ItemKey};
+use super::lanes::{Item, Lane};
 use crate::raft::Time;
 use crate::sim::Host;
 use crate::timeline::spacetime::{Cargo, End, Line, SpaceTime as Stretch};
@@ -16,41 +16,41 @@ use crate::ui::session::selection::Selection;
 use crate::ui::widgets::axis::{FINGER, REACH, Surface};
 use crate::ui::widgets::text::within;
 
-/// What the hand has to do with.
 #[derive(Clone)]
-pub(crate) struct Hand {
+pub(crate) struct DiagramSurface {
     pub(crate) diagram: Rc<RefCell<Diagram>>,
     pub(crate) follow: UseStateSetter<bool>,
     pub(crate) props: SpaceTimeProps,
 }
 
-impl Hand {
-    fn hit(&self, at: (f64, f64), reach: f64) -> Option<Key> {
+impl DiagramSurface {
+    fn hit(&self, at: (f64, f64), reach: f64) -> Option<ItemKey> {
         let diagram = self.diagram.borrow();
         let (lanes, stretch) = (
             diagram.lanes.as_ref()?,
             diagram.store.drawn(diagram.window)?,
         );
-        let thing = lanes.hit(stretch, at, reach, diagram.end)?;
-        Key::of(stretch, thing)
+        let item = lanes.hit(stretch, at, reach, diagram.end)?;
+        ItemKey::of(stretch, item)
     }
 
-    /// Somebody looks elsewhere: while time runs, the playhead is no longer followed.
+    /// Stops following the playhead, because the user looks elsewhere while playing.
     fn stray(&self) {
         if self.props.looker.playing {
             self.follow.set(false);
         }
     }
 
-    /// Selects a thing, and goes there: along a line, to that time if it is under way then.
-    fn go(&self, key: Key, time: Option<f64>) {
+    /// Selects an item and goes to it. For a message, goes to the moment of its flight nearest to
+    /// `time`.
+    fn go(&self, key: ItemKey, time: Option<f64>) {
         let diagram = self.diagram.borrow();
-        let Some((stretch, thing)) = diagram.find(key) else {
+        let Some((stretch, item)) = diagram.find(key) else {
             return;
         };
-        let (selection, act) = match thing {
-            Thing::Point(place) => of_point(stretch, place),
-            Thing::Line(place) => of_line(stretch, place, time),
+        let (selection, act) = match item {
+            Item::Point(place) => of_point(stretch, place),
+            Item::Line(place) => of_line(stretch, place, time),
         };
         drop(diagram);
         if let Some(selection) = selection {
@@ -60,7 +60,7 @@ impl Hand {
     }
 }
 
-impl Surface for Hand {
+impl Surface for DiagramSurface {
     fn drag(&self, right: f64, _: f64) {
         let part = {
             let diagram = self.diagram.borrow();
@@ -78,7 +78,7 @@ impl Surface for Hand {
         self.stray();
     }
 
-    /// Without a place, the playhead stays.
+    /// Without `x`, the playhead stays in place.
     fn zoom(&self, times: f64, x: Option<f64>) {
         let mut diagram = self.diagram.borrow_mut();
         let Diagram {
@@ -87,7 +87,7 @@ impl Surface for Hand {
         let under = x.zip(diagram.lanes.as_ref());
         let under = under.map(|(x, lanes)| lanes.time(x.max(lanes.left())));
         let playhead = within(now, window.from, window.until());
-        // While the playhead is followed, it is what stays.
+        // A followed playhead stays in place, too.
         let about = under.filter(|_| !(self.props.looker.playing && diagram.follows));
         diagram.window.zoom(times, about.unwrap_or(playhead), end);
     }
@@ -97,7 +97,7 @@ impl Surface for Hand {
         self.diagram.borrow_mut().hovered = hovered;
     }
 
-    /// What is there is selected, and the playhead goes there.
+    /// Selects the item or lane under the pointer, and moves the playhead there.
     fn press(&self, at: (f64, f64), is_mouse: bool) {
         let key = self.hit(at, if is_mouse { REACH } else { FINGER });
         let mut diagram = self.diagram.borrow_mut();
@@ -123,18 +123,18 @@ impl Surface for Hand {
     }
 
     fn key(&self, key: &str, with_shift: bool) -> bool {
-        let step = |step: Step| {
+        let step = |step: DiagramStep| {
             self.diagram.borrow_mut().step(step);
             self.stray();
         };
         let cursor = self.diagram.borrow().cursor;
         match (key, with_shift, cursor) {
-            ("ArrowLeft", false, _) => step(Step::Along { back: true }),
-            ("ArrowRight", false, _) => step(Step::Along { back: false }),
-            ("ArrowLeft", true, _) => step(Step::Message { back: true }),
-            ("ArrowRight", true, _) => step(Step::Message { back: false }),
-            ("ArrowUp", ..) => step(Step::Across { up: true }),
-            ("ArrowDown", ..) => step(Step::Across { up: false }),
+            ("ArrowLeft", false, _) => step(DiagramStep::Along { back: true }),
+            ("ArrowRight", false, _) => step(DiagramStep::Along { back: false }),
+            ("ArrowLeft", true, _) => step(DiagramStep::Message { back: true }),
+            ("ArrowRight", true, _) => step(DiagramStep::Message { back: false }),
+            ("ArrowUp", ..) => step(DiagramStep::Across { up: true }),
+            ("ArrowDown", ..) => step(DiagramStep::Across { up: false }),
             ("Enter", _, Some(cursor)) => self.go(cursor, None),
             ("Escape", _, Some(_)) => {
                 self.diagram.borrow_mut().cursor = None;
@@ -148,7 +148,7 @@ impl Surface for Hand {
 
 fn of_point(stretch: &Stretch, place: usize) -> (Option<Selection>, Act) {
     let point = &stretch.points()[place];
-    // Clients and the proxy do nothing but pass operations on, and their answers back.
+    // Clients and the proxy only pass operations on, so select the operation.
     let mut lines = stretch.lines().iter();
     let passed = |line: &Line| line.departure == Some(place) || line.end == End::Received(place);
     let selection = match point.host {
@@ -167,7 +167,7 @@ fn of_line(stretch: &Stretch, place: usize, time: Option<f64>) -> (Option<Select
         Cargo::Message { .. } => Selection::Message(line.id),
         Cargo::Operation { number, .. } => Selection::Operation(number),
     };
-    // While it is under way it can be looked at.
+    // A message can be inspected only during its flight.
     let last = line.ended(stretch.points()).unwrap_or(line.due);
     let last = Time(last.0.saturating_sub(1)).max(line.sent);
     let time = time.map_or(line.sent, |time| Time(time.max(0.0) as u64));

@@ -1,102 +1,96 @@
-//! The history's state from frame to frame: what is in view, what is pointed at, what has been drawn.
+//! The history's state between frames: the visible range, the pointer and the last drawing.
 
 use std::rc::Rc;
 
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlElement};
 
 use super::HistoryProps;
-use super::drawing::{Drawing, Wanted, beside};
+use super::drawing::{DrawInputs, HistoryDrawing, off_screen};
 use super::texts::HistoryTexts;
 use crate::catalogue::fill;
 use crate::check::Linearizability;
 use crate::kv::{ClientId, Operation, Response};
 use crate::scenario::Run;
 use crate::sim::{OperationFailure, OperationRecord, Outcome, World};
-use crate::ui::widgets::axis::Window;
+use crate::ui::widgets::axis::{Window, set_caption};
 use crate::ui::widgets::text::Decimal;
 use crate::ui::widgets::theme::Theme;
 
-/// How high a lane is, in pixels, and the row of times.
+/// The heights in pixels of a lane and of the row of times.
 pub(crate) const LANE: f64 = 32.0;
 pub(crate) const AXIS: f64 = 22.0;
-/// How wide the names of the clients are.
+/// The width of the clients' names in pixels.
 pub(crate) const NAMES: f64 = 64.0;
-/// With more operations, all of a run that goes on is drawn again only after a while, in milliseconds, since it
-/// looks the same, and then so many in a frame.
+/// While playing, a history with more operations than `MANY` hardly changes between frames. It is
+/// redrawn only every `SHOWN_MS`, `PER_FRAME` operations at a time.
 const MANY: usize = 500;
 const SHOWN_MS: f64 = 150.0;
-const A_FRAME: usize = 250;
+const PER_FRAME: usize = 250;
 
-/// What a frame is drawn from.
-pub(crate) struct Frame<'a> {
+pub(crate) struct HistoryFrame<'a> {
     pub(crate) props: &'a HistoryProps,
-    /// How large the canvas is, in pixels.
+    /// In pixels of the drawing.
     pub(crate) size: (f64, f64),
     pub(crate) theme: &'a Rc<Theme>,
     pub(crate) texts: HistoryTexts,
-    /// The only key whose operations are shown; empty: all are.
+    /// Only operations on this key are shown; empty shows all.
     pub(crate) key: &'a Rc<str>,
-    /// How far the lanes are scrolled.
+    /// The vertical scroll offset in pixels of the drawing.
     pub(crate) scrolled: f64,
 }
 
-/// An operation where it was drawn.
+/// The position of a drawn operation.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Place {
-    /// Its number.
+pub(crate) struct OperationPlace {
     pub(crate) number: u64,
-    /// From where to where.
+    /// The left and right ends.
     pub(crate) x: (f64, f64),
     /// The middle of its lane.
     pub(crate) y: f64,
 }
 
-/// The state.
 #[derive(Default)]
-pub(crate) struct Ledger {
+pub(crate) struct HistoryState {
     pub(crate) window: Window,
-    /// Whether that is all of the run, as far as it comes.
+    /// `true` while the window follows the whole run.
     pub(crate) whole: bool,
-    /// How long the run is, in microseconds.
+    /// The length of the run in µs.
     pub(crate) end: f64,
-    /// What the pointer is on.
     pub(crate) hovered: Option<u64>,
-    /// What the arrows have come to, or what was pressed last.
+    /// The operation that the arrows or the last press chose.
     pub(crate) cursor: Option<u64>,
-    /// What was drawn, and where.
-    pub(crate) places: Vec<Place>,
-    /// Whether somebody has looked elsewhere since time began to run, or since all of it was in view.
+    pub(crate) places: Vec<OperationPlace>,
+    /// `true` if the user has panned away while playing, so that the playhead is not followed.
     pub(crate) strayed: bool,
-    /// How wide the canvas was.
+    /// The width of the last drawing.
     pub(crate) width: f64,
-    /// How far the lanes are scrolled, in pixels of the page: to ask for it in each frame would have the
-    /// browser lay out the page.
+    /// The scroll offset in page pixels. Reading it from the element in each frame would force a
+    /// layout.
     pub(crate) scrolled: f64,
     clients: usize,
     stretched: f64,
     now: f64,
-    drawn: Option<Wanted>,
-    /// When, in milliseconds.
+    drawn: Option<DrawInputs>,
+    /// The wall time of the last drawing in ms.
     drawn_at: f64,
-    /// What is being drawn, some in each frame.
-    under_way: Option<Drawing>,
-    /// On what, when nothing is.
-    beside: Option<HtmlCanvasElement>,
+    /// A drawing that takes several frames.
+    under_way: Option<HistoryDrawing>,
+    /// The off-screen canvas, while no drawing uses it.
+    off_screen: Option<HtmlCanvasElement>,
     is_dense: bool,
-    said: Option<String>,
 }
 
-impl Ledger {
-    /// Draws what has changed.
+impl HistoryState {
+    /// Redraws the canvas and the caption if they have changed.
     pub(crate) fn frame(
         &mut self,
-        frame: &Frame,
+        frame: &HistoryFrame,
         canvas: &HtmlCanvasElement,
         caption: &HtmlElement,
     ) {
         let session = &frame.props.looker.session;
         let now = session.now();
-        session.timeline(&mut |timeline| {
+        session.timeline(|timeline| {
             let run = timeline.run();
             self.end = now;
             let is_out = !self.window.contains(now);
@@ -114,29 +108,29 @@ impl Ledger {
         });
     }
 
-    /// There is room to scroll for a lane a client.
+    /// Makes the scrolling area as high as the clients' lanes.
     pub(crate) fn stretch(&mut self, lanes: &HtmlElement, scale: f64) {
         let height = (AXIS + self.clients as f64 * LANE) * scale;
         if self.stretched != height {
             self.stretched = height;
             let height = format!("{}px", Decimal(height));
-            // It fails only for a style that is read-only.
+            // This fails only for a read-only style.
             let _ = lanes.style().set_property("height", &height);
         }
     }
 
-    /// The time there.
+    /// Returns the time in µs at `x`.
     pub(crate) fn time(&self, x: f64) -> f64 {
         self.window.from + self.part(x - NAMES) * self.window.span
     }
 
-    /// How much of the window so many pixels are.
+    /// Converts a width to a fraction of the window.
     pub(crate) fn part(&self, pixels: f64) -> f64 {
         pixels / (self.width - NAMES).max(1.0)
     }
 
-    fn draw(&mut self, frame: &Frame, run: &Run, canvas: &HtmlCanvasElement) {
-        let wanted = Wanted {
+    fn draw(&mut self, frame: &HistoryFrame, run: &Run, canvas: &HtmlCanvasElement) {
+        let inputs = DrawInputs {
             size: frame.size,
             theme: frame.theme.clone(),
             texts: frame.texts,
@@ -148,72 +142,76 @@ impl Ledger {
             pointed: self.hovered.or(self.cursor),
             selected: frame.props.looker.selected,
         };
-        if self.drawn.as_ref() == Some(&wanted) {
+        if self.drawn.as_ref() == Some(&inputs) {
             return;
         }
         self.width = frame.size.0;
-        let drawing = match self.can_wait(&wanted, frame) {
-            true => self.go_on(wanted, run, canvas),
+        let drawing = match self.can_wait(&inputs, frame) {
+            true => self.go_on(inputs, run, canvas),
             false => {
                 self.under_way = None;
-                let ctx = wanted.context(canvas);
-                ctx.map(|ctx| Drawing::of_all(wanted, run, ctx))
+                let ctx = inputs.context(canvas);
+                ctx.map(|ctx| HistoryDrawing::of_all(inputs, run, ctx))
             }
         };
         if let Some(drawing) = drawing {
-            let Drawing {
-                wanted,
+            let HistoryDrawing {
+                inputs,
                 places,
                 is_dense,
                 ..
             } = drawing;
-            (self.drawn, self.drawn_at) = (Some(wanted), js_sys::Date::now());
+            (self.drawn, self.drawn_at) = (Some(inputs), js_sys::Date::now());
             (self.places, self.is_dense) = (places, is_dense);
         }
     }
 
-    /// Draws all of what was drawn last in these colours.
+    /// Repeats the last drawing on `ctx`, in another theme.
     pub(crate) fn paint(&self, ctx: &CanvasRenderingContext2d, run: &Run, theme: &Rc<Theme>) {
-        if let Some(wanted) = self.drawn.clone() {
+        if let Some(inputs) = self.drawn.clone() {
             let theme = theme.clone();
-            Drawing::of_all(Wanted { theme, ..wanted }, run, ctx.clone());
+            HistoryDrawing::of_all(DrawInputs { theme, ..inputs }, run, ctx.clone());
         }
     }
 
-    /// Goes on with drawing a long history, beside what is seen, or begins with it; gives what has come to its
-    /// end and is seen now.
-    fn go_on(&mut self, wanted: Wanted, run: &Run, canvas: &HtmlCanvasElement) -> Option<Drawing> {
+    /// Starts or continues an off-screen drawing. Shows and returns it once it is complete.
+    fn go_on(
+        &mut self,
+        inputs: DrawInputs,
+        run: &Run,
+        canvas: &HtmlCanvasElement,
+    ) -> Option<HistoryDrawing> {
         let mut drawing = match self.under_way.take() {
             Some(drawing) => drawing,
             None if js_sys::Date::now() - self.drawn_at < SHOWN_MS => return None,
             None => {
-                let beside = self.beside.take().or_else(|| beside(canvas))?;
-                let ctx = wanted.context(&beside)?;
-                Drawing::begin(wanted, run, ctx)
+                let off_screen = self.off_screen.take().or_else(|| off_screen(canvas))?;
+                let ctx = inputs.context(&off_screen)?;
+                HistoryDrawing::begin(inputs, run, ctx)
             }
         };
-        if !drawing.go_on(run, A_FRAME) {
+        if !drawing.go_on(run, PER_FRAME) {
             self.under_way = Some(drawing);
             return None;
         }
         drawing.show_on(canvas);
-        self.beside = drawing.ctx.canvas();
+        self.off_screen = drawing.ctx.canvas();
         Some(drawing)
     }
 
-    /// Whether it is all of a long run, in which only time has gone on since it was drawn.
-    fn can_wait(&self, wanted: &Wanted, frame: &Frame) -> bool {
+    /// Returns `true` for a long history in which only time has advanced since the last drawing.
+    fn can_wait(&self, inputs: &DrawInputs, frame: &HistoryFrame) -> bool {
         let is_long = self.places.len() > MANY && frame.props.looker.playing;
-        let is_but_later = |before: &Wanted| {
-            let has_window = self.whole || before.window == wanted.window;
-            has_window && before.is_but_earlier(wanted)
+        let is_but_later = |before: &DrawInputs| {
+            let has_window = self.whole || before.window == inputs.window;
+            has_window && before.differs_only_in_time(inputs)
         };
-        // What is under way is of a moment after what was drawn.
-        let under_way = self.under_way.as_ref().map(|drawing| &drawing.wanted);
+        // A drawing under way is newer than the shown one.
+        let under_way = self.under_way.as_ref().map(|drawing| &drawing.inputs);
         is_long && under_way.or(self.drawn.as_ref()).is_some_and(is_but_later)
     }
 
-    fn say(&mut self, frame: &Frame, run: &Run, caption: &HtmlElement) {
+    fn say(&self, frame: &HistoryFrame, run: &Run, caption: &HtmlElement) {
         let told = self.hovered.or(self.cursor).and_then(|number| {
             let record = record(run.world(), number)?;
             Some(tell(record, run, frame.texts))
@@ -227,28 +225,23 @@ impl Ledger {
             };
             general.to_owned()
         });
-        if self.said.as_ref() != Some(&told) {
-            caption.set_text_content(Some(&told));
-            self.said = Some(told);
-        }
+        set_caption(caption, &told);
     }
 }
 
-/// How many clients there are.
 pub(crate) fn clients(world: &World) -> usize {
     (0..)
         .take_while(|&id| world.client(ClientId(id)).is_some())
         .count()
 }
 
-/// The operation of that number.
 pub(crate) fn record(world: &World, number: u64) -> Option<&OperationRecord> {
     world
         .operations()
         .get(usize::try_from(number).ok()?.checked_sub(1)?)
 }
 
-/// What was asked, and what was answered: `get x → 1`.
+/// Formats an operation with its answer, such as `get x → 1`.
 pub(crate) fn label(record: &OperationRecord) -> String {
     let mut label = record.operation.to_string();
     let found = match &record.outcome {
@@ -263,7 +256,7 @@ pub(crate) fn label(record: &OperationRecord) -> String {
     label
 }
 
-/// An operation in words.
+/// Describes an operation for the caption.
 fn tell(record: &OperationRecord, run: &Run, texts: HistoryTexts) -> String {
     let client = run.world().client(record.client);
     let client: &str = client.map_or("?", |client| client.name());
@@ -287,7 +280,7 @@ fn tell(record: &OperationRecord, run: &Run, texts: HistoryTexts) -> String {
     {
         add(texts.does_not_fit());
     }
-    // Of a compare-and-set, what it found is why it was not done.
+    // The value that a compare-and-set found explains its failure.
     let what = match &record.operation {
         Operation::Get { .. } | Operation::Cas { .. } => label(record),
         Operation::Put { .. } | Operation::Delete { .. } => record.operation.to_string(),

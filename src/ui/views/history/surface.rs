@@ -1,4 +1,4 @@
-//! What the hand and the keys do to the history.
+//! The gestures and keys of the history.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -7,8 +7,9 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::HistoryProps;
-use super::ledger::{AXIS, LANE, Ledger, record};
+use super::state::{AXIS, HistoryState, LANE, record};
 use crate::raft::RecentVec;
+use crate::raft::Time;
 use crate::sim::OperationRecord;
 use crate::ui::session::act::Act;
 use crate::ui::session::selection::Selection;
@@ -16,46 +17,40 @@ use crate::ui::widgets::axis::{FINGER, REACH, Surface};
 use crate::ui::widgets::hooks::wake;
 use crate::ui::widgets::text::within;
 
-/// What the hand has to do with.
 #[derive(Clone)]
-pub(crate) struct Hand {
-    pub(crate) ledger: Rc<RefCell<Ledger>>,
-    /// Whether all of the run is in view.
+pub(crate) struct HistorySurface {
+    pub(crate) history: Rc<RefCell<HistoryState>>,
+    /// Set to `true` while the whole run is in view.
     pub(crate) whole: UseStateSetter<bool>,
     pub(crate) area: NodeRef,
-    /// How many pixels of the page a pixel of what is drawn is.
+    /// Page pixels per pixel of the drawing.
     pub(crate) scale: f64,
-    /// The only key whose operations are shown; empty: all are.
+    /// Only operations on this key are shown; empty shows all.
     pub(crate) key: UseStateHandle<Rc<str>>,
     pub(crate) props: HistoryProps,
 }
 
-/// A step with the arrows.
+/// A move of the cursor: within a client's lane, or to another lane.
 #[derive(Clone, Copy)]
-enum Step {
-    /// To the operation before, of the same client.
+enum CursorStep {
     Back,
-    /// To the next one.
     On,
-    /// To the client above.
     Up,
-    /// To the one below.
     Down,
 }
 
-impl Hand {
-    /// The lanes have been scrolled.
+impl HistorySurface {
     pub(crate) fn scrolled(&self) {
         if let Some(area) = self.area.cast::<Element>() {
-            self.ledger.borrow_mut().scrolled = f64::from(area.scroll_top());
+            self.history.borrow_mut().scrolled = f64::from(area.scroll_top());
             wake();
         }
     }
 
-    /// The operation there.
+    /// Returns the number of the operation within `reach` of a point.
     fn hit(&self, (x, y): (f64, f64), reach: f64) -> Option<u64> {
-        let ledger = self.ledger.borrow();
-        let places = ledger.places.iter();
+        let history = self.history.borrow();
+        let places = history.places.iter();
         let near = places.filter(|place| (place.y - y).abs() <= LANE / 2.0);
         let away = |from: f64, to: f64| (from - x).max(x - to).max(0.0);
         let near = near.map(|place| (away(place.x.0, place.x.1), place.number));
@@ -65,39 +60,32 @@ impl Hand {
             .map(|(_, number)| number)
     }
 
-    /// Selects an operation, and goes to its answer, or to where it began to wait for one.
+    /// Selects an operation and goes to its answer, or to its start if it has none.
     fn go(&self, number: u64) {
-        let mut at = None;
-        self.props.looker.session.timeline(&mut |timeline| {
-            let record = record(timeline.run().world(), number);
-            at = record.map(|record| record.ended.or(record.began).unwrap_or(record.asked));
-        });
-        if let Some(at) = at {
+        if let Some(at) = self.of_record(number, last_moment) {
             self.go_to(number, Act::Seek(at));
         }
     }
 
-    /// Selects an operation, and goes there.
+    /// Selects an operation and applies the move `act`.
     pub(crate) fn go_to(&self, number: u64, act: Act) {
         self.admit(number);
-        self.ledger.borrow_mut().cursor = Some(number);
+        self.history.borrow_mut().cursor = Some(number);
         let selection = Selection::Operation(number);
         self.props.looker.on_select.emit(Some(selection));
         self.props.looker.go(act);
     }
 
-    /// Selects the stale read before or after what the arrows have come to, and brings it into view; before
-    /// the first comes the last, and after the last the first.
+    /// Selects and reveals the stale read before or after the cursor, wrapping around.
     pub(crate) fn step_stale(&self, back: bool) {
-        let from = self.ledger.borrow().cursor.unwrap_or(0);
-        let mut found = None;
-        self.props.looker.session.timeline(&mut |timeline| {
+        let from = self.history.borrow().cursor.unwrap_or(0);
+        let found = self.props.looker.session.timeline(|timeline| {
             let all = timeline.run().monitor().stale_reads();
             let next = match back {
                 true => all.range(..from).next_back().or_else(|| all.last()),
                 false => all.range(from + 1..).next().or_else(|| all.first()),
             };
-            found = next.copied();
+            next.copied()
         });
         if let Some(number) = found {
             self.admit(number);
@@ -107,52 +95,47 @@ impl Hand {
         }
     }
 
-    /// Shows the operations of all keys, if this one is of another key than the chosen one.
+    /// Clears the filter if it hides the operation.
     fn admit(&self, number: u64) {
-        let mut is_hidden = false;
-        self.props.looker.session.timeline(&mut |timeline| {
-            let record = record(timeline.run().world(), number);
-            is_hidden = record.is_some_and(|record| !self.is_shown(record));
-        });
-        if is_hidden {
+        if self.of_record(number, |record| self.is_shown(record)) == Some(false) {
             self.key.set("".into());
         }
+    }
+
+    fn of_record<R>(&self, number: u64, read: impl FnOnce(&OperationRecord) -> R) -> Option<R> {
+        let session = &self.props.looker.session;
+        session.timeline(|timeline| record(timeline.run().world(), number).map(read))
     }
 
     fn is_shown(&self, record: &OperationRecord) -> bool {
         self.key.is_empty() || **record.operation.key() == **self.key
     }
 
-    fn step(&self, step: Step) {
-        let mut found = None;
-        self.props.looker.session.timeline(&mut |timeline| {
+    fn step(&self, step: CursorStep) {
+        let found = self.props.looker.session.timeline(|timeline| {
             let operations = timeline.run().world().operations();
-            found = self.after(operations, step).map(|record| record.number);
+            self.after(operations, step).map(|record| record.number)
         });
         if let Some(number) = found {
             self.show(number);
         }
     }
 
-    /// Comes to an operation, and brings it into view.
+    /// Puts the cursor on an operation and scrolls it into view.
     fn show(&self, number: u64) {
-        let mut found = None;
-        self.props.looker.session.timeline(&mut |timeline| {
-            found = record(timeline.run().world(), number).map(|record| {
-                let at = record.ended.or(record.began).unwrap_or(record.asked);
-                (record.client.0, at.0 as f64)
-            });
+        let found = self.of_record(number, |record| {
+            (record.client.0, last_moment(record).0 as f64)
         });
         let Some((row, at)) = found else {
             return;
         };
-        let mut ledger = self.ledger.borrow_mut();
-        ledger.cursor = Some(number);
-        ledger.hovered = None;
-        let end = ledger.end;
-        ledger.window.reveal(at, end);
-        ledger.strayed |= self.props.looker.playing;
-        drop(ledger);
+        let mut history = self.history.borrow_mut();
+        history.cursor = Some(number);
+        history.hovered = None;
+        let end = history.end;
+        history.window.reveal(at, end);
+        history.strayed |= self.props.looker.playing;
+        drop(history);
         self.scroll_to(f64::from(row));
         wake();
     }
@@ -160,16 +143,16 @@ impl Hand {
     fn after<'a>(
         &self,
         operations: &'a RecentVec<OperationRecord>,
-        step: Step,
+        step: CursorStep,
     ) -> Option<&'a OperationRecord> {
-        let ledger = self.ledger.borrow();
+        let history = self.history.borrow();
         let place = |number: u64| usize::try_from(number).ok()?.checked_sub(1);
-        let cursor = ledger
+        let cursor = history
             .cursor
             .and_then(|number| operations.get(place(number)?));
         let Some(cursor) = cursor else {
-            // The latest in view.
-            let places = ledger.places.iter().map(|place| place.number);
+            // Start at the latest visible operation.
+            let places = history.places.iter().map(|place| place.number);
             return operations.get(place(places.max()?)?);
         };
         let is_shown = |record: &&OperationRecord| self.is_shown(record);
@@ -177,24 +160,24 @@ impl Hand {
         let here = place(cursor.number)?;
         let at = |number: usize| operations.get(number);
         match step {
-            Step::Back => (operations.begin()..here)
+            CursorStep::Back => (operations.begin()..here)
                 .rev()
                 .filter_map(at)
                 .filter(of_client)
                 .find(is_shown),
-            Step::On => {
+            CursorStep::On => {
                 let later = here + 1..operations.len();
                 later.filter_map(at).filter(of_client).find(is_shown)
             }
-            Step::Up | Step::Down => {
-                let seen = ledger.places.iter();
+            CursorStep::Up | CursorStep::Down => {
+                let seen = history.places.iter();
                 let seen = seen.filter_map(|seen| operations.get(place(seen.number)?));
-                let is_up = matches!(step, Step::Up);
+                let is_up = matches!(step, CursorStep::Up);
                 let beyond = seen.filter(|record| match is_up {
                     true => record.client < cursor.client,
                     false => record.client > cursor.client,
                 });
-                // The next lane first, and there what was asked at about the same time.
+                // Prefer the nearest lane, then the nearest time.
                 beyond.min_by_key(|record| {
                     let lanes = record.client.0.abs_diff(cursor.client.0);
                     (lanes, record.asked.0.abs_diff(cursor.asked.0))
@@ -203,13 +186,13 @@ impl Hand {
         }
     }
 
-    /// Scrolls as little as shows that lane.
+    /// Scrolls just enough to show the lane.
     fn scroll_to(&self, row: f64) {
         let Some(area) = self.area.cast::<Element>() else {
             return;
         };
         let (top, high) = (
-            self.ledger.borrow().scrolled / self.scale,
+            self.history.borrow().scrolled / self.scale,
             f64::from(area.client_height()) / self.scale,
         );
         let lane = row * LANE;
@@ -221,9 +204,13 @@ impl Hand {
     }
 }
 
-impl Surface for Hand {
+fn last_moment(record: &OperationRecord) -> Time {
+    record.ended.or(record.began).unwrap_or(record.asked)
+}
+
+impl Surface for HistorySurface {
     fn drag(&self, right: f64, down: f64) {
-        let part = self.ledger.borrow().part(right);
+        let part = self.history.borrow().part(right);
         self.pan(-part);
         if let Some(area) = self.area.cast::<Element>() {
             area.set_scroll_top(area.scroll_top() - (down * self.scale) as i32);
@@ -232,20 +219,20 @@ impl Surface for Hand {
 
     fn pan(&self, part: f64) {
         self.whole.set(false);
-        let mut ledger = self.ledger.borrow_mut();
-        let end = ledger.end;
-        ledger.window.pan(part, end);
-        ledger.strayed |= self.props.looker.playing;
+        let mut history = self.history.borrow_mut();
+        let end = history.end;
+        history.window.pan(part, end);
+        history.strayed |= self.props.looker.playing;
     }
 
     fn zoom(&self, times: f64, x: Option<f64>) {
         self.whole.set(false);
-        let mut ledger = self.ledger.borrow_mut();
-        let (end, window) = (ledger.end, ledger.window);
-        let under = x.map(|x| ledger.time(x).max(window.from));
+        let mut history = self.history.borrow_mut();
+        let (end, window) = (history.end, history.window);
+        let under = x.map(|x| history.time(x).max(window.from));
         let about = under.unwrap_or_else(|| within(end, window.from, window.until()));
-        ledger.window.zoom(times, about, end);
-        ledger.strayed |= self.props.looker.playing && x.is_some();
+        history.window.zoom(times, about, end);
+        history.strayed |= self.props.looker.playing && x.is_some();
     }
 
     fn show_all(&self) {
@@ -254,27 +241,27 @@ impl Surface for Hand {
 
     fn point(&self, at: Option<(f64, f64)>) {
         let hovered = at.and_then(|at| self.hit(at, REACH));
-        self.ledger.borrow_mut().hovered = hovered;
+        self.history.borrow_mut().hovered = hovered;
     }
 
     fn press(&self, at: (f64, f64), is_mouse: bool) {
         let reach = if is_mouse { REACH } else { FINGER };
         match self.hit(at, reach) {
             Some(number) => self.go(number),
-            None => self.ledger.borrow_mut().cursor = None,
+            None => self.history.borrow_mut().cursor = None,
         }
     }
 
     fn key(&self, key: &str, _: bool) -> bool {
-        let cursor = self.ledger.borrow().cursor;
+        let cursor = self.history.borrow().cursor;
         match (key, cursor) {
-            ("ArrowLeft", _) => self.step(Step::Back),
-            ("ArrowRight", _) => self.step(Step::On),
-            ("ArrowUp", _) => self.step(Step::Up),
-            ("ArrowDown", _) => self.step(Step::Down),
+            ("ArrowLeft", _) => self.step(CursorStep::Back),
+            ("ArrowRight", _) => self.step(CursorStep::On),
+            ("ArrowUp", _) => self.step(CursorStep::Up),
+            ("ArrowDown", _) => self.step(CursorStep::Down),
             ("Enter", Some(cursor)) => self.go(cursor),
             ("Escape", Some(_)) => {
-                self.ledger.borrow_mut().cursor = None;
+                self.history.borrow_mut().cursor = None;
                 self.props.looker.on_select.emit(None);
             }
             _ => return false,
