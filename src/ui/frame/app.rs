@@ -19,6 +19,7 @@ use crate::obstacle::Obstacle;
 use crate::ui::session::Session;
 use crate::ui::session::act::Act;
 use crate::ui::views::operations::form::use_operation_draft;
+use crate::ui::widgets::dom;
 use crate::ui::widgets::hooks::{After, use_frames, use_tasks};
 use crate::ui::widgets::text::Lang;
 
@@ -71,7 +72,7 @@ pub fn App(props: &AppProps) -> Html {
         on_key,
     );
     use_effect_with(page.title(), |title| {
-        if let Some(document) = web_sys::window().and_then(|window| window.document()) {
+        if let Some(document) = dom::document() {
             document.set_title(title);
         }
     });
@@ -116,7 +117,7 @@ fn use_session(session: &Session) -> (Callback<Act>, UseStateHandle<Option<Obsta
             let before = session.run().config;
             failure.set(session.act(act).err());
             if !is_link && !Rc::ptr_eq(&before, &session.run().config) {
-                // The address is that of another run.
+                // The address still names the previous run.
                 show_in_address("");
             }
             update.force_update();

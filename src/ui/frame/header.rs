@@ -8,7 +8,7 @@ use super::arrangement::{Arrangement, Sheet};
 use super::details::DETAILS;
 use super::files::RunMenu;
 use super::page::Page;
-use super::preference::{Preferences, Theme};
+use super::preference::{Preferences, ThemeChoice};
 use super::presentation::fill_screen;
 use super::presentation::texts::PresentationTexts;
 use super::safety::Safety;
@@ -121,11 +121,11 @@ impl PageItems {
             );
             items.extend(of_run);
         }
-        items.extend(Theme::ALL.map(|theme| {
+        items.extend(ThemeChoice::ALL.map(|theme| {
             let name = match theme {
-                Theme::System => texts.theme_system(),
-                Theme::Light => texts.theme_light(),
-                Theme::Dark => texts.theme_dark(),
+                ThemeChoice::System => texts.theme_system(),
+                ThemeChoice::Light => texts.theme_light(),
+                ThemeChoice::Dark => texts.theme_dark(),
             };
             Item::new(name, preferences.on_theme.reform(move |()| theme)).in_row(
                 texts.theme(),

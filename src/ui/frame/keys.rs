@@ -5,46 +5,38 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 use yew::prelude::*;
 
+use crate::ui::widgets::dom;
 use crate::ui::widgets::hooks::use_document_event;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Shortcut {
-    /// Play or pause.
     Toggle,
-    /// One event on, or back.
+    /// Moves by one event.
     Step {
-        /// Back.
         back: bool,
     },
-    /// To the next event that matters, or the previous.
+    /// Moves to the next or previous important event.
     Jump {
-        /// The previous.
         back: bool,
     },
-    /// To the start of the run.
     Start,
-    /// To the end of what has been run.
     End,
-    /// On to what was last run to.
+    /// Repeats the last *Run until…*.
     Until,
-    /// Back to before the last act.
     Undo,
-    /// On to after the next one.
     Redo,
-    /// Escape, where it closes nothing.
+    /// Escape, if it has nothing to close.
     Stop,
-    /// To the next card of a lesson or stop of a presentation, or back; in the lab, one event.
+    /// Turns to the next or previous card or stop; in the lab, moves by one event.
     Turn {
-        /// Back.
         back: bool,
-        /// The key is held down, and has acted before.
+        /// `true` for the repeats of a held key.
         is_held: bool,
     },
-    /// The other view on the stage.
+    /// Swaps the cluster and the space-time diagram.
     Diagram,
     /// The answer of a question with this number, from 1.
     Answer(usize),
-    /// The help sheet.
     Help,
 }
 
@@ -59,8 +51,8 @@ const MOVING: &str = "input, [role=slider], [role=tab], [tabindex='0']:not([role
 /// No shortcut acts inside these.
 const MODAL: &str = "dialog, [role=dialog], [popover], [popovertarget][aria-expanded=true]";
 
-/// Calls `callback` for the shortcuts, unless the key means something where it is pressed. Whether
-/// the single keys act, `on` says, and whether those of a presenter's remote control do, `presents`.
+/// Calls `callback` for each shortcut, unless the focused element uses the key. `on` enables the
+/// single keys, and `presents` the keys of a presenter's remote control.
 #[hook]
 pub(crate) fn use_shortcut_keys(on: bool, presents: bool, callback: Callback<Shortcut>) {
     // Effects run late on a busy machine. A key must not act on the state of an earlier render meanwhile.
@@ -127,8 +119,7 @@ fn use_space_after_pointer(on: bool, callback: Callback<Shortcut>) {
             phase: EventListenerPhase::Capture,
             passive: false,
         };
-        let document = web_sys::window().and_then(|window| window.document());
-        let listeners = document.filter(|_| *on).map(|document| {
+        let listeners = dom::document().filter(|_| *on).map(|document| {
             // A window without the focus gets no `focusin`, so `pointerup` looks at the focus too.
             ["pointerdown", "pointerup", "focusin", "keydown"].map(|name| {
                 let (focus, callback) = (focus.clone(), callback.clone());
@@ -150,7 +141,7 @@ fn use_space_after_pointer(on: bool, callback: Callback<Shortcut>) {
 
 fn shortcut(event: &KeyboardEvent, singles: bool, presents: bool) -> Option<Shortcut> {
     let target = event.target()?.dyn_into::<Element>().ok()?;
-    // A selector that is wrong would be seen at once: no key would act.
+    // An invalid selector disables every key, so that the mistake is obvious.
     let within = |selector| {
         target
             .closest(selector)

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::ui::widgets::dom;
 use crate::ui::widgets::hooks::Store;
 use crate::ui::widgets::text::Lang;
 
@@ -28,8 +29,7 @@ fn browser_lang() -> Option<Lang> {
 pub(crate) fn use_language() -> (Lang, Callback<Lang>) {
     let lang = use_state_eq(wanted);
     use_effect_with(*lang, |lang| {
-        let document = web_sys::window().and_then(|window| window.document());
-        if let Some(root) = document.and_then(|document| document.document_element()) {
+        if let Some(root) = dom::root() {
             // Setting a valid attribute cannot fail.
             let _ = root.set_attribute("lang", lang.code());
         }

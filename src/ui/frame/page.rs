@@ -22,7 +22,7 @@ use crate::timeline::Kinds;
 use crate::timeline::share::Presentation;
 use crate::ui::session::act::Act;
 use crate::ui::session::selection::Selection;
-use crate::ui::session::view::{Change, RoleView, Still, TimeView, View};
+use crate::ui::session::view::{RoleView, Still, TimeView, UndoTarget, View};
 use crate::ui::session::{RunView, Session};
 use crate::ui::views::branches::Branches;
 use crate::ui::views::cluster::conditions::conditions;
@@ -156,7 +156,7 @@ impl Page {
             .iter()
             .any(|node| node.role == RoleView::Leader);
         let onclick = self.selecting.on_select.reform(|_| {
-            // The button goes when somebody leads.
+            // The button disappears once a leader is elected.
             focus(&[CLUSTER]);
             Some(Selection::Leader)
         });
@@ -255,10 +255,10 @@ impl Page {
         let arrangement = &self.arrangement;
         let may = self.lessons.task().filter(|_| self.is_lesson);
         // The run before a task is another card.
-        let within_card = |change: &Option<Change>| {
+        let within_card = |change: &Option<UndoTarget>| {
             change
                 .clone()
-                .filter(|change| !self.is_lesson || *change != Change::Run)
+                .filter(|change| !self.is_lesson || *change != UndoTarget::Run)
         };
         html! {
             <div class="act">

@@ -27,7 +27,7 @@ use crate::ui::views::operations::OperationList;
 use crate::ui::views::operations::list::OperationListProps;
 use crate::ui::views::operations::texts::OperationsTexts;
 use crate::ui::views::spacetime::SpaceTime;
-use crate::ui::views::state::State;
+use crate::ui::views::state::StateTable;
 use crate::ui::views::state::texts::StateTexts;
 use crate::ui::widgets::hooks::Axis;
 use crate::ui::widgets::shared::Shared;
@@ -97,7 +97,7 @@ impl Page {
             true => (Axis::Across, "across"),
             false => (Axis::Down, "down"),
         };
-        // The scrolling of one axis is of no use for the other.
+        // The key discards the scroll position when the axis changes.
         html! {
             <Logs {key} logs={Shared::new(&self.view.logs)} {axis} selected={self.selecting.selected}
                 on_select={&self.selecting.on_select} />
@@ -105,7 +105,7 @@ impl Page {
     }
 
     pub(super) fn state(&self) -> Html {
-        html! { <State states={Shared::new(&self.view.states)} is_trace={self.run.is_trace} /> }
+        html! { <StateTable states={Shared::new(&self.view.states)} is_trace={self.run.is_trace} /> }
     }
 
     pub(super) fn operation_list(&self) -> OperationListProps {

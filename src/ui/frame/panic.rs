@@ -7,6 +7,7 @@ use web_sys::{Document, Element};
 
 use super::files::note_panic;
 use super::texts::ShellTexts;
+use crate::ui::widgets::dom;
 use crate::ui::widgets::text::Lang;
 
 /// Makes a panic show a notice and print to the console. Call this first.
@@ -24,9 +25,7 @@ pub fn install() {
 const NOTICE: &str = "panic-notice";
 
 fn show(info: &PanicHookInfo<'_>) -> Result<(), JsValue> {
-    let document = web_sys::window()
-        .and_then(|window| window.document())
-        .ok_or(JsValue::NULL)?;
+    let document = dom::document().ok_or(JsValue::NULL)?;
     // The first panic is the cause; later ones are noise.
     if document.get_element_by_id(NOTICE).is_some() {
         return Ok(());

@@ -1,9 +1,9 @@
 //! The user's preferences, which the browser remembers: language, theme, single-key shortcuts.
 
-use web_sys::Element;
 use yew::prelude::*;
 
 use super::language::use_language;
+use crate::ui::widgets::dom;
 use crate::ui::widgets::hooks::Store;
 use crate::ui::widgets::text::Lang;
 
@@ -11,8 +11,8 @@ use crate::ui::widgets::text::Lang;
 pub(crate) struct Preferences {
     pub(crate) lang: Lang,
     pub(crate) on_lang: Callback<Lang>,
-    pub(crate) theme: Theme,
-    pub(crate) on_theme: Callback<Theme>,
+    pub(crate) theme: ThemeChoice,
+    pub(crate) on_theme: Callback<ThemeChoice>,
     /// Single keys act. People who dictate must be able to turn that off (WCAG 2.1.4).
     pub(crate) shortcuts: Switch,
     /// *In the picture now* is shown.
@@ -40,23 +40,20 @@ pub(crate) fn use_preferences() -> Preferences {
     }
 }
 
-/// Light or dark.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub(crate) enum Theme {
-    /// As the system is.
+pub(crate) enum ThemeChoice {
+    /// Follows the system's setting.
     #[default]
     System,
-    /// Light.
     Light,
-    /// Dark.
     Dark,
 }
 
-impl Theme {
-    /// Every theme, in the order of the switch.
+impl ThemeChoice {
+    /// In the order of the menu.
     pub(crate) const ALL: [Self; 3] = [Self::System, Self::Light, Self::Dark];
 
-    /// Its name in the style sheet and in what is remembered.
+    /// Returns the name that the style sheet and the storage use.
     pub(crate) const fn code(self) -> &'static str {
         match self {
             Self::System => "system",
@@ -65,7 +62,7 @@ impl Theme {
         }
     }
 
-    /// The theme of this name; that of the system for any other.
+    /// An unknown name gives `System`.
     pub(crate) fn from_code(code: &str) -> Self {
         Self::ALL
             .into_iter()
@@ -76,27 +73,23 @@ impl Theme {
 
 const THEME: &str = "flotilla-theme";
 
-fn root() -> Option<Element> {
-    web_sys::window()?.document()?.document_element()
-}
-
-/// The theme, in force on the page, and the way to change it.
+/// Applies the theme to the page. Returns it with a callback that changes it.
 #[hook]
-fn use_theme() -> (Theme, Callback<Theme>) {
+fn use_theme() -> (ThemeChoice, Callback<ThemeChoice>) {
     let theme =
-        use_state_eq(|| Theme::from_code(&Store::Browser.recall(THEME).unwrap_or_default()));
+        use_state_eq(|| ThemeChoice::from_code(&Store::Browser.recall(THEME).unwrap_or_default()));
     use_effect_with(*theme, |theme| {
-        if let Some(root) = root() {
-            // Setting an attribute of a valid name does not fail.
+        if let Some(root) = dom::root() {
+            // Setting a valid attribute cannot fail.
             let _ = match theme {
-                Theme::System => root.remove_attribute("data-theme"),
+                ThemeChoice::System => root.remove_attribute("data-theme"),
                 theme => root.set_attribute("data-theme", theme.code()),
             };
         }
     });
     let set = {
         let theme = theme.setter();
-        use_callback((), move |new: Theme, ()| {
+        use_callback((), move |new: ThemeChoice, ()| {
             Store::Browser.remember(THEME, new.code());
             theme.set(new);
         })

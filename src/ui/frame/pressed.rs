@@ -26,9 +26,9 @@ pub(crate) struct Keys {
     until: Kinds,
     on_act: Callback<Act>,
     arrangement: Arrangement,
-    /// While a card is open: to the next one, or back.
+    /// While a card is open, turns to the next one, or back with `true`.
     on_leaf: Option<Callback<bool>>,
-    /// The presentation that is shown, and what shows one, or the lab again.
+    /// The shown presentation, and the callback that leaves it with `false`.
     presented: Option<(Rc<Presentation>, Callback<bool>)>,
 }
 
@@ -83,7 +83,7 @@ impl Keys {
             }
             Shortcut::Stop if !self.under_way => {
                 if self.is_selected {
-                    // The card may have the focus, and goes.
+                    // The card may have the focus and is about to disappear.
                     focus_from(".caption", &[CLUSTER]);
                     self.on_select.emit(None);
                 }

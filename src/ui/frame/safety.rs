@@ -150,7 +150,7 @@ fn mend(session: &Session, on_act: &Callback<Act>) -> Callback<MouseEvent> {
     Callback::from(move |_| {
         let mut script = session.script();
         script.config.raft.policy = Policy::CORRECT;
-        // The button goes with the wrong rule.
+        // The focused button is about to disappear.
         focus(&[CLUSTER]);
         if script.is_live() {
             let (config, seed) = (Box::new(script.config), script.seed);

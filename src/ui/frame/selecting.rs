@@ -11,7 +11,6 @@ use crate::ui::widgets::shared::Shared;
 pub(crate) struct Selecting {
     pub(crate) selected: Option<Selection>,
     pub(crate) on_select: Callback<Option<Selection>>,
-    /// The same, for a node.
     pub(crate) on_node: Callback<Option<NodeId>>,
 }
 
@@ -58,7 +57,7 @@ fn use_of_run(
             return;
         }
         let is_gone = |selection: Selection| match selection.node() {
-            // The run of a link may be on its way yet to where the node is.
+            // A link's run may not yet have reached the moment at which the server joins.
             Some(node) => {
                 let is_there = session.view().nodes.iter().any(|there| there.id == node);
                 is_other && session.time().under_way.is_none() && !is_there

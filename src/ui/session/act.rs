@@ -1,4 +1,4 @@
-//! What a user does: the one way from the components to the session.
+//! The acts of the user. Components change the session only through an [`Act`].
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -10,99 +10,87 @@ use crate::scenario::lesson::May;
 use crate::scenario::{Expectation, Scenario, Verb};
 use crate::sim::Config;
 use crate::timeline::share::{Presentation, Shared};
-use crate::timeline::{BranchId, Moment, Wanted};
+use crate::timeline::{BranchId, EventFilter, Moment};
 use crate::trace::Trace;
 
 /// The run of a lesson's card at the moment when the card opens.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Stand {
-    /// What it is a run of.
     pub script: Arc<Scenario>,
-    /// Its seed.
     pub seed: u64,
-    /// The moment.
     pub at: Moment,
-    /// What the reader is to bring about.
+    /// The goal of the task.
     pub goal: Option<Expectation>,
-    /// What the reader may do.
+    /// The verbs that the user may use.
     pub may: May,
 }
 
-/// An act of the user.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Act {
-    /// What a step of a scenario does.
+    /// Does a verb of a scenario.
     Do(Verb),
-    /// What such a step does to messages in flight, to the one of this number alone.
+    /// Does a verb for messages to the message with this number alone.
     DoToMessage(u64, Verb),
-    /// Crash the node if it is up, restart it if it is down, resume it if it is paused.
+    /// Crashes a running server, restarts a crashed one, and resumes a paused one.
     Click(NodeId),
-    /// The next server that is not there yet is added to the cluster.
+    /// Adds the server with the lowest free number.
     AddServer,
-    /// Time runs.
     Play,
-    /// Time stands.
     Halt,
-    /// One event, then time stands.
+    /// Advances by one event and pauses.
     Step,
-    /// Back to just after the last event, or the one before, then time stands.
+    /// Goes back to just after the last event, or else the one before, and pauses.
     StepBack,
-    /// To that time of the branch, or beyond what has been run.
+    /// Goes to this time, even beyond the simulated end of the branch.
     Seek(Time),
-    /// To just after the event of that number, then time stands.
+    /// Goes to just after this event and pauses.
     SeekEvent(u64),
-    /// To the end of what has been run.
+    /// Goes to the simulated end of the branch.
     SeekEnd,
-    /// To the next or last event that is wanted, then time stands.
+    /// Goes to the next or previous matching event and pauses.
     Find {
-        /// Which.
-        wanted: Wanted,
-        /// Whether before the playhead, rather than after it.
+        wanted: EventFilter,
         back: bool,
     },
-    /// A way that takes long is given up.
+    /// Cancels a long move.
     Stop,
-    /// To just before the last act of the user.
+    /// Goes to just before the user's last act.
     Undo,
-    /// To just after the next one.
+    /// Goes to just after the user's next act.
     Redo,
-    /// Another branch is shown.
     Show(BranchId),
-    /// A branch is forgotten.
     Discard(BranchId),
-    /// The branch that is shown is compared with this one, or no longer with any.
+    /// Compares the shown branch with this one; `None` ends the comparison.
     Compare(Option<BranchId>),
-    /// So many simulated seconds a second, or [`AUTOMATIC`](crate::ui::session::AUTOMATIC).
+    /// Simulated seconds per second, or [`AUTOMATIC`](crate::ui::session::AUTOMATIC).
     Speed(f64),
-    /// A new run of a fresh cluster, in which all servers are alike and all clients too.
+    /// Starts a fresh cluster in which all servers are alike, and all clients too.
     NewRun {
-        /// Its configuration. What it has for single clients and servers is left out.
+        /// Settings for single clients and servers are ignored.
         config: Box<Config>,
-        /// Its seed.
         seed: u64,
     },
-    /// A run of this scenario, from its start.
+    /// Shows a scenario from its start.
     Open(Rc<Scenario>),
-    /// What a trace tells, from its start.
+    /// Shows a trace from its start.
     OpenTrace(Trace),
-    /// The run that a link holds, at its moment, where it stands.
+    /// Shows a link's run, paused at its moment.
     OpenLink(Rc<Shared>),
-    /// The moment of a lesson's card, where it stands.
+    /// Shows a lesson's card, paused at its moment.
     Card(Rc<Stand>),
-    /// Time runs until then.
+    /// Plays up to this time.
     PlayUntil(Time),
-    /// This is presented of the run, or nothing.
+    /// Sets or removes the run's presentation.
     Present(Option<Rc<Presentation>>),
-    /// Time runs to the next stop of the presentation, or is at once at the one before.
+    /// Plays to the next stop of the presentation, or jumps back to the previous one.
     Turn {
-        /// To the one before.
         back: bool,
     },
-    /// To the stop of the presentation at that place, then time stands.
+    /// Jumps to the stop with this index and pauses.
     GoToStop(usize),
-    /// The run is no longer that of a card: everything can be done to it.
+    /// Leaves the lesson's card, which allows every verb again.
     Free,
-    /// The run that was shown before this one, where it was left; then this one is the one before.
+    /// Swaps this run with the previous one, which resumes where the user left it.
     LastRun,
 }
 

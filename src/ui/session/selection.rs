@@ -3,6 +3,7 @@
 use yew::virtual_dom::Key;
 
 use crate::raft::{LogIndex, NodeId};
+
 use crate::why::Subject;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

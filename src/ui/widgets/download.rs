@@ -6,6 +6,8 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::JsValue;
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url};
 
+use crate::ui::widgets::dom;
+
 const PLAIN: &str = "text/plain;charset=utf-8";
 
 /// The time that the browser has to read a saved file.
@@ -46,9 +48,7 @@ fn joined(kind: &str, pieces: &Array) -> Result<Blob, JsValue> {
 
 pub(crate) fn save(name: &str, blob: &Blob) -> Result<(), JsValue> {
     let url = Url::create_object_url_with_blob(blob)?;
-    let document = web_sys::window()
-        .and_then(|window| window.document())
-        .ok_or(JsValue::NULL)?;
+    let document = dom::document().ok_or(JsValue::NULL)?;
     let anchor: HtmlAnchorElement = document.create_element("a")?.unchecked_into();
     anchor.set_href(&url);
     anchor.set_download(name);

@@ -4,6 +4,8 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Response;
 
+use crate::ui::widgets::dom;
+
 /// `address` is relative to the page. The error names it and gives the browser's reason.
 pub(crate) async fn text(address: &str) -> Result<String, String> {
     let text = fetch(address).await;
@@ -12,9 +14,7 @@ pub(crate) async fn text(address: &str) -> Result<String, String> {
 
 /// Appends the site's version, so that no cache serves a file of another version.
 pub(crate) fn versioned(address: &str) -> String {
-    let document = web_sys::window().and_then(|window| window.document());
-    let root = document.and_then(|page| page.document_element());
-    let version = root.and_then(|root| root.get_attribute("data-version"));
+    let version = dom::root().and_then(|root| root.get_attribute("data-version"));
     format!("{address}?{}", version.unwrap_or_default())
 }
 

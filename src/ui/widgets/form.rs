@@ -4,9 +4,11 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use crate::ui::widgets::dom;
+
 /// Opens the field's section, focuses the field and shows the problem there.
 pub(crate) fn refuse(form: &str, name: &str, problem: &str) {
-    let document = web_sys::window().and_then(|window| window.document());
+    let document = dom::document();
     let selector = format!("{form} input[name='{name}']");
     let Some(field) = document.and_then(|document| document.query_selector(&selector).ok()?) else {
         return;

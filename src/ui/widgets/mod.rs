@@ -5,6 +5,7 @@ pub(crate) mod axis;
 pub(crate) mod choice;
 pub(crate) mod clipboard;
 pub(crate) mod dialog;
+pub(crate) mod dom;
 pub(crate) mod download;
 pub(crate) mod fetch;
 pub(crate) mod form;

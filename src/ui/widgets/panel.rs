@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::hooks::Scroll;
+use super::hooks::{Scroll, length};
 
 /// Renders a named region with a heading, the `controls` beside it, and the `content`.
 pub(crate) fn panel(
@@ -19,6 +19,17 @@ pub(crate) fn panel(
             </header>
             { content }
         </section>
+    }
+}
+
+/// Renders a table row that stands in for `rows` unrendered rows of `height` pixels.
+pub(crate) fn spacer(rows: usize, height: f64) -> Html {
+    html! {
+        if rows > 0 {
+            <tr class="spacer" aria-hidden="true">
+                <td style={format!("height: {}", length(rows as f64 * height))}></td>
+            </tr>
+        }
     }
 }
 

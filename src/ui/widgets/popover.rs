@@ -7,8 +7,9 @@ use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;
 
 use super::hooks::use_document_event;
-use super::menu::{Item, Menu, focus, place};
+use super::menu::{Item, Menu, place};
 use super::point::Point;
+use crate::ui::widgets::dom;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct DropdownProps {
@@ -21,7 +22,6 @@ pub(crate) struct DropdownProps {
     pub(crate) label: Option<AttrValue>,
     /// Renders the panel. Called only while the panel is open.
     pub(crate) panel: Callback<(), Html>,
-    /// The button's text.
     pub(crate) children: Html,
 }
 
@@ -121,9 +121,5 @@ pub(crate) fn ContextMenu(props: &ContextMenuProps) -> Html {
 }
 
 fn focus_first(panel: &NodeRef) {
-    let panel = panel.cast::<Element>();
-    let first = panel.and_then(|panel| panel.query_selector("button, input, [tabindex]").ok()?);
-    if let Some(first) = first {
-        focus(&first);
-    }
+    dom::focus_within(panel, "button, input, [tabindex]");
 }

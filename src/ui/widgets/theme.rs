@@ -12,6 +12,7 @@ use web_sys::{Element, MutationObserver, MutationObserverInit};
 use yew::prelude::*;
 
 use crate::raft::Term;
+use crate::ui::widgets::dom;
 use crate::ui::widgets::hooks::{Observer, media_query, use_media};
 
 /// The style sheet's tokens.
@@ -198,7 +199,7 @@ impl Drop for RootWatch {
 }
 
 fn watch_root(changed: impl Fn() + 'static) -> Option<RootWatch> {
-    let root = web_sys::window()?.document()?.document_element()?;
+    let root = dom::root()?;
     let changed = Closure::<dyn Fn()>::new(changed);
     let observer = MutationObserver::new(changed.as_ref().unchecked_ref()).ok()?;
     let options = MutationObserverInit::new();

@@ -17,7 +17,7 @@ use crate::scenario::lesson::May;
 use crate::sim::{Activity, ReadFrom};
 use crate::ui::session::act::Act;
 use crate::ui::session::selection::Selection;
-use crate::ui::session::view::{Change, NodeView, RoleView};
+use crate::ui::session::view::{NodeView, RoleView, UndoTarget};
 use crate::ui::views::cluster::menus::Menus;
 use crate::ui::views::cluster::{Grouping, StageText};
 use crate::ui::views::operations::form::{OperationDraft, OperationKind};
@@ -30,7 +30,7 @@ use crate::ui::widgets::text::Lang;
 pub(super) use cutting::{Cutting, focus_cut_button};
 pub(super) use texts::ActionTexts;
 
-/// The ids of two buttons, which take the focus from buttons that go.
+/// The ids of two buttons that take the focus when the focused button disappears.
 const CUT: &str = "cut";
 const MORE: &str = "more";
 
@@ -47,8 +47,8 @@ pub(super) struct ActionsProps {
     pub(super) read_from: ReadFrom,
     pub(super) under_load: bool,
     pub(super) in_chaos: bool,
-    pub(super) undo: Option<Change>,
-    pub(super) redo: Option<Change>,
+    pub(super) undo: Option<UndoTarget>,
+    pub(super) redo: Option<UndoTarget>,
     pub(super) on_select: Callback<Option<Selection>>,
 }
 
@@ -163,7 +163,7 @@ impl ActionsProps {
         }
     }
 
-    /// Ends a cut, a load or a chaos, and goes with it.
+    /// Renders a button that ends a cut, a load or a chaos, and then disappears.
     fn ending_button(&self, name: StageText, verb: Verb) -> Html {
         let onclick = self.menus.on_act.reform(move |_| {
             focus(&[MORE]);
@@ -180,7 +180,7 @@ fn shortened(long: &'static str, short: &'static str) -> Html {
 
 /// Appears with the first act, and stays after the last undo so that the focus stays too.
 pub(super) fn undo_button(
-    change: Option<&Change>,
+    change: Option<&UndoTarget>,
     can_redo: bool,
     on_act: &Callback<Act>,
     lang: Lang,

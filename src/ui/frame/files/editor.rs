@@ -1,4 +1,4 @@
-//! The scenario of the run as text, to be changed and run again.
+//! The editor, in which the user changes the run's scenario and runs it again.
 
 use gloo_timers::callback::Timeout;
 use web_sys::{HtmlElement, HtmlTextAreaElement};
@@ -12,7 +12,7 @@ use crate::ui::widgets::text::{Lang, use_lang};
 
 /// The text is checked after this pause in typing.
 const DEBOUNCE_MILLIS: u32 = 150;
-/// The height of a line; the style sheet knows the same.
+/// The height of a line in pixels, as in the style sheet.
 const LINE: u32 = 20;
 
 #[derive(Properties, PartialEq)]
@@ -22,7 +22,6 @@ pub(crate) struct EditorProps {
     pub(crate) on_edit: Callback<Edited>,
 }
 
-/// The editor.
 #[component]
 pub(crate) fn Editor(props: &EditorProps) -> Html {
     let lang = use_lang();
@@ -95,7 +94,7 @@ pub(crate) fn Editor(props: &EditorProps) -> Html {
             let area: HtmlTextAreaElement = event.target_unchecked_into();
             if let Some(gutter) = gutter.cast::<HtmlElement>() {
                 let up = format!("translateY({}px)", -area.scroll_top());
-                // A style of this name can be set.
+                // Setting a valid property cannot fail.
                 let _ = gutter.style().set_property("transform", &up);
             }
         }
@@ -183,7 +182,7 @@ fn problems(errors: &[Error], to_line: &Callback<u32>, lang: Lang) -> Html {
     }
 }
 
-/// Selects a line, and shows it.
+/// Selects a line and scrolls to it.
 fn go_to(area: &HtmlTextAreaElement, text: &str, line: u32) {
     let before = (line as usize).saturating_sub(1);
     let length = |line: &str| line.encode_utf16().count() as u32;
@@ -194,7 +193,7 @@ fn go_to(area: &HtmlTextAreaElement, text: &str, line: u32) {
         .map(|line| length(line) + 1)
         .sum();
     let end = start + lines.next().map_or(0, length);
-    // A field that is there can be focused.
+    // Focusing a mounted field cannot fail.
     let _ = area.focus();
     let _ = area.set_selection_range(start, end);
     area.set_scroll_top((line.saturating_sub(4) * LINE) as i32);

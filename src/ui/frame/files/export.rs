@@ -14,6 +14,7 @@ use crate::export::{Exporter, Format};
 use crate::scenario::{Advance, Run};
 use crate::timeline::Moment;
 use crate::ui::session::Session;
+use crate::ui::widgets::dom;
 use crate::ui::widgets::download;
 use crate::ui::widgets::hooks::{After, use_frames};
 use crate::ui::widgets::text::Decimal;
@@ -141,8 +142,7 @@ pub(crate) fn Exporting(props: &ExportingProps) -> Html {
     use_effect_with(work, |work| {
         let work = work.clone();
         let interval = Interval::new(HIDDEN_EVERY_MILLIS, move || {
-            let document = web_sys::window().and_then(|window| window.document());
-            if document.is_some_and(|document| document.hidden()) {
+            if dom::document().is_some_and(|document| document.hidden()) {
                 work.emit(HIDDEN_MILLIS);
             }
         });

@@ -19,6 +19,7 @@ use crate::ui::frame::header::PageItems;
 use crate::ui::frame::presentation::texts::PresentationTexts;
 use crate::ui::frame::transport::texts::TransportTexts;
 use crate::ui::session::Session;
+use crate::ui::widgets::dom;
 use crate::ui::widgets::hooks::RUN;
 use crate::ui::widgets::menu::Item;
 use crate::ui::widgets::popover::{Dropdown, menu_panel};
@@ -29,28 +30,25 @@ const FILE_INPUT: &str = "open-files";
 
 #[derive(Clone, Properties, PartialEq)]
 pub(crate) struct RunMenuProps {
-    /// The session.
     pub(crate) session: Session,
-    /// The selected node.
     pub(crate) selected: Option<NodeId>,
-    /// Selects another.
     pub(crate) on_select: Callback<Option<NodeId>>,
     pub(crate) page: PageItems,
     pub(crate) is_trace: bool,
     pub(crate) playing: bool,
     /// There is an earlier run to go back to.
     pub(crate) has_last: bool,
-    /// The configuration that the run started with. When another one appears, somebody has opened another run.
+    /// The run's initial configuration. A new pointer means that the user has opened another run.
     pub(crate) config: Shared<Config>,
-    /// Shows where a presentation is prepared.
+    /// Opens the tab that prepares a presentation.
     pub(crate) on_prepare: Callback<()>,
     /// Number of requests for a link to the presentation, and the stop at which the last one opens.
     pub(crate) linked: (u32, usize),
 }
 
-/// The run's items. In [`Choice::ALL`], `true` begins a group.
+/// The run's items. In [`RunItem::ALL`], `true` begins a group.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Choice {
+enum RunItem {
     CopyLink,
     Present,
     LastRun,
@@ -62,7 +60,7 @@ enum Choice {
     Picture,
 }
 
-impl Choice {
+impl RunItem {
     const ALL: [(Self, bool); 10] = [
         (Self::Present, false),
         (Self::CopyLink, false),
@@ -76,7 +74,7 @@ impl Choice {
         (Self::Picture, false),
     ];
 
-    fn item(self, on_pick: &Callback<Self>, now: Now, lang: Lang) -> Item {
+    fn item(self, on_pick: &Callback<Self>, now: Availability, lang: Lang) -> Item {
         let texts = RunTexts::new(lang);
         let barred = match self {
             Self::CopyLink | Self::Save | Self::Edit | Self::Repeat if now.is_trace => {
@@ -108,13 +106,13 @@ impl Choice {
 
 /// The facts that bar some items.
 #[derive(Clone, Copy)]
-struct Now {
+struct Availability {
     is_trace: bool,
     is_exporting: bool,
     has_last: bool,
 }
 
-/// The button, the menu that it opens, and what comes of the choices.
+/// The menu's button, and the dialogs and notes that its items open.
 #[component]
 pub(crate) fn RunMenu(props: &RunMenuProps) -> Html {
     let lang = use_lang();
@@ -139,18 +137,18 @@ pub(crate) fn RunMenu(props: &RunMenuProps) -> Html {
             if let Some(files) = input.files() {
                 take.emit(files);
             }
-            // So that the same file can be opened again.
+            // Clear the field, so that the same file can be opened again.
             input.set_value("");
         })
     };
-    let now = Now {
+    let now = Availability {
         is_trace: props.is_trace,
         is_exporting: work.export.is_some(),
         has_last: props.has_last,
     };
     let (on_pick, page) = (picked(&work, &props.on_prepare), props.page.clone());
     let panel = menu_panel(texts.title(), move || {
-        let items = Choice::ALL.map(|(choice, begins)| {
+        let items = RunItem::ALL.map(|(choice, begins)| {
             let item = choice.item(&on_pick, now, lang);
             if begins { item.beginning() } else { item }
         });
@@ -170,7 +168,7 @@ pub(crate) fn RunMenu(props: &RunMenuProps) -> Html {
     html! {
         <div class="run-menu">
             <Dropdown id={RUN} class="quiet" {panel}>{ texts.title() }</Dropdown>
-            // Of any type: phones know none of these, and the content shows what it is.
+            // Accept any type: phones do not know ours, and the content tells the format.
             <input id={FILE_INPUT} type="file" multiple=true hidden=true {onchange} />
             { noted(&notes, lang) }
             { work.editor() }
@@ -189,23 +187,23 @@ pub(crate) fn RunMenu(props: &RunMenuProps) -> Html {
 
 /// Opens the browser's dialog for files.
 pub(crate) fn choose_files() {
-    let document = web_sys::window().and_then(|window| window.document());
-    if let Some(input) = document.and_then(|document| document.get_element_by_id(FILE_INPUT)) {
+    if let Some(input) = dom::document().and_then(|document| document.get_element_by_id(FILE_INPUT))
+    {
         input.unchecked_into::<HtmlElement>().click();
     }
 }
 
-fn picked(work: &Work, on_prepare: &Callback<()>) -> Callback<Choice> {
+fn picked(work: &Work, on_prepare: &Callback<()>) -> Callback<RunItem> {
     let (work, on_prepare) = (work.clone(), on_prepare.clone());
     Callback::from(move |choice| match choice {
-        Choice::CopyLink => work.copy_link(),
-        Choice::Present => on_prepare.emit(()),
-        Choice::LastRun => work.last_run(),
-        Choice::Open => choose_files(),
-        Choice::Save => work.save(),
-        Choice::Edit => work.edit(),
-        Choice::Repeat => work.repeating.set(true),
-        Choice::Export(format) => work.export(format),
-        Choice::Picture => work.take_pictures(),
+        RunItem::CopyLink => work.copy_link(),
+        RunItem::Present => on_prepare.emit(()),
+        RunItem::LastRun => work.last_run(),
+        RunItem::Open => choose_files(),
+        RunItem::Save => work.save(),
+        RunItem::Edit => work.edit(),
+        RunItem::Repeat => work.repeating.set(true),
+        RunItem::Export(format) => work.export(format),
+        RunItem::Picture => work.take_pictures(),
     })
 }

@@ -1,4 +1,4 @@
-//! Printing: pictures of what is shown, in place of the page, whose boxes are made for a screen.
+//! Prints pictures of the visible views instead of the page, whose layout only suits a screen.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -10,21 +10,22 @@ use yew::prelude::*;
 
 use super::camera::{Camera, use_camera};
 use crate::ui::session::Session;
+use crate::ui::widgets::dom;
 use crate::ui::widgets::picture::{Ground, Part};
 
-/// The attribute of the page by which it is light or dark.
+/// The root's attribute that selects the theme.
 const THEME: &str = "data-theme";
-/// The attribute by which colours change at once.
+/// The root's attribute that turns off colour transitions.
 const STILL: &str = "data-still";
-/// Text that is printed as such: a lesson's card, and the title and caption of a presentation.
+/// The elements that are printed as text: a lesson's card, and a presentation's title and caption.
 const TEXTS: &str = ".card, .presentation h1, .presentation .narration";
 
-/// Makes the page light as long as this is there: light ink cannot be read on white.
+/// Forces the light theme until it is dropped, because light ink is unreadable on white.
 pub(super) struct Light(Option<String>);
 
 impl Light {
     pub(super) fn new() -> Self {
-        let before = root().and_then(|root| root.get_attribute(THEME));
+        let before = dom::root().and_then(|root| root.get_attribute(THEME));
         set_theme(Some("light"), true);
         Self(before)
     }
@@ -36,13 +37,9 @@ impl Drop for Light {
     }
 }
 
-fn root() -> Option<Element> {
-    web_sys::window()?.document()?.document_element()
-}
-
 fn set_theme(theme: Option<&str>, is_still: bool) {
-    if let Some(root) = root() {
-        // Attributes of valid names can be set.
+    if let Some(root) = dom::root() {
+        // Setting valid attributes cannot fail.
         let _ = root.toggle_attribute_with_force(STILL, is_still);
         let _ = match theme {
             Some(theme) => root.set_attribute(THEME, theme),
@@ -51,7 +48,7 @@ fn set_theme(theme: Option<&str>, is_still: bool) {
     }
 }
 
-/// Has pictures of that run printed.
+/// Makes the browser's print command print pictures of the run.
 #[hook]
 pub(super) fn use_printing(session: &Session) {
     let camera = use_mut_ref(|| None::<Camera>);
@@ -62,7 +59,7 @@ pub(super) fn use_printing(session: &Session) {
             web_sys::window().map(|window| EventListener::new(&window, event, move |_| then()))
         };
         let listeners = [
-            // Between one listener and the next, the page is rendered in its new colours.
+            // The page renders in its new colours between the two listeners.
             listen("beforeprint", {
                 let light = light.clone();
                 Box::new(move || drop(light.replace(Some(Light::new()))))
@@ -93,11 +90,9 @@ pub(super) fn use_printing(session: &Session) {
     });
 }
 
-/// Puts into the page what the style sheet has printed in its place.
+/// Appends the element that the style sheet prints instead of the page.
 fn print(camera: &Camera) -> Result<Element, JsValue> {
-    let document = web_sys::window()
-        .and_then(|window| window.document())
-        .ok_or(JsValue::NULL)?;
+    let document = dom::document().ok_or(JsValue::NULL)?;
     let sheet = document.create_element("main")?;
     sheet.set_class_name("printed");
     let texts = document.query_selector_all(TEXTS)?;

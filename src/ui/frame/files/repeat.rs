@@ -1,4 +1,4 @@
-//! The scenario of the page with many seeds: a worker runs them, and a table shows what came of them.
+//! Repeats the scenario with many seeds in a worker, and shows the results in a table.
 
 use std::rc::Rc;
 
@@ -17,23 +17,22 @@ use crate::ui::repeating::SEEDS;
 use crate::ui::session::Session;
 use crate::ui::session::act::{Act, use_act};
 use crate::ui::widgets::dialog::Dialog;
+use crate::ui::widgets::dom;
 use crate::ui::widgets::fetch;
 use crate::ui::widgets::text::{Decimal, use_lang};
 
-/// The quantiles that are shown, in thousandths.
+/// In thousandths.
 const QUANTILES: [u64; 3] = [500, 900, 990];
-/// The size of a plot.
+/// The size of a plot in pixels.
 const PLOT: (f64, f64) = (120.0, 24.0);
 
 #[derive(Properties, PartialEq)]
 pub(super) struct RepeatProps {
-    /// The run that is repeated.
     pub(super) session: Session,
-    /// It is to close.
     pub(super) on_close: Callback<()>,
 }
 
-/// The worker, which ends with the table.
+/// Dropping this ends the worker.
 struct Repeating {
     worker: Worker,
     _listeners: [EventListener; 2],
@@ -47,7 +46,7 @@ impl Drop for Repeating {
 
 /// The addresses of the page's own program and of its module, which `scripts/start.js` reads as well.
 fn program() -> Option<JsValue> {
-    let document = web_sys::window()?.document()?;
+    let document = dom::document()?;
     let address = |link: &str| document.query_selector(link).ok()??.get_attribute("href");
     let files = ["link[rel=modulepreload]", "link[as=fetch]"].map(address);
     let files: Option<Vec<_>> = files
@@ -74,7 +73,7 @@ impl Repeating {
                 .as_string()
                 .as_deref()
             {
-                // It is ready.
+                // An empty message means that the worker is ready.
                 Some("") => drop(worker.post_message(&text.as_str().into())),
                 Some(told) => {
                     if let Ok(experiment) = serde_json::from_str(told) {
@@ -93,7 +92,6 @@ impl Repeating {
     }
 }
 
-/// The table.
 #[component]
 pub(super) fn Repeat(props: &RepeatProps) -> Html {
     let on_act = use_act();
@@ -123,7 +121,7 @@ pub(super) fn Repeat(props: &RepeatProps) -> Html {
             on_close.emit(());
             on_act.emit(Act::Open(Rc::new(Scenario {
                 seed,
-                // The run is to be seen, and not its card.
+                // Show the run instead of the lesson's card.
                 lesson: None,
                 ..(*scenario).clone()
             })));

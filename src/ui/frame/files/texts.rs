@@ -6,7 +6,6 @@ use crate::timeline::share::{Limit, MAX_LINK_CHARS, ShareError};
 use crate::trace::MAX_TRACE_BYTES;
 
 catalogue! {
-    /// The run with many seeds.
     pub(crate) RepeatTexts {
         title: "Repeat with 200 seeds", "Repetir con 200 semillas", "Repetir com 200 sementes";
         hint:
@@ -24,7 +23,6 @@ catalogue! {
 }
 
 catalogue! {
-    /// The button of the run's menu, and where files are dropped.
     pub(crate) FilesTexts {
         title: "Menu", "Menú", "Menu";
         drop_here: "Drop the file to open it", "Suelta el archivo para abrirlo", "Solte o arquivo para abri-lo";
@@ -32,7 +30,6 @@ catalogue! {
 }
 
 catalogue! {
-    /// The run's menu, and what there is to say of links and files.
     pub(crate) RunTexts {
         copy_link: "Copy link", "Copiar el enlace", "Copiar o link";
         open: "Open a file…", "Abrir un archivo…", "Abrir um arquivo…";
@@ -110,7 +107,7 @@ catalogue! {
             "100 expectativas con `within` en una rama", "100 expectativas com `within` em um ramo";
         most_time: "one simulated day", "un día simulado", "um dia simulado";
         opened(title: &str): "Opened: {0}", "Abierto: {0}", "Aberto: {0}";
-        /// Of several files one was taken.
+        /// Only the first of several files was opened.
         only_first(count: usize):
             "One file at a time: of the {0}, the first was taken.",
             "Un archivo cada vez: de los {0} se tomó el primero.",
@@ -187,7 +184,6 @@ impl RunTexts {
         }
     }
 
-    /// That a file is too large.
     pub(crate) fn too_large(self) -> String {
         self.too_large_for(MAX_FILE_BYTES, MAX_TRACE_BYTES)
     }
@@ -201,7 +197,6 @@ impl RunTexts {
 }
 
 catalogue! {
-    /// The editor of the scenario, and exports.
     pub(crate) EditorTexts {
         scenario: "Scenario", "Escenario", "Cenário";
         text: "Text of the scenario", "Texto del escenario", "Texto do cenário";
@@ -219,7 +214,6 @@ catalogue! {
 }
 
 catalogue! {
-    /// Pictures.
     pub(crate) PicturesTexts {
         title: "Save a picture", "Guardar una imagen", "Salvar uma imagem";
         part: "View", "Vista", "Vista";

@@ -1,7 +1,7 @@
-//! The state behind the run's menu, and what it says under the header.
+//! The state behind the run's menu and its notes.
 //!
-//! Every choice of the menu is a method of [`Work`]: those about links are in `links`, those about the
-//! editor in `editing`, and those about opened files in `opening`.
+//! Each item of the menu is a method of [`Work`]. `links`, `editing` and `opening` hold the
+//! methods for links, the editor and opened files.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -26,8 +26,7 @@ use crate::ui::widgets::hooks::{RUN, focus, focus_from, is_attended};
 
 /// The selector of the notes.
 const NOTES: &str = ".run-notes";
-/// For how long a note is shown that goes by itself, in milliseconds, and then again until nobody is
-/// at it.
+/// A passing note disappears after this time, or a multiple of it while the user is at the note.
 const PASSING_MILLIS: u32 = 8_000;
 
 #[derive(Clone)]
@@ -48,7 +47,7 @@ pub(super) struct Work {
     pub(super) editing: UseStateHandle<bool>,
     /// The editor's text. It outlives the editor.
     pub(super) draft: UseStateHandle<Option<EditorDraft>>,
-    /// The texts of the last two files: one can go back to one run.
+    /// The texts of the last two files. Two suffice, because the user can go back by one run.
     pub(super) own: Rc<RefCell<Vec<Own>>>,
     pub(super) memory: Memory,
 }
@@ -75,7 +74,7 @@ pub(super) fn use_work(props: &RunMenuProps) -> Work {
     use_effect_with(props.playing, {
         let note: UseStateHandle<Option<Note>> = note.clone();
         move |playing| {
-            // That it has come back is of no more interest when it goes on.
+            // Once the run plays, the note that it was restored is obsolete.
             if *playing && matches!(*note, Some(Note::Restored | Note::Shared(..))) {
                 note.set(None);
             }
@@ -113,7 +112,7 @@ impl Work {
         self.note.set(Some(note));
     }
 
-    /// The same of a file: beside the editor, it would not be seen.
+    /// Closes the editor, which would hide the note, and shows the note.
     pub(super) fn complain(&self, note: Note) {
         self.editing.set(false);
         self.say(note);
@@ -127,7 +126,7 @@ impl Work {
         })
     }
 
-    /// A new run, as the one that is shown was started.
+    /// Starts a new run with this run's settings and seed.
     pub(super) fn on_new_run(&self) -> Callback<()> {
         let work = self.clone();
         Callback::from(move |()| {
@@ -141,13 +140,13 @@ impl Work {
         })
     }
 
-    /// The run that was shown before this one.
+    /// Goes back to the previous run.
     pub(super) fn last_run(&self) {
         self.note.set(None);
         self.on_act.emit(Act::LastRun);
     }
 
-    /// Another run is shown: what nobody has written is of no more use.
+    /// Drops the note and the draft of the previous run, unless the user typed the draft.
     pub(super) fn forget(&self) {
         self.note.set(None);
         self.forget_draft();
@@ -163,7 +162,7 @@ impl Work {
         self.export.set(Some(ExportRef::new(export)));
     }
 
-    /// A picture is of the moment at which it is asked for.
+    /// Pauses first, so that the picture shows the moment of the request.
     pub(super) fn take_pictures(&self) {
         if self.session.run().playing {
             self.on_act.emit(Act::Halt);
@@ -171,7 +170,7 @@ impl Work {
         self.picturing.set(true);
     }
 
-    /// Closes the form for pictures; if one could not be drawn, it says so.
+    /// Closes the dialog for pictures, and reports a picture that could not be drawn.
     pub(super) fn close_pictures(&self) -> Callback<bool> {
         let work = self.clone();
         Callback::from(move |is_drawn: bool| {

@@ -1,5 +1,5 @@
-//! Help where it is needed: the sheet with keys, legend and glossary, and what a term means
-//! where the pointer rests on it.
+//! The help: a sheet with the legend, the glossary and the keys, and hints for terms under the
+//! pointer.
 
 pub(crate) mod glossary;
 mod hint;

@@ -1,4 +1,4 @@
-//! The help sheet: what is drawn how, what terms mean, which keys there are.
+//! The help sheet with the legend, the glossary and the keys.
 
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
@@ -19,7 +19,6 @@ pub(crate) struct HelpProps {
     pub(crate) picture_key: Switch,
 }
 
-/// The help sheet.
 #[component]
 pub(crate) fn Help(props: &HelpProps) -> Html {
     let lang = use_lang();
@@ -106,8 +105,7 @@ fn glossary(texts: GlossaryTexts, on_close: &Callback<()>) -> Html {
     html! { <dl class="glossary" {onclick}>{ for terms.into_iter().map(row) }</dl> }
 }
 
-/// The letter without its accent and small, so that terms are in the order of their languages: by bytes
-/// letters with accents are after all others.
+/// Removes the case and the accent for sorting. By bytes, accented letters would come last.
 fn plain(letter: char) -> char {
     match letter.to_ascii_lowercase() {
         'á' | 'â' | 'ã' | 'à' => 'a',

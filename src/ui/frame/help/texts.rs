@@ -3,7 +3,6 @@
 use crate::catalogue::catalogue;
 
 catalogue! {
-    /// The help sheet.
     pub(crate) HelpTexts {
         show_key: "Explain the marks that are in the picture, beside the logs",
             "Explicar las marcas de la imagen, junto a los registros", "Explicar as marcas da imagem, ao lado dos registros";

@@ -13,29 +13,27 @@ use crate::ui::widgets::text::{Decimal, Lang};
 
 /// The most milliseconds of any timeout.
 const MILLIS_MAX: u64 = 60_000;
-/// The most entries in a message, messages under way, and entries until a snapshot, that can be asked
-/// for.
+/// The limit for entries per message, messages in flight, and entries between snapshots.
 const COUNT_MAX: u64 = 10_000;
 
 /// A field that takes a number.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub(crate) struct Field {
-    /// The key of its setting, if it is of one.
+pub(crate) struct SetupField {
+    /// The key of its setting, or `nodes` or `seed`.
     key: &'static str,
     /// The field takes the upper end of a range.
     is_end: bool,
 }
 
-impl Field {
+impl SetupField {
     pub(crate) const NODES: Self = Self::of("nodes");
     pub(crate) const SEED: Self = Self::of("seed");
 
-    /// The field of a setting, or that of its lower end.
     pub(crate) const fn of(key: &'static str) -> Self {
         Self { key, is_end: false }
     }
 
-    /// The field of the upper end of the same setting.
+    /// Returns the field for the upper end of the same setting.
     pub(crate) const fn end(self) -> Self {
         Self {
             is_end: true,
@@ -43,26 +41,25 @@ impl Field {
         }
     }
 
-    /// Its name in the form.
+    /// Returns the field's `name` attribute.
     pub(crate) fn name(self) -> String {
         format!("{}{}", self.key, if self.is_end { "-end" } else { "" })
     }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Problem {
-    /// It must be a whole number in this range.
+pub(crate) enum SetupProblem {
+    /// The value must be a whole number in this range.
     Whole(u64, u64),
-    /// It must be milliseconds in this range.
+    /// The value must be milliseconds in this range.
     Millis(u64, u64),
-    /// It must be a number that a bound on clocks can be.
+    /// The value must be a valid bound on clock rates.
     Bound,
     /// The upper end of a range is below the lower.
     Order,
 }
 
-impl Problem {
-    /// In words.
+impl SetupProblem {
     pub(crate) fn text(self, lang: Lang) -> String {
         let texts = SettingsTexts::new(lang);
         match self {
@@ -75,25 +72,28 @@ impl Problem {
 }
 
 /// The problem of each wrong field.
-pub(crate) type Problems = Vec<(Field, Problem)>;
+pub(crate) type Problems = Vec<(SetupField, SetupProblem)>;
 
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct SetupDraft {
-    /// The configuration but for what is typed. What the form does not ask for is as in the run before.
+    /// Holds the settings that are not typed. Those without a field come from the previous run.
     pub(crate) config: Config,
-    typed: BTreeMap<Field, String>,
+    typed: BTreeMap<SetupField, String>,
 }
 
 impl SetupDraft {
-    /// The draft that means the run that was started with this.
+    /// Returns a draft that reproduces a run with this configuration and seed.
     pub(crate) fn of(config: &Config, seed: u64) -> Self {
         let mut config = config.clone();
         let mut typed = BTreeMap::from([
-            (Field::NODES, config.nodes.len().min(NODES_MAX).to_string()),
-            (Field::SEED, seed.to_string()),
+            (
+                SetupField::NODES,
+                config.nodes.len().min(NODES_MAX).to_string(),
+            ),
+            (SetupField::SEED, seed.to_string()),
         ]);
         for setting in in_form() {
-            let (field, config) = (Field::of(setting.key), &mut config);
+            let (field, config) = (SetupField::of(setting.key), &mut config);
             let text = match setting.kind {
                 Kind::Whole { get, .. } => get(config).to_string(),
                 Kind::Span(of) => millis_text(*of(config)),
@@ -115,37 +115,33 @@ impl SetupDraft {
         in_form().for_each(|setting| setting.copy(&usual, &mut config));
         config.raft.policy = usual.raft.policy;
         let mut draft = Self::of(&config, 0);
-        for field in [Field::NODES, Field::SEED] {
+        for field in [SetupField::NODES, SetupField::SEED] {
             draft.set(field, self.get(field).to_owned());
         }
         draft
     }
 
-    pub(crate) fn get(&self, field: Field) -> &str {
+    pub(crate) fn get(&self, field: SetupField) -> &str {
         self.typed.get(&field).map_or("", String::as_str)
     }
 
-    /// Types into a field.
-    pub(crate) fn set(&mut self, field: Field, text: String) {
+    pub(crate) fn set(&mut self, field: SetupField, text: String) {
         self.typed.insert(field, text);
     }
 
-    /// The configuration and the seed that it means.
-    ///
-    /// # Errors
-    /// The problem of each wrong field.
+    /// Returns the configuration and the seed, or the problem of each wrong field.
     pub(crate) fn check(&self) -> Result<(Config, u64), Problems> {
         let mut reader = Reader {
             draft: self,
             problems: Vec::new(),
         };
-        let nodes = reader.whole(Field::NODES, 1, NODES_MAX as u64);
-        let seed = reader.whole(Field::SEED, 0, u64::MAX);
+        let nodes = reader.whole(SetupField::NODES, 1, NODES_MAX as u64);
+        let seed = reader.whole(SetupField::SEED, 0, u64::MAX);
         let mut config = self.config.clone();
         config.nodes = NodeSet::first(nodes as usize);
         config.proxy = config.proxy.attentive();
         for setting in in_form() {
-            let (field, config) = (Field::of(setting.key), &mut config);
+            let (field, config) = (SetupField::of(setting.key), &mut config);
             match setting.kind {
                 Kind::Whole { set, limits, .. } => {
                     set(
@@ -174,54 +170,54 @@ fn in_form() -> impl Iterator<Item = &'static Setting> {
     groups.flat_map(|group| of_group(group).map(|(setting, _)| setting))
 }
 
-/// Reads a draft and gathers all that is wrong; a wrong field reads as its least.
+/// Reads a draft and collects its problems. A wrong field reads as its minimum.
 struct Reader<'a> {
     draft: &'a SetupDraft,
     problems: Problems,
 }
 
 impl Reader<'_> {
-    fn whole(&mut self, field: Field, low: u64, high: u64) -> u64 {
+    fn whole(&mut self, field: SetupField, low: u64, high: u64) -> u64 {
         let number = self.draft.get(field).trim().parse().ok();
         number
             .filter(|number| (low..=high).contains(number))
             .unwrap_or_else(|| {
-                self.problems.push((field, Problem::Whole(low, high)));
+                self.problems.push((field, SetupProblem::Whole(low, high)));
                 low
             })
     }
 
-    fn millis(&mut self, field: Field, low: u64) -> Span {
+    fn millis(&mut self, field: SetupField, low: u64) -> Span {
         let span = parse_millis(self.draft.get(field));
         span.filter(|&span| span >= Span::from_millis(low) && span <= Span::from_millis(MILLIS_MAX))
             .unwrap_or_else(|| {
                 self.problems
-                    .push((field, Problem::Millis(low, MILLIS_MAX)));
+                    .push((field, SetupProblem::Millis(low, MILLIS_MAX)));
                 Span::from_millis(low)
             })
     }
 
-    fn bound(&mut self, field: Field) -> ClockBound {
+    fn bound(&mut self, field: SetupField) -> ClockBound {
         let factor = decimal(&self.draft.get(field).trim().replace(',', "."));
         factor.and_then(ClockBound::new).unwrap_or_else(|| {
-            self.problems.push((field, Problem::Bound));
+            self.problems.push((field, SetupProblem::Bound));
             ClockBound::default()
         })
     }
 
-    fn range(&mut self, low: Field, least: u64) -> SpanRange {
+    fn range(&mut self, low: SetupField, least: u64) -> SpanRange {
         let (high, before) = (low.end(), self.problems.len());
         let spans = (self.millis(low, least), self.millis(high, least));
         SpanRange::new(spans.0, spans.1).unwrap_or_else(|| {
             if self.problems.len() == before {
-                self.problems.push((high, Problem::Order));
+                self.problems.push((high, SetupProblem::Order));
             }
             SpanRange::exactly(spans.0)
         })
     }
 }
 
-/// Milliseconds to the microsecond, after a point or a comma.
+/// Parses milliseconds with up to three decimals after a point or a comma.
 fn parse_millis(text: &str) -> Option<Span> {
     duration(&format!("{}ms", text.trim().replace(',', "."))).ok()
 }
@@ -259,11 +255,11 @@ mod tests {
     #[test]
     fn a_seed_is_any_u64_and_nothing_else() {
         let mut draft = draft();
-        draft.set(Field::SEED, u64::MAX.to_string());
+        draft.set(SetupField::SEED, u64::MAX.to_string());
         assert_eq!(draft.check().map(|(_, seed)| seed), Ok(u64::MAX));
         for wrong in ["", "-1", "x", "1.5", "18446744073709551616"] {
-            draft.set(Field::SEED, wrong.to_owned());
-            let problem = (Field::SEED, Problem::Whole(0, u64::MAX));
+            draft.set(SetupField::SEED, wrong.to_owned());
+            let problem = (SetupField::SEED, SetupProblem::Whole(0, u64::MAX));
             assert_eq!(draft.check(), Err(vec![problem]), "{wrong}");
         }
     }
@@ -271,16 +267,19 @@ mod tests {
     #[test]
     fn every_wrong_field_is_named_once() {
         let mut draft = draft();
-        draft.set(Field::NODES, "10".to_owned());
-        draft.set(Field::of("election_timeout"), "300".to_owned());
-        draft.set(Field::of("election_timeout").end(), "150".to_owned());
-        draft.set(Field::of("sync"), "soon".to_owned());
+        draft.set(SetupField::NODES, "10".to_owned());
+        draft.set(SetupField::of("election_timeout"), "300".to_owned());
+        draft.set(SetupField::of("election_timeout").end(), "150".to_owned());
+        draft.set(SetupField::of("sync"), "soon".to_owned());
         assert_eq!(
             draft.check(),
             Err(vec![
-                (Field::NODES, Problem::Whole(1, 9)),
-                (Field::of("election_timeout").end(), Problem::Order),
-                (Field::of("sync"), Problem::Millis(0, MILLIS_MAX)),
+                (SetupField::NODES, SetupProblem::Whole(1, 9)),
+                (
+                    SetupField::of("election_timeout").end(),
+                    SetupProblem::Order
+                ),
+                (SetupField::of("sync"), SetupProblem::Millis(0, MILLIS_MAX)),
             ])
         );
     }

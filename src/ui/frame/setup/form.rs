@@ -3,7 +3,7 @@
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::draft::{Field, SetupDraft};
+use super::draft::{SetupDraft, SetupField};
 use super::settings::{settings, wrong_rules};
 use super::texts::SetupTexts;
 use crate::sim::Config;
@@ -62,7 +62,7 @@ pub(crate) fn Setup(props: &SetupProps) -> Html {
         }
     };
     let form = SetupForm { draft, texts };
-    let roll = form.change(|draft, _| draft.set(Field::SEED, random_seed().to_string()));
+    let roll = form.change(|draft, _| draft.set(SetupField::SEED, random_seed().to_string()));
     let defaults = form.change(|draft, _| *draft = draft.with_defaults());
     html! {
         <Dialog title={texts.new_run()} class="sheet" on_close={&props.on_close}>
@@ -72,7 +72,7 @@ pub(crate) fn Setup(props: &SetupProps) -> Html {
                     <div class="setup-line">
                         <label class="field">
                             <span data-term="seed">{ texts.seed() }</span>
-                            { form.number(Field::SEED, None) }
+                            { form.number(SetupField::SEED, None) }
                         </label>
                         <button type="button" onclick={roll}>{ texts.random_seed() }</button>
                         <small>{ texts.seed_hint() }</small>
@@ -95,9 +95,9 @@ pub(crate) fn Setup(props: &SetupProps) -> Html {
 fn servers(form: &SetupForm) -> Html {
     let choice = |count: usize| {
         let text = count.to_string();
-        let checked = form.draft.get(Field::NODES) == text;
-        let onchange = form.change(move |draft, _| draft.set(Field::NODES, count.to_string()));
-        html! { <label><input type="radio" name={Field::NODES.name()} {checked} {onchange} /><span>{ text }</span></label> }
+        let checked = form.draft.get(SetupField::NODES) == text;
+        let onchange = form.change(move |draft, _| draft.set(SetupField::NODES, count.to_string()));
+        html! { <label><input type="radio" name={SetupField::NODES.name()} {checked} {onchange} /><span>{ text }</span></label> }
     };
     html! {
         <div class="setup-line" role="radiogroup" aria-label={form.texts.nodes()}>
@@ -114,7 +114,7 @@ fn random_seed() -> u64 {
 
 impl SetupForm {
     /// A text field, because seeds are longer than the browser's number fields allow, and people type commas.
-    pub(super) fn number(&self, field: Field, label: Option<String>) -> Html {
+    pub(super) fn number(&self, field: SetupField, label: Option<String>) -> Html {
         let oninput = self.change(move |draft, event| draft.set(field, typed(&event)));
         html! {
             <input type="text" inputmode="decimal" class="number" name={field.name()} aria-label={label}

@@ -1,9 +1,9 @@
-//! The settings of a new run that are not asked for every time.
+//! The groups of less common settings in the sheet *New run…*.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::draft::Field;
+use super::draft::SetupField;
 use super::form::SetupForm;
 use super::texts::SettingsTexts;
 use crate::raft::Mutant;
@@ -40,19 +40,19 @@ fn group(state: &SetupForm, group: Group) -> Html {
 }
 
 fn setting(state: &SetupForm, setting: &Setting, title: &'static str) -> Html {
-    let field = Field::of(setting.key);
+    let field = SetupField::of(setting.key);
     match setting.kind {
         Kind::Whole { .. } | Kind::ClockBound(_) => number(state, field, title, ""),
         Kind::Span(_) => number(state, field, title, " ms"),
         Kind::Range(_) | Kind::PositiveRange(_) => range(state, field, title),
         Kind::Switch(of) => switch(state, title, of),
         Kind::ReadMode(of) => reads(state, title, of),
-        // Only files have such settings; the rules that are wrong have a list of their own.
+        // Only files have the first two, and the wrong rules have their own list.
         Kind::Probability(_) | Kind::ReadFrom(_) | Kind::Policy(_) => Html::default(),
     }
 }
 
-fn number(state: &SetupForm, field: Field, title: &'static str, unit: &'static str) -> Html {
+fn number(state: &SetupForm, field: SetupField, title: &'static str, unit: &'static str) -> Html {
     html! {
         <div class="setting">
             <label>
@@ -63,10 +63,10 @@ fn number(state: &SetupForm, field: Field, title: &'static str, unit: &'static s
     }
 }
 
-/// A range of milliseconds: two fields under one name, each with a name of its own.
-fn range(state: &SetupForm, low: Field, title: &'static str) -> Html {
+/// Renders two labelled fields for a range of milliseconds.
+fn range(state: &SetupForm, low: SetupField, title: &'static str) -> Html {
     let texts = SettingsTexts::new(state.texts.lang());
-    let end = |(field, word): (Field, &'static str)| {
+    let end = |(field, word): (SetupField, &'static str)| {
         html! {
             <span class="with-unit">
                 <span aria-hidden="true">{ word }{ " " }</span>

@@ -53,7 +53,6 @@ pub(crate) struct TransportBarProps {
     pub(crate) on_until: Callback<Kinds>,
     /// The name and the action of the button that swaps the cluster and the diagram.
     pub(crate) swap: (&'static str, Callback<MouseEvent>),
-    /// The branches.
     pub(crate) children: Html,
 }
 

@@ -14,8 +14,8 @@ pub(crate) struct ClockProps {
     pub(crate) has_micros: bool,
 }
 
-/// The clock. It moves every frame, so its text is set directly and not rendered. Another text node would have the
-/// browser look for styles that depend on it.
+/// The clock changes in every frame, so it edits its text node directly. Replacing the node would
+/// make the browser recompute styles.
 #[component]
 pub(crate) fn Clock(props: &ClockProps) -> Html {
     let texts = TransportTexts::new(use_lang());

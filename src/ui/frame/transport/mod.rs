@@ -1,4 +1,4 @@
-//! The transport bar: where in time the page is, and every way to go elsewhere.
+//! The transport bar shows the playhead and has the controls that move it.
 
 mod bar;
 mod clock;

@@ -26,7 +26,7 @@ pub(crate) struct RemarkProps {
 pub(crate) fn Remark(props: &RemarkProps) -> Html {
     let on_act = use_act();
     let texts = TransportTexts::new(use_lang());
-    // The number of what has been shown for long enough.
+    // The number of the last remark that has expired.
     let over = use_state_eq(|| 0);
     let number = props.said.as_ref().map_or(0, |(number, _)| *number);
     let said = props.said.as_ref().filter(|_| *over != number);
@@ -43,7 +43,7 @@ pub(crate) fn Remark(props: &RemarkProps) -> Html {
             move || drop(interval)
         }
     });
-    // The element stays, so that a screen reader is told when something comes into it.
+    // The live region always exists, so that screen readers announce new content.
     html! {
             <p role="status" class="said">
                 if let Some((_, said)) = said {
@@ -53,7 +53,7 @@ pub(crate) fn Remark(props: &RemarkProps) -> Html {
                     }
                     { for ways_on(props, said, texts).map(|(name, act)| html! {
                         <button type="button" class="link" onclick={on_act.reform(move |_: MouseEvent| {
-                            // The button that has the focus goes.
+                            // The focused button is about to disappear.
                             focus(&[BRANCHES, CLUSTER]);
                             act.clone()
                         })}>
@@ -79,7 +79,7 @@ fn ways_on(
     play.into_iter().chain(way_back(props, said, texts))
 }
 
-/// The way back to the future that was left when a branch began, or to the run that was left.
+/// Returns the button that leads back to the parent branch or the previous run.
 fn way_back(
     props: &RemarkProps,
     said: &Said,

@@ -9,8 +9,8 @@ use crate::ui::session::AUTOMATIC;
 use crate::ui::session::act::Act;
 use crate::ui::widgets::text::Decimal;
 
-/// The speeds that the slider stops at, slowest first: those below real time by what they divide it
-/// by, then those from real time on. Each is about a quarter more than the one before.
+/// The slider's stops, slowest first: divisors of real time, then factors. Each is about a quarter
+/// faster than the one before.
 const DIVISORS: [u32; 26] = [
     1000, 800, 600, 500, 400, 300, 250, 200, 150, 120, 100, 75, 60, 50, 40, 30, 25, 20, 15, 12, 10,
     8, 6, 4, 3, 2,
@@ -18,7 +18,7 @@ const DIVISORS: [u32; 26] = [
 const FACTORS: [u32; 8] = [1, 2, 3, 4, 5, 6, 8, 10];
 const STOPS: usize = DIVISORS.len() + FACTORS.len();
 
-/// Simulated seconds a second at a stop of the slider.
+/// Returns the simulated seconds per second at a stop of the slider.
 fn speed_at(stop: usize) -> f64 {
     match DIVISORS.get(stop) {
         Some(&divisor) => 1.0 / f64::from(divisor),

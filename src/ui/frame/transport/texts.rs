@@ -2,12 +2,11 @@
 
 use crate::catalogue::catalogue;
 use crate::raft::Time;
-use crate::ui::session::view::{Change, Said};
+use crate::ui::session::view::{Said, UndoTarget};
 use crate::ui::views::cluster::menu_text::item;
 use crate::ui::widgets::text::count_text;
 
 catalogue! {
-    /// The transport bar.
     pub(crate) TransportTexts {
         title: "Time", "Tiempo", "Tempo";
         play: "Play", "Reproducir", "Reproduzir";
@@ -139,18 +138,18 @@ impl TransportTexts {
         ]
     }
 
-    pub(crate) fn undo(self, what: Option<&Change>) -> String {
+    pub(crate) fn undo(self, what: Option<&UndoTarget>) -> String {
         match what {
-            Some(Change::Act(act)) => self.undo_act(&act.text(self.lang())),
-            Some(Change::Run) => self.undo_run().to_owned(),
+            Some(UndoTarget::Act(act)) => self.undo_act(&act.text(self.lang())),
+            Some(UndoTarget::Run) => self.undo_run().to_owned(),
             None => self.undo_nothing().to_owned(),
         }
     }
 
-    pub(crate) fn redo(self, what: Option<&Change>) -> String {
+    pub(crate) fn redo(self, what: Option<&UndoTarget>) -> String {
         match what {
-            Some(Change::Act(act)) => self.redo_act(&act.text(self.lang())),
-            Some(Change::Run) => self.redo_run().to_owned(),
+            Some(UndoTarget::Act(act)) => self.redo_act(&act.text(self.lang())),
+            Some(UndoTarget::Run) => self.redo_run().to_owned(),
             None => self.redo_nothing().to_owned(),
         }
     }

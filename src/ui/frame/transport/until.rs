@@ -3,22 +3,22 @@
 use yew::prelude::*;
 
 use crate::raft::MessageKind;
-use crate::timeline::{Kind, Kinds, Sought, Wanted};
+use crate::timeline::{EventFilter, Kind, Kinds, SearchTarget};
 use crate::ui::frame::transport::texts::TransportTexts;
 use crate::ui::session::act::Act;
 use crate::ui::widgets::popover::close_around;
 
 /// Goes to the previous or next event that matters to the cluster, whatever is selected.
 pub(crate) fn jump(back: bool) -> Act {
-    let sought = Sought::Kinds(Kinds::of_cluster());
-    let wanted = Wanted { sought, node: None };
+    let sought = SearchTarget::Kinds(Kinds::of_cluster());
+    let wanted = EventFilter { sought, node: None };
     Act::Find { wanted, back }
 }
 
-/// On to the next event of these kinds.
+/// Goes to the next event of these kinds.
 pub(crate) const fn run_until(kinds: Kinds) -> Act {
-    let sought = Sought::Kinds(kinds);
-    let wanted = Wanted { sought, node: None };
+    let sought = SearchTarget::Kinds(kinds);
+    let wanted = EventFilter { sought, node: None };
     let back = false;
     Act::Find { wanted, back }
 }

@@ -3,7 +3,7 @@
 use super::scene::{chip, label};
 use crate::raft::{AppendResult, Body, Term};
 use crate::sim::{self, LegEnd, LegLoad, OperationAnswer, World};
-use crate::ui::session::view::{Flight, Freight, LostFlight, Place};
+use crate::ui::session::view::{Flight, FlightEnd, Freight, LostFlight};
 
 pub(super) fn all(world: &World) -> Vec<Flight> {
     let messages = world.flights().map(|flight| of_message(flight, world));
@@ -23,8 +23,8 @@ fn of_message(flight: &sim::Flight, world: &World) -> Flight {
     let message = flight.message();
     Flight {
         id: flight.id(),
-        from: Place::Node(message.from),
-        to: Place::Node(message.to),
+        from: FlightEnd::Node(message.from),
+        to: FlightEnd::Node(message.to),
         kind: Some(message.kind()),
         term: message.term,
         freight: freight(flight, world),
@@ -106,10 +106,10 @@ fn of_leg(leg: &sim::Leg, world: &World) -> Option<Flight> {
     })
 }
 
-const fn place(end: LegEnd) -> Place {
+const fn place(end: LegEnd) -> FlightEnd {
     match end {
-        LegEnd::Client => Place::Client,
-        LegEnd::Proxy => Place::Proxy,
-        LegEnd::Node(id) => Place::Node(id),
+        LegEnd::Client => FlightEnd::Client,
+        LegEnd::Proxy => FlightEnd::Proxy,
+        LegEnd::Node(id) => FlightEnd::Node(id),
     }
 }

@@ -4,7 +4,7 @@ use crate::scenario::Step;
 use crate::timeline::{Branch, Timeline};
 use crate::words::Told;
 
-use crate::ui::session::view::{BranchView, Change, Said, TimeView};
+use crate::ui::session::view::{BranchView, Said, TimeView, UndoTarget};
 
 /// `turns(again)` returns `true` if undo, or redo with `again`, leads to another run.
 pub(crate) fn view(
@@ -15,8 +15,8 @@ pub(crate) fn view(
 ) -> TimeView {
     let (branch, run) = (timeline.branch(), timeline.run());
     let change = |step: Option<&Step>, again| match step {
-        Some(step) => Some(Change::Act(act(step))),
-        None => turns(again).then_some(Change::Run),
+        Some(step) => Some(UndoTarget::Act(act(step))),
+        None => turns(again).then_some(UndoTarget::Run),
     };
     TimeView {
         now: run.world().now(),

@@ -6,7 +6,7 @@ use super::scene::{Chip, Label};
 use crate::raft::{AppendResult, InstallResult, LogIndex, MessageKind, NodeId, Term, Time};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Place {
+pub enum FlightEnd {
     Node(NodeId),
     Client,
     Proxy,
@@ -58,8 +58,8 @@ pub enum Freight {
 pub struct Flight {
     /// Messages and operations are numbered separately; see [`Flight::key`].
     pub id: u64,
-    pub from: Place,
-    pub to: Place,
+    pub from: FlightEnd,
+    pub to: FlightEnd,
     /// `None` for an operation or its answer.
     pub kind: Option<MessageKind>,
     /// The sender's term; 0 for an operation.

@@ -25,12 +25,12 @@ use crate::words::narration::Narration;
 pub use crate::words::EventKind;
 pub use events::{EventLine, EventLog};
 pub use figure2::{FigureView, FiredView, ServerView};
-pub use flight::{Flight, FlightKey, Freight, LostFlight, Place};
+pub use flight::{Flight, FlightEnd, FlightKey, Freight, LostFlight};
 pub use metrics::MetricsView;
 pub use scene::{
     CHIPS_MAX, Chip, Label, Lid, NewestOperation, Quorums, Scene, SceneClient, SceneServer,
 };
-pub use time::{BranchView, Change, ComparisonView, Said, SideView, TimeView};
+pub use time::{BranchView, ComparisonView, Said, SideView, TimeView, UndoTarget};
 
 /// Identifies the moment while time stands: the branch, the time, and the number of events.
 pub type Still = (Option<crate::timeline::BranchId>, Time, u64);

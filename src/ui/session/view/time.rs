@@ -18,8 +18,8 @@ pub struct TimeView {
     pub branches: Rc<[BranchView]>,
     /// `Some` during a move that takes more than a frame; inside, the progress if it is known.
     pub under_way: Option<Option<f32>>,
-    pub undo: Option<Change>,
-    pub redo: Option<Change>,
+    pub undo: Option<UndoTarget>,
+    pub redo: Option<UndoTarget>,
     /// The last notice. The number tells equal notices apart.
     pub said: Option<(u32, Said)>,
 }
@@ -33,7 +33,7 @@ impl TimeView {
 
 /// The target of undo or redo.
 #[derive(Clone, PartialEq, Debug)]
-pub enum Change {
+pub enum UndoTarget {
     Act(Told),
     /// The replacement of the previous run.
     Run,

@@ -1,4 +1,4 @@
-//! Two branches side by side at the same time: what differs is marked, the rest is quiet.
+//! Shows two branches side by side at the same time, and marks their differences.
 
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -9,7 +9,7 @@ use super::name_of;
 use super::texts::BranchesTexts;
 use crate::kv::SharedCommand;
 use crate::raft::{Log, LogIndex, NodeId, NodeSet, Time};
-use crate::timeline::{NodeDifferences, Parted, Parting};
+use crate::timeline::{NodeDifferences, Parting, PartingStatus};
 use crate::ui::session::act::{Act, use_act};
 use crate::ui::session::view::{ComparisonView, NodeView, RoleView, SideView};
 use crate::ui::views::cluster::role;
@@ -26,24 +26,21 @@ use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::Decimal;
 use crate::ui::widgets::text::{Lang, use_lang};
 
-/// How many entries of a log are shown.
+/// Number of entries shown of each log.
 const ENTRIES: u64 = 6;
-/// How many of them that are the same are shown before the first that is not.
+/// Number of equal entries shown before the first difference.
 const SAME_BEFORE: u64 = 2;
 
-/// Properties of [`Comparison`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct ComparisonProps {
-    /// The two branches.
     pub(crate) view: Shared<ComparisonView>,
 }
 
-/// The comparison.
 #[component]
 pub(crate) fn Comparison(props: &ComparisonProps) -> Html {
     let on_act = use_act();
     let lang = use_lang();
-    let table = Table {
+    let table = ComparisonTable {
         view: &props.view,
         branches: BranchesTexts::new(lang),
         lang,
@@ -51,7 +48,7 @@ pub(crate) fn Comparison(props: &ComparisonProps) -> Html {
     let texts = table.branches;
     let act = |act: Act| on_act.reform(move |_: MouseEvent| act.clone());
     let leave = on_act.reform(|_: MouseEvent| {
-        // The button that has the focus goes: on from where the comparison was asked for.
+        // The focused button is about to disappear.
         focus(&[BRANCHES, CLUSTER]);
         Act::Compare(None)
     });
@@ -95,14 +92,14 @@ pub(crate) fn Comparison(props: &ComparisonProps) -> Html {
     )
 }
 
-/// The table, a row group a kind of difference.
-struct Table<'a> {
+/// Renders one group of rows for each kind of difference.
+struct ComparisonTable<'a> {
     view: &'a ComparisonView,
     branches: BranchesTexts,
     lang: Lang,
 }
 
-impl Table<'_> {
+impl ComparisonTable<'_> {
     fn head(&self, which: &str, side: usize) -> Html {
         html! {
             <th scope="col">
@@ -112,7 +109,7 @@ impl Table<'_> {
         }
     }
 
-    /// A row group under its heading; nothing when it has no rows.
+    /// Renders a group under its heading, or nothing if it has no rows.
     fn group(&self, heading: Html, rows: Vec<Html>) -> Html {
         html! {
             if !rows.is_empty() {
@@ -124,7 +121,7 @@ impl Table<'_> {
         }
     }
 
-    /// What both sides say, marked when it is not the same.
+    /// Marks a value if the sides differ.
     fn mark(&self, differs: bool, what: Html) -> Html {
         html! {
             if differs {
@@ -142,9 +139,11 @@ impl Table<'_> {
     fn parting(&self, act: &impl Fn(Act) -> Callback<MouseEvent>) -> Html {
         let texts = self.branches;
         let Parting { next, happened, .. } = match &self.view.parted {
-            Parted::At(parting) => parting,
-            Parted::NotYet => return self.group(html! { texts.do_not_part() }, vec![html! {}]),
-            Parted::UnderWay(part) => {
+            PartingStatus::At(parting) => parting,
+            PartingStatus::NotYet => {
+                return self.group(html! { texts.do_not_part() }, vec![html! {}]);
+            }
+            PartingStatus::UnderWay(part) => {
                 let value = Decimal((*part).into()).to_string();
                 let heading = html! {
                     <>{ texts.where_they_part() }{ " " }<progress aria-label={texts.where_they_part()} {value}></progress></>
@@ -201,7 +200,7 @@ impl Table<'_> {
         }];
         rows.extend(ids.iter().map(|id| {
             let found = differences.nodes.iter().find(|node| node.id == id);
-            // In words, which tell a learner from a follower too.
+            // Compare the words, which also tell a learner from a follower.
             let roles = [0, 1].map(|place| {
                 let node = node_of(&self.view.sides[place], id)?;
                 Some(role(node.role, self.lang))
@@ -241,7 +240,7 @@ impl Table<'_> {
         }
     }
 
-    /// The last entries of a log, or those from shortly before the first that is not the same.
+    /// Renders the entries around the first difference, or else the last ones.
     fn log(&self, id: NodeId, side: &SideView, differs: Option<LogIndex>) -> Html {
         let Some(view) = side.view.logs.iter().find(|log| log.id == id) else {
             return Html::default();
@@ -276,7 +275,7 @@ impl Table<'_> {
         html! { <div class="comparison-log">{ before }{ for entries }{ after }{ first }</div> }
     }
 
-    /// What is cut, when it is not the same.
+    /// Renders the cut links, if they differ.
     fn cuts(&self) -> Html {
         let cuts = [0, 1].map(|side| &self.view.sides[side].view.cuts);
         if cuts[0] == cuts[1] {
@@ -290,7 +289,7 @@ impl Table<'_> {
         self.group(html! { texts.title() }, vec![row])
     }
 
-    /// The keys whose values differ, nodes with the same two values in one row.
+    /// Renders the keys whose values differ. Servers with the same pair of values share a row.
     fn values(&self) -> Html {
         type Values = [Option<Rc<str>>; 2];
         let mut found: Vec<(&str, Values, NodeSet)> = Vec::new();
@@ -359,7 +358,7 @@ fn node_of(side: &SideView, id: NodeId) -> Option<&NodeView> {
     side.view.nodes.iter().find(|node| node.id == id)
 }
 
-/// The links that are cut, those of several nodes to the same ones together: `S1, S2 → S3–S5`.
+/// Groups the cut links by their targets, as in `S1, S2 → S3–S5`.
 fn cuts_text(cuts: &[(NodeId, NodeId)]) -> String {
     let mut ways: Vec<(NodeSet, NodeSet)> = Vec::new();
     for of_one in cuts.chunk_by(|one, next| one.0 == next.0) {
@@ -378,7 +377,7 @@ fn cuts_text(cuts: &[(NodeId, NodeId)]) -> String {
     }
 }
 
-/// Who leads in the newest term.
+/// Returns the leader of the highest term.
 fn leader(side: &SideView) -> Option<NodeId> {
     let leaders = side
         .view
@@ -394,7 +393,7 @@ fn value(side: &SideView, node: NodeId, key: &str) -> Option<Rc<str>> {
     Some(state.pairs[place.ok()?].1.clone())
 }
 
-/// The entries that are shown of a log that differs from that index on, or nowhere.
+/// Returns the indices to show of a log whose first difference is `differs`.
 fn entries(log: &Log<SharedCommand>, differs: Option<LogIndex>) -> RangeInclusive<u64> {
     window(
         log.first_index().0,

@@ -1,4 +1,4 @@
-//! The branches of the run: a tree along time to choose from, and two of them side by side.
+//! The branches of the run: a tree to choose from, and the comparison of two.
 
 mod comparison;
 mod panel;
@@ -11,7 +11,7 @@ use texts::BranchesTexts;
 
 use crate::words::Told;
 
-/// What a branch is called: what was done where it begins.
+/// A branch is named after the act that began it.
 fn name_of(name: &Option<Told>, texts: BranchesTexts) -> String {
     match name {
         Some(told) => told.text(texts.lang()),

@@ -1,4 +1,4 @@
-//! The tree of the branches, over the transport.
+//! The tree of branches above the transport bar.
 
 use yew::prelude::*;
 
@@ -12,22 +12,20 @@ use crate::ui::widgets::hooks::{BRANCHES, CLUSTER, focus};
 use crate::ui::widgets::text::Decimal;
 use crate::ui::widgets::text::use_lang;
 
-/// Properties of [`Branches`].
 #[derive(Clone, Properties, PartialEq)]
 pub(crate) struct BranchesProps {
-    /// Where in time the page is.
     pub(crate) time: TimeView,
-    /// The branch that the one that is shown is compared with.
+    /// The other branch of the comparison.
     pub(crate) compared: Option<BranchId>,
 }
 
-/// The button that opens the tree, and the tree. While there is one branch there is nothing.
+/// The tree and the button that opens it. A run with one branch shows neither.
 #[component]
 pub(crate) fn Branches(props: &BranchesProps) -> Html {
     let texts = BranchesTexts::new(use_lang());
     let on_act = use_act();
     let open = use_state_eq(|| false);
-    // The branch that is discarded when that is asked for once more.
+    // The branch that a second press discards.
     let doomed = use_state_eq(|| None::<BranchId>);
     let branches = &props.time.branches;
     if branches.len() < 2 && !*open {
@@ -51,7 +49,7 @@ pub(crate) fn Branches(props: &BranchesProps) -> Html {
         let (on_act, doomed) = (on_act.clone(), doomed.clone());
         Callback::from(move |id: BranchId| {
             if *doomed == Some(id) {
-                // The button that has the focus goes.
+                // The focused button is about to disappear.
                 focus(&[BRANCHES, CLUSTER]);
                 doomed.set(None);
                 on_act.emit(Act::Discard(id));
@@ -62,7 +60,7 @@ pub(crate) fn Branches(props: &BranchesProps) -> Html {
     };
     let on_compare = {
         let (on_act, open) = (on_act.clone(), open.setter());
-        // The tree makes way for what was asked for.
+        // Close the tree, which would cover the comparison.
         Callback::from(move |with: Option<BranchId>| {
             open.set(false);
             focus(&[BRANCHES, CLUSTER]);
@@ -82,7 +80,7 @@ pub(crate) fn Branches(props: &BranchesProps) -> Html {
                 <span class="branch-acts">
                     if !branch.shown {
                         { compare(branch, props.compared, &on_compare, texts) }
-                        // The first branch is what all others part from.
+                        // All other branches descend from the first.
                         if branch.parent.is_some() {
                             { discard(branch, *doomed == Some(branch.id), &on_discard, &spare, texts) }
                         }
@@ -105,7 +103,7 @@ pub(crate) fn Branches(props: &BranchesProps) -> Html {
     }
 }
 
-/// Where it is along time, how far below its parent, and where the playhead is.
+/// Returns the CSS variables that place a branch and the playhead in the tree.
 fn place(branch: &BranchView, row: Row, props: &BranchesProps) -> String {
     let ends = props.time.branches.iter().map(|branch| branch.end);
     let end = ends.max().unwrap_or_default().max(props.time.now);
@@ -159,7 +157,7 @@ fn compare(
     }
 }
 
-/// Pressed twice, it discards; without the focus it forgets the first time.
+/// Two presses discard the branch. Losing the focus cancels the first.
 fn discard(
     branch: &BranchView,
     sure: bool,

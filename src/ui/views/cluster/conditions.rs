@@ -16,7 +16,7 @@ use crate::ui::widgets::text::Lang;
 /// The longest latency that can be set.
 const LATENCY_MS_MAX: f64 = 10_000.0;
 
-/// The form. Every change acts at once.
+/// Every change takes effect at once.
 pub fn conditions(
     network: NetworkConfig,
     on_act: &Callback<Act>,
@@ -88,7 +88,7 @@ fn double(percent: f64) -> NetworkChange {
     }
 }
 
-/// A change of one end of the latency, `keep` moving the other out of its way.
+/// Changes one end of the latency. `keep` moves the other end so that the range stays valid.
 fn delay(
     network: NetworkConfig,
     on_act: &Callback<Act>,

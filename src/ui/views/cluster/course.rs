@@ -14,9 +14,9 @@ use crate::ui::widgets::form::{refuse, typed};
 use crate::ui::widgets::number::NumberField;
 use crate::ui::widgets::text::use_lang;
 
-/// The most operations a second.
+/// In operations per second.
 const RATE_MAX: f64 = 1_000.0;
-/// The longest that it may go on, in seconds.
+/// The longest duration in seconds.
 const LASTS_MAX: f64 = 3_600.0;
 
 #[derive(Properties, PartialEq)]
@@ -56,7 +56,7 @@ impl CourseDraft {
     pub fn verb(&self, course: Activity, now: Time) -> Option<Verb> {
         let until = match self.endless {
             true => ENDLESS,
-            // So late no scenario can have it end.
+            // A scenario cannot name a later end.
             false => {
                 let lasts = Span((self.lasts.max(0.001) * 1e6) as u64);
                 (now + lasts).min(Time::ZERO + MAX_DURATION)
@@ -81,12 +81,11 @@ impl CourseDraft {
     }
 }
 
-/// At least one, and no part of one.
+/// Rounds to a whole number of at least 1.
 fn whole(number: f64) -> f64 {
     number.round().max(1.0)
 }
 
-/// The form.
 #[function_component]
 pub fn CourseForm(props: &CourseFormProps) -> Html {
     let texts = CourseTexts::new(use_lang());
@@ -122,7 +121,6 @@ pub fn CourseForm(props: &CourseFormProps) -> Html {
     }
 }
 
-/// A field of the draft.
 fn field(
     draft: &UseStateHandle<CourseDraft>,
     label: &'static str,

@@ -6,7 +6,7 @@ use crate::ui::session::view::{NodeView, RoleView};
 /// The most groups of a cut.
 const GROUPS: usize = 3;
 
-/// The group of each node, by its place on the ring.
+/// The group of each server, in the order of the ring.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Grouping {
     groups: Vec<(NodeId, usize)>,
@@ -15,8 +15,8 @@ pub struct Grouping {
 }
 
 impl Grouping {
-    /// The groups in force; without any, the leader in a minority with its next neighbours, so that
-    /// the other side goes on without it.
+    /// Starts with the current partition. Without one, puts the leader and its neighbours in a
+    /// minority, so that the other side can continue.
     pub fn new(nodes: &[NodeView], in_force: &[NodeSet]) -> Self {
         let count = nodes.len();
         let leader = nodes.iter().position(|node| node.role == RoleView::Leader);
@@ -35,13 +35,12 @@ impl Grouping {
         }
     }
 
-    /// The group of a node.
     pub fn group(&self, id: NodeId) -> usize {
         let own = self.groups.iter().find(|(other, _)| *other == id);
         own.map_or(0, |&(_, group)| group)
     }
 
-    /// With `id` in `group`.
+    /// Returns a copy with `id` in `group`.
     pub fn with(&self, id: NodeId, group: usize) -> Self {
         let mut groups = self.groups.clone();
         for (other, now) in &mut groups {
@@ -52,7 +51,7 @@ impl Grouping {
         Self { groups, ..*self }
     }
 
-    /// With `id` in the next group.
+    /// Returns a copy with `id` in the next group.
     pub fn toggled(&self, id: NodeId) -> Self {
         self.with(id, (self.group(id) + 1) % self.parts)
     }
@@ -85,7 +84,6 @@ impl Grouping {
             .fold(start, |draft, id| draft.with(id, parts - 1))
     }
 
-    /// The nodes, in order.
     pub fn ids(&self) -> impl Iterator<Item = NodeId> {
         self.groups.iter().map(|&(id, _)| id)
     }
@@ -95,7 +93,7 @@ impl Grouping {
         self.ids().eq(nodes.iter().map(|node| node.id))
     }
 
-    /// Every group, in order of its letter; some may be empty.
+    /// Returns every group, even empty ones.
     pub fn groups(&self) -> Vec<NodeSet> {
         let set = |group| {
             let own = self.groups.iter().filter(|(_, other)| *other == group);
@@ -104,7 +102,7 @@ impl Grouping {
         (0..GROUPS).map(set).collect()
     }
 
-    /// The groups that have a node.
+    /// Returns the groups that are not empty.
     pub fn sets(&self) -> Vec<NodeSet> {
         let mut sets = self.groups();
         sets.retain(|set| !set.is_empty());
@@ -117,7 +115,7 @@ mod tests {
     use wasm_bindgen_test::wasm_bindgen_test;
 
     use super::*;
-    use crate::raft::{LogIndex, Term};
+    use crate::raft::Term;
 
     fn cluster(count: usize, leader: Option<usize>) -> Vec<NodeView> {
         let node = |index| NodeView {

@@ -1,4 +1,4 @@
-//! The texts of what opens on the stage: menus, notes, the choice of groups.
+//! The texts of the stage's menus, notes and forms.
 
 use super::text::StageText;
 use crate::catalogue::catalogue;
@@ -9,7 +9,6 @@ use crate::ui::views::operations::texts::OperationsTexts;
 use crate::ui::widgets::text::Lang;
 
 catalogue! {
-    /// A text of what opens on the stage.
     pub enum MenuText {
         Crash: "Crash", "Hacer caer", "Derrubar";
         Restart: "Restart", "Reiniciar", "Reiniciar";

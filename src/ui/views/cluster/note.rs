@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::menu_text::MenuText;
 use super::text::{StageText, terms};
 use crate::raft::{AppendResult, InstallResult};
-use crate::ui::session::view::{Flight, Freight, Place};
+use crate::ui::session::view::{Flight, FlightEnd, Freight};
 use crate::ui::widgets::dialog::DialogTexts;
 use crate::ui::widgets::menu::{focus, place};
 use crate::ui::widgets::point::Point;
@@ -85,11 +85,11 @@ fn title(flight: &Flight, lang: Lang) -> String {
     }
 }
 
-fn name(place: Place, lang: Lang) -> String {
+fn name(place: FlightEnd, lang: Lang) -> String {
     match place {
-        Place::Node(id) => id.to_string(),
-        Place::Client => StageText::Client.get(lang).to_owned(),
-        Place::Proxy => StageText::Proxy.get(lang).to_owned(),
+        FlightEnd::Node(id) => id.to_string(),
+        FlightEnd::Client => StageText::Client.get(lang).to_owned(),
+        FlightEnd::Proxy => StageText::Proxy.get(lang).to_owned(),
     }
 }
 

@@ -13,6 +13,7 @@ use crate::scenario::{InFlight, Verb};
 use crate::ui::session::act::Act;
 use crate::ui::session::selection::Selection;
 use crate::ui::session::view::{Flight, FlightKey, Freight};
+use crate::ui::widgets::dom;
 use crate::ui::widgets::hooks::{After, use_frames_while};
 use crate::ui::widgets::menu::{Item, focus};
 use crate::ui::widgets::point::Point;
@@ -21,13 +22,9 @@ use crate::ui::widgets::popover::ContextMenu;
 /// Points are in page pixels from the stage's corner.
 #[derive(Clone, PartialEq)]
 pub enum Popup {
-    /// The menu of a node.
     Node(NodeId, Point),
-    /// The menu of a link.
     Link(NodeId, NodeId, Point),
-    /// The note of a message.
     Note {
-        /// The message.
         flight: Flight,
         at: Point,
         /// The message has arrived or was lost since.
@@ -36,7 +33,7 @@ pub enum Popup {
 }
 
 impl Popup {
-    /// The number of what it is a note of.
+    /// Returns the key of the note's flight.
     pub fn noted(&self) -> Option<FlightKey> {
         match self {
             Self::Note { flight, .. } => Some(flight.key()),
@@ -44,7 +41,7 @@ impl Popup {
         }
     }
 
-    /// The message between nodes whose note it is, or the operation.
+    /// Returns the note's message or operation.
     pub(crate) fn selection(&self) -> Option<Selection> {
         match self {
             Self::Note { flight, .. } => Some(match flight.freight {
@@ -55,7 +52,7 @@ impl Popup {
         }
     }
 
-    /// The same, its message being no longer on its way, or again.
+    /// Updates a note after its message has ended, or has reappeared through a move in time.
     pub fn gone(self, gone: bool) -> Self {
         match self {
             Self::Note { flight, at, .. } => Self::Note { flight, at, gone },
@@ -124,10 +121,9 @@ pub fn Floating(props: &FloatingProps) -> Html {
 fn use_opener(open: bool) -> Rc<RefCell<Option<Element>>> {
     let opener = use_mut_ref(|| None::<Element>);
     let was = use_mut_ref(|| false);
-    // While rendering: once the menu is in the page, it has the focus.
+    // Read it during the render, because the mounted menu takes the focus.
     if open && !was.replace(open) {
-        let page = web_sys::window().and_then(|window| window.document());
-        *opener.borrow_mut() = page.and_then(|page| page.active_element());
+        *opener.borrow_mut() = dom::document().and_then(|page| page.active_element());
     }
     was.replace(open);
     opener

@@ -1,4 +1,4 @@
-//! The texts of the stage that are said from the start.
+//! The texts of the stage and its actions.
 
 use crate::catalogue::catalogue;
 use crate::raft::Term;
@@ -6,7 +6,6 @@ use crate::ui::session::view::{NodeView, RoleView};
 use crate::ui::widgets::text::Lang;
 
 catalogue! {
-    /// A text of the stage.
     pub enum StageText {
         Cluster: "Cluster", "Clúster", "Cluster";
         Follower: "follower", "seguidor", "seguidor";
@@ -47,7 +46,6 @@ catalogue! {
     }
 }
 
-/// The word of a node's role.
 pub fn role(role: RoleView, lang: Lang) -> &'static str {
     let text = match role {
         RoleView::Follower => StageText::Follower,
@@ -62,7 +60,7 @@ pub fn role(role: RoleView, lang: Lang) -> &'static str {
     text.get(lang)
 }
 
-/// The name by which a node is found: `S1, leader, term 2`.
+/// Returns a server's accessible name, such as `S1, leader, term 2`.
 pub fn node_name(node: &NodeView, lang: Lang) -> String {
     let NodeView { id, term, .. } = node;
     let word = StageText::Term.get(lang);
@@ -73,7 +71,7 @@ pub fn node_name(node: &NodeView, lang: Lang) -> String {
     }
 }
 
-/// Terms, as in `2, 2, 3, …`; `more`: there are more than these.
+/// Joins terms with commas. `more` appends an ellipsis.
 pub fn terms(terms: impl Iterator<Item = Term>, more: bool) -> String {
     let mut words: Vec<String> = terms.map(|term| term.to_string()).collect();
     if more {

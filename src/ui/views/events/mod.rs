@@ -1,4 +1,4 @@
-//! The running log of events, in words.
+//! The event log, which describes each event in words.
 
 pub(crate) mod rows;
 pub(crate) mod texts;
@@ -22,32 +22,30 @@ use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::use_lang;
 use rows::{Filter, KINDS, Passing};
 
-/// How high a row is, in pixels; `--event-row` in the style sheet.
+/// The height of a row in pixels; `--event-row` in the style sheet.
 const ROW: f64 = 24.0;
-/// How many rows out of view are rendered on either side.
+/// Rows rendered beyond each end of the visible part.
 const SPARE: usize = 8;
 
-/// Properties of [`Events`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct EventsProps {
-    /// The log. It grows by itself, so that `end` says when there is more to show.
+    /// The log grows in place, so `end` triggers the render.
     pub(crate) log: Shared<dyn EventLog>,
-    /// The number after its newest line.
+    /// The number after the newest line.
     pub(crate) end: u64,
-    /// The nodes, for the filter.
     pub(crate) nodes: Vec<NodeId>,
 }
 
-/// The lines that pass the filter now, of this log.
+/// Returns the lines that pass the filter.
 #[hook]
 fn use_passing(log: &Shared<dyn EventLog>, filter: Filter) -> Rc<RefCell<Passing>> {
-    // Another log, another run: nothing of the old lines holds.
+    // A new log belongs to another run, so start again.
     let passing = use_memo(log.clone(), |_| RefCell::new(Passing::default()));
     passing.borrow_mut().update(&**log, filter);
     passing
 }
 
-/// Keeps the lines where they are for someone who reads back while the oldest lines go.
+/// Keeps the visible lines in place while the log drops older ones.
 #[hook]
 fn use_kept_place(scroll: &Scroll, dropped: usize) {
     let before = use_mut_ref(|| dropped);
@@ -60,13 +58,12 @@ fn use_kept_place(scroll: &Scroll, dropped: usize) {
     });
 }
 
-/// The event log.
 #[component]
 pub(crate) fn Events(props: &EventsProps) -> Html {
     let on_act = use_act();
     let texts = EventsTexts::new(use_lang());
     let filter = use_state_eq(Filter::default);
-    // A node that this run does not have is nobody's filter.
+    // Ignore a filter for a server that this run lacks.
     let node = filter.node.filter(|node| props.nodes.contains(node));
     let passing = use_passing(&props.log, Filter { node, ..*filter });
     let passing = passing.borrow();
@@ -149,7 +146,7 @@ fn kind_text(kind: EventKind, texts: EventsTexts) -> &'static str {
     }
 }
 
-/// The term of the glossary that events of the kind are about.
+/// Returns the kind's term in the glossary.
 const fn kind_term(kind: EventKind) -> Option<&'static str> {
     match kind {
         EventKind::Election => Some("candidate"),
@@ -169,7 +166,7 @@ fn lines(
     let height = passing.len() as f64 * ROW;
     let top = shown.start as f64 * ROW;
     let rows = shown.clone().filter_map(|place| {
-        // A line that comes takes the element of one that goes.
+        // A line that scrolls in reuses the element of one that scrolls out.
         let key = (passing.dropped() + place) % shown.len();
         let line = log.get(passing.number(place)?)?;
         Some(row(key, &line, on_act, texts))
@@ -181,7 +178,8 @@ fn lines(
     }
 }
 
-/// A line, which leads to its moment. The keys for time lead there too, so the Tab key passes it over.
+/// A press on a line goes to its moment. Tab skips the lines, because the keys for time reach the
+/// same moments.
 fn row(key: usize, line: &EventLine, on_act: &Callback<Act>, texts: EventsTexts) -> Html {
     let text = AttrValue::from(line.told.text(texts.lang()));
     let event = line.event;
@@ -196,7 +194,7 @@ fn row(key: usize, line: &EventLine, on_act: &Callback<Act>, texts: EventsTexts)
     }
 }
 
-/// Every line kept, as a text file: time, number of the event, node, words.
+/// Writes each kept line as time, event number, server and text, separated by tabs.
 fn as_text(log: &dyn EventLog, lang: Lang) -> String {
     let mut text = String::new();
     for line in (log.first()..log.end()).filter_map(|number| log.get(number)) {

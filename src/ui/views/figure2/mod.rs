@@ -1,20 +1,20 @@
-//! Figure 2, live: the paper's page in our own words, with boxes for what it leaves out. What fired in
-//! the last event is marked, and every line leads to where it fires next.
+//! Figure 2 of the paper in our own words, with extra boxes for the extensions. It marks the rules
+//! that fired in the last event, and each line leads to its next firing.
 
 pub(crate) mod state;
 pub(crate) mod texts;
 
-use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::catalogue::fill;
 use crate::measure::{Line, Part, Side};
 use crate::raft::NodeId;
-use crate::timeline::{Sought, Wanted};
+use crate::timeline::{EventFilter, SearchTarget};
 use crate::ui::frame::lessons::lesson_sign;
 use crate::ui::session::act::{Act, use_act};
 use crate::ui::session::view::{FigureView, FiredView};
 use crate::ui::widgets::choice::{NodeChoiceProps, node_choice};
+use crate::ui::widgets::dom;
 use crate::ui::widgets::panel::panel;
 use crate::ui::widgets::text::count_text;
 use crate::ui::widgets::text::use_lang;
@@ -37,24 +37,20 @@ const PARTS: [Part; 11] = [
     Part::Transfer,
 ];
 
-/// Properties of [`Figure`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct FigureProps {
-    /// What has fired, and how it stands.
     pub(crate) view: FigureView,
-    /// The nodes that there are.
     pub(crate) nodes: Vec<NodeId>,
-    /// Another node is selected, or none.
+    /// Selects a server, or all with `None`.
     pub(crate) on_select: Callback<Option<NodeId>>,
 }
 
-/// Figure 2.
 #[component]
 pub(crate) fn Figure(props: &FigureProps) -> Html {
     let on_act = use_act();
     let lang = use_lang();
     let texts = FigureTexts::new(lang);
-    // The line that is reached by the tab key; the arrows lead to the others.
+    // Tab reaches this line, and the arrows reach the others.
     let current = use_state_eq(|| line_at(0));
     let page = use_node_ref();
     let view = &props.view;
@@ -73,7 +69,7 @@ pub(crate) fn Figure(props: &FigureProps) -> Html {
                         return;
                     };
                     current.set(line);
-                    focus(&page, line);
+                    dom::focus_within(&page, &format!("[data-line=\"{}\"]", line as usize));
                 }
             }
             event.prevent_default();
@@ -105,7 +101,7 @@ pub(crate) fn Figure(props: &FigureProps) -> Html {
     panel("panel-figure", texts.title(), Html::default(), content)
 }
 
-/// What the glossary calls what a part is about.
+/// Returns the part's term in the glossary.
 const fn term(part: Part) -> &'static str {
     match part {
         Part::AllServers => "term",
@@ -122,7 +118,6 @@ const fn term(part: Part) -> &'static str {
     }
 }
 
-/// The choice of a node.
 fn whose(props: &FigureProps, texts: FigureTexts) -> Html {
     let choice = NodeChoiceProps {
         label: None,
@@ -139,19 +134,17 @@ fn whose(props: &FigureProps, texts: FigureTexts) -> Html {
     }
 }
 
-/// The line at that place of the page.
 fn line_at(place: usize) -> Line {
     let mut lines = in_order();
     lines.nth(place).unwrap_or(Line::ALL[0])
 }
 
-/// The lines in the order of the page.
 fn in_order() -> impl Iterator<Item = Line> {
     let of = |part: Part| Line::ALL.iter().filter(move |line| line.part() == part);
     PARTS.into_iter().flat_map(of).copied()
 }
 
-/// Where a key leads from a line.
+/// Returns the line to which `key` leads.
 fn line_after(line: Line, key: &str) -> Option<Line> {
     let place = in_order().position(|other| other == line)?;
     let place = match key {
@@ -165,23 +158,11 @@ fn line_after(line: Line, key: &str) -> Option<Line> {
 }
 
 fn find(line: Line, node: Option<NodeId>, back: bool) -> Act {
-    let sought = Sought::Line(line);
-    let wanted = Wanted { sought, node };
+    let sought = SearchTarget::Line(line);
+    let wanted = EventFilter { sought, node };
     Act::Find { wanted, back }
 }
 
-fn focus(page: &NodeRef, line: Line) {
-    let button = page.cast::<Element>().and_then(|page| {
-        let selector = format!("[data-line=\"{}\"]", line as usize);
-        page.query_selector(&selector).ok()?
-    });
-    if let Some(button) = button {
-        // A button that is there can be focused.
-        let _ = wasm_bindgen::JsCast::unchecked_into::<HtmlElement>(button).focus();
-    }
-}
-
-/// A line as it is on the node that is looked at, or all.
 fn row(line: Line, props: &FigureProps, is_current: bool, on_current: &Callback<Line>) -> Html {
     let view = &props.view;
     let count = |side| view.firings.count(view.node, line, side);
@@ -198,22 +179,21 @@ fn row(line: Line, props: &FigureProps, is_current: bool, on_current: &Callback<
     }
 }
 
-/// Properties of [`Row`].
 #[derive(Properties, PartialEq)]
 struct RowProps {
     line: Line,
-    /// Whether it is reached by the tab key.
+    /// `true` if Tab reaches this line.
     is_current: bool,
-    /// Of which node the counts are.
+    /// The server whose firings are counted, or `None` for all.
     node: Option<NodeId>,
-    /// How often it has fired, and held back.
+    /// The times that it fired, and that it held back.
     counts: [u64; 2],
-    /// What fired in the last event.
+    /// Its firings in the last event.
     now: Vec<FiredView>,
     on_current: Callback<Line>,
 }
 
-/// A line, which is made anew only when it is that which has changed.
+/// A component, so that only changed lines render again.
 #[component]
 fn Row(props: &RowProps) -> Html {
     let on_act = use_act();
@@ -259,7 +239,6 @@ fn Row(props: &RowProps) -> Html {
     }
 }
 
-/// How often it has fired, and held back.
 fn counts([fired, blocked]: [u64; 2], texts: FigureTexts) -> Html {
     html! {
         <span class={classes!("figure-count", (fired + blocked == 0).then_some("none"))}>
@@ -273,7 +252,7 @@ fn counts([fired, blocked]: [u64; 2], texts: FigureTexts) -> Html {
     }
 }
 
-/// What fired in the last event, with its numbers.
+/// Describes a firing of the last event with its numbers.
 fn now(fired: &FiredView, texts: FigureTexts) -> Html {
     let what = match (&fired.rule, fired.applied, fired.line) {
         (Some(rule), ..) => rule_sentence(rule, texts.lang()),

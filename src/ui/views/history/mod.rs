@@ -19,8 +19,8 @@ use crate::ui::session::looker::Looker;
 use crate::ui::session::view::Still;
 use crate::ui::widgets::axis::{Surface, tools, use_sheet, use_surface};
 use crate::ui::widgets::hooks::After;
-use crate::ui::widgets::picture::use_drawn_again;
 use crate::ui::widgets::panel::panel;
+use crate::ui::widgets::picture::use_drawn_again;
 use crate::ui::widgets::text::use_lang;
 use state::{HistoryFrame, HistoryState};
 use surface::HistorySurface;
@@ -84,7 +84,7 @@ pub(crate) fn History(props: &HistoryProps) -> Html {
         move |_: Event| gestures.scrolled()
     };
     let on = use_surface(&refs.area, surface.clone(), refs.scale);
-    let summary = Summary::of(&props.looker);
+    let summary = HistorySummary::of(&props.looker);
     let content = html! {
         <div class="history">
             { verdict(&summary, &gestures, texts) }
@@ -109,7 +109,7 @@ pub(crate) fn History(props: &HistoryProps) -> Html {
     panel("panel-history", texts.title(), Html::default(), content)
 }
 
-struct Summary {
+struct HistorySummary {
     operations: usize,
     stale: usize,
     linearizability: Linearizability,
@@ -119,7 +119,7 @@ struct Summary {
 
 const KEYS_MAX: usize = 100;
 
-impl Summary {
+impl HistorySummary {
     fn of(looker: &Looker) -> Self {
         looker.session.timeline(|timeline| {
             let (world, monitor) = (timeline.run().world(), timeline.run().monitor());
@@ -140,7 +140,7 @@ impl Summary {
 }
 
 /// Renders the verdict on linearizability, with buttons that lead to the offending operations.
-fn verdict(summary: &Summary, gestures: &Rc<HistorySurface>, texts: HistoryTexts) -> Html {
+fn verdict(summary: &HistorySummary, gestures: &Rc<HistorySurface>, texts: HistoryTexts) -> Html {
     if summary.operations == 0 {
         return Html::default();
     }
@@ -197,7 +197,7 @@ fn verdict(summary: &Summary, gestures: &Rc<HistorySurface>, texts: HistoryTexts
 }
 
 /// Renders the field that filters by key.
-fn key_field(summary: &Summary, key: &UseStateHandle<Rc<str>>, texts: HistoryTexts) -> Html {
+fn key_field(summary: &HistorySummary, key: &UseStateHandle<Rc<str>>, texts: HistoryTexts) -> Html {
     let set = key.setter();
     let oninput = move |event: InputEvent| {
         let field: HtmlInputElement = event.target_unchecked_into();

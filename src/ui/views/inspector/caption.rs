@@ -45,7 +45,7 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
     let live = if props.running { "off" } else { "polite" };
     let inspect = props.on_inspect.reform(|_: MouseEvent| ());
     let unselect = props.on_select.reform(|_: MouseEvent| {
-        // The button that has the focus goes.
+        // The focused button is about to disappear.
         focus(&[CLUSTER]);
         None
     });

@@ -5,11 +5,11 @@ use yew::prelude::*;
 use crate::catalogue::fill;
 use crate::inspect::{Change, Value};
 
-use super::value::Links;
+use super::value::ValueRenderer;
 
-pub(crate) fn changes(all: &[Change], event: u64, links: &Links) -> Html {
-    let texts = links.texts();
-    let side = |value: &Option<Value>| links.value(value.as_ref().unwrap_or(&Value::None));
+pub(crate) fn changes(all: &[Change], event: u64, renderer: &ValueRenderer) -> Html {
+    let texts = renderer.texts();
+    let side = |value: &Option<Value>| renderer.value(value.as_ref().unwrap_or(&Value::None));
     let row = |change: &Change| {
         html! {
             <tr>

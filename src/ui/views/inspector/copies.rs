@@ -4,7 +4,7 @@
 use yew::prelude::*;
 
 use super::terms::term_of;
-use super::value::Links;
+use super::value::ValueRenderer;
 use crate::catalogue::fill;
 use crate::inspect::{Field, Group, GroupName, Milestones, Stop, Value};
 use crate::raft::NodeId;
@@ -14,8 +14,8 @@ use crate::ui::session::selection::Selection;
 const STAGES: [&str; 4] = ["stored", "durable", "committed", "applied"];
 
 /// Shows times as far as `way` is known, and otherwise yes or no.
-pub(crate) fn copies(group: &Group, way: Option<&Milestones>, links: &Links) -> Html {
-    let texts = links.texts();
+pub(crate) fn copies(group: &Group, way: Option<&Milestones>, renderer: &ValueRenderer) -> Html {
+    let texts = renderer.texts();
     let rows = group.fields.iter().find_map(|field| match &field.value {
         Value::Table(rows) => Some(rows),
         _ => None,
@@ -50,7 +50,7 @@ pub(crate) fn copies(group: &Group, way: Option<&Milestones>, links: &Links) -> 
                         </tr>
                     </thead>
                     <tbody>
-                        { for rows.into_iter().flatten().map(|(node, fields)| row(*node, fields, way, links)) }
+                        { for rows.into_iter().flatten().map(|(node, fields)| row(*node, fields, way, renderer)) }
                     </tbody>
                 </table>
             </div>
@@ -58,8 +58,8 @@ pub(crate) fn copies(group: &Group, way: Option<&Milestones>, links: &Links) -> 
     }
 }
 
-fn row(node: NodeId, fields: &[Field], way: Option<&Milestones>, links: &Links) -> Html {
-    let texts = links.texts();
+fn row(node: NodeId, fields: &[Field], way: Option<&Milestones>, renderer: &ValueRenderer) -> Html {
+    let texts = renderer.texts();
     let value = |name: &str| {
         let field = fields.iter().find(|field| field.name == name);
         field.map_or(&Value::None, |field| &field.value)
@@ -82,7 +82,7 @@ fn row(node: NodeId, fields: &[Field], way: Option<&Milestones>, links: &Links) 
     };
     html! {
         <tr>
-            <th scope="row">{ links.select(Selection::Node(node), node.to_string(), None) }</th>
+            <th scope="row">{ renderer.select(Selection::Node(node), node.to_string(), None) }</th>
             { for STAGES.into_iter().enumerate().map(cell) }
         </tr>
     }

@@ -3,12 +3,12 @@
 use yew::prelude::*;
 
 use super::terms::{of_group, term_of};
-use super::value::Links;
+use super::value::ValueRenderer;
 use crate::inspect::{Field, Group, Name, Value};
 use crate::ui::session::selection::Selection;
 
-pub(crate) fn group(group: &Group, links: &Links) -> Html {
-    let texts = links.texts();
+pub(crate) fn group(group: &Group, renderer: &ValueRenderer) -> Html {
+    let texts = renderer.texts();
     html! {
         <section key={group.name.key()} class="group">
             <h4>
@@ -17,7 +17,7 @@ pub(crate) fn group(group: &Group, links: &Links) -> Html {
                     <span class="sub">{ " " }{ texts.figure() }</span>
                 }
             </h4>
-            { fields(&group.fields, links) }
+            { fields(&group.fields, renderer) }
         </section>
     }
 }
@@ -26,17 +26,17 @@ const fn is_of_figure_2(name: Name) -> bool {
     matches!(name, Name::Persistent | Name::Volatile | Name::Leader)
 }
 
-fn fields(all: &[Field], links: &Links) -> Html {
+fn fields(all: &[Field], renderer: &ValueRenderer) -> Html {
     let mut rows = Vec::new();
     let mut tables = Vec::new();
     for field in all {
         match &field.value {
-            Value::Table(of_nodes) => tables.push(table(field.name, of_nodes, links)),
+            Value::Table(of_nodes) => tables.push(table(field.name, of_nodes, renderer)),
             Value::Fields(inner) => rows.extend(inner.iter().map(|of| {
                 let name = format!("{}.{}", field.name, of.name);
-                row(name, &of.value, links)
+                row(name, &of.value, renderer)
             })),
-            value => rows.push(row(field.name.to_owned(), value, links)),
+            value => rows.push(row(field.name.to_owned(), value, renderer)),
         }
     }
     html! {
@@ -47,16 +47,16 @@ fn fields(all: &[Field], links: &Links) -> Html {
     }
 }
 
-fn row(name: String, value: &Value, links: &Links) -> Html {
+fn row(name: String, value: &Value, renderer: &ValueRenderer) -> Html {
     // The last part of a nested field's name selects the term.
     let term = name.rsplit('.').next().and_then(term_of);
-    html! { <div><dt data-term={term}>{ name }</dt><dd>{ links.value(value) }</dd></div> }
+    html! { <div><dt data-term={term}>{ name }</dt><dd>{ renderer.value(value) }</dd></div> }
 }
 
 fn table(
     name: &'static str,
     of_nodes: &[(crate::raft::NodeId, Vec<Field>)],
-    links: &Links,
+    renderer: &ValueRenderer,
 ) -> Html {
     let Some((_, first)) = of_nodes.first() else {
         return Html::default();
@@ -74,9 +74,9 @@ fn table(
                     { for of_nodes.iter().map(|(node, fields)| html! {
                         <tr>
                             <th scope="row">
-                                { links.select(Selection::Node(*node), node.to_string(), None) }
+                                { renderer.select(Selection::Node(*node), node.to_string(), None) }
                             </th>
-                            { for fields.iter().map(|field| html! { <td>{ links.value(&field.value) }</td> }) }
+                            { for fields.iter().map(|field| html! { <td>{ renderer.value(&field.value) }</td> }) }
                         </tr>
                     }) }
                 </tbody>

@@ -1,4 +1,4 @@
-//! The inspector: every field of what is selected, what the last event changed of it, and why it is so.
+//! The inspector shows the selection's fields, their changes in the last event, and an explanation.
 
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -9,7 +9,7 @@ use super::copy::Copy;
 use super::group::group;
 use super::subject::{gone, title};
 use super::texts::InspectorTexts;
-use super::value::Links;
+use super::value::ValueRenderer;
 use crate::inspect::Name;
 use crate::raft::NodeId;
 use crate::ui::session::Session;
@@ -21,27 +21,22 @@ use crate::ui::widgets::panel::panel;
 use crate::ui::widgets::text::{sentence, use_lang};
 use crate::why::Why;
 
-/// The id of the tab that it is on.
+/// The id of the inspector's tab.
 const TAB: &str = "tab-inspector";
 
-/// Properties of [`Inspector`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct InspectorProps {
-    /// Who knows everything.
     pub(crate) session: Session,
-    /// The moment: at another one it may be otherwise.
+    /// Renders the inspector again at another moment.
     pub(crate) still: Still,
-    /// Whether time runs: only where it stands it is told what the last event changed.
+    /// Changes are shown only while paused.
     pub(crate) running: bool,
-    /// How far what is found from frame to frame has come.
+    /// Renders the inspector again when a replay has found more.
     pub(crate) frame: u32,
-    /// What is selected.
     pub(crate) selected: Option<Selection>,
-    /// Something else is to be selected.
     pub(crate) on_select: Callback<Option<Selection>>,
 }
 
-/// The inspector.
 #[component]
 pub(crate) fn Inspector(props: &InspectorProps) -> Html {
     let on_act = use_act();
@@ -50,7 +45,7 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
     let scroller = use_scroller(props.selected);
     let Some(selection) = props.selected else {
         let ask = (props.on_select).reform(|_: MouseEvent| {
-            // The button that has the focus goes.
+            // The focused button is about to disappear.
             focus(&[TAB, CLUSTER]);
             Some(Selection::Leader)
         });
@@ -63,7 +58,7 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
         return panel("panel-inspector", texts.title(), Html::default(), nothing);
     };
     let inspected = props.session.inspect(selection.into());
-    let links = Links {
+    let renderer = ValueRenderer {
         lang,
         on_select: props.on_select.clone(),
         on_act: on_act.clone(),
@@ -85,20 +80,20 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
                     <Copy {text} of={name} />
                 }
             </div>
-            { why(&inspected, selection, &links) }
-            { votes(&inspected.votes, &links) }
+            { why(&inspected, selection, &renderer) }
+            { votes(&inspected.votes, &renderer) }
             if let Some(all) = &inspected.changes {
-                { changes(all, inspected.event, &links) }
+                { changes(all, inspected.event, &renderer) }
             }
-            { fields(&inspected, &links) }
+            { fields(&inspected, &renderer) }
             </div>
         </div>
     };
     panel("panel-inspector", texts.title(), Html::default(), content)
 }
 
-/// What is scrolled: what is newly selected is read from its top, and the focus goes there when what had
-/// it within has gone.
+/// Returns the scrolling element. It scrolls to the top for a new selection, and takes the focus
+/// from children that disappear.
 #[hook]
 fn use_scroller(selected: Option<Selection>) -> NodeRef {
     let scroller = use_node_ref();
@@ -114,13 +109,13 @@ fn use_scroller(selected: Option<Selection>) -> NodeRef {
     scroller
 }
 
-/// Why it is so, or that it is not there.
-fn why(inspected: &Inspected, selection: Selection, links: &Links) -> Html {
-    let texts = links.texts();
+/// Renders the explanation, or says that the subject does not exist.
+fn why(inspected: &Inspected, selection: Selection, renderer: &ValueRenderer) -> Html {
+    let texts = renderer.texts();
     let said = inspected
         .why
         .as_ref()
-        .map(|why| sentence(why.sentence(links.lang)));
+        .map(|why| sentence(why.sentence(renderer.lang)));
     let gone = said.is_none().then(|| gone(selection, inspected, texts));
     html! {
         <>
@@ -130,32 +125,32 @@ fn why(inspected: &Inspected, selection: Selection, links: &Links) -> Html {
     }
 }
 
-/// Why each voter votes for a candidate, or not.
-fn votes(all: &[(NodeId, Why)], links: &Links) -> Html {
+/// Renders the reason for each voter's decision.
+fn votes(all: &[(NodeId, Why)], renderer: &ValueRenderer) -> Html {
     let vote = |(voter, why): &(NodeId, Why)| {
         let voter = *voter;
         html! {
             <li>
-                { links.select(Selection::Node(voter), voter.to_string(), None) }
-                { " " }{ sentence(why.sentence(links.lang)) }
+                { renderer.select(Selection::Node(voter), voter.to_string(), None) }
+                { " " }{ sentence(why.sentence(renderer.lang)) }
             </li>
         }
     };
     html! {
         if !all.is_empty() {
             <section class="group">
-                <h4>{ links.texts().votes() }</h4>
+                <h4>{ renderer.texts().votes() }</h4>
                 <ul class="votes">{ for all.iter().map(vote) }</ul>
             </section>
         }
     }
 }
 
-fn fields(inspected: &Inspected, links: &Links) -> Html {
+fn fields(inspected: &Inspected, renderer: &ValueRenderer) -> Html {
     let groups = inspected.inspection.iter().flat_map(|of| &of.groups);
     let shown = groups.map(|of| match of.name {
-        Name::Copies => copies(of, inspected.way.as_ref(), links),
-        _ => group(of, links),
+        Name::Copies => copies(of, inspected.way.as_ref(), renderer),
+        _ => group(of, renderer),
     });
     html! { <div class="groups">{ for shown }</div> }
 }

@@ -13,13 +13,13 @@ use crate::ui::views::logs::entry::members_text;
 
 /// Renders values, with the callbacks for their buttons.
 #[derive(Clone)]
-pub(crate) struct Links {
+pub(crate) struct ValueRenderer {
     pub(crate) lang: Lang,
     pub(crate) on_select: Callback<Option<Selection>>,
     pub(crate) on_act: Callback<Act>,
 }
 
-impl Links {
+impl ValueRenderer {
     pub(crate) const fn texts(&self) -> InspectorTexts {
         InspectorTexts::new(self.lang)
     }

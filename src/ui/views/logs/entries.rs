@@ -1,36 +1,37 @@
-//! Choosing an entry of the logs, by mouse, finger or key: one of the entries in view is reached by the
-//! tab key, the arrows lead from there to the others.
+//! Selects entries by pointer or key. Tab reaches one visible entry, and the arrows reach the
+//! others.
 
 use std::ops::Range;
 
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::Element;
 use yew::prelude::*;
 
 use crate::raft::{LogIndex, NodeId};
 use crate::ui::session::selection::Selection;
 use crate::ui::session::view::LogView;
 use crate::ui::widgets::hooks::Axis;
+use crate::ui::widgets::menu::focus;
 
-/// An entry of a node's log.
-pub(crate) type Place = (NodeId, LogIndex);
+/// Identifies an entry of a server's log.
+pub(crate) type EntryPlace = (NodeId, LogIndex);
 
 #[derive(Clone, Copy)]
 pub(crate) struct Chosen {
-    pub(crate) selected: Option<Place>,
-    /// The one that the tab key reaches.
-    pub(crate) stop: Option<Place>,
+    pub(crate) selected: Option<EntryPlace>,
+    /// The entry that Tab reaches.
+    pub(crate) stop: Option<EntryPlace>,
 }
 
-/// The entry that the tab key reaches: the first of `wanted` that is in the table, which has the indices
-/// `shown`; or else the last of those that are `in_sight`.
+/// Returns the entry that Tab reaches: the first of `wanted` among the rendered indices `shown`, or
+/// else the last one `in_sight`.
 pub(crate) fn stop(
     logs: &[LogView],
     shown: Range<u64>,
     in_sight: Range<u64>,
-    wanted: [Option<Place>; 2],
-) -> Option<Place> {
-    let is_there = |&(node, index): &Place| {
+    wanted: [Option<EntryPlace>; 2],
+) -> Option<EntryPlace> {
+    let is_there = |&(node, index): &EntryPlace| {
         let log = logs.iter().find(|log| log.id == node);
         shown.contains(&index.0) && log.is_some_and(|log| log.log.get(index).is_some())
     };
@@ -43,19 +44,19 @@ pub(crate) fn stop(
     })
 }
 
-/// The name by which an entry is found in the table.
-pub(crate) fn name((node, index): Place) -> String {
+/// Returns the entry's `data-entry` attribute.
+pub(crate) fn name((node, index): EntryPlace) -> String {
     format!("{}-{index}", node.number())
 }
 
-fn place(name: &str) -> Option<Place> {
+fn place(name: &str) -> Option<EntryPlace> {
     let (node, index) = name.split_once('-')?;
     let node = NodeId::new(node.parse().ok()?)?;
     Some((node, LogIndex(index.parse().ok()?)))
 }
 
-/// The entry in which something happened.
-fn entry_of(event: &Event) -> Option<(Place, Element)> {
+/// Returns the entry that contains the event's target.
+fn entry_of(event: &Event) -> Option<(EntryPlace, Element)> {
     let target = event.target()?.dyn_into::<Element>().ok()?;
     let entry = target.closest("[data-entry]").ok()??;
     let place = place(&entry.get_attribute("data-entry")?)?;
@@ -72,8 +73,8 @@ pub(crate) fn on_click(on_select: &Callback<Option<Selection>>) -> Callback<Mous
     })
 }
 
-/// The entry that gets the focus stays the one that the tab key reaches.
-pub(crate) fn on_focus(focused: UseStateSetter<Option<Place>>) -> Callback<FocusEvent> {
+/// Makes Tab return to the entry that was focused last.
+pub(crate) fn on_focus(focused: UseStateSetter<Option<EntryPlace>>) -> Callback<FocusEvent> {
     Callback::from(move |event: FocusEvent| {
         if let Some((place, _)) = entry_of(&event) {
             focused.set(Some(place));
@@ -96,8 +97,7 @@ pub(crate) fn on_key(nodes: Vec<NodeId>, axis: Axis) -> Callback<KeyboardEvent> 
                 .and_then(|table| table.query_selector(&selector).ok()?);
             if let Some(found) = found {
                 event.prevent_default();
-                // A button that is there can be focused.
-                let _ = found.unchecked_into::<HtmlElement>().focus();
+                focus(&found);
                 return;
             }
             // A log has no gaps: a missing entry is beyond its end.
@@ -110,7 +110,7 @@ pub(crate) fn on_key(nodes: Vec<NodeId>, axis: Axis) -> Callback<KeyboardEvent> 
 }
 
 /// The place to which an arrow leads, even if it has no entry.
-fn step((node, index): Place, nodes: &[NodeId], axis: Axis, key: &str) -> Option<Place> {
+fn step((node, index): EntryPlace, nodes: &[NodeId], axis: Axis, key: &str) -> Option<EntryPlace> {
     let server = nodes.iter().position(|id| *id == node)?;
     Some(match (axis, key) {
         (Axis::Across, "ArrowRight") | (Axis::Down, "ArrowDown") => (node, index.next()),

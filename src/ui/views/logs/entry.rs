@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::entries::{Chosen, Place, name};
+use super::entries::{Chosen, EntryPlace, name};
 use crate::kv::SharedCommand;
 use crate::raft::{Configuration, Entry, LogIndex, NodeId, NodeSet, Payload, Term};
 use crate::ui::session::view::LogView;
@@ -10,12 +10,13 @@ use crate::ui::views::logs::texts::EntryState;
 use crate::ui::views::logs::texts::LogsTexts;
 use crate::ui::widgets::hooks::Axis;
 use crate::ui::widgets::text::command_text;
+use crate::ui::widgets::theme;
 
-/// The colour of a term: term 0 is paper, the others cycle through the seven fills.
+/// Term 0 has the paper's colour.
 fn term_colour(term: Term) -> String {
-    match term.0 {
-        0 => "--entry-term: var(--paper)".to_owned(),
-        number => format!("--entry-term: var(--term-{})", (number - 1) % 7),
+    match theme::term_colour(term) {
+        None => "--entry-term: var(--paper)".to_owned(),
+        Some(colour) => format!("--entry-term: var(--term-{colour})"),
     }
 }
 
@@ -60,7 +61,7 @@ pub(crate) fn payload_text(entry: &Entry<SharedCommand>) -> String {
     }
 }
 
-/// The voters, those of both when it is joint, and the learners in brackets.
+/// Formats the voters, both sets in a joint configuration, and the learners in brackets.
 pub(crate) fn members_text(members: &Configuration) -> String {
     let mut text = match members.is_joint() {
         true => format!(
@@ -76,7 +77,7 @@ pub(crate) fn members_text(members: &Configuration) -> String {
     text
 }
 
-/// Nodes, three and more that follow each other as a range: `S1–S4, S6`.
+/// Writes three or more consecutive servers as a range: `S1–S4, S6`.
 pub(crate) fn nodes_text(nodes: NodeSet) -> String {
     let nodes: Vec<NodeId> = nodes.iter().collect();
     let runs = nodes.chunk_by(|one, next| one.number() + 1 == next.number());
@@ -93,11 +94,11 @@ pub(crate) fn nodes_text(nodes: NodeSet) -> String {
 /// The server's commit index, and the leader's beliefs about the server.
 #[derive(Clone, Copy, PartialEq, Default)]
 struct Marks {
-    /// `▲`: all up to here is committed.
+    /// `▲` marks the commit index.
     commit: bool,
-    /// `●`: up to here the leader knows that the logs agree.
+    /// `●` marks the leader's match index.
     matches: bool,
-    /// `▸`: the leader sends this next.
+    /// `▸` marks the leader's next index.
     next: bool,
 }
 
@@ -146,17 +147,17 @@ pub(crate) fn entry_cell(
     let entry = log.log.get(index);
     let place = (log.id, index);
     html! {
-        <Cell key={name(place)} {place} entry={entry.cloned()} state={entry_state(log, index)}
+        <EntryCell key={name(place)} {place} entry={entry.cloned()} state={entry_state(log, index)}
             marks={Marks::of(log, index, has_marks)}
             differs={entry.zip(usual).is_some_and(|(entry, usual)| usual != entry.term)}
             is_stop={chosen.stop == Some(place)} is_selected={chosen.selected == Some(place)} {texts} />
     }
 }
 
-/// All that is seen in a cell: it is rendered again only when that has changed.
+/// A cell renders again only when these change.
 #[derive(Properties, PartialEq)]
-struct CellProps {
-    place: Place,
+struct EntryCellProps {
+    place: EntryPlace,
     entry: Option<Entry<SharedCommand>>,
     state: EntryState,
     marks: Marks,
@@ -167,8 +168,8 @@ struct CellProps {
 }
 
 #[component]
-fn Cell(props: &CellProps) -> Html {
-    let &CellProps {
+fn EntryCell(props: &EntryCellProps) -> Html {
+    let &EntryCellProps {
         place,
         state,
         differs,
@@ -178,7 +179,7 @@ fn Cell(props: &CellProps) -> Html {
     let class = props.marks.class();
     let marks = props.marks.html(texts);
     let Some(entry) = &props.entry else {
-        // Missing: nothing, not a placeholder.
+        // A missing entry gets no placeholder.
         return html! { <td {class}>{ marks }</td> };
     };
     let command = payload_text(entry);
@@ -206,7 +207,7 @@ fn Cell(props: &CellProps) -> Html {
     }
 }
 
-/// A command that fits the column: of a write, the key makes room for the value.
+/// Shortens the key of a write, so that the value fits the column.
 fn short(mut command: String) -> String {
     const FIT: usize = 5;
     if let Some(arrow) = command.find('←') {

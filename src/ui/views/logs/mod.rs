@@ -17,7 +17,7 @@ use crate::ui::widgets::hooks::{Axis, Scroll, length, use_kept_focus, use_scroll
 use crate::ui::widgets::panel::{panel, scroller};
 use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::use_lang;
-use entries::{Chosen, Place, on_click, on_focus, on_key, stop};
+use entries::{Chosen, EntryPlace, on_click, on_focus, on_key, stop};
 use entry::{entry_cell, snapshot_cell};
 pub(crate) use entry::{entry_mark, snapshot_mark};
 use texts::LogsTexts;
@@ -60,13 +60,13 @@ pub(crate) fn Logs(props: &LogsProps) -> Html {
     let extent = names + count as f64 * size;
     let scroll = use_scroll(props.axis, extent, true);
     use_kept_focus(&scroll.node, &[]);
-    let focused = use_state_eq(|| None::<Place>);
+    let focused = use_state_eq(|| None::<EntryPlace>);
 
     let indices = |places: Range<usize>| first + places.start as u64..first + places.end as u64;
     let rendered = scroll.window(size, count, SPARE);
     let in_sight = indices(scroll.in_sight(size, count, names));
     let selected = props.selected.and_then(Selection::entry);
-    let table = Table {
+    let table = LogTable {
         props,
         gaps: [rendered.start, count - rendered.end].map(|count| count as f64 * size),
         first_in_sight: LogIndex(in_sight.start),
@@ -169,7 +169,7 @@ fn usual_term(logs: &[LogView], index: LogIndex) -> Option<Term> {
 type IndexLine = (LogIndex, Option<Term>);
 
 /// The rendered part of the table.
-struct Table<'a> {
+struct LogTable<'a> {
     props: &'a LogsProps,
     lines: Vec<IndexLine>,
     /// The room of the indices before and after `lines`, in pixels.
@@ -179,7 +179,7 @@ struct Table<'a> {
     texts: LogsTexts,
 }
 
-impl Table<'_> {
+impl LogTable<'_> {
     fn down(&self) -> Html {
         let logs = || self.props.logs.iter();
         let [before, after] = self.gaps.map(|gap| {

@@ -42,7 +42,7 @@ catalogue! {
 }
 
 impl LogsTexts {
-    /// An entry, and what it is on its node.
+    /// Describes an entry and its progress on one server.
     pub(crate) fn entry(self, index: u64, term: u64, command: &str, state: EntryState) -> String {
         let said = [
             (!state.durable, self.not_durable()),

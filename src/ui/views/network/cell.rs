@@ -1,10 +1,10 @@
-//! A cell of the matrix: one direction of a link. It is a component, since most stay as they are when the
-//! network is shown anew.
+//! A cell of the matrix, for one direction of a link. It is a component, so that unchanged cells do
+//! not render again.
 
 use yew::prelude::*;
 
 use super::texts::NetworkTexts;
-use super::{Choice, direction, toggled};
+use super::{ChosenCell, direction, toggled};
 use crate::catalogue::fill;
 use crate::raft::NodeId;
 use crate::sim::{NetworkChange, SpanRange};
@@ -13,30 +13,25 @@ use crate::ui::widgets::number::{millis, percent};
 use crate::ui::widgets::text::Decimal;
 use crate::ui::widgets::text::use_lang;
 
-/// Properties of [`Cell`].
 #[derive(Properties, PartialEq)]
-pub(crate) struct CellProps {
-    /// Its row and column.
+pub(crate) struct LinkCellProps {
+    /// The row and the column.
     pub(crate) place: (usize, usize),
-    /// From where to where.
+    /// The sender and the receiver.
     pub(crate) link: (NodeId, NodeId),
-    /// Whether it is cut.
     pub(crate) cut: bool,
-    /// Its own conditions.
+    /// The conditions that override the network's.
     pub(crate) own: Option<NetworkChange>,
-    /// How many messages are on it.
+    /// Number of messages in flight.
     pub(crate) messages: usize,
-    /// Whether the tab key leads to it.
+    /// `true` if Tab reaches this cell.
     pub(crate) is_current: bool,
-    /// Whether it is chosen.
     pub(crate) is_chosen: bool,
-    /// It is chosen.
-    pub(crate) on_choose: Callback<Choice>,
+    pub(crate) on_choose: Callback<ChosenCell>,
 }
 
-/// The cell.
 #[component]
-pub(crate) fn Cell(props: &CellProps) -> Html {
+pub(crate) fn LinkCell(props: &LinkCellProps) -> Html {
     let on_act = use_act();
     let name = name(props, NetworkTexts::new(use_lang()));
     let (place, link) = (props.place, props.link);
@@ -60,8 +55,8 @@ pub(crate) fn Cell(props: &CellProps) -> Html {
     }
 }
 
-/// What a cell is called: its link, and what that is like.
-fn name(props: &CellProps, texts: NetworkTexts) -> String {
+/// Returns the cell's accessible name: its link and that link's conditions.
+fn name(props: &LinkCellProps, texts: NetworkTexts) -> String {
     let (from, to) = props.link;
     let link = fill(texts.link(), &[&from, &to]);
     let state = match (props.cut, props.messages) {
@@ -83,14 +78,14 @@ fn name(props: &CellProps, texts: NetworkTexts) -> String {
     name
 }
 
-/// Its own latency and loss, as the cell has room for them.
+/// Returns the link's own latency and loss in short form.
 fn figures(own: NetworkChange) -> impl Iterator<Item = String> {
     let latency = own.latency.map(|latency| format!("{} ms", range(latency)));
     let loss = own.loss.map(|loss| format!("{} %", Decimal(percent(loss))));
     latency.into_iter().chain(loss)
 }
 
-/// A range in milliseconds.
+/// Formats a range in milliseconds.
 fn range(range: SpanRange) -> String {
     let (low, high) = (millis(range.low()), millis(range.high()));
     match low == high {

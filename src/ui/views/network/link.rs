@@ -1,4 +1,4 @@
-//! What a link is like, and the means to change it.
+//! The form that shows and changes the conditions of one link.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -13,21 +13,16 @@ use crate::ui::session::act::{Act, use_act};
 use crate::ui::widgets::number::{NumberField, millis, percent, span_of_millis};
 use crate::ui::widgets::text::use_lang;
 
-/// The longest latency that can be set, in milliseconds.
+/// In milliseconds.
 const LATENCY_MAX: f64 = 10_000.0;
 
-/// Properties of [`LinkForm`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct LinkFormProps {
-    /// From whom.
     pub(crate) from: NodeId,
-    /// To whom.
     pub(crate) to: NodeId,
-    /// The conditions of the network.
     pub(crate) network: NetworkConfig,
-    /// What of the link's is its own, if anything is.
+    /// The conditions that override the network's.
     pub(crate) own: Option<NetworkChange>,
-    /// Whether it is cut.
     pub(crate) cut: bool,
 }
 
@@ -36,7 +31,7 @@ impl LinkFormProps {
         self.network.changed(self.own.unwrap_or_default())
     }
 
-    /// The link, or the two of both directions.
+    /// Returns this direction, or both.
     fn links(&self, both: bool) -> Links {
         let node = |id| NodeSelector::Node(id).into();
         match both {
@@ -46,7 +41,7 @@ impl LinkFormProps {
     }
 }
 
-/// Latency in milliseconds, from and to, and loss in percent.
+/// The shortest and longest latency in milliseconds, and the loss in percent.
 type Figures = [f64; 3];
 
 fn figures(conditions: NetworkConfig) -> Figures {
@@ -54,7 +49,7 @@ fn figures(conditions: NetworkConfig) -> Figures {
     [millis(latency.low()), millis(latency.high()), percent(loss)]
 }
 
-/// What has been changed: what has not stays the network's, if it was.
+/// Returns only the changed conditions, so that the others keep following the network.
 fn change(was: Figures, then: Figures) -> NetworkChange {
     let [low, high, loss] = then;
     let (low, high) = (span_of_millis(low), span_of_millis(high.max(low)));
@@ -65,14 +60,13 @@ fn change(was: Figures, then: Figures) -> NetworkChange {
     }
 }
 
-/// The form of a link.
 #[component]
 pub(crate) fn LinkForm(props: &LinkFormProps) -> Html {
     let on_act = use_act();
     let texts = NetworkTexts::new(use_lang());
     let was = figures(props.conditions());
     let figures = use_state_eq(|| was);
-    // What has been set shows what the link is like now; the form stays, and the focus with it.
+    // Update the fields in place after a change, so that the form keeps the focus.
     use_effect_with(was, {
         let figures = figures.setter();
         move |&was| figures.set(was)
@@ -81,7 +75,7 @@ pub(crate) fn LinkForm(props: &LinkFormProps) -> Html {
     let links = props.links(*both);
     let onsubmit = {
         let (figures, links, act) = (figures.clone(), links.clone(), on_act.clone());
-        // What is this direction's own becomes the other's, too.
+        // The other direction also gets this direction's earlier overrides.
         let own = props.own.filter(|_| *both).unwrap_or_default();
         move |event: SubmitEvent| {
             event.prevent_default();

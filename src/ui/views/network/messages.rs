@@ -1,7 +1,6 @@
-//! What is under way between nodes, and what can be done to it.
+//! The list of messages in flight, with buttons that act on each.
 
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::Element;
 use yew::prelude::*;
 
 use super::texts::NetworkTexts;
@@ -11,25 +10,23 @@ use crate::scenario::{InFlight, Verb};
 use crate::ui::session::Session;
 use crate::ui::session::act::{Act, use_act};
 use crate::ui::session::selection::Selection;
-use crate::ui::session::view::{Flight, Place};
+use crate::ui::session::view::{Flight, FlightEnd};
 use crate::ui::views::inspector::term_of;
+use crate::ui::widgets::menu::focus;
 use crate::ui::widgets::number::{NumberField, span_of_millis};
 use crate::ui::widgets::text::use_lang;
 
-/// So many messages are listed, those that arrive first.
+/// The most messages listed while paused.
 const LISTED: usize = 100;
-/// So many while time runs.
+/// The most messages listed while playing.
 const LISTED_RUNNING: usize = 10;
-/// By how much a message is delayed before anybody says otherwise, in milliseconds.
+/// The initial, longest and shortest delay in milliseconds.
 const DELAY: f64 = 20.0;
-/// The longest delay, in milliseconds.
 const DELAY_MAX: f64 = 60_000.0;
-/// The shortest.
 const DELAY_MIN: f64 = 0.001;
 
-/// A message between nodes that is under way.
 #[derive(Clone, PartialEq)]
-pub(crate) struct Message {
+pub(crate) struct ListedMessage {
     id: u64,
     kind: MessageKind,
     from: NodeId,
@@ -37,10 +34,10 @@ pub(crate) struct Message {
     arrives: Time,
 }
 
-impl Message {
+impl ListedMessage {
     fn of(flight: &Flight) -> Option<Self> {
         match (flight.kind, flight.from, flight.to) {
-            (Some(kind), Place::Node(from), Place::Node(to)) => Some(Self {
+            (Some(kind), FlightEnd::Node(from), FlightEnd::Node(to)) => Some(Self {
                 id: flight.id,
                 kind,
                 from,
@@ -51,33 +48,27 @@ impl Message {
         }
     }
 
-    /// From where to where it is under way.
     pub(crate) const fn link(&self) -> (NodeId, NodeId) {
         (self.from, self.to)
     }
 }
 
-/// Every message between nodes, those that arrive first first.
-pub(crate) fn between_nodes(session: &Session) -> Vec<Message> {
-    let mut messages = Vec::from_iter(session.flights().iter().filter_map(Message::of));
+/// Returns the messages between servers in order of arrival.
+pub(crate) fn between_nodes(session: &Session) -> Vec<ListedMessage> {
+    let mut messages = Vec::from_iter(session.flights().iter().filter_map(ListedMessage::of));
     messages.sort_by_key(|message| (message.arrives, message.id));
     messages
 }
 
-/// Properties of [`UnderWay`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct UnderWayProps {
-    /// The messages, those that arrive first first.
-    pub(crate) messages: Vec<Message>,
-    /// Whether time runs.
+    /// In order of arrival.
+    pub(crate) messages: Vec<ListedMessage>,
     pub(crate) playing: bool,
-    /// The selected message.
     pub(crate) selected: Option<u64>,
-    /// Something else is to be selected.
     pub(crate) on_select: Callback<Option<Selection>>,
 }
 
-/// What is under way.
 #[component]
 pub(crate) fn UnderWay(props: &UnderWayProps) -> Html {
     let texts = NetworkTexts::new(use_lang());
@@ -92,16 +83,16 @@ pub(crate) fn UnderWay(props: &UnderWayProps) -> Html {
         false => LISTED,
     };
     let rest = messages.len().saturating_sub(listed);
-    let row = |(place, message): (usize, &Message)| {
+    let row = |(place, message): (usize, &ListedMessage)| {
         let is_selected = props.selected == Some(message.id);
-        // While time runs, new messages come all the time. Most rows then stay, and show others.
+        // While playing, messages change constantly. Keys by position let the rows be reused.
         let is_its_own = is_selected || !props.playing;
         let key = match is_its_own {
             true => message.id,
             false => u64::MAX - place as u64,
         };
         html! {
-            <Row
+            <MessageRow
                 {key}
                 message={message.clone()}
                 {is_selected}
@@ -133,25 +124,20 @@ pub(crate) fn UnderWay(props: &UnderWayProps) -> Html {
     }
 }
 
-/// Properties of [`Row`].
 #[derive(Properties, PartialEq)]
-struct RowProps {
-    /// The message.
-    message: Message,
-    /// Whether it is selected.
+struct MessageRowProps {
+    message: ListedMessage,
     is_selected: bool,
-    /// Whether it shows what can be done to the message.
+    /// `true` shows the buttons.
     has_acts: bool,
-    /// By how much it would be delayed, in milliseconds.
+    /// In milliseconds.
     delay: f64,
-    /// Something else is to be selected.
     on_select: Callback<Option<Selection>>,
 }
 
-/// A message, and what can be done to it: a component, since most stay as they are when another is sent or
-/// arrives.
+/// A component, so that unchanged rows do not render again.
 #[component]
-fn Row(props: &RowProps) -> Html {
+fn MessageRow(props: &MessageRowProps) -> Html {
     let on_act = use_act();
     let texts = NetworkTexts::new(use_lang());
     let message = &props.message;
@@ -160,7 +146,7 @@ fn Row(props: &RowProps) -> Html {
     let button = |text: &'static str, verb: Verb| {
         let onclick = on_act.reform(move |event: MouseEvent| {
             if let Verb::Drop(_) = verb {
-                // The row that has the focus goes.
+                // The focused row is about to disappear.
                 go_on_from(&event);
             }
             Act::DoToMessage(id, verb.clone())
@@ -189,8 +175,7 @@ fn Row(props: &RowProps) -> Html {
     }
 }
 
-/// The focus goes on to the same button of the next message, or of the last one; where there is none, to
-/// the view.
+/// Moves the focus to the same button of the next or previous message, or else to the view.
 fn go_on_from(event: &MouseEvent) {
     let button = event.target_dyn_into::<Element>();
     let row = button.and_then(|button| button.closest("li").ok()?);
@@ -203,7 +188,6 @@ fn go_on_from(event: &MouseEvent) {
         None => row.closest(".network"),
     };
     if let Some(there) = there.ok().flatten() {
-        // What is there can be focused.
-        let _ = there.unchecked_into::<HtmlElement>().focus();
+        focus(&there);
     }
 }

@@ -1,5 +1,5 @@
-//! The network: who can send to whom, a cell for each direction, what each link is like, and what is
-//! under way.
+//! The network's view: a matrix with a cell for each directed link, the chosen link's form, and the
+//! messages in flight.
 
 mod cell;
 mod link;
@@ -9,7 +9,6 @@ pub(crate) mod texts;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::raft::NodeId;
@@ -20,34 +19,28 @@ use crate::ui::session::Session;
 use crate::ui::session::act::Act;
 use crate::ui::session::selection::Selection;
 use crate::ui::session::view::NodeView;
+use crate::ui::widgets::dom;
 use crate::ui::widgets::hooks::use_kept_focus;
 use crate::ui::widgets::panel::panel;
 use crate::ui::widgets::text::use_lang;
-use cell::Cell;
+use cell::LinkCell;
 use link::LinkForm;
 use messages::{UnderWay, between_nodes};
 use texts::NetworkTexts;
 
-/// Properties of [`Network`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct NetworkProps {
-    /// The nodes, in order of their numbers.
     pub(crate) nodes: Rc<[NodeView]>,
-    /// What is cut, each in one direction.
+    /// Directed links that are cut.
     pub(crate) cuts: Rc<[(NodeId, NodeId)]>,
-    /// The links that have conditions of their own, each in one direction.
+    /// Directed links with conditions of their own.
     pub(crate) own: Rc<[(NodeId, NodeId, NetworkChange)]>,
-    /// The conditions of the network.
     pub(crate) network: NetworkConfig,
-    /// What is under way.
     pub(crate) session: Session,
-    /// The branch, and how many events there have been: what is under way changes with them alone.
+    /// The branch and the number of events. The messages in flight change only with these.
     pub(crate) at: (Option<BranchId>, u64),
-    /// Whether time runs.
     pub(crate) playing: bool,
-    /// The selected message.
     pub(crate) selected: Option<u64>,
-    /// Something else is to be selected.
     pub(crate) on_select: Callback<Option<Selection>>,
 }
 
@@ -62,16 +55,15 @@ impl NetworkProps {
     }
 }
 
-/// The network.
 #[component]
 pub(crate) fn Network(props: &NetworkProps) -> Html {
     let texts = NetworkTexts::new(use_lang());
     let messages = between_nodes(&props.session);
-    // The cell that is reached by the tab key; the arrows lead to the others.
+    // Tab reaches this cell, and the arrows reach the others.
     let current = use_state_eq(|| (0, 1));
     let chosen = use_state_eq(|| None::<(NodeId, NodeId)>);
     let table = use_node_ref();
-    // A message that has the focus arrives.
+    // A focused row disappears when its message arrives.
     let scroller = use_node_ref();
     use_kept_focus(&scroller, &[]);
     let onkeydown = {
@@ -80,7 +72,7 @@ pub(crate) fn Network(props: &NetworkProps) -> Html {
             if let Some(next) = cell_after(*current, count, &event.key()) {
                 event.prevent_default();
                 current.set(next);
-                focus(&table, next);
+                dom::focus_within(&table, &format!("[data-cell=\"{}-{}\"]", next.0, next.1));
             }
         }
     };
@@ -117,7 +109,7 @@ pub(crate) fn Network(props: &NetworkProps) -> Html {
     panel("panel-network", texts.title(), Html::default(), content)
 }
 
-/// What the link that is chosen is like, if one is that is still there.
+/// Renders the form of the chosen link, if both of its servers exist.
 fn link(props: &NetworkProps, chosen: &UseStateHandle<Option<(NodeId, NodeId)>>) -> Html {
     let is_there = |id: NodeId| props.nodes.iter().any(|node| node.id == id);
     let link = chosen.filter(|&(from, to)| is_there(from) && is_there(to));
@@ -126,7 +118,7 @@ fn link(props: &NetworkProps, chosen: &UseStateHandle<Option<(NodeId, NodeId)>>)
     };
     let (own, network) = (props.own(from, to), props.network);
     let cut = props.is_cut(from, to);
-    // What is being typed is of this link.
+    // The key discards typed values when the link changes.
     let key = format!("{from} {to}");
     html! { <LinkForm {key} {from} {to} {own} {network} {cut} /> }
 }
@@ -140,17 +132,16 @@ fn head(props: &NetworkProps, texts: NetworkTexts) -> Html {
     }
 }
 
-/// What the rows of the matrix are made of.
 struct Matrix<'a> {
     props: &'a NetworkProps,
     messages: BTreeMap<(NodeId, NodeId), usize>,
     current: &'a UseStateHandle<(usize, usize)>,
     chosen: &'a UseStateHandle<Option<(NodeId, NodeId)>>,
-    on_choose: Callback<Choice>,
+    on_choose: Callback<ChosenCell>,
 }
 
-/// A cell that is chosen: its place and its link.
-type Choice = ((usize, usize), (NodeId, NodeId));
+/// A cell's position and its link.
+type ChosenCell = ((usize, usize), (NodeId, NodeId));
 
 impl Matrix<'_> {
     fn row(&self, from: usize) -> Html {
@@ -169,7 +160,7 @@ impl Matrix<'_> {
         }
         let link = (self.props.nodes[place.0].id, self.props.nodes[place.1].id);
         html! {
-            <Cell
+            <LinkCell
                 {place}
                 {link}
                 cut={self.props.is_cut(link.0, link.1)}
@@ -197,7 +188,7 @@ fn toggled(links: Links, is_cut: bool) -> Act {
     }
 }
 
-/// Where an arrow leads from a cell: over the diagonal, which has none, and no further than the edge.
+/// Returns the cell to which an arrow leads. It skips the diagonal and stops at the edge.
 fn cell_after((row, column): (usize, usize), count: usize, key: &str) -> Option<(usize, usize)> {
     let last = count.checked_sub(1)?;
     let step = |(row, column): (usize, usize)| match key {
@@ -210,17 +201,6 @@ fn cell_after((row, column): (usize, usize), count: usize, key: &str) -> Option<
     let next = step((row, column));
     let next = if next.0 == next.1 { step(next) } else { next };
     (next.0 != next.1 && next != (row, column)).then_some(next)
-}
-
-fn focus(table: &NodeRef, (row, column): (usize, usize)) {
-    let cell = table.cast::<Element>().and_then(|table| {
-        let selector = format!("[data-cell=\"{row}-{column}\"]");
-        table.query_selector(&selector).ok()?
-    });
-    if let Some(cell) = cell {
-        // A button that is there can be focused.
-        let _ = wasm_bindgen::JsCast::unchecked_into::<HtmlElement>(cell).focus();
-    }
 }
 
 #[cfg(test)]

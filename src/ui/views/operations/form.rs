@@ -15,17 +15,17 @@ use crate::ui::widgets::text::Lang;
 const KEY_CHARS_MAX: usize = 256;
 const VALUE_CHARS_MAX: usize = 4_096;
 
-/// The client that asks for what the form says: the first of every run, `c1`.
+/// The form's operations come from the run's first client, `c1`.
 const FORM_CLIENT: ClientId = ClientId(0);
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Problem {
+enum OperationProblem {
     KeyMissing,
     KeyLong(usize),
     ValueLong(usize),
 }
 
-impl Problem {
+impl OperationProblem {
     fn text(self, texts: OperationsTexts) -> String {
         match self {
             Self::KeyMissing => texts.key_missing().to_owned(),
@@ -42,18 +42,18 @@ impl Problem {
     }
 }
 
-fn checked_key(key: &str) -> Result<Arc<str>, Problem> {
+fn checked_key(key: &str) -> Result<Arc<str>, OperationProblem> {
     match key.chars().count() {
-        0 => Err(Problem::KeyMissing),
+        0 => Err(OperationProblem::KeyMissing),
         1..=KEY_CHARS_MAX => Ok(key.into()),
-        has => Err(Problem::KeyLong(has)),
+        has => Err(OperationProblem::KeyLong(has)),
     }
 }
 
-fn checked_value(value: &str) -> Result<Arc<str>, Problem> {
+fn checked_value(value: &str) -> Result<Arc<str>, OperationProblem> {
     match value.chars().count() {
         0..=VALUE_CHARS_MAX => Ok(value.into()),
-        has => Err(Problem::ValueLong(has)),
+        has => Err(OperationProblem::ValueLong(has)),
     }
 }
 
@@ -65,7 +65,7 @@ pub(crate) enum OperationKind {
 }
 
 impl OperationKind {
-    fn operation(self, key: &str, value: &str) -> Result<Operation, Problem> {
+    fn operation(self, key: &str, value: &str) -> Result<Operation, OperationProblem> {
         let key = checked_key(key)?;
         Ok(match self {
             Self::Write => Operation::Put {
@@ -146,11 +146,11 @@ mod tests {
         assert!(OperationKind::Write.operation(&key, &value).is_ok());
         assert_eq!(
             OperationKind::Read.operation(&format!("{key}x"), ""),
-            Err(Problem::KeyLong(KEY_CHARS_MAX + 1))
+            Err(OperationProblem::KeyLong(KEY_CHARS_MAX + 1))
         );
         assert_eq!(
             OperationKind::Write.operation("x", &format!("{value}x")),
-            Err(Problem::ValueLong(VALUE_CHARS_MAX + 1))
+            Err(OperationProblem::ValueLong(VALUE_CHARS_MAX + 1))
         );
     }
 
@@ -164,7 +164,7 @@ mod tests {
     fn an_empty_key_is_refused_and_an_empty_value_is_not() {
         assert_eq!(
             OperationKind::Write.operation("", "1"),
-            Err(Problem::KeyMissing)
+            Err(OperationProblem::KeyMissing)
         );
         assert!(OperationKind::Write.operation("x", "").is_ok());
     }

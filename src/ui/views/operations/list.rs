@@ -8,8 +8,8 @@ use crate::ui::session::selection::Selection;
 use crate::ui::session::view::{OperationView, OutcomeView};
 use crate::ui::views::operations::texts::OperationsTexts;
 use crate::ui::widgets::arrows::move_focus;
-use crate::ui::widgets::hooks::{Axis, Scroll, length, use_kept_focus, use_media, use_scroll};
-use crate::ui::widgets::panel::{panel, scroller};
+use crate::ui::widgets::hooks::{Axis, Scroll, use_kept_focus, use_media, use_scroll};
+use crate::ui::widgets::panel::{panel, scroller, spacer};
 use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::use_lang;
 
@@ -47,17 +47,9 @@ pub(crate) fn OperationList(props: &OperationListProps) -> Html {
 fn table(props: &OperationListProps, scroll: &Scroll, high: f64, texts: OperationsTexts) -> Html {
     let operations: &[OperationView] = &props.operations;
     let shown = scroll.window(high, operations.len(), SPARE);
-    let spacer = |rows: usize| {
-        html! {
-            if rows > 0 {
-                <tr class="spacer" aria-hidden="true">
-                    <td style={format!("height: {}", length(rows as f64 * high))}></td>
-                </tr>
-            }
-        }
-    };
+
     let selected = props.selected;
-    // The one that the tab key reaches; the arrows lead to the others.
+    // Tab reaches this row, and the arrows reach the others.
     let in_view = &operations[shown.clone()];
     let is_selected = |of: &&OperationView| Some(of.number) == selected;
     let stop = in_view.iter().find(is_selected).or(in_view.first());
@@ -75,10 +67,10 @@ fn table(props: &OperationListProps, scroll: &Scroll, high: f64, texts: Operatio
                 </tr>
             </thead>
             <tbody>
-                { spacer(shown.start) }
-                // Apart from the spacers, so that a row stays the same element in another place.
+                { spacer(shown.start, high) }
+                // A list of their own lets the rows keep their elements as the spacers come and go.
                 <>{ for in_view.iter().map(|operation| row(operation, selected, stop, texts)) }</>
-                { spacer(operations.len() - shown.end) }
+                { spacer(operations.len() - shown.end, high) }
             </tbody>
         </table>
     }
@@ -109,7 +101,7 @@ fn row(
     }
 }
 
-/// The row in which something happened.
+/// Returns the row that contains the event's target.
 fn row_of(event: &Event) -> Option<Element> {
     let target = event.target()?.dyn_into::<Element>().ok()?;
     target.closest("[data-operation]").ok()?

@@ -52,7 +52,6 @@ catalogue! {
 }
 
 impl OperationsTexts {
-    /// That an operation was done, and how long that took.
     pub(crate) fn ok(self, latency: Option<Span>) -> String {
         match latency {
             Some(span) => self.done_in(&latency_text(span)),
@@ -60,7 +59,6 @@ impl OperationsTexts {
         }
     }
 
-    /// That an operation was not done, and why.
     pub(crate) fn failed(self, why: &OperationFailure) -> String {
         match why {
             OperationFailure::Mismatch(Some(found)) => self.found(&format!("{found:?}")),

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlElement};
 
 use super::SpaceTimeProps;
-use super::lanes::{Item, Lane, LaneGeometry};
+use super::lanes::{DiagramItem, Lane, LaneGeometry};
 use super::paint::DiagramPainter;
 use super::store::StretchCache;
 use super::texts::SpaceTimeTexts;
@@ -38,13 +38,13 @@ pub(crate) enum ItemKey {
 }
 
 impl ItemKey {
-    pub(crate) fn of(stretch: &Stretch, item: Item) -> Option<Self> {
+    pub(crate) fn of(stretch: &Stretch, item: DiagramItem) -> Option<Self> {
         Some(match item {
-            Item::Point(place) => {
+            DiagramItem::Point(place) => {
                 let point = stretch.points().get(place)?;
                 Self::Point(point.event, point.host)
             }
-            Item::Line(place) => {
+            DiagramItem::Line(place) => {
                 let line = stretch.lines().get(place)?;
                 match line.cargo {
                     Cargo::Message { .. } => Self::Message(line.id),
@@ -54,7 +54,7 @@ impl ItemKey {
         })
     }
 
-    fn find(self, stretch: &Stretch) -> Option<Item> {
+    fn find(self, stretch: &Stretch) -> Option<DiagramItem> {
         let (lines, points) = (stretch.lines(), stretch.points());
         match self {
             Self::Point(event, host) => {
@@ -63,10 +63,10 @@ impl ItemKey {
                     .iter()
                     .take_while(|point| point.event == event);
                 let place = of_event.into_iter().position(|point| point.host == host)?;
-                Some(Item::Point(first + place))
+                Some(DiagramItem::Point(first + place))
             }
             Self::Message(_) | Self::Leg(_) => (0..lines.len())
-                .map(Item::Line)
+                .map(DiagramItem::Line)
                 .find(|&line| Self::of(stretch, line) == Some(self)),
         }
     }
@@ -230,8 +230,8 @@ impl Diagram {
         let item = stretch.and_then(|stretch| Some((stretch, key.find(stretch)?)));
         self.cone = item.map(|(stretch, item)| {
             let cone = match item {
-                Item::Point(point) => stretch.cone(point),
-                Item::Line(line) => stretch.cone_of_line(line),
+                DiagramItem::Point(point) => stretch.cone(point),
+                DiagramItem::Line(line) => stretch.cone_of_line(line),
             };
             (key, version, cone)
         });
@@ -263,22 +263,22 @@ impl Diagram {
             return;
         };
         let at = match self.cursor.and_then(|key| key.find(stretch)) {
-            Some(Item::Point(place)) => Some(place),
-            Some(Item::Line(_)) | None => None,
+            Some(DiagramItem::Point(place)) => Some(place),
+            Some(DiagramItem::Line(_)) | None => None,
         };
         let next = match at {
             None => first(stretch, lanes, self.now),
             Some(at) => after(stretch, lanes, at, step),
         };
         if let Some(next) = next {
-            self.cursor = ItemKey::of(stretch, Item::Point(next));
+            self.cursor = ItemKey::of(stretch, DiagramItem::Point(next));
             self.hovered = None;
             let shown = stretch.points()[next].at.0 as f64;
             self.window.reveal(shown, self.end);
         }
     }
 
-    pub(crate) fn find(&self, key: ItemKey) -> Option<(&Stretch, Item)> {
+    pub(crate) fn find(&self, key: ItemKey) -> Option<(&Stretch, DiagramItem)> {
         let stretch = self.store.drawn(self.window)?;
         Some((stretch, key.find(stretch)?))
     }
@@ -348,13 +348,13 @@ fn after(stretch: &Stretch, lanes: &LaneGeometry, at: usize, step: DiagramStep) 
 }
 
 /// Describes an item for the caption.
-fn tell(stretch: &Stretch, item: Item, texts: SpaceTimeTexts) -> String {
+fn tell(stretch: &Stretch, item: DiagramItem, texts: SpaceTimeTexts) -> String {
     match item {
-        Item::Point(place) => {
+        DiagramItem::Point(place) => {
             let point = &stretch.points()[place];
             format!("{}: {}", point.at, point.text)
         }
-        Item::Line(place) => {
+        DiagramItem::Line(place) => {
             let line = &stretch.lines()[place];
             let sent: Time = line.sent;
             let template = match line.end {

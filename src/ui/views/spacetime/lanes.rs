@@ -42,7 +42,7 @@ pub(crate) struct LaneGeometry {
 
 /// An index into the points or the lines of a stretch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Item {
+pub(crate) enum DiagramItem {
     Point(usize),
     Line(usize),
 }
@@ -144,7 +144,7 @@ impl LaneGeometry {
         (x, y): (f64, f64),
         reach: f64,
         end: f64,
-    ) -> Option<Item> {
+    ) -> Option<DiagramItem> {
         let points = stretch.points();
         let (from, until) = (self.time(x - reach), self.time(x + reach));
         let first = points.partition_point(|point| (point.at.0 as f64) < from);
@@ -155,13 +155,13 @@ impl LaneGeometry {
             let (at, lane) = self.of_point(point)?;
             // More important signs win a tie.
             let away = (at - x).hypot(lane - y) - f64::from(point.sign as u8);
-            Some((away, Item::Point(first + place)))
+            Some((away, DiagramItem::Point(first + place)))
         });
         let lines = stretch.lines().iter().enumerate();
         let lines = lines.filter_map(|(place, line)| {
             let (one, other) = self.of_line(line, points, end)?;
             (one.0 <= x + reach && other.0 >= x - reach).then_some(())?;
-            Some((distance((x, y), one, other) + 2.0, Item::Line(place)))
+            Some((distance((x, y), one, other) + 2.0, DiagramItem::Line(place)))
         });
         let nearest = near
             .chain(lines)

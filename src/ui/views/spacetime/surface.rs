@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::SpaceTimeProps;
 use super::diagram::{Diagram, DiagramStep, ItemKey};
-use super::lanes::{Item, Lane};
+use super::lanes::{DiagramItem, Lane};
 use crate::raft::Time;
 use crate::sim::Host;
 use crate::timeline::spacetime::{Cargo, End, Line, SpaceTime as Stretch};
@@ -49,8 +49,8 @@ impl DiagramSurface {
             return;
         };
         let (selection, act) = match item {
-            Item::Point(place) => of_point(stretch, place),
-            Item::Line(place) => of_line(stretch, place, time),
+            DiagramItem::Point(place) => of_point(stretch, place),
+            DiagramItem::Line(place) => of_line(stretch, place, time),
         };
         drop(diagram);
         if let Some(selection) = selection {

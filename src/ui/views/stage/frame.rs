@@ -2,14 +2,16 @@
 
 use super::layout::{Curve, FEW_SERVERS, Layout, group_of};
 use super::marks::Brush;
-use super::motion::{Motions, Mover, Origin, ease};
+use super::motion::{MotionOrigin, Motions, Mover, ease};
 use super::river::Rivers;
 use super::server::ServerBrush;
 use super::texts::client_lines;
 use crate::catalogue::Lang;
 use crate::raft::{NodeId, NodeSet};
 use crate::sim::Outcome;
-use crate::ui::session::view::{Flight, FlightKey, Freight, LostFlight, Place, Scene, SceneServer};
+use crate::ui::session::view::{
+    Flight, FlightEnd, FlightKey, Freight, LostFlight, Scene, SceneServer,
+};
 use crate::ui::widgets::pen::{Font, Pen};
 use crate::ui::widgets::point::Point;
 
@@ -47,8 +49,11 @@ impl Frame<'_> {
             sizes: self.layout.sizes,
         };
         let arrival = |to, from: Option<NodeId>| {
-            self.way(from.map_or(Place::Proxy, Place::Node), Place::Node(to))
-                .at(1.0)
+            self.way(
+                from.map_or(FlightEnd::Proxy, FlightEnd::Node),
+                FlightEnd::Node(to),
+            )
+            .at(1.0)
         };
         let server = |(server, &seat)| ServerBrush {
             brush,
@@ -84,17 +89,17 @@ impl Frame<'_> {
         self.client(pen);
     }
 
-    fn size(&self, place: Place) -> f64 {
+    fn size(&self, place: FlightEnd) -> f64 {
         let server = self.scene.servers.get(self.layout.position(place));
         server.map_or(0.0, |server| self.motions.size(server))
     }
 
-    fn way(&self, from: Place, to: Place) -> Curve {
+    fn way(&self, from: FlightEnd, to: FlightEnd) -> Curve {
         let layout = self.layout;
         let straight = |from: Point, to| Curve([from, from.towards(to, 0.5), to]);
         match (from, to) {
-            (Place::Client, Place::Proxy) => straight(layout.client, layout.proxy()),
-            (Place::Proxy, Place::Client) => straight(layout.proxy(), layout.client),
+            (FlightEnd::Client, FlightEnd::Proxy) => straight(layout.client, layout.proxy()),
+            (FlightEnd::Proxy, FlightEnd::Client) => straight(layout.proxy(), layout.client),
             _ => layout.way(
                 layout.position(from),
                 layout.position(to),
@@ -103,7 +108,7 @@ impl Frame<'_> {
         }
     }
 
-    pub fn link(&self, from: Place, to: Place) -> Curve {
+    pub fn link(&self, from: FlightEnd, to: FlightEnd) -> Curve {
         let layout = self.layout;
         layout.link(
             layout.position(from),
@@ -131,7 +136,7 @@ impl Frame<'_> {
     /// link, or where the network lost it.
     pub fn end_of(&self, LostFlight { flight, at }: &LostFlight) -> f64 {
         let is_cut = |&(from, to): &(NodeId, NodeId)| {
-            (flight.from, flight.to) == (Place::Node(from), Place::Node(to))
+            (flight.from, flight.to) == (FlightEnd::Node(from), FlightEnd::Node(to))
         };
         let group = |place| group_of(self.layout.position(place), &self.scene.groups);
         let barrier = match group(flight.from) == group(flight.to) {
@@ -158,7 +163,7 @@ impl Frame<'_> {
             }
         };
         let part = self.motions.eased(Mover::Seats);
-        if let Some((Origin::Layout(before), _)) = self.motions.get(Mover::Seats) {
+        if let Some((MotionOrigin::Layout(before), _)) = self.motions.get(Mover::Seats) {
             draw(&before.rivers, (1.0 - part) * (1.0 - part));
         }
         // A river fills when the servers have nearly left its bed.
@@ -167,7 +172,7 @@ impl Frame<'_> {
 
     fn links(&self, brush: Brush) {
         let (pen, scene, theme) = (brush.pen, self.scene, brush.pen.theme);
-        let link = |from, to| self.link(Place::Node(from), Place::Node(to));
+        let link = |from, to| self.link(FlightEnd::Node(from), FlightEnd::Node(to));
         let is_cut = |from, to| scene.cuts.contains(&(from, to));
         let group = |id: NodeId| {
             self.attention
@@ -228,7 +233,7 @@ impl Frame<'_> {
             .as_ref()
             .filter(|it| it.record.outcome == Outcome::Pending);
         if let Some(asked) = waiting.and_then(|newest| newest.record.asked_of) {
-            pen.curve(self.link(Place::Proxy, Place::Node(asked)).0)
+            pen.curve(self.link(FlightEnd::Proxy, FlightEnd::Node(asked)).0)
                 .dashed(&theme.muted, 2.0, [0.1, 6.0]);
         }
     }
@@ -270,7 +275,7 @@ impl Frame<'_> {
             .stroke(&pen.theme.accent, 2.5);
         }
         for (_, origin, progress) in self.motions.iter() {
-            if let Origin::Flight(flight, end) = origin {
+            if let MotionOrigin::Flight(flight, end) = origin {
                 brush.broken(
                     self.spot(flight, *end),
                     &flight.freight,

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use super::Press;
 use super::player::{MOUSE_REACH, Player};
-use super::target::Target;
+use super::target::HitTarget;
 use crate::raft::{LogIndex, NodeId};
 use crate::ui::widgets::hooks::wake;
 use crate::ui::widgets::menu::focus;
@@ -151,12 +151,12 @@ impl Gestures {
             .borrow()
             .target(at, if is_finger { FINGER_REACH } else { MOUSE_REACH });
         self.on_press.emit(match target {
-            Some(Target::Server(id)) => Press::Server(id),
-            Some(Target::Log(id)) => Press::Log(id),
-            Some(Target::Entry(id, chip)) => Press::Entry(id, LogIndex(chip.index)),
-            Some(Target::Flight(flight, at)) => Press::Flight(flight, at),
-            Some(Target::Link(one, other)) => Press::Link(one, other, at),
-            Some(Target::Sign(_)) | None => Press::Ground,
+            Some(HitTarget::Server(id)) => Press::Server(id),
+            Some(HitTarget::Log(id)) => Press::Log(id),
+            Some(HitTarget::Entry(id, chip)) => Press::Entry(id, LogIndex(chip.index)),
+            Some(HitTarget::Flight(flight, at)) => Press::Flight(flight, at),
+            Some(HitTarget::Link(one, other)) => Press::Link(one, other, at),
+            Some(HitTarget::Sign(_)) | None => Press::Ground,
         });
     }
 

@@ -9,7 +9,7 @@ use js_sys::Math::{cos, sin};
 use super::river::{self, Rivers};
 use super::sizes::Sizes;
 use crate::raft::NodeSet;
-use crate::ui::session::view::Place;
+use crate::ui::session::view::FlightEnd;
 use crate::ui::widgets::point::Point;
 
 /// A larger stage is drawn at this size and magnified, so that lines and text grow with it.
@@ -160,10 +160,10 @@ impl Layout {
         self.client.moved(0.0, -above)
     }
 
-    pub fn position(&self, place: Place) -> usize {
+    pub fn position(&self, place: FlightEnd) -> usize {
         match place {
-            Place::Node(id) => id.index().min(self.seats.len()),
-            Place::Client | Place::Proxy => self.seats.len(),
+            FlightEnd::Node(id) => id.index().min(self.seats.len()),
+            FlightEnd::Client | FlightEnd::Proxy => self.seats.len(),
         }
     }
 

@@ -37,7 +37,7 @@ use crate::ui::widgets::theme::{use_reduced_motion, use_size, use_theme};
 use frame::Attention;
 use gestures::{Gestures, Held, server_of};
 pub(crate) use headline::headline;
-use player::{Overlay, Player, ServerButton, Setting};
+use player::{Overlay, Player, PlayerInputs, ServerButton};
 pub(crate) use signs::{Key, legend};
 use texts::SceneTexts;
 
@@ -83,7 +83,7 @@ pub(crate) struct StageCanvasProps {
 pub(crate) fn StageCanvas(props: &StageCanvasProps) -> Html {
     let (root, canvas, lang, theme) = (use_node_ref(), use_node_ref(), use_lang(), use_theme());
     let (size, reduced_motion) = (use_size(&root), use_reduced_motion());
-    let setting = size.map(|size| Setting {
+    let setting = size.map(|size| PlayerInputs {
         session: props.session.clone(),
         size,
         theme,
@@ -154,7 +154,7 @@ pub(crate) fn StageCanvas(props: &StageCanvasProps) -> Html {
 fn use_drawing(
     gestures: &Gestures,
     canvas: &NodeRef,
-    setting: Option<Setting>,
+    setting: Option<PlayerInputs>,
 ) -> UseStateHandle<Overlay> {
     let overlay = use_state_eq(Overlay::default);
     let (player, canvas, undrawn) = (gestures.player.clone(), canvas.clone(), use_mut_ref(|| 0.0));

@@ -4,7 +4,7 @@
 
 use super::layout::Layout;
 use crate::raft::{NodeId, Term};
-use crate::ui::session::view::{Chip, Flight, Place, Quorums, RoleView, Scene, SceneServer};
+use crate::ui::session::view::{Chip, Flight, FlightEnd, Quorums, RoleView, Scene, SceneServer};
 use crate::ui::widgets::point::Point;
 
 // Durations in seconds.
@@ -50,7 +50,7 @@ pub(super) enum Mover {
 
 /// The state from which a motion starts.
 #[derive(Clone, Debug)]
-pub(super) enum Origin {
+pub(super) enum MotionOrigin {
     None,
     Number(f64),
     Role(RoleView, Term),
@@ -66,7 +66,7 @@ pub(super) enum Origin {
 
 struct Motion {
     mover: Mover,
-    origin: Origin,
+    origin: MotionOrigin,
     /// Negative while the motion waits for another one.
     age: f64,
     duration: f64,
@@ -102,12 +102,12 @@ impl Motions {
     }
 
     /// Returns every motion with its linear progress, which is 0 while it waits.
-    pub fn iter(&self) -> impl Iterator<Item = (Mover, &Origin, f64)> {
+    pub fn iter(&self) -> impl Iterator<Item = (Mover, &MotionOrigin, f64)> {
         let progress = |motion: &Motion| (motion.age / motion.duration).max(0.0);
         (self.all.iter()).map(move |motion| (motion.mover, &motion.origin, progress(motion)))
     }
 
-    pub fn get(&self, mover: Mover) -> Option<(&Origin, f64)> {
+    pub fn get(&self, mover: Mover) -> Option<(&MotionOrigin, f64)> {
         let (_, origin, progress) = self.iter().find(|motion| motion.0 == mover)?;
         Some((origin, progress))
     }
@@ -120,7 +120,7 @@ impl Motions {
     /// Returns a number on its way from the origin of its motion to `goal`.
     pub fn towards(&self, mover: Mover, goal: f64) -> f64 {
         match self.get(mover) {
-            Some((Origin::Number(from), progress)) => from + (goal - from) * ease(progress),
+            Some((MotionOrigin::Number(from), progress)) => from + (goal - from) * ease(progress),
             _ => goal,
         }
     }
@@ -130,7 +130,7 @@ impl Motions {
         let size = |role| f64::from(role == RoleView::Leader);
         let goal = size(server.node.role);
         match self.get(Mover::Role(server.node.id)) {
-            Some((&Origin::Role(was, _), progress)) => {
+            Some((&MotionOrigin::Role(was, _), progress)) => {
                 size(was) + (goal - size(was)) * ease(progress)
             }
             _ => goal,
@@ -139,7 +139,7 @@ impl Motions {
 
     /// Returns the layout with the servers on their way to their seats, while they glide.
     pub fn gliding(&self, goal: &Layout) -> Option<Layout> {
-        let (Origin::Layout(from), progress) = self.get(Mover::Seats)? else {
+        let (MotionOrigin::Layout(from), progress) = self.get(Mover::Seats)? else {
             return None;
         };
         // Each server bows to its right, so that two can pass each other.
@@ -154,11 +154,11 @@ impl Motions {
         Some(goal.reseated(from.seats.iter().zip(&goal.seats).map(glide).collect()))
     }
 
-    fn start(&mut self, mover: Mover, origin: Origin, duration: f64) {
+    fn start(&mut self, mover: Mover, origin: MotionOrigin, duration: f64) {
         self.start_after(0.0, mover, origin, duration);
     }
 
-    fn start_after(&mut self, delay: f64, mover: Mover, origin: Origin, duration: f64) {
+    fn start_after(&mut self, delay: f64, mover: Mover, origin: MotionOrigin, duration: f64) {
         self.stop(mover);
         self.all.push(Motion {
             mover,
@@ -175,7 +175,7 @@ impl Motions {
     /// The groups have changed, and `before` was the layout until now.
     pub fn regroup(&mut self, before: &Layout) {
         let from = self.gliding(before).unwrap_or_else(|| before.clone());
-        self.start(Mover::Seats, Origin::Layout(from), SPREAD);
+        self.start(Mover::Seats, MotionOrigin::Layout(from), SPREAD);
     }
 
     /// Breaks the lost messages that have reached their end, which `ends` gives as parts of their ways.
@@ -188,7 +188,7 @@ impl Motions {
                 self.broken.push(flight.id);
                 let breaking = self.iter().filter(|it| matches!(it.0, Mover::Break(_)));
                 if breaking.count() < BREAKS_MAX {
-                    let origin = Origin::Flight(flight.clone(), end);
+                    let origin = MotionOrigin::Flight(flight.clone(), end);
                     self.start(Mover::Break(flight.id), origin, BREAK);
                 }
             }
@@ -207,7 +207,7 @@ impl Motions {
             let from = self.towards(Mover::Logs, before.last_index as f64);
             self.start(
                 Mover::Logs,
-                Origin::Number(from.clamp(goal - 1.5, goal + 1.5)),
+                MotionOrigin::Number(from.clamp(goal - 1.5, goal + 1.5)),
                 CHANGE,
             );
         }
@@ -224,21 +224,21 @@ impl Motions {
             && old != new
         {
             let from = self.towards(Mover::Timer(id), rest);
-            self.start(Mover::Timer(id), Origin::Number(from), REFILL);
+            self.start(Mover::Timer(id), MotionOrigin::Number(from), REFILL);
         }
         let is_same = std::mem::discriminant(&was) == std::mem::discriminant(&is);
         if is_same && before.node.term == server.node.term {
             return;
         }
-        let origin = Origin::Role(was, before.node.term);
+        let origin = MotionOrigin::Role(was, before.node.term);
         self.stop(Mover::FullRow(id));
         if is == RoleView::Leader {
             // The last vote lands first.
             self.start_after(COUNT, Mover::Role(id), origin, CHANGE);
-            self.start_after(COUNT, Mover::Lines(id), Origin::None, SPREAD);
+            self.start_after(COUNT, Mover::Lines(id), MotionOrigin::None, SPREAD);
         } else if was == RoleView::Leader {
             self.start(Mover::Role(id), origin, FALL);
-            self.start(Mover::Star(id), Origin::None, FALL);
+            self.start(Mover::Star(id), MotionOrigin::None, FALL);
         } else {
             self.start(Mover::Role(id), origin, CHANGE);
         }
@@ -259,16 +259,24 @@ impl Motions {
         let counted = old.counted.len();
         if has_won || has_committed {
             // The new scene no longer counts. The last voter's answer has just left the flights.
-            let arrived = answers.iter().filter(|it| it.to == Place::Node(id));
+            let arrived = answers.iter().filter(|it| it.to == FlightEnd::Node(id));
             let last = match arrived.min_by_key(|it| it.arrives).map(|it| it.from) {
-                Some(Place::Node(voter)) => voter,
+                Some(FlightEnd::Node(voter)) => voter,
                 _ => id,
             };
-            self.start(Mover::Mark(id, counted), Origin::Sender(Some(last)), COUNT);
+            self.start(
+                Mover::Mark(id, counted),
+                MotionOrigin::Sender(Some(last)),
+                COUNT,
+            );
             let duration = COUNT + if has_won { CHANGE } else { STAY + COUNT };
-            self.start(Mover::FullRow(id), Origin::Row(old, has_won), duration);
+            self.start(
+                Mover::FullRow(id),
+                MotionOrigin::Row(old, has_won),
+                duration,
+            );
             if has_committed {
-                self.start_after(COUNT, Mover::Ring(id), Origin::None, SPREAD);
+                self.start_after(COUNT, Mover::Ring(id), MotionOrigin::None, SPREAD);
             }
         } else if let Some(new) = server
             .count
@@ -277,7 +285,7 @@ impl Motions {
             for (place, voter) in new.counted.difference(old.counted).iter().enumerate() {
                 self.start(
                     Mover::Mark(id, counted + place),
-                    Origin::Sender(Some(voter)),
+                    MotionOrigin::Sender(Some(voter)),
                     COUNT,
                 );
             }
@@ -292,18 +300,26 @@ impl Motions {
         };
         let lid = |server: &SceneServer| server.lid.as_ref().map_or(0, |lid| lid.last_index);
         if lid(before) < lid(server) {
-            self.start(Mover::Lid(id), Origin::Number(lid(before) as f64), SPREAD);
+            self.start(
+                Mover::Lid(id),
+                MotionOrigin::Number(lid(before) as f64),
+                SPREAD,
+            );
         }
         for chip in &before.chips {
             let is_replaced = |other: &Chip| other.index == chip.index && other.term != chip.term;
             if chip.index > server.last_index || server.chips.iter().any(is_replaced) {
-                self.start(Mover::Removal(id, chip.index), Origin::Chip(*chip), REMOVE);
+                self.start(
+                    Mover::Removal(id, chip.index),
+                    MotionOrigin::Chip(*chip),
+                    REMOVE,
+                );
             }
         }
         for chip in &server.chips {
             match find(&before.chips, chip) {
                 Some(old) if chip.is_committed && !old.is_committed => {
-                    self.start(Mover::Filling(id, chip.index), Origin::None, LAND);
+                    self.start(Mover::Filling(id, chip.index), MotionOrigin::None, LAND);
                 }
                 Some(_) => {}
                 None => {
@@ -317,7 +333,7 @@ impl Motions {
                     self.start_after(
                         delay,
                         Mover::Landing(id, chip.index),
-                        Origin::Sender(sender),
+                        MotionOrigin::Sender(sender),
                         LAND,
                     );
                 }

@@ -8,7 +8,7 @@ use web_sys::HtmlCanvasElement;
 use super::frame::{Attention, Frame};
 use super::layout::Layout;
 use super::motion::Motions;
-use super::target::Target;
+use super::target::HitTarget;
 use super::texts::{SceneTexts, client_lines};
 use crate::catalogue::Lang;
 use crate::raft::{NodeId, NodeSet};
@@ -23,7 +23,7 @@ pub(super) const MOUSE_REACH: f64 = 14.0;
 
 /// The inputs of a frame that come from the page.
 #[derive(Clone, PartialEq)]
-pub(super) struct Setting {
+pub(super) struct PlayerInputs {
     pub session: Session,
     pub size: (f64, f64),
     pub theme: Rc<Theme>,
@@ -65,7 +65,7 @@ pub(super) struct Player {
 }
 
 struct Shown {
-    setting: Setting,
+    setting: PlayerInputs,
     scene: Scene,
     groups: Vec<NodeSet>,
     layout: Layout,
@@ -77,7 +77,7 @@ impl Player {
     }
 
     /// Goes on to the session's moment, `seconds` after the last frame.
-    pub fn advance(&mut self, setting: &Setting, seconds: f64) {
+    pub fn advance(&mut self, setting: &PlayerInputs, seconds: f64) {
         let before = self.shown.take();
         let scene = setting
             .session
@@ -134,8 +134,8 @@ impl Player {
         let target = self.mouse.and_then(|mouse| self.target(mouse, MOUSE_REACH));
         let mut attention = setting.attention.clone();
         match target {
-            Some(Target::Server(id) | Target::Log(id)) => attention.hovered = Some(id),
-            Some(Target::Link(one, other)) => attention.hovered_link = Some((one, other)),
+            Some(HitTarget::Server(id) | HitTarget::Log(id)) => attention.hovered = Some(id),
+            Some(HitTarget::Link(one, other)) => attention.hovered_link = Some((one, other)),
             _ => {}
         }
         let dragging = self.dragged.and_then(|(id, by)| {
@@ -157,13 +157,13 @@ impl Player {
             .filter(|_| self.dragged.is_none())
             .and_then(|target| {
                 let anchor = match *target {
-                    Target::Server(id) => shown.beside(id)?,
+                    HitTarget::Server(id) => shown.beside(id)?,
                     _ => self.mouse?,
                 };
                 Some((
                     frame.explain(target)?,
                     anchor,
-                    matches!(target, Target::Server(_)),
+                    matches!(target, HitTarget::Server(_)),
                 ))
             });
         Some(Overlay {
@@ -186,19 +186,19 @@ impl Player {
                 )
             }),
             tip,
-            is_pointing: target.is_some_and(|target| !matches!(target, Target::Sign(_))),
+            is_pointing: target.is_some_and(|target| !matches!(target, HitTarget::Sign(_))),
             is_flight_gone: attention.selected_flight.is_some_and(|key| !is_there(key)),
         })
     }
 
     /// Looks at the last picture, which can be half a second old with reduced motion.
-    pub fn target(&self, point: Point, reach: f64) -> Option<Target> {
+    pub fn target(&self, point: Point, reach: f64) -> Option<HitTarget> {
         let shown = self.shown.as_ref()?;
         let (attention, scale) = (&shown.setting.attention, shown.layout.scale);
         let frame = shown.frame(&shown.layout, &self.motions, attention);
         match frame.target(point.times(1.0 / scale), reach / scale)? {
-            Target::Flight(flight, at) => Some(Target::Flight(flight, at.times(scale))),
-            Target::Link(..) if attention.draft.is_some() => None,
+            HitTarget::Flight(flight, at) => Some(HitTarget::Flight(flight, at.times(scale))),
+            HitTarget::Link(..) if attention.draft.is_some() => None,
             target => Some(target),
         }
     }

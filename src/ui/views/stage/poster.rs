@@ -7,7 +7,7 @@ use super::frame::{Attention, Frame};
 use super::layout::Layout;
 use super::marks::Brush;
 use super::motion::Motions;
-use super::player::Setting;
+use super::player::PlayerInputs;
 use super::ribbon::{self, Ribbon};
 use super::sizes::Sizes;
 use crate::catalogue::Lang;
@@ -20,7 +20,7 @@ const RIBBON_HEIGHT: f64 = 84.0;
 const GAP: f64 = 12.0;
 
 /// The stage's corner is the origin, so the sentence has negative coordinates.
-pub(super) fn draw(ctx: &CanvasRenderingContext2d, setting: &Setting) {
+pub(super) fn draw(ctx: &CanvasRenderingContext2d, setting: &PlayerInputs) {
     let (session, lang) = (&setting.session, setting.lang);
     let mut scene = session.scene(None);
     scene.lost.clear();

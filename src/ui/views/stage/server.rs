@@ -6,7 +6,7 @@ use js_sys::Math::atan2;
 
 use super::layout::FEW_SERVERS;
 use super::marks::{Brush, Token};
-use super::motion::{Motions, Mover, Origin, ease};
+use super::motion::{MotionOrigin, Motions, Mover, ease};
 use super::texts::SceneTexts;
 use crate::catalogue::Lang;
 use crate::raft::NodeId;
@@ -38,7 +38,7 @@ impl ServerBrush<'_> {
     /// A winner looks like a candidate until its last vote has landed.
     fn role(&self) -> RoleView {
         match self.motions.get(Mover::Role(self.id())) {
-            Some((&Origin::Role(before, _), 0.0)) => before,
+            Some((&MotionOrigin::Role(before, _), 0.0)) => before,
             _ => self.server.node.role,
         }
     }
@@ -105,7 +105,7 @@ impl ServerBrush<'_> {
                 },
             );
             let mut alpha = alpha(chip.index as f64);
-            if let Some((&Origin::Sender(sender), progress)) =
+            if let Some((&MotionOrigin::Sender(sender), progress)) =
                 self.motions.get(Mover::Landing(id, chip.index))
             {
                 at = self.arrival(sender).towards(at, ease(progress));
@@ -120,7 +120,7 @@ impl ServerBrush<'_> {
             pen.faint(alpha, &|| self.brush.chip(at, chip, filled));
         }
         for (mover, origin, progress) in self.motions.iter() {
-            if let (Mover::Removal(owner, index), Origin::Chip(chip)) = (mover, origin)
+            if let (Mover::Removal(owner, index), MotionOrigin::Chip(chip)) = (mover, origin)
                 && owner == id
             {
                 // The entry is struck out, rests, and drops.
@@ -176,7 +176,7 @@ impl ServerBrush<'_> {
             _ => theme.tint(term),
         };
         let disc = pen.circle(centre, radius);
-        if let Some((&Origin::Role(role, term), _)) = self.motions.get(Mover::Role(node.id)) {
+        if let Some((&MotionOrigin::Role(role, term), _)) = self.motions.get(Mover::Role(node.id)) {
             disc.fill(fill(role, term));
         }
         pen.faint(self.motions.eased(Mover::Role(node.id)), &|| {
@@ -277,7 +277,7 @@ impl ServerBrush<'_> {
             });
         }
         match (self.motions.get(Mover::FullRow(id)), server.count) {
-            (Some((&Origin::Row(count, true), _)), _) => {
+            (Some((&MotionOrigin::Row(count, true), _)), _) => {
                 self.row(count, Token::Vote, servers, Some(size))
             }
             (_, Some(count)) => self.row(
@@ -286,7 +286,7 @@ impl ServerBrush<'_> {
                 servers,
                 None,
             ),
-            (Some((&Origin::Row(count, false), progress)), None) => {
+            (Some((&MotionOrigin::Row(count, false), progress)), None) => {
                 self.row(
                     count,
                     Token::Copy,
@@ -355,7 +355,9 @@ impl ServerBrush<'_> {
                 }
             };
             let (from, landed) = match self.motions.get(Mover::Mark(node.id, place)) {
-                Some((&Origin::Sender(sender), progress)) => (self.arrival(sender), ease(progress)),
+                Some((&MotionOrigin::Sender(sender), progress)) => {
+                    (self.arrival(sender), ease(progress))
+                }
                 _ => (at, 1.0),
             };
             if place >= counted || landed < 1.0 {

@@ -28,7 +28,7 @@ const KEY_SIGNS_MAX: usize = 4;
 const KEY_SECONDS: f64 = 2.0;
 
 catalogue! {
-    pub(super) enum Sign {
+    pub(super) enum LegendSign {
         Leader: "leads", "lidera", "lidera";
         Stranded: "believes that it leads, but reaches no majority",
             "cree que lidera, pero no alcanza a una mayoría", "acredita que lidera, mas não alcança uma maioria";
@@ -78,7 +78,7 @@ catalogue! {
     }
 }
 
-impl Sign {
+impl LegendSign {
     const SERVERS: [Self; 6] = [
         Self::Leader,
         Self::Stranded,
@@ -331,20 +331,19 @@ fn sample_freights(term: Term) -> impl Iterator<Item = Freight> {
 
 /// Returns three lists for the legend: the signs of servers, of logs, and of messages.
 pub(crate) fn legend(lang: Lang) -> [Html; 3] {
-    let messages = sample_freights(Term(2)).map(|freight| Sign::of_freight(&freight));
-    let messages = Vec::from_iter(messages.chain(Sign::NETWORK));
-    [&Sign::SERVERS[..], &Sign::LOGS, &messages].map(|signs| list(signs, Term(2), lang))
+    let messages = sample_freights(Term(2)).map(|freight| LegendSign::of_freight(&freight));
+    let messages = Vec::from_iter(messages.chain(LegendSign::NETWORK));
+    [&LegendSign::SERVERS[..], &LegendSign::LOGS, &messages].map(|signs| list(signs, Term(2), lang))
 }
 
-fn list(signs: &[Sign], term: Term, lang: Lang) -> Html {
-    let row =
-        |&sign: &Sign| html! { <><dt><Sample {sign} {term} /></dt><dd>{ sign.get(lang) }</dd></> };
+fn list(signs: &[LegendSign], term: Term, lang: Lang) -> Html {
+    let row = |&sign: &LegendSign| html! { <><dt><Sample {sign} {term} /></dt><dd>{ sign.get(lang) }</dd></> };
     html! { <dl class="signs">{ for signs.iter().map(row) }</dl> }
 }
 
 #[derive(Properties, PartialEq)]
 struct SampleProps {
-    sign: Sign,
+    sign: LegendSign,
     term: Term,
 }
 
@@ -384,7 +383,7 @@ pub(crate) fn Key(props: &KeyProps) -> Html {
                 *age = 0.0;
                 let scene = session.scene(None);
                 let terms = scene.servers.iter().map(|server| server.node.term);
-                let signs = Sign::in_scene(&scene).take(KEY_SIGNS_MAX).collect();
+                let signs = LegendSign::in_scene(&scene).take(KEY_SIGNS_MAX).collect();
                 shown.set((signs, terms.fold(Term(1), Term::max)));
             }
             After::Rest

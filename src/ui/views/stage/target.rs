@@ -1,14 +1,14 @@
 //! Finds the thing under the pointer, and the sentence that explains it.
 
 use super::frame::Frame;
-use super::signs::Sign;
+use super::signs::LegendSign;
 use super::texts::SceneTexts;
 use crate::raft::NodeId;
-use crate::ui::session::view::{Chip, Flight, Freight, Place, RoleView};
+use crate::ui::session::view::{Chip, Flight, FlightEnd, Freight, RoleView};
 use crate::ui::widgets::point::Point;
 
 #[derive(Clone, PartialEq, Debug)]
-pub(super) enum Target {
+pub(super) enum HitTarget {
     Server(NodeId),
     Entry(NodeId, Chip),
     /// A tray beside its entries.
@@ -18,12 +18,12 @@ pub(super) enum Target {
     /// The server with the lower number comes first.
     Link(NodeId, NodeId),
     /// A mark that only explains itself.
-    Sign(Sign),
+    Sign(LegendSign),
 }
 
 impl Frame<'_> {
     /// `reach` is the greatest distance at which a pointer still hits a message or a link.
-    pub fn target(&self, point: Point, reach: f64) -> Option<Target> {
+    pub fn target(&self, point: Point, reach: f64) -> Option<HitTarget> {
         let distance = |flight: &Flight| {
             self.spot(flight, flight.progress(self.scene.now))
                 .distance(point)
@@ -34,8 +34,8 @@ impl Frame<'_> {
             .iter()
             .map(|flight| (distance(flight), flight));
         let flight = nearest(flights, reach.max(self.layout.sizes.chip.0 / 2.0));
-        let flight =
-            flight.map(|it| Target::Flight(it.clone(), self.spot(it, it.progress(self.scene.now))));
+        let flight = flight
+            .map(|it| HitTarget::Flight(it.clone(), self.spot(it, it.progress(self.scene.now))));
         let mut water = self.layout.rivers.courses.iter().flatten();
         let is_river = water.any(|it| it.distance(point) < self.layout.rivers.width / 2.0 + 4.0);
         let on_client = self.layout.distance(self.layout.seats.len(), point, 0.0) == 0.0;
@@ -44,10 +44,10 @@ impl Frame<'_> {
                 self.on_link(point, 0.6 * reach)
                     .filter(|_| !on_client && !is_river)
             })
-            .or((is_river && !on_client).then_some(Target::Sign(Sign::River)))
+            .or((is_river && !on_client).then_some(HitTarget::Sign(LegendSign::River)))
     }
 
-    fn on_server(&self, point: Point) -> Option<Target> {
+    fn on_server(&self, point: Point) -> Option<HitTarget> {
         let sizes = self.layout.sizes;
         let mut servers = self
             .scene
@@ -60,16 +60,20 @@ impl Frame<'_> {
             let from_disc = point.distance(sizes.disc(seat, size)) - sizes.outer_radius(size);
             let leads = server.node.role == RoleView::Leader;
             if from_disc <= 0.0 {
-                Some(Target::Server(id))
+                Some(HitTarget::Server(id))
             } else if point.y < seat.y && server.count.is_some() && from_disc < 22.0 * sizes.unit {
-                Some(Target::Sign(if leads { Sign::Copies } else { Sign::Votes }))
+                Some(HitTarget::Sign(if leads {
+                    LegendSign::Copies
+                } else {
+                    LegendSign::Votes
+                }))
             } else if self.layout.distance(position, point, size) > 0.0 {
                 None
             } else if point.y < seat.y {
-                Some(Target::Sign(if server.is_stranded {
-                    Sign::Stranded
+                Some(HitTarget::Sign(if server.is_stranded {
+                    LegendSign::Stranded
                 } else {
-                    Sign::Leader
+                    LegendSign::Leader
                 }))
             } else {
                 let slot = ((point.x - sizes.slot(seat, 0.0).x) / sizes.pitch()).round() as u64;
@@ -79,15 +83,15 @@ impl Frame<'_> {
                     .as_ref()
                     .is_some_and(|lid| index <= lid.last_index)
                 {
-                    return Some(Target::Sign(Sign::Lid));
+                    return Some(HitTarget::Sign(LegendSign::Lid));
                 }
                 let chip = server.chips.iter().find(|chip| chip.index == index);
-                Some(chip.map_or(Target::Log(id), |&chip| Target::Entry(id, chip)))
+                Some(chip.map_or(HitTarget::Log(id), |&chip| HitTarget::Entry(id, chip)))
             }
         })
     }
 
-    fn on_link(&self, point: Point, reach: f64) -> Option<Target> {
+    fn on_link(&self, point: Point, reach: f64) -> Option<HitTarget> {
         let ids = self.scene.servers.iter().map(|server| server.node.id);
         let pairs = ids
             .clone()
@@ -95,7 +99,7 @@ impl Frame<'_> {
         let links = pairs
             .filter(|(one, other)| one < other)
             .map(|(one, other)| {
-                let link = self.link(Place::Node(one), Place::Node(other));
+                let link = self.link(FlightEnd::Node(one), FlightEnd::Node(other));
                 // A link bends little, so a few steps along its tangent find its nearest point.
                 let length = link.at(0.0).distance(link.at(1.0)).max(1.0);
                 let t = (0..5).fold(0.5, |t: f64, _| {
@@ -103,44 +107,44 @@ impl Frame<'_> {
                     let ahead = (point.x - at.x) * direction.x + (point.y - at.y) * direction.y;
                     (t + ahead / length).clamp(0.0, 1.0)
                 });
-                (link.at(t).distance(point), Target::Link(one, other))
+                (link.at(t).distance(point), HitTarget::Link(one, other))
             });
         nearest(links, reach)
     }
 
-    pub fn explain(&self, target: &Target) -> Option<String> {
+    pub fn explain(&self, target: &HitTarget) -> Option<String> {
         let (lang, texts) = (self.lang, SceneTexts::new(self.lang));
         let server = |id: NodeId| self.scene.servers.get(id.index());
         let name = |place| match place {
-            Place::Node(id) => server(id).map(|server| &*server.name),
-            Place::Client | Place::Proxy => Some(texts.client()),
+            FlightEnd::Node(id) => server(id).map(|server| &*server.name),
+            FlightEnd::Client | FlightEnd::Proxy => Some(texts.client()),
         };
         Some(match target {
-            &Target::Server(id) => match (server(id)?.node.role, &*server(id)?.name) {
+            &HitTarget::Server(id) => match (server(id)?.node.role, &*server(id)?.name) {
                 (_, name) if self.attention.draft.is_some() => texts.regroup(name),
                 _ if !self.scene.is_lab => return None,
                 (RoleView::Down, name) => texts.restart(name),
                 (RoleView::Paused, name) => texts.resume(name),
                 (_, name) => texts.crash(name),
             },
-            Target::Entry(_, chip) => format!(
+            HitTarget::Entry(_, chip) => format!(
                 "{}: {}",
                 texts.entry(chip.index, chip.term),
-                Sign::of_chip(chip).get(lang)
+                LegendSign::of_chip(chip).get(lang)
             ),
-            &Target::Log(id) => texts.log_of(&server(id)?.name),
-            Target::Flight(flight, _) => match flight.freight {
+            &HitTarget::Log(id) => texts.log_of(&server(id)?.name),
+            HitTarget::Flight(flight, _) => match flight.freight {
                 Freight::Entries {
                     chips: [Some(chip), None, _],
                     ..
                 } if !chip.opens_term => texts.copy(&chip.label.text(), name(flight.to)?),
                 _ => {
-                    let meaning = Sign::of_freight(&flight.freight).get(lang);
+                    let meaning = LegendSign::of_freight(&flight.freight).get(lang);
                     format!("{} → {}: {meaning}", name(flight.from)?, name(flight.to)?)
                 }
             },
-            &Target::Link(one, other) => texts.link(one, other),
-            Target::Sign(sign) => crate::ui::widgets::text::sentence(sign.get(lang).to_owned()),
+            &HitTarget::Link(one, other) => texts.link(one, other),
+            HitTarget::Sign(sign) => crate::ui::widgets::text::sentence(sign.get(lang).to_owned()),
         })
     }
 }

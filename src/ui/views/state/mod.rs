@@ -10,8 +10,8 @@ use yew::prelude::*;
 use crate::ui::session::view::StateView;
 use crate::ui::views::logs::entry::members_text;
 use crate::ui::views::state::texts::StateTexts;
-use crate::ui::widgets::hooks::{Axis, CLUSTER, Scroll, focus, length, use_scroll};
-use crate::ui::widgets::panel::{panel, scroller};
+use crate::ui::widgets::hooks::{Axis, CLUSTER, Scroll, focus, use_scroll};
+use crate::ui::widgets::panel::{panel, scroller, spacer};
 use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::use_lang;
 use rows::{KeyValue, Standing, key_values, keys};
@@ -27,14 +27,14 @@ const CELL_CHARS: usize = 64;
 const OPEN_KEY: &str = "open-key";
 
 #[derive(Properties, PartialEq)]
-pub(crate) struct StateProps {
+pub(crate) struct StateTableProps {
     /// In order of the servers.
     pub(crate) states: Shared<[StateView]>,
     pub(crate) is_trace: bool,
 }
 
 #[component]
-pub(crate) fn State(props: &StateProps) -> Html {
+pub(crate) fn StateTable(props: &StateTableProps) -> Html {
     let texts = StateTexts::new(use_lang());
     let keys = use_memo(props.states.clone(), |states| keys(states));
     let open = use_state_eq(|| None::<Rc<str>>);
@@ -74,15 +74,7 @@ fn table(
     texts: StateTexts,
 ) -> Html {
     let shown = scroll.window(ROW, keys.len(), SPARE);
-    let spacer = |rows: usize| {
-        html! {
-            if rows > 0 {
-                <tr class="spacer" aria-hidden="true">
-                    <td style={format!("height: {}", length(rows as f64 * ROW))}></td>
-                </tr>
-            }
-        }
-    };
+
     let with_members = states.iter().any(|state| {
         let members = &state.members;
         *members != states[0].members || members.is_joint() || !members.learners().is_empty()
@@ -96,9 +88,9 @@ fn table(
                 </tr>
             </thead>
             <tbody>
-                { spacer(shown.start) }
+                { spacer(shown.start, ROW) }
                 { for keys[shown.clone()].iter().map(|key| row(states, key, open == Some(key), toggle, texts)) }
-                { spacer(keys.len() - shown.end) }
+                { spacer(keys.len() - shown.end, ROW) }
             </tbody>
         </table>
     }

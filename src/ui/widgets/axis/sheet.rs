@@ -10,7 +10,7 @@ use crate::ui::widgets::pen::canvas_context;
 use crate::ui::widgets::hooks::{After, use_frames, wake};
 use crate::ui::widgets::theme::{Theme, use_size, use_theme};
 
-pub(crate) struct Sheet<'a> {
+pub(crate) struct AxisCanvas<'a> {
     pub(crate) canvas: HtmlCanvasElement,
     pub(crate) caption: HtmlElement,
     /// In pixels of the drawing, which are larger on a projector.
@@ -19,7 +19,7 @@ pub(crate) struct Sheet<'a> {
 }
 
 #[derive(Clone, PartialEq)]
-pub(crate) struct Refs {
+pub(crate) struct AxisRefs {
     /// The element that receives gestures.
     pub(crate) area: NodeRef,
     pub(crate) canvas: NodeRef,
@@ -52,11 +52,11 @@ pub(crate) fn context(
 #[hook]
 pub(crate) fn use_sheet<P: PartialEq + 'static>(
     parts: P,
-    draw: impl Fn(&Sheet, &P) -> After + 'static,
-) -> Refs {
+    draw: impl Fn(&AxisCanvas, &P) -> After + 'static,
+) -> AxisRefs {
     let (area, theme) = (use_node_ref(), use_theme());
     let size = use_size(&area);
-    let refs = Refs {
+    let refs = AxisRefs {
         area,
         canvas: use_node_ref(),
         caption: use_node_ref(),
@@ -69,7 +69,7 @@ pub(crate) fn use_sheet<P: PartialEq + 'static>(
         let (Some(canvas), Some(caption), Some((width, height))) = (canvas, caption, *size) else {
             return After::Rest;
         };
-        let sheet = Sheet {
+        let sheet = AxisCanvas {
             canvas,
             caption,
             size: (width / refs.scale, height / refs.scale),

@@ -6,6 +6,8 @@ use web_sys::HtmlElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
+use crate::ui::widgets::dom;
+
 /// The id of the button that opens the tree of branches.
 pub(crate) const BRANCHES: &str = "branches";
 /// The id of the cluster, which is always present.
@@ -15,7 +17,7 @@ pub(crate) const RUN: &str = "run";
 
 /// Focuses the first of these elements that exists and is visible.
 pub(crate) fn focus(ids: &[&str]) {
-    let Some(document) = web_sys::window().and_then(|window| window.document()) else {
+    let Some(document) = dom::document() else {
         return;
     };
     for id in ids {
@@ -35,8 +37,7 @@ pub(crate) fn focus_new(id: String) {
     spawn_local(async move {
         for _ in 0..TASKS_MAX {
             TimeoutFuture::new(0).await;
-            let document = web_sys::window().and_then(|window| window.document());
-            if document.is_some_and(|document| document.get_element_by_id(&id).is_some()) {
+            if dom::document().is_some_and(|document| document.get_element_by_id(&id).is_some()) {
                 return focus(&[&id]);
             }
         }
@@ -45,8 +46,7 @@ pub(crate) fn focus_new(id: String) {
 
 /// Like [`focus`], but only if the focus is within an element that matches the selector.
 pub(crate) fn focus_from(selector: &str, ids: &[&str]) {
-    let document = web_sys::window().and_then(|window| window.document());
-    let focused = document.and_then(|document| document.active_element());
+    let focused = dom::document().and_then(|document| document.active_element());
     if focused.is_some_and(|focused| matches!(focused.closest(selector), Ok(Some(_)))) {
         focus(ids);
     }
@@ -54,7 +54,7 @@ pub(crate) fn focus_from(selector: &str, ids: &[&str]) {
 
 /// Returns `true` if the focus or the pointer is within `selector`, which should then stay open.
 pub(crate) fn is_attended(selector: &str) -> bool {
-    let document = web_sys::window().and_then(|window| window.document());
+    let document = dom::document();
     let attended = format!("{selector}:is(:focus-within, :hover)");
     document.is_some_and(|document| matches!(document.query_selector(&attended), Ok(Some(_))))
 }

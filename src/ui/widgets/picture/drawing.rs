@@ -32,14 +32,14 @@ pub(super) struct RecordedCall {
 /// The name of a method, and its arguments. Optional arguments can be missing.
 type Call = dyn Fn(String, JsValue, JsValue, JsValue, JsValue, JsValue, JsValue) -> JsValue;
 
-pub(crate) struct Recording {
+pub(crate) struct CanvasRecording {
     /// Has the methods of a real context, but only records their calls.
     pub(crate) ctx: CanvasRenderingContext2d,
     pub(super) calls: Rc<RefCell<Vec<RecordedCall>>>,
     _call: Closure<Call>,
 }
 
-impl Recording {
+impl CanvasRecording {
     /// `real` measures the texts.
     pub(crate) fn new(real: CanvasRenderingContext2d) -> Result<Self, JsValue> {
         let canvas = real.clone();

@@ -17,7 +17,8 @@ use yew::prelude::*;
 
 use super::text::Decimal;
 use super::theme::Theme;
-use drawing::Recording;
+use crate::ui::widgets::dom;
+use drawing::CanvasRecording;
 
 /// The event that asks a canvas's owner to draw on the context in its `detail`.
 const DRAW_AGAIN: &str = "draw-again";
@@ -93,7 +94,7 @@ impl Part {
 
     pub(crate) fn take(&self, caption: String) -> Result<Shot, JsValue> {
         let (_, real) = canvas(1.0, 1.0)?;
-        let (drawing, ground) = (Recording::new(real.clone())?, self.ground());
+        let (drawing, ground) = (CanvasRecording::new(real.clone())?, self.ground());
         // With this attribute, the style sheet shows the rows of all servers.
         self.element.set_attribute(PICTURED, "")?;
         let drawn = camera::draw(&drawing.ctx, &self.element, &ground);
@@ -139,7 +140,7 @@ impl Part {
 
 /// A recording of one part at one moment.
 pub(crate) struct Shot {
-    drawing: Recording,
+    drawing: CanvasRecording,
     /// Left, top, right and bottom of the drawn area.
     bounds: [f64; 4],
     /// The background colour.
@@ -164,7 +165,7 @@ pub(crate) fn frame(shots: &[Shot]) -> [f64; 4] {
 }
 
 pub(crate) struct Picture {
-    drawing: Recording,
+    drawing: CanvasRecording,
     size: (f64, f64),
     /// Translucent colours are mixed with this background colour.
     ground: String,
@@ -191,7 +192,7 @@ impl Picture {
             .max(1.0)
             .min(count);
         let size = (wide * columns, high * (count / columns).ceil());
-        let drawing = Recording::new(canvas(1.0, 1.0)?.1)?;
+        let drawing = CanvasRecording::new(canvas(1.0, 1.0)?.1)?;
         let ctx = &drawing.ctx;
         ctx.set_fill_style_str(match ground {
             Ground::Page => &first.ground,
@@ -268,6 +269,5 @@ fn canvas(
 }
 
 fn document() -> Result<Document, JsValue> {
-    let document = web_sys::window().and_then(|window| window.document());
-    document.ok_or(JsValue::NULL)
+    dom::document().ok_or(JsValue::NULL)
 }

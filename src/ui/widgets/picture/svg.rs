@@ -13,7 +13,7 @@ use js_sys::{Array, Reflect, parse_float};
 use wasm_bindgen::JsValue;
 use web_sys::CanvasRenderingContext2d;
 
-use super::drawing::{RecordedCall, Recording};
+use super::drawing::{CanvasRecording, RecordedCall};
 use crate::ui::widgets::text::Decimal;
 
 /// The property in which a `Path2D` keeps its path data.
@@ -28,7 +28,7 @@ thread_local! {
 
 /// Returns the SVG elements of `drawing` on the colour `ground`. `real` parses the colours.
 pub(super) fn elements(
-    drawing: &Recording,
+    drawing: &CanvasRecording,
     real: &CanvasRenderingContext2d,
     ground: &str,
 ) -> Result<String, JsValue> {
@@ -43,8 +43,8 @@ pub(super) fn elements(
         now: CanvasState::default(),
         saved: Vec::new(),
     };
-    for calls in &*drawing.calls.borrow() {
-        writer.write(calls)?;
+    for call in &*drawing.calls.borrow() {
+        writer.write(call)?;
     }
     Ok(writer.text)
 }
@@ -166,16 +166,15 @@ const ALIGN: usize = 7;
 const BASELINE: usize = 8;
 
 impl SvgWriter<'_> {
-    fn write(&mut self, calls: &RecordedCall) -> Result<(), JsValue> {
+    fn write(&mut self, call: &RecordedCall) -> Result<(), JsValue> {
         let arguments = |place: usize| {
-            calls
-                .arguments
+            call.arguments
                 .get(place)
                 .and_then(JsValue::as_f64)
                 .unwrap_or_default()
         };
         let [x, y, a, b, c, d] = [0, 1, 2, 3, 4, 5].map(arguments);
-        match &*calls.method {
+        match &*call.method {
             "beginPath" => {
                 self.path.clear();
                 self.frame = None;
@@ -192,19 +191,19 @@ impl SvgWriter<'_> {
             "rect" => self.rect([x, y, a, b], 0.0),
             "roundRect" => self.rect([x, y, a, b], c),
             "arc" => self.arc((x, y), a, b, c),
-            "fill" => self.fill(calls)?,
-            "stroke" => self.stroke(calls)?,
+            "fill" => self.fill(call)?,
+            "stroke" => self.stroke(call)?,
             "fillRect" | "strokeRect" => {
                 // These calls leave the current path unchanged.
                 let path = std::mem::take(&mut self.path);
                 self.rect([x, y, a, b], 0.0);
-                match &*calls.method {
-                    "fillRect" => self.fill(calls)?,
-                    _ => self.stroke(calls)?,
+                match &*call.method {
+                    "fillRect" => self.fill(call)?,
+                    _ => self.stroke(call)?,
                 }
                 self.path = path;
             }
-            "fillText" | "strokeText" => self.words(calls, (y, a))?,
+            "fillText" | "strokeText" => self.words(call, (y, a))?,
             "save" => {
                 self.saved.push(self.now.clone());
                 self.now.begun = 0;
@@ -221,7 +220,7 @@ impl SvgWriter<'_> {
                 .transform([cos(x), sin(x), -sin(x), cos(x), 0.0, 0.0]),
             "transform" => self.now.transform([x, y, a, b, c, d]),
             "setLineDash" => {
-                let lengths = calls.arguments.first().map(Array::from).unwrap_or_default();
+                let lengths = call.arguments.first().map(Array::from).unwrap_or_default();
                 self.now.dash = lengths
                     .iter()
                     .filter_map(|length| length.as_f64())
@@ -363,9 +362,9 @@ impl SvgWriter<'_> {
 
     /// Returns the start of an element for the call's `Path2D` or else the current path, or `None`
     /// if the path is empty.
-    fn shape(&self, calls: &RecordedCall) -> Result<Option<String>, JsValue> {
+    fn shape(&self, call: &RecordedCall) -> Result<Option<String>, JsValue> {
         Ok(
-            match calls.arguments.first().filter(|path| path.is_object()) {
+            match call.arguments.first().filter(|path| path.is_object()) {
                 Some(path) => {
                     let data = Reflect::get(path, &DATA.into())?
                         .as_string()
@@ -377,10 +376,10 @@ impl SvgWriter<'_> {
         )
     }
 
-    fn fill(&mut self, calls: &RecordedCall) -> Result<(), JsValue> {
+    fn fill(&mut self, call: &RecordedCall) -> Result<(), JsValue> {
         if let Some((shape, colour)) =
-            self.shape(calls)?
-                .zip(self.colour(&calls.style, FILL, "fill")?)
+            self.shape(call)?
+                .zip(self.colour(&call.style, FILL, "fill")?)
         {
             self.add(format_args!("{shape}{colour}/>"));
             self.filled = Some(shape);
@@ -388,21 +387,21 @@ impl SvgWriter<'_> {
         Ok(())
     }
 
-    fn stroke(&mut self, calls: &RecordedCall) -> Result<(), JsValue> {
-        let colour = self.colour(&calls.style, STROKE, "stroke")?;
-        let Some((shape, mut style)) = self.shape(calls)?.zip(colour) else {
+    fn stroke(&mut self, call: &RecordedCall) -> Result<(), JsValue> {
+        let colour = self.colour(&call.style, STROKE, "stroke")?;
+        let Some((shape, mut style)) = self.shape(call)?.zip(colour) else {
             return Ok(());
         };
         // The `transform` attribute already scales a `Path2D`.
-        let has_matrix = calls.arguments.first().is_some_and(JsValue::is_object);
+        let has_matrix = call.arguments.first().is_some_and(JsValue::is_object);
         let scale = if has_matrix { 1.0 } else { self.now.scale() };
         let _ = write!(
             style,
             " stroke-width=\"{}\"",
-            Decimal(number(&calls.style, WIDTH) * scale)
+            Decimal(number(&call.style, WIDTH) * scale)
         );
         for (field, name) in [(CAP, "stroke-linecap"), (JOIN, "stroke-linejoin")] {
-            if text(&calls.style, field) == "round" {
+            if text(&call.style, field) == "round" {
                 let _ = write!(style, " {name}=\"round\"");
             }
         }
@@ -428,9 +427,9 @@ impl SvgWriter<'_> {
         Ok(())
     }
 
-    fn words(&mut self, calls: &RecordedCall, (x, y): (f64, f64)) -> Result<(), JsValue> {
-        let (style, scale) = (&calls.style, self.now.scale());
-        let colour = match &*calls.method {
+    fn words(&mut self, call: &RecordedCall, (x, y): (f64, f64)) -> Result<(), JsValue> {
+        let (style, scale) = (&call.style, self.now.scale());
+        let colour = match &*call.method {
             _ if !self.now.has_room(self.now.place((x, y))) => None,
             "strokeText" => self.colour(style, STROKE, "stroke")?.map(|colour| {
                 let width = Decimal(number(style, WIDTH) * scale);
@@ -458,7 +457,7 @@ impl SvgWriter<'_> {
         };
         let (x, y) = self.now.place((x, y + high));
         let (x, y, size) = (Decimal(x), Decimal(y), Decimal(size * scale));
-        let words = escaped(&text(&calls.arguments, 0));
+        let words = escaped(&text(&call.arguments, 0));
         self.add(format_args!(
             "<text x=\"{x}\" y=\"{y}\"{colour} font-family=\"{family}\" font-size=\"{size}\" \
              font-weight=\"{weight}\" text-anchor=\"{anchor}\">{words}</text>"

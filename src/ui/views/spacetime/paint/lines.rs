@@ -3,7 +3,7 @@
 use super::DiagramPainter;
 use crate::timeline::spacetime::{Cargo, End, Line, SpaceTime};
 use crate::ui::session::selection::Selection;
-use crate::ui::views::spacetime::lanes::Item;
+use crate::ui::views::spacetime::lanes::DiagramItem;
 
 /// Beyond this number of lines, they fade and lose their arrowheads.
 const QUIET: f64 = 400.0;
@@ -111,13 +111,13 @@ impl DiagramPainter<'_> {
         self.stroke(accent, 2.5);
         ctx.begin_path();
         match item {
-            Item::Point(place) => {
+            DiagramItem::Point(place) => {
                 if let Some((x, y)) = self.lanes.of_point(&stretch.points()[place]) {
                     // This fails only for a negative radius.
                     let _ = ctx.arc(x, y, 8.0, 0.0, std::f64::consts::TAU);
                 }
             }
-            Item::Line(place) => self.line(&stretch.lines()[place], stretch, true),
+            DiagramItem::Line(place) => self.line(&stretch.lines()[place], stretch, true),
         }
         ctx.stroke();
     }

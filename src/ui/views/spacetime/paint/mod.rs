@@ -15,7 +15,7 @@ use web_sys::CanvasRenderingContext2d;
 use crate::timeline::Branch;
 use crate::timeline::spacetime::{Cone, SpaceTime};
 use crate::ui::session::selection::Selection;
-use crate::ui::views::spacetime::lanes::{Item, Lane, LaneGeometry};
+use crate::ui::views::spacetime::lanes::{DiagramItem, Lane, LaneGeometry};
 use crate::ui::widgets::axis::TIME;
 use crate::ui::widgets::theme::Theme;
 
@@ -31,7 +31,7 @@ pub(crate) struct DiagramPainter<'a> {
     /// `None` if the window holds too many events.
     pub(crate) stretch: Option<&'a SpaceTime>,
     /// The pointed item with its causes and effects.
-    pub(crate) item: Option<(Item, &'a Cone)>,
+    pub(crate) item: Option<(DiagramItem, &'a Cone)>,
     pub(crate) selected: Option<Selection>,
 }
 

@@ -1,0 +1,24 @@
+//! Shortcuts to the browser's document.
+
+use wasm_bindgen::JsCast;
+use web_sys::{Document, Element, HtmlElement};
+use yew::NodeRef;
+
+/// Returns `None` in a worker.
+pub(crate) fn document() -> Option<Document> {
+    web_sys::window()?.document()
+}
+
+/// Returns the `<html>` element.
+pub(crate) fn root() -> Option<Element> {
+    document()?.document_element()
+}
+
+/// Focuses the first element within `parent` that matches `selector`, if there is one.
+pub(crate) fn focus_within(parent: &NodeRef, selector: &str) {
+    let parent = parent.cast::<Element>();
+    if let Some(found) = parent.and_then(|parent| parent.query_selector(selector).ok()?) {
+        // An element that cannot take the focus leaves it where it is.
+        let _ = found.unchecked_into::<HtmlElement>().focus();
+    }
+}
