@@ -1,5 +1,5 @@
-//! A run before an audience: the cluster, one other view, a title, a caption and Play, in letters that are
-//! read from the last row.
+//! The page before an audience: the cluster, one other view, a title, a caption and Play, in type
+//! that the last row can read.
 
 mod prepare;
 pub(crate) mod texts;
@@ -19,12 +19,12 @@ use crate::ui::session::act::Act;
 use crate::ui::widgets::hooks::{CLUSTER, focus};
 use texts::PresentationTexts;
 
-/// The id of the tab where a presentation is prepared.
+/// The id of the tab that prepares a presentation.
 pub(crate) const PRESENTATION: &str = "presentation";
-/// The name of no view beside the cluster.
+/// The id that stands for no view beside the cluster.
 pub(crate) const NOTHING: &str = "nothing";
 
-/// The presentation of the run, or a first one.
+/// Returns the run's presentation, or a default one.
 pub(crate) fn of_run(session: &Session) -> Presentation {
     let of = session.presenting().of;
     of.map(Rc::unwrap_or_clone).unwrap_or_else(|| {

@@ -25,11 +25,11 @@ const PUT_BACK: &str = "put-back";
 pub(crate) struct Prepare {
     pub(crate) session: Session,
     pub(crate) on_act: Callback<Act>,
-    /// Copies a link to the presentation, which opens at that stop. No link holds a trace.
+    /// Copies a link that opens the presentation at this stop. A trace has no link.
     pub(crate) on_link: Option<Callback<usize>>,
-    /// The stop that was deleted last, and its place: it can be put back.
+    /// The last deleted stop and its index, for putting it back.
     deleted: UseStateHandle<Option<(usize, Stop)>>,
-    /// Nothing is to be prepared any more.
+    /// Closes the tab.
     pub(crate) on_close: Callback<()>,
 }
 
@@ -50,7 +50,7 @@ pub(crate) fn use_prepare(
     let prepares = use_state_eq(|| false);
     let linked = use_state_eq(|| (0, 0));
     let deleted = use_state_eq(|| None::<(usize, Stop)>);
-    // A stop is of its run.
+    // Stops belong to their run.
     use_effect_with(Rc::as_ptr(&session.run().config).addr(), {
         let deleted = deleted.setter();
         move |_| deleted.set(None)
@@ -81,7 +81,7 @@ pub(crate) fn use_prepare(
 }
 
 impl Prepare {
-    /// Does something to the presentation.
+    /// Applies a change to the presentation.
     fn change<E: 'static>(&self, change: impl Fn(&mut Presentation, E) + 'static) -> Callback<E> {
         let (session, on_act) = (self.session.clone(), self.on_act.clone());
         Callback::from(move |event| {
@@ -91,7 +91,7 @@ impl Prepare {
         })
     }
 
-    /// A line to write on; `hint` is seen while it is empty.
+    /// Renders a text field with the placeholder `hint`.
     fn line(
         &self,
         id: String,
@@ -103,7 +103,7 @@ impl Prepare {
         html! { <input {id} value={text.to_owned()} placeholder={hint} maxlength={MAX_CAPTION_CHARS.to_string()} {oninput} /> }
     }
 
-    /// Adds a stop where the page is, among the others of its branch as time goes, and lets one write its caption.
+    /// Adds a stop at the playhead, in time order within its branch, and focuses its caption.
     fn on_add(&self, branch: BranchId) -> Callback<MouseEvent> {
         let session = self.session.clone();
         self.change(move |of, _| {
@@ -153,7 +153,8 @@ impl Prepare {
     }
 }
 
-/// The panel. The presentation can show each of these views beside the cluster; the page is at `now` of `branch`.
+/// Renders the tab. It offers the views for the place beside the cluster; the playhead is at `now`
+/// of `branch`.
 pub(crate) fn prepare(
     props: &Prepare,
     views: Vec<(AttrValue, AttrValue)>,
@@ -211,7 +212,7 @@ pub(crate) fn prepare(
     panel("panel-presentation", texts.presentation(), close, content)
 }
 
-/// A stop: the way to it, its caption, and what can be done to it.
+/// Renders a stop: the button that goes there, its caption, and its actions.
 fn row(props: &Prepare, place: usize, stop: &Stop, texts: PresentationTexts) -> Html {
     let number = place + 1;
     let on_caption = move |of: &mut Presentation, caption| of.stops[place].caption = caption;

@@ -4,7 +4,6 @@ use crate::catalogue::catalogue;
 use crate::raft::Time;
 
 catalogue! {
-    /// The presentation, and where it is prepared.
     pub(crate) PresentationTexts {
         presentation: "Presentation", "Presentación", "Apresentação";
         present: "Present", "Presentar", "Apresentar";
