@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::name_of;
 use super::texts::BranchesTexts;
-use super::tree::{Row, percent, rows};
+use super::tree::{TreeRow, percent, rows};
 use crate::timeline::BranchId;
 use crate::ui::session::act::{Act, use_act};
 use crate::ui::session::view::{BranchView, TimeView};
@@ -71,7 +71,7 @@ pub(crate) fn Branches(props: &BranchesProps) -> Html {
         let doomed = doomed.setter();
         Callback::from(move |_: FocusEvent| doomed.set(None))
     };
-    let row = |row: Row| {
+    let row = |row: TreeRow| {
         let branch = &branches[row.branch];
         html! {
             <div class={classes!("branch", branch.shown.then_some("shown"))} key={branch.id.0}
@@ -104,7 +104,7 @@ pub(crate) fn Branches(props: &BranchesProps) -> Html {
 }
 
 /// Returns the CSS variables that place a branch and the playhead in the tree.
-fn place(branch: &BranchView, row: Row, props: &BranchesProps) -> String {
+fn place(branch: &BranchView, row: TreeRow, props: &BranchesProps) -> String {
     let ends = props.time.branches.iter().map(|branch| branch.end);
     let end = ends.max().unwrap_or_default().max(props.time.now);
     let at = |time| Decimal(percent(time, end));

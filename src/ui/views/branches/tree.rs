@@ -5,7 +5,7 @@ use crate::timeline::BranchId;
 use crate::ui::session::view::BranchView;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct Row {
+pub(crate) struct TreeRow {
     /// An index into the given branches.
     pub(crate) branch: usize,
     /// Rows between the branch and its parent; 0 for the first branch.
@@ -13,13 +13,13 @@ pub(crate) struct Row {
 }
 
 /// Lists each branch under its parent, later ones first, so that no connecting lines cross.
-pub(crate) fn rows(branches: &[BranchView]) -> Vec<Row> {
+pub(crate) fn rows(branches: &[BranchView]) -> Vec<TreeRow> {
     let mut rows = Vec::with_capacity(branches.len());
     add(branches, None, 0, &mut rows);
     rows
 }
 
-fn add(branches: &[BranchView], parent: Option<BranchId>, at: usize, rows: &mut Vec<Row>) {
+fn add(branches: &[BranchView], parent: Option<BranchId>, at: usize, rows: &mut Vec<TreeRow>) {
     let children = (0..branches.len()).filter(|&place| branches[place].parent == parent);
     let mut children: Vec<usize> = children.collect();
     children.reverse();
@@ -27,7 +27,7 @@ fn add(branches: &[BranchView], parent: Option<BranchId>, at: usize, rows: &mut 
     for branch in children {
         let row = rows.len();
         let below = parent.map_or(0, |_| row - at);
-        rows.push(Row { branch, below });
+        rows.push(TreeRow { branch, below });
         add(branches, Some(branches[branch].id), row, rows);
     }
 }

@@ -59,7 +59,7 @@ impl DiagramPainter<'_> {
     }
 
     /// Returns the traffic of each visible column, up to the end of the branch.
-    fn columns(&self) -> Vec<Column> {
+    fn columns(&self) -> Vec<TrafficColumn> {
         let (lanes, metrics) = (self.lanes, self.branch.metrics());
         let until = lanes.window.until().min(self.end());
         let mut columns = Vec::new();
@@ -72,7 +72,7 @@ impl DiagramPainter<'_> {
             let kinds = MessageKind::ALL.into_iter();
             let sent: f64 = kinds.map(|kind| grown(Measure::Sent(kind))).sum();
             let cells = f64::from(to - from);
-            columns.push(Column {
+            columns.push(TrafficColumn {
                 x,
                 sent: sent / cells,
                 lost: grown(Measure::Lost) / cells,
@@ -84,7 +84,7 @@ impl DiagramPainter<'_> {
 }
 
 /// Messages sent and lost per cell of the metrics.
-struct Column {
+struct TrafficColumn {
     x: f64,
     sent: f64,
     lost: f64,
