@@ -223,7 +223,8 @@ fn row(props: &Prepare, place: usize, stop: &Stop, texts: PresentationTexts) -> 
     };
     let on_earlier = props.change(move |of, _| of.stops.swap(place - 1, place));
     html! {
-        <li>
+        // Without keys, Yew matches rows from the end, and a new stop would shift the focus to another caption.
+        <li key={place}>
             <button type="button" class="quiet" title={texts.go(number, stop.at.at)}
                 onclick={props.on_act.reform(move |_| Act::GoToStop(place))}>{ stop.at.at.to_string() }</button>
             if place > 0 { { button(texts.earlier(number), "↑", on_earlier) } }
