@@ -193,7 +193,7 @@ impl Page {
                     { table }
                 </div>
                 { self.selecting.selected.map_or_else(|| self.key(), |selection| self.card(selection)) }
-                <Clients ..self.operation_list() />
+                <Clients list={self.operation_list()} now={self.view.now} />
             </>
         }
     }

@@ -1,8 +1,44 @@
-//! Wrong fields of forms: the browser shows our text at the field.
+//! The rows of forms, and their errors: the browser shows our text at the field that is wrong.
 
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
+
+use super::number::NumberField;
+
+/// A labelled number from 0 to `most`.
+pub(crate) fn number_row(
+    label: &'static str,
+    unit: &'static str,
+    (value, most): (f64, f64),
+    on_change: Callback<f64>,
+) -> Html {
+    html! {
+        <label>
+            <span>{ label }</span>
+            <span><NumberField {value} {most} {on_change} />{ " " }{ unit }</span>
+        </label>
+    }
+}
+
+pub(crate) fn check_row(label: &str, checked: bool, on_change: &Callback<bool>) -> Html {
+    let onchange = on_change
+        .reform(|event: Event| event.target_unchecked_into::<HtmlInputElement>().checked());
+    html! { <label class="setting"><span>{ label }</span><input type="checkbox" {checked} {onchange} /></label> }
+}
+
+/// Changes a form's draft with the value of an event.
+pub(crate) fn edit<T: Clone + 'static, E: 'static>(
+    draft: &UseStateHandle<T>,
+    change: impl Fn(&mut T, E) + 'static,
+) -> Callback<E> {
+    let draft = draft.clone();
+    Callback::from(move |event| {
+        let mut changed = (*draft).clone();
+        change(&mut changed, event);
+        draft.set(changed);
+    })
+}
 
 use crate::ui::widgets::dom;
 

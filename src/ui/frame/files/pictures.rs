@@ -2,15 +2,16 @@
 
 use gloo_timers::callback::Timeout;
 use js_sys::parse_float;
-use web_sys::{FormData, HtmlCanvasElement, HtmlDialogElement, HtmlFormElement};
+use web_sys::{FormData, HtmlCanvasElement, HtmlFormElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::camera::{Camera, ImageFormat, Moments, SETTLED_MILLIS, Wish, use_camera};
 use super::printing::Light;
-use super::texts::{EditorTexts, PicturesTexts};
+use super::texts::PicturesTexts;
 use crate::ui::session::Session;
 use crate::ui::session::act::Act;
+use crate::ui::widgets::dialog::Dialog;
 use crate::ui::widgets::picture::{Ground, Part};
 use crate::ui::widgets::text::use_lang;
 
@@ -37,17 +38,11 @@ pub(super) struct PicturesProps {
 pub(super) fn Pictures(props: &PicturesProps) -> Html {
     let lang = use_lang();
     let texts = PicturesTexts::new(lang);
-    let (dialog, form) = (use_node_ref(), use_node_ref());
+    let form = use_node_ref();
     let camera = use_camera(&props.session);
     // The progress of a series, and the user's wish to stop it.
     let taken = use_state_eq(|| None::<usize>);
     let is_stopped = use_mut_ref(|| false);
-    use_effect_with(dialog.clone(), |dialog| {
-        if let Some(dialog) = dialog.cast::<HtmlDialogElement>() {
-            // This fails only for a dialog that is already open.
-            let _ = dialog.show_modal();
-        }
-    });
     let parts = Part::all();
     let mut wish = (*props.wish).clone();
     if !parts.iter().any(|part| part.name == wish.part) {
@@ -92,9 +87,9 @@ pub(super) fn Pictures(props: &PicturesProps) -> Html {
             });
         }
     };
-    let onclose = {
+    let on_close = {
         let (on_close, is_busy) = (props.on_close.clone(), taken.is_some());
-        move |_: Event| {
+        move |()| {
             is_stopped.replace(true);
             // A running series calls `on_close` itself, after it has moved the playhead back.
             if !is_busy {
@@ -102,20 +97,8 @@ pub(super) fn Pictures(props: &PicturesProps) -> Html {
             }
         }
     };
-    let close = {
-        let dialog = dialog.clone();
-        move |_: MouseEvent| {
-            if let Some(dialog) = dialog.cast::<HtmlDialogElement>() {
-                dialog.close();
-            }
-        }
-    };
     html! {
-        <dialog class="pictures" ref={dialog} aria-labelledby="pictures-title" {onclose}>
-            <div class="editor-head">
-                <h2 id="pictures-title">{ texts.title() }</h2>
-                <button type="button" class="quiet" onclick={close}>{ EditorTexts::new(lang).close() }</button>
-            </div>
+        <Dialog title={texts.title()} class="pictures" {on_close}>
             <div class="pictures-preview" role="img" aria-label={texts.preview()}>
                 { for preview.map(|canvas| Html::VRef(canvas.into())) }
             </div>
@@ -128,7 +111,7 @@ pub(super) fn Pictures(props: &PicturesProps) -> Html {
                     }
                 </p>
             </form>
-        </dialog>
+        </Dialog>
     }
 }
 

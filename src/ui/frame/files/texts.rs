@@ -202,7 +202,6 @@ catalogue! {
         text: "Text of the scenario", "Texto del escenario", "Texto do cenário";
         run_it: "Run from the start", "Ejecutar desde el principio", "Executar do início";
         revert: "Discard changes", "Descartar los cambios", "Descartar as mudanças";
-        close: "Close", "Cerrar", "Fechar";
         is_right: "The text has no errors.", "El texto no tiene errores.", "O texto não tem erros.";
         kept:
             "This is what you wrote here before, not the run that is shown. “Discard changes” shows that.",

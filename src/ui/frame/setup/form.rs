@@ -11,7 +11,7 @@ use crate::ui::frame::files::choose_files;
 use crate::ui::session::act::{Act, use_act};
 use crate::ui::session::view::NODES_MAX;
 use crate::ui::widgets::dialog::Dialog;
-use crate::ui::widgets::form::{refuse, typed};
+use crate::ui::widgets::form::{edit, refuse, typed};
 use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::use_lang;
 
@@ -126,11 +126,6 @@ impl SetupForm {
         &self,
         change: impl Fn(&mut SetupDraft, E) + 'static,
     ) -> Callback<E> {
-        let draft = self.draft.clone();
-        Callback::from(move |event: E| {
-            let mut new = (*draft).clone();
-            change(&mut new, event);
-            draft.set(new);
-        })
+        edit(&self.draft, change)
     }
 }

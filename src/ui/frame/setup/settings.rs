@@ -12,6 +12,7 @@ use crate::sim::{Config, ReadMode};
 use crate::ui::frame::safety::wrong_rule;
 use crate::ui::frame::wrong_rules::WrongRulesTexts;
 use crate::ui::widgets::choice::Choice;
+use crate::ui::widgets::form::check_row;
 
 pub(super) fn settings(state: &SetupForm) -> Html {
     html! { <>{ for Group::ALL.map(|one| group(state, one)) }</> }
@@ -84,16 +85,8 @@ fn range(state: &SetupForm, low: SetupField, title: &'static str) -> Html {
 }
 
 fn switch(state: &SetupForm, title: &'static str, of: fn(&mut Config) -> &mut bool) -> Html {
-    let onchange = state.change(move |draft, event: Event| {
-        *of(&mut draft.config) = event.target_unchecked_into::<HtmlInputElement>().checked();
-    });
-    let checked = *of(&mut state.draft.config.clone());
-    html! {
-        <label class="setting">
-            <span>{ title }</span>
-            <input type="checkbox" {checked} {onchange} />
-        </label>
-    }
+    let on_change = state.change(move |draft, is_on| *of(&mut draft.config) = is_on);
+    check_row(title, *of(&mut state.draft.config.clone()), &on_change)
 }
 
 pub(super) fn wrong_rules(state: &SetupForm, is_open: bool) -> Html {

@@ -115,6 +115,7 @@ fn operation(record: &OperationRecord, run: &Run) -> OperationView {
         what: record.operation.to_string().into(),
         outcome: outcome(record, run),
         answered_by: record.answered_by,
+        asked: record.asked,
         latency: record.latency(),
         tries: record.tries,
         is_stale: is_stale(record, run),

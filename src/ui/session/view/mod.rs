@@ -178,6 +178,7 @@ pub struct OperationView {
     /// For example `put x=1`.
     pub what: Rc<str>,
     pub outcome: OutcomeView,
+    pub asked: Time,
     pub answered_by: Option<NodeId>,
     pub latency: Option<Span>,
     /// Number of tries by the proxy.

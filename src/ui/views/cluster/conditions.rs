@@ -1,6 +1,5 @@
 //! The form for loss, duplication and latency on all links.
 
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::menu_text::MenuText;
@@ -10,7 +9,8 @@ use crate::scenario::Verb;
 use crate::sim::{NetworkChange, NetworkConfig, Probability, SpanRange};
 use crate::ui::session::act::Act;
 use crate::ui::widgets::dialog::Dialog;
-use crate::ui::widgets::number::{NumberField, millis, percent, span_of_millis};
+use crate::ui::widgets::form::{check_row, number_row};
+use crate::ui::widgets::number::{millis, percent, span_of_millis};
 use crate::ui::widgets::text::Lang;
 
 /// The longest latency that can be set.
@@ -33,10 +33,9 @@ pub fn conditions(
         let act = on_act.clone();
         Callback::from(move |value| act.emit(Act::Do(Verb::Network(make(value)))))
     };
-    let on_reorder = on_act.reform(|event: Event| {
-        let input: HtmlInputElement = event.target_unchecked_into();
+    let on_reorder = on_act.reform(|reorder| {
         Act::Do(Verb::Network(NetworkChange {
-            reorder: Some(input.checked()),
+            reorder: Some(reorder),
             ..NetworkChange::default()
         }))
     });
@@ -46,31 +45,13 @@ pub fn conditions(
         <Dialog title={StageText::Conditions.get(lang)} class="form-dialog" {on_close}>
             <p class="hint">{ MenuText::ConditionsHint.get(lang) }</p>
             <div class="stage-form">
-                { field(MenuText::Loss, "%", (percent(loss), 100.0), change(lose), lang) }
-                { field(MenuText::Duplication, "%", (percent(duplicate), 100.0), change(double), lang) }
-                { field(MenuText::LatencyFrom, "ms", (millis(latency.low()), LATENCY_MS_MAX), from, lang) }
-                { field(MenuText::LatencyTo, "ms", (millis(latency.high()), LATENCY_MS_MAX), to, lang) }
-                <label title={MenuText::ReorderHint.get(lang)}>
-                    <span>{ MenuText::Reorder.get(lang) }</span>
-                    <input type="checkbox" checked={reorder} onchange={on_reorder} />
-                </label>
+                { number_row(MenuText::Loss.get(lang), "%", (percent(loss), 100.0), change(lose)) }
+                { number_row(MenuText::Duplication.get(lang), "%", (percent(duplicate), 100.0), change(double)) }
+                { number_row(MenuText::LatencyFrom.get(lang), "ms", (millis(latency.low()), LATENCY_MS_MAX), from) }
+                { number_row(MenuText::LatencyTo.get(lang), "ms", (millis(latency.high()), LATENCY_MS_MAX), to) }
+                <div title={MenuText::ReorderHint.get(lang)}>{ check_row(MenuText::Reorder.get(lang), reorder, &on_reorder) }</div>
             </div>
         </Dialog>
-    }
-}
-
-fn field(
-    label: MenuText,
-    unit: &'static str,
-    (value, most): (f64, f64),
-    on_change: Callback<f64>,
-    lang: Lang,
-) -> Html {
-    html! {
-        <label>
-            <span>{ label.get(lang) }</span>
-            <span><NumberField {value} {most} {on_change} />{ " " }{ unit }</span>
-        </label>
     }
 }
 

@@ -1,6 +1,5 @@
 //! The form that sets up a load or a chaos.
 
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::course_texts::CourseTexts;
@@ -10,8 +9,7 @@ use crate::sim::{Activity, ENDLESS, LoadConfig, Probability};
 use crate::ui::session::Session;
 use crate::ui::session::act::{Act, use_act};
 use crate::ui::widgets::dialog::Dialog;
-use crate::ui::widgets::form::{refuse, typed};
-use crate::ui::widgets::number::NumberField;
+use crate::ui::widgets::form::{check_row, edit, number_row, refuse, typed};
 use crate::ui::widgets::text::use_lang;
 
 /// In operations per second.
@@ -112,95 +110,41 @@ pub fn CourseForm(props: &CourseFormProps) -> Html {
         <Dialog {title} class="form-dialog" on_close={props.on_close.clone()}>
             <p class="hint">{ hint }</p>
             <form class="stage-form" {onsubmit}>
-                if props.course == Activity::Load { { load(&draft, &texts) } }
-                { duration(&draft, &texts) }
-                if props.course == Activity::Chaos { { seed(&draft, props.session.run().seed, &texts) } }
+                { fields(props, &draft, texts) }
                 <button type="submit" class="primary">{ texts.begin() }</button>
             </form>
         </Dialog>
     }
 }
 
-fn field(
+fn fields(
+    props: &CourseFormProps,
     draft: &UseStateHandle<CourseDraft>,
-    label: &'static str,
-    unit: &'static str,
-    (value, most): (f64, f64),
-    set: fn(&mut CourseDraft, f64),
+    texts: CourseTexts,
 ) -> Html {
-    let on_change = {
-        let draft = draft.clone();
-        Callback::from(move |value| {
-            let mut then = (*draft).clone();
-            set(&mut then, value);
-            draft.set(then);
-        })
-    };
-    html! {
-        <label>
-            <span>{ label }</span>
-            <span><NumberField {value} {most} {on_change} />{ unit }</span>
-        </label>
-    }
-}
-
-fn load(draft: &UseStateHandle<CourseDraft>, texts: &CourseTexts) -> Html {
-    let CourseDraft {
-        clients,
-        rate,
-        keys,
-        writes,
-        ..
-    } = **draft;
-    html! {
-        <>
-            { field(draft, texts.clients(), "", (clients, MAX_LOAD_CLIENTS.into()), |draft, value| draft.clients = whole(value)) }
-            { field(draft, texts.rate(), "", (rate, RATE_MAX), |draft, value| draft.rate = value.max(0.01)) }
-            { field(draft, texts.keys(), "", (keys, MAX_LOAD_KEYS.into()), |draft, value| draft.keys = whole(value)) }
-            { field(draft, texts.writes(), " %", (writes, 100.0), |draft, value| draft.writes = value) }
-        </>
-    }
-}
-
-fn duration(draft: &UseStateHandle<CourseDraft>, texts: &CourseTexts) -> Html {
-    let onchange = {
-        let draft = draft.clone();
-        move |event: Event| {
-            let input: HtmlInputElement = event.target_unchecked_into();
-            draft.set(CourseDraft {
-                endless: input.checked(),
-                ..(*draft).clone()
-            });
-        }
+    let number = |label, unit, range, set: fn(&mut CourseDraft, f64)| {
+        number_row(label, unit, range, edit(draft, set))
     };
     html! {
         <>
-            if !draft.endless {
-                { field(draft, texts.lasts(), " s", (draft.lasts, LASTS_MAX), |draft, value| draft.lasts = value) }
+            if props.course == Activity::Load {
+                { number(texts.clients(), "", (draft.clients, MAX_LOAD_CLIENTS.into()), |draft, value| draft.clients = whole(value)) }
+                { number(texts.rate(), "", (draft.rate, RATE_MAX), |draft, value| draft.rate = value.max(0.01)) }
+                { number(texts.keys(), "", (draft.keys, MAX_LOAD_KEYS.into()), |draft, value| draft.keys = whole(value)) }
+                { number(texts.writes(), "%", (draft.writes, 100.0), |draft, value| draft.writes = value) }
             }
-            <label>
-                <span>{ texts.endless() }</span>
-                <input type="checkbox" checked={draft.endless} {onchange} />
-            </label>
+            if !draft.endless {
+                { number(texts.lasts(), "s", (draft.lasts, LASTS_MAX), |draft, value| draft.lasts = value) }
+            }
+            { check_row(texts.endless(), draft.endless, &edit(draft, |draft, endless| draft.endless = endless)) }
+            if props.course == Activity::Chaos {
+                <label title={texts.seed_hint()}>
+                    <span>{ texts.seed() }</span>
+                    <input type="text" name="seed" inputmode="numeric" autocomplete="off" value={draft.seed.clone()}
+                        placeholder={props.session.run().seed.to_string()}
+                        oninput={edit(draft, |draft, event: InputEvent| draft.seed = typed(&event))} />
+                </label>
+            }
         </>
-    }
-}
-
-fn seed(draft: &UseStateHandle<CourseDraft>, run: u64, texts: &CourseTexts) -> Html {
-    let oninput = {
-        let draft = draft.clone();
-        move |event: InputEvent| {
-            draft.set(CourseDraft {
-                seed: typed(&event),
-                ..(*draft).clone()
-            });
-        }
-    };
-    html! {
-        <label title={texts.seed_hint()}>
-            <span>{ texts.seed() }</span>
-            <input type="text" name="seed" inputmode="numeric" autocomplete="off" value={draft.seed.clone()}
-                placeholder={run.to_string()} {oninput} />
-        </label>
     }
 }

@@ -4,17 +4,24 @@ use yew::prelude::*;
 
 use super::list::{OperationListProps, chip, value_read};
 use super::texts::OperationsTexts;
+use crate::raft::{Span, Time};
 use crate::ui::session::selection::Selection;
 use crate::ui::session::view::{OperationView, OutcomeView};
-use crate::ui::widgets::text::use_lang;
+use crate::ui::widgets::text::{latency_text, use_lang};
 
 /// Further clients are only counted.
 const LINES_MAX: usize = 4;
 /// A client that has done nothing within this many operations has no line.
 const RECENT: usize = 128;
 
+#[derive(Properties, PartialEq)]
+pub(crate) struct ClientsProps {
+    pub(crate) list: OperationListProps,
+    pub(crate) now: Time,
+}
+
 #[component]
-pub(crate) fn Clients(props: &OperationListProps) -> Html {
+pub(crate) fn Clients(ClientsProps { list: props, now }: &ClientsProps) -> Html {
     let texts = OperationsTexts::new(use_lang());
     let current = current_operations(&props.operations);
     if current.is_empty() {
@@ -31,6 +38,9 @@ pub(crate) fn Clients(props: &OperationListProps) -> Html {
                 <button type="button" onclick={props.on_select.reform(move |_| Some(selection))}>
                     <b><bdi>{ &*operation.client }</bdi></b>{ " " }
                     <span class="mono"><bdi>{ &*operation.what }</bdi>{ value_read(&operation.outcome, texts) }</span>
+                    if matches!(operation.outcome, OutcomeView::Waiting(_)) {
+                        { " " }{ texts.waits(&latency_text(Span(now.0.saturating_sub(operation.asked.0)))) }
+                    }
                     <small>{ chip(operation, texts) }{ for more.map(|more| format!(" · {more}")) }</small>
                 </button>
             </li>

@@ -28,6 +28,7 @@ catalogue! {
             "O valor tem {0} caracteres; no máximo {1} são permitidos.";
         clients: "Clients", "Clientes", "Clientes";
         more_clients(count: usize): "and {0} more", "y {0} más", "e mais {0}";
+        waits(time: &str): "waits {0}", "espera {0}", "espera {0}";
         by(node: NodeId): "by {0}", "por {0}", "por {0}";
         client: "Client", "Cliente", "Cliente";
         operation: "Operation", "Operación", "Operação";
