@@ -328,7 +328,8 @@ impl Run {
         self.monitor.observe(&self.world);
         self.witness.observe(&self.world);
         self.tallies.observe(&self.world);
-        self.narration.observe(&self.world, &self.witness);
+        let is_safe = self.monitor.is_safe();
+        self.narration.observe(&self.world, &self.witness, is_safe);
         if !self.awaited.is_empty() {
             self.check_awaited();
         }

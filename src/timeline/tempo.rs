@@ -38,6 +38,11 @@ const SPEED_UP_MAX: f64 = 1.1;
 /// Limits the scout's ticks per call. Where events are denser than that, playback is slow anyway.
 const SCOUT_TICKS_MAX: usize = 200;
 
+/// A lesson's answer that would take fewer real seconds is played more slowly: see [`Tempo::slowdown`].
+const ANSWER_SECONDS: f64 = 8.0;
+/// With more, a message would seem to stand still.
+const SLOWDOWN_MAX: f64 = 10.0;
+
 /// An event that slows playback down.
 #[derive(Clone, Copy, Debug)]
 struct SlowSpot {
@@ -74,6 +79,24 @@ impl Tempo {
             left -= step;
         }
         at
+    }
+
+    /// The real seconds that playing from the time of `run` to `until` takes, counted up to `most`.
+    pub fn seconds(run: &Run, until: Time, most: f64) -> f64 {
+        let (mut tempo, mut run, mut seconds) = (Self::default(), run.clone(), 0.0);
+        let mut at = run.world().now().0 as f64;
+        while at < until.0 as f64 && seconds < most {
+            at = tempo.pass(&run, at, STEP_SECONDS);
+            run.run_to(Time(at as u64));
+            seconds += STEP_SECONDS;
+        }
+        seconds
+    }
+
+    /// The factor by which a lesson plays more slowly from the time of `run` to `until`. A learner
+    /// needs time to find each vote and copy, and a short answer would be over before that.
+    pub fn slowdown(run: &Run, until: Time) -> f64 {
+        (ANSWER_SECONDS / Self::seconds(run, until, ANSWER_SECONDS)).clamp(1.0, SLOWDOWN_MAX)
     }
 
     /// The speed at `at`, in simulated seconds per real second. `at` is the time of `run`, or

@@ -36,6 +36,10 @@ catalogue! {
             "{node}'s timer ran out too. Now {node} and {other} both ask for votes.",
             "El temporizador de {node} también se agotó. Ahora {node} y {other} piden votos a la vez.",
             "O temporizador de {node} também acabou. Agora {node} e {other} pedem votos ao mesmo tempo.";
+        CampaignTogether(count: usize, term: Term):
+            "{count} servers ask for votes at once in term {term}. Each has voted for itself.",
+            "{count} servidores piden votos a la vez en el mandato {term}. Cada uno ha votado por sí mismo.",
+            "{count} servidores pedem votos ao mesmo tempo no mandato {term}. Cada um votou em si mesmo.";
         CampaignsInVain(node: NodeId, reach: usize, voters: usize):
             "{node} asks for votes, but it reaches only {reach} of {voters} servers.",
             "{node} pide votos, pero solo alcanza a {reach} de {voters} servidores.",
@@ -132,6 +136,10 @@ catalogue! {
             "{node} removes its {what}, which was never committed. The proxy has sent it again, to {other}.",
             "{node} borra su {what}, que nunca se confirmó. El proxy lo ha enviado otra vez, a {other}.",
             "{node} apaga o seu {what}, que nunca foi confirmado. O proxy o enviou outra vez, a {other}.";
+        ErasedCommitted(node: NodeId, index: LogIndex):
+            "{node} erases entry {index}, although it was committed: a promised entry is lost.",
+            "{node} borra la entrada {index}, aunque estaba confirmada: se pierde una entrada prometida.",
+            "{node} apaga a entrada {index}, embora estivesse confirmada: perde-se uma entrada prometida.";
         LeaderCrashed(node: NodeId):
             "{node}, the leader, has crashed. The others notice when its messages stop.",
             "{node}, el líder, se ha caído. Los demás lo notan cuando dejan de llegar sus mensajes.",
@@ -293,6 +301,7 @@ impl Line {
                 | Self::CampaignsInVain(..)
                 | Self::CampaignInTurn(_)
                 | Self::CampaignsOutside(_)
+                | Self::ErasedCommitted(..)
                 | Self::Removed(..)
                 | Self::RemovedWrite(..)
                 | Self::RemovedAndSentAgain(..)
@@ -309,6 +318,8 @@ pub struct Narration {
     pub event: u64,
     /// The term of the entry that the line names; 0 if no log has such an entry.
     pub term: Term,
+    /// The index and term of the last committed entry that a server has erased. Raft's rules never do that.
+    pub erased: Option<(LogIndex, Term)>,
     shown: AlreadyShown,
     /// The leader after the last event: a server that has crashed no longer knows that it led.
     leader: Option<NodeId>,
@@ -338,7 +349,7 @@ impl AlreadyShown {
                 }
                 is_new
             }
-            Line::RemovedWrite(..) | Line::RemovedAndSentAgain(..) => {
+            Line::RemovedWrite(..) | Line::RemovedAndSentAgain(..) | Line::ErasedCommitted(..) => {
                 self.removed_write = true;
                 true
             }
@@ -368,6 +379,7 @@ impl Default for Narration {
             at: Time::ZERO,
             event: 0,
             term: Term::ZERO,
+            erased: None,
             shown: AlreadyShown::default(),
             leader: None,
         }
@@ -376,10 +388,15 @@ impl Default for Narration {
 
 impl Narration {
     /// Replaces the line if the world's last event was important.
-    pub(crate) fn observe(&mut self, world: &World, witness: &Witness) {
+    pub(crate) fn observe(&mut self, world: &World, witness: &Witness, is_safe: bool) {
         if world.happenings().iter().any(changes_connectivity) {
             self.shown = AlreadyShown::default();
         }
+        let erased = (!is_safe).then(|| erased_commit(world, witness)).flatten();
+        let harm = erased.map(|(node, index, term)| {
+            self.erased = Some((index, term));
+            (Line::ErasedCommitted(node, index), term)
+        });
         let lines = world.happenings().iter().rev();
         let lines = lines.filter_map(|happening| match *happening {
             Happening::Crashed(node) => {
@@ -398,7 +415,7 @@ impl Narration {
                 }
                 _ => None,
             });
-        let mut lines = lines.chain(snapshots);
+        let mut lines = harm.into_iter().chain(lines).chain(snapshots);
         if let Some((line, term)) =
             lines.find_map(|(line, term)| Some((self.shown.filter(line)?, term)))
         {
@@ -409,6 +426,22 @@ impl Narration {
         }
         self.leader = world.leader();
     }
+}
+
+/// The server that has just put another entry in the place of a committed one, with that one's index and term.
+fn erased_commit(world: &World, witness: &Witness) -> Option<(NodeId, LogIndex, Term)> {
+    world.happenings().iter().find_map(|happening| {
+        let Happening::Rule(node, Rule::TruncateConflict { first, .. }) = *happening else {
+            return None;
+        };
+        // The witness has not seen the commits from before the run began.
+        let mut starts = world.config().start.iter();
+        let committed = match starts.find(|start| start.commit >= first) {
+            Some(start) => *start.log.get(first.0 as usize - 1)?,
+            None => witness.committed_term(first)?,
+        };
+        (world.server(node)?.log().term_at(first)? != committed).then_some((node, first, committed))
+    })
 }
 
 /// Returns a line about an entry, with the entry's term.
@@ -478,8 +511,11 @@ fn of_rule(node: NodeId, rule: &Rule, world: &World, witness: &Witness) -> Optio
                 .filter(|other| {
                     other.id() != node && matches!(other.role(), Role::Candidate { .. })
                 });
+            let rivals = others.clone().filter(|other| other.current_term() == term);
+            let candidates = 1 + rivals.count();
             let rival = others.max_by_key(|other| other.current_term());
             Some(match rival {
+                _ if candidates > 2 => Line::CampaignTogether(candidates, term),
                 Some(rival) if rival.current_term() == term => Line::CampaignsToo(node, rival.id()),
                 None if witness.late_elections().is_none() => Line::Campaigns(node, term),
                 _ => Line::CampaignsNext(node, term),

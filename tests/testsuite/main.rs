@@ -6,6 +6,7 @@
 
 mod by_hand;
 mod core;
+mod course;
 mod crash_points;
 mod documentation;
 mod exports;

@@ -391,7 +391,7 @@ fn verbs(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Vec<&'stat
 }
 
 fn what_if(reader: &mut FileReader<'_>, value: TomlValue<'_>, config: &Config) -> Option<WhatIf> {
-    let keys: Vec<_> = ["text", "holds", "why"].into_iter().chain(TABLES).collect();
+    let keys: Vec<_> = ["text", "steps", "holds", "why"].into_iter().chain(TABLES).collect();
     let table = reader.table(value, "in `what_if`", &keys)?;
     let mut config = config.clone();
     config::tables(reader, &table, &mut config);
@@ -405,6 +405,7 @@ fn what_if(reader: &mut FileReader<'_>, value: TomlValue<'_>, config: &Config) -
         line: reader.line(table.byte()),
         config,
         text: phrase_of(reader, &table, "text"),
+        steps: (table.get("steps")).map_or_else(Vec::new, |value| steps::solution(reader, value)),
         holds: condition(reader, &table, "holds")?,
         why: phrase_of(reader, &table, "why"),
     })

@@ -11,7 +11,7 @@ use crate::scenario::{Failure, Run, Scenario, expect};
 use crate::words::on_one_line;
 
 use super::grade::refused;
-use super::{Answer, Card, Task, achieved, deal, open, reached, settle, solve};
+use super::{Answer, Card, Task, achieved, deal, open, play_what_if, reached, settle, solve};
 
 /// For each card with a mistake, the failure with the first seed that shows it.
 pub fn check(scenario: &Scenario, seeds: RangeInclusive<u64>) -> Vec<Failure> {
@@ -111,19 +111,10 @@ fn card(scenario: &Arc<Scenario>, seed: u64, card: &Card) -> Result<(), Wrong> {
             }
         }
     }
-    let Some(what_if) = &card.what_if else {
-        return Ok(());
-    };
-    let other = Arc::new(Scenario {
-        config: what_if.config.clone(),
-        ..Scenario::clone(scenario)
-    });
-    let came =
-        super::open(&other, seed, card).map(|mut open| reached(&mut open.run, &what_if.holds));
-    match came {
-        Ok(true) => Ok(()),
-        Ok(false) => wrong("what `what_if` says does not come true"),
-        Err(why) => wrong(&format!("with the settings of `what_if`, {why}")),
+    match play_what_if(scenario, seed, card) {
+        None | Some(Ok((_, _, true))) => Ok(()),
+        Some(Ok(_)) => wrong("what `what_if` says does not come true"),
+        Some(Err(why)) => wrong(&format!("with the settings of `what_if`, {why}")),
     }
 }
 

@@ -159,6 +159,47 @@ pub static COURSE: &[&[CourseLesson]] = course! {
     ]
 };
 
+/// *Exam on Monday*: the ids of ten lessons in their order, each with an estimate of its minutes.
+pub static PATH: [(&str, u32); 10] = [
+    ("first-election", 8),
+    ("split-vote", 4),
+    ("two-are-left", 3),
+    ("only-the-leader-knew", 4),
+    ("two-leaders", 6),
+    ("longest-log", 6),
+    ("one-place-equal", 4),
+    ("on-a-majority-and-lost", 4),
+    ("ask-the-old-leader", 3),
+    ("two-majorities", 3),
+];
+
+/// A sequence of lessons that ends with a recap.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Part {
+    Path,
+    /// An index into [`COURSE`].
+    Chapter(usize),
+}
+
+impl Part {
+    pub fn chapter_of(lesson: &str) -> Option<Self> {
+        let mut chapters = (0..COURSE.len()).map(Self::Chapter);
+        chapters.find(|chapter| chapter.has(lesson))
+    }
+
+    pub fn lessons(self) -> Vec<&'static CourseLesson> {
+        let find = |&(id, _): &(&str, u32)| COURSE.iter().copied().flatten().find(|it| it.id == id);
+        match self {
+            Self::Path => PATH.iter().filter_map(find).collect(),
+            Self::Chapter(index) => COURSE.get(index).copied().into_iter().flatten().collect(),
+        }
+    }
+
+    pub fn has(self, lesson: &str) -> bool {
+        self.lessons().iter().any(|other| other.id == lesson)
+    }
+}
+
 /// The `id` of the lesson that explains a wrong rule, a safety property or a term of the glossary.
 pub fn about(topic: &str) -> Option<&'static str> {
     let mut lessons = COURSE.iter().copied().flatten();

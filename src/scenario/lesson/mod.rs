@@ -2,26 +2,32 @@
 //!
 //! Authors write for each answer what would become true; the simulator finds out which answer is right. [`open`] runs
 //! to the opening of a card, [`settle`] finds its right answer, [`check`](check()) looks for mistakes with all seeds,
-//! and [`grade`](grade()) grades homework.
+//! and [`grade`](grade()) grades homework. [`COURSE`] lists the built-in lessons, [`Keywords`] finds them, and
+//! [`Recaps`] sums them up.
 
 mod check;
 mod course;
 mod deal;
 mod grade;
+mod guide;
 mod likeness;
 mod phrase;
 mod play;
+mod recap;
+mod search;
 
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 pub use check::{check, right_answers};
-pub use course::{COURSE, CourseLesson, about};
+pub use course::{COURSE, CourseLesson, PATH, Part, about};
 pub use deal::deal;
 pub use grade::{Graded, grade};
 pub use likeness::{Likeness, likeness};
 pub use phrase::{Phrase, Placeholders};
-pub use play::{OpenCard, SettledQuestion, achieved, open, reached, settle, solve};
+pub use play::{OpenCard, SettledQuestion, achieved, open, play_what_if, reached, settle, solve};
+pub use recap::{CardMoment, POINTS, Point, Recaps};
+pub use search::{Keywords, Query};
 
 #[doc(hidden)]
 pub use self::{
@@ -213,7 +219,9 @@ pub struct WhatIf {
     pub config: Config,
     /// The question "What if …?"
     pub text: Phrase,
-    /// The condition that comes true in this cluster.
+    /// Steps that happen only in this cluster. Their times count from the opening of the card.
+    pub steps: Vec<Step>,
+    /// The condition that comes true in this cluster, after the steps.
     pub holds: Expectation,
     pub why: Phrase,
 }

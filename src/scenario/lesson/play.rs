@@ -138,6 +138,27 @@ pub fn solve(run: &mut Run, solution: &[Step]) -> Result<(), (usize, String)> {
     Ok(())
 }
 
+/// Plays the card in the other cluster of its `what_if`, if it has one. Returns the opening, the run at its end, and
+/// `true` if the condition came true; or the reason why the card does not open or a step cannot be done.
+pub fn play_what_if(
+    scenario: &Scenario,
+    seed: u64,
+    card: &Card,
+) -> Option<Result<(OpenCard, Run, bool), String>> {
+    let what_if = card.what_if.as_ref()?;
+    let other = Arc::new(Scenario {
+        config: what_if.config.clone(),
+        ..scenario.clone()
+    });
+    Some(open(&other, seed, card).and_then(|open| {
+        let mut run = open.run.clone();
+        solve(&mut run, &what_if.steps)
+            .map_err(|(place, why)| format!("step {} cannot be done: {why}", place + 1))?;
+        let came_true = reached(&mut run, &what_if.holds);
+        Ok((open, run, came_true))
+    }))
+}
+
 /// Runs until the goal is reached or its time is up. Returns `true` if it was reached.
 pub fn achieved(run: &mut Run, goal: &Expectation) -> bool {
     let patient = Expectation {
