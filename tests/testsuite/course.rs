@@ -40,12 +40,28 @@ fn a_search_finds_the_lesson_first_that_teaches_the_subject() {
         Some(ranked.min_by_key(|&(rank, _)| rank)?.1)
     };
     for (id, searches) in [
-        ("two-leaders", ["Split-Brain", "cerebro dividido", "cerebro dividido"]),
+        (
+            "two-leaders",
+            ["Split-Brain", "cerebro dividido", "cerebro dividido"],
+        ),
         ("two-are-left", ["minority", "minoria", "minoria"]),
-        ("split-vote", ["split votes", "voto dividido", "votos divididos"]),
+        (
+            "split-vote",
+            ["split votes", "voto dividido", "votos divididos"],
+        ),
         ("two-are-left", ["quorum", "quórum", "QUÓRUM"]),
-        ("longest-log", ["election restriction", "restriccion de eleccion", "restrição de eleição"]),
-        ("on-a-majority-and-lost", ["figure 8", "figura 8", "figura 8"]),
+        (
+            "longest-log",
+            [
+                "election restriction",
+                "restriccion de eleccion",
+                "restrição de eleição",
+            ],
+        ),
+        (
+            "on-a-majority-and-lost",
+            ["figure 8", "figura 8", "figura 8"],
+        ),
     ] {
         for (lang, words) in Lang::ALL.into_iter().zip(searches) {
             assert_eq!(first(words, lang), Some(id), "{words}");
@@ -54,7 +70,10 @@ fn a_search_finds_the_lesson_first_that_teaches_the_subject() {
     }
     assert_eq!(first("zebra", Lang::English), None);
     let query = Query::new("split brain").expect("two words");
-    assert_eq!(keywords.word_for(&query, Lang::English), Some("two leaders"));
+    assert_eq!(
+        keywords.word_for(&query, Lang::English),
+        Some("two leaders")
+    );
 }
 
 #[test]
@@ -74,8 +93,14 @@ fn each_recap_has_six_pictures_and_begins_with_what_was_missed() {
         ("two-leaders", "make-two-leaders"),
     ];
     let points = recaps.points(Part::Path, &missed);
-    let cards = points.iter().map(|(point, is_missed)| (&*point.card, *is_missed));
-    let expected = [("make-two-leaders", true), ("from-memory", true), ("votes-needed", false)];
+    let cards = points
+        .iter()
+        .map(|(point, is_missed)| (&*point.card, *is_missed));
+    let expected = [
+        ("make-two-leaders", true),
+        ("from-memory", true),
+        ("votes-needed", false),
+    ];
     assert_eq!(cards.take(3).collect::<Vec<_>>(), expected);
     assert_eq!(points.len(), POINTS);
 }
@@ -88,10 +113,16 @@ fn a_what_if_that_loses_a_committed_entry_ends_with_the_loss() {
         ("a-message-without-entries", "is-a-heartbeat-checked", 2),
         ("a-wrong-guess", "the-guess-of-a-new-leader", 5),
     ] {
-        let line = run_at(id, card, CardMoment::WhatIf).narration().line.to_string();
+        let line = run_at(id, card, CardMoment::WhatIf)
+            .narration()
+            .line
+            .to_string();
         let loss = format!("erases entry {index}, although it was committed");
         assert!(line.contains(&loss), "{id}: {line}");
-        assert_eq!(run_at(id, card, CardMoment::Outcome).narration().erased, None);
+        assert_eq!(
+            run_at(id, card, CardMoment::Outcome).narration().erased,
+            None
+        );
     }
 }
 
@@ -112,5 +143,8 @@ fn five_candidates_are_told_as_five() {
     run.extend();
     run.run_to(flotilla::raft::Time(200_001));
     let line = run.narration().line.to_string();
-    assert!(line.starts_with("5 servers ask for votes at once"), "{line}");
+    assert!(
+        line.starts_with("5 servers ask for votes at once"),
+        "{line}"
+    );
 }

@@ -391,7 +391,10 @@ fn verbs(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Vec<&'stat
 }
 
 fn what_if(reader: &mut FileReader<'_>, value: TomlValue<'_>, config: &Config) -> Option<WhatIf> {
-    let keys: Vec<_> = ["text", "steps", "holds", "why"].into_iter().chain(TABLES).collect();
+    let keys: Vec<_> = ["text", "steps", "holds", "why"]
+        .into_iter()
+        .chain(TABLES)
+        .collect();
     let table = reader.table(value, "in `what_if`", &keys)?;
     let mut config = config.clone();
     config::tables(reader, &table, &mut config);

@@ -15,7 +15,10 @@ pub(super) fn entries<T>(
     read: impl Fn(&DeValue<'_>) -> Option<T>,
 ) -> Result<Vec<T>, String> {
     let file = DeTable::parse(text).map_err(|error| error.message().to_owned())?;
-    let tables = file.get_ref().get(name).and_then(|it| it.get_ref().as_array());
+    let tables = file
+        .get_ref()
+        .get(name)
+        .and_then(|it| it.get_ref().as_array());
     let tables = tables.ok_or_else(|| format!("there is no [[{name}]]"))?;
     let entries = tables.iter().enumerate().map(|(place, table)| {
         read(table.get_ref()).ok_or_else(|| format!("[[{name}]] number {} is faulty", place + 1))

@@ -23,8 +23,13 @@ impl Query {
 
     /// Ranks a list with commas by its best item that has all words. Early items and exact ones rank lowest.
     fn rank_in(&self, list: &str) -> Option<usize> {
-        let fitting = list.split(',').enumerate().filter(|(_, item)| self.is_in(item));
-        fitting.map(|(place, item)| 2 * place + 3 * usize::from(fold(item) != self.0)).min()
+        let fitting = list
+            .split(',')
+            .enumerate()
+            .filter(|(_, item)| self.is_in(item));
+        fitting
+            .map(|(place, item)| 2 * place + 3 * usize::from(fold(item) != self.0))
+            .min()
     }
 }
 
@@ -80,14 +85,19 @@ impl Keywords {
         let own = self.lessons.iter().find(|(id, _)| *id == lesson.id);
         let lists = [lang, Lang::English].map(|lang| own.map_or("", |(_, words)| words.get(lang)));
         let title = lesson.title.get(lang);
-        let best = lists.iter().chain([&title]).filter_map(|list| query.rank_in(list)).min();
+        let best = lists
+            .iter()
+            .chain([&title])
+            .filter_map(|list| query.rank_in(list))
+            .min();
         let anywhere = || query.is_in(&format!("{title} {} {}", lists[0], lists[1]));
         best.or_else(|| anywhere().then_some(usize::MAX - 1))
     }
 
     /// The word that the lessons use for the one that is searched.
     pub fn word_for(&self, query: &Query, lang: Lang) -> Option<&str> {
-        let has = |words: &Phrase, lang| words.get(lang).split(',').any(|word| fold(word) == query.0);
+        let has =
+            |words: &Phrase, lang| words.get(lang).split(',').any(|word| fold(word) == query.0);
         let mut synonyms = self.synonyms.iter();
         let found = synonyms.find(|(words, _)| has(words, lang) || has(words, Lang::English));
         found.map(|(_, here)| here.get(lang))

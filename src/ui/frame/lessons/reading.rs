@@ -7,7 +7,8 @@ use std::sync::Arc;
 use super::progress::key;
 use crate::raft::{NodeId, Time};
 use crate::scenario::lesson::{
-    Answer, Card, Lesson, Open, Phrase, Settled, Task, achieved, deal, open, reached, settle, solve,
+    Answer, Card, Lesson, Open, Phrase, Settled, Task, achieved, deal, open, play_what_if, reached,
+    settle, solve,
 };
 use crate::scenario::{Fact, NodeSelector, Scenario, Step, verb_name};
 use crate::timeline::Moment;
@@ -358,24 +359,15 @@ impl Reading {
 
     /// Plays the card with the settings of its *What if*.
     pub(super) fn what_if(&self) -> (Self, Vec<Act>) {
-        let Some(what_if) = &self.card().what_if else {
+        let Some(Ok((open, run, _))) = play_what_if(&self.scenario, self.seed, self.card()) else {
             return (self.clone(), Vec::new());
         };
-        let other = Arc::new(Scenario {
-            config: what_if.config.clone(),
-            ..Scenario::clone(&self.scenario)
-        });
-        let Ok(open) = open(&other, self.seed, self.card()) else {
-            return (self.clone(), Vec::new());
-        };
-        let mut run = open.run.clone();
-        reached(&mut run, &what_if.holds);
         let until = run.world().now();
         let other = Self {
             open: Rc::new(open),
             ..self.clone()
         };
-        let acts = vec![other.stand(other.open.run.script()), Act::PlayUntil(until)];
+        let acts = vec![other.stand(run.script()), Act::PlayUntil(until)];
         let answered = self
             .answered()
             .map(|(choice, settled)| (choice, settled.clone()));

@@ -136,6 +136,8 @@ fn chips(server: &Server, last_index: u64, run: &Run) -> Vec<Chip> {
         let leaders_term = leader.and_then(|leader| leader.log().term_at(index));
         Chip {
             is_pending: index > server.durable_index(),
+            replaces_committed: (run.narration().erased)
+                .is_some_and(|(at, term)| at == index && term != entry.term),
             differs: leaders_term.is_some_and(|term| term != entry.term),
             ..chip(index.0, entry, is_committed, server, world)
         }
@@ -171,6 +173,7 @@ pub(super) fn chip(
         is_committed,
         is_pending: false,
         differs: false,
+        replaces_committed: false,
     }
 }
 

@@ -62,6 +62,8 @@ pub(crate) struct SessionState {
     /// Simulated seconds per second, or [`AUTOMATIC`].
     pub(crate) speed: f64,
     pub(crate) tempo: Tempo,
+    /// The [`Tempo::slowdown`] of a card, known once it plays to a stop.
+    slowdown: Option<f64>,
     /// `true` while the automatic pace fast-forwards.
     pub(crate) hurries: bool,
     /// The drawn simulated time in µs. It can be slightly later than the last event.
@@ -109,6 +111,7 @@ impl SessionState {
             playing: true,
             speed: AUTOMATIC,
             tempo: Tempo::default(),
+            slowdown: None,
             hurries: false,
             drawn: 0.0,
             started_with,
@@ -314,7 +317,8 @@ impl SessionState {
         }
         let target = match self.speed == AUTOMATIC {
             true => {
-                let target = self.tempo.pass(self.timeline.run(), from, wall);
+                let slowed = wall / self.slowdown();
+                let target = self.tempo.pass(self.timeline.run(), from, slowed);
                 target.max(from + wall * self.goal_speed() * 1e6)
             }
             false => from + wall * self.speed * 1e6,
@@ -344,6 +348,17 @@ impl SessionState {
         } else {
             self.hurries = false;
             self.pace = Pace::default();
+        }
+    }
+
+    /// The factor by which the automatic pace is slower while a card plays its answer.
+    fn slowdown(&mut self) -> f64 {
+        let (run, moment) = (self.timeline.run(), self.timeline.moment());
+        match (&self.card, self.stop) {
+            (CardMode::Open(_, opened), Some(stop)) if moment >= *opened => *self
+                .slowdown
+                .get_or_insert_with(|| Tempo::slowdown(run, stop)),
+            _ => 1.0,
         }
     }
 

@@ -105,6 +105,8 @@ pub struct Chip {
     pub is_pending: bool,
     /// `true` if the leader has an entry of another term at this index.
     pub differs: bool,
+    /// `true` if a wrong rule has erased a committed entry of another term at this index.
+    pub replaces_committed: bool,
 }
 
 /// Up to four characters; a longer text keeps three and gets an ellipsis. A frame makes hundreds of

@@ -81,7 +81,9 @@ impl Brush<'_> {
             plate(0.0).fill(theme.term(chip.term)).stroke(ON_TERM, 1.0);
             pen.faint(1.0 - filled, &|| _ = plate(rim).fill(&theme.panel));
         }
-        if chip.differs {
+        if chip.replaces_committed {
+            plate(-rim).stroke(&theme.bad, 3.0);
+        } else if chip.differs {
             plate(-0.8 * rim).dashed(&theme.bad, 1.5, [3.0, 3.0]);
         }
         if let Some(size) = sizes.chip_text.filter(|_| characters > 0.0) {

@@ -44,6 +44,8 @@ catalogue! {
         OpensTerm: "a term begins (its leader's empty entry)",
             "empieza un mandato (entrada vacía de su líder)", "começa um mandato (entrada vazia do seu líder)";
         Differs: "differs from the leader's entry", "difiere de la entrada del líder", "difere da entrada do líder";
+        Replaces: "a committed entry was here, and is lost", "aquí había una entrada confirmada, y se perdió",
+            "aqui havia uma entrada confirmada, e ela se perdeu";
         Lid: "a snapshot replaces old entries",
             "una instantánea sustituye entradas antiguas", "um instantâneo substitui entradas antigas";
         River: "no message crosses the river", "ningún mensaje cruza el río", "nenhuma mensagem atravessa o rio";
@@ -87,17 +89,22 @@ impl LegendSign {
         Self::Votes,
         Self::Copies,
     ];
-    const LOGS: [Self; 5] = [
+    const LOGS: [Self; 6] = [
         Self::Open,
         Self::Committed,
         Self::OpensTerm,
         Self::Differs,
+        Self::Replaces,
         Self::Lid,
     ];
     const NETWORK: [Self; 3] = [Self::Lost, Self::Cut, Self::River];
 
     pub(super) const fn of_chip(chip: &Chip) -> Self {
         match chip {
+            Chip {
+                replaces_committed: true,
+                ..
+            } => Self::Replaces,
             Chip { differs: true, .. } => Self::Differs,
             Chip {
                 opens_term: true, ..
@@ -148,6 +155,7 @@ impl LegendSign {
             { scene.servers.iter().flat_map(|it| &it.chips) }.any(|it| Self::of_chip(it) == sign)
         };
         let states = [
+            (Self::Replaces, has_chip(Self::Replaces)),
             (Self::River, scene.groups.len() > 1),
             (Self::Stranded, any(|it| it.is_stranded)),
             (Self::Differs, has_chip(Self::Differs)),
@@ -224,10 +232,11 @@ impl LegendSign {
             Self::Votes => row(Token::Vote),
             Self::Copies => row(Token::Copy),
             Self::Open | Self::Committed => brush.chip(at, &chip, (self == Self::Committed).into()),
-            Self::Differs => brush.chip(
+            Self::Differs | Self::Replaces => brush.chip(
                 at,
                 &Chip {
                     differs: true,
+                    replaces_committed: self == Self::Replaces,
                     ..chip
                 },
                 0.0,
