@@ -6,8 +6,8 @@ import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import { isInSight } from "./layout.mjs";
 import {
-  alert, button, card, choose, counts, drawn, dropFiles, focused, fromMenu, goes, hasFocus, newLeader, node, openCard,
-  reads, region, said, state, stateOf, words,
+  alert, button, card, counts, drawn, dropFiles, focused, fromMenu, goes, hasFocus, newLeader, node, openCard,
+  pick, reads, region, state, stateOf, words,
 } from "./user.mjs";
 
 const FIRST_ANSWER_MS = 30_000;
@@ -128,7 +128,7 @@ walk("a lesson can be read with the keyboard alone", async (page) => {
   await page.keyboard.press("ArrowLeft");
 });
 
-walk("who only reads on a phone is shown each answer, and nothing is counted", async (page) => {
+walk("who only reads on a phone is shown each answer, and nothing counts as right", async (page) => {
   const show = async () => {
     await button(page, words.showMe).tap();
     await button(page, words.skip).tap();
@@ -138,7 +138,7 @@ walk("who only reads on a phone is shown each answer, and nothing is counted", a
   await page.reload();
   await button(page, words.lessons).tap();
   const lesson = button(page, /^A forgotten vote/);
-  await reads(lesson, /\b0 of \d$/);
+  await reads(lesson, /done\s+★ 0 of \d$/);
 }, PHONE);
 
 walk("a task is done whichever way the reader does it", async (page) => {
@@ -157,9 +157,9 @@ walk("a task is done whichever way the reader does it", async (page) => {
   await page.reload();
   await card(page).waitFor();
   const follower = (await state(page)).nodes.find(({ role }) => role === "follower");
-  await choose(page, follower.id, words.pauseNode);
-  await reads(said(page), /^In this task you can only use: crash, restart\.$/i);
-  await choose(page, follower.id, words.crash);
+  await node(page, follower.id).click({ button: "right" });
+  assert.deepEqual(await page.getByRole("menuitem").allInnerTexts(), [words.crash]);
+  await pick(page, words.crash);
   await node(page, await leader()).click();
   await isDone();
 });

@@ -15,6 +15,8 @@ pub struct Item {
     /// The reason why it cannot be chosen now.
     pub barred: Option<AttrValue>,
     pub on_pick: Callback<()>,
+    /// `false` if a lesson's task forbids it: its menu leaves it out.
+    pub is_allowed: bool,
     begins_group: bool,
     form: ItemForm,
 }
@@ -38,6 +40,7 @@ impl Item {
             label: label.into(),
             barred: None,
             on_pick,
+            is_allowed: true,
             begins_group: false,
             form: ItemForm::Line,
         }

@@ -93,6 +93,10 @@ pub(super) fn use_printing(session: &Session) {
 /// Appends the element that the style sheet prints instead of the page.
 fn print(camera: &Camera) -> Result<Element, JsValue> {
     let document = dom::document().ok_or(JsValue::NULL)?;
+    if document.query_selector(".recap")?.is_some() {
+        // The style sheet prints a recap as it is.
+        return Err(JsValue::NULL);
+    }
     let sheet = document.create_element("main")?;
     sheet.set_class_name("printed");
     let texts = document.query_selector_all(TEXTS)?;

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::command::Command;
 use super::goal;
 use super::homework::{self, HandIn};
+use super::navigation::Destination;
 use super::reading::{Choice, Onward, Phase, Reading};
 use super::shelf;
 use super::texts::LessonTexts;
@@ -32,8 +33,9 @@ pub(super) struct CardProps {
     pub(super) so_far: Option<(Span, Span)>,
     /// For each part of the goal, `true` if it holds.
     pub(super) parts: Vec<bool>,
-    /// *Next* leads to the next question that returns.
-    pub(super) repeats: bool,
+    pub(super) destination: Destination,
+    /// The run has erased a committed entry, and its headline says so.
+    pub(super) has_lost: bool,
     pub(super) handed: Option<HandIn>,
     pub(super) on_command: Callback<Command>,
 }
@@ -180,6 +182,9 @@ fn explanation(props: &CardProps, lang: Lang) -> Html {
     let says = |phrase: &Phrase| reading.say(phrase, lang);
     if let (Some(what_if), Phase::WhatIf { .. }) = (&card.what_if, &reading.phase) {
         return match props.is_over() {
+            true if props.has_lost => {
+                html! { <>{ props.headline.clone() }<p>{ says(&what_if.why) }</p></> }
+            }
             true => html! { <><h2>{ says(&what_if.text) }</h2><p>{ says(&what_if.why) }</p></> },
             false => html! { <>{ props.headline.clone() }<p>{ says(&what_if.text) }</p></> },
         };
@@ -271,12 +276,12 @@ fn conditions(props: &CardProps, lang: Lang) -> Html {
 
 fn buttons(props: &CardProps, lang: Lang) -> Html {
     let (texts, reading) = (LessonTexts::new(lang), &props.reading);
-    let (lesson, card) = (reading.lesson(), reading.card());
-    let is_last = reading.place + 1 == lesson.cards.len() && !props.repeats;
-    let next = match (is_last, shelf::after(&lesson.id)) {
-        (false, _) => texts.next(),
-        (true, Some(_)) => texts.next_lesson(),
-        (true, None) => texts.finish(),
+    let card = reading.card();
+    let next = match props.destination {
+        Destination::DueQuestion | Destination::Card(_) => texts.next(),
+        Destination::Lesson(..) => texts.next_lesson(),
+        Destination::Recap(_) => texts.recap(),
+        Destination::Contents => texts.finish(),
     };
     let (on, class) = match props.onward {
         Onward::Show => (texts.show_me(), "quiet"),

@@ -3,11 +3,16 @@
 use super::progress::Progress;
 use super::reading::{Choice, Onward};
 use super::solved::Student;
+use crate::scenario::lesson::Part;
 
 #[derive(Clone, PartialEq)]
 pub(super) enum Command {
     /// Opens a lesson of the course by its id: at the card with this id, or else at the first card not yet seen.
     Open(String, Option<String>),
+    /// Opens a lesson by its id. *Next lesson* then follows this part of the course.
+    Follow(Part, &'static str),
+    /// Shows the recap of this part, or hides it.
+    Recap(Option<Part>),
     /// Opens the card with this index. A task starts again.
     Go(usize),
     /// The main button of the card.

@@ -1,4 +1,4 @@
-//! The list of all lessons, with the reader's progress, and the way to a single question.
+//! The list of lessons: the path, the chapters with the reader's progress, and the search.
 
 use std::sync::Arc;
 
@@ -7,17 +7,21 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::command::Command;
-use super::progress::{Progress, key};
-use super::shelf;
+use super::progress::Progress;
 use super::texts::LessonTexts;
+use super::{path, search, shelf};
 use crate::scenario::Scenario;
-use crate::scenario::lesson::{Card, Lesson, Names, Phrase, Task};
+use crate::scenario::lesson::{COURSE, CourseLesson, Keywords, Lesson, Part, Query};
 use crate::ui::widgets::dialog::Dialog;
 use crate::ui::widgets::download;
 use crate::ui::widgets::text::{Lang, use_lang};
 
 /// The name of the file with the reader's progress.
 const FILE: &str = "flotilla-progress.txt";
+
+pub(super) fn press(on_command: &Callback<Command>, command: Command) -> Callback<MouseEvent> {
+    on_command.reform(move |_| command.clone())
+}
 
 /// The buttons of the header.
 pub(super) fn buttons(
@@ -27,16 +31,15 @@ pub(super) fn buttons(
     lang: Lang,
 ) -> Html {
     let texts = LessonTexts::new(lang);
-    let press = |command: Command| on_command.reform(move |_: MouseEvent| command.clone());
     html! {
         <>
             if has_card {
-                <button type="button" class="quiet to-card" aria-label={texts.back_to_card()} onclick={press(Command::Lab(false))}>
+                <button type="button" class="quiet to-card" aria-label={texts.back_to_card()} onclick={press(on_command, Command::Lab(false))}>
                     <span class="if-wide">{ texts.back_to_card() }</span>
                     <span class="if-narrow">{ "‹ " }{ texts.lesson() }</span>
                 </button>
             }
-            <button type="button" class="quiet" onclick={press(Command::Contents(true))}
+            <button type="button" class="quiet" onclick={press(on_command, Command::Contents(true))}
                 title={(due > 0).then(|| texts.due(due))}>
                 { texts.lessons() }
                 if due > 0 { <span class="due">{ due }</span> }
@@ -59,7 +62,14 @@ pub(super) fn Contents(props: &ContentsProps) -> Html {
     let lang = use_lang();
     let texts = LessonTexts::new(lang);
     let fetched = use_lessons_of_shelf();
-    let lessons: Vec<_> = fetched.iter().flatten().flatten().cloned().collect();
+    let scenarios = fetched.iter().flatten().flatten();
+    let lessons: Vec<_> = scenarios.filter_map(|it| it.lesson.as_deref()).collect();
+    let keywords = use_state(Keywords::default);
+    let set_keywords = keywords.setter();
+    // Without them, the search still finds titles and texts.
+    use_effect_with((), |()| {
+        spawn_local(async move { set_keywords.set(shelf::keywords().await.unwrap_or_default()) })
+    });
     let lacks = match fetched.iter().any(Option::is_none) {
         true => Some(texts.loading()),
         false => (lessons.len() < fetched.len()).then(|| texts.not_all()),
@@ -69,26 +79,40 @@ pub(super) fn Contents(props: &ContentsProps) -> Html {
         let wanted = wanted.setter();
         move |event: InputEvent| {
             let input: HtmlInputElement = event.target_unchecked_into();
-            wanted.set(input.value().to_lowercase());
+            wanted.set(input.value());
         }
     };
-    let repeat = props.on_command.reform(|_: MouseEvent| Command::Repeat);
+    let (repeat, query) = (
+        press(&props.on_command, Command::Repeat),
+        Query::new(&wanted),
+    );
+    let listing = Listing {
+        lessons,
+        progress: &props.progress,
+        on_command: &props.on_command,
+        lang,
+    };
     html! {
-        <Dialog title={texts.lessons()} class="help contents" on_close={props.on_command.reform(|()| Command::Contents(false))}>
+        <Dialog title={texts.lessons()} class="contents" on_close={props.on_command.reform(|()| Command::Contents(false))}>
             <div class="contents-top">
-                <input type="search" placeholder={texts.find()} aria-label={texts.find()} {oninput} />
+                <input type="search" placeholder={texts.find_examples()} aria-label={texts.find()} {oninput} />
                 if props.due > 0 {
                     <button type="button" class="primary" onclick={repeat}>{ texts.repeat() }{ " " }
                         <span class="due">{ props.due }</span></button>
                 }
             </div>
-            <div class="help-page" tabindex="0" role="group" aria-label={texts.lessons()}>
-                if wanted.is_empty() {
-                    { chapters(props, &lessons, lang) }
-                } else {
-                    { found(props, &lessons, &wanted, lacks.is_none(), lang) }
-                }
-                { for lacks.map(|lacks| html! { <p role="status">{ lacks }</p> }) }
+            <div class={classes!("help-page", query.is_some().then_some("is-searching"))} tabindex="0" role="group"
+                aria-label={texts.lessons()}>
+                { path::section(&listing) }
+                <div>
+                    { for lacks.map(|lacks| html! { <p role="status">{ lacks }</p> }) }
+                    if let Some(query) = &query {
+                        { search::results(&listing, &keywords, query, lacks.is_none()) }
+                    } else {
+                        <p class="marks-key">{ format!("✓ {} · ★ {}", texts.is_done(), texts.first_try()) }</p>
+                        <ol class="chapters">{ for (0..COURSE.len()).map(|index| listing.chapter(index)) }</ol>
+                    }
+                </div>
             </div>
             <Keeping progress={props.progress.clone()} on_command={props.on_command.clone()} />
         </Dialog>
@@ -116,104 +140,77 @@ fn use_lessons_of_shelf() -> Vec<Option<Result<Arc<Scenario>, String>>> {
     lessons.borrow().clone()
 }
 
-/// Chapter by chapter.
-fn chapters(props: &ContentsProps, lessons: &[Arc<Scenario>], lang: Lang) -> Html {
-    let texts = LessonTexts::new(lang);
-    let lessons: Vec<_> = lessons
-        .iter()
-        .flat_map(|scenario| &scenario.lesson)
-        .collect();
-    let chapters = lessons.chunk_by(|one, other| one.chapter == other.chapter);
-    let lesson = |lesson: &Arc<Lesson>| {
-        let known = |card: &&Card| props.progress.of(&key(&lesson.id, &card.id)) == Some(true);
-        let (known, count) = (
-            lesson.cards.iter().filter(known).count(),
-            lesson.cards.len(),
-        );
-        let id = lesson.id.clone();
-        let onclick =
-            (props.on_command).reform(move |_: MouseEvent| Command::Open(id.clone(), None));
-        html! {
-            <li>
-                <button type="button" class="quiet" {onclick}>
-                    <span>{ lesson.title.get(lang) }</span>
-                    <span class="card-place">
-                        if known == count { { "✓ " } }
-                        { texts.place(known, count) }
-                    </span>
-                </button>
-            </li>
-        }
-    };
-    html! {
-        <ol class="chapters">
-            { for chapters.map(|lessons| html! {
-                <li>
-                    <h3>{ lessons[0].chapter.get(lang) }</h3>
-                    <ul>{ for lessons.iter().map(|of| lesson(of)) }</ul>
-                </li>
-            }) }
-        </ol>
-    }
+/// The inputs of each part of the list.
+pub(super) struct Listing<'a> {
+    /// The lessons that have arrived.
+    pub(super) lessons: Vec<&'a Lesson>,
+    pub(super) progress: &'a Progress,
+    pub(super) on_command: &'a Callback<Command>,
+    pub(super) lang: Lang,
 }
 
-/// The questions with all of the words. `is_whole`: there are no more lessons than these.
-fn found(
-    props: &ContentsProps,
-    lessons: &[Arc<Scenario>],
-    wanted: &str,
-    is_whole: bool,
-    lang: Lang,
-) -> Html {
-    let texts = LessonTexts::new(lang);
-    let lessons = lessons.iter().flat_map(|scenario| &scenario.lesson);
-    let cards = lessons.flat_map(|lesson| lesson.cards.iter().map(move |card| (lesson, card)));
-    let said = |phrase: &Phrase| {
-        let text = phrase.get(lang).to_owned();
-        let roles = [texts.the_leader(), texts.a_follower()];
-        Names::WORDS
-            .iter()
-            .zip(roles)
-            .fold(text, |text, (word, role)| text.replace(word, role))
-    };
-    let questions = cards.filter_map(|(lesson, card)| {
-        let ask = match &card.task {
-            Task::Look(_) => return None,
-            Task::Predict { ask, .. } | Task::Do { ask, .. } => said(ask),
+impl Listing<'_> {
+    fn lesson(&self, id: &str) -> Option<&Lesson> {
+        self.lessons.iter().copied().find(|lesson| lesson.id == id)
+    }
+
+    pub(super) fn title(&self, id: &str) -> &str {
+        self.lesson(id)
+            .map_or("…", |lesson| lesson.title.get(self.lang))
+    }
+
+    /// The button of a lesson. It shows `note` until the reader has begun.
+    pub(super) fn row(
+        &self,
+        part: Part,
+        lesson: &'static CourseLesson,
+        note: Option<String>,
+    ) -> Html {
+        let (texts, all) = (LessonTexts::new(self.lang), lesson.cards);
+        let (mark, note) = match self.progress.tally(lesson) {
+            (0, _) => (None, note),
+            (_, known) if known == all => (Some(("★", texts.first_try())), None),
+            (done, known) if done == all => (
+                Some(("✓", texts.is_done())),
+                Some(format!("★ {}", texts.place(known, all))),
+            ),
+            (done, _) => (None, Some(texts.lessons_done(done, all))),
         };
-        let (title, about) = (lesson.title.get(lang), shelf::about(&lesson.id));
-        let all = format!(
-            "{title} {about} {} {ask} {}",
-            said(&card.text),
-            said(&card.why)
+        html! {
+            <button type="button" class="quiet" onclick={press(self.on_command, Command::Follow(part, lesson.id))}>
+                <span class="lesson-mark" aria-hidden="true">{ for mark.map(|(sign, _)| sign) }</span>
+                <span>{ self.title(lesson.id) }</span>
+                <span class="visually-hidden">{ for mark.map(|(_, meaning)| meaning) }</span>
+                <span class="card-place">{ for note }</span>
+            </button>
+        }
+    }
+
+    /// Empty until one of its lessons has arrived.
+    fn chapter(&self, index: usize) -> Html {
+        let (texts, part, lessons) = (
+            LessonTexts::new(self.lang),
+            Part::Chapter(index),
+            COURSE[index],
         );
-        let all = all.to_lowercase();
-        let fits = wanted.split_whitespace().all(|word| all.contains(word));
-        fits.then_some((lesson, card, ask))
-    });
-    let rows: Vec<_> = questions
-        .map(|(lesson, card, ask)| {
-            let known = match props.progress.of(&key(&lesson.id, &card.id)) {
-                Some(true) => texts.known(),
-                Some(false) => texts.missed(),
-                None => "",
-            };
-            let (id, name) = (lesson.id.clone(), card.id.clone());
-            let onclick = (props.on_command)
-                .reform(move |_: MouseEvent| Command::Open(id.clone(), Some(name.clone())));
-            html! {
-                <li>
-                    <button type="button" class="quiet" {onclick}>
-                        <span>{ ask }</span>
-                        <span class="card-place">{ lesson.title.get(lang) }{ " " }{ known }</span>
-                    </button>
-                </li>
-            }
-        })
-        .collect();
-    match rows.is_empty() && is_whole {
-        true => html! { <p role="status">{ texts.nothing_found() }</p> },
-        false => html! { <ul class="chapters">{ for rows }</ul> },
+        let Some(first) = lessons.iter().find_map(|lesson| self.lesson(lesson.id)) else {
+            return Html::default();
+        };
+        let name = first.chapter.get(self.lang);
+        html! {
+            <li>
+                <h3>{ name }<span class="card-place">{ texts.lessons_done(self.progress.done_in(part), lessons.len()) }</span></h3>
+                <ul>
+                    { for lessons.iter().map(|lesson| html! { <li>{ self.row(part, lesson, None) }</li> }) }
+                    <li>
+                        <button type="button" class="quiet to-recap" aria-label={format!("{}: {name}", texts.recap())}
+                            onclick={press(self.on_command, Command::Recap(Some(part)))}>
+                            <span class="lesson-mark" />{ texts.recap() }
+                        </button>
+                    </li>
+                </ul>
+            </li>
+        }
     }
 }
 

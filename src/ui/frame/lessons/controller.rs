@@ -9,9 +9,10 @@ use yew::prelude::*;
 use super::command::Command;
 use super::homework::HandIn;
 use super::progress::Progress;
-use super::reading::{Onward, Reading};
+use super::reading::{Onward, Phase, Reading};
 use super::shelf;
 use super::solved::Student;
+use crate::scenario::lesson::Part;
 use crate::ui::session::Session;
 use crate::ui::session::act::Act;
 use crate::ui::session::selection::Selection;
@@ -27,6 +28,9 @@ pub(super) struct LessonState {
     /// The reason why a lesson did not open.
     pub(super) error: Option<String>,
     pub(super) shows_contents: bool,
+    pub(super) recap: Option<Part>,
+    /// The reader goes through a chapter. Otherwise a lesson of the path leads on along the path.
+    pub(super) follows_chapter: bool,
     /// *Next* leads to the next due question instead of the next card.
     pub(super) is_repeating: bool,
     /// The first card of a first visit is open, and its timers run from the start.
@@ -78,7 +82,18 @@ impl Controller {
                 self.fetch(lesson, card);
             }
             Command::Repeat => self.repeat_after(""),
-            Command::Contents(shows) => self.change(|state| state.shows_contents = shows),
+            Command::Follow(part, lesson) => {
+                self.state.borrow_mut().follows_chapter = part != Part::Path;
+                self.execute(Command::Open(lesson.to_owned(), None));
+            }
+            Command::Contents(shows) => self.change(|state| {
+                state.shows_contents = shows;
+                state.recap.take_if(|_| shows);
+            }),
+            Command::Recap(part) => self.change(|state| {
+                state.recap = part;
+                state.shows_contents &= part.is_none();
+            }),
             Command::AddProgress(other) => self.change_progress(|progress| progress.merge(other)),
             Command::ForgetProgress => {
                 self.change_progress(|progress| *progress = Progress::default())
@@ -117,6 +132,8 @@ impl Controller {
         self.perform(acts);
         if let Some(is_right) = after.was_right().filter(|_| after != before) {
             self.record(&after, is_right);
+        } else if before.phase == Phase::Untouched && after.phase != Phase::Untouched {
+            self.change_progress(|progress| progress.record_shown(after.key()));
         }
     }
 

@@ -11,14 +11,15 @@ use super::command::Command;
 use super::controller::{Controller, LessonState};
 use super::progress::Progress;
 use super::reading::Choice;
-use super::{card, contents, homework};
+use super::{card, contents, homework, path, recap};
 use crate::raft::Span;
-use crate::scenario::lesson::{May, Show, Task};
+use crate::scenario::lesson::{May, Part, Show, Task};
 use crate::ui::session::act::Act;
 use crate::ui::session::selection::Selection;
 use crate::ui::session::{RunView, Session, view::View};
 use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::Lang;
+use crate::words::narration::Line;
 
 pub(crate) struct Lessons {
     state: Rc<RefCell<LessonState>>,
@@ -169,7 +170,8 @@ impl Lessons {
         let is_welcome = state.is_welcome && run.playing && view.now < reading.opens_at();
         html! {
             <card::CardView reading={reading.clone()} {onward} {headline} {is_welcome}
-                handed={state.hand_in.clone()} repeats={state.is_repeating}
+                handed={state.hand_in.clone()} destination={state.destination(reading)}
+                has_lost={matches!(*view.narration.line, Line::ErasedCommitted(..))}
                 so_far={run.goal_so_far.map(tenths)} parts={run.goal_parts.clone()} on_command={self.on_command.clone()} />
         }
     }
@@ -178,19 +180,26 @@ impl Lessons {
     pub(crate) fn buttons(&self, is_lesson: bool, lang: Lang) -> Html {
         let state = self.state.borrow();
         let has_card = state.reading.is_some() && !is_lesson;
+        let open = state.reading.as_ref().map(|reading| &*reading.lesson().id);
+        // Within the path, the card's own button leads on. Homework is no place for it either.
+        let is_guided =
+            is_lesson && open.is_none_or(|id| Part::Path.has(id) || Part::chapter_of(id).is_none());
         html! {
             <>
+                if !is_guided { { path::button(&state.progress, open, &self.on_command, lang) } }
                 { contents::buttons(state.due().count(), has_card, &self.on_command, lang) }
                 if is_lesson { { card::lab_button(state.reading.as_ref(), &self.on_command, lang) } }
             </>
         }
     }
 
-    /// The list of lessons; empty while it is closed.
+    /// The list of lessons or a recap; empty while both are closed.
     pub(crate) fn contents(&self) -> Html {
         let state = self.state.borrow();
         html! {
-            if state.shows_contents {
+            if let Some(part) = state.recap {
+                <recap::Recap {part} progress={state.progress.clone()} on_command={self.on_command.clone()} />
+            } else if state.shows_contents {
                 <contents::Contents
                     progress={state.progress.clone()}
                     due={state.due().count()}

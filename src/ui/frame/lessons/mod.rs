@@ -14,6 +14,7 @@
 //! | `homework`, `solved` | the link to hand in, and each student's solved tasks |
 //! | `shelf` | fetches the lessons of the course |
 //! | `card`, `contents`, `goal` | draw a card, the list of lessons, and a goal in words |
+//! | `path`, `search`, `recap` | draw *Exam on Monday*, the results of a search, and a recap |
 //! | `link` | links from the lab to a lesson |
 
 mod address;
@@ -27,8 +28,11 @@ mod hook;
 mod link;
 mod navigation;
 mod opening;
+mod path;
 mod progress;
 mod reading;
+mod recap;
+mod search;
 mod shelf;
 mod solved;
 mod texts;

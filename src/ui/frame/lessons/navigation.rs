@@ -1,13 +1,63 @@
 //! Moves the reader between cards, to the next lesson or due question, and between the card and the lab.
 
 use super::command::Command;
-use super::controller::Controller;
+use super::controller::{Controller, LessonState};
+use super::progress::key;
 use super::reading::{Onward, Phase, Reading};
-use super::shelf;
+use crate::scenario::lesson::{Card, Part};
 use crate::sim::Config;
 use crate::ui::frame::files::show_in_address;
 use crate::ui::session::act::Act;
 use crate::ui::widgets::hooks::{CLUSTER, focus_from};
+
+/// The place to which the main button of a finished card leads.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Destination {
+    DueQuestion,
+    Card(usize),
+    Lesson(Part, &'static str),
+    Recap(Part),
+    Contents,
+}
+
+impl LessonState {
+    pub(super) fn destination(&self, from: &Reading) -> Destination {
+        let lesson = from.lesson();
+        if self.is_repeating {
+            return Destination::DueQuestion;
+        }
+        if from.place + 1 < lesson.cards.len() {
+            return Destination::Card(from.place + 1);
+        }
+        let Some(chapter) = Part::chapter_of(&lesson.id) else {
+            return Destination::Contents;
+        };
+        // A link may have led past the first cards.
+        let is_open = |card: &Card| {
+            self.progress.of(&key(&lesson.id, &card.id)).is_none() && !card.task.is_homework()
+        };
+        if let Some(place) = lesson.cards[..from.place].iter().position(is_open) {
+            return Destination::Card(place);
+        }
+        let is_on_path = !self.follows_chapter && Part::Path.has(&lesson.id);
+        let part = if is_on_path { Part::Path } else { chapter };
+        let lessons = part.lessons();
+        let mut later = lessons
+            .iter()
+            .skip_while(|other| other.id != lesson.id)
+            .skip(1);
+        // The path skips the lessons that are done, and returns to those that were left out.
+        let mut others = later
+            .clone()
+            .chain(&lessons)
+            .filter(|other| other.id != lesson.id);
+        let undone = others.find(|other| is_on_path && !self.progress.is_done(other));
+        let next = undone.or(later.next());
+        next.map_or(Destination::Recap(part), |next| {
+            Destination::Lesson(part, next.id)
+        })
+    }
+}
 
 impl Controller {
     /// Opens another card of the lesson, or the same card anew. Other answered cards stay answered.
@@ -33,16 +83,13 @@ impl Controller {
     }
 
     pub(super) fn next(&self, from: &Reading) {
-        let lesson = from.lesson();
-        if self.state.borrow().is_repeating {
-            return self.repeat_after(&from.key());
-        }
-        if from.place + 1 < lesson.cards.len() {
-            return self.go(from, from.place + 1);
-        }
-        match shelf::after(&lesson.id) {
-            Some(next) => self.fetch(next.to_owned(), None),
-            None => self.execute(Command::Contents(true)),
+        let destination = self.state.borrow().destination(from);
+        match destination {
+            Destination::DueQuestion => self.repeat_after(&from.key()),
+            Destination::Card(place) => self.go(from, place),
+            Destination::Lesson(part, id) => self.execute(Command::Follow(part, id)),
+            Destination::Recap(part) => self.execute(Command::Recap(Some(part))),
+            Destination::Contents => self.execute(Command::Contents(true)),
         }
     }
 

@@ -64,7 +64,7 @@ impl Controller {
     fn load(&self, id: String, then: impl FnOnce(&Self, Result<Arc<Scenario>, String>) + 'static) {
         self.change(|state| {
             (state.loading, state.error) = (Some(id.clone()), None);
-            state.shows_contents = false;
+            (state.shows_contents, state.recap) = (false, None);
         });
         let controller = self.clone();
         spawn_local(async move {
@@ -179,7 +179,9 @@ impl Controller {
             last = format!("{last}\n{}", write(&reading.written));
         }
         Store::Browser.remember(&format!("{LAST_CARD}{}", reading.lesson().id), &last);
+        shelf::remember_seed(reading.lesson(), reading.seed());
         let mut state = self.state.borrow_mut();
+        state.recap = None;
         (state.answered).retain(|other| Arc::ptr_eq(&other.written, &reading.written));
         state.reading = Some(reading.clone());
         (state.loading, state.error, state.hand_in) = (None, None, None);

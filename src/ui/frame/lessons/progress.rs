@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::scenario::lesson::{CourseLesson, Part};
 use crate::ui::widgets::hooks::Store;
 
 const STORAGE_KEY: &str = "flotilla-lessons";
@@ -14,12 +15,12 @@ pub(super) struct Progress(BTreeMap<String, CardStatus>);
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum CardStatus {
+    /// Right at the first try.
     Known,
+    /// The reader let the page show the answer, or has learned it after a miss.
+    Done,
     /// The question returns on `day`. `right` counts the right answers since the miss.
-    Due {
-        day: u32,
-        right: usize,
-    },
+    Due { day: u32, right: usize },
 }
 
 /// Identifies a card across all lessons.
@@ -54,17 +55,64 @@ impl Progress {
                         day: today + days,
                         right: right + 1,
                     },
-                    None => CardStatus::Known,
+                    None => CardStatus::Done,
                 }
             }
+            (true, Some(CardStatus::Done)) => CardStatus::Done,
             (true, _) => CardStatus::Known,
         };
         self.0.insert(key, status);
     }
 
-    /// `true` for a known card, `false` for a missed one, and `None` for one not yet seen.
+    /// Records that the page has shown the answer or the solution. An earlier answer stays.
+    pub(super) fn record_shown(&mut self, key: String) {
+        self.0.entry(key).or_insert(CardStatus::Done);
+    }
+
+    /// `false` for a missed card that will return, `true` for any other that is done, and `None` for one not yet done.
     pub(super) fn of(&self, key: &str) -> Option<bool> {
-        self.0.get(key).map(|status| *status == CardStatus::Known)
+        self.0
+            .get(key)
+            .map(|status| !matches!(status, CardStatus::Due { .. }))
+    }
+
+    /// The numbers of the lesson's cards that are done in any way, and that were right at the first try.
+    pub(super) fn tally(&self, lesson: &CourseLesson) -> (usize, usize) {
+        let start = key(lesson.id, "");
+        let cards = self.0.iter().filter(|(key, _)| key.starts_with(&start));
+        let known = cards
+            .clone()
+            .filter(|(_, status)| **status == CardStatus::Known);
+        (
+            cards.count().min(lesson.cards),
+            known.count().min(lesson.cards),
+        )
+    }
+
+    pub(super) fn is_done(&self, lesson: &CourseLesson) -> bool {
+        self.tally(lesson).0 == lesson.cards
+    }
+
+    pub(super) fn done_in(&self, part: Part) -> usize {
+        part.lessons()
+            .into_iter()
+            .filter(|lesson| self.is_done(lesson))
+            .count()
+    }
+
+    /// The id of the first lesson that is not done.
+    pub(super) fn next_in(&self, part: Part) -> Option<&'static str> {
+        Some(
+            part.lessons()
+                .into_iter()
+                .find(|lesson| !self.is_done(lesson))?
+                .id,
+        )
+    }
+
+    /// The keys of the questions that will return.
+    pub(super) fn missed(&self) -> impl Iterator<Item = &str> {
+        self.due(u32::MAX)
     }
 
     /// The keys of the questions that are due today or overdue, in order.
@@ -78,10 +126,11 @@ impl Progress {
         self.0.is_empty()
     }
 
-    /// Writes a line for each card: its key and, for a missed one, the due day and the number of right answers.
+    /// Writes a line for each card: its key, and then nothing, `done`, or the due day and the number of right answers.
     pub(super) fn write(&self) -> String {
         let line = |(key, status): (&String, &CardStatus)| match status {
             CardStatus::Known => format!("{key}\n"),
+            CardStatus::Done => format!("{key} done\n"),
             CardStatus::Due { day, right } => format!("{key} {day} {right}\n"),
         };
         self.0.iter().map(line).collect()
@@ -95,6 +144,7 @@ impl Progress {
             let key = words.next().filter(|key| key.contains('/'))?.to_owned();
             let status = match (words.next(), words.next(), words.next()) {
                 (None, ..) => CardStatus::Known,
+                (Some("done"), None, _) => CardStatus::Done,
                 (Some(day), Some(right), None) => CardStatus::Due {
                     day: day.parse().ok()?,
                     right: right.parse().ok()?,

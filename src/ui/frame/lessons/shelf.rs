@@ -4,9 +4,13 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::scenario::lesson::{COURSE, Volume};
+use crate::scenario::lesson::{COURSE, Keywords, Lesson, Recaps, Volume};
 use crate::scenario::{Scenario, parse};
 use crate::ui::widgets::fetch;
+use crate::ui::widgets::hooks::Store;
+
+/// The storage key, before a lesson's id, of the seed that it had last.
+const LAST_SEED: &str = "flotilla-seed-";
 
 thread_local! {
     static FETCHED: RefCell<BTreeMap<&'static str, Arc<Scenario>>> = const { RefCell::new(BTreeMap::new()) };
@@ -27,9 +31,24 @@ pub(super) fn about(id: &str) -> &'static str {
     volume.map_or("", |volume| volume.about)
 }
 
-/// The id of the next lesson in the course.
-pub(super) fn after(id: &str) -> Option<&'static str> {
-    ids().skip_while(|&other| other != id).nth(1)
+pub(super) fn remember_seed(lesson: &Lesson, seed: u64) {
+    Store::Browser.remember(&format!("{LAST_SEED}{}", lesson.id), &seed.to_string());
+}
+
+/// The seed with which the reader last saw the lesson, or else its first.
+pub(super) fn last_seed(lesson: &Lesson) -> u64 {
+    let stored = Store::Browser.recall(&format!("{LAST_SEED}{}", lesson.id));
+    let seed = stored.and_then(|seed| seed.parse().ok());
+    seed.filter(|seed| lesson.seeds.contains(seed))
+        .unwrap_or(*lesson.seeds.start())
+}
+
+pub(super) async fn keywords() -> Result<Keywords, String> {
+    Keywords::parse(&fetch::text("course/keywords.toml").await?)
+}
+
+pub(super) async fn recaps() -> Result<Recaps, String> {
+    Recaps::parse(&fetch::text("course/recaps.toml").await?)
 }
 
 /// Fetches and parses a lesson.

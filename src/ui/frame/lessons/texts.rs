@@ -64,12 +64,32 @@ catalogue! {
             "Copie este link e cole-o onde você entrega a lição de casa:";
         not_all: "Some lessons could not be loaded.", "No se pudieron cargar algunas lecciones.",
             "Não foi possível carregar algumas lições.";
-        find: "Find a question", "Buscar una pregunta", "Procurar uma pergunta";
-        nothing_found: "No question has these words.", "Ninguna pregunta tiene estas palabras.",
-            "Nenhuma pergunta tem estas palavras.";
+        find: "Find a lesson", "Buscar una lección", "Procurar uma lição";
+        find_examples: "Find a lesson: quorum, split brain, stale read…",
+            "Buscar una lección: quórum, split brain, lectura obsoleta…",
+            "Procurar uma lição: quórum, split brain, leitura obsoleta…";
+        nothing_found: "No lesson has these words.", "Ninguna lección tiene estas palabras.",
+            "Nenhuma lição tem estas palavras.";
+        lessons_found(count: usize): "Lessons found: {0}.", "Lecciones encontradas: {0}.", "Lições encontradas: {0}.";
+        called(word: &str): "The lessons say: “{0}”.", "Las lecciones dicen: «{0}».", "As lições dizem: “{0}”.";
+        path: "Exam on Monday", "Examen el lunes", "Prova na segunda";
+        path_is(minutes: u32): "Ten lessons in about {0} minutes, then a recap on one page.",
+            "Diez lecciones en unos {0} minutos, y luego un resumen en una página.",
+            "Dez lições em cerca de {0} minutos, e depois um resumo em uma página.";
+        minutes(minutes: u32): "{0} min", "{0} min", "{0} min";
+        lessons_done(done: usize, all: usize): "{0} of {1} done", "{0} de {1} hechas", "{0} de {1} feitas";
+        begin(title: &str): "Begin: {0}", "Empezar: {0}", "Começar: {0}";
+        go_on(title: &str): "Go on: {0}", "Seguir: {0}", "Continuar: {0}";
+        recap: "Recap", "Resumen", "Resumo";
+        recap_is: "Press a picture to open its question.", "Pulsa una imagen para abrir su pregunta.",
+            "Pressione uma imagem para abrir a sua pergunta.";
+        you_missed: "You missed this.", "Esto lo fallaste.", "Você errou isto.";
+        next_chapter: "Next chapter", "Siguiente capítulo", "Próximo capítulo";
+        print: "Print this page", "Imprimir esta página", "Imprimir esta página";
+        first_try: "right at the first try", "bien al primer intento", "certa na primeira tentativa";
         the_leader: "the leader", "el líder", "o líder";
         a_follower: "a follower", "un seguidor", "um seguidor";
-        known: "known", "la sabes", "você sabe";
+        is_done: "done", "hecha", "feita";
         missed: "comes back", "volverá", "volta mais tarde";
         repeat: "Repeat what you missed", "Repetir lo que fallaste", "Repetir o que você errou";
         progress: "Your progress stays in this browser.", "Tu progreso se queda en este navegador.",

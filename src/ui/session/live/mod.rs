@@ -238,6 +238,13 @@ impl Session {
         flights::all(self.state.borrow().timeline.run().world())
     }
 
+    /// `false` if the open card of a lesson forbids the verb.
+    pub(crate) fn allows(&self, verb: &Verb) -> bool {
+        let state = self.state.borrow();
+        let name = scenario::verb_name(verb, &state.timeline.run().scenario().clients);
+        !matches!(&state.card, CardMode::Open(may, _) if !may.allows(name))
+    }
+
     /// Returns the reason why the verb is impossible now, if there is one.
     pub fn obstacle(&self, verb: &Verb) -> Option<Obstacle> {
         self.state.borrow().timeline.run().check(verb).err()

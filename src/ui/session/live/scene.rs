@@ -22,9 +22,28 @@ const LID_PAIRS_MAX: usize = 8;
 impl SessionState {
     /// `before` is the scene of the last frame, if any: it saves decoding the same snapshots again.
     pub(super) fn scene(&self, before: Option<&Scene>) -> Scene {
-        let (run, take) = (self.timeline.run(), Shared::new(&self.watch.take));
-        let world = run.world();
+        let take = Shared::new(&self.watch.take);
         let before = before.filter(|before| before.take == take);
+        let mut scene = Scene::of(self.timeline.run(), self.drawn, take, before);
+        scene.is_lab = !self.is_trace && !matches!(self.card, CardMode::Open(..));
+        scene.lost.extend(self.watch.lost.iter().cloned());
+        scene.client.take_if(|_| self.is_trace);
+        scene
+    }
+}
+
+impl Scene {
+    /// The present moment of a run that the session does not show. A small picture has no room for latencies.
+    pub(crate) fn still(run: &Run) -> Self {
+        let (now, take) = (run.world().now().0 as f64, Shared::new(&Rc::new(())));
+        Self {
+            latencies: Vec::new(),
+            ..Self::of(run, now, take, None)
+        }
+    }
+
+    fn of(run: &Run, now: f64, take: Shared<()>, before: Option<&Self>) -> Self {
+        let world = run.world();
         let last_indices = world.servers().iter().map(|it| it.log().last_index().0);
         let last_index = last_indices.max().unwrap_or_default();
         let nodes = standing::nodes(world).zip(world.servers());
@@ -33,7 +52,7 @@ impl SessionState {
             SceneServer {
                 chips: chips(server, last_index, run),
                 lid: lid(server, before.and_then(|before| before.lid.as_ref())),
-                ..without_log(node, server, world, self.drawn)
+                ..without_log(node, server, world, now)
             }
         });
         let groups = groups(world);
@@ -45,16 +64,16 @@ impl SessionState {
             let is_first = from < to || own_latency(to, from).is_none();
             Some((from, to, own_latency(from, to).filter(|_| is_first)?))
         });
-        Scene {
-            now: self.drawn,
+        Self {
+            now,
             servers: servers.collect(),
-            is_lab: !self.is_trace && !matches!(self.card, CardMode::Open(..)),
+            is_lab: false,
             last_index,
             cuts: standing::cuts(world).filter(is_within).collect(),
             latencies: latencies.collect(),
             flights: flights::all(world),
-            lost: self.watch.lost.iter().cloned().collect(),
-            client: (!self.is_trace).then(|| client(run)),
+            lost: Vec::new(),
+            client: Some(client(run)),
             groups,
             take,
         }

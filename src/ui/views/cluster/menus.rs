@@ -33,8 +33,10 @@ impl Menus {
     /// An item that does the verb, barred if the run would refuse it.
     pub fn item(&self, label: impl Into<yew::AttrValue>, verb: Verb) -> Item {
         let obstacle = self.session.obstacle(&verb);
-        Item::new(label, self.on_act.reform(move |()| Act::Do(verb.clone())))
-            .barred(obstacle.map(|obstacle| sentence(obstacle.say(self.lang))))
+        let is_allowed = self.session.allows(&verb);
+        let mut item = Item::new(label, self.on_act.reform(move |()| Act::Do(verb.clone())));
+        item.is_allowed = is_allowed;
+        item.barred(obstacle.map(|obstacle| sentence(obstacle.say(self.lang))))
     }
 
     fn named(&self, text: MenuText, verb: Verb) -> Item {
@@ -108,6 +110,11 @@ impl Menus {
             self.named(MenuText::AddLearner, Verb::AddLearner(id.into())),
             self.named(MenuText::Remove, Verb::Remove(id.into())),
         ]);
+        items.retain(|item| item.is_allowed);
+        // A lesson does not explain a server: that would tell the answer.
+        if self.session.run().is_card && items.len() > 1 {
+            items.remove(0);
+        }
         items
     }
 
@@ -170,14 +177,19 @@ impl Menus {
             self.item(label, Verb::Cut(Links::Direction { from, to }))
                 .barred(reason(cut[way], MenuText::IsCut))
         };
-        vec![
+        let mut items = vec![
             self.named(MenuText::CutBoth, Verb::Cut(both.clone()))
                 .barred(reason(cut == [true; 2], MenuText::IsCut)),
             one_way(0),
             one_way(1),
             self.item(StageText::Heal.get(self.lang), Verb::Heal(Some(both)))
                 .barred(reason(cut == [false; 2], MenuText::IsWhole)),
-        ]
+        ];
+        // A menu cannot be empty. A press on a forbidden item says what is allowed.
+        if items.iter().any(|item| item.is_allowed) {
+            items.retain(|item| item.is_allowed);
+        }
+        items
     }
 }
 

@@ -18,6 +18,7 @@ mod river;
 mod server;
 mod signs;
 mod sizes;
+mod still;
 mod target;
 mod texts;
 
@@ -39,6 +40,7 @@ use gestures::{Gestures, Held, server_of};
 pub(crate) use headline::headline;
 use player::{Overlay, Player, PlayerInputs, ServerButton};
 pub(crate) use signs::{Key, legend};
+pub(crate) use still::StillPicture;
 use texts::SceneTexts;
 
 /// With reduced motion, a running cluster is a series of still pictures of so many seconds each.
