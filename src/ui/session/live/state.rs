@@ -38,6 +38,8 @@ const NEWS_SECONDS: f64 = 0.025;
 const QUIET_SECONDS: f64 = 0.1;
 /// The longest wall time that the user waits for a goal that must hold for a while.
 const GOAL_SECONDS: f64 = 6.0;
+/// The timers of a first visit run this many times more slowly, for about two seconds before the question.
+const WELCOME_SLOWDOWN: f64 = 5.0;
 /// Ticks between two looks at the clock.
 const PLAY_SLICE: usize = 32;
 /// The time that a frame may spend on recovering lines of the event log.
@@ -358,6 +360,7 @@ impl SessionState {
             (CardMode::Open(_, opened), Some(stop)) if moment >= *opened => *self
                 .slowdown
                 .get_or_insert_with(|| Tempo::slowdown(run, stop)),
+            (CardMode::Open(..), Some(_)) => WELCOME_SLOWDOWN,
             _ => 1.0,
         }
     }
