@@ -27,7 +27,7 @@ const AT_A_TIME: u64 = 256;
 
 #[derive(clap::Args)]
 pub struct RunArguments {
-    /// The scenario files.
+    /// The scenario files, or lectures.
     #[arg(required = true)]
     files: Vec<PathBuf>,
     /// Runs with this seed instead of the file's.
@@ -125,9 +125,9 @@ impl RunArguments {
         progress(runs.fold(0, u64::saturating_add), "runs")
     }
 
-    fn has_several_runs(&self) -> bool {
+    fn has_several_runs(&self, scenarios: usize) -> bool {
         let several = |seeds: &RangeInclusive<u64>| seeds.start() < seeds.end();
-        self.files.len() > 1 || self.seeds.as_ref().is_some_and(several)
+        self.files.len().max(scenarios) > 1 || self.seeds.as_ref().is_some_and(several)
     }
 }
 
@@ -141,10 +141,28 @@ fn is_assignment(scenario: &Scenario, lesson: &Lesson) -> bool {
         && (scenario.seed != 1 || !has(|task| matches!(task, Task::Predict { .. })))
 }
 
+/// The scenario in a file, or every branch of every run of a lecture.
+fn scenarios_in(text: &str) -> Result<Vec<Scenario>, Vec<scenario::Error>> {
+    if !scenario::is_lecture(text) {
+        return Ok(vec![scenario::parse(text)?]);
+    }
+    let runs = scenario::LectureScript::parse(text)?.runs.into_iter();
+    let mut scenarios = Vec::new();
+    for (place, mut branch) in runs.flat_map(|run| run.branches.into_iter().enumerate()) {
+        if place > 0 {
+            branch.title = format!("{}, branch {place}", branch.title);
+        }
+        scenarios.push(branch);
+    }
+    Ok(scenarios)
+}
+
 /// Reads all files before anything runs, and checks the other arguments.
 fn read(arguments: &RunArguments) -> Result<Vec<(String, Scenario)>, Vec<String>> {
-    let (scenarios, mut errors) = files::read(&arguments.files, MAX_FILE_BYTES, scenario::parse);
-    if arguments.trace.is_some() && arguments.has_several_runs() {
+    let (read, mut errors) = files::read(&arguments.files, MAX_FILE_BYTES, scenarios_in);
+    let named = |(file, all): (String, Vec<_>)| all.into_iter().map(move |one| (file.clone(), one));
+    let scenarios: Vec<_> = read.into_iter().flat_map(named).collect();
+    if arguments.trace.is_some() && arguments.has_several_runs(scenarios.len()) {
         errors.push("a trace is of one run: give one file and no more than one seed".into());
     }
     let outputs = arguments.outputs();
@@ -391,7 +409,11 @@ pub fn run_all(arguments: &RunArguments) -> io::Result<u8> {
     }
     let mut records = Vec::new();
     for (_, path, style) in arguments.outputs() {
-        records.push(Record::create(path, style, arguments.has_several_runs())?);
+        records.push(Record::create(
+            path,
+            style,
+            arguments.has_several_runs(scenarios.len()),
+        )?);
     }
     let written = arguments.outputs();
     let written = written.iter().map(|&(_, path, _)| path);

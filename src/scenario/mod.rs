@@ -20,7 +20,11 @@ pub use format::{
     MAX_TEXT_BYTES, MAX_TITLE_CHARS, MAX_VOTERS, VerbKey, decimal, duration, parse, verb_name,
     write,
 };
-pub(crate) use format::{probability, quoted};
+pub use format::{
+    LectureScript, MAX_CAPTION_CHARS, MAX_LECTURE_RUNS, MAX_STOPS, RunScript, StopScript,
+    is_lecture,
+};
+pub(crate) use format::{MAX_RUN_BRANCHES, probability, quoted};
 pub use report::{FailureReport, NodeReport, OpsReport, Report, ViolationReport};
 pub use runner::{Advance, Failure, Run};
 pub use script::{

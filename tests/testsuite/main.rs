@@ -16,6 +16,7 @@ mod headless;
 mod history;
 mod inspect;
 mod lease;
+mod lectures;
 mod lessons;
 mod linearizability;
 mod measure;

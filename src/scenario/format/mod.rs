@@ -10,6 +10,7 @@
 //! | `nodes` | nodes, by name or by role |
 //! | `config`, `start`, `node_settings`, `clients` | the cluster and its settings, the state it starts in, its clients |
 //! | `steps`, `verbs`, `expect` | the script and its expectations |
+//! | `lecture` | several scenarios in one file, with their stops |
 //! | `lesson` | the cards of a lesson |
 //! | `nesting`, `not_toml`, `lookalike`, `words` | explanations of mistakes |
 //! | `write`, `values` | writing; `config`, `node_settings`, `clients` and `verbs` also write what they read |
@@ -19,6 +20,7 @@ mod config;
 mod duration;
 mod error;
 mod expect;
+mod lecture;
 mod lesson;
 mod lookalike;
 mod nesting;
@@ -37,6 +39,11 @@ mod write;
 
 pub use duration::duration;
 pub use error::Error;
+pub(crate) use lecture::MAX_RUN_BRANCHES;
+pub use lecture::{
+    LectureScript, MAX_CAPTION_CHARS, MAX_LECTURE_RUNS, MAX_STOPS, RunScript, StopScript,
+    is_lecture,
+};
 pub use reader::decimal;
 pub(crate) use values::{probability, text as quoted};
 pub use verbs::{VerbKey, verb_name};
@@ -83,6 +90,20 @@ const KEYS: [&str; 14] = [
 /// # Errors
 /// All mistakes in the order of the text, at most [`MAX_ERRORS`]. If the text is not TOML, only the first.
 pub fn parse(text: &str) -> Result<Scenario, Vec<Error>> {
+    let document = document(text)?;
+    if lecture::has_runs(&document) {
+        let message = "this is a lecture, not one scenario; open it in the page, or check its runs with `flotilla run`";
+        return Err(vec![LineIndex::new("").error(0, message.into())]);
+    }
+    let mut reader = FileReader::new(text);
+    let table = reader.root(&document, 0, "at the top level", &KEYS);
+    let read = scenario(&mut reader, &table);
+    reader.finish()?;
+    // The reader has reported an error whenever `read` is `None`.
+    read.ok_or_else(Vec::new)
+}
+
+fn document(text: &str) -> Result<DeTable<'_>, Vec<Error>> {
     if text.len() > MAX_FILE_BYTES {
         let message =
             format!("the file is too long; a scenario has at most {MAX_FILE_BYTES} bytes");
@@ -92,26 +113,17 @@ pub fn parse(text: &str) -> Result<Scenario, Vec<Error>> {
         return Err(vec![error]);
     }
     let document = DeTable::parse(text).map_err(|error| vec![not_toml::explain(text, &error)])?;
-    let mut reader = FileReader::new(text);
-    let read = scenario(&mut reader, document.get_ref());
-    let clients = reader.finish()?;
-    // The reader has reported an error whenever `read` is `None`.
-    read.map(|scenario| Scenario {
-        clients,
-        ..scenario
-    })
-    .ok_or_else(Vec::new)
+    Ok(document.into_inner())
 }
 
-/// Reads everything but the clients, whose names are complete only at the end. `None` if an error was reported.
-fn scenario(reader: &mut FileReader<'_>, document: &DeTable<'_>) -> Option<Scenario> {
-    let table = reader.root(document, 0, "at the top level", &KEYS);
+/// `None` if an error was reported.
+fn scenario(reader: &mut FileReader<'_>, table: &TomlTable<'_>) -> Option<Scenario> {
     let title = reader
-        .required(&table, "title", "\"…\"")
+        .required(table, "title", "\"…\"")
         .and_then(|value| title(reader, value));
     let mut seed = 1;
     reader.set(&mut seed, table.get("seed"), self::seed);
-    let config = cluster(reader, &table);
+    let config = cluster(reader, table);
     let (steps, card_steps) = match table.get("step") {
         Some(value) => steps::script(reader, value),
         None => Default::default(),
@@ -122,6 +134,7 @@ fn scenario(reader: &mut FileReader<'_>, document: &DeTable<'_>) -> Option<Scena
         lesson.and_then(|value| lesson::lesson(reader, value, title.as_deref(), seed, &config));
     let mut measures = Vec::new();
     reader.set(&mut measures, table.get("measure"), self::measures);
+    let clients = reader.end_scenario();
     Some(Scenario {
         title: title?,
         seed,
@@ -129,7 +142,7 @@ fn scenario(reader: &mut FileReader<'_>, document: &DeTable<'_>) -> Option<Scena
         steps,
         card_steps,
         until,
-        clients: Vec::new(),
+        clients,
         lesson: lesson.map(Arc::new),
         measures,
     })

@@ -105,7 +105,8 @@ fn translated(text: &str, key: Range<usize>) -> Option<usize> {
 fn single_brackets(text: &str) -> Option<Error> {
     let (document, _) = DeTable::parse_recoverable(text);
     let mut reader = FileReader::new(text);
-    scenario(&mut reader, document.get_ref());
+    let table = reader.root(document.get_ref(), 0, "at the top level", &super::KEYS);
+    scenario(&mut reader, &table);
     { reader.finish().err()?.into_iter() }.find_map(|error| {
         let expected = error.message.strip_prefix("expected ")?;
         let (right, _) = expected.split_once(" tables, found a table")?;

@@ -83,10 +83,17 @@ impl<'t> FileReader<'t> {
         }
     }
 
-    /// The names of all clients in the file, or its errors in the order of the text.
-    pub(super) fn finish(self) -> Result<Vec<String>, Vec<Error>> {
+    /// Returns the names of the scenario's clients, and forgets all names: a lecture goes on with another scenario.
+    pub(super) fn end_scenario(&mut self) -> Vec<String> {
+        let fresh = Self::new("");
+        self.nodes = fresh.nodes;
+        std::mem::replace(&mut self.clients, fresh.clients)
+    }
+
+    /// The errors in the order of the text.
+    pub(super) fn finish(self) -> Result<(), Vec<Error>> {
         if self.errors.is_empty() {
-            return Ok(self.clients);
+            return Ok(());
         }
         Err(BinaryHeap::from(self.errors).into_sorted_vec())
     }

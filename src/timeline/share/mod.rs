@@ -11,6 +11,7 @@
 
 mod base64;
 mod error;
+mod lecture;
 mod limits;
 mod pack;
 mod presentation;
@@ -24,7 +25,9 @@ pub use limits::{
     MAX_TEXT_BYTES, MAX_UNDER_WAY,
 };
 
-pub use presentation::{MAX_CAPTION_CHARS, MAX_STOPS, Presentation, Stop};
+pub use crate::scenario::{MAX_CAPTION_CHARS, MAX_STOPS};
+pub use lecture::{LECTURE, Lecture};
+pub use presentation::{Presentation, Stop};
 
 use std::borrow::{Borrow, Cow};
 
@@ -90,6 +93,13 @@ impl Shared {
 /// # Errors
 /// The run exceeds a [`Limit`] or makes the link too long.
 pub fn encode(shared: &Shared) -> Result<String, ShareError> {
+    let fragment = fragment(&text(shared)?)?;
+    debug_assert!(decode(&fragment).is_ok(), "the page opens its own links");
+    Ok(fragment)
+}
+
+/// The text that [`read`] reads.
+fn text(shared: &Shared) -> Result<String, ShareError> {
     let branches: Vec<_> = shared.branches.iter().map(with_title_and_end).collect();
     check(shared, &branches)?;
     let mut text = view::write(shared);
@@ -102,14 +112,17 @@ pub fn encode(shared: &Shared) -> Result<String, ShareError> {
         });
         text.push_str(&scenario::write(bare.as_ref().unwrap_or(branch)));
     }
+    Ok(text)
+}
+
+fn fragment(text: &str) -> Result<String, ShareError> {
     if text.len() > MAX_TEXT_BYTES {
         return Err(ShareError::TooMuch(Limit::Bytes));
     }
-    let fragment = seal(&text);
+    let fragment = seal(text);
     if fragment.len() > MAX_LINK_CHARS {
         return Err(ShareError::TooLong);
     }
-    debug_assert!(decode(&fragment).is_ok(), "the page opens its own links");
     Ok(fragment)
 }
 

@@ -2,14 +2,11 @@
 //! the view of a link and reads it back.
 
 use crate::raft::Time;
+use crate::scenario::{MAX_CAPTION_CHARS, MAX_STOPS};
 use crate::timeline::{BranchId, Moment};
 
 use super::view::one_line;
 use super::{LATEST, Shared, number};
-
-pub const MAX_STOPS: usize = 50;
-/// Limits each title and caption.
-pub const MAX_CAPTION_CHARS: usize = 200;
 
 /// A run for an audience: the cluster, one other view, and the moments at which time stops.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
@@ -92,6 +89,6 @@ impl Presentation {
     }
 }
 
-fn line(text: &str) -> String {
+pub(super) fn line(text: &str) -> String {
     one_line(text, MAX_CAPTION_CHARS).unwrap_or_default()
 }

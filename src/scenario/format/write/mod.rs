@@ -52,15 +52,7 @@ fn scenario_to(out: &mut String, scenario: &Scenario) -> fmt::Result {
         lines(out, &node(start))?;
     }
     out.push_str(&clients::tables(config, &scenario.clients));
-    let of_cards = { scenario.card_steps.iter() }.map(|step| (step, true));
-    let mut steps: Vec<_> = { scenario.steps.iter() }
-        .map(|step| (step, false))
-        .chain(of_cards)
-        .collect();
-    steps.sort_by_key(|(step, _)| step.at);
-    for (step, cards_only) in steps {
-        step_to(out, scenario, step, cards_only)?;
-    }
+    steps_to(out, scenario)?;
     for Stretch { name, from, to } in &scenario.measures {
         let [from, to] = [from, to].map(|moment| expect::expectation(moment, &scenario.clients));
         write!(
@@ -73,6 +65,19 @@ fn scenario_to(out: &mut String, scenario: &Scenario) -> fmt::Result {
         Some(lesson) => write!(out, "\n{}", lesson.text),
         None => Ok(()),
     }
+}
+
+pub(super) fn steps_to(out: &mut String, scenario: &Scenario) -> fmt::Result {
+    let of_cards = { scenario.card_steps.iter() }.map(|step| (step, true));
+    let mut steps: Vec<_> = { scenario.steps.iter() }
+        .map(|step| (step, false))
+        .chain(of_cards)
+        .collect();
+    steps.sort_by_key(|(step, _)| step.at);
+    for (step, cards_only) in steps {
+        step_to(out, scenario, step, cards_only)?;
+    }
+    Ok(())
 }
 
 fn step_to(out: &mut String, scenario: &Scenario, step: &Step, cards_only: bool) -> fmt::Result {

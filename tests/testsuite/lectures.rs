@@ -1,0 +1,159 @@
+//! Lectures come back whole from files and links.
+
+use std::process::Command;
+
+use flotilla::raft::Time;
+use flotilla::scenario::{Run, Scenario, parse};
+use flotilla::timeline::share::{Lecture, ShareError, Shared, decode};
+
+const LECTURE_FILE: &str = r#"title = "Raft in \"two\" runs"
+
+[[run]]
+title = "A leader fails"
+view = "state"
+speed = 0.25
+seed = 7
+until = "4s"
+
+[run.network]
+loss = 0.1
+
+[[run.step]]
+at = "1s"
+crash = "leader"
+
+[[run.branch]]
+until = "3s"
+
+[[run.branch.step]]
+at = "1s"
+put = { key = "x", value = "[1]", client = "ana" }
+
+[[run.stop]]
+at = "1s"
+after_events = 0
+caption = "Before the crash"
+
+[[run.stop]]
+at = "1s"
+caption = "¿Y ahora?"
+
+[[run.stop]]
+at = "2s"
+branch = 1
+
+[[run]]
+title = "Three servers"
+nodes = 3
+until = "9s"
+
+[[run.stop]]
+at = "9s"
+"#;
+
+#[test]
+fn a_lecture_comes_back_whole_from_its_file_and_its_link() {
+    let lecture = Lecture::parse(LECTURE_FILE).expect("a lecture");
+    assert_eq!(lecture.write(), LECTURE_FILE);
+    let [first, second] = [0, 1].map(|place| &lecture.runs[place]);
+    assert_eq!(first.branches[1].config, first.branches[0].config);
+    assert_eq!(first.branches[1].clients, ["c1", "ana"]);
+    assert_eq!(second.branches[0].clients, ["c1"]);
+    let mut run = Run::new(first.branches[0].clone().into(), 7);
+    run.run_to(Time(1_000_000));
+    let ticks = [0, 1].map(|place| first.stops()[place].at.tick);
+    assert_eq!(ticks, [run.ticks() - 1, run.ticks()]);
+
+    let remembered = Lecture::parse(&lecture.write_with_ticks()).expect("a lecture");
+    assert_eq!(remembered.write(), LECTURE_FILE);
+    let fragment = lecture.encode(1).expect("it is short");
+    let (linked, shown) = Lecture::decode(&fragment).expect("it is whole");
+    assert_eq!((linked.write().as_str(), shown), (LECTURE_FILE, 1));
+    assert_eq!(
+        Lecture::decode(&fragment[..fragment.len() - 4]),
+        Err(ShareError::Damaged)
+    );
+    assert_eq!(decode(&fragment), Err(ShareError::Damaged));
+}
+
+#[test]
+fn every_key_of_a_scenario_and_a_lesson_can_stand_in_a_lecture() {
+    let texts = [
+        include_str!("../../src/scenario/format/write/everything.toml"),
+        include_str!("../../lessons/two-leaders.toml"),
+    ];
+    let scenarios = texts.map(|text| parse(text).expect("a scenario"));
+    let lecture = Lecture {
+        title: String::new(),
+        runs: scenarios.clone().map(Shared::of).into(),
+    };
+    let read = Lecture::parse(&lecture.write()).expect("a lecture");
+    for (run, scenario) in read.runs.iter().zip(scenarios) {
+        let scenario = Scenario {
+            title: run.title(),
+            ..scenario
+        };
+        assert_eq!(
+            run.branches[0].clone().without_lines(),
+            scenario.without_lines()
+        );
+    }
+}
+
+#[test]
+fn a_mistake_in_a_lecture_is_named_with_its_line() {
+    for (right, wrong, error) in [
+        (
+            "\"state\"",
+            "\"stat\"",
+            "5:8: there is no view \"stat\"; did you mean \"state\"?",
+        ),
+        (
+            "at = \"9s\"",
+            "at = \"10s\"",
+            "43:6: the run ends at 9 s, before this stop",
+        ),
+        (
+            "branch = 1",
+            "branch = 2",
+            "35:10: expected an integer from 0 to 1",
+        ),
+        (
+            "[[run.step]]",
+            "[[step]]",
+            "13:3: in a lecture, `step` belongs to a run",
+        ),
+    ] {
+        let errors = Lecture::parse(&LECTURE_FILE.replace(right, wrong)).expect_err("a mistake");
+        assert!(
+            errors.len() == 1 && errors[0].to_string().starts_with(error),
+            "{errors:?}"
+        );
+    }
+    let errors = parse(LECTURE_FILE).expect_err("no single scenario");
+    assert!(errors[0].message.starts_with("this is a lecture"));
+}
+
+#[test]
+fn the_program_runs_every_branch_of_a_lecture() {
+    let file = std::env::temp_dir().join(format!("flotilla-lecture-{}.toml", std::process::id()));
+    std::fs::write(&file, LECTURE_FILE).expect("it can be written");
+    let output = Command::new(env!("CARGO_BIN_EXE_flotilla"))
+        .arg("run")
+        .arg(&file)
+        .output();
+    std::fs::remove_file(file).expect("it can be removed");
+    let output = String::from_utf8(output.expect("the program starts").stdout).expect("it is text");
+    let titles: Vec<_> = output
+        .lines()
+        .filter_map(|line| Some(line.split_once(": ok (")?.0))
+        .collect();
+    assert_eq!(
+        titles,
+        [
+            "A leader fails",
+            "A leader fails, branch 1",
+            "Three servers"
+        ]
+    );
+}
