@@ -163,6 +163,10 @@ export const words = {
   legend: "Legend",
   glossary: "Glossary",
   // Exports, and what takes long.
+  addRun: "Add this run to the lecture",
+  presentLecture: "Present the lecture",
+  saveLecture: "Save the lecture",
+  linkLecture: "Copy a link to the lecture",
   exportEvents: "Export events (JSON lines)",
   exportShiViz: "Export for ShiViz",
   savePicture: "Save a picture…",

@@ -17,7 +17,7 @@ use super::selecting::use_selecting;
 use super::transport::use_until;
 use crate::obstacle::Obstacle;
 use crate::ui::session::Session;
-use crate::ui::session::act::Act;
+use crate::ui::session::act::{Act, LectureAct};
 use crate::ui::views::operations::form::use_operation_draft;
 use crate::ui::widgets::dom;
 use crate::ui::widgets::hooks::{After, use_frames, use_tasks};
@@ -113,7 +113,7 @@ fn use_session(session: &Session) -> (Callback<Act>, UseStateHandle<Option<Obsta
             if let Act::Speed(speed) = act {
                 remember_speed(speed);
             }
-            let is_link = matches!(act, Act::OpenLink(_));
+            let is_link = matches!(act, Act::OpenLink(_) | Act::Lecture(LectureAct::Open(..)));
             let before = session.run().config;
             failure.set(session.act(act).err());
             if !is_link && !Rc::ptr_eq(&before, &session.run().config) {

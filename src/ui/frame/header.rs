@@ -70,7 +70,7 @@ impl Page {
             <RunMenu session={self.session.clone()} is_trace={self.run.is_trace} has_last={self.run.has_last}
                 config={Shared::new(&self.run.config)} playing={self.run.playing} selected={self.selecting.node()}
                 on_select={&self.selecting.on_node} on_prepare={&self.preparing.on_prepare}
-                linked={self.preparing.linked} {page} />
+                requested={self.preparing.requested} {page} />
         }
     }
 }

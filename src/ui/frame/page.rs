@@ -280,8 +280,8 @@ impl Page {
     pub(super) fn transport(&self) -> Html {
         let arrangement = &self.arrangement;
         let mode = match &self.presented {
-            Some(presentation) => TransportMode::Audience {
-                has_stops: !presentation.stops.is_empty(),
+            Some(_) => TransportMode::Audience {
+                has_stops: self.has_stops(),
             },
             None if self.is_task() => TransportMode::Task,
             None if self.is_lesson => TransportMode::Question,

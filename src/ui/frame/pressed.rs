@@ -1,7 +1,5 @@
 //! Turns shortcuts into acts.
 
-use std::rc::Rc;
-
 use yew::prelude::*;
 
 use super::actions::focus_cut_button;
@@ -12,7 +10,6 @@ use super::page::Page;
 use super::transport::{jump, run_until};
 use crate::raft::Time;
 use crate::timeline::Kinds;
-use crate::timeline::share::Presentation;
 use crate::ui::session::act::Act;
 use crate::ui::session::selection::Selection;
 use crate::ui::widgets::hooks::{CLUSTER, focus_from};
@@ -28,8 +25,8 @@ pub(crate) struct Keys {
     arrangement: Arrangement,
     /// While a card is open, turns to the next one, or back with `true`.
     on_leaf: Option<Callback<bool>>,
-    /// The shown presentation, and the callback that leaves it with `false`.
-    presented: Option<(Rc<Presentation>, Callback<bool>)>,
+    /// During a presentation: `true` if the remote pages through stops, and the callback that leaves it.
+    presented: Option<(bool, Callback<bool>)>,
 }
 
 impl Keys {
@@ -44,7 +41,8 @@ impl Keys {
             on_act: page.on_act.clone(),
             arrangement: page.arrangement.clone(),
             on_leaf: page.is_lesson.then(|| page.lessons.on_leaf.clone()),
-            presented: (page.presented.clone()).map(|of| (of, page.on_presented.clone())),
+            presented: (page.presented.as_ref())
+                .map(|_| (page.has_stops(), page.on_presented.clone())),
         }
     }
 
@@ -58,14 +56,14 @@ impl Keys {
         if let (Shortcut::Turn { back, .. }, Some(on_leaf)) = (key, &self.on_leaf) {
             return on_leaf.emit(back);
         }
-        if let Some((of, on_presented)) = &self.presented {
+        if let Some((has_stops, on_presented)) = &self.presented {
             match key {
                 Shortcut::Stop => return on_presented.emit(false),
                 Shortcut::Diagram => return,
                 Shortcut::Turn { back, .. } => {
-                    return self.on_act.emit(match of.stops.is_empty() {
-                        true => jump(back),
-                        false => Act::Turn { back },
+                    return self.on_act.emit(match has_stops {
+                        true => Act::Turn { back },
+                        false => jump(back),
                     });
                 }
                 _ => {}

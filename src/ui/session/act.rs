@@ -9,7 +9,7 @@ use crate::raft::{NodeId, Time};
 use crate::scenario::lesson::May;
 use crate::scenario::{Expectation, Scenario, Verb};
 use crate::sim::Config;
-use crate::timeline::share::{Presentation, Shared};
+use crate::timeline::share::{Lecture, Presentation, Shared};
 use crate::timeline::{BranchId, EventFilter, Moment};
 use crate::trace::Trace;
 
@@ -88,10 +88,31 @@ pub enum Act {
     },
     /// Jumps to the stop with this index and pauses.
     GoToStop(usize),
+    Lecture(LectureAct),
     /// Leaves the lesson's card, which allows every verb again.
     Free,
     /// Swaps this run with the previous one, which resumes where the user left it.
     LastRun,
+}
+
+/// A change to the lecture, or a move in it. Numbers are positions of its runs.
+#[derive(Clone, PartialEq, Debug)]
+pub enum LectureAct {
+    /// Appends the shown run, which must have a presentation.
+    Add,
+    Remove(usize),
+    MoveUp(usize),
+    Rename(usize, String),
+    Title(String),
+    Undo,
+    /// Shows a run in the lab.
+    Show(usize),
+    /// Shows the first run to an audience.
+    Present,
+    /// Replaces the lecture, and shows one of the new runs.
+    Open(Rc<Lecture>, usize),
+    /// Takes the lecture that the browser remembers. The shown run stays.
+    Recall(Rc<Lecture>),
 }
 
 /// The callback by which components act. The page provides it as a context.

@@ -5,9 +5,11 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::editor::Editor;
+use super::lectures::errors_in;
 use super::own;
 use super::work::Work;
 use crate::scenario::{self, Error, Failure, Scenario, lesson};
+use crate::timeline::share::Lecture;
 use crate::ui::widgets::hooks::Store;
 
 /// The storage key of the tab's draft.
@@ -51,7 +53,7 @@ pub(super) enum Edited {
 pub(super) fn kept_draft() -> Option<EditorDraft> {
     let text = Store::Tab.recall(DRAFT)?;
     Some(EditorDraft {
-        errors: scenario::parse(&text).err().unwrap_or_default(),
+        errors: errors_in(&text),
         text,
         by: Author::Hand,
         is_kept: true,
@@ -74,9 +76,12 @@ pub(super) fn wrong_lesson(scenario: &Scenario) -> Vec<Error> {
 }
 
 impl Work {
-    /// Returns the scenario of the shown branch as text.
+    /// The text of the shown branch, or of the lecture that it belongs to.
     pub(super) fn text(&self) -> String {
-        own::text_of(&self.session.script(), &self.own.borrow())
+        match self.session.place_in_lecture() {
+            Some(_) => Self::lecture_text(&self.session.lecture()),
+            None => own::text_of(&self.session.script(), &self.own.borrow()),
+        }
     }
 
     pub(super) fn forget_draft(&self) {
@@ -146,6 +151,12 @@ impl Work {
                     Store::Tab.forget(DRAFT);
                     work.draft.set(None);
                     work.run(text, Rc::new(scenario));
+                } else if let Ok(lecture) = Lecture::parse(&text) {
+                    Store::Tab.forget(DRAFT);
+                    work.draft.set(None);
+                    work.open_lecture_file(&text, lecture);
+                    // The user wrote this one, so the browser remembers it.
+                    work.memory.changed_lecture();
                 }
             }
             Edited::Revert => work.revert(),

@@ -5,8 +5,9 @@ use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::editing::{Author, Edited, EditorDraft};
+use super::lectures::errors_in;
 use super::texts::{EditorTexts, RunTexts};
-use crate::scenario::{self, Error};
+use crate::scenario::Error;
 use crate::ui::widgets::dialog::Dialog;
 use crate::ui::widgets::text::{Lang, use_lang};
 
@@ -38,9 +39,9 @@ pub(crate) fn Editor(props: &EditorProps) -> Html {
                 return;
             };
             let text = area.value();
-            match scenario::parse(&text) {
-                Ok(_) => on_edit.emit(Edited::Run(text)),
-                Err(errors) => {
+            match errors_in(&text) {
+                errors if errors.is_empty() => on_edit.emit(Edited::Run(text)),
+                errors => {
                     if let Some(error) = errors.first() {
                         go_to(&area, &text, error.line);
                     }
@@ -81,7 +82,7 @@ pub(crate) fn Editor(props: &EditorProps) -> Html {
             on_edit.emit(Edited::Draft(draft.clone()));
             let on_edit = on_edit.clone();
             let later = Timeout::new(DEBOUNCE_MILLIS, move || {
-                let errors = scenario::parse(&draft.text).err().unwrap_or_default();
+                let errors = errors_in(&draft.text);
                 on_edit.emit(Edited::Draft(EditorDraft { errors, ..draft }));
             });
             // Cancels the earlier check.

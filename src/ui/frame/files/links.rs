@@ -16,9 +16,9 @@ use super::own::{self, Own};
 use super::work::Work;
 use crate::raft::Time;
 use crate::scenario;
-use crate::timeline::share::{Shared, decode, encode};
+use crate::timeline::share::{LECTURE, Lecture, Shared, decode, encode};
 use crate::ui::frame::presentation;
-use crate::ui::session::act::Act;
+use crate::ui::session::act::{Act, LectureAct};
 use crate::ui::widgets::clipboard;
 use crate::ui::widgets::hooks::Store;
 
@@ -93,8 +93,12 @@ pub(super) fn use_links(work: &Work) {
     use_effect_with((), move |()| {
         let work = now.borrow().clone();
         match memory::left() {
-            Some(left) => work.resume(left),
+            Some(left) => {
+                work.resume(left);
+                work.recall_lecture();
+            }
             None => {
+                work.recall_lecture();
                 if let Some(speed) = memory::speed() {
                     work.on_act.emit(Act::Speed(speed));
                 }
@@ -115,6 +119,14 @@ pub(super) fn use_links(work: &Work) {
 }
 
 impl Work {
+    fn recall_lecture(&self) {
+        if let Some(lecture) = memory::lecture() {
+            self.on_act
+                .emit(Act::Lecture(LectureAct::Recall(Rc::new(lecture))));
+        }
+        self.memory.opened_lecture();
+    }
+
     /// Continues a remembered run where the user left it.
     fn resume(&self, left: RememberedRun) {
         self.memory.resumed(&left);
@@ -172,21 +184,27 @@ impl Work {
         if let Some(rule) = fragment.strip_prefix(RULE) {
             return self.show_rule(rule.to_owned());
         }
-        match decode(&fragment) {
-            Ok(shared) => self.open_link(shared),
-            Err(why) => {
-                // The same link can then be tried again. A card that stays open keeps its address.
-                show(if self.session.run().is_card {
-                    &before
-                } else {
-                    ""
-                });
-                self.say(Note::BadLink(why));
+        let opened = match fragment.starts_with(LECTURE) {
+            true => {
+                Lecture::decode(&fragment).map(|(lecture, shown)| self.open_lecture(lecture, shown))
             }
+            false => decode(&fragment).map(|shared| self.open_link(shared)),
+        };
+        if let Err(why) = opened {
+            // The same link can then be tried again. A card that stays open keeps its address.
+            show(if self.session.run().is_card {
+                &before
+            } else {
+                ""
+            });
+            self.say(Note::BadLink(why));
         }
     }
 
     pub(super) fn copy_link(&self) {
+        if let Some(place) = self.session.place_in_lecture() {
+            return self.copy_lecture(place, None);
+        }
         let own = self.own.borrow();
         match own::lesson(&self.session.script(), &own) {
             Some(own) if !self.session.has_acted() => self.copy(&Shared::of(own.scenario.clone())),
@@ -197,37 +215,39 @@ impl Work {
     /// Copies a link that opens the presentation at `stop`, or at the playhead if that stop does
     /// not exist.
     pub(super) fn copy_presentation(&self, stop: usize) {
+        if let Some(place) = self.session.place_in_lecture() {
+            return self.copy_lecture(place, Some(stop));
+        }
         let mut shared = self.session.shared(None);
         let mut presentation =
             (shared.presentation.take()).unwrap_or_else(|| presentation::of_run(&self.session));
         presentation.is_shown = true;
-        if let Some(stop) = presentation.stops.get(stop) {
-            shared.shown = stop.branch.0 as usize;
-            (shared.tick, shared.at) = (stop.at.tick, stop.at.at);
-        }
         shared.presentation = Some(presentation);
+        shared.go_to_stop(stop);
         self.copy(&shared);
     }
 
     fn copy(&self, shared: &Shared) {
         match encode(shared) {
             Err(why) => self.say(Note::NoLink(why)),
-            Ok(fragment) => {
-                // The address of a card names the card.
-                if !self.session.run().is_card {
-                    show(&fragment);
-                }
-                let link = address(&fragment);
-                let work = self.clone();
-                let has_homework = self.session.has_homework();
-                clipboard::copy(&link.clone(), move |copied| {
-                    work.say(match copied {
-                        true if has_homework => Note::CopiedHomework(link.len()),
-                        true => Note::Copied(link.len()),
-                        false => Note::CopyYourself(link),
-                    });
-                });
-            }
+            Ok(fragment) => self.copy_fragment(&fragment),
         }
+    }
+
+    pub(super) fn copy_fragment(&self, fragment: &str) {
+        // The address of a card names the card.
+        if !self.session.run().is_card {
+            show(fragment);
+        }
+        let link = address(fragment);
+        let work = self.clone();
+        let has_homework = self.session.has_homework();
+        clipboard::copy(&link.clone(), move |copied| {
+            work.say(match copied {
+                true if has_homework => Note::CopiedHomework(link.len()),
+                true => Note::Copied(link.len()),
+                false => Note::CopyYourself(link),
+            });
+        });
     }
 }

@@ -14,7 +14,7 @@ use super::own::is_same;
 use crate::raft::NodeId;
 use crate::scenario::Scenario;
 use crate::sim::Config;
-use crate::timeline::share::{Shared, decode, encode};
+use crate::timeline::share::{Lecture, Shared, decode, encode};
 use crate::ui::session::{Session, is_bare};
 use crate::ui::widgets::hooks::{After, Store, use_document_event, use_frames, wake};
 use crate::ui::widgets::shared::Shared as Same;
@@ -30,6 +30,7 @@ const GUEST: &str = "flotilla-run-guest";
 /// Present after a panic in this tab.
 const PANICKED: &str = "flotilla-panicked";
 const SPEED: &str = "flotilla-speed";
+const LECTURE: &str = "flotilla-lecture";
 
 /// A remembered run.
 pub(crate) struct RememberedRun {
@@ -108,6 +109,12 @@ pub(crate) fn remember_speed(speed: f64) {
     Store::Browser.remember(SPEED, &speed.to_bits().to_string());
 }
 
+/// The lecture of this tab, or else the last one that the user changed in this browser.
+pub(crate) fn lecture() -> Option<Lecture> {
+    let text = Store::Tab.recall(LECTURE).filter(|text| !text.is_empty());
+    Lecture::parse(&text.or_else(|| Store::Browser.recall(LECTURE))?).ok()
+}
+
 #[derive(Clone)]
 pub(crate) struct Memory(Rc<RefCell<MemoryWriter>>);
 
@@ -120,6 +127,8 @@ struct MemoryWriter {
     /// The last two runs from links. Two suffice, because the user can go back by one run.
     guests: Vec<Shared>,
     written: Option<Shared>,
+    /// The text of the lecture when it was last opened or written.
+    lecture: String,
 }
 
 /// Stores the run shortly after each change, and when the page is hidden or left. Calls
@@ -139,6 +148,7 @@ pub(crate) fn use_memory(
         is_used: is_told_of_a_run(),
         guests: Vec::new(),
         written: None,
+        lecture: String::new(),
     });
     {
         let mut writer = writer.borrow_mut();
@@ -196,6 +206,17 @@ fn use_writing_later(memory: &Memory) {
 }
 
 impl Memory {
+    /// Only the tab remembers a lecture that was merely opened: it must not replace an unfinished one in the browser.
+    pub(crate) fn opened_lecture(&self) {
+        let mut writer = self.0.borrow_mut();
+        writer.lecture = writer.session.lecture().write_with_ticks();
+        Store::Tab.remember(LECTURE, &writer.lecture);
+    }
+
+    pub(crate) fn changed_lecture(&self) {
+        self.0.borrow_mut().lecture.clear();
+    }
+
     /// Notes that the shown run came from a link.
     pub(crate) fn opened(&self, shared: &Shared) {
         let guests = &mut self.0.borrow_mut().guests;
@@ -226,6 +247,16 @@ impl Memory {
 impl MemoryWriter {
     /// Returns `on_forgotten` if the run can no longer be stored.
     fn write(&mut self) -> Option<Callback<()>> {
+        let lecture = self.session.lecture().write_with_ticks();
+        if lecture != self.lecture {
+            Store::Tab.remember(LECTURE, &lecture);
+            let was_kept = Store::Browser.recall(LECTURE).is_some();
+            let is_kept = Store::Browser.remember(LECTURE, &lecture);
+            self.lecture = lecture;
+            if was_kept && !is_kept {
+                return Some(self.on_forgotten.clone());
+            }
+        }
         // The address already names the open card.
         if !self.is_used || links::seen().starts_with(links::LESSON) {
             return None;

@@ -5,6 +5,7 @@ use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use super::drop::use_drop;
+use super::lectures::needs_lecture;
 use super::links::use_links;
 use super::note::{NotedProps, noted};
 use super::pictures::Pictures;
@@ -16,6 +17,7 @@ use crate::export;
 use crate::raft::NodeId;
 use crate::sim::Config;
 use crate::ui::frame::header::PageItems;
+use crate::ui::frame::presentation::Request;
 use crate::ui::frame::presentation::texts::PresentationTexts;
 use crate::ui::frame::transport::texts::TransportTexts;
 use crate::ui::session::Session;
@@ -42,8 +44,8 @@ pub(crate) struct RunMenuProps {
     pub(crate) config: Shared<Config>,
     /// Opens the tab that prepares a presentation.
     pub(crate) on_prepare: Callback<()>,
-    /// Number of requests for a link to the presentation, and the stop at which the last one opens.
-    pub(crate) linked: (u32, usize),
+    /// The number of requests from the tab *Presentation*, and the last one.
+    pub(crate) requested: Option<(u32, Request)>,
 }
 
 /// The run's items. In [`RunItem::ALL`], `true` begins a group.
@@ -84,7 +86,11 @@ impl RunItem {
             Self::LastRun if !now.has_last => Some(texts.no_last()),
             _ => None,
         };
-        Item::new(self.name(lang), on_pick.reform(move |()| self)).barred(barred)
+        let name = match self {
+            Self::Save if now.saves_lecture => PresentationTexts::new(lang).save_lecture(),
+            _ => self.name(lang),
+        };
+        Item::new(name, on_pick.reform(move |()| self)).barred(barred)
     }
 
     fn name(self, lang: Lang) -> &'static str {
@@ -109,6 +115,7 @@ impl RunItem {
 struct Availability {
     is_trace: bool,
     is_exporting: bool,
+    saves_lecture: bool,
     has_last: bool,
 }
 
@@ -121,12 +128,13 @@ pub(crate) fn RunMenu(props: &RunMenuProps) -> Html {
     use_links(&work);
     use_printing(&props.session);
     let over = use_drop(work.take());
-    use_effect_with(props.linked, {
+    use_effect_with(props.requested, {
         let work = work.clone();
-        move |&(times, stop)| {
-            if times > 0 {
-                work.copy_presentation(stop);
-            }
+        move |requested| match requested {
+            Some((_, Request::LinkToStop(stop))) => work.copy_presentation(*stop),
+            Some((_, Request::LinkToLecture)) => work.copy_lecture(0, Some(0)),
+            Some((_, Request::SaveLecture)) => Work::save_lecture(&work.session.lecture()),
+            None => {}
         }
     });
 
@@ -144,10 +152,16 @@ pub(crate) fn RunMenu(props: &RunMenuProps) -> Html {
     let now = Availability {
         is_trace: props.is_trace,
         is_exporting: work.export.is_some(),
+        saves_lecture: false,
         has_last: props.has_last,
     };
     let (on_pick, page) = (picked(&work, &props.on_prepare), props.page.clone());
+    let session = props.session.clone();
     let panel = menu_panel(texts.title(), move || {
+        let now = Availability {
+            saves_lecture: needs_lecture(&session),
+            ..now
+        };
         let items = RunItem::ALL.map(|(choice, begins)| {
             let item = choice.item(&on_pick, now, lang);
             if begins { item.beginning() } else { item }

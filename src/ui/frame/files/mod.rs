@@ -6,6 +6,7 @@ mod editing;
 mod editor;
 mod export;
 mod handed_in;
+mod lectures;
 mod links;
 mod memory;
 mod menu;

@@ -4,6 +4,7 @@ use js_sys::JsString;
 
 use crate::raft::Time;
 use crate::scenario::{LIVE_TITLE, Scenario};
+use crate::timeline::share::Lecture;
 
 /// The most letters of a title in a name.
 const TITLE_MAX: usize = 40;
@@ -22,6 +23,15 @@ pub(crate) fn of_picture(scenario: &Scenario, part: &str, at: Time, ending: &str
         of_run(scenario),
         plain(part)
     )
+}
+
+/// `raft-in-three-runs.toml`. A lecture without a title is called after its first run.
+pub(crate) fn of_lecture(lecture: &Lecture) -> String {
+    let name = match (lecture.title.as_str(), lecture.runs.first()) {
+        ("", Some(run)) => plain(&run.title()),
+        (title, _) => plain(title),
+    };
+    format!("{}.toml", if name.is_empty() { "flotilla" } else { &name })
 }
 
 fn of_run(scenario: &Scenario) -> String {

@@ -15,6 +15,7 @@ use super::own::Own;
 use super::work::Work;
 
 use crate::scenario::{self, Error, MAX_FILE_BYTES, Scenario};
+use crate::timeline::share::Lecture;
 use crate::trace::{self, MAX_TRACE_BYTES, Trace};
 use crate::ui::session::act::Act;
 use crate::ui::widgets::hooks::Store;
@@ -26,6 +27,7 @@ pub(super) const TEXT: &str = "flotilla-text";
 enum Incoming {
     /// A scenario and its text.
     Scenario(Rc<Scenario>, String),
+    Lecture(Lecture, String),
     Trace(Trace),
     /// An invalid scenario's text and errors.
     Wrong(String, Vec<Error>),
@@ -99,6 +101,12 @@ fn scenario(text: String, bytes: &[u8]) -> Incoming {
     if let Some(error) = trace::undecoded(bytes, &text) {
         return Incoming::Wrong(text, vec![error]);
     }
+    if scenario::is_lecture(&text) {
+        return match Lecture::parse(&text) {
+            Ok(lecture) => Incoming::Lecture(lecture, text),
+            Err(errors) => Incoming::Wrong(text, errors),
+        };
+    }
     match scenario::parse(&text) {
         Ok(scenario) => Incoming::Scenario(Rc::new(scenario), text),
         Err(errors) => Incoming::Wrong(text, errors),
@@ -152,6 +160,16 @@ impl Work {
                     true => self.say(noted(Note::Opened(scenario.title.clone()))),
                 }
                 self.run(text, scenario);
+            }
+            Incoming::Lecture(lecture, text) => {
+                let title = if lecture.title.is_empty() {
+                    names
+                } else {
+                    &lecture.title
+                };
+                let note = noted(Note::Opened(title.to_owned()));
+                self.open_lecture_file(&text, lecture);
+                self.say(note);
             }
             Incoming::Trace(trace) => {
                 self.editing.set(false);

@@ -12,6 +12,7 @@ use yew::prelude::*;
 use super::camera::Wish;
 use super::editing::{EditorDraft, kept_draft};
 use super::export::{Export, ExportRef};
+use super::lectures::needs_lecture;
 use super::memory::{Memory, use_memory};
 use super::menu::RunMenuProps;
 use super::name;
@@ -19,6 +20,7 @@ use super::note::Note;
 use super::own::Own;
 use crate::export;
 use crate::raft::NodeId;
+use crate::timeline::share::Lecture;
 use crate::ui::session::Session;
 use crate::ui::session::act::{Act, use_act};
 use crate::ui::widgets::download;
@@ -35,6 +37,8 @@ pub(super) struct Work {
     pub(super) selected: Option<NodeId>,
     pub(super) on_select: Callback<Option<NodeId>>,
     pub(super) on_act: Callback<Act>,
+    /// Opens the tab *Presentation*.
+    pub(super) on_prepare: Callback<()>,
     pub(super) note: UseStateHandle<Option<Note>>,
     /// Removes the note after a while.
     pub(super) passing: Rc<RefCell<Option<Interval>>>,
@@ -85,6 +89,7 @@ pub(super) fn use_work(props: &RunMenuProps) -> Work {
         selected: props.selected,
         on_select: props.on_select.clone(),
         on_act: use_act(),
+        on_prepare: props.on_prepare.clone(),
         note,
         passing,
         export: use_state_eq(|| None),
@@ -153,6 +158,15 @@ impl Work {
     }
 
     pub(super) fn save(&self) {
+        if needs_lecture(&self.session) {
+            return Self::save_lecture(&match self.session.place_in_lecture() {
+                Some(_) => self.session.lecture(),
+                None => Lecture {
+                    title: String::new(),
+                    runs: vec![self.session.shared(None)],
+                },
+            });
+        }
         let name = name::of(&self.session.script(), "toml");
         download::text(&name, &self.text());
     }

@@ -1,6 +1,7 @@
 //! The page before an audience: the cluster, one other view, a title, a caption and Play, in type
 //! that the last row can read.
 
+mod lecture;
 mod prepare;
 pub(crate) mod texts;
 
@@ -8,7 +9,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-pub(crate) use prepare::{Preparing, prepare, use_prepare};
+pub(crate) use prepare::{Preparing, Request, prepare, use_prepare};
 
 use super::details::OPERATIONS;
 use super::page::Page;
@@ -97,6 +98,14 @@ pub(crate) fn use_presented(
 const LONG_CAPTION: usize = 100;
 
 impl Page {
+    /// `true` if the remote pages through stops and runs, and not through events.
+    pub(super) fn has_stops(&self) -> bool {
+        self.presented
+            .as_ref()
+            .is_some_and(|of| !of.stops.is_empty())
+            || self.session.place_in_lecture().is_some()
+    }
+
     /// The page as an audience sees it.
     pub(super) fn presentation(self: &Rc<Self>, of: &Presentation) -> Html {
         let leave = PresentationTexts::new(self.lang).leave();

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::lecture::lecture;
 use super::texts::PresentationTexts;
 use super::{NOTHING, PRESENTATION, of_run, show};
 use crate::raft::Time;
@@ -25,20 +26,27 @@ const PUT_BACK: &str = "put-back";
 pub(crate) struct Prepare {
     pub(crate) session: Session,
     pub(crate) on_act: Callback<Act>,
-    /// Copies a link that opens the presentation at this stop. A trace has no link.
-    pub(crate) on_link: Option<Callback<usize>>,
+    pub(crate) on_request: Callback<Request>,
     /// The last deleted stop and its index, for putting it back.
     deleted: UseStateHandle<Option<(usize, Stop)>>,
     /// Closes the tab.
     pub(crate) on_close: Callback<()>,
 }
 
+/// A job for the run's menu, which handles links and files.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Request {
+    LinkToStop(usize),
+    LinkToLecture,
+    SaveLecture,
+}
+
 pub(crate) struct Preparing {
     /// Present while the tab *Presentation* is open.
     pub(crate) prepare: Option<Prepare>,
     pub(crate) on_prepare: Callback<()>,
-    /// Number of requests for a link, and the stop at which the last one opens.
-    pub(crate) linked: (u32, usize),
+    /// The number of requests, and the last one.
+    pub(crate) requested: Option<(u32, Request)>,
 }
 
 #[hook]
@@ -48,7 +56,7 @@ pub(crate) fn use_prepare(
     on_tab: &Callback<&'static str>,
 ) -> Preparing {
     let prepares = use_state_eq(|| false);
-    let linked = use_state_eq(|| (0, 0));
+    let requested = use_state_eq(|| None::<(u32, Request)>);
     let deleted = use_state_eq(|| None::<(usize, Stop)>);
     // Stops belong to their run.
     use_effect_with(Rc::as_ptr(&session.run().config).addr(), {
@@ -59,14 +67,14 @@ pub(crate) fn use_prepare(
         set.set(true);
         on_tab.emit(PRESENTATION);
     });
-    let on_link = use_callback(linked.clone(), |stop, linked| {
-        linked.set((linked.0 + 1, stop))
+    let on_request = use_callback(requested.clone(), |request, last| {
+        last.set(Some((last.map_or(0, |(count, _)| count + 1), request)));
     });
     let close = prepares.setter();
     let prepare = prepares.then(|| Prepare {
         session: session.clone(),
         on_act: on_act.clone(),
-        on_link: (!session.run().is_trace).then_some(on_link),
+        on_request,
         deleted,
         on_close: Callback::from(move |()| {
             focus(&[RUN]);
@@ -76,11 +84,17 @@ pub(crate) fn use_prepare(
     Preparing {
         prepare,
         on_prepare,
-        linked: *linked,
+        requested: *requested,
     }
 }
 
 impl Prepare {
+    /// Copies a link that opens at this stop. No link holds a trace.
+    fn on_link(&self, stop: usize) -> Option<Callback<MouseEvent>> {
+        let on_link = self.on_request.reform(move |_| Request::LinkToStop(stop));
+        (!self.session.run().is_trace).then_some(on_link)
+    }
+
     /// Applies a change to the presentation.
     fn change<E: 'static>(&self, change: impl Fn(&mut Presentation, E) + 'static) -> Callback<E> {
         let (session, on_act) = (self.session.clone(), self.on_act.clone());
@@ -200,10 +214,11 @@ pub(crate) fn prepare(
                     }
                 }
                 <button type="button" class="primary" onclick={on_present}>{ texts.present() }</button>
-                if let Some(on_link) = &props.on_link {
-                    <button type="button" onclick={on_link.reform(|_| 0)}>{ RunTexts::new(lang).copy_link() }</button>
+                if let Some(onclick) = props.on_link(0) {
+                    <button type="button" {onclick}>{ RunTexts::new(lang).copy_link() }</button>
                 }
             </div>
+            { lecture(props, texts) }
         </div>
     };
     let close = html! {
@@ -216,11 +231,7 @@ pub(crate) fn prepare(
 fn row(props: &Prepare, place: usize, stop: &Stop, texts: PresentationTexts) -> Html {
     let number = place + 1;
     let on_caption = move |of: &mut Presentation, caption| of.stops[place].caption = caption;
-    let button = |name: String, sign: &'static str, onclick: Callback<MouseEvent>| {
-        html! {
-            <button type="button" class="quiet" aria-label={name.clone()} title={name} {onclick}>{ sign }</button>
-        }
-    };
+    let button = |name, sign: &str, onclick| sign_button(name, sign.into(), onclick);
     let on_earlier = props.change(move |of, _| of.stops.swap(place - 1, place));
     html! {
         // Without keys, Yew matches rows from the end, and a new stop would shift the focus to another caption.
@@ -228,8 +239,8 @@ fn row(props: &Prepare, place: usize, stop: &Stop, texts: PresentationTexts) -> 
             <button type="button" class="quiet" title={texts.go(number, stop.at.at)}
                 onclick={props.on_act.reform(move |_| Act::GoToStop(place))}>{ stop.at.at.to_string() }</button>
             if place > 0 { { button(texts.earlier(number), "↑", on_earlier) } }
-            if let Some(on_link) = &props.on_link {
-                { button(texts.link(number), RunTexts::new(texts.lang()).link(), on_link.reform(move |_| place)) }
+            if let Some(on_link) = props.on_link(place) {
+                { button(texts.link(number), RunTexts::new(texts.lang()).link(), on_link) }
             }
             { button(texts.delete(number), "×", props.on_delete(place)) }
             <label class="field">
@@ -238,6 +249,10 @@ fn row(props: &Prepare, place: usize, stop: &Stop, texts: PresentationTexts) -> 
             </label>
         </li>
     }
+}
+
+pub(super) fn sign_button(name: String, sign: String, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" class="quiet" aria-label={name.clone()} title={name} {onclick}>{ sign }</button> }
 }
 
 fn caption_id(place: usize) -> String {

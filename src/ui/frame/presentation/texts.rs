@@ -29,6 +29,20 @@ catalogue! {
         put_back: "Put the stop back", "Recuperar la parada", "Recuperar a parada";
         link(number: usize): "Copy a link that opens at stop {0}",
             "Copiar un enlace que abre en la parada {0}", "Copiar um link que abre na parada {0}";
+        lecture: "Lecture", "Clase", "Aula";
+        lecture_hint: "A lecture is several runs in one file. One remote pages through all of them.",
+            "Una clase son varias ejecuciones en un archivo. Un solo mando las recorre todas.",
+            "Uma aula são várias execuções em um arquivo. Um só controle percorre todas.";
+        lecture_title: "Title of the lecture", "Título de la clase", "Título da aula";
+        add_run: "Add this run to the lecture", "Añadir esta ejecución a la clase", "Adicionar esta execução à aula";
+        show_run(number: usize): "Show run {0}", "Mostrar la ejecución {0}", "Mostrar a execução {0}";
+        run_title(number: usize): "Title of run {0}", "Título de la ejecución {0}", "Título da execução {0}";
+        count_of_stops(count: usize): "Stops: {0}", "Paradas: {0}", "Paradas: {0}";
+        run_up(number: usize): "Move run {0} up", "Subir la ejecución {0}", "Subir a execução {0}";
+        remove_run(number: usize): "Remove run {0}", "Quitar la ejecución {0}", "Remover a execução {0}";
+        present_lecture: "Present the lecture", "Presentar la clase", "Apresentar a aula";
+        save_lecture: "Save the lecture", "Guardar la clase", "Salvar a aula";
+        link_lecture: "Copy a link to the lecture", "Copiar un enlace a la clase", "Copiar um link para a aula";
         last: "Last stop", "Última parada", "Última parada";
         next: "Next stop", "Parada siguiente", "Próxima parada";
         close: "Close", "Cerrar", "Fechar";

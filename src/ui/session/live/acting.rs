@@ -46,6 +46,7 @@ impl SessionState {
             Act::Present(of) => self.present(of),
             Act::Turn { back } => self.turn_to_stop(back),
             Act::GoToStop(place) => self.go_to_stop(place),
+            Act::Lecture(act) => self.act_on_lecture(act)?,
             Act::Free => {
                 (self.card, self.stop) = (CardMode::Left, None);
                 self.timeline.continue_script();

@@ -76,6 +76,9 @@ impl SessionState {
             .said
             .map(|(number, said)| (self.notice_count + number, said));
         (new.notice_count, new.said) = (self.notice_count + new.notice_count, said);
+        self.keep_in_lecture();
+        self.lecture_run = None;
+        new.lecturing = std::mem::take(&mut self.lecturing);
         let mut old = std::mem::replace(self, new);
         let older = old.last.take();
         self.last = OtherRun::of(old).or(older.map(OtherRun::before));
@@ -94,6 +97,7 @@ impl SessionState {
         (state.playing, state.pace) = (false, Pace::default());
         (state.touched, state.acted) = (true, false);
         self.put(state);
+        self.find_in_lecture();
         if let Some(last) = &mut self.last {
             last.is_later = !is_later;
         }

@@ -10,6 +10,7 @@ pub(crate) mod figure2;
 mod flights;
 mod journey;
 mod last;
+mod lecturing;
 mod log;
 mod looking;
 mod metrics;
@@ -34,17 +35,18 @@ use crate::obstacle::Obstacle;
 use crate::raft::{NodeId, Time};
 use crate::scenario::{self, Report, Run, Scenario, Verb};
 use crate::sim::Config;
-use crate::timeline::share::Shared;
+use crate::timeline::share::{Lecture, Shared};
 use crate::timeline::{Moment, Timeline};
 use crate::why::{Subject, Why};
 
 use crate::ui::session::RunView;
-use crate::ui::session::act::Act;
+use crate::ui::session::act::{Act, LectureAct};
 use crate::ui::session::view::{
     ComparisonView, EventLog, FigureView, Flight, Inspected, MetricsView, Scene, TimeView, View,
 };
 use crate::ui::widgets::hooks::wake;
 pub(crate) use clock::Deadline;
+use lecturing::LectureView;
 use presenting::Presenting;
 pub(crate) use state::AUTOMATIC;
 use state::{CardMode, SessionState};
@@ -79,12 +81,17 @@ impl Session {
 
     /// Shows a scenario from its start. The error has one line for each mistake in `text`.
     pub fn load(&self, text: &str) -> Result<(), String> {
-        let scenario = scenario::parse(text).map_err(|errors| {
+        let act = match scenario::is_lecture(text) {
+            true => Lecture::parse(text)
+                .map(|lecture| Act::Lecture(LectureAct::Open(Rc::new(lecture), 0))),
+            false => scenario::parse(text).map(|scenario| Act::Open(Rc::new(scenario))),
+        };
+        let act = act.map_err(|errors| {
             let lines: Vec<String> = errors.iter().map(ToString::to_string).collect();
             lines.join("\n")
         })?;
-        self.state.borrow_mut().open(scenario);
-        wake();
+        // Opening fails only for branches that are not of one run, which no file can hold.
+        let _ = self.act(act);
         Ok(())
     }
 
@@ -138,6 +145,19 @@ impl Session {
 
     pub(crate) fn presenting(&self) -> Presenting {
         self.state.borrow().presenting.clone()
+    }
+
+    /// The lecture with all changes to its shown run. It may have no runs.
+    pub(crate) fn lecture(&self) -> Lecture {
+        self.state.borrow_mut().lecture()
+    }
+
+    pub(crate) fn lecture_view(&self) -> LectureView {
+        self.state.borrow().lecture_view()
+    }
+
+    pub(crate) fn place_in_lecture(&self) -> Option<usize> {
+        self.state.borrow().place_in_lecture()
     }
 
     pub(crate) fn moment(&self) -> Moment {

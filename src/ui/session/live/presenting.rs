@@ -78,6 +78,9 @@ impl SessionState {
     pub(super) fn present(&mut self, of: Option<Rc<Presentation>>) {
         let is_shown = |of: &Option<Rc<Presentation>>| of.as_ref().is_some_and(|of| of.is_shown);
         let begins = is_shown(&of) && !is_shown(&self.presenting.of);
+        if begins {
+            self.keep_in_lecture();
+        }
         self.leave_presented();
         let (branch, at) = (self.timeline.branch().id(), self.timeline.moment());
         self.presenting = Presenting::new(of, branch, at);
@@ -100,6 +103,19 @@ impl SessionState {
         let here = (self.timeline.branch().id(), self.timeline.moment());
         let last = reached.and_then(|reached| self.presenting.stop(reached));
         let last = last.map(|stop| (stop.branch, stop.at));
+        let is_at_edge = match back {
+            true => reached.is_none_or(|reached| reached == 0 && last == Some(here)),
+            false => {
+                next.is_none()
+                    && self
+                        .presenting
+                        .stop(reached.map_or(0, |reached| reached + 1))
+                        .is_none()
+            }
+        };
+        if is_at_edge && self.turn_to_run(back) {
+            return;
+        }
         if back {
             if let Some(reached) = reached {
                 let is_there = last == Some(here);

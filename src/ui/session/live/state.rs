@@ -16,6 +16,7 @@ use super::clock::Deadline;
 use super::comparing::Comparing;
 use super::journey::{FRAME_MILLIS, Move};
 use super::last::OtherRun;
+use super::lecturing::Lecturing;
 use super::looking::Inspecting;
 use super::metrics::MetricsCache;
 use super::pace::Pace;
@@ -91,6 +92,10 @@ pub(crate) struct SessionState {
     pub(crate) stop: Option<Time>,
     pub(crate) card: CardMode,
     pub(crate) presenting: Presenting,
+    /// Passes from each run to the next.
+    pub(crate) lecturing: Lecturing,
+    /// The index of this run among those that the lecture has had.
+    pub(crate) lecture_run: Option<usize>,
 }
 
 impl SessionState {
@@ -131,6 +136,8 @@ impl SessionState {
             stop: None,
             card: CardMode::None,
             presenting: Presenting::default(),
+            lecturing: Lecturing::default(),
+            lecture_run: None,
         }
     }
 
@@ -172,6 +179,7 @@ impl SessionState {
         if is_same_lesson && (matches!(self.card, CardMode::Open(..)) || !self.has_acted()) {
             new.notice_count = self.notice_count;
             new.last = self.last.take();
+            new.lecturing = std::mem::take(&mut self.lecturing);
             *self = new;
         } else {
             self.put(new);

@@ -1,0 +1,84 @@
+// A lecturer joins runs to a lecture, saves it, opens it in another browser and presents it with one remote.
+
+import assert from "node:assert/strict";
+import { eventually } from "./eventually.mjs";
+import { walk } from "./harness.mjs";
+import { button, download, dropFiles, fromMenu, hasFocus, reads, seek, state, words } from "./user.mjs";
+
+const RUNS = [
+  ["The leader crashes", 'seed = 7\n[[step]]\nat = "1s"\ncrash = "leader"', [[900_000, "One leads."], [2_000_000, "Another leads."]]],
+  ["A mistake", 'nodes = 1\nuntil = "1s"', []],
+  ["An election", 'nodes = 3\nuntil = "1s"', [[500_000, "Two votes of three."]]],
+];
+
+const field = (page, name) => page.getByRole("textbox", { name, exact: true });
+
+const lists = (page, titles) => eventually(async () => {
+  const fields = page.getByRole("textbox", { name: /^Title of run/ });
+  assert.deepEqual(await fields.evaluateAll((all) => all.map((one) => one.value)), titles);
+});
+
+const isAt = (page, title, [at, caption]) => eventually(async () => {
+  assert.equal(await page.getByRole("main").getByRole("heading", { level: 1 }).textContent(), title);
+  assert.equal(await page.getByRole("main").getByRole("status").textContent(), caption);
+  assert.equal((await state(page)).simulated_us, at);
+});
+
+walk("a lecturer prepares, saves, reopens and presents a lecture", async (page) => {
+  for (const [title, text, stops] of RUNS) {
+    await page.evaluate((text) => window.flotilla.load(text), `title = "${title}"\n${text}\n`);
+    await fromMenu(page, words.prepare);
+    await button(page, words.addRun).click();
+    if (await button(page, words.pause).isVisible()) await button(page, words.pause).click();
+    // Stops that are set after a run was added belong to the lecture, too.
+    for (const [place, [at, caption]] of stops.entries()) {
+      await seek(page, at);
+      await button(page, /^Add a stop at/).click();
+      await hasFocus(field(page, `Caption of stop ${place + 1}`));
+      await page.keyboard.insertText(caption);
+    }
+  }
+  await field(page, "Title of the lecture").fill("Raft, week 1");
+  await button(page, "Remove run 1").click();
+  await lists(page, ["A mistake", "An election"]);
+  await page.getByRole("group", { name: "Lecture" }).getByRole("button", { name: "Undo" }).click();
+  await button(page, "Remove run 2").click();
+  await button(page, "Move run 2 up").click();
+  await field(page, "Title of run 2").fill("A crash");
+  await page.reload();
+  await fromMenu(page, words.prepare);
+  await lists(page, ["An election", "A crash"]);
+  const file = await download(page, words.saveLecture);
+  assert.equal(file.name, "raft-week-1.toml");
+  assert.match(String(file.content), /\[\[run\.stop\]\]\nat = "900ms"\ncaption = "One leads\."\n/);
+
+  const context = await page.context().browser().newContext({ permissions: ["clipboard-read", "clipboard-write"] });
+  try {
+    const hall = await context.newPage();
+    await hall.goto(page.url().split("#")[0]);
+    await button(hall, words.runMenu).waitFor();
+    const edited = `# Next year\n${file.content}`;
+    await dropFiles(hall, [file.name, edited]);
+    await lists(hall, ["An election", "A crash"]);
+    assert.equal(String((await download(hall, words.saveLecture)).content), edited);
+    await button(hall, words.linkLecture).click();
+    await reads(hall.locator(".run-notes"), /Link copied/);
+    const link = await hall.evaluate(() => navigator.clipboard.readText());
+    await button(hall, words.presentLecture).click();
+    await isAt(hall, "An election", RUNS[2][2][0]);
+
+    await hall.goto("about:blank");
+    await hall.goto(link);
+    await isAt(hall, "An election", RUNS[2][2][0]);
+    await hall.keyboard.press("PageDown");
+    await isAt(hall, "A crash", RUNS[0][2][0]);
+    await hall.keyboard.press("PageDown");
+    await hall.keyboard.press("PageDown");
+    await isAt(hall, "A crash", RUNS[0][2][1]);
+    await hall.keyboard.press("PageUp");
+    await hall.keyboard.press("PageUp");
+    await isAt(hall, "An election", RUNS[2][2][0]);
+  } finally {
+    await context.close();
+  }
+});
