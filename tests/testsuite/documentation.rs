@@ -5,7 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use flotilla::scenario::{Run, lesson, parse};
+use flotilla::scenario::{LectureScript, Run, is_lecture, lesson, parse};
 
 /// The path and text of each document.
 fn documents() -> Vec<(PathBuf, String)> {
@@ -37,6 +37,10 @@ fn every_scenario_in_the_documentation_holds() {
         .flat_map(|(path, document)| toml_blocks(document).map(move |text| (path.display(), text)));
     let mut count = 0;
     for (name, text) in scenarios {
+        if is_lecture(text) {
+            LectureScript::parse(text).unwrap_or_else(|errors| panic!("{name}: {errors:?}"));
+            continue;
+        }
         let scenario = parse(text).unwrap_or_else(|errors| panic!("{name}: {errors:?}"));
         if let Some(lesson) = &scenario.lesson {
             assert_eq!(lesson::check(&scenario, lesson.seeds.clone()), [], "{name}");
