@@ -21,7 +21,7 @@ export const words = {
   // The cluster.
   cluster: "Cluster",
   faults: "Faults",
-  crashLeader: "Crash the leader",
+  crashLeader: /^Crash (the )?leader$/,
   partition: "Cut the network",
   apply: /^Cut off /,
   more: "More",

@@ -144,7 +144,7 @@ impl ActionsProps {
         });
         let reason = onclick.is_none().then(|| texts.nobody_leads());
         let button = html! {
-            <button type="button" class="bad" aria-label={texts.crash_leader()} aria-disabled={reason.map(|_| "true")}
+            <button type="button" class="bad" aria-disabled={reason.map(|_| "true")}
                 title={reason} {onclick}>
                 { shortened(texts.crash_leader(), texts.crash_short()) }
             </button>
