@@ -1,81 +1,99 @@
-// Photographs the page for the README: once as a whole, and the walk that it begins with.
+// Takes the pictures of the README: a film of an election, a write and a crash, and the steps of the first walk.
 
+import { writeFile } from "node:fs/promises";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import gifenc from "gifenc";
+import { PNG } from "pngjs";
 import { ROOT, start } from "./site.mjs";
+import { button, node, seek, state, words, write } from "./user.mjs";
 
-const SCENARIO = `
-title = "A leader, some writes"
-seed = 1
-until = "3s"
-[[step]]
-at = "1s"
-put = { key = "x", value = "1" }
-[[step]]
-at = "1100ms"
-put = { key = "y", value = "2" }
-[[step]]
-at = "1200ms"
-put = { key = "x", value = "3" }
-`;
-
-// The last write is on its way from the leader to the others.
-const MOMENT_US = 1_212_000;
-// What settles after a change takes 160 ms.
-const SETTLED_MS = 500;
-
-const button = (page, name) => page.getByRole("button", { name, exact: true });
-const node = (page, id) => page.getByRole("button", { name: new RegExp(`^${id}, .*term \\d+$`) });
+/** The longest motion on the stage takes 1.5 s. */
+const SETTLED_MS = 1_700;
+const FRAME_MS = 100;
+/** The film's last picture stays this long. */
+const END_MS = 2_000;
+const COLOURS = 127;
 
 const { open, close } = await start();
+const file = (name) => path.join(ROOT, "docs", name);
+
+/** Each frame has only the pixels that differ from the frame before it, which keeps the file small. */
+function gif(frames) {
+  const { width, height } = frames[0];
+  const sample = Buffer.concat(frames.filter((_, place) => place % 20 === 0).map(({ data }) => data));
+  const palette = gifenc.quantize(new Uint8Array(sample), COLOURS);
+  const [encoder, transparentIndex] = [gifenc.GIFEncoder(), palette.length];
+  let before;
+  for (const [place, { data }] of frames.entries()) {
+    const pixels = gifenc.applyPalette(new Uint8Array(data), palette);
+    const changed = pixels.map((colour, at) => (before?.[at] === colour ? transparentIndex : colour));
+    const delay = place === frames.length - 1 ? END_MS : FRAME_MS;
+    const first = place === 0 ? { palette: [...palette, [0, 0, 0]] } : {};
+    encoder.writeFrame(changed, width, height, { ...first, delay, transparent: true, transparentIndex, dispose: 1 });
+    before = pixels;
+  }
+  encoder.finish();
+  return encoder.bytes();
+}
+
+async function film() {
+  const { page } = await open({ viewport: { width: 1200, height: 750 }, colorScheme: "light" });
+  await node(page, "S1").waitFor();
+  // The page's clock advances only between frames, so a slow machine makes the same film.
+  await page.evaluate(() => window.flotilla.pause());
+  await page.clock.install();
+  await page.clock.pauseAt(Date.now() + 5_000);
+  await seek(page, 100_000);
+  await page.evaluate(() => window.flotilla.play());
+  const frames = [];
+  const shoot = async (until, more) => {
+    for (let left = more; left > 0; left -= until(await state(page)) ? 1 : 0) {
+      await page.clock.runFor(FRAME_MS);
+      frames.push(PNG.sync.read(await page.screenshot()));
+    }
+  };
+  await shoot(({ leader }) => leader !== null, 35);
+  await button(page, words.write).dispatchEvent("click");
+  await shoot(({ ops }) => ops.ok > 0, 25);
+  const { leader: first } = await state(page);
+  await node(page, first).dispatchEvent("click");
+  await page.keyboard.press("Escape");
+  await shoot(({ leader }) => leader !== null && leader !== first, 20);
+  await writeFile(file("flotilla.gif"), gif(frames));
+  await page.close();
+}
 
 async function photograph(page, name) {
   await page.evaluate(() => document.fonts.ready);
   await page.mouse.move(0, 0);
   await sleep(SETTLED_MS);
-  await page.screenshot({ path: path.join(ROOT, `docs/${name}.png`) });
+  await page.screenshot({ path: file(`${name}.png`) });
 }
 
-async function whole() {
-  const { page } = await open({ viewport: { width: 1440, height: 900 }, colorScheme: "light" });
-  await page.getByRole("region", { name: "Cluster" }).waitFor();
-  await page.evaluate(
-    async ([scenario, moment]) => {
-      window.flotilla.pause();
-      await window.flotilla.load(scenario);
-      window.flotilla.pause();
-      await window.flotilla.run_until(moment);
-    },
-    [SCENARIO, MOMENT_US],
-  );
-  await photograph(page, "screenshot");
-}
-
-/** From the empty page to a write that survived its leader. Time stands where it is photographed. */
+/** From the empty page to a write that survives its leader. */
 async function walk() {
   const { page } = await open({ viewport: { width: 1200, height: 750 }, colorScheme: "light", isFirstVisit: true });
-  await button(page, "Not sure").waitFor();
+  await button(page, words.notSure).waitFor();
   await photograph(page, "walk-1-open");
-  await button(page, "Just let me play").click();
-  const at = (us) => page.evaluate((us) => window.flotilla.seek(us), us);
+  await button(page, words.justPlay).click();
   await page.evaluate(() => window.flotilla.pause());
-  await at(165_000);
+  await seek(page, 165_000);
   await photograph(page, "walk-2-votes");
-  await at(400_000);
-  await page.getByLabel("Value").fill("hello");
-  await button(page, "Write").click();
-  await at(418_000);
+  await seek(page, 400_000);
+  await write(page, "x", "3");
+  await seek(page, 414_000);
   await photograph(page, "walk-3-write");
-  await at(470_000);
+  await seek(page, 500_000);
   await photograph(page, "walk-4-committed");
   await node(page, "S3").click();
   await photograph(page, "walk-5-crash");
-  await at(900_000);
+  await seek(page, 900_000);
   await node(page, "S3").click();
-  await at(1_100_000);
+  await seek(page, 1_100_000);
   await photograph(page, "walk-6-survived");
 }
 
-await whole();
+await film();
 await walk();
 await close();
