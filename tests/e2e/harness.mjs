@@ -14,10 +14,11 @@ before(async () => {
 after(() => site.close());
 
 /** A test that walks through the page: `body` is given the page, which has started. The options are those of
- * Playwright's contexts, and `mayComplain` for a walk in which the page is meant to fail. */
-export function walk(name, body, { mayComplain = false, ...options } = {}) {
+ * Playwright's contexts, `mayComplain` for a walk in which the page is meant to fail, and `init`, which the page calls
+ * before it starts. */
+export function walk(name, body, { mayComplain = false, init, ...options } = {}) {
   test(name, { timeout: WALK_TIMEOUT_MS }, async () => {
-    const { page, problems, close } = await site.open(options);
+    const { page, problems, close } = await site.open(options, init);
     try {
       page.context().setDefaultTimeout(PATIENCE_MS);
       await page.locator("[data-node]").first().waitFor();

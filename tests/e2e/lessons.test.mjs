@@ -24,11 +24,17 @@ async function rightAnswer(page) {
   return right.innerText();
 }
 
+/** In the page: notes the first sentence, which a busy machine shows too briefly for a test to look at it. */
+function watchWelcome() {
+  const look = () => (window.wasWelcomed ||= document.body?.textContent.includes("Five servers. No leader yet."));
+  new MutationObserver(look).observe(document, { childList: true, subtree: true, characterData: true });
+}
+
 walk("a first visit is a question: it is answered by clicking a server, and comes back when it was missed", async (page) => {
   const begin = await page.evaluate(() => performance.timeOrigin);
   const ask = card(page).getByText(/^The server whose timer runs out first asks for votes/);
-  await card(page).getByText("Five servers. No leader yet.").waitFor();
   await ask.waitFor();
+  assert(await page.evaluate(() => window.wasWelcomed), "the timers ran before the question");
   // Also at 200 % zoom.
   const usual = page.viewportSize();
   await page.setViewportSize({ width: 720, height: 450 });
@@ -64,7 +70,7 @@ walk("a first visit is a question: it is answered by clicking a server, and come
   await button(page, /^Lessons/).click();
   await button(page, words.repeat).click();
   await card(page).getByText(/^The server whose timer runs out first asks for votes/).waitFor();
-}, { isFirstVisit: true });
+}, { init: watchWelcome, isFirstVisit: true });
 
 walk("the address names the card for as long as it is shown", async (page) => {
   const names = (hash) => eventually(async () => assert.equal(new URL(page.url()).hash, hash));
