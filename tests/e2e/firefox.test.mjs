@@ -148,18 +148,18 @@ test("in Firefox number fields, keys, the canvas, downloads and the clipboard wo
 
   // A press on the canvas is where it is drawn.
   await page.evaluate(() => window.flotilla.run_until(2_000_000));
-  const end = () => page.$eval(".strip", (playhead) => Number(playhead.ariaValueMax));
+  const end = () => page.$eval(".ribbon", (playhead) => Number(playhead.ariaValueMax));
   await eventually(async () => assert((await end()) >= 2_000_000));
-  const strip = await (await page.$(".strip-track")).boundingBox();
-  await page.mouse.click(strip.x + strip.width / 4, strip.y + strip.height / 2);
+  const ribbon = await (await page.$(".ribbon-track")).boundingBox();
+  await page.mouse.click(ribbon.x + ribbon.width / 4, ribbon.y + ribbon.height / 2);
   await eventually(async () => {
     assert(Math.abs((await state()).simulated_us / (await end()) - 0.25) < 0.01);
   });
-  const inked = await page.$eval(".strip canvas", (canvas) => {
+  const inked = await page.$eval(".ribbon canvas", (canvas) => {
     const { data } = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
     return data.filter((value, place) => place % 4 === 3 && value > 0).length;
   });
-  assert(inked > 1_000, `${inked} pixels of the strip are drawn on`);
+  assert(inked > 1_000, `${inked} pixels of the ribbon are drawn on`);
 
   await press(words.runMenu);
   await press(words.save);

@@ -106,8 +106,8 @@ walk("on a phone one taps, presses long and drags, and every control has room fo
   );
   assert.deepEqual(small, []);
 
-  const strip = await page.locator(".strip-track").boundingBox();
-  const at = (part) => ({ x: strip.x + strip.width * part, y: strip.y + strip.height / 2 });
+  const ribbon = await page.locator(".ribbon-track").boundingBox();
+  const at = (part) => ({ x: ribbon.x + ribbon.width * part, y: ribbon.y + ribbon.height / 2 });
   const isAt = (part) =>
     eventually(async () => {
       const playhead = page.getByRole("slider", { name: words.playhead });

@@ -35,7 +35,7 @@ function isAt(page, part) {
 
 /** The playhead's track: a function from a part of it to a place in the window. */
 async function track(page) {
-  const { x, y, width, height } = await page.locator(".strip-track").boundingBox();
+  const { x, y, width, height } = await page.locator(".ribbon-track").boundingBox();
   return (part) => [x + width * part, y + height / 2];
 }
 
@@ -106,7 +106,7 @@ walk("every moment is reached by steps, keys and the playhead, and is the same e
   assert.equal(await newLeader(page), leader);
 });
 
-walk("a long way tells how far it has come and can be stopped, and the strip is drawn as a whole", async (page) => {
+walk("a long way tells how far it has come and can be stopped, and the ribbon is drawn as a whole", async (page) => {
   await stand(page, 2_000_000, LONG);
   const before = await moment(page);
   const at = await track(page);
@@ -123,19 +123,19 @@ walk("a long way tells how far it has come and can be stopped, and the strip is 
   await page.keyboard.press("Escape");
   await goes(progress);
 
-  // While time runs only what is new is drawn on the strip. It looks like all of it drawn at once.
+  // After a pause the ribbon is up to date: drawing it anew gives the same picture.
   await stand(page, 60_000_000, CHAOS);
-  const strip = ".strip canvas";
-  const begun = await picture(page, strip);
+  const ribbon = ".ribbon canvas";
+  const begun = await picture(page, ribbon);
   await hurry(page);
   await button(page, words.play).click();
-  await eventually(async () => assert.notEqual(await picture(page, strip), begun));
+  await eventually(async () => assert.notEqual(await picture(page, ribbon), begun));
   await button(page, words.pause).click();
-  const pieces = await picture(page, strip);
+  const pieces = await picture(page, ribbon);
   await page.setViewportSize({ width: 1000, height: 800 });
-  await eventually(async () => assert.notEqual(await picture(page, strip), pieces));
+  await eventually(async () => assert.notEqual(await picture(page, ribbon), pieces));
   await page.setViewportSize({ width: 1280, height: 800 });
-  await eventually(async () => assert.equal(await picture(page, strip), pieces));
+  await eventually(async () => assert.equal(await picture(page, ribbon), pieces));
 });
 
 walk("an act in the past begins a branch, which is compared with the old future and discarded", async (page) => {

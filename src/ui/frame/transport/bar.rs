@@ -4,8 +4,8 @@ use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::clock::Clock;
+use super::ribbon::Ribbon;
 use super::speed::{pace, speed};
-use super::strip::Strip;
 use super::texts::TransportTexts;
 use super::until::{jump, until_list};
 use crate::raft::Time;
@@ -93,7 +93,7 @@ pub(crate) fn TransportBar(props: &TransportBarProps) -> Html {
                 } }
             </div>
             <div class="ribbon-slot">
-                <Strip time={props.time.clone()} session={props.session.clone()} playing={props.playing} on_act={&on_act} />
+                <Ribbon time={props.time.clone()} session={props.session.clone()} playing={props.playing} on_act={&on_act} />
             </div>
             if is_lab || props.mode == Task {
                 <Dropdown id="clock" class="quiet clock" {panel}>

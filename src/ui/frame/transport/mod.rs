@@ -2,9 +2,9 @@
 
 mod bar;
 mod clock;
+mod ribbon;
 mod said;
 mod speed;
-mod strip;
 pub(crate) mod texts;
 mod until;
 

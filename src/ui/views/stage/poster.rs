@@ -8,7 +8,7 @@ use super::layout::Layout;
 use super::marks::Brush;
 use super::motion::Motions;
 use super::player::PlayerInputs;
-use super::ribbon::{self, Ribbon};
+use super::ribbon::{self, RibbonPicture};
 use super::sizes::Sizes;
 use crate::catalogue::Lang;
 use crate::ui::session::view::{Chip, Label};
@@ -44,7 +44,7 @@ pub(super) fn draw(ctx: &CanvasRenderingContext2d, setting: &PlayerInputs) {
     });
     let axis = session.time().axis();
     pen.transformed(Point::new(0.0, height + GAP), 0.0, &|| {
-        let ribbon = Ribbon {
+        let ribbon = RibbonPicture {
             size: (width, RIBBON_HEIGHT),
             axis,
             lang,

@@ -16,14 +16,14 @@ const MARKS: f64 = 8.0;
 /// A lower ribbon leaves out the episodes.
 const LOW: f64 = 60.0;
 
-pub(crate) struct Ribbon {
+pub(crate) struct RibbonPicture {
     pub size: (f64, f64),
     /// The time at the right edge.
     pub axis: Time,
     pub lang: Lang,
 }
 
-impl Ribbon {
+impl RibbonPicture {
     pub(crate) fn draw(&self, pen: &Pen, timeline: &Timeline) {
         let branch = timeline.branch();
         let has_episodes = self.size.1 >= LOW;

@@ -1,4 +1,4 @@
-//! The strip shows the whole run, with a playhead that the user can drag.
+//! The ribbon shows the whole run, with a playhead that the user can drag.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -12,7 +12,7 @@ use crate::ui::frame::transport::texts::TransportTexts;
 use crate::ui::session::Session;
 use crate::ui::session::act::Act;
 use crate::ui::session::view::TimeView;
-use crate::ui::views::stage::ribbon::Ribbon;
+use crate::ui::views::stage::ribbon::RibbonPicture;
 use crate::ui::widgets::hooks::{After, use_frames, wake};
 use crate::ui::widgets::pen::{Pen, canvas_context};
 use crate::ui::widgets::text::Decimal;
@@ -20,7 +20,7 @@ use crate::ui::widgets::text::use_lang;
 use crate::ui::widgets::theme::{use_size, use_theme};
 
 #[derive(Clone, Properties, PartialEq)]
-pub(crate) struct StripProps {
+pub(crate) struct RibbonProps {
     pub(crate) time: TimeView,
     pub(crate) session: Session,
     pub(crate) playing: bool,
@@ -29,7 +29,7 @@ pub(crate) struct StripProps {
 }
 
 #[component]
-pub(crate) fn Strip(props: &StripProps) -> Html {
+pub(crate) fn Ribbon(props: &RibbonProps) -> Html {
     let texts = TransportTexts::new(use_lang());
     let (track, canvas, tip) = (use_node_ref(), use_node_ref(), use_node_ref());
     // The axis must not change under the pointer during a drag.
@@ -72,20 +72,20 @@ pub(crate) fn Strip(props: &StripProps) -> Html {
         }
     };
     html! {
-        <div class="strip" role="slider" tabindex="0" aria-label={texts.playhead()}
+        <div class="ribbon" role="slider" tabindex="0" aria-label={texts.playhead()}
             aria-valuemin="0" aria-valuemax={axis.0.to_string()} aria-valuenow={now.0.to_string()}
             aria-valuetext={texts.at(now, end)}
             {onpointerdown} {onpointermove} {onlostpointercapture} {onkeydown}>
             <canvas ref={canvas}></canvas>
-            <div ref={track} class="strip-track">
-                <div class="strip-view"><div ref={head} class="strip-head"></div></div>
-                <span ref={tip} class="strip-tip" aria-hidden="true"></span>
+            <div ref={track} class="ribbon-track">
+                <div class="ribbon-view"><div ref={head} class="ribbon-head"></div></div>
+                <span ref={tip} class="ribbon-tip" aria-hidden="true"></span>
             </div>
         </div>
     }
 }
 
-fn key(event: &KeyboardEvent, props: &StripProps) -> Option<Act> {
+fn key(event: &KeyboardEvent, props: &RibbonProps) -> Option<Act> {
     if event.ctrl_key() || event.alt_key() || event.meta_key() {
         return None;
     }
@@ -123,7 +123,7 @@ struct Drag {
 struct Pointer {
     drag: Rc<RefCell<Drag>>,
     axis: Time,
-    props: StripProps,
+    props: RibbonProps,
 }
 
 impl Pointer {
@@ -193,7 +193,7 @@ fn part(event: &PointerEvent, track: &Element) -> f64 {
 
 /// Draws the ribbon when it changes. While time runs, that is when the run has grown by a pixel.
 #[hook]
-fn use_picture(props: &StripProps, canvas: &NodeRef, axis: Time) {
+fn use_picture(props: &RibbonProps, canvas: &NodeRef, axis: Time) {
     let (theme, size, lang, session) = (
         use_theme(),
         use_size(canvas),
@@ -214,7 +214,7 @@ fn use_picture(props: &StripProps, canvas: &NodeRef, axis: Time) {
                 && let Some(ctx) = canvas_context(&canvas, size.0, size.1)
             {
                 ctx.clear_rect(0.0, 0.0, size.0, size.1);
-                let (ribbon, pen) = (Ribbon { size, axis, lang }, Pen::new(&ctx, theme));
+                let (ribbon, pen) = (RibbonPicture { size, axis, lang }, Pen::new(&ctx, theme));
                 session.timeline(|timeline| ribbon.draw(&pen, timeline));
             }
         },
@@ -223,7 +223,7 @@ fn use_picture(props: &StripProps, canvas: &NodeRef, axis: Time) {
 
 /// Moves the playhead in each frame. During a drag, a frame seeks only the latest position.
 #[hook]
-fn use_playhead(props: &StripProps, axis: Time) -> (Rc<RefCell<Drag>>, NodeRef) {
+fn use_playhead(props: &RibbonProps, axis: Time) -> (Rc<RefCell<Drag>>, NodeRef) {
     let (drag, head) = (use_mut_ref(Drag::default), use_node_ref());
     let under_way = props.time.under_way.is_some();
     let parts = (props.session.clone(), props.on_act.clone(), axis, under_way);
