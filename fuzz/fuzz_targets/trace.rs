@@ -8,15 +8,20 @@ use flotilla::trace;
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(|text: &str| {
-    match trace::parse(text) {
+    match trace::read(&[text], trace::Split::AtTestsAndNewStarts) {
         Err(errors) => assert!(!errors.is_empty() && errors.is_sorted()),
-        Ok(trace) => {
-            let digest = || {
-                let mut run = Run::of_trace(&trace);
-                run.run_to_end();
-                run.world().digest().value()
-            };
-            assert_eq!(digest(), digest());
+        Ok(file) => {
+            for trace in &file.runs {
+                let result = || {
+                    let mut run = Run::of_trace(trace);
+                    run.run_to_end();
+                    (
+                        run.world().digest().value(),
+                        trace::Verdict::of(trace, &run),
+                    )
+                };
+                assert_eq!(result(), result());
+            }
         }
     }
 });

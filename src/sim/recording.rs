@@ -27,10 +27,20 @@ pub struct Recording {
 }
 
 impl Recording {
+    /// `true` for the texts that programs print for an entry without a command.
+    pub fn is_no_op(command: &str) -> bool {
+        let texts = ["", "no-op", "noop", "none", "null", "<nil>"];
+        texts.iter().any(|text| command.eq_ignore_ascii_case(text))
+    }
+
     /// Returns an entry with its `own` command, or else with the one that another line gives.
     fn entry(&self, index: u64, term: Term, own: Option<&RecordedCommand>) -> Entry<SharedCommand> {
         let command = own.or_else(|| self.commands.get(&(LogIndex(index), term)));
-        let payload = command.cloned().map_or(Payload::Unknown, Payload::Recorded);
+        let payload = match command {
+            None => Payload::Unknown,
+            Some(command) if Self::is_no_op(command) => Payload::Noop,
+            Some(command) => Payload::Recorded(command.clone()),
+        };
         Entry { term, payload }
     }
 
@@ -61,6 +71,10 @@ pub struct Observation {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[allow(
+    clippy::large_enum_variant,
+    reason = "most observations are large ones"
+)]
 pub enum Observed {
     Node {
         node: NodeId,

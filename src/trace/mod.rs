@@ -37,7 +37,7 @@ use crate::sim::Recording;
 pub use encoding::{decode, undecoded};
 pub use gaps::{Gap, Need};
 pub use mistakes::{Clue, ClueText};
-pub use problems::{Remark, RemarkText};
+pub use problems::{RemarkText, TraceRemark};
 pub use reader::{read, read_with_pauses};
 pub use record::Recorder;
 pub use split::Split;
@@ -81,7 +81,7 @@ fn error(at: SourceLine, message: String) -> FileError {
 pub struct TraceFile {
     /// At least one.
     pub runs: Vec<Trace>,
-    pub remarks: Vec<Remark>,
+    pub remarks: Vec<TraceRemark>,
 }
 
 /// One run of a real cluster. A clone is cheap.
@@ -130,17 +130,26 @@ impl Trace {
 
     /// Replaces ids such as `S2` in a sentence by the names in the trace, if any node is renamed.
     pub fn with_names(&self, sentence: &str, lang: Lang) -> String {
+        self.rename(sentence, lang, |_, name| name)
+    }
+
+    /// Like [`with_names`](Self::with_names), but keeps the ids: `S2 (node-b)`.
+    pub fn with_ids_and_names(&self, sentence: &str, lang: Lang) -> String {
+        self.rename(sentence, lang, |id, name| format!("{id} ({name})"))
+    }
+
+    fn rename(&self, sentence: &str, lang: Lang, write: fn(NodeId, String) -> String) -> String {
         if self.renamed().next().is_none() {
             return sentence.to_owned();
         }
         let rename = |piece: &str| {
             let word = piece.trim_end_matches(|c: char| !c.is_alphanumeric());
-            let (_, name) = self.names().find(|(id, _)| id.to_string() == word)?;
+            let (id, name) = self.names().find(|(id, _)| id.to_string() == word)?;
             let name = match name.parse::<u64>() {
                 Ok(_) => say!(lang, "server {name}", "servidor {name}", "servidor {name}"),
                 Err(_) => name.escape_debug().to_string(),
             };
-            Some(name + &piece[word.len()..])
+            Some(write(id, name) + &piece[word.len()..])
         };
         let pieces = sentence.split_inclusive(|c: char| !c.is_alphanumeric());
         pieces

@@ -45,14 +45,14 @@ catalogue! {
 
 /// A note on lines that are no error, with the first of them.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Remark {
+pub struct TraceRemark {
     pub line: SourceLine,
     pub text: RemarkText,
 }
 
 /// The places where a name can be unknown.
 #[derive(Clone, Copy)]
-pub(super) enum Unknown {
+pub(super) enum UnknownName {
     Field,
     Event,
     Message,
@@ -66,8 +66,8 @@ const LISTED: usize = 50;
 pub(super) struct Problems {
     /// Each with the number of further lines of its file that have the same error.
     errors: Vec<(FileError, u32)>,
-    remarks: Vec<Remark>,
-    /// The first line and the names, by [`Unknown`].
+    remarks: Vec<TraceRemark>,
+    /// The first line and the names, by [`UnknownName`].
     unknown: [(SourceLine, Vec<String>); 4],
 }
 
@@ -86,11 +86,11 @@ impl Problems {
 
     pub(super) fn remark(&mut self, line: SourceLine, text: RemarkText) {
         if !self.remarks.iter().any(|remark| remark.text == text) {
-            self.remarks.push(Remark { line, text });
+            self.remarks.push(TraceRemark { line, text });
         }
     }
 
-    pub(super) fn unknown(&mut self, line: SourceLine, place: Unknown, name: &str) {
+    pub(super) fn unknown(&mut self, line: SourceLine, place: UnknownName, name: &str) {
         let name = &name[..name.floor_char_boundary(LISTED)];
         let (first, names) = &mut self.unknown[place as usize];
         if names.is_empty() {
@@ -116,7 +116,7 @@ impl Problems {
         errors
     }
 
-    pub(super) fn into_remarks(mut self) -> Vec<Remark> {
+    pub(super) fn into_remarks(mut self) -> Vec<TraceRemark> {
         use RemarkText::{Events, Fields, Messages, Replies};
         for ((line, names), text) in { self.unknown }
             .into_iter()
@@ -129,7 +129,7 @@ impl Problems {
             let quoted: Vec<String> = names.iter().enumerate().map(quote).collect();
             if !quoted.is_empty() {
                 let text = text(quoted.join(", "));
-                self.remarks.push(Remark { line, text });
+                self.remarks.push(TraceRemark { line, text });
             }
         }
         self.remarks

@@ -5,9 +5,9 @@ use std::mem::discriminant;
 
 use crate::catalogue::{Lang, say};
 use crate::check::{Detail, Property, Violation};
-use crate::raft::{LogIndex, Term};
+use crate::raft::{LogIndex, NodeId, Term};
 use crate::scenario::Run;
-use crate::sim::{NodeEvent, Observed, RecordedCommand};
+use crate::sim::{NodeEvent, Observed, RecordedCommand, Recording};
 
 use super::mistakes::{Affected, Clue, ClueText, MistakeFinder};
 use super::{Gap, SourceLine, Trace};
@@ -21,6 +21,8 @@ const LISTED_BYTES: usize = 60;
 pub struct Breach {
     pub violation: Violation,
     pub line: SourceLine,
+    /// The node that printed the line; `None` for a violation at the start.
+    pub node: Option<NodeId>,
     /// The commands of the committed entries that the violation loses or puts in danger.
     pub writes: Vec<RecordedCommand>,
 }
@@ -117,6 +119,7 @@ impl Verdict {
         };
         let recording = trace.recording();
         let mut finder = MistakeFinder::new(recording);
+        let mut last_node = None;
         let mut events = (1..).zip(&recording.events).peekable();
         // Messages show whether a loss in a crash broke a promise, so it needs no warning.
         let has_messages = (recording.events.iter()).any(|event| {
@@ -138,6 +141,7 @@ impl Verdict {
                 let Observed::Node { node, .. } = observation.what else {
                     continue;
                 };
+                last_node = Some(node);
                 for (text, affected) in finder.take(observation) {
                     let line = trace.line_of(event);
                     let clue = Clue {
@@ -159,6 +163,7 @@ impl Verdict {
             verdict.breaches.extend(violation.map(|violation| Breach {
                 violation: violation.clone(),
                 line: trace.line_of(violation.event),
+                node: last_node,
                 writes: writes(trace, &finder, &violation.detail),
             }));
         }
@@ -240,6 +245,7 @@ fn writes(trace: &Trace, finder: &MistakeFinder<'_>, detail: &Detail) -> Vec<Rec
     committed
         .filter(|&(index, term)| is_concerned(index, term))
         .filter_map(|(index, &term)| trace.recording().commands.get(&(index, term)).cloned())
+        .filter(|command| !Recording::is_no_op(command))
         .collect()
 }
 

@@ -68,6 +68,26 @@ catalogue! {
             "Two leaders, but only {node} has a majority: with {votes} of {voters} votes it leads term {term}.",
             "Hay dos líderes, pero solo {node} tiene mayoría: con {votes} de {voters} votos lidera el mandato {term}.",
             "Há dois líderes, mas só {node} tem maioria: com {votes} de {voters} votos lidera o mandato {term}.";
+        RecordedVote(node: NodeId, candidate: NodeId, term: Term):
+            "{node} votes for {candidate} in term {term}.",
+            "{node} vota por {candidate} en el mandato {term}.",
+            "{node} vota em {candidate} no mandato {term}.";
+        RecordedLeader(node: NodeId, term: Term):
+            "{node} becomes leader of term {term}.",
+            "{node} pasa a ser líder del mandato {term}.",
+            "{node} passa a ser líder do mandato {term}.";
+        RecordedAppend(node: NodeId, index: LogIndex):
+            "{node} stores entries up to index {index}.",
+            "{node} guarda entradas hasta el índice {index}.",
+            "{node} guarda entradas até o índice {index}.";
+        RecordedRemoval(node: NodeId, first: LogIndex):
+            "{node} removes its entries from index {first} on.",
+            "{node} borra sus entradas desde el índice {first}.",
+            "{node} apaga as suas entradas a partir do índice {first}.";
+        RecordedCommit(node: NodeId, index: LogIndex):
+            "{node} commits the entries up to index {index}.",
+            "{node} confirma las entradas hasta el índice {index}.",
+            "{node} confirma as entradas até o índice {index}.";
         StepsDown(node: NodeId, term: Term):
             "{node} hears that term {term} has begun, and stops leading.",
             "{node} se entera de que ha empezado el mandato {term}, y deja de liderar.",
@@ -402,6 +422,11 @@ impl Narration {
             Happening::Crashed(node) => {
                 Some((crashed(node, self.leader == Some(node), world), Term::ZERO))
             }
+            Happening::Rule(node, ref rule) if world.sight().is_some() => {
+                let line =
+                    of_recorded(node, rule, world).or_else(|| of_rule(node, rule, world, witness));
+                Some((line?, Term::ZERO))
+            }
             _ => of_entry(happening, world, witness)
                 .or_else(|| Some((of_happening(happening, world, witness)?, Term::ZERO))),
         });
@@ -441,6 +466,27 @@ fn erased_commit(world: &World, witness: &Witness) -> Option<(NodeId, LogIndex, 
             None => witness.committed_term(first)?,
         };
         (world.server(node)?.log().term_at(first)? != committed).then_some((node, first, committed))
+    })
+}
+
+/// A real cluster may break the rules, so these lines state a change without its usual reason.
+fn of_recorded(node: NodeId, rule: &Rule, world: &World) -> Option<Line> {
+    let is_election =
+        |happening: &Happening| matches!(happening, Happening::Rule(_, Rule::BecomeLeader { .. }));
+    Some(match *rule {
+        // A new leader may print its no-op in the same line, and the election matters more.
+        Rule::LeaderAppend { .. } if world.happenings().iter().any(is_election) => return None,
+        Rule::StartElection { term } => Line::CampaignsNext(node, term),
+        Rule::GrantVote { to, term } => Line::RecordedVote(node, to, term),
+        Rule::BecomeLeader { term } => Line::RecordedLeader(node, term),
+        Rule::LeaderAppend { index } | Rule::AppendEntries { last: index, .. } => {
+            Line::RecordedAppend(node, index)
+        }
+        Rule::TruncateConflict { first, .. } => Line::RecordedRemoval(node, first),
+        Rule::LeaderCommit { new, .. } | Rule::FollowerCommit { new, .. } => {
+            Line::RecordedCommit(node, new)
+        }
+        _ => return None,
     })
 }
 

@@ -100,11 +100,11 @@ walk("a trace is opened, and events are saved", async (page) => {
   await dropFiles(page, ["huge.toml", `# ${"x".repeat(1 << 20)}\n`]);
   await reads(alert(page), /too large/);
   await dropFiles(page, ["etcd.ndjson", await trace("etcd.ndjson")]);
-  await opened(page, "etcd.ndjson");
+  await page.getByText("etcd.ndjson", { exact: true }).waitFor();
   const linesOf = (lines, node) => lines.filter((line) => line.includes(`"nid":"${node}"`)).join("\n");
   const all = (await trace("etcd.ndjson")).split("\n");
   await dropFiles(page, ...["1", "2", "3"].map((node) => [`node${node}.log`, linesOf(all, node)]));
-  await opened(page, "node1.log, node2.log, node3.log");
+  await page.getByText("node1.log, node2.log, node3.log", { exact: true }).waitFor();
 
   await stand(page, 3_000_000, SCENARIO);
   const { events } = await state(page);

@@ -232,7 +232,7 @@ walk("a panic is told, loses no run, and a new run is a fresh one", async (page)
   // What panics while a trace is shown leaves the browser the user's own run.
   const trace = await readFile(new URL("../traces/two_leaders.ndjson", import.meta.url), "utf8");
   await dropFiles(page, ["two_leaders.ndjson", trace]);
-  await page.getByText(/^Opened: /).waitFor();
+  await page.getByText("two_leaders.ndjson", { exact: true }).waitFor();
   await remember(page);
   await panic();
   await Promise.all([page.waitForEvent("load"), notice.getByRole("button", { name: words.newRunAfterPanic }).click()]);

@@ -15,6 +15,8 @@ const MIME_TYPES = {
   ".css": "text/css",
   ".html": "text/html; charset=utf-8",
   ".js": "text/javascript",
+  ".log": "text/plain",
+  ".md": "text/markdown; charset=utf-8",
   ".svg": "image/svg+xml",
   ".toml": "text/plain; charset=utf-8",
   ".txt": "text/plain",

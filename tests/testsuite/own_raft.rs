@@ -239,6 +239,14 @@ fn each_typical_mistake_is_named_with_its_line() {
 }
 
 #[test]
+fn the_example_of_the_page_is_the_log_of_a_wrong_rule() {
+    let example = include_str!("../traces/example.log");
+    assert_eq!(example, with_wrong_rule("vote-without-log-check"));
+    let writes = verdict(example).breaches[0].say_writes(Lang::English);
+    assert_eq!(writes.as_deref(), Some("lost write: `x=1`"));
+}
+
+#[test]
 fn right_code_in_chaos_raises_no_alarm() {
     let scenario = given::scenario(
         r#"title = "Chaos with slow disks"

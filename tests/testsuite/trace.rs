@@ -976,7 +976,12 @@ fn whatever_a_trace_says_it_is_read_and_played_to_its_end() {
         "\"3\"",
     ];
     let mut played_to_end = 0;
-    for text in [recorded, file("etcd.ndjson"), file("two_leaders.ndjson")] {
+    for text in [
+        recorded,
+        file("etcd.ndjson"),
+        file("two_leaders.ndjson"),
+        file("example.log"),
+    ] {
         let lines: Vec<&str> = text.lines().take(150).collect();
         for round in 0..150_u64 {
             let mut random = Stream::new(round, "trace", lines.len() as u64);
@@ -1010,6 +1015,8 @@ fn whatever_a_trace_says_it_is_read_and_played_to_its_end() {
                 let mut run = Run::of_trace(&trace);
                 run.run_to_end();
                 assert_eq!(run.world().events(), trace.recording().events.len() as u64);
+                let verdict = trace::Verdict::of(&trace, &run);
+                assert_eq!(verdict.breaches.len(), run.monitor().violations().len());
                 played_to_end += 1;
             }
         }

@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use crate::trace::event::{MessageType, PrintedMessage};
-use crate::trace::problems::Unknown;
+use crate::trace::problems::UnknownName;
 
 use super::{FieldReader, JsonField, NODE, NUMBER, fields, list, number, plain};
 
@@ -39,7 +39,7 @@ impl FieldReader {
             return None;
         };
         let Some(kind) = message_type(name) else {
-            self.problems.unknown(self.line, Unknown::Message, name);
+            self.problems.unknown(self.line, UnknownName::Message, name);
             return None;
         };
         let mut message = PrintedMessage {
@@ -103,7 +103,7 @@ impl FieldReader {
             && !name.starts_with("Msg")
             && !plain(name).contains("snap")
         {
-            self.problems.unknown(self.line, Unknown::Reply, name);
+            self.problems.unknown(self.line, UnknownName::Reply, name);
             return None;
         }
         Some(message)

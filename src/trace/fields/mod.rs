@@ -14,7 +14,7 @@ use crate::sim::RecordedCommand;
 
 use super::event::{EventName, PrintedMembers, TraceEvent};
 use super::names::NodeNames;
-use super::problems::{Problems, RemarkText, Unknown};
+use super::problems::{Problems, RemarkText, UnknownName};
 use super::stamp::Stamp;
 use super::{MAX_NUMBER, SourceLine, error};
 
@@ -196,7 +196,7 @@ impl FieldReader {
             _ if key.starts_with("send") => EventName::Send,
             _ if key.starts_with("receive") || key.starts_with("recv") => EventName::Receive,
             _ => {
-                self.problems.unknown(self.line, Unknown::Event, name);
+                self.problems.unknown(self.line, UnknownName::Event, name);
                 EventName::Other
             }
         };
@@ -298,6 +298,6 @@ impl FieldReader {
             "event" => Cow::from(key),
             _ => format!("{of}.{key}").into(),
         };
-        self.problems.unknown(self.line, Unknown::Field, &name);
+        self.problems.unknown(self.line, UnknownName::Field, &name);
     }
 }

@@ -11,6 +11,7 @@ use super::page::Page;
 use super::preference::{Preferences, ThemeChoice};
 use super::presentation::fill_screen;
 use super::presentation::texts::PresentationTexts;
+use super::recorded::RecordedBadge;
 use super::safety::Safety;
 use super::texts::ShellTexts;
 use crate::ui::widgets::hooks::{CLUSTER, focus};
@@ -34,6 +35,8 @@ impl Page {
                 <h1>{ "Flotilla" }</h1>
                 if self.is_lesson {
                     { self.lessons.position(self.lang) }
+                } else if let Some(recorded) = self.recorded() {
+                    <RecordedBadge ..recorded />
                 } else {
                     <Safety safety={Shared::new(&self.view.safety)} policy={self.run.config.raft.policy} />
                 }

@@ -17,6 +17,7 @@ pub(crate) mod panic;
 mod preference;
 mod presentation;
 mod pressed;
+mod recorded;
 mod safety;
 mod selecting;
 pub(crate) mod setup;

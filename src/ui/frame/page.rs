@@ -12,6 +12,7 @@ use super::help::{Asked, Help};
 use super::lessons::Lessons;
 use super::preference::Preferences;
 use super::presentation::Preparing;
+use super::recorded::{RecordedBar, RecordedFindings};
 use super::safety::warnings;
 use super::selecting::Selecting;
 use super::setup::Setup;
@@ -105,7 +106,11 @@ impl Page {
                 } else {
                     <div class="words">{ self.headline() }{ self.why_nobody_leads() }</div>
                 }
-                if !self.is_lesson { { warnings(self) } }
+                if let Some(recorded) = self.recorded() {
+                    <RecordedFindings ..recorded />
+                } else if !self.is_lesson {
+                    { warnings(self) }
+                }
                 <Remark said={self.time.said.clone()} playing={self.run.playing} branches={Rc::clone(&self.time.branches)} />
                 <div class="stage-slot" id={CLUSTER} tabindex="-1">
                     if self.parts_ready >= 1 {
@@ -118,8 +123,11 @@ impl Page {
                 } else if !(has_details && window.is_tight) {
                     <div class="side">if is_ready { { self.side() } }</div>
                 }
-                // A recorded run cannot be changed.
-                if self.is_task() || !self.is_lesson && !self.run.is_trace { { self.actions() } }
+                if let Some(recorded) = self.recorded() {
+                    <RecordedBar ..recorded />
+                } else if !self.is_lesson || self.is_task() {
+                    { self.actions() }
+                }
                 <Asked />
             </main>
         }
@@ -139,11 +147,14 @@ impl Page {
             0 => Act::Seek(told.at),
             event => Act::SeekEvent(event),
         };
-        let letters = told.line.say(self.lang).chars().count();
+        let sentence = told.line.say(self.lang);
+        let named = { self.run.recorded.as_ref() }
+            .map(|run| run.trace().with_ids_and_names(&sentence, self.lang));
+        let letters = named.as_deref().unwrap_or(&sentence).chars().count();
         html! {
             <p class="narration" role="status" style={format!("--letters: {letters}")}>
                 <button type="button" title={self.texts().narration()} onclick={self.on_act.reform(move |_| act.clone())}>
-                    { headline(told, self.lang) }
+                    { named.map_or_else(|| headline(told, self.lang), Html::from) }
                 </button>
             </p>
         }
@@ -193,7 +204,7 @@ impl Page {
                     { table }
                 </div>
                 { self.selecting.selected.map_or_else(|| self.key(), |selection| self.card(selection)) }
-                <Clients list={self.operation_list()} now={self.view.now} />
+                if !self.run.is_trace { <Clients list={self.operation_list()} now={self.view.now} /> }
             </>
         }
     }
@@ -236,7 +247,7 @@ impl Page {
             <Caption session={self.session.clone()} still={self.still} running={self.run.playing}
                 frame={self.session.found()} {selection} on_select={&self.selecting.on_select}
                 on_inspect={self.arrangement.details.on_tab.reform(|()| INSPECTOR)}>
-                { for selection.node().map(|id| self.server_actions(id)) }
+                { for selection.node().filter(|_| !self.run.is_trace).map(|id| self.server_actions(id)) }
             </Caption>
         }
     }

@@ -53,6 +53,8 @@ impl Page {
             tabs.extend(self.table_tabs());
         }
         tabs.extend(self.view_tabs());
+        // A recorded run has no clients.
+        tabs.retain(|tab| !(self.run.is_trace && ["history", "operations"].contains(&tab.id)));
         tabs
     }
 

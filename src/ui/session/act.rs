@@ -11,7 +11,8 @@ use crate::scenario::{Expectation, Scenario, Verb};
 use crate::sim::Config;
 use crate::timeline::share::{Lecture, Presentation, Shared};
 use crate::timeline::{BranchId, EventFilter, Moment};
-use crate::trace::Trace;
+
+use super::recorded::RecordedRun;
 
 /// The run of a lesson's card at the moment when the card opens.
 #[derive(Clone, PartialEq, Debug)]
@@ -72,8 +73,8 @@ pub enum Act {
     },
     /// Shows a scenario from its start.
     Open(Rc<Scenario>),
-    /// Shows a trace from its start.
-    OpenTrace(Trace),
+    /// Shows a trace at its first violation or warning, or else from its start.
+    OpenTrace(RecordedRun),
     /// Shows a link's run, paused at its moment.
     OpenLink(Rc<Shared>),
     /// Shows a lesson's card, paused at its moment.

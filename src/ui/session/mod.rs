@@ -4,6 +4,7 @@ pub(crate) mod act;
 pub(crate) mod api;
 pub(crate) mod live;
 pub(crate) mod looker;
+pub(crate) mod recorded;
 pub(crate) mod selection;
 pub(crate) mod view;
 
@@ -36,6 +37,8 @@ pub struct RunView {
     pub seed: u64,
     /// A trace has no scenario.
     pub is_trace: bool,
+    /// The log and the verdict of a trace.
+    pub recorded: Option<recorded::RecordedRun>,
     /// `true` if the user can go back to another run.
     pub has_last: bool,
     /// `true` while a lesson's card is open.

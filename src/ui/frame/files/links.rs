@@ -26,6 +26,8 @@ use crate::ui::widgets::hooks::Store;
 pub(crate) const LESSON: &str = "lesson/";
 /// The prefix of the fragment of a run that demonstrates a wrong rule.
 pub(crate) const RULE: &str = "rule/";
+/// The address of the recorded example.
+pub(crate) const EXAMPLE_LOG: &str = "example-log";
 
 thread_local! {
     /// The fragment that the page last opened or made. Several events can report the same link.
@@ -183,6 +185,9 @@ impl Work {
         }
         if let Some(rule) = fragment.strip_prefix(RULE) {
             return self.show_rule(rule.to_owned());
+        }
+        if fragment == EXAMPLE_LOG {
+            return self.check_example();
         }
         let opened = match fragment.starts_with(LECTURE) {
             true => {

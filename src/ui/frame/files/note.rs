@@ -7,7 +7,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::export::{ExportRef, Exporting};
-use super::texts::RunTexts;
+use super::texts::{EditorTexts, RunTexts};
 use crate::raft::Mutant;
 use crate::scenario::{Error, LIVE_TITLE};
 use crate::timeline::share::ShareError;
@@ -32,6 +32,8 @@ pub(crate) enum Note {
     BadLink(ShareError),
     /// A scenario with this title was opened.
     Opened(String),
+    /// A log is being checked: its name, and the progress in percent.
+    Checking(String, u8),
     /// The shown run demonstrates this wrong rule.
     Broken(Mutant),
     /// A file is not a valid scenario or trace.
@@ -55,6 +57,14 @@ pub(crate) enum Note {
 }
 
 impl Note {
+    /// `of` is the number of chosen files, if only the first ones were read.
+    pub(super) fn among(self, of: Option<usize>) -> Self {
+        match of {
+            None => self,
+            Some(count) => Self::FirstOf(count, Box::new(self)),
+        }
+    }
+
     fn is_bad(&self) -> bool {
         !matches!(
             self.of_one(),
@@ -62,6 +72,7 @@ impl Note {
                 | Self::CopiedHomework(_)
                 | Self::CopyYourself(_)
                 | Self::Opened(_)
+                | Self::Checking(..)
                 | Self::Broken(_)
                 | Self::Restored
                 | Self::Shared(..)
@@ -142,6 +153,7 @@ fn said(note: &Note, props: &NotedProps, lang: Lang) -> Html {
         Note::BadLink(why) => format!("{} {}", texts.bad_link(), texts.link_error(why)),
         Note::Opened(title) if title == LIVE_TITLE => texts.opened(texts.live()),
         Note::Opened(title) => texts.opened(title),
+        Note::Checking(name, _) => texts.checking(name),
         Note::Broken(rule) => WrongRulesTexts::new(lang).what(*rule).to_owned(),
         Note::Wrong(errors) => texts.problems(errors.len()),
         Note::WrongLesson(_) => texts.wrong_lesson().to_owned(),
@@ -169,6 +181,9 @@ fn said(note: &Note, props: &NotedProps, lang: Lang) -> Html {
                     { for errors.iter().map(|error| html! { <li>{ error.to_string() }</li> }) }
                 </ul>
             }
+            if let Note::Checking(name, percent) = note {
+                <progress max="100" value={percent.to_string()} aria-label={texts.checking(name)} />
+            }
             if let Note::CopyYourself(link) = note {
                 <LinkField link={link.clone()} />
             }
@@ -182,7 +197,7 @@ fn said(note: &Note, props: &NotedProps, lang: Lang) -> Html {
                 </button>
             }
             <button type="button" class="quiet" onclick={props.on_close.reform(|_| ())}>
-                { texts.dismiss() }
+                { if let Note::Checking(..) = note { EditorTexts::new(lang).stop() } else { texts.dismiss() } }
             </button>
         </>
     }

@@ -9,6 +9,7 @@ use web_sys::FileList;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
+use super::checking::LogFiles;
 use super::editing::{Author, EditorDraft, wrong_lesson};
 use super::note::Note;
 use super::own::Own;
@@ -16,7 +17,7 @@ use super::work::Work;
 
 use crate::scenario::{self, Error, MAX_FILE_BYTES, Scenario};
 use crate::timeline::share::Lecture;
-use crate::trace::{self, MAX_TRACE_BYTES, Trace};
+use crate::trace::{self, MAX_TRACE_BYTES, Split};
 use crate::ui::session::act::Act;
 use crate::ui::widgets::hooks::Store;
 
@@ -28,10 +29,11 @@ enum Incoming {
     /// A scenario and its text.
     Scenario(Rc<Scenario>, String),
     Lecture(Lecture, String),
-    Trace(Trace),
+    Log(LogFiles),
     /// An invalid scenario's text and errors.
     Wrong(String, Vec<Error>),
-    WrongTrace(Vec<Error>),
+    /// The file holds no text.
+    Undecoded(Error),
     TooLarge,
     Unreadable,
 }
@@ -39,7 +41,7 @@ enum Incoming {
 /// Reads the first file, and the following ones if all are traces, which then belong to one
 /// cluster. Also returns the number of files read.
 async fn read(files: &[File]) -> (Incoming, usize) {
-    let mut texts = Vec::new();
+    let mut log = LogFiles::default();
     let mut size = 0.0;
     for file in files {
         size += file.size();
@@ -47,35 +49,25 @@ async fn read(files: &[File]) -> (Incoming, usize) {
             return (Incoming::TooLarge, files.len());
         }
         let Ok(bytes) = JsFuture::from(file.array_buffer()).await else {
-            return (Incoming::Unreadable, texts.len() + 1);
+            return (Incoming::Unreadable, log.texts.len() + 1);
         };
         let bytes = Uint8Array::new(&bytes).to_vec();
         let start = bytes[..bytes.len().min(MAX_FILE_BYTES)].to_vec();
         match trace::decode(bytes) {
-            Ok(text) if is_trace(&text) => texts.push(text),
-            Ok(text) if texts.is_empty() => return (scenario(text, &start), 1),
+            Ok(text) if is_trace(&file.name(), &text) => {
+                log.names.push(file.name());
+                log.texts.push(text);
+            }
+            Ok(text) if log.texts.is_empty() => return (scenario(text, &start), 1),
             Ok(_) => break,
             Err(why) => {
                 let message = format!("{}: {why}", file.name());
-                return (Incoming::WrongTrace(vec![whole(message)]), files.len());
+                return (Incoming::Undecoded(whole(message)), files.len());
             }
         }
     }
-    let parts: Vec<&str> = texts.iter().map(String::as_str).collect();
-    let incoming = match trace::parse_cluster(&parts) {
-        Ok(trace) => Incoming::Trace(trace),
-        Err(errors) => {
-            let errors = errors.into_iter().map(|(place, error)| match parts.len() {
-                1 => error,
-                _ => Error {
-                    message: format!("{}: {}", files[place].name(), error.message),
-                    ..error
-                },
-            });
-            Incoming::WrongTrace(errors.collect())
-        }
-    };
-    (incoming, parts.len())
+    let count = log.texts.len();
+    (Incoming::Log(log), count)
 }
 
 /// Returns an error about a file as a whole.
@@ -88,9 +80,14 @@ const fn whole(message: String) -> Error {
 }
 
 /// No scenario begins with a brace or contains `"nid":`, the field that names a trace's node.
-fn is_trace(text: &str) -> bool {
+fn is_trace(name: &str, text: &str) -> bool {
     let begin = text.trim_start_matches(['\u{feff}', ' ', '\t', '\r', '\n']);
-    begin.starts_with('{') || text.contains("\"nid\":") || text.contains("\\\"nid\\\":")
+    [".log", ".ndjson", ".jsonl"]
+        .iter()
+        .any(|end| name.ends_with(end))
+        || begin.starts_with('{')
+        || text.contains("\"nid\":")
+        || text.contains("\\\"nid\\\":")
 }
 
 /// Parses `text`, which was decoded from `bytes`.
@@ -113,16 +110,6 @@ fn scenario(text: String, bytes: &[u8]) -> Incoming {
     }
 }
 
-/// Returns a trace's title: its file names, and its own names for the servers.
-fn title(names: &str, trace: &Trace) -> String {
-    let renamed = trace.renamed().map(|(id, name)| format!("{id} = {name}"));
-    let renamed = renamed.collect::<Vec<_>>().join(", ");
-    match renamed.as_str() {
-        "" => names.to_owned(),
-        _ => format!("{names} ({renamed})"),
-    }
-}
-
 impl Work {
     /// Returns a callback that opens the first of the files, or all if they are traces.
     pub(super) fn take(&self) -> Callback<FileList> {
@@ -135,20 +122,16 @@ impl Work {
             let work = work.clone();
             spawn_local(async move {
                 let (incoming, read) = read(&files).await;
-                let names: Vec<String> = files[..read].iter().map(File::name).collect();
                 let unread = read < files.len();
-                work.took(incoming, &names.join(", "), unread.then_some(files.len()));
+                work.took(incoming, &files[0].name(), unread.then_some(files.len()));
             });
         })
     }
 
-    /// Shows the result of reading the files `names`. `of` is the total number of files, if some
-    /// were not read.
-    fn took(&self, incoming: Incoming, names: &str, of: Option<usize>) {
-        let noted = |note| match of {
-            None => note,
-            Some(count) => Note::FirstOf(count, Box::new(note)),
-        };
+    /// `of` is the number of chosen files, if only the first ones were read.
+    fn took(&self, incoming: Incoming, name: &str, of: Option<usize>) {
+        let noted = |note: Note| note.among(of);
+        self.stop_checking();
         match incoming {
             Incoming::Scenario(scenario, text) => {
                 let errors = wrong_lesson(&scenario);
@@ -163,7 +146,7 @@ impl Work {
             }
             Incoming::Lecture(lecture, text) => {
                 let title = if lecture.title.is_empty() {
-                    names
+                    name
                 } else {
                     &lecture.title
                 };
@@ -171,17 +154,11 @@ impl Work {
                 self.open_lecture_file(&text, lecture);
                 self.say(note);
             }
-            Incoming::Trace(trace) => {
-                self.editing.set(false);
-                self.forget();
-                self.say(noted(Note::Opened(title(names, &trace))));
-                self.on_act.emit(Act::OpenTrace(trace));
-            }
+            Incoming::Log(files) => self.check_log(Rc::new(files), Split::AtTestsAndNewStarts, of),
             // The editor could not say that other files were skipped.
             Incoming::Wrong(text, errors) if of.is_none() => self.show_wrong(text, errors),
-            Incoming::Wrong(_, errors) | Incoming::WrongTrace(errors) => {
-                self.complain(noted(Note::Wrong(errors.into())));
-            }
+            Incoming::Wrong(_, errors) => self.complain(noted(Note::Wrong(errors.into()))),
+            Incoming::Undecoded(error) => self.complain(noted(Note::Wrong([error].into()))),
             Incoming::TooLarge => self.complain(noted(Note::TooLarge)),
             Incoming::Unreadable => self.complain(noted(Note::Unreadable)),
         }

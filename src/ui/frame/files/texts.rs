@@ -39,6 +39,7 @@ catalogue! {
             "Exportar los eventos (JSON por líneas)", "Exportar os eventos (JSON por linhas)";
         export_shiviz: "Export for ShiViz", "Exportar para ShiViz", "Exportar para o ShiViz";
         picture: "Save a picture…", "Guardar una imagen…", "Salvar uma imagem…";
+        checking(name: &str): "Checking {0}", "Se comprueba {0}", "Verificando {0}";
         is_trace:
             "A trace tells what was seen elsewhere: pass its file on",
             "Una traza cuenta lo que se vio en otra parte: envía su archivo",

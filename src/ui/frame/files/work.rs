@@ -54,6 +54,8 @@ pub(super) struct Work {
     /// The texts of the last two files. Two suffice, because the user can go back by one run.
     pub(super) own: Rc<RefCell<Vec<Own>>>,
     pub(super) memory: Memory,
+    /// Counts the checks of logs. A check ends when the number changes.
+    pub(super) checks: Rc<RefCell<u32>>,
 }
 
 #[hook]
@@ -99,6 +101,7 @@ pub(super) fn use_work(props: &RunMenuProps) -> Work {
         editing: use_state_eq(|| false),
         draft: use_state_eq(kept_draft),
         own: use_mut_ref(Vec::new),
+        checks: use_mut_ref(|| 0),
         memory: use_memory(&props.session, props.selected, &props.config, on_forgotten),
     }
 }
@@ -124,10 +127,11 @@ impl Work {
     }
 
     pub(super) fn close_note(&self) -> Callback<()> {
-        let note = self.note.setter();
+        let work = self.clone();
         Callback::from(move |()| {
             focus_from(NOTES, &[RUN]);
-            note.set(None);
+            work.stop_checking();
+            work.note.set(None);
         })
     }
 

@@ -8,6 +8,7 @@ use super::settings::{settings, wrong_rules};
 use super::texts::SetupTexts;
 use crate::sim::Config;
 use crate::ui::frame::files::choose_files;
+use crate::ui::frame::recorded::Entrance;
 use crate::ui::session::act::{Act, use_act};
 use crate::ui::session::view::NODES_MAX;
 use crate::ui::widgets::dialog::Dialog;
@@ -79,9 +80,9 @@ pub(crate) fn Setup(props: &SetupProps) -> Html {
                     </div>
                     { settings(&form) }
                     { wrong_rules(&form, props.shows_rules) }
-                    <button type="button" class="link" onclick={props.on_close.reform(|_| choose_files())}>
-                        { texts.open() }
-                    </button>
+                    <Entrance>
+                        <button type="button" onclick={props.on_close.reform(|_| choose_files())}>{ texts.open() }</button>
+                    </Entrance>
                 </div>
                 <footer class="buttons">
                     <button type="submit" class="primary" autofocus=true>{ texts.start() }</button>

@@ -14,6 +14,7 @@ use super::pace::Pace;
 use super::state::{CardMode, SessionState};
 use super::{time, verbs};
 use crate::ui::session::act::Act;
+use crate::ui::session::recorded::RecordedRun;
 use crate::ui::session::view::Said;
 
 impl SessionState {
@@ -36,10 +37,7 @@ impl SessionState {
                 }
             }
             Act::Open(scenario) => self.open(Scenario::clone(&scenario)),
-            Act::OpenTrace(trace) => {
-                self.replace(Self::of(Run::of_trace(&trace)));
-                self.is_trace = true;
-            }
+            Act::OpenTrace(recorded) => self.open_trace(recorded),
             Act::OpenLink(shared) => self.put(Self::of_link(&shared)?),
             Act::Card(stand) => self.show_card(&stand),
             Act::PlayUntil(at) => (self.playing, self.stop) = (true, Some(at)),
@@ -110,6 +108,22 @@ impl SessionState {
         }
         self.playing = true;
         self.journey.next.clear();
+    }
+
+    fn open_trace(&mut self, recorded: RecordedRun) {
+        // Going back leads out of the log, however many of its runs the user has chosen.
+        let is_same_log =
+            { self.recorded.as_ref() }.is_some_and(|old| old.log.files == recorded.log.files);
+        let last = is_same_log.then(|| self.last.take());
+        self.replace(Self::of(Run::of_trace(recorded.trace())));
+        if let Some(last) = last {
+            (self.last, self.said) = (last, None);
+        }
+        let finding = recorded.first_finding();
+        self.recorded = Some(recorded);
+        if let Some(event) = finding {
+            self.go(&Act::SeekEvent(event));
+        }
     }
 
     fn compare_with(&mut self, with: Option<BranchId>) {

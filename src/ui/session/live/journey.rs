@@ -163,7 +163,7 @@ impl SessionState {
             (Direction::Back, Search::Back)
         } else {
             // A trace has no events after its end.
-            let until = if self.is_trace {
+            let until = if self.recorded.is_some() {
                 branch.script().until
             } else {
                 let failed_search = self.failed_search.filter(|(of, _)| *of == branch.id());

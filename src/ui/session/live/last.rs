@@ -39,7 +39,7 @@ impl OtherRun {
         }
         let shared = state.shared(None);
         // A trace has no scenario that a link could hold.
-        let run = if state.is_trace {
+        let run = if state.recorded.is_some() {
             KeptRun::Whole(Box::new(state))
         } else if is_bare(&shared.branches) && shared.stops().is_empty() {
             return None;

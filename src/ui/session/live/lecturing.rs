@@ -118,7 +118,9 @@ impl SessionState {
         let count = self.lecturing.outline.order.len();
         match act {
             LectureAct::Add
-                if count < MAX_LECTURE_RUNS && self.presenting.of.is_some() && !self.is_trace =>
+                if count < MAX_LECTURE_RUNS
+                    && self.presenting.of.is_some()
+                    && self.recorded.is_none() =>
             {
                 let run = self.lecturing.runs.len();
                 self.lecturing.runs.push(self.shared(None));

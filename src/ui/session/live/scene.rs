@@ -25,9 +25,9 @@ impl SessionState {
         let take = Shared::new(&self.watch.take);
         let before = before.filter(|before| before.take == take);
         let mut scene = Scene::of(self.timeline.run(), self.drawn, take, before);
-        scene.is_lab = !self.is_trace && !matches!(self.card, CardMode::Open(..));
+        scene.is_lab = self.recorded.is_none() && !matches!(self.card, CardMode::Open(..));
         scene.lost.extend(self.watch.lost.iter().cloned());
-        scene.client.take_if(|_| self.is_trace);
+        scene.client.take_if(|_| self.recorded.is_some());
         scene
     }
 }

@@ -25,6 +25,7 @@ use super::sections::Tables;
 use super::time;
 use super::watch::Watch;
 use crate::ui::session::act::Stand;
+use crate::ui::session::recorded::RecordedRun;
 use crate::ui::session::view::{EventLog, Said, TimeView, View};
 
 pub(crate) use crate::timeline::share::AUTOMATIC;
@@ -84,7 +85,8 @@ pub(crate) struct SessionState {
     /// `true` if anything but time has changed since the last frame.
     pub(crate) touched: bool,
     pub(crate) looking: Inspecting,
-    pub(crate) is_trace: bool,
+    /// Present if the run replays a trace.
+    pub(crate) recorded: Option<RecordedRun>,
     /// `true` if the user has acted since this run appeared.
     pub(crate) acted: bool,
     pub(crate) last: Option<OtherRun>,
@@ -130,7 +132,7 @@ impl SessionState {
             notice_count: 0,
             touched: true,
             looking: Inspecting::default(),
-            is_trace: false,
+            recorded: None,
             acted: false,
             last: None,
             stop: None,

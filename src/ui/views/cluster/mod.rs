@@ -88,7 +88,11 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
 /// Acts on a press, and returns the popup that it opens.
 fn press(props: &StageProps, press: Press) -> Option<Popup> {
     let select = |selection| props.on_select.emit(Some(selection));
+    // A recorded run cannot be changed, so a press only selects.
+    let is_recorded = props.menus.session.run().is_trace;
     match (press, &props.draft) {
+        (Press::Server(id) | Press::Menu(id, _), _) if is_recorded => select(Selection::Node(id)),
+        (Press::Link(..), _) if is_recorded => {}
         (Press::Server(id) | Press::Log(id) | Press::Entry(id, _), Some(draft)) => {
             props.on_draft.emit(draft.toggled(id))
         }

@@ -21,7 +21,8 @@ pub struct NoteProps {
     pub at: Point,
     /// `true` if the message has since arrived or been lost.
     pub gone: bool,
-    pub on_drop: Callback<u64>,
+    /// `None` in a recorded run.
+    pub on_drop: Option<Callback<u64>>,
     pub on_close: Callback<()>,
 }
 
@@ -49,9 +50,9 @@ pub fn Note(props: &NoteProps) -> Html {
             }
         }
     };
-    let ondrop = props.on_drop.reform(move |_: MouseEvent| id);
+    let ondrop = { props.on_drop.as_ref() }.map(|on_drop| on_drop.reform(move |_: MouseEvent| id));
     // Only messages between servers can be lost.
-    let droppable = flight.kind.is_some() && !props.gone;
+    let droppable = flight.kind.is_some() && !props.gone && ondrop.is_some();
     html! {
         <div class="stage-note" role="dialog" aria-label={title(flight, lang)} style={place(at, LINES)}
             {onkeydown}>

@@ -110,6 +110,7 @@ pub fn Floating(props: &FloatingProps) -> Html {
                 act.emit(Act::DoToMessage(id, Verb::Drop(InFlight::default())));
                 then.emit(true);
             });
+            let on_drop = (!menus.session.run().is_trace).then_some(on_drop);
             let on_close = close.reform(|()| true);
             html! { <Note flight={flight.clone()} at={*at} gone={*gone} {on_drop} {on_close} /> }
         }

@@ -64,6 +64,8 @@ pub(crate) fn between_nodes(session: &Session) -> Vec<ListedMessage> {
 pub(crate) struct UnderWayProps {
     /// In order of arrival.
     pub(crate) messages: Vec<ListedMessage>,
+    /// `false` in a recorded run.
+    pub(crate) can_act: bool,
     pub(crate) playing: bool,
     pub(crate) selected: Option<u64>,
     pub(crate) on_select: Callback<Option<Selection>>,
@@ -96,7 +98,7 @@ pub(crate) fn UnderWay(props: &UnderWayProps) -> Html {
                 {key}
                 message={message.clone()}
                 {is_selected}
-                has_acts={is_its_own}
+                has_acts={is_its_own && props.can_act}
                 delay={*delay}
                 on_select={props.on_select.clone()}
             />
@@ -105,11 +107,13 @@ pub(crate) fn UnderWay(props: &UnderWayProps) -> Html {
     html! {
         <>
             <h3>{ fill(texts.under_way(), &[&messages.len()]) }</h3>
-            <label class="delay">
-                { texts.delay_by() }
-                <NumberField value={*delay} most={DELAY_MAX} {on_change} />
-                { "ms" }
-            </label>
+            if props.can_act {
+                <label class="delay">
+                    { texts.delay_by() }
+                    <NumberField value={*delay} most={DELAY_MAX} {on_change} />
+                    { "ms" }
+                </label>
+            }
             if messages.is_empty() {
                 <p class="empty">{ texts.nothing() }</p>
             } else {

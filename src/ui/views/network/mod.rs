@@ -94,15 +94,18 @@ pub(crate) fn Network(props: &NetworkProps) -> Html {
         chosen: &chosen,
         on_choose,
     };
+    let can_act = !props.session.run().is_trace;
     let content = html! {
         <div ref={scroller} class="scroller network" tabindex="0" role="group" aria-label={texts.title()}>
-            <p class="hint">{ texts.hint() }</p>
-            <table class="matrix" ref={table} aria-label={texts.matrix()} {onkeydown}>
-                { head(props, texts) }
-                { for (0..props.nodes.len()).map(|from| matrix.row(from)) }
-            </table>
-            { link(props, &chosen) }
-            <UnderWay {messages} playing={props.playing} selected={props.selected}
+            if can_act {
+                <p class="hint">{ texts.hint() }</p>
+                <table class="matrix" ref={table} aria-label={texts.matrix()} {onkeydown}>
+                    { head(props, texts) }
+                    { for (0..props.nodes.len()).map(|from| matrix.row(from)) }
+                </table>
+                { link(props, &chosen) }
+            }
+            <UnderWay {messages} {can_act} playing={props.playing} selected={props.selected}
                 on_select={props.on_select.clone()} />
         </div>
     };

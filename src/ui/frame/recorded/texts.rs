@@ -1,0 +1,48 @@
+//! The texts for the log of a real cluster.
+
+use crate::catalogue::catalogue;
+
+catalogue! {
+    pub(crate) RecordedTexts {
+        violated(property: &str): "{0} is violated", "se viola {0}", "viola-se {0}";
+        no_violation: "no violation", "ninguna violación", "nenhuma violação";
+        judged(judged: usize, all: usize):
+            "{0} of {1} properties judged", "{0} de {1} propiedades juzgadas", "{0} de {1} propriedades julgadas";
+        judged_title: "Judged in this run", "Juzgado en esta ejecución", "Julgado nesta execução";
+        not_judged: "Not judged", "Sin juzgar", "Não julgado";
+        never(properties: &str):
+            "No log shows enough to judge {0}, or the clients' reads.",
+            "Ningún registro muestra lo bastante para juzgar {0}, ni las lecturas de los clientes.",
+            "Nenhum registro mostra o bastante para julgar {0}, nem as leituras dos clientes.";
+        remarks: "Skipped or assumed", "Omitido o supuesto", "Omitido ou suposto";
+        remark_count(count: usize): "notes: {0}", "notas: {0}", "notas: {0}";
+        line(line: u32): "line {0}", "línea {0}", "linha {0}";
+        go_to: "Go to this moment", "Ir a este momento", "Ir a este momento";
+        cause: "First cause", "Primera causa", "Primeira causa";
+        earlier: "Earlier", "Antes", "Antes";
+        warning: "Warning", "Aviso", "Aviso";
+        question:
+            "All servers start anew in term 0, so a new run begins there. Did they forget their term?",
+            "Todos los servidores empiezan de nuevo en el mandato 0, así que ahí empieza otra ejecución. ¿Olvidaron su mandato?",
+            "Todos os servidores recomeçam no mandato 0, então ali começa outra execução. Esqueceram o seu mandato?";
+        same_cluster: "Check it as a restart", "Comprobarlo como reinicio", "Verificar como reinício";
+        run: "Run in the log", "Ejecución del registro", "Execução do registro";
+        run_name(number: usize): "run {0}", "ejecución {0}", "execução {0}";
+        failed_runs(failed: usize, all: usize):
+            "{0} of {1} runs failed", "fallaron {0} de {1} ejecuciones", "falharam {0} de {1} execuções";
+        names: "Names in the log", "Nombres en el registro", "Nomes no registro";
+        open_another: "Open another log…", "Abrir otro registro…", "Abrir outro registro…";
+        entrance: "Check your own Raft", "Comprueba tu propio Raft", "Verifique o seu próprio Raft";
+        promise:
+            "Open its log, or drop it on the page. Flotilla shows the line where it broke, and the line that caused it. The file stays on your computer.",
+            "Abre su registro, o suéltalo en la página. Flotilla muestra la línea donde falló, y la línea que lo causó. El archivo no sale de tu ordenador.",
+            "Abra o registro dele, ou solte-o na página. O Flotilla mostra a linha onde falhou, e a linha que causou isso. O arquivo fica no seu computador.";
+        example: "Try an example", "Probar un ejemplo", "Experimentar um exemplo";
+        function: "The function that prints the log", "La función que imprime el registro", "A função que imprime o registro";
+        language: "Programming language", "Lenguaje de programación", "Linguagem de programação";
+        calls:
+            "Change the names of the fields to yours. Call it with \"InitState\" where a server has started and read its saved state. Call it with \"State\" where it persists, and where its role or commit index has changed.",
+            "Cambia los nombres de los campos por los tuyos. Llámala con \"InitState\" donde un servidor ha arrancado y leído su estado guardado. Llámala con \"State\" donde lo guarda, y donde ha cambiado su rol o su índice confirmado.",
+            "Troque os nomes dos campos pelos seus. Chame-a com \"InitState\" onde um servidor iniciou e leu o seu estado gravado. Chame-a com \"State\" onde o grava, e onde mudou o seu papel ou o seu índice confirmado.";
+    }
+}
