@@ -41,8 +41,8 @@ walk("a student goes from the function to the line that caused the violation", a
   await reads(page.getByRole("dialog"), /to judge election-certificate, print the list of voters in conf/i);
   await page.keyboard.press("Escape");
 
-  // A cluster that saves nothing looks like two good runs.
-  await dropFiles(page, ["twice.log", [...fine, ...fine].join("\n")]);
+  // A cluster that saves nothing looks like two good runs. Without times, the lines keep their order.
+  await dropFiles(page, ["twice.log", [...fine, ...fine].join("\n").replace(/"ts":\d+,/g, "")]);
   await reads(findings, /Did they forget their term\?/);
   await button(page, "Check it as a restart").click();
   await page.getByRole("button", { name: /is violated/ }).waitFor();
