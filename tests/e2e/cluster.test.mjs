@@ -50,7 +50,7 @@ walk("who waits reads why and whom the proxy asks next, and the next event that 
   await page.keyboard.press("n");
   await reads(line, /^x=1 is on [345] of 5 servers: committed\.$/);
   await page.keyboard.press("n");
-  await eventually(async () => assert.match(await waits(), /x=1 saved/));
+  await eventually(async () => assert.match(await waits(), /ok \d+ ms/));
   await node(page, leader).click();
   await button(page, words.write).click();
   // The proxy learns that the leader is down, and then that the others know of no other.
@@ -74,12 +74,13 @@ walk("the space bar plays and pauses after a click, and presses what the keyboar
   await space(words.pause);
   await space(words.play);
   // An ordinary button is not pressed again either, not even by a key that is held.
-  await button(page, words.addServer).click();
+  await button(page, words.write).click();
   for (let repeats = 0; repeats < 3; repeats += 1) await page.keyboard.down("Space");
   await page.keyboard.up("Space");
   await button(page, words.pause).waitFor();
   await space(words.play);
-  assert.deepEqual([(await stateOf(page, "S1")).role, (await state(page)).nodes.length], ["down", 6]);
+  const operations = Object.values((await state(page)).ops).reduce((all, some) => all + some);
+  assert.deepEqual([(await stateOf(page, "S1")).role, operations], ["down", 1]);
   // A field keeps its spaces.
   const value = page.getByRole("textbox", { name: words.value });
   await value.click({ clickCount: 3 });

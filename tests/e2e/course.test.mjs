@@ -23,7 +23,7 @@ walk("a student finishes the path, and prints a recap that begins with the misse
   };
   await page.evaluate((progress) => localStorage.setItem("flotilla-lessons", progress), PROGRESS);
   await page.reload();
-  await button(page, `${words.path}: ${words.nextLesson}`).click();
+  await button(page, new RegExp(`^${words.path} \\d+/10: ${words.nextLesson}$`)).click();
   await page.locator(".lesson-position").getByText("Two are left").waitFor();
   await answer(words.showMe);
   await button(page, words.nextLesson).click();

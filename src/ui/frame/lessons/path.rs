@@ -24,12 +24,13 @@ pub(super) fn button(
         return Html::default();
     };
     let done = progress.done_in(Part::Path);
-    let name = format!("{}: {}", texts.path(), texts.next_lesson());
+    let count = format!("{done}/{}", PATH.len());
+    let name = format!("{} {count}: {}", texts.path(), texts.next_lesson());
     html! {
         <button type="button" class="quiet to-path" title={name.clone()} aria-label={name}
             onclick={press(on_command, Command::Follow(Part::Path, next))}>
             <span class="path-name">{ texts.path() }{ " " }</span>
-            { format!("{done}/{} ›", PATH.len()) }
+            { count }{ " ›" }
         </button>
     }
 }
