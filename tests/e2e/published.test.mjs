@@ -141,7 +141,7 @@ test("a page that cannot start says what it needs", OPTIONS, async () => {
   const enough = "allow-scripts allow-same-origin allow-forms";
   await (await frame("allow-scripts")).getByText(`sandbox="${enough}"`).waitFor();
   const inner = await frame(enough);
-  await inner.getByRole("button", { name: words.justPlay }).click();
+  // A private window stores nothing for a frame of another site, so the page begins in the lab.
   await inner.getByRole("textbox", { name: words.key, exact: true }).fill("x");
   await inner.getByRole("textbox", { name: words.value, exact: true }).fill("hello");
   await inner.getByRole("button", { name: words.write, exact: true }).click();

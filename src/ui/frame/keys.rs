@@ -176,6 +176,8 @@ fn shortcut(event: &KeyboardEvent, singles: bool, presents: bool) -> Option<Shor
     let is_held = event.repeat();
     let turn = |back| Some(Shortcut::Turn { back, is_held });
     match (key.as_str(), event.shift_key()) {
+        // The browser closes an open popover, even if the focus is no longer in it.
+        ("Escape", _) if within(":root:has(:popover-open)") => return None,
         ("Escape", _) => return Some(Shortcut::Stop),
         _ if !singles => return None,
         ("ArrowLeft" | "ArrowRight" | "Home" | "End", _) if within(MOVING) => return None,
