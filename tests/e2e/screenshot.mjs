@@ -10,10 +10,10 @@ import { button, node, seek, state, words, write } from "./user.mjs";
 
 /** The longest motion on the stage takes 1.5 s. */
 const SETTLED_MS = 1_700;
-const FRAME_MS = 100;
+const FRAME_MS = 150;
 /** The film's last picture stays this long. */
 const END_MS = 2_000;
-const COLOURS = 127;
+const COLOURS = 47;
 
 const { open, close } = await start();
 const file = (name) => path.join(ROOT, "docs", name);
@@ -53,13 +53,13 @@ async function film() {
       frames.push(PNG.sync.read(await page.screenshot()));
     }
   };
-  await shoot(({ leader }) => leader !== null, 35);
+  await shoot(({ leader }) => leader !== null, 20);
   await button(page, words.write).dispatchEvent("click");
-  await shoot(({ ops }) => ops.ok > 0, 25);
+  await shoot(({ ops }) => ops.ok > 0, 16);
   const { leader: first } = await state(page);
   await node(page, first).dispatchEvent("click");
   await page.keyboard.press("Escape");
-  await shoot(({ leader }) => leader !== null && leader !== first, 20);
+  await shoot(({ leader }) => leader !== null && leader !== first, 12);
   await writeFile(file("flotilla.gif"), gif(frames));
   await page.close();
 }

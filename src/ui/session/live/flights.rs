@@ -60,10 +60,9 @@ fn freight(flight: &sim::Flight, world: &World) -> Freight {
             Freight::Entries { chips, count }
         }
         Body::AppendEntriesReply { result, .. } => {
-            let leader = world.server(message.to).and_then(|server| server.node());
-            let known = leader.map(|leader| match leader.progress(message.from) {
-                Some(progress) => progress.match_index(),
-                None => leader.log().last_index(),
+            let known = world.server(message.to).map(|leader| {
+                let progress = leader.node().and_then(|node| node.progress(message.from));
+                progress.map_or(leader.log().last_index(), |it| it.match_index())
             });
             let is_news = match result {
                 AppendResult::Matched { match_index } => Some(match_index) > known,

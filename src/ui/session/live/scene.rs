@@ -7,7 +7,7 @@ use super::{flights, standing};
 use crate::kv::{ClientId, Operation, SharedCommand};
 use crate::raft::{Configuration, Entry, LogIndex, NodeId, NodeSet, Payload, Span};
 use crate::scenario::Run;
-use crate::sim::{Outcome, Server, World};
+use crate::sim::{ClockRate, Outcome, Server, World};
 use crate::ui::session::view::{
     CHIPS_MAX, Chip, Label, Lid, NewestOperation, NodeView, Quorums, Scene, SceneClient,
     SceneServer,
@@ -28,18 +28,27 @@ impl SessionState {
         scene.is_lab = self.recorded.is_none() && !matches!(self.card, CardMode::Open(..));
         scene.lost.extend(self.watch.lost.iter().cloned());
         scene.client.take_if(|_| self.recorded.is_some());
-        scene
+        match self.card {
+            CardMode::Open(..) => scene.without_rigging(),
+            _ => scene,
+        }
     }
 }
 
 impl Scene {
-    /// The present moment of a run that the session does not show. A small picture has no room for latencies.
+    /// The present moment of a run that the session does not show.
     pub(crate) fn still(run: &Run) -> Self {
         let (now, take) = (run.world().now().0 as f64, Shared::new(&Rc::new(())));
-        Self {
-            latencies: Vec::new(),
-            ..Self::of(run, now, take, None)
+        Self::of(run, now, take, None).without_rigging()
+    }
+
+    /// Lessons arrange their runs with slow links and fast clocks. Their texts name those that matter.
+    fn without_rigging(mut self) -> Self {
+        self.latencies.clear();
+        for server in &mut self.servers {
+            server.node.clock = ClockRate::TRUE;
         }
+        self
     }
 
     fn of(run: &Run, now: f64, take: Shared<()>, before: Option<&Self>) -> Self {
@@ -139,19 +148,34 @@ fn counted(server: &Server) -> Option<NodeSet> {
     Some(voters.iter().filter(has_it).collect())
 }
 
+/// Returns the last entry that is drawn as committed. A crash erases the commit index, but it makes no
+/// entry less safe, so a server that is down shows what the cluster has committed.
+pub(super) fn filled_index(server: &Server, run: &Run) -> LogIndex {
+    if server.is_up() {
+        return server.commit_index();
+    }
+    let log = server.log();
+    let (mut low, mut high) = (log.base().0.0, log.last_index().0);
+    while low < high {
+        let middle = LogIndex(low.midpoint(high) + 1);
+        match run.witness().committed_term(middle) == log.term_at(middle) {
+            true => low = middle.0,
+            false => high = middle.0 - 1,
+        }
+    }
+    LogIndex(low)
+}
+
 fn chips(server: &Server, last_index: u64, run: &Run) -> Vec<Chip> {
     let world = run.world();
     let leader = world.leader().and_then(|id| world.server(id));
+    let filled = filled_index(server, run);
     let first = LogIndex(last_index.saturating_sub(CHIPS_MAX) + 1);
     let entries = server
         .log()
         .iter_from(first.max(server.log().first_index()));
     let chips = entries.map(|(index, entry)| {
-        // A crash erases the commit index, but it makes no entry less safe.
-        let is_committed = match server.is_up() {
-            true => index <= server.commit_index(),
-            false => run.witness().committed_term(index) == Some(entry.term),
-        };
+        let is_committed = index <= filled;
         let leaders_term = leader.and_then(|leader| leader.log().term_at(index));
         Chip {
             is_pending: index > server.durable_index(),

@@ -82,7 +82,7 @@ struct LogFingerprint {
     leads: bool,
     first: LogIndex,
     last: (LogIndex, Term),
-    marks: [LogIndex; 3],
+    marks: [LogIndex; 4],
     progress: Option<(LogIndex, LogIndex)>,
 }
 
@@ -184,7 +184,7 @@ impl Sections {
                 replace(&mut self.view.cuts, cuts(world));
                 replace(&mut self.view.own, own_conditions(world));
             }
-            Section::Logs => self.renew_logs(world),
+            Section::Logs => self.renew_logs(run),
             Section::States => self.renew_states(world),
             Section::Operations => {
                 let shown = Rc::clone(&self.view.operations);
@@ -195,9 +195,10 @@ impl Sections {
         }
     }
 
-    fn renew_logs(&mut self, world: &World) {
+    fn renew_logs(&mut self, run: &Run) {
+        let world = run.world();
         let leader = world.leader().and_then(|id| world.server(id));
-        let prints = world.servers().iter().map(|s| print(s, leader));
+        let prints = world.servers().iter().map(|s| print(s, leader, run));
         let prints: Vec<LogFingerprint> = prints.collect();
         if prints != self.logs {
             let servers = world.servers().iter().zip(&prints);
@@ -245,7 +246,7 @@ fn replace<T: PartialEq>(part: &mut Rc<[T]>, new: impl Iterator<Item = T>) {
     }
 }
 
-fn print(server: &Server, leader: Option<&Server>) -> LogFingerprint {
+fn print(server: &Server, leader: Option<&Server>, run: &Run) -> LogFingerprint {
     let progress = leader.and_then(|leader| leader.node()?.progress(server.id()));
     LogFingerprint {
         id: server.id(),
@@ -255,6 +256,7 @@ fn print(server: &Server, leader: Option<&Server>) -> LogFingerprint {
         last: (server.log().last_index(), server.log().last_term()),
         marks: [
             server.commit_index(),
+            super::scene::filled_index(server, run),
             server.last_applied(),
             server.durable_index(),
         ],
@@ -263,13 +265,14 @@ fn print(server: &Server, leader: Option<&Server>) -> LogFingerprint {
 }
 
 fn log(server: &Server, print: &LogFingerprint) -> LogView {
-    let [commit, applied, durable] = print.marks;
+    let [commit, filled, applied, durable] = print.marks;
     LogView {
         id: print.id,
         down: print.down,
         leads: print.leads,
         log: server.log().clone(),
         commit,
+        filled,
         applied,
         durable,
         progress: print.progress,

@@ -140,6 +140,8 @@ pub struct LogView {
     /// A clone is cheap. Render only the visible rows.
     pub log: Log<SharedCommand>,
     pub commit: LogIndex,
+    /// The last entry that is drawn as committed. It differs from `commit` only while the server is down.
+    pub filled: LogIndex,
     pub applied: LogIndex,
     /// The last index on the disk.
     pub durable: LogIndex,

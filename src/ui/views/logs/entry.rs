@@ -46,7 +46,7 @@ fn chip(term: Term, state: EntryState, text: String) -> Html {
 pub(crate) fn entry_state(log: &LogView, index: LogIndex) -> EntryState {
     EntryState {
         durable: index <= log.durable,
-        committed: index <= log.commit,
+        committed: index <= log.filled,
         applied: index <= log.applied,
     }
 }
