@@ -122,6 +122,7 @@ try {
   await page.evaluate(fill, [CROWD, ENTRIES]);
   // With the caption of what is selected, too.
   await page.locator("[data-entry]").first().click();
+  await measure(browser, page, "9 nodes, crowded, the lab");
   await page.getByRole("button", { name: "Details", exact: true }).click();
   const tabs = await page.getByRole("tab").allInnerTexts();
   for (const tab of tabs) {

@@ -67,6 +67,15 @@ impl<'a> Pen<'a> {
         self
     }
 
+    /// Each square has a middle and the length of a side.
+    pub fn squares(&self, squares: impl Iterator<Item = (Point, f64)>) -> &Self {
+        self.ctx.begin_path();
+        for (Point { x, y }, side) in squares {
+            self.ctx.rect(x - side / 2.0, y - side / 2.0, side, side);
+        }
+        self
+    }
+
     pub fn curve(&self, [from, control, to]: [Point; 3]) -> &Self {
         self.line(&[from]);
         (self.ctx).quadratic_curve_to(control.x, control.y, to.x, to.y);

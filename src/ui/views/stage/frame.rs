@@ -286,27 +286,22 @@ impl Frame<'_> {
         }
     }
 
-    /// Entries are large squares and everything else is small. All edges come first, so that the colour
-    /// seldom changes.
+    /// Entries are large squares and everything else is small. Squares of one term share a path, and all
+    /// ways end as at a leader, because both save time in every frame.
     fn dots(&self, brush: Brush, flights: &[(&Flight, f64)]) {
+        let (layout, theme) = (self.layout, brush.pen.theme);
         let dot = |&(flight, progress): &(&Flight, f64)| {
-            let half = if matches!(flight.freight, Freight::Entries { .. }) {
-                5.0
-            } else {
-                2.5
-            };
-            (self.spot(flight, progress), half, flight.term)
+            let (from, to) = (layout.position(flight.from), layout.position(flight.to));
+            let has_entries = matches!(flight.freight, Freight::Entries { .. });
+            let side = if has_entries { 10.0 } else { 5.0 };
+            (layout.way(from, to, (1.0, 1.0)).at(progress), side)
         };
-        let dots = Vec::from_iter(flights.iter().map(dot));
-        let square = |at: Point, half: f64, colour| {
-            brush
-                .pen
-                .block(at.moved(-half, -half), (2.0 * half, 2.0 * half), colour)
-        };
-        dots.iter()
-            .for_each(|&(at, half, _)| square(at, half + 1.0, &brush.pen.theme.ink));
-        dots.iter()
-            .for_each(|&(at, half, term)| square(at, half, brush.pen.theme.term(term)));
+        for run in flights.chunk_by(|one, other| one.0.term == other.0.term) {
+            let squares = brush.pen.squares(run.iter().map(dot));
+            squares
+                .stroke(&theme.ink, 2.0)
+                .fill(theme.term(run[0].0.term));
+        }
     }
 
     /// Draws a wedge behind a flight, so that a still picture shows its direction.
