@@ -97,7 +97,7 @@ test("in Firefox one writes, crashes the leader and restarts it, and nothing is 
   await fill(words.value, "🚢");
   await press(words.write);
   await everywhere("x", "🚢");
-  await press(new RegExp(`^${first}, `));
+  await press(new RegExp(`^${first}, [^,]+, term `));
   await becomes(first, "down");
   const second = await newLeader(first);
   await press(words.read);
@@ -107,7 +107,7 @@ test("in Firefox one writes, crashes the leader and restarts it, and nothing is 
     await found(then);
   }
   await eventually(async () => assert.equal((await state()).ops.ok, 2));
-  await press(new RegExp(`^${first}, `), { button: "right" });
+  await press(new RegExp(`^${first}, [^,]+, term `), { button: "right" });
   await press(words.restart);
   await becomes(first, "follower");
   await eventually(async () => {

@@ -193,7 +193,8 @@ export const said = (page) => page.locator(".said");
 export const alert = (page) => page.getByRole("alert").filter({ hasText: /./ });
 
 /** The button that a node is. */
-export const node = (page, id) => button(page, new RegExp(`^${id}, `));
+// The headline is a button too, and may begin with the same name.
+export const node = (page, id) => button(page, new RegExp(`^${id}, `)).and(page.locator("[data-node]"));
 
 /** The middle of the curve between two servers, in the window. It bends a quarter of the way to the ring's centre. */
 export async function between(page, one, other, part = 0.5) {
