@@ -69,7 +69,7 @@ impl Watch {
         self.see(run);
     }
 
-    /// Records an event of a long stretch of playing, of which the user sees only the end.
+    /// Records an event during a long stretch of playing. The user sees only the end of the stretch.
     pub(crate) fn leap(&mut self, run: &Run) {
         self.pass(run);
         self.see(run);
