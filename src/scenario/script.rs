@@ -11,6 +11,7 @@ use crate::catalogue::{Lang, say};
 use crate::kv::ClientId;
 use crate::raft::{LogIndex, MessageKind, NodeId, Span, Term, Time};
 use crate::sim::Config;
+use crate::sorted::sort_by_key;
 
 use super::format::MAX_DURATION;
 use super::lesson::Lesson;
@@ -82,7 +83,7 @@ impl Scenario {
         }
         let mut whole = self.clone();
         whole.steps.append(&mut whole.card_steps);
-        whole.steps.sort_by_key(|step| step.at);
+        sort_by_key(&mut whole.steps, |step| step.at);
         Cow::Owned(whole)
     }
 
@@ -95,7 +96,7 @@ impl Scenario {
             .into_iter();
         let (acts, own): (Vec<_>, Vec<_>) = later.partition(|step| step.line == 0);
         self.card_steps.extend(own);
-        self.card_steps.sort_by_key(|step| step.at);
+        sort_by_key(&mut self.card_steps, |step| step.at);
         acts
     }
 

@@ -2,6 +2,7 @@
 
 use crate::kv::SharedCommand;
 use crate::raft::{Body, Message, NodeId, NodeSet, Span, Time};
+use crate::sorted::sort_by_key;
 
 use super::action::NetworkChange;
 use super::config::NetworkConfig;
@@ -307,7 +308,7 @@ impl Network {
             .filter(|(_, flight)| flight.is_under_way(now) && fits(flight))
             .map(|(slot, flight)| (slot, flight.id))
             .collect();
-        found.sort_by_cached_key(|&(_, id)| id);
+        sort_by_key(&mut found, |&(_, id)| id);
         found
     }
 

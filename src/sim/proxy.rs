@@ -364,7 +364,8 @@ impl Proxy {
         let leader = self.leader.filter(may_ask);
         let mut others: Vec<NodeId> = voters.iter().filter(|&node| Some(node) != leader).collect();
         if operation.needs_leader {
-            others.sort_by_key(|&node| Some(node) <= operation.last_asked);
+            let asked = others.partition_point(|&node| Some(node) <= operation.last_asked);
+            others.rotate_left(asked);
             return leader.into_iter().chain(others).collect();
         }
         let selected = operation.key_hash.checked_rem(others.len() as u64);

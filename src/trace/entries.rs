@@ -5,6 +5,7 @@ use std::collections::VecDeque;
 
 use crate::raft::{LogIndex, Term};
 use crate::sim::LogChange;
+use crate::sorted::sort_by_key;
 
 use super::event::{EventName, MessageType, PrintedLog, PrintedMessage, TraceEvent};
 use super::gaps::{Gaps, Need};
@@ -44,7 +45,7 @@ impl AssumedTerms {
             }
         }
         told.retain(|&(index, term)| index > 0 && term > 0);
-        told.sort_by_cached_key(|&(index, _)| index);
+        sort_by_key(&mut told, |&(index, _)| index);
         told.dedup_by(|(index, term), (before, known)| {
             let is_same = index == before;
             if is_same {

@@ -33,6 +33,7 @@ use crate::catalogue::{Lang, say};
 use crate::raft::{NodeId, NodeSet, Time};
 use crate::scenario::Error;
 use crate::sim::Recording;
+use crate::sorted::sort_by_key;
 
 pub use encoding::{decode, undecoded};
 pub use gaps::{Gap, Need};
@@ -198,7 +199,7 @@ pub fn are_parts<'t>(traces: impl Iterator<Item = &'t Trace> + Clone) -> bool {
     let all = traces.clone().flat_map(printing);
     let all: Vec<&str> = all.map(|(_, name)| name).collect();
     let mut apart = all.clone();
-    apart.sort_unstable();
+    sort_by_key(&mut apart, |&name| name);
     apart.dedup();
     let mentions_another = |trace: &Trace| {
         let mut silent = trace

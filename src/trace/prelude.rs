@@ -1,7 +1,7 @@
 //! Finds the nodes of a trace, and their states before the first event.
 
 use crate::raft::{Configuration, NodeId, NodeSet, ObservedRole};
-use crate::sorted::SortedMap;
+use crate::sorted::{SortedMap, sort_by_key};
 
 use super::event::{EventName, PrintedLog, PrintedMembers, TraceEvent};
 use super::names::{self, NodeNames};
@@ -51,7 +51,7 @@ impl NodeIds {
         }
         let numbers = numbers.iter().map(|&(number, ())| number);
         let mut named: Vec<(String, u64)> = numbers.map(|n| (names.name(n), n)).collect();
-        named.sort_by_cached_key(|(name, _)| names::order(name));
+        sort_by_key(&mut named, |(name, _)| names::order(name));
         let small = |name: &str| name.parse().ok().and_then(NodeId::new);
         let as_they_are = named.iter().all(|(name, _)| small(name).is_some());
         let mut nodes = Self {

@@ -3,6 +3,7 @@
 
 use crate::catalogue::catalogue;
 use crate::scenario::MAX_ERRORS;
+use crate::sorted::sort_by_key;
 
 use super::{FileError, SourceLine};
 
@@ -111,7 +112,7 @@ impl Problems {
             (file, error)
         };
         let mut errors: Vec<FileError> = self.errors.into_iter().map(count).collect();
-        errors.sort_unstable();
+        sort_by_key(&mut errors, FileError::clone);
         errors.truncate(MAX_ERRORS);
         errors
     }

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use crate::raft::{Configuration, HardState, LogIndex, NodeId, NodeSet, ObservedRole, Term, Time};
 use crate::scenario::MAX_DURATION;
 use crate::sim::{Coverage, LogChange, NodeEvent, NodeState, Observation, Observed, Recording};
+use crate::sorted::sort_by_key;
 
 use super::commands::{CommandTable, NodeCommands};
 use super::entries::{AssumedTerms, ClusterLogs, NodeLog};
@@ -483,7 +484,7 @@ impl Resolver {
         }
         let losses = self.losses();
         let mut events: Vec<_> = self.events.into_iter().zip(0..).chain(losses).collect();
-        events.sort_by_cached_key(|(event, _)| (0_u32, event.at.0));
+        sort_by_key(&mut events, |(event, _)| event.at);
         let lines = events
             .iter()
             .map(|&(_, position)| lines[position].line)

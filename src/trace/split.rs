@@ -3,6 +3,8 @@
 
 use std::collections::{HashMap, HashSet};
 
+use crate::sorted::sort_by_key;
+
 use super::SourceLine;
 use super::event::{EventName, TraceEvent};
 
@@ -84,7 +86,7 @@ pub(super) fn runs(
     // A clock that begins at 0 for each run would shuffle the runs.
     let is_by_time = !has_clock_reset(&events) || events.iter().any(|event| event.line.file > 0);
     let time = |event: &TraceEvent| if is_by_time { event.micros } else { 0 };
-    events.sort_by_cached_key(|event| (section(event), time(event)));
+    sort_by_key(&mut events, |event| (section(event), time(event)));
     let mut origins = Vec::new();
     for events in events.chunk_by(|one, next| section(one) == section(next)) {
         let mut bounds = vec![0];
@@ -109,7 +111,7 @@ pub(super) fn runs(
             rest => events.split_off(rest),
         };
         if !is_by_time {
-            run.sort_by_cached_key(|event| (0_u32, event.micros));
+            sort_by_key(&mut run, |event| event.micros);
         }
         runs.push((origin, run));
     }

@@ -1,7 +1,6 @@
 //! Reads single values of a file. Each method returns the value, or reports an error and returns `None`, so that
 //! reading continues and finds the other errors.
 
-use std::collections::BinaryHeap;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
@@ -11,6 +10,7 @@ use toml::de::{DeTable, DeValue};
 use crate::kv::ClientId;
 use crate::raft::{NodeId, NodeSet, Span};
 use crate::sim::{ClockRate, Probability, SpanRange};
+use crate::sorted::sort_by_key;
 
 use super::error::{Error, LineIndex};
 use super::words::{clip, found, guess, list, right_place};
@@ -60,7 +60,7 @@ pub(super) fn entries<'v>(map: &'v DeTable<'v>) -> Vec<(&'v str, usize, TomlValu
         .iter()
         .map(|(key, value)| (&**key.get_ref(), key.span().start, value))
         .collect();
-    entries.sort_by_cached_key(|&(_, byte, _)| byte as u64);
+    sort_by_key(&mut entries, |&(_, byte, _)| byte);
     entries
 }
 
@@ -91,11 +91,12 @@ impl<'t> FileReader<'t> {
     }
 
     /// The errors in the order of the text.
-    pub(super) fn finish(self) -> Result<(), Vec<Error>> {
+    pub(super) fn finish(mut self) -> Result<(), Vec<Error>> {
         if self.errors.is_empty() {
             return Ok(());
         }
-        Err(BinaryHeap::from(self.errors).into_sorted_vec())
+        sort_by_key(&mut self.errors, Error::clone);
+        Err(self.errors)
     }
 
     pub(super) fn line(&self, byte: usize) -> u32 {

@@ -4,6 +4,7 @@ use toml::de::DeValue;
 
 use crate::raft::{Configuration, LogIndex, NodeId, NodeSet, Term};
 use crate::sim::{ClockRate, StartState};
+use crate::sorted::sort_by_key;
 
 use super::reader::{FileReader, MAX_INTEGER, TomlTable, TomlValue};
 use super::{MAX_VOTERS, node_settings};
@@ -67,7 +68,7 @@ pub(super) fn states(
         .iter()
         .filter_map(|table| state(reader, table, all))
         .collect();
-    states.sort_by_cached_key(|state| u64::from(state.id.number()));
+    sort_by_key(&mut states, |state| state.id);
     states
 }
 

@@ -4,6 +4,7 @@ use toml::de::{DeTable, DeValue};
 
 use crate::raft::{NodeId, NodeSet, Span, Time};
 use crate::scenario::script::Step;
+use crate::sorted::sort_by_key;
 
 use super::reader::{FileReader, TomlTable, TomlValue};
 use super::{MAX_DURATION, MAX_STEPS, verbs};
@@ -91,7 +92,7 @@ fn read(
             break;
         }
     }
-    steps.sort_by_cached_key(|(step, _): &(Step, bool)| step.at.0);
+    sort_by_key(&mut steps, |(step, _)| step.at);
     steps
 }
 

@@ -5,7 +5,7 @@ use crate::catalogue::Lang;
 use crate::sim::{
     Flight, Happening, Host, Leg, LegEnd, LegLoad, MessageHead, OperationStep, Says, Server, World,
 };
-use crate::sorted::SortedMap;
+use crate::sorted::{SortedMap, sort_by_key};
 use crate::timeline::mark::appearance;
 use crate::why::Say;
 use crate::words;
@@ -43,7 +43,7 @@ impl DiagramBuilder {
             .map(|flight| of_message(flight, world, self.lang));
         let legs = world.legs().filter_map(|leg| of_leg(leg, world, self.lang));
         self.lines = messages.chain(legs).collect();
-        self.lines.sort_by_key(|line| line.sent);
+        sort_by_key(&mut self.lines, |line| line.sent);
         for (place, line) in self.lines.iter().enumerate() {
             match line.cargo {
                 Cargo::Message { .. } => self.messages.insert(line.id, place),

@@ -1,6 +1,8 @@
 //! Finds the causal past and future of a point or line in a space-time diagram: everything that
 //! could have influenced it, and everything that it could influence.
 
+use crate::sorted::sort_by_key;
+
 use super::{End, SpaceTime};
 
 /// A point or line together with its causal past and future, within the stretch.
@@ -59,7 +61,7 @@ impl SpaceTime {
                 received.push((at, index));
             }
         }
-        received.sort_unstable();
+        sort_by_key(&mut received, |&pair| pair);
         let mut is_past = vec![false; point + 1];
         is_past[point] = true;
         for at in (0..=point).rev() {

@@ -14,6 +14,7 @@ use crate::raft::LogIndex;
 use crate::scenario::script::{Scenario, Step, Stretch};
 use crate::scenario::settings::TABLES;
 use crate::sim::{ClockRate, Config, StartState};
+use crate::sorted::sort_by_key;
 
 use super::steps::CARDS_ONLY;
 use super::values::{TomlKeys, array, at, node as named, seed, text};
@@ -73,7 +74,7 @@ pub(super) fn steps_to(out: &mut String, scenario: &Scenario) -> fmt::Result {
         .map(|step| (step, false))
         .chain(of_cards)
         .collect();
-    steps.sort_by_key(|(step, _)| step.at);
+    sort_by_key(&mut steps, |(step, _)| step.at);
     for (step, cards_only) in steps {
         step_to(out, scenario, step, cards_only)?;
     }

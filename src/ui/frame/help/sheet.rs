@@ -97,7 +97,9 @@ fn glossary(texts: GlossaryTexts, on_close: &Callback<()>) -> Html {
         }
     };
     let mut terms: Vec<_> = texts.all().collect();
-    terms.sort_by_cached_key(|(_, name, _)| name.chars().map(plain).collect::<String>());
+    crate::sorted::sort_by_key(&mut terms, |(_, name, _)| {
+        name.chars().map(plain).collect::<String>()
+    });
     let row = |(term, name, means): (&'static str, &'static str, &'static str)| {
         let lesson = to_lesson(term, texts.lang());
         html! { <><dt>{ name }</dt><dd>{ means }{ " " }{ lesson }</dd></> }

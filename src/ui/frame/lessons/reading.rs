@@ -192,7 +192,7 @@ impl Reading {
         let answers = self.answers();
         let count = answers.len();
         let mut order: Vec<_> = (0..count).collect();
-        order.sort_by_key(|&place| match answers[place].node {
+        crate::sorted::sort_by_key(&mut order, |&place| match answers[place].node {
             Some(node) => usize::from(node.number()),
             None => (place + self.seed as usize) % count,
         });

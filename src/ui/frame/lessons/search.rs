@@ -34,7 +34,7 @@ pub(super) fn results(
         (!questions.is_empty()).then_some((rank.unwrap_or(usize::MAX), lesson, questions))
     });
     let mut found: Vec<_> = found.collect();
-    found.sort_by_key(|(rank, ..)| *rank);
+    crate::sorted::sort_by_key(&mut found, |(rank, ..)| *rank);
     let count = match found.len() {
         0 if is_whole => texts.nothing_found().to_owned(),
         count => texts.lessons_found(count),

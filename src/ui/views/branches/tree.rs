@@ -23,7 +23,7 @@ fn add(branches: &[BranchView], parent: Option<BranchId>, at: usize, rows: &mut 
     let children = (0..branches.len()).filter(|&place| branches[place].parent == parent);
     let mut children: Vec<usize> = children.collect();
     children.reverse();
-    children.sort_by_key(|&place| u64::MAX - branches[place].begin.0);
+    crate::sorted::sort_by_key(&mut children, |&place| u64::MAX - branches[place].begin.0);
     for branch in children {
         let row = rows.len();
         let below = parent.map_or(0, |_| row - at);

@@ -231,7 +231,7 @@ fn seating(count: usize, groups: &[NodeSet]) -> Vec<usize> {
         (mean, group, usual(server))
     };
     let mut order = Vec::from_iter(0..count);
-    order.sort_unstable_by_key(|&server| rank(server));
+    crate::sorted::sort_by_key(&mut order, |&server| rank(server));
     order
 }
 
