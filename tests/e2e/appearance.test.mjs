@@ -7,8 +7,8 @@ import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import { isInSight, misfits } from "./layout.mjs";
 import {
-  between, button, clock, dropFiles, fromMenu, fromMore, goes, hasFocus, newRun, node, openCard, openTab, reads, region,
-  seek, stand, words,
+  between, button, clock, drawn, dropFiles, fromMenu, fromMore, goes, hasFocus, newRun, node, openCard, openTab, pick,
+  reads, region, seek, stand, stateOf, words,
 } from "./user.mjs";
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
@@ -236,14 +236,32 @@ walk("the cluster is the page: it has room, few controls surround it, and nine l
 const HALF_WAY_US = 264_000;
 const SLOW = 'title = "T"\nseed = 1\n[network]\nlatency = "100ms"';
 
-/** Opens the note of the message that is half way between two nodes. */
-async function openNote(page, ...ids) {
-  // The way ends at the receiver's log, so its half is before the middle of the curve.
-  await page.mouse.click(...(await between(page, ...ids, 0.36)));
-  const note = page.getByRole("dialog", { name: "RequestVote" });
-  await note.waitFor();
-  return note;
-}
+/** Presses the message that is half way from S5 to S1. The way ends at the receiver's log, so its half is before the
+ * middle of the curve. */
+const pressMessage = async (page) => page.mouse.click(...(await between(page, "S5", "S1", 0.36)));
+
+walk("a message has a card with its actions, and a menu where there is no card", async (page) => {
+  await stand(page, HALF_WAY_US, SLOW);
+  await pressMessage(page);
+  const caption = page.locator(".caption");
+  await reads(caption, /^RequestVote, S5 to S1[^]*Drop\s*Duplicate\s*Delay by 100\sms\s*Deliver now/);
+  await button(caption, /^Drop/).click();
+  await reads(caption, /dropped/);
+  assert(await button(caption, /^Deliver now/).isDisabled());
+  await newRun(page);
+  await goes(caption);
+
+  await stand(page, HALF_WAY_US, SLOW);
+  await fromMenu(page, words.fullScreen);
+  await page.locator(".presentation [data-node]").first().waitFor();
+  await drawn(page);
+  await pressMessage(page);
+  const menu = page.locator(".stage-menu");
+  await reads(menu, /S5 .* S1/);
+  await pick(page, words.deliverNow);
+  await goes(menu);
+  assert.equal((await stateOf(page, "S1")).term, 1);
+});
 
 walk("terms on the cluster are explained, and the keyboard goes on where it was", async (page) => {
   await stand(page, HALF_WAY_US, SLOW);
@@ -251,12 +269,6 @@ walk("terms on the cluster are explained, and the keyboard goes on where it was"
     await page.locator(`.stage [data-term=${term}]`).first().hover();
     await reads(page.getByRole("tooltip"), means);
   }
-  await button(page, words.partition).focus();
-  const note = await openNote(page, "S5", "S1");
-  await hasFocus(button(note, "Close"));
-  await page.keyboard.press("Escape");
-  await goes(note);
-  await hasFocus(page.locator(".stage"));
 
   await stand(page, MOMENT_US, RUN);
   await button(page, words.stateView).click();
@@ -275,12 +287,7 @@ walk("terms on the cluster are explained, and the keyboard goes on where it was"
   await hasFocus(field);
 });
 
-walk("notes, fields and tabs show what is so now", async (page) => {
-  await stand(page, HALF_WAY_US, SLOW);
-  const note = await openNote(page, "S5", "S1");
-  await newRun(page);
-  await goes(note);
-
+walk("fields and tabs show what is so now", async (page) => {
   await stand(page, 1_000_000, 'title = "T"');
   await fromMore(page, words.setUpNetwork);
   const [low, high] = [2, 3].map((place) => dialog(page).getByRole("spinbutton").nth(place));

@@ -75,7 +75,7 @@ walk("a message, a node, an entry and an operation tell what they are for, and w
   const { node: on, index, entry } = JSON.parse(await page.evaluate(() => navigator.clipboard.readText()));
   assert.deepEqual({ on, index, kind: entry.kind }, { on: "S1", index: 1, kind: "no-op" });
   await inspector.getByRole("button", { name: "S2", exact: true }).click();
-  await inspector.getByRole("heading", { name: "Node S2" }).waitFor();
+  await inspector.getByRole("heading", { name: "Server S2" }).waitFor();
 
   await button(page, words.write).click();
   await stand(page, 600_000);

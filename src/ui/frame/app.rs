@@ -12,7 +12,6 @@ use super::notice::notice;
 use super::page::Page;
 use super::preference::use_preferences;
 use super::presentation::{use_prepare, use_presented};
-use super::pressed::Keys;
 use super::selecting::use_selecting;
 use super::transport::use_until;
 use crate::obstacle::Obstacle;
@@ -65,7 +64,10 @@ pub fn App(props: &AppProps) -> Html {
         preparing,
         on_until,
     });
-    let on_key = use_callback(Keys::of(&page, until), |key, keys| keys.press(key));
+    let on_key = Callback::from({
+        let page = page.clone();
+        move |key| page.press(key, until)
+    });
     use_shortcut_keys(
         page.preferences.shortcuts.is_on,
         page.presented.is_some(),

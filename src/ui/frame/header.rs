@@ -8,16 +8,14 @@ use super::arrangement::{Arrangement, Sheet};
 use super::details::DETAILS;
 use super::files::RunMenu;
 use super::page::Page;
-use super::preference::{Preferences, ThemeChoice};
+use super::preference::Preferences;
 use super::presentation::fill_screen;
 use super::presentation::texts::PresentationTexts;
 use super::recorded::RecordedBadge;
-use super::safety::Safety;
 use super::texts::ShellTexts;
 use crate::ui::widgets::hooks::{CLUSTER, focus};
 use crate::ui::widgets::menu::Item;
 use crate::ui::widgets::shared::Shared;
-use crate::ui::widgets::text::Lang;
 
 impl Page {
     pub(super) fn header(&self) -> Html {
@@ -38,7 +36,7 @@ impl Page {
                 } else if let Some(recorded) = self.recorded() {
                     <RecordedBadge ..recorded />
                 } else {
-                    <Safety safety={Shared::new(&self.view.safety)} policy={self.run.config.raft.policy} />
+                    { self.safety_badge() }
                 }
                 <nav>
                     if is_phone && !self.is_lesson {
@@ -124,25 +122,7 @@ impl PageItems {
             );
             items.extend(of_run);
         }
-        items.extend(ThemeChoice::ALL.map(|theme| {
-            let name = match theme {
-                ThemeChoice::System => texts.theme_system(),
-                ThemeChoice::Light => texts.theme_light(),
-                ThemeChoice::Dark => texts.theme_dark(),
-            };
-            Item::new(name, preferences.on_theme.reform(move |()| theme)).in_row(
-                texts.theme(),
-                name,
-                theme == preferences.theme,
-            )
-        }));
-        items.extend(Lang::ALL.map(|lang| {
-            Item::new(lang.name(), preferences.on_lang.reform(move |()| lang)).in_row(
-                texts.language(),
-                lang.name(),
-                lang == preferences.lang,
-            )
-        }));
+        items.extend(preferences.items());
         items
     }
 }

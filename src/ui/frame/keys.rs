@@ -1,12 +1,14 @@
 //! The keys that act wherever the focus is.
 
+use std::cell::RefCell;
+use std::rc::Rc;
+
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, KeyboardEvent};
+use web_sys::{Document, Element, KeyboardEvent};
 use yew::prelude::*;
 
 use crate::ui::widgets::dom;
-use crate::ui::widgets::hooks::use_document_event;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Shortcut {
@@ -58,22 +60,27 @@ pub(crate) fn use_shortcut_keys(on: bool, presents: bool, callback: Callback<Sho
     // Effects run late on a busy machine. A key must not act on the state of an earlier render meanwhile.
     let latest = use_mut_ref(Callback::noop);
     latest.replace(callback);
-    let callback = use_callback((), move |shortcut, ()| {
-        let latest = latest.borrow().clone();
-        latest.emit(shortcut);
+    use_effect_with((on, presents), move |&(on, presents)| {
+        let emit = Callback::from(move |shortcut| {
+            let latest = latest.borrow().clone();
+            latest.emit(shortcut);
+        });
+        let listeners = dom::document().map(|document| {
+            let space = on.then(|| space_after_pointer(&document, &emit));
+            let options = EventListenerOptions::enable_prevent_default();
+            let keys =
+                EventListener::new_with_options(&document, "keydown", options, move |event| {
+                    if let Some(shortcut) =
+                        event.dyn_ref().and_then(|key| shortcut(key, on, presents))
+                    {
+                        event.prevent_default();
+                        emit.emit(shortcut);
+                    }
+                });
+            (space, keys)
+        });
+        move || drop(listeners)
     });
-    use_space_after_pointer(on, callback.clone());
-    let what = (on, presents, callback);
-    let listener = use_callback(what, |event: Event, (on, presents, callback)| {
-        let Ok(event) = event.dyn_into::<KeyboardEvent>() else {
-            return;
-        };
-        if let Some(shortcut) = shortcut(&event, *on, *presents) {
-            event.prevent_default();
-            callback.emit(shortcut);
-        }
-    });
-    use_document_event("keydown", listener);
 }
 
 /// Tracks the source of the focus. `:focus-visible` cannot tell it, because browsers turn that on with the first key.
@@ -88,7 +95,7 @@ struct PointerFocus {
 impl PointerFocus {
     /// Follows an event. Returns `true` for the space bar on a control that has its focus from a pointer.
     fn observe(&mut self, event: &Event) -> bool {
-        let focused = web_sys::window().and_then(|window| window.document()?.active_element());
+        let focused = dom::document().and_then(|document| document.active_element());
         if let Some(key) = event.dyn_ref::<KeyboardEvent>() {
             self.is_pointing = false;
             let is_plain = !(key.alt_key() || key.ctrl_key() || key.meta_key());
@@ -111,32 +118,26 @@ impl PointerFocus {
 
 /// After a click, the space bar plays and pauses instead of pressing the clicked control again. The listeners capture,
 /// so the control never sees the key.
-#[hook]
-fn use_space_after_pointer(on: bool, callback: Callback<Shortcut>) {
-    let focus = use_mut_ref(PointerFocus::default);
-    use_effect_with((on, callback), move |(on, callback)| {
-        let options = EventListenerOptions {
-            phase: EventListenerPhase::Capture,
-            passive: false,
-        };
-        let listeners = dom::document().filter(|_| *on).map(|document| {
-            // A window without the focus gets no `focusin`, so `pointerup` looks at the focus too.
-            ["pointerdown", "pointerup", "focusin", "keydown"].map(|name| {
-                let (focus, callback) = (focus.clone(), callback.clone());
-                EventListener::new_with_options(&document, name, options, move |event| {
-                    if !focus.borrow_mut().observe(event) {
-                        return;
-                    }
-                    event.prevent_default();
-                    event.stop_propagation();
-                    if !event.unchecked_ref::<KeyboardEvent>().repeat() {
-                        callback.emit(Shortcut::Toggle);
-                    }
-                })
-            })
-        });
-        move || drop(listeners)
-    });
+fn space_after_pointer(document: &Document, callback: &Callback<Shortcut>) -> [EventListener; 4] {
+    let focus = Rc::<RefCell<PointerFocus>>::default();
+    let options = EventListenerOptions {
+        phase: EventListenerPhase::Capture,
+        passive: false,
+    };
+    // A window without the focus gets no `focusin`, so `pointerup` looks at the focus too.
+    ["pointerdown", "pointerup", "focusin", "keydown"].map(|name| {
+        let (focus, callback) = (focus.clone(), callback.clone());
+        EventListener::new_with_options(document, name, options, move |event| {
+            if !focus.borrow_mut().observe(event) {
+                return;
+            }
+            event.prevent_default();
+            event.stop_propagation();
+            if !event.unchecked_ref::<KeyboardEvent>().repeat() {
+                callback.emit(Shortcut::Toggle);
+            }
+        })
+    })
 }
 
 fn shortcut(event: &KeyboardEvent, singles: bool, presents: bool) -> Option<Shortcut> {

@@ -3,12 +3,12 @@
 mod actions;
 mod app;
 mod arrangement;
+mod card;
 mod details;
 pub(crate) mod files;
 mod header;
 pub(crate) mod help;
 mod keys;
-mod language;
 pub(crate) mod lessons;
 mod notice;
 mod page;

@@ -5,9 +5,9 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::actions::{ActionTexts, Actions, Cutting};
+use super::actions::{ActionTexts, Actions};
 use super::arrangement::{Arrangement, Sheet};
-use super::details::{Details, INSPECTOR, NETWORK};
+use super::details::Details;
 use super::help::{Asked, Help};
 use super::lessons::Lessons;
 use super::preference::Preferences;
@@ -22,6 +22,7 @@ use crate::scenario::lesson::{May, Show};
 use crate::timeline::Kinds;
 use crate::timeline::share::Presentation;
 use crate::ui::session::act::Act;
+use crate::ui::session::recorded::RecordedRun;
 use crate::ui::session::selection::Selection;
 use crate::ui::session::view::{RoleView, Still, TimeView, UndoTarget, View};
 use crate::ui::session::{RunView, Session};
@@ -30,7 +31,6 @@ use crate::ui::views::cluster::conditions::conditions;
 use crate::ui::views::cluster::course::CourseForm;
 use crate::ui::views::cluster::menus::Menus;
 use crate::ui::views::cluster::{Stage, StageText};
-use crate::ui::views::inspector::Caption;
 use crate::ui::views::logs::texts::LogsTexts;
 use crate::ui::views::operations::Clients;
 use crate::ui::views::operations::form::OperationDraft;
@@ -137,24 +137,28 @@ impl Page {
         self.is_lesson && self.lessons.task().is_some()
     }
 
-    /// The last event that matters. A press goes to its moment.
+    /// The last event that matters, or a fresh violation. A press goes to its moment.
     pub(super) fn headline(&self) -> Html {
         if self.arrangement.cut.is_some() {
             return html! { <p class="narration" role="status">{ ActionTexts::new(self.lang).where_to_cut() }</p> };
         }
-        let told = &self.view.narration;
-        let act = match told.event {
-            0 => Act::Seek(told.at),
-            event => Act::SeekEvent(event),
+        let (narration, violation) = (&self.view.narration, self.fresh_violation());
+        let class = classes!("narration", violation.is_some().then_some("bad"));
+        let act = match (&violation, narration.event) {
+            (Some((_, at)), _) => Act::Seek(*at),
+            (None, 0) => Act::Seek(narration.at),
+            (None, event) => Act::SeekEvent(event),
         };
-        let sentence = told.line.say(self.lang);
-        let named = { self.run.recorded.as_ref() }
-            .map(|run| run.trace().with_ids_and_names(&sentence, self.lang));
-        let letters = named.as_deref().unwrap_or(&sentence).chars().count();
+        let sentence = narration.line.say(self.lang);
+        let with_names = |run: &RecordedRun| run.trace().with_ids_and_names(&sentence, self.lang);
+        let plain = violation
+            .map(|(text, _)| text)
+            .or_else(|| self.run.recorded.as_ref().map(with_names));
+        let letters = plain.as_deref().unwrap_or(&sentence).chars().count();
         html! {
-            <p class="narration" role="status" style={format!("--letters: {letters}")}>
+            <p {class} role="status" style={format!("--letters: {letters}")}>
                 <button type="button" title={self.texts().narration()} onclick={self.on_act.reform(move |_| act.clone())}>
-                    { named.map_or_else(|| headline(told, self.lang), Html::from) }
+                    { plain.map_or_else(|| headline(narration, self.lang), Html::from) }
                 </button>
             </p>
         }
@@ -184,6 +188,7 @@ impl Page {
         html! {
             <Stage menus={self.menus()} run={(Shared::new(&self.run.config), self.still.0)}
                 selected={self.selecting.selected} on_select={&self.selecting.on_select}
+                has_card={!self.is_lesson && self.presented.is_none()}
                 draft={self.arrangement.cut.clone()} on_draft={&self.arrangement.on_cut} />
         }
     }
@@ -242,16 +247,6 @@ impl Page {
         }
     }
 
-    fn card(&self, selection: Selection) -> Html {
-        html! {
-            <Caption session={self.session.clone()} still={self.still} running={self.run.playing}
-                frame={self.session.found()} {selection} on_select={&self.selecting.on_select}
-                on_inspect={self.arrangement.details.on_tab.reform(|()| INSPECTOR)}>
-                { for selection.node().filter(|_| !self.run.is_trace).map(|id| self.server_actions(id)) }
-            </Caption>
-        }
-    }
-
     pub(super) fn menus(&self) -> Menus {
         Menus {
             nodes: Rc::clone(&self.view.nodes),
@@ -274,8 +269,7 @@ impl Page {
         html! {
             <div class="act">
                 if let Some(groups) = &arrangement.cut {
-                    <Cutting groups={groups.clone()} set={arrangement.set_cut.clone()}
-                        on_link={(!self.is_lesson).then(|| arrangement.details.on_tab.reform(|()| NETWORK))} />
+                    { self.cutting(groups) }
                 } else {
                     <Actions menus={self.menus()} groups={Rc::clone(&self.view.groups)}
                         arrangement={arrangement.clone()} operation={self.operation.clone()}

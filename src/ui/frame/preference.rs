@@ -2,17 +2,19 @@
 
 use yew::prelude::*;
 
-use super::language::use_language;
+use super::texts::ShellTexts;
 use crate::ui::widgets::dom;
-use crate::ui::widgets::hooks::Store;
+use crate::ui::widgets::hooks::use_stored;
+use crate::ui::widgets::menu::Item;
 use crate::ui::widgets::text::Lang;
 
 #[derive(Clone, PartialEq)]
 pub(crate) struct Preferences {
     pub(crate) lang: Lang,
-    pub(crate) on_lang: Callback<Lang>,
-    pub(crate) theme: ThemeChoice,
-    pub(crate) on_theme: Callback<ThemeChoice>,
+    on_lang: Callback<AttrValue>,
+    /// `light` or `dark`, as the style sheet names them. Anything else follows the system's setting.
+    theme: AttrValue,
+    on_theme: Callback<AttrValue>,
     /// Single keys act. People who dictate must be able to turn that off (WCAG 2.1.4).
     pub(crate) shortcuts: Switch,
     /// *In the picture now* is shown.
@@ -26,10 +28,22 @@ pub(crate) struct Switch {
     pub(crate) on_switch: Callback<bool>,
 }
 
+/// Also applies the language and the theme to the page.
 #[hook]
 pub(crate) fn use_preferences() -> Preferences {
-    let (lang, on_lang) = use_language();
-    let (theme, on_theme) = use_theme();
+    let (lang, on_lang) = use_stored("flotilla-language");
+    let usual = *use_memo((), |()| browser_lang().unwrap_or_default());
+    let lang = Lang::from_code(&lang).unwrap_or(usual);
+    let (theme, on_theme) = use_stored("flotilla-theme");
+    use_effect_with((lang, theme.clone()), |(lang, theme)| {
+        let Some(root) = dom::root() else { return };
+        // Setting a valid attribute cannot fail.
+        let _ = root.set_attribute("lang", lang.code());
+        let _ = match theme.as_str() {
+            "light" | "dark" => root.set_attribute("data-theme", theme),
+            _ => root.remove_attribute("data-theme"),
+        };
+    });
     Preferences {
         lang,
         on_lang,
@@ -40,72 +54,54 @@ pub(crate) fn use_preferences() -> Preferences {
     }
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub(crate) enum ThemeChoice {
-    /// Follows the system's setting.
-    #[default]
-    System,
-    Light,
-    Dark,
+impl Preferences {
+    /// The rows *Theme* and *Language* of a menu.
+    pub(super) fn items(&self) -> impl Iterator<Item = Item> {
+        let texts = ShellTexts::new(self.lang);
+        let choice = |row, name, code: &'static str, is_chosen, on_choose: &Callback<AttrValue>| {
+            Item::new(name, on_choose.reform(move |()| code.into())).in_row(row, name, is_chosen)
+        };
+        let themes = [
+            (
+                texts.theme_system(),
+                "system",
+                !matches!(&*self.theme, "light" | "dark"),
+            ),
+            (texts.theme_light(), "light", self.theme == "light"),
+            (texts.theme_dark(), "dark", self.theme == "dark"),
+        ];
+        let themes = themes.map(|(name, code, is_chosen)| {
+            choice(texts.theme(), name, code, is_chosen, &self.on_theme)
+        });
+        let langs = Lang::ALL.map(|lang| {
+            choice(
+                texts.language(),
+                lang.name(),
+                lang.code(),
+                lang == self.lang,
+                &self.on_lang,
+            )
+        });
+        themes.into_iter().chain(langs)
+    }
 }
 
-impl ThemeChoice {
-    /// In the order of the menu.
-    pub(crate) const ALL: [Self; 3] = [Self::System, Self::Light, Self::Dark];
-
-    /// Returns the name that the style sheet and the storage use.
-    pub(crate) const fn code(self) -> &'static str {
-        match self {
-            Self::System => "system",
-            Self::Light => "light",
-            Self::Dark => "dark",
-        }
-    }
-
-    /// An unknown name gives `System`.
-    pub(crate) fn from_code(code: &str) -> Self {
-        Self::ALL
-            .into_iter()
-            .find(|theme| theme.code() == code)
-            .unwrap_or_default()
-    }
-}
-
-const THEME: &str = "flotilla-theme";
-
-/// Applies the theme to the page. Returns it with a callback that changes it.
-#[hook]
-fn use_theme() -> (ThemeChoice, Callback<ThemeChoice>) {
-    let theme =
-        use_state_eq(|| ThemeChoice::from_code(&Store::Browser.recall(THEME).unwrap_or_default()));
-    use_effect_with(*theme, |theme| {
-        if let Some(root) = dom::root() {
-            // Setting a valid attribute cannot fail.
-            let _ = match theme {
-                ThemeChoice::System => root.remove_attribute("data-theme"),
-                theme => root.set_attribute("data-theme", theme.code()),
-            };
-        }
-    });
-    let set = {
-        let theme = theme.setter();
-        use_callback((), move |new: ThemeChoice, ()| {
-            Store::Browser.remember(THEME, new.code());
-            theme.set(new);
-        })
-    };
-    (*theme, set)
+/// Returns the first of the browser's languages that the page speaks.
+fn browser_lang() -> Option<Lang> {
+    let languages = web_sys::window()?.navigator().languages();
+    languages
+        .iter()
+        .find_map(|code| Lang::from_code(&code.as_string()?))
 }
 
 #[hook]
 fn use_switch(name: &'static str) -> Switch {
-    let is_on = use_state_eq(|| Store::Browser.recall(name).as_deref() != Some("off"));
-    let on_switch = use_callback(is_on.setter(), move |is_on: bool, set| {
-        Store::Browser.remember(name, if is_on { "on" } else { "off" });
-        set.set(is_on);
+    let (state, set) = use_stored(name);
+    let on_switch = use_callback(set, |is_on, set| {
+        set.emit(if is_on { "on" } else { "off" }.into())
     });
     Switch {
-        is_on: *is_on,
+        is_on: state != "off",
         on_switch,
     }
 }

@@ -11,51 +11,60 @@ use super::page::Page;
 use super::texts::ShellTexts;
 use super::wrong_rules::WrongRulesTexts;
 use crate::check::{Linearizability, Property, falls};
-use crate::raft::{Mutant, Policy};
+use crate::raft::{Mutant, Policy, Span, Time};
 use crate::scenario::{Step, Verb};
 use crate::ui::session::Session;
 use crate::ui::session::act::Act;
 use crate::ui::session::view::SafetyView;
 use crate::ui::widgets::hooks::{CLUSTER, focus};
 use crate::ui::widgets::popover::Dropdown;
-use crate::ui::widgets::shared::Shared;
-use crate::ui::widgets::text::use_lang;
+use crate::ui::widgets::text::sentence;
 
-#[derive(Properties, PartialEq)]
-pub(super) struct SafetyProps {
-    pub(super) safety: Shared<SafetyView>,
-    pub(super) policy: Policy,
+/// A violation is the headline for this long, and after that until the next event that matters.
+const HEADLINE_SPAN: Span = Span::from_millis(500);
+
+impl Page {
+    /// A press lists the properties and the wrong rules.
+    pub(super) fn safety_badge(&self) -> Html {
+        let (texts, safety, policy) = (
+            self.texts(),
+            self.view.safety.clone(),
+            self.run.config.raft.policy,
+        );
+        let (class, verdict) = match first_violation(&safety, texts) {
+            Some((text, _)) => ("bad", format!("✕ {text}")),
+            None if !policy.is_correct() => ("bad", format!("⚠ {}", texts.broken())),
+            None => ("good", format!("✓ {}", texts.safe())),
+        };
+        let names_reads = class == "good" && safety.linearizability == Linearizability::Holds;
+        let panel = Callback::from(move |()| properties(&safety, policy, texts));
+        html! {
+            <div class={classes!("safety", class)} role="status" aria-label={texts.safety()}>
+                <Dropdown id="safety" class="quiet" {panel}>
+                    <span>{ verdict }if names_reads { <span class="if-wide">{ texts.reads_correct() }</span> }</span>
+                </Dropdown>
+            </div>
+        }
+    }
+
+    /// The first violation and its time, while it is the headline. Lessons and recorded runs have their own words.
+    pub(super) fn fresh_violation(&self) -> Option<(String, Time)> {
+        let (text, at) = first_violation(&self.view.safety, self.texts())
+            .filter(|_| !self.is_lesson && !self.run.is_trace)?;
+        (self.view.narration.at <= at + HEADLINE_SPAN).then(|| (sentence(text), at))
+    }
 }
 
-/// The badge. A press lists the properties and the wrong rules.
-#[component]
-pub(super) fn Safety(props: &SafetyProps) -> Html {
-    let texts = ShellTexts::new(use_lang());
-    let (safety, policy) = (props.safety.clone(), props.policy);
-    let (class, verdict) = match (safety.violations.first(), &safety.linearizability) {
-        (Some(first), _) => {
-            let property = first.property.title(texts.lang());
-            (
-                "bad",
-                html! { <>{ "✕ " }{ texts.violated(property, first.at) }</> },
-            )
+fn first_violation(safety: &SafetyView, texts: ShellTexts) -> Option<(String, Time)> {
+    match (safety.violations.first(), &safety.linearizability) {
+        (Some(first), _) => Some((
+            texts.violated(first.property.title(texts.lang()), first.at),
+            first.at,
+        )),
+        (_, Linearizability::Broken(broken)) => {
+            Some((texts.not_linearizable(broken.at), broken.at))
         }
-        (_, Linearizability::Broken(broken)) => (
-            "bad",
-            html! { <>{ "✕ " }{ texts.not_linearizable(broken.at) }</> },
-        ),
-        _ if !policy.is_correct() => ("bad", html! { <>{ "⚠ " }{ texts.broken() }</> }),
-        (_, Linearizability::Undecided { .. }) => ("good", html! { <>{ "✓ " }{ texts.safe() }</> }),
-        (_, Linearizability::Holds) => (
-            "good",
-            html! { <>{ "✓ " }{ texts.safe() }<span class="if-wide">{ texts.reads_correct() }</span></> },
-        ),
-    };
-    let panel = Callback::from(move |()| properties(&safety, policy, texts));
-    html! {
-        <div class={classes!("safety", class)} role="status" aria-label={texts.safety()}>
-            <Dropdown id="safety" class="quiet" {panel}><span>{ verdict }</span></Dropdown>
-        </div>
+        _ => None,
     }
 }
 

@@ -5,9 +5,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::arrows::move_focus;
-use super::point::Point;
 use super::popover::close_around;
-use super::text::Decimal;
 
 #[derive(Clone, PartialEq)]
 pub struct Item {
@@ -155,16 +153,6 @@ fn button(item: &Item, pick: &Callback<(MouseEvent, Callback<()>)>) -> Html {
             if let Some(reason) = &item.barred { <small aria-hidden="true">{ reason }</small> }
         </button>
     }
-}
-
-/// The style of something that floats at a point and is `lines` high.
-pub fn place(at: Point, lines: usize) -> String {
-    format!(
-        "--stage-x: {}px; --stage-y: {}px; --stage-lines: {lines}",
-        // Letters are sharp at whole pixels.
-        Decimal(at.x.round()),
-        Decimal(at.y.round())
-    )
 }
 
 /// Focuses an HTML or SVG element, if it can take the focus.

@@ -7,7 +7,7 @@ use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;
 
 use super::hooks::use_document_event;
-use super::menu::{Item, Menu, place};
+use super::menu::{Item, Menu, focus};
 use super::point::Point;
 use crate::ui::widgets::dom;
 
@@ -73,11 +73,12 @@ pub(crate) fn close_around(event: &Event) {
 #[derive(Properties, PartialEq)]
 pub(crate) struct ContextMenuProps {
     pub(crate) label: AttrValue,
+    /// A sentence above the items. With it, there may be no items.
+    pub(crate) about: Option<AttrValue>,
     /// In pixels from the corner of the parent element.
     pub(crate) at: Point,
     pub(crate) items: Vec<Item>,
-    /// `true` returns the focus.
-    pub(crate) on_close: Callback<bool>,
+    pub(crate) on_close: Callback<()>,
 }
 
 /// A menu beside a point. It closes itself: the browser would close an automatic popover as soon as the button or
@@ -85,6 +86,10 @@ pub(crate) struct ContextMenuProps {
 #[component]
 pub(crate) fn ContextMenu(props: &ContextMenuProps) -> Html {
     let panel = use_node_ref();
+    // The first rendering reads it, because the mounted menu takes the focus.
+    let opener = use_memo((), |()| {
+        dom::document().and_then(|page| page.active_element())
+    });
     use_effect_with((panel.clone(), props.label.clone()), |(panel, _)| {
         if let Some(panel) = panel.cast::<HtmlElement>() {
             // Fails only for a popover that is open already.
@@ -97,24 +102,32 @@ pub(crate) fn ContextMenu(props: &ContextMenuProps) -> Html {
         |event: Event, (panel, on_close)| {
             let target = event.target_dyn_into::<Node>();
             if (panel.get()).is_some_and(|panel| !panel.contains(target.as_ref())) {
-                on_close.emit(false);
+                on_close.emit(());
             }
         },
     );
     use_document_event("pointerdown", on_press);
-    let on_close = props.on_close.clone();
+    let leave = props
+        .on_close
+        .reform(move |()| opener.iter().for_each(focus));
+    let mut items = props.items.clone();
+    for item in &mut items {
+        let on_pick = item.on_pick.clone();
+        item.on_pick = leave.reform(move |()| on_pick.emit(()));
+    }
     let onkeydown = move |event: KeyboardEvent| {
         if matches!(event.key().as_str(), "Escape" | "Tab") {
             event.prevent_default();
             event.stop_propagation();
-            on_close.emit(true);
+            leave.emit(());
         }
     };
     html! {
         <>
-            <i class="menu-anchor" style={place(props.at, 0)}></i>
+            <i class="menu-anchor" style={format!("left: {}px; top: {}px", props.at.x as i32, props.at.y as i32)}></i>
             <div ref={panel} class="popover stage-menu" popover="manual" {onkeydown}>
-                <Menu label={&props.label} items={props.items.clone()} />
+                if let Some(about) = &props.about { <p tabindex={items.is_empty().then_some("-1")}>{ about }</p> }
+                if !items.is_empty() { <Menu label={&props.label} {items} /> }
             </div>
         </>
     }

@@ -2,7 +2,6 @@
 
 mod cutting;
 mod items;
-mod server;
 mod texts;
 
 use std::rc::Rc;
@@ -22,12 +21,12 @@ use crate::ui::views::cluster::menus::Menus;
 use crate::ui::views::cluster::{Grouping, StageText};
 use crate::ui::views::operations::form::{OperationDraft, OperationKind};
 use crate::ui::views::operations::texts::OperationsTexts;
-use crate::ui::widgets::hooks::focus;
+use crate::ui::widgets::hooks::{focus, focus_new};
 use crate::ui::widgets::icon::{self, icon};
 use crate::ui::widgets::menu::Item;
 use crate::ui::widgets::popover::{Dropdown, menu_panel};
 use crate::ui::widgets::text::Lang;
-pub(super) use cutting::{Cutting, focus_cut_button};
+pub(super) use cutting::focus_cut_button;
 pub(super) use texts::ActionTexts;
 
 /// The ids of two buttons that take the focus when the focused button disappears.
@@ -155,7 +154,10 @@ impl ActionsProps {
     fn cut_button(&self) -> Html {
         let (texts, nodes, groups) = (self.texts(), self.menus.nodes.clone(), self.groups.clone());
         let reason = (nodes.len() < 2).then(|| StageText::NeedsTwoNodes.get(self.menus.lang));
-        let onclick = (self.arrangement.on_cut).reform(move |_| Grouping::new(&nodes, &groups));
+        let onclick = (self.arrangement.on_cut).reform(move |_| {
+            focus_new(cutting::CONFIRM.to_owned());
+            Grouping::new(&nodes, &groups)
+        });
         html! {
             <button type="button" id={CUT} aria-label={texts.cut()} disabled={reason.is_some()} title={reason} {onclick}>
                 { shortened(texts.cut(), texts.cut_short()) }

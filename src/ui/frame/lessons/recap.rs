@@ -13,7 +13,7 @@ use super::shelf;
 use super::texts::LessonTexts;
 use crate::scenario::lesson::{Lesson, Part, Phrase, Placeholders, Point, deal, open};
 use crate::ui::session::view::Scene;
-use crate::ui::views::stage::StillPicture;
+use crate::ui::views::stage::{StillPicture, StillSubject};
 use crate::ui::widgets::dialog::Dialog;
 use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::{Lang, use_lang};
@@ -59,7 +59,7 @@ impl Tile {
         let open = Command::Open(self.lesson.id.clone(), Some(self.card.clone()));
         html! {
             <li class={classes!(self.is_missed.then_some("missed"))}>
-                <StillPicture scene={Shared::new(&self.scene)} />
+                <StillPicture of={StillSubject::Scene(Shared::new(&self.scene))} />
                 <p>
                     if self.is_missed { <strong>{ texts.you_missed() }{ " " }</strong> }
                     { self.sentence.say(lang, &self.names) }

@@ -75,8 +75,6 @@ fn freight(flight: &sim::Flight, world: &World) -> Freight {
         Body::TimeoutNow => Freight::TimeoutNow,
         Body::InstallSnapshot { ref chunk, .. } => Freight::Snapshot {
             last_index: chunk.last_index,
-            bytes: (chunk.offset, chunk.offset + chunk.data.len() as u64),
-            done: chunk.done,
         },
         Body::InstallSnapshotReply { result, .. } => Freight::SnapshotReply(result),
     }
@@ -96,7 +94,6 @@ fn of_leg(leg: &sim::Leg, world: &World) -> Option<Flight> {
         term: Term::ZERO,
         freight: Freight::Operation {
             number: record.number,
-            what: record.operation.to_string().into(),
             label: label(&record.operation),
             answer,
         },

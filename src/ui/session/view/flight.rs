@@ -1,9 +1,8 @@
 //! Messages and operations on their way.
 
-use std::rc::Rc;
-
 use super::scene::{Chip, Label};
 use crate::raft::{AppendResult, InstallResult, LogIndex, MessageKind, NodeId, Term, Time};
+use crate::ui::session::selection::Selection;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum FlightEnd {
@@ -39,15 +38,10 @@ pub enum Freight {
     TimeoutNow,
     Snapshot {
         last_index: LogIndex,
-        /// The first byte of this part, and the byte after its last.
-        bytes: (u64, u64),
-        done: bool,
     },
     SnapshotReply(InstallResult),
     Operation {
         number: u64,
-        /// For example `put x=1`.
-        what: Rc<str>,
         label: Label,
         /// `None` on the way to a server; on the way back, `true` if the server did the operation.
         answer: Option<bool>,
@@ -56,7 +50,7 @@ pub enum Freight {
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct Flight {
-    /// Messages and operations are numbered separately; see [`Flight::key`].
+    /// Messages and operations are numbered separately.
     pub id: u64,
     pub from: FlightEnd,
     pub to: FlightEnd,
@@ -70,12 +64,13 @@ pub struct Flight {
     pub arrives: Time,
 }
 
-/// Identifies a flight within a branch: `true` for a message between servers, and its number.
-pub type FlightKey = (bool, u64);
-
 impl Flight {
-    pub const fn key(&self) -> FlightKey {
-        (self.kind.is_some(), self.id)
+    /// The message, or the operation that a request or an answer belongs to.
+    pub(crate) const fn selection(&self) -> Selection {
+        match self.freight {
+            Freight::Operation { number, .. } => Selection::Operation(number),
+            _ => Selection::Message(self.id),
+        }
     }
 
     /// Returns the part of its way, from 0 to 1, that the flight has covered at `now` µs.

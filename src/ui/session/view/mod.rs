@@ -25,7 +25,7 @@ use crate::words::narration::Narration;
 pub use crate::words::EventKind;
 pub use events::{EventLine, EventLog};
 pub use figure2::{FigureView, FiredView, ServerView};
-pub use flight::{Flight, FlightEnd, FlightKey, Freight, LostFlight};
+pub use flight::{Flight, FlightEnd, Freight, LostFlight};
 pub use metrics::MetricsView;
 pub use scene::{
     CHIPS_MAX, Chip, Label, Lid, NewestOperation, Quorums, Scene, SceneClient, SceneServer,

@@ -1,8 +1,7 @@
-//! The texts of the stage's menus, notes and forms.
+//! The texts of the stage's menus and forms.
 
 use super::text::StageText;
 use crate::catalogue::catalogue;
-use crate::raft::NodeId;
 use crate::scenario::VerbKey;
 use crate::ui::views::network::texts::NetworkTexts;
 use crate::ui::views::operations::texts::OperationsTexts;
@@ -41,18 +40,8 @@ catalogue! {
             "Los mensajes de un enlace pueden adelantarse.",
             "As mensagens de um enlace podem se ultrapassar.";
         Drop: "Drop", "Descartar", "Descartar";
-        DropHint: "Lose this message where it is",
-            "Descartar este mensaje donde está", "Descartar esta mensagem onde está";
+        Message: "Message", "Mensaje", "Mensagem";
         Gone: "It has arrived or was lost.", "Ha llegado o se ha perdido.", "Chegou ou se perdeu.";
-        Sent: "sent", "salió a los", "saiu aos";
-        Arrives: "arrives", "llega a los", "chega aos";
-        AsksForVote: "Asks for a vote.", "Pide un voto.", "Pede um voto.";
-        AsksForPreVote: "Asks whether it would get a vote.",
-            "Pregunta si obtendría un voto.", "Pergunta se obteria um voto.";
-        CampaignNow:
-            "Tells it to ask for votes at once.",
-            "Le dice que pida votos ya.",
-            "Diz-lhe que peça votos já.";
         LeadNow: "Hand leadership over to it", "Cederle el liderazgo", "Ceder-lhe a liderança";
         WipeDisk: "Wipe its disk", "Borrar su disco", "Apagar o seu disco";
         Disk: "Disk", "Disco", "Disco";
@@ -68,33 +57,6 @@ catalogue! {
         ClockTrue: "Clock at true speed", "Reloj a velocidad real", "Relógio à velocidade real";
         ClockFast: "Clock at double speed", "Reloj al doble de velocidad", "Relógio ao dobro da velocidade";
         TakeSnapshot: "Take a snapshot", "Tomar una instantánea", "Tirar um instantâneo";
-        SnapshotUpTo: "Snapshot up to index", "Instantánea hasta el índice", "Instantâneo até o índice";
-        Bytes: "bytes", "bytes", "bytes";
-        LastPiece: ", the last piece", ", el último trozo", ", o último pedaço";
-        BytesReceived: "Bytes of the snapshot received:",
-            "Bytes recibidos de la instantánea:", "Bytes recebidos do instantâneo:";
-        TermOver: "Refused: that term is over.",
-            "Rechazado: ese mandato ha terminado.", "Recusado: esse mandato terminou.";
-        Granted: "Vote granted.", "Voto concedido.", "Voto concedido.";
-        Refused: "Vote refused.", "Voto denegado.", "Voto recusado.";
-        NoEntries: "Heartbeat: no entries.", "Latido: sin entradas.", "Batimento: sem entradas.";
-        OneEntry: "entry of term", "entrada del mandato", "entrada do mandato";
-        Entries: "entries of terms", "entradas de los mandatos", "entradas dos mandatos";
-        MatchedUpTo: "Stored up to index", "Guardado hasta el índice", "Guardado até o índice";
-        Conflict: "Refused: that term is over, or no match at index",
-            "Rechazado: ese mandato ha terminado, o no coincide en el índice",
-            "Recusado: esse mandato terminou, ou não coincide no índice";
-        GoBackTo: "go back to", "volver al", "voltar ao";
-        AsksReadIndex:
-            "Asks at which index a read may be answered.",
-            "Pregunta en qué índice puede responderse una lectura.",
-            "Pergunta em que índice uma leitura pode ser respondida.";
-        AnswersReadIndex:
-            "Says at which index a read may be answered.",
-            "Dice en qué índice puede responderse una lectura.",
-            "Diz em que índice uma leitura pode ser respondida.";
-        Request: "Request", "Petición", "Pedido";
-        Answer: "Answer", "Respuesta", "Resposta";
         Remove: "Remove from the cluster", "Quitar del clúster", "Remover do cluster";
         AddVoter: "Give it a vote", "Darle voto", "Dar-lhe voto";
         AddLearner: "Make it a learner", "Hacerlo aprendiz", "Torná-lo aprendiz";
@@ -145,9 +107,4 @@ pub fn item(verb: &'static str, lang: Lang) -> &'static str {
         VerbKey::Expect => return verb,
     };
     menu.get(lang)
-}
-
-/// Such as `S1 is down.`
-pub fn of_node(id: NodeId, text: MenuText, lang: Lang) -> String {
-    format!("{id} {}", text.get(lang))
 }

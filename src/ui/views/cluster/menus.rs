@@ -1,23 +1,26 @@
-//! The menus of a server and of a link. An item that cannot be chosen now says why.
+//! The menus of a server, a link and a message. An item that cannot be chosen now says why.
 
 use std::rc::Rc;
 
 use yew::Callback;
 
-use super::menu_text::{MenuText, of_node};
+use super::menu_text::MenuText;
 use super::text::StageText;
 use crate::raft::{NodeId, Span};
-use crate::scenario::{Links, Verb};
+use crate::scenario::{InFlight, Links, Verb};
 use crate::sim::{ClockRate, NodeChange, SpanRange};
 use crate::ui::session::Session;
 use crate::ui::session::act::Act;
 use crate::ui::session::selection::Selection;
-use crate::ui::session::view::{NodeView, RoleView};
+use crate::ui::session::view::{Flight, NodeView, RoleView};
+use crate::ui::views::network::texts::NetworkTexts;
 use crate::ui::widgets::menu::Item;
 use crate::ui::widgets::text::{Lang, sentence};
 
 /// A slow disk's time for a write: an entry visibly waits for it, but an election does not fail.
 const SLOW_DISK: Span = Span::from_millis(50);
+/// Later messages overtake a message with this delay, and no election timer runs out.
+const DELAY: Span = Span::from_millis(100);
 
 /// Makes items that act on the cluster as it is now.
 #[derive(Clone, PartialEq)]
@@ -71,7 +74,7 @@ impl Menus {
             _ => others.all(is_cut).then_some(MenuText::IsIsolated),
         };
         self.named(MenuText::Isolate, Verb::Isolate(id.into()))
-            .barred(reason.map(|reason| of_node(id, reason, self.lang)))
+            .barred(reason.map(|reason| format!("{id} {}", reason.get(self.lang))))
     }
 
     pub fn wipe(&self, id: NodeId) -> Item {
@@ -191,9 +194,35 @@ impl Menus {
         }
         items
     }
-}
 
-/// Such as `Link S1 – S2`.
-pub fn link_name(one: NodeId, other: NodeId, lang: Lang) -> String {
-    format!("{} {one} – {other}", MenuText::Link.get(lang))
+    /// The actions on a message between servers. They stay in their places, barred, when it is gone.
+    pub fn of_message(&self, id: u64) -> Vec<Item> {
+        if self.session.run().is_trace {
+            return Vec::new();
+        }
+        let (texts, it) = (NetworkTexts::new(self.lang), InFlight::default);
+        let is_it = |flight: &Flight| flight.selection() == Selection::Message(id);
+        let is_gone = !self.session.flights().iter().any(is_it);
+        let verbs = [
+            (texts.drop().to_owned(), Verb::Drop(it())),
+            (texts.duplicate().to_owned(), Verb::Duplicate(it())),
+            (
+                format!("{} {DELAY}", texts.delay_by()),
+                Verb::Delay(it(), DELAY),
+            ),
+            (texts.deliver().to_owned(), Verb::Deliver(it())),
+        ];
+        let item = |(label, verb): (String, Verb)| {
+            Item::new(
+                label,
+                self.on_act
+                    .reform(move |()| Act::DoToMessage(id, verb.clone())),
+            )
+            .barred(is_gone.then(|| MenuText::Gone.get(self.lang)))
+        };
+        let allowed = verbs
+            .into_iter()
+            .filter(|(_, verb)| self.session.allows(verb));
+        allowed.map(item).collect()
+    }
 }

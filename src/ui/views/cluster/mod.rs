@@ -1,5 +1,5 @@
-//! The region *Cluster*: the picture from `stage`, with the menus and notes over it. This module decides what a press
-//! on the picture does.
+//! The region *Cluster*: the picture from `stage`, with a menu over it. This module decides what a press on the
+//! picture does.
 
 pub(crate) mod conditions;
 pub(crate) mod course;
@@ -7,24 +7,27 @@ pub(crate) mod course_texts;
 mod grouping;
 pub(crate) mod menu_text;
 pub(crate) mod menus;
-mod note;
-mod popup;
 mod text;
 
 use yew::prelude::*;
 
+use crate::raft::NodeId;
 use crate::sim::Config;
 use crate::timeline::BranchId;
 use crate::ui::session::act::Act;
 use crate::ui::session::selection::Selection;
 use crate::ui::views::stage::{Press, StageCanvas};
+use crate::ui::widgets::hooks::{After, use_frames_while};
+use crate::ui::widgets::point::Point;
+use crate::ui::widgets::popover::ContextMenu;
 use crate::ui::widgets::shared::Shared;
+use crate::ui::widgets::text::sentence;
+use crate::why::{Explanation, MessageWhy, Say, Subject};
 pub(crate) use grouping::Grouping;
+use menu_text::MenuText;
 use menus::Menus;
-use popup::{Floating, Popup};
-use text::node_name;
 pub use text::role;
-pub(crate) use text::{StageText, terms};
+pub(crate) use text::{StageText, node_name, terms};
 
 #[derive(Properties, PartialEq, Clone)]
 pub(crate) struct StageProps {
@@ -33,60 +36,71 @@ pub(crate) struct StageProps {
     pub run: (Shared<Config>, Option<BranchId>),
     pub selected: Option<Selection>,
     pub on_select: Callback<Option<Selection>>,
+    /// `false` in a lesson and in a presentation. A message then has a menu in place of its card.
+    pub has_card: bool,
     /// The groups of a cut while they are chosen.
     pub draft: Option<Grouping>,
     pub on_draft: Callback<Grouping>,
 }
 
+#[derive(Clone, PartialEq)]
+enum MenuSubject {
+    Server(NodeId),
+    Link(NodeId, NodeId),
+    /// The sentence says what the message is for. It stays when the message has arrived.
+    Message(u64, AttrValue),
+}
+
 #[component]
 pub(crate) fn Stage(props: &StageProps) -> Html {
-    let lang = props.menus.lang;
-    let popup = use_state_eq(|| None::<Popup>);
+    let (menus, lang) = (&props.menus, props.menus.lang);
+    let open = use_state_eq(|| None::<(MenuSubject, Point)>);
+    let on_close = use_callback(open.setter(), |(), open| open.set(None));
     // In another run or branch, the same number means another message.
     use_effect_with(props.run.clone(), {
-        let popup = popup.clone();
-        move |_| {
-            if popup.as_ref().is_some_and(|popup| popup.noted().is_some()) {
-                popup.set(None);
-            }
-        }
+        let (is_message, on_close) = (
+            matches!(*open, Some((MenuSubject::Message(..), _))),
+            on_close.clone(),
+        );
+        move |_| _ = is_message.then(|| on_close.emit(()))
     });
-    let onkeydown = {
-        let popup = popup.clone();
-        move |event: KeyboardEvent| {
-            if event.key() == "Escape" && popup.is_some() {
-                // The selection stays.
-                event.prevent_default();
-                popup.set(None);
-            }
-        }
-    };
-    let on_press = use_callback(
-        (props.clone(), popup.setter()),
-        |pressed, (props, popup)| popup.set(press(props, pressed)),
-    );
-    let on_gone = use_callback(popup.clone(), |gone: bool, popup| {
-        let then = (**popup).clone().map(|popup| popup.gone(gone));
-        if then != **popup {
-            popup.set(then);
-        }
+    // While time runs, the reasons in a menu can change.
+    let update = use_force_update();
+    let again = use_callback((), move |_: f64, ()| {
+        update.force_update();
+        After::Rest
     });
-    let name = use_callback(lang, |node, &lang| node_name(&node, lang));
-    let selected = props.selected.and_then(Selection::node);
-    let message = props.selected.and_then(Selection::message);
-    let selected_flight = (popup.as_ref().and_then(Popup::noted)).or(message.map(|id| (true, id)));
+    use_frames_while(open.is_some(), again);
+    let on_press = use_callback((props.clone(), open.setter()), |pressed, (props, open)| {
+        open.set(press(props, pressed))
+    });
+    let menu = open.as_ref().map(|&(ref subject, at)| {
+        let (label, about, items) = match *subject {
+            MenuSubject::Server(id) => {
+                let is_selected = props.selected == Some(Selection::Node(id));
+                (id.to_string(), None, menus.of_server(id, is_selected, &props.on_select))
+            }
+            MenuSubject::Link(one, other) => {
+                let label = format!("{} {one} – {other}", MenuText::Link.get(lang));
+                (label, None, menus.of_link(one, other))
+            }
+            MenuSubject::Message(id, ref about) => {
+                (MenuText::Message.get(lang).into(), Some(about.clone()), menus.of_message(id))
+            }
+        };
+        html! { if about.is_some() || !items.is_empty() { <ContextMenu {label} {about} {at} {items} {on_close} /> } }
+    });
     html! {
-        <section class="stage" tabindex="-1" aria-label={StageText::Cluster.get(lang)} {onkeydown}>
-            <StageCanvas session={props.menus.session.clone()} {selected} {selected_flight}
-                draft={props.draft.as_ref().map(Grouping::groups)} {name} {on_press} {on_gone}>
-                <Floating {popup} menus={props.menus.clone()} {selected} on_select={&props.on_select} />
-            </StageCanvas>
+        <section class="stage" tabindex="-1" aria-label={StageText::Cluster.get(lang)}>
+            <StageCanvas session={menus.session.clone()} selected={props.selected}
+                draft={props.draft.as_ref().map(Grouping::groups)} {on_press} />
+            { menu }
         </section>
     }
 }
 
-/// Acts on a press, and returns the popup that it opens.
-fn press(props: &StageProps, press: Press) -> Option<Popup> {
+/// Acts on a press, and returns the menu that it opens.
+fn press(props: &StageProps, press: Press) -> Option<(MenuSubject, Point)> {
     let select = |selection| props.on_select.emit(Some(selection));
     // A recorded run cannot be changed, so a press only selects.
     let is_recorded = props.menus.session.run().is_trace;
@@ -106,14 +120,26 @@ fn press(props: &StageProps, press: Press) -> Option<Popup> {
         }
         (Press::Log(id), None) => select(Selection::Node(id)),
         (Press::Entry(node, index), None) => select(Selection::Entry { node, index }),
-        (Press::Menu(id, at), None) => return Some(Popup::Node(id, at)),
-        (Press::Link(one, other, at), None) => return Some(Popup::Link(one, other, at)),
-        (Press::Flight(flight, at), None) => {
-            let gone = false;
-            let note = Popup::Note { flight, at, gone };
-            note.selection().into_iter().for_each(select);
-            return Some(note);
+        (Press::Menu(id, at), None) => return Some((MenuSubject::Server(id), at)),
+        (Press::Link(one, other, at), None) => return Some((MenuSubject::Link(one, other), at)),
+        (Press::Flight(selection, at), None) => {
+            select(selection);
+            let id = selection.message().filter(|_| !props.has_card)?;
+            return Some((
+                MenuSubject::Message(id, purpose(id, &props.menus)?.into()),
+                at,
+            ));
         }
     }
     None
+}
+
+/// Leaves out the message's fate, which would answer a lesson's question.
+fn purpose(id: u64, menus: &Menus) -> Option<String> {
+    match menus.session.why(Subject::Message(id))?.answer {
+        Explanation::Message(MessageWhy::UnderWay { message, .. }) => {
+            Some(sentence(message.say(menus.lang)))
+        }
+        _ => None,
+    }
 }

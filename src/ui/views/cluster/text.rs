@@ -16,7 +16,6 @@ catalogue! {
         DiskHangs: "disk hangs", "disco colgado", "disco travado";
         Paused: "paused", "en pausa", "pausado";
         Term: "term", "mandato", "mandato";
-        Client: "client", "cliente", "cliente";
         Proxy: "proxy", "proxy", "proxy";
         Heal: "Heal", "Reparar", "Reparar";
         Partition: "Cut the network", "Cortar la red", "Cortar a rede";
@@ -61,7 +60,7 @@ pub fn role(role: RoleView, lang: Lang) -> &'static str {
 }
 
 /// Returns a server's accessible name, such as `S1, leader, term 2`.
-pub fn node_name(node: &NodeView, lang: Lang) -> String {
+pub(crate) fn node_name(node: &NodeView, lang: Lang) -> String {
     let NodeView { id, term, .. } = node;
     let word = StageText::Term.get(lang);
     let name = format!("{id}, {}, {word} {term}", role(node.role, lang));

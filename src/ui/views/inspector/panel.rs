@@ -3,23 +3,17 @@
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use super::changes::changes;
-use super::copies::copies;
 use super::copy::Copy;
-use super::group::group;
 use super::subject::{gone, title};
 use super::texts::InspectorTexts;
 use super::value::ValueRenderer;
-use crate::inspect::Name;
-use crate::raft::NodeId;
 use crate::ui::session::Session;
 use crate::ui::session::act::use_act;
 use crate::ui::session::selection::Selection;
-use crate::ui::session::view::{Inspected, Still};
+use crate::ui::session::view::Still;
 use crate::ui::widgets::hooks::{CLUSTER, focus, use_kept_focus};
 use crate::ui::widgets::panel::panel;
 use crate::ui::widgets::text::{sentence, use_lang};
-use crate::why::Why;
 
 /// The id of the inspector's tab.
 const TAB: &str = "tab-inspector";
@@ -39,8 +33,7 @@ pub(crate) struct InspectorProps {
 
 #[component]
 pub(crate) fn Inspector(props: &InspectorProps) -> Html {
-    let on_act = use_act();
-    let lang = use_lang();
+    let (on_act, lang) = (use_act(), use_lang());
     let texts = InspectorTexts::new(lang);
     let scroller = use_scroller(props.selected);
     let Some(selection) = props.selected else {
@@ -61,7 +54,7 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
     let renderer = ValueRenderer {
         lang,
         on_select: props.on_select.clone(),
-        on_act: on_act.clone(),
+        on_act,
     };
     let name = title(selection, inspected.inspection.as_ref(), lang);
     let text = {
@@ -80,12 +73,23 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
                     <Copy {text} of={name} />
                 }
             </div>
-            { why(&inspected, selection, &renderer) }
-            { votes(&inspected.votes, &renderer) }
-            if let Some(all) = &inspected.changes {
-                { changes(all, inspected.event, &renderer) }
+            if let Some(why) = &inspected.why {
+                <p class="why">{ sentence(why.sentence(lang)) }</p>
+            } else {
+                <p class="sub">{ gone(selection, &inspected, texts) }</p>
             }
-            { fields(&inspected, &renderer) }
+            if !inspected.votes.is_empty() {
+                <section class="group">
+                    <h4>{ texts.votes() }</h4>
+                    <ul class="votes">
+                        for (voter, why) in &inspected.votes { <li>{ renderer.node(*voter) }{ " " }{ sentence(why.sentence(lang)) }</li> }
+                    </ul>
+                </section>
+            }
+            if let Some(all) = &inspected.changes { { renderer.changes(all, inspected.event) } }
+            <div class="groups">
+                for group in inspected.inspection.iter().flat_map(|it| &it.groups) { { renderer.group(group, inspected.way.as_ref()) } }
+            </div>
             </div>
         </div>
     };
@@ -107,50 +111,4 @@ fn use_scroller(selected: Option<Selection>) -> NodeRef {
     });
     use_kept_focus(&scroller, &[TAB, CLUSTER]);
     scroller
-}
-
-/// Renders the explanation, or says that the subject does not exist.
-fn why(inspected: &Inspected, selection: Selection, renderer: &ValueRenderer) -> Html {
-    let texts = renderer.texts();
-    let said = inspected
-        .why
-        .as_ref()
-        .map(|why| sentence(why.sentence(renderer.lang)));
-    let gone = said.is_none().then(|| gone(selection, inspected, texts));
-    html! {
-        <>
-            { for gone.map(|gone| html! { <p class="sub">{ gone }</p> }) }
-            { for said.map(|said| html! { <p class="why">{ said }</p> }) }
-        </>
-    }
-}
-
-/// Renders the reason for each voter's decision.
-fn votes(all: &[(NodeId, Why)], renderer: &ValueRenderer) -> Html {
-    let vote = |(voter, why): &(NodeId, Why)| {
-        let voter = *voter;
-        html! {
-            <li>
-                { renderer.select(Selection::Node(voter), voter.to_string(), None) }
-                { " " }{ sentence(why.sentence(renderer.lang)) }
-            </li>
-        }
-    };
-    html! {
-        if !all.is_empty() {
-            <section class="group">
-                <h4>{ renderer.texts().votes() }</h4>
-                <ul class="votes">{ for all.iter().map(vote) }</ul>
-            </section>
-        }
-    }
-}
-
-fn fields(inspected: &Inspected, renderer: &ValueRenderer) -> Html {
-    let groups = inspected.inspection.iter().flat_map(|of| &of.groups);
-    let shown = groups.map(|of| match of.name {
-        Name::Copies => copies(of, inspected.way.as_ref(), renderer),
-        _ => group(of, renderer),
-    });
-    html! { <div class="groups">{ for shown }</div> }
 }

@@ -1,6 +1,6 @@
 //! Maps names from the paper and the code to terms of the glossary.
 
-use crate::inspect::Name;
+use crate::inspect::GroupName;
 
 /// `name` is a field or a kind of message.
 pub(crate) fn term_of(name: &str) -> Option<&'static str> {
@@ -33,15 +33,15 @@ pub(crate) fn term_of(name: &str) -> Option<&'static str> {
     })
 }
 
-pub(crate) const fn of_group(name: Name) -> Option<&'static str> {
+pub(crate) const fn of_group(name: GroupName) -> Option<&'static str> {
     Some(match name {
-        Name::Leader => "leader",
-        Name::Snapshot => "snapshot",
-        Name::Configuration => "configuration",
-        Name::Lease => "lease",
-        Name::Timers => "timeout",
-        Name::Machine => "applied",
-        Name::Entry => "entry",
+        GroupName::Leader => "leader",
+        GroupName::Snapshot => "snapshot",
+        GroupName::Configuration => "configuration",
+        GroupName::Lease => "lease",
+        GroupName::Timers => "timeout",
+        GroupName::Machine => "applied",
+        GroupName::Entry => "entry",
         _ => return None,
     })
 }

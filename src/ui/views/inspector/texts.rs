@@ -1,7 +1,8 @@
-//! The texts of the inspector and the caption.
+//! The texts of the inspector and the card.
 
 use crate::catalogue::catalogue;
 use crate::inspect::GroupName;
+use crate::raft::{LogIndex, NodeId, Term, Time};
 
 catalogue! {
     pub(crate) InspectorTexts {
@@ -16,13 +17,13 @@ catalogue! {
             "This message has yet to be sent at this moment.",
             "Este mensaje aún no se ha enviado en este momento.",
             "Esta mensagem ainda não foi enviada neste momento.";
-        arrived: "It arrived at {0}.", "Llegó a los {0}.", "Chegou aos {0}.";
-        was_lost: "It was lost at {0} on its way.", "Se perdió a los {0} por el camino.", "Perdeu-se aos {0} a caminho.";
-        was_cut: "It was lost at {0}: the link was cut.", "Se perdió a los {0}: el enlace estaba cortado.",
+        arrived(at: Time): "It arrived at {0}.", "Llegó a los {0}.", "Chegou aos {0}.";
+        was_lost(at: Time): "It was lost at {0} on its way.", "Se perdió a los {0} por el camino.", "Perdeu-se aos {0} a caminho.";
+        was_cut(at: Time): "It was lost at {0}: the link was cut.", "Se perdió a los {0}: el enlace estaba cortado.",
             "Perdeu-se aos {0}: o enlace estava cortado.";
-        found_down: "It was lost at {0}: its receiver was down.", "Se perdió a los {0}: su receptor estaba caído.",
+        found_down(at: Time): "It was lost at {0}: its receiver was down.", "Se perdió a los {0}: su receptor estaba caído.",
             "Perdeu-se aos {0}: o receptor estava caído.";
-        was_dropped: "It was dropped at {0} by hand, or as the scenario says.", "Se descartó a los {0}, a mano o según el escenario.",
+        was_dropped(at: Time): "It was dropped at {0} by hand, or as the scenario says.", "Se descartó a los {0}, a mano o según el escenario.",
             "Foi descartada aos {0}, à mão ou como diz o cenário.";
         gone:
             "It is not there at this moment.",
@@ -37,14 +38,14 @@ catalogue! {
             "The browser does not let the page copy. Copy it from here:",
             "El navegador no deja que la página copie. Cópialo de aquí:",
             "O navegador não deixa a página copiar. Copie daqui:";
-        node: "Node {0}", "Nodo {0}", "Nó {0}";
-        entry: "Entry {1} of {0}", "Entrada {1} de {0}", "Entrada {1} de {0}";
-        message: "Message {0}", "Mensaje {0}", "Mensagem {0}";
-        message_between: "{0}, {1} to {2}", "{0}, de {1} a {2}", "{0}, de {1} para {2}";
-        operation: "Operation {0}", "Operación {0}", "Operação {0}";
+        node(node: NodeId): "Server {0}", "Servidor {0}", "Servidor {0}";
+        entry(node: NodeId, index: LogIndex): "Entry {1} of {0}", "Entrada {1} de {0}", "Entrada {1} de {0}";
+        message(id: u64): "Message {0}", "Mensaje {0}", "Mensagem {0}";
+        message_between(kind: &str, from: NodeId, to: NodeId): "{0}, {1} to {2}", "{0}, de {1} a {2}", "{0}, de {1} para {2}";
+        operation(number: u64): "Operation {0}", "Operación {0}", "Operação {0}";
         figure: "Figure 2", "Figura 2", "Figura 2";
         votes: "Votes", "Votos", "Votos";
-        changed:
+        changed(event: u64):
             "What event {0} changed", "Lo que cambió el evento {0}", "O que o evento {0} mudou";
         nothing_changed: "Nothing of it.", "Nada de ello.", "Nada disso.";
         before: "before", "antes", "antes";
@@ -54,15 +55,15 @@ catalogue! {
         durable: "on its disk", "en su disco", "no seu disco";
         learned: "known committed", "sabe confirmada", "sabe confirmada";
         applied: "applied", "aplicada", "aplicada";
-        proposed_by:
+        proposed_by(node: NodeId, at: Time):
             "Proposed by {0} at {1}.", "Propuesta por {0} a los {1}.", "Proposta por {0} aos {1}.";
-        committed_by:
+        committed_by(node: NodeId, at: Time):
             "Committed at {1}, which {0} knew first.",
             "Confirmada a los {1}; {0} lo supo primero.",
             "Confirmada aos {1}; {0} soube primeiro.";
         looking:
             "Looking through the past…", "Buscando en el pasado…", "Procurando no passado…";
-        other_term: "another, of term {0}", "otra, del mandato {0}", "outra, do mandato {0}";
+        other_term(term: Term): "another, of term {0}", "otra, del mandato {0}", "outra, do mandato {0}";
         yes: "yes", "sí", "sim";
         no: "no", "no", "não";
         none: "none", "ninguno", "nenhum";

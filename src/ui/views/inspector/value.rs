@@ -3,9 +3,9 @@
 use yew::prelude::*;
 
 use super::texts::InspectorTexts;
-use crate::catalogue::{Lang, fill};
+use crate::catalogue::Lang;
 use crate::inspect::{Field, Value};
-use crate::raft::NodeSet;
+use crate::raft::NodeId;
 use crate::ui::session::act::Act;
 use crate::ui::session::selection::Selection;
 use crate::ui::views::cluster::StageText;
@@ -26,38 +26,15 @@ impl ValueRenderer {
 
     /// Renders a button that selects `to`. `name` is its accessible name, if the text is not
     /// enough.
-    pub(crate) fn select(&self, to: Selection, text: String, name: Option<String>) -> Html {
+    fn select(&self, to: Selection, text: String, name: Option<String>) -> Html {
         let onclick = self.on_select.reform(move |_: MouseEvent| Some(to));
         html! {
             <button type="button" class="link" aria-label={name} {onclick}>{ text }</button>
         }
     }
 
-    fn nodes(&self, nodes: NodeSet) -> Html {
-        let each = nodes.iter().map(|node| {
-            let text = node.to_string();
-            self.select(Selection::Node(node), text, None)
-        });
-        html! { <span class="several">{ for each }</span> }
-    }
-
-    /// Renders an event's number and a button that goes to just after it.
-    fn event(&self, event: u64) -> Html {
-        let texts = self.texts();
-        let go = self
-            .on_act
-            .reform(move |_: MouseEvent| Act::SeekEvent(event));
-        html! {
-            <>
-                if event == 0 {
-                    { texts.at_start() }
-                } else {
-                    { event }
-                    { " " }
-                    <button type="button" class="link" onclick={go}>{ texts.go() }</button>
-                }
-            </>
-        }
+    pub(super) fn node(&self, node: NodeId) -> Html {
+        self.select(Selection::Node(node), node.to_string(), None)
     }
 
     /// Translates the name of a role, and leaves other words of the code unchanged.
@@ -83,45 +60,41 @@ impl ValueRenderer {
     }
 
     pub(crate) fn value(&self, value: &Value) -> Html {
-        match value {
+        let texts = self.texts();
+        match *value {
             Value::None => self.nothing(),
-            Value::Flag(true) => html! { { self.texts().yes() } },
-            Value::Flag(false) => html! { { self.texts().no() } },
-            Value::Number(number) => html! { { number } },
-            Value::Message(id) => {
-                let name = fill(self.texts().message(), &[id]);
-                self.select(Selection::Message(*id), name, None)
-            }
-            Value::Decimal(text) => html! { { text.clone() } },
-            Value::Term(term) => html! { { term.0 } },
-            Value::Index(index) => html! { { index.0 } },
-            Value::Time(at) => html! { { at.to_string() } },
-            Value::Span(span) => html! { { span.to_string() } },
-            Value::Word(word) => html! { { self.word(word) } },
-            Value::Text(text) => html! { <bdi>{ text.clone() }</bdi> },
-            Value::Node(node) => self.select(Selection::Node(*node), node.to_string(), None),
+            Value::Flag(true) => texts.yes().into(),
+            Value::Flag(false) => texts.no().into(),
+            Value::Number(number) => number.into(),
+            Value::Message(id) => self.select(Selection::Message(id), texts.message(id), None),
+            Value::Decimal(ref text) => text.clone().into(),
+            Value::Term(term) => term.into(),
+            Value::Index(index) => index.into(),
+            Value::Time(at) => at.into(),
+            Value::Span(span) => span.into(),
+            Value::Word(word) => self.word(word).into(),
+            Value::Text(ref text) => html! { <bdi>{ text.clone() }</bdi> },
+            Value::Node(node) => self.node(node),
             Value::Nodes(nodes) if nodes.is_empty() => self.nothing(),
-            Value::Nodes(nodes) => self.nodes(*nodes),
-            Value::Members(members) => html! { { members_text(members) } },
+            Value::Nodes(nodes) => {
+                html! { <span class="several">for node in nodes.iter() { { self.node(node) } }</span> }
+            }
+            Value::Members(ref members) => members_text(members).into(),
             Value::Entry(node, index) => {
-                let entry = Selection::Entry {
-                    node: *node,
-                    index: *index,
-                };
-                let name = fill(self.texts().entry(), &[node, index]);
-                self.select(entry, index.to_string(), Some(name))
+                let name = Some(texts.entry(node, index));
+                self.select(Selection::Entry { node, index }, index.to_string(), name)
             }
             Value::Operation(number) => {
-                let name = fill(self.texts().operation(), &[number]);
-                self.select(
-                    Selection::Operation(*number),
-                    number.to_string(),
-                    Some(name),
-                )
+                let name = Some(texts.operation(number));
+                self.select(Selection::Operation(number), number.to_string(), name)
             }
-            Value::Event(event) => self.event(*event),
-            Value::List(values) if values.is_empty() => self.nothing(),
-            Value::List(values) => self.list(values),
+            Value::Event(0) => texts.at_start().into(),
+            Value::Event(event) => {
+                let onclick = self.on_act.reform(move |_| Act::SeekEvent(event));
+                html! { <>{ event }{ " " }<button type="button" class="link" {onclick}>{ texts.go() }</button></> }
+            }
+            Value::List(ref values) if values.is_empty() => self.nothing(),
+            Value::List(ref values) => self.list(values),
             // `group` renders these field by field.
             Value::Fields(_) | Value::Table(_) => Html::default(),
         }
@@ -131,8 +104,8 @@ impl ValueRenderer {
     fn list(&self, values: &[Value]) -> Html {
         let item = |value: &Value| match value {
             Value::Fields(fields) => {
-                let told = fields.iter().filter(|field| is_told(field));
-                html! { <li>{ for told.map(|field| self.short(field)) }</li> }
+                let shown = fields.iter().filter(|field| is_shown_in_message(field));
+                html! { <li>{ for shown.map(|field| self.short(field)) }</li> }
             }
             value => html! { <li>{ self.value(value) }</li> },
         };
@@ -147,7 +120,7 @@ impl ValueRenderer {
 }
 
 /// Selects the fields of an entry that a message shows. The entry's own inspection has the rest.
-fn is_told(field: &Field) -> bool {
+fn is_shown_in_message(field: &Field) -> bool {
     matches!(field.name, "index" | "term" | "command" | "members")
         || field.name == "kind" && field.value != Value::Word("command")
 }

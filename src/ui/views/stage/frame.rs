@@ -9,9 +9,8 @@ use super::texts::client_lines;
 use crate::catalogue::Lang;
 use crate::raft::{NodeId, NodeSet};
 use crate::sim::Outcome;
-use crate::ui::session::view::{
-    Flight, FlightEnd, FlightKey, Freight, LostFlight, Scene, SceneServer,
-};
+use crate::ui::session::selection::Selection;
+use crate::ui::session::view::{Flight, FlightEnd, Freight, LostFlight, Scene, SceneServer};
 use crate::ui::widgets::pen::{Font, Pen};
 use crate::ui::widgets::point::Point;
 
@@ -25,8 +24,7 @@ const BAR: f64 = 0.16;
 /// The things that the reader points at or has chosen. Saved pictures have none of them.
 #[derive(Clone, PartialEq, Default)]
 pub(super) struct Attention {
-    pub selected: Option<NodeId>,
-    pub selected_flight: Option<FlightKey>,
+    pub selected: Option<Selection>,
     pub hovered: Option<NodeId>,
     pub hovered_link: Option<(NodeId, NodeId)>,
     /// The groups of a partition while the reader chooses them; some may be empty.
@@ -39,6 +37,19 @@ pub(super) struct Frame<'a> {
     pub motions: &'a Motions,
     pub attention: &'a Attention,
     pub lang: Lang,
+}
+
+/// Draws a scene at rest, without anything that the reader points at.
+pub(super) fn draw_at_rest(pen: &Pen, scene: &Scene, layout: &Layout, lang: Lang) {
+    let (motions, attention) = (&Motions::default(), &Attention::default());
+    Frame {
+        scene,
+        layout,
+        motions,
+        attention,
+        lang,
+    }
+    .draw(pen);
 }
 
 impl Frame<'_> {
@@ -68,7 +79,7 @@ impl Frame<'_> {
         self.rivers(pen);
         self.links(brush);
         for server in &servers {
-            if attention.selected == Some(server.server.node.id) {
+            if attention.selected == Some(Selection::Node(server.server.node.id)) {
                 server.outline(&theme.accent, 2.5);
             } else if attention.hovered == Some(server.server.node.id) {
                 server.outline(&theme.muted, 1.0);
@@ -266,7 +277,7 @@ impl Frame<'_> {
         }
         if let Some(&(flight, progress)) = flights
             .iter()
-            .find(|it| Some(it.0.key()) == self.attention.selected_flight)
+            .find(|it| Some(it.0.selection()) == self.attention.selected)
         {
             pen.circle(
                 self.spot(flight, progress),

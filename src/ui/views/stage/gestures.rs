@@ -13,6 +13,7 @@ use super::Press;
 use super::player::{MOUSE_REACH, Player};
 use super::target::HitTarget;
 use crate::raft::{LogIndex, NodeId};
+use crate::ui::widgets::arrows::move_focus;
 use crate::ui::widgets::hooks::wake;
 use crate::ui::widgets::menu::focus;
 use crate::ui::widgets::point::Point;
@@ -43,46 +44,41 @@ pub(super) struct Held {
 }
 
 impl Gestures {
-    /// Returns a listener that calls `handle`. Menus and notes inside the stage keep their own events.
-    pub fn on<E: AsRef<Event> + 'static>(&self, handle: fn(&Self, &E)) -> Callback<E> {
+    /// Returns a listener that calls `handle`.
+    pub fn on<E: 'static>(&self, handle: fn(&Self, &E)) -> Callback<E> {
         let gestures = self.clone();
-        Callback::from(move |event: E| {
-            if closest(event.as_ref(), ".stage-menu, .stage-note").is_none() {
-                handle(&gestures, &event);
-            }
+        Callback::from(move |event: E| handle(&gestures, &event))
+    }
+
+    /// Turns a point of the window into one of the stage.
+    fn within(&self, x: f64, y: f64) -> Point {
+        let stage = self
+            .root
+            .cast::<Element>()
+            .map(|root| root.get_bounding_client_rect());
+        stage.map_or(Point::new(x, y), |stage| {
+            Point::new(x - stage.left(), y - stage.top())
         })
     }
 
     fn point(&self, event: &MouseEvent) -> Point {
-        let corner = self
-            .root
-            .cast::<Element>()
-            .map(|root| root.get_bounding_client_rect());
-        let (left, top) = corner.map_or((0.0, 0.0), |corner| (corner.left(), corner.top()));
-        Point::new(
-            f64::from(event.client_x()) - left,
-            f64::from(event.client_y()) - top,
-        )
+        self.within(event.client_x().into(), event.client_y().into())
     }
 
     pub fn down(&self, event: &PointerEvent) {
-        let start = server_of(event)
-            .filter(|_| event.button() == 0)
-            .map(|(id, _)| (id, self.point(event)));
+        let at = self.point(event);
+        let server = server_of(event).filter(|_| event.button() == 0);
+        let start = server.as_ref().map(|&(id, _)| (id, at));
         let is_long_press = event.pointer_type() != "mouse" && !self.can_drag;
-        let long_press =
-            start
-                .zip(server_of(event))
-                .filter(|_| is_long_press)
-                .map(|((id, at), (_, button))| {
-                    let gestures = self.clone();
-                    Timeout::new(LONG_PRESS_MS, move || {
-                        gestures.held.borrow_mut().swallows_click = true;
-                        // The menu returns the focus to the element that had it.
-                        focus(&button);
-                        gestures.on_press.emit(Press::Menu(id, at));
-                    })
-                });
+        let long_press = server.filter(|_| is_long_press).map(|(id, button)| {
+            let gestures = self.clone();
+            Timeout::new(LONG_PRESS_MS, move || {
+                gestures.held.borrow_mut().swallows_click = true;
+                // The menu returns the focus to the element that had it.
+                focus(&button);
+                gestures.on_press.emit(Press::Menu(id, at));
+            })
+        });
         self.held.replace(Held {
             start,
             long_press,
@@ -154,7 +150,7 @@ impl Gestures {
             Some(HitTarget::Server(id)) => Press::Server(id),
             Some(HitTarget::Log(id)) => Press::Log(id),
             Some(HitTarget::Entry(id, chip)) => Press::Entry(id, LogIndex(chip.index)),
-            Some(HitTarget::Flight(flight, at)) => Press::Flight(flight, at),
+            Some(HitTarget::Flight(flight, at)) => Press::Flight(flight.selection(), at),
             Some(HitTarget::Link(one, other)) => Press::Link(one, other, at),
             Some(HitTarget::Sign(_)) | None => Press::Ground,
         });
@@ -174,38 +170,21 @@ impl Gestures {
         let Some((id, button)) = server_of(event) else {
             return;
         };
-        // In a presentation the arrows turn the stops.
-        let has_arrows = closest(event, ".presentation").is_none();
-        let siblings = button.parent_element();
-        let next = match event.key().as_str() {
-            "Enter" if event.repeat() => None,
-            "ContextMenu" => self.menu_at(id, &button),
-            "F10" if event.shift_key() => self.menu_at(id, &button),
-            "ArrowRight" | "ArrowDown" if has_arrows => button
-                .next_element_sibling()
-                .or(siblings.and_then(|it| it.first_element_child())),
-            "ArrowLeft" | "ArrowUp" if has_arrows => button
-                .previous_element_sibling()
-                .or(siblings.and_then(|it| it.last_element_child())),
-            _ => return,
-        };
-        event.prevent_default();
-        event.stop_propagation();
-        next.inspect(focus);
-    }
-
-    /// Opens the menu in the middle of a button. The menu takes the focus, so no server gets it.
-    fn menu_at(&self, id: NodeId, button: &Element) -> Option<Element> {
-        let (root, button) = (
-            self.root.cast::<Element>()?.get_bounding_client_rect(),
-            button.get_bounding_client_rect(),
-        );
-        let at = Point::new(button.left() - root.left(), button.top() - root.top());
-        self.on_press.emit(Press::Menu(
-            id,
-            at.moved(button.width() / 2.0, button.height() / 2.0),
-        ));
-        None
+        let key = event.key();
+        if key == "ContextMenu" || key == "F10" && event.shift_key() {
+            let disc = button.get_bounding_client_rect();
+            let at = self.within(
+                disc.left().midpoint(disc.right()),
+                disc.top().midpoint(disc.bottom()),
+            );
+            event.prevent_default();
+            self.on_press.emit(Press::Menu(id, at));
+        } else if key == "Enter" && event.repeat() {
+            event.prevent_default();
+        } else if closest(event, ".presentation").is_none() {
+            // In a presentation the arrows turn the stops.
+            move_focus(event, "[role=group]", "[data-node]");
+        }
     }
 }
 

@@ -29,7 +29,10 @@ use yew::prelude::*;
 
 use crate::raft::{LogIndex, NodeId, NodeSet};
 use crate::ui::session::Session;
-use crate::ui::session::view::{Flight, FlightKey, NodeView, RoleView};
+use crate::ui::session::selection::Selection;
+use crate::ui::session::view::RoleView;
+use crate::ui::views::cluster::node_name;
+use crate::ui::widgets::dom;
 use crate::ui::widgets::hooks::{After, use_frames, wake};
 use crate::ui::widgets::picture::use_drawn_again;
 use crate::ui::widgets::point::Point;
@@ -40,7 +43,7 @@ use gestures::{Gestures, Held, server_of};
 pub(crate) use headline::headline;
 use player::{Overlay, Player, PlayerInputs, ServerButton};
 pub(crate) use signs::{Key, legend};
-pub(crate) use still::StillPicture;
+pub(crate) use still::{StillPicture, StillSubject};
 use texts::SceneTexts;
 
 /// With reduced motion, a running cluster is a series of still pictures of so many seconds each.
@@ -58,7 +61,8 @@ pub(crate) enum Press {
     },
     Log(NodeId),
     Entry(NodeId, LogIndex),
-    Flight(Flight, Point),
+    /// A message, or an operation on its way.
+    Flight(Selection, Point),
     Link(NodeId, NodeId, Point),
     /// A press on nothing in particular.
     Ground,
@@ -67,17 +71,10 @@ pub(crate) enum Press {
 #[derive(Properties, PartialEq)]
 pub(crate) struct StageCanvasProps {
     pub session: Session,
-    pub selected: Option<NodeId>,
-    pub selected_flight: Option<FlightKey>,
+    pub selected: Option<Selection>,
     /// The groups of a partition while the reader chooses them. Servers can then be dragged.
     pub draft: Option<Vec<NodeSet>>,
-    /// Returns the name of a server's button.
-    pub name: Callback<NodeView, String>,
     pub on_press: Callback<Press>,
-    /// Called with `true` when the selected flight ends, and with `false` when it is on its way again.
-    pub on_gone: Callback<bool>,
-    /// Menus and notes, placed from the stage's corner.
-    pub children: Html,
 }
 
 /// Fills the nearest positioned element around it.
@@ -93,7 +90,6 @@ pub(crate) fn StageCanvas(props: &StageCanvasProps) -> Html {
         reduced_motion,
         attention: Attention {
             selected: props.selected,
-            selected_flight: props.selected_flight,
             draft: props.draft.clone(),
             ..Attention::default()
         },
@@ -111,10 +107,6 @@ pub(crate) fn StageCanvas(props: &StageCanvasProps) -> Html {
             .iter()
             .for_each(|setting| poster::draw(ctx, setting))
     });
-    use_effect_with(
-        (overlay.is_flight_gone, props.on_gone.clone()),
-        |(is_gone, on_gone)| on_gone.emit(*is_gone),
-    );
 
     // The servers are one stop of the Tab key: the one that had the focus last.
     let focused = use_state_eq(|| 0);
@@ -146,7 +138,6 @@ pub(crate) fn StageCanvas(props: &StageCanvasProps) -> Html {
                 <p key={text.clone()} class={classes!("stage-tip", is_instant.then_some("is-instant"))} aria-hidden="true"
                     style={tip_place(*at, size)}>{ text }</p>
             }
-            { props.children.clone() }
         </div>
     }
 }
@@ -183,9 +174,8 @@ fn use_drawing(
     use_effect_with(frame, |frame| _ = frame.emit(0.0));
     // Text on a canvas does not change by itself when its font arrives.
     use_effect_with((), |()| {
-        let document = web_sys::window().and_then(|window| window.document());
-        let fonts =
-            document.and_then(|document| js_sys::Reflect::get(&document, &"fonts".into()).ok());
+        let fonts = dom::document()
+            .and_then(|document| js_sys::Reflect::get(&document, &"fonts".into()).ok());
         let listener = fonts.map(|fonts| {
             EventListener::new(fonts.unchecked_ref::<EventTarget>(), "loadingdone", |_| {
                 wake()
@@ -213,7 +203,7 @@ fn button(button: &ServerButton, is_stop: bool, props: &StageCanvasProps, lang: 
     };
     html! {
         <button type="button" class="stage-server" data-node={node.id.number().to_string()} tabindex={if is_stop { "0" } else { "-1" }}
-            aria-label={props.name.emit(node.clone())} aria-description={format!("{} {keys}", button.details)}
+            aria-label={node_name(node, lang)} aria-description={format!("{} {keys}", button.details)}
             style={place(button.centre, 2.0 * button.radius, 2.0 * button.radius)}>
             <span data-term={glossary_term} />
         </button>

@@ -41,8 +41,6 @@ pub(super) struct Overlay {
     /// A sentence, its anchor, and `true` if it appears at once.
     pub tip: Option<(String, Point, bool)>,
     pub is_pointing: bool,
-    /// `true` if the selected flight has arrived or was lost.
-    pub is_flight_gone: bool,
 }
 
 #[derive(Clone, PartialEq)]
@@ -151,7 +149,6 @@ impl Player {
         ctx.clear_rect(0.0, 0.0, layout.size.0, layout.size.1);
         frame.draw(&Pen::new(&ctx, &setting.theme));
 
-        let is_there = |key| scene.flights.iter().any(|flight| flight.key() == key);
         let tip = target
             .as_ref()
             .filter(|_| self.dragged.is_none())
@@ -187,7 +184,6 @@ impl Player {
             }),
             tip,
             is_pointing: target.is_some_and(|target| !matches!(target, HitTarget::Sign(_))),
-            is_flight_gone: attention.selected_flight.is_some_and(|key| !is_there(key)),
         })
     }
 

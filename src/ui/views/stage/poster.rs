@@ -3,10 +3,9 @@
 
 use web_sys::CanvasRenderingContext2d;
 
-use super::frame::{Attention, Frame};
+use super::frame::draw_at_rest;
 use super::layout::Layout;
 use super::marks::Brush;
-use super::motion::Motions;
 use super::player::PlayerInputs;
 use super::ribbon::{self, RibbonPicture};
 use super::sizes::Sizes;
@@ -32,15 +31,7 @@ pub(super) fn draw(ctx: &CanvasRenderingContext2d, setting: &PlayerInputs) {
     sentence(pen, &session.view().narration, width, lang);
     pen.transformed(Point::default(), 0.0, &|| {
         pen.clip_to(layout.size);
-        let (motions, attention) = (&Motions::default(), &Attention::default());
-        Frame {
-            scene: &scene,
-            layout,
-            motions,
-            attention,
-            lang,
-        }
-        .draw(pen);
+        draw_at_rest(pen, &scene, layout, lang);
     });
     let axis = session.time().axis();
     pen.transformed(Point::new(0.0, height + GAP), 0.0, &|| {

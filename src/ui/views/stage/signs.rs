@@ -1,13 +1,13 @@
 //! The meaning of each mark on the stage: for the legend, the key beside the stage, and the sentence at
 //! the pointer. The samples are drawn by the stage's own brushes.
 
-use web_sys::HtmlCanvasElement;
 use yew::prelude::*;
 
 use super::marks::{Brush, Token};
 use super::motion::Motions;
 use super::server::ServerBrush;
 use super::sizes::Sizes;
+use super::still::{StillPicture, StillSubject};
 use crate::catalogue::{Lang, catalogue};
 use crate::raft::{AppendResult, LogIndex, NodeId, Term};
 use crate::sim::ClockRate;
@@ -16,19 +16,18 @@ use crate::ui::session::view::{
     Chip, DiskView, Freight, Label, NodeView, RoleView, Scene, SceneServer,
 };
 use crate::ui::widgets::hooks::{After, use_frames};
-use crate::ui::widgets::pen::{Pen, canvas_context};
+use crate::ui::widgets::pen::Pen;
 use crate::ui::widgets::point::Point;
 use crate::ui::widgets::text::use_lang;
-use crate::ui::widgets::theme::use_theme;
 
 /// The size of a sample in pixels.
-const SAMPLE: (f64, f64) = (52.0, 28.0);
+pub(super) const SAMPLE: (f64, f64) = (52.0, 28.0);
 const KEY_SIGNS_MAX: usize = 4;
 /// The key changes at most once in so many seconds, so that there is time to read it.
 const KEY_SECONDS: f64 = 2.0;
 
 catalogue! {
-    pub(super) enum LegendSign {
+    pub(crate) enum LegendSign {
         Leader: "leads", "lidera", "lidera";
         Stranded: "believes that it leads, but reaches no majority",
             "cree que lidera, pero no alcanza a una mayoría", "acredita que lidera, mas não alcança uma maioria";
@@ -187,7 +186,7 @@ impl LegendSign {
         )
     }
 
-    fn draw(self, pen: &Pen, term: Term) {
+    pub(super) fn draw(self, pen: &Pen, term: Term) {
         let (at, theme) = (Point::new(SAMPLE.0 / 2.0, SAMPLE.1 / 2.0), pen.theme);
         let brush = Brush {
             pen,
@@ -305,7 +304,6 @@ fn sample_freights(term: Term) -> impl Iterator<Item = Freight> {
     };
     let operation = |answer| Freight::Operation {
         number: 1,
-        what: "".into(),
         label: chip.label,
         answer,
     };
@@ -326,11 +324,7 @@ fn sample_freights(term: Term) -> impl Iterator<Item = Freight> {
         Freight::ReadIndex { reply: false },
         Freight::ReadIndex { reply: true },
         Freight::TimeoutNow,
-        Freight::Snapshot {
-            last_index: index,
-            bytes: (0, 1),
-            done: true,
-        },
+        Freight::Snapshot { last_index: index },
         operation(None),
         operation(Some(true)),
         operation(Some(false)),
@@ -346,31 +340,8 @@ pub(crate) fn legend(lang: Lang) -> [Html; 3] {
 }
 
 fn list(signs: &[LegendSign], term: Term, lang: Lang) -> Html {
-    let row = |&sign: &LegendSign| html! { <><dt><Sample {sign} {term} /></dt><dd>{ sign.get(lang) }</dd></> };
+    let row = |&sign: &LegendSign| html! { <><dt><StillPicture of={StillSubject::Sign(sign, term)} /></dt><dd>{ sign.get(lang) }</dd></> };
     html! { <dl class="signs">{ for signs.iter().map(row) }</dl> }
-}
-
-#[derive(Properties, PartialEq)]
-struct SampleProps {
-    sign: LegendSign,
-    term: Term,
-}
-
-#[component]
-fn Sample(&SampleProps { sign, term }: &SampleProps) -> Html {
-    let (canvas, theme) = (use_node_ref(), use_theme());
-    use_effect_with(
-        (canvas.clone(), theme, sign, term),
-        move |(canvas, theme, ..)| {
-            let canvas = canvas.cast::<HtmlCanvasElement>();
-            if let Some(ctx) = canvas.and_then(|canvas| canvas_context(&canvas, SAMPLE.0, SAMPLE.1))
-            {
-                ctx.clear_rect(0.0, 0.0, SAMPLE.0, SAMPLE.1);
-                sign.draw(&Pen::new(&ctx, theme), term);
-            }
-        },
-    );
-    html! { <canvas ref={canvas} aria-hidden="true" /> }
 }
 
 #[derive(Properties, PartialEq)]

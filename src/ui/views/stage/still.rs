@@ -1,10 +1,11 @@
-//! A small still picture of one moment of a run.
+//! Small still pictures: one moment of a run, or the sample of a sign.
 
 use yew::prelude::*;
 
-use super::frame::{Attention, Frame};
+use super::frame::draw_at_rest;
 use super::layout::Layout;
-use super::motion::Motions;
+use super::signs::{LegendSign, SAMPLE};
+use crate::raft::Term;
 use crate::ui::session::view::Scene;
 use crate::ui::widgets::pen::{Pen, canvas_context};
 use crate::ui::widgets::shared::Shared;
@@ -12,41 +13,47 @@ use crate::ui::widgets::text::use_lang;
 use crate::ui::widgets::theme::use_theme;
 
 /// The stage is laid out at this size; the style sheet scales the picture.
-const SIZE: (f64, f64) = (560.0, 360.0);
+const SCENE: (f64, f64) = (560.0, 360.0);
 /// Paper has finer dots than a screen. With more, a browser shrinks the picture with jagged edges.
 const OVERSAMPLING: f64 = 1.2;
 
+#[derive(Clone, PartialEq)]
+pub(crate) enum StillSubject {
+    Scene(Shared<Scene>),
+    Sign(LegendSign, Term),
+}
+
 #[derive(Properties, PartialEq)]
 pub(crate) struct StillPictureProps {
-    pub scene: Shared<Scene>,
+    pub of: StillSubject,
 }
 
 #[component]
 pub(crate) fn StillPicture(props: &StillPictureProps) -> Html {
-    let (canvas, theme, lang) = (use_node_ref(), use_theme(), use_lang());
-    let target = canvas.clone();
-    use_effect_with(
-        (props.scene.clone(), theme, lang),
-        move |(scene, theme, lang)| {
-            let (width, height) = (SIZE.0 * OVERSAMPLING, SIZE.1 * OVERSAMPLING);
-            let Some(ctx) = target
-                .cast()
-                .and_then(|canvas| canvas_context(&canvas, width, height))
-            else {
-                return;
-            };
-            ctx.clear_rect(0.0, 0.0, width, height);
-            // It does not fail for finite numbers.
-            let _ = ctx.scale(OVERSAMPLING, OVERSAMPLING);
-            let frame = Frame {
-                scene,
-                layout: &Layout::fit(scene.servers.len(), SIZE, &scene.groups),
-                motions: &Motions::default(),
-                attention: &Attention::default(),
-                lang: *lang,
-            };
-            frame.draw(&Pen::new(&ctx, theme));
-        },
-    );
+    let canvas = use_node_ref();
+    let inputs = (canvas.clone(), props.of.clone(), use_theme(), use_lang());
+    use_effect_with(inputs, |(canvas, of, theme, lang)| {
+        let ((width, height), scale) = match of {
+            StillSubject::Scene(_) => (SCENE, OVERSAMPLING),
+            StillSubject::Sign(..) => (SAMPLE, 1.0),
+        };
+        let Some(ctx) = canvas
+            .cast()
+            .and_then(|it| canvas_context(&it, width * scale, height * scale))
+        else {
+            return;
+        };
+        // It does not fail for finite numbers.
+        let _ = ctx.scale(scale, scale);
+        ctx.clear_rect(0.0, 0.0, width, height);
+        let pen = &Pen::new(&ctx, theme);
+        match of {
+            StillSubject::Scene(scene) => {
+                let layout = Layout::fit(scene.servers.len(), SCENE, &scene.groups);
+                draw_at_rest(pen, scene, &layout, *lang);
+            }
+            StillSubject::Sign(sign, term) => sign.draw(pen, *term),
+        }
+    });
     html! { <canvas ref={canvas} aria-hidden="true" /> }
 }

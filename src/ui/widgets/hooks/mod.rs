@@ -19,4 +19,4 @@ pub(crate) use frames::{After, use_frames, use_frames_while, wake};
 pub(crate) use media::{media_query, use_media};
 pub(crate) use observer::Observer;
 pub(crate) use scroll::{Axis, Scroll, length, use_scroll};
-pub(crate) use stored::Store;
+pub(crate) use stored::{Store, use_stored};

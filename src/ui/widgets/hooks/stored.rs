@@ -2,6 +2,18 @@
 //! page never uses storage, because the embedding site decides what it shows.
 
 use web_sys::Storage;
+use yew::prelude::*;
+
+/// State that the browser remembers between visits. It is empty until it is first set.
+#[hook]
+pub(crate) fn use_stored(name: &'static str) -> (AttrValue, Callback<AttrValue>) {
+    let state = use_state_eq(|| AttrValue::from(Store::Browser.recall(name).unwrap_or_default()));
+    let set = use_callback(state.setter(), move |value: AttrValue, state| {
+        Store::Browser.remember(name, &value);
+        state.set(value);
+    });
+    ((*state).clone(), set)
+}
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Store {
