@@ -270,7 +270,7 @@ walk("a wrong rule can be watched doing harm, and the same be done by the right 
   await fromMore(page, words.breakRule);
   const rule = page.locator("label", { has: page.getByText("commit-prior-term", { exact: true }) });
   await rule.getByRole("link", { name: words.showMe }).click();
-  await reads(page.locator(".narration"), /^Leader-completeness violated/);
+  await reads(page.locator(".narration"), /^S5, leader of term 5, did not have entry 2/);
   await button(page, words.play).waitFor();
   const { simulated_us: fall } = await state(page);
   await button(page, words.mend).click();

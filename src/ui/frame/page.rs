@@ -38,7 +38,7 @@ use crate::ui::views::stage::{Key, headline};
 use crate::ui::views::state::texts::StateTexts;
 use crate::ui::widgets::hooks::{CLUSTER, focus};
 use crate::ui::widgets::shared::Shared;
-use crate::ui::widgets::text::Lang;
+use crate::ui::widgets::text::{self, Lang};
 
 /// Everything that one rendering of the page reads.
 pub(super) struct Page {
@@ -145,14 +145,14 @@ impl Page {
         let (narration, violation) = (&self.view.narration, self.fresh_violation());
         let class = classes!("narration", violation.is_some().then_some("bad"));
         let act = match (&violation, narration.event) {
-            (Some((_, at)), _) => Act::Seek(*at),
+            (Some(harm), _) => Act::Seek(harm.at),
             (None, 0) => Act::Seek(narration.at),
             (None, event) => Act::SeekEvent(event),
         };
         let sentence = narration.line.say(self.lang);
         let with_names = |run: &RecordedRun| run.trace().with_ids_and_names(&sentence, self.lang);
         let plain = violation
-            .map(|(text, _)| text)
+            .map(|harm| text::sentence(harm.detail))
             .or_else(|| self.run.recorded.as_ref().map(with_names));
         let letters = plain.as_deref().unwrap_or(&sentence).chars().count();
         html! {

@@ -18,7 +18,6 @@ use crate::ui::session::act::Act;
 use crate::ui::session::view::SafetyView;
 use crate::ui::widgets::hooks::{CLUSTER, focus};
 use crate::ui::widgets::popover::Dropdown;
-use crate::ui::widgets::text::sentence;
 
 /// A violation is the headline for this long, and after that until the next event that matters.
 const HEADLINE_SPAN: Span = Span::from_millis(500);
@@ -31,8 +30,8 @@ impl Page {
             self.view.safety.clone(),
             self.run.config.raft.policy,
         );
-        let (class, verdict) = match first_violation(&safety, texts) {
-            Some((text, _)) => ("bad", format!("✕ {text}")),
+        let (class, verdict) = match harms(&safety, texts).next() {
+            Some(first) => ("bad", format!("✕ {}", first.verdict)),
             None if !policy.is_correct() => ("bad", format!("⚠ {}", texts.broken())),
             None => ("good", format!("✓ {}", texts.safe())),
         };
@@ -47,25 +46,45 @@ impl Page {
         }
     }
 
-    /// The first violation and its time, while it is the headline. Lessons and recorded runs have their own words.
-    pub(super) fn fresh_violation(&self) -> Option<(String, Time)> {
-        let (text, at) = first_violation(&self.view.safety, self.texts())
-            .filter(|_| !self.is_lesson && !self.run.is_trace)?;
-        (self.view.narration.at <= at + HEADLINE_SPAN).then(|| (sentence(text), at))
+    /// The first violation, while it is the headline. Lessons and recorded runs have their own words.
+    pub(super) fn fresh_violation(&self) -> Option<Harm> {
+        let first = harms(&self.view.safety, self.texts()).next();
+        let is_fresh = |first: &Harm| self.view.narration.at <= first.at + HEADLINE_SPAN;
+        first.filter(|first| is_fresh(first) && !self.is_lesson && !self.run.is_trace)
     }
 }
 
-fn first_violation(safety: &SafetyView, texts: ShellTexts) -> Option<(String, Time)> {
-    match (safety.violations.first(), &safety.linearizability) {
-        (Some(first), _) => Some((
-            texts.violated(first.property.title(texts.lang()), first.at),
-            first.at,
-        )),
-        (_, Linearizability::Broken(broken)) => {
-            Some((texts.not_linearizable(broken.at), broken.at))
-        }
+/// A violation or a wrong read, in words.
+pub(super) struct Harm {
+    pub(super) at: Time,
+    /// The property and the time.
+    verdict: String,
+    pub(super) detail: String,
+    /// The number of later violations, and the link to a lesson.
+    more: Html,
+}
+
+/// Returns the first violation and the first wrong read.
+fn harms(safety: &SafetyView, texts: ShellTexts) -> impl Iterator<Item = Harm> {
+    let (lang, later) = (texts.lang(), safety.violations.len().saturating_sub(1));
+    let violation = safety.violations.first().map(|first| Harm {
+        at: first.at,
+        verdict: texts.violated(first.property.title(lang), first.at),
+        detail: first.detail.say(lang),
+        more: html! {
+            <>if later > 0 { { format!("({}) ", texts.more_violations(later)) } }{ to_lesson(first.property.name(), lang) }</>
+        },
+    });
+    let read = match &safety.linearizability {
+        Linearizability::Broken(broken) => Some(Harm {
+            at: broken.at,
+            verdict: texts.not_linearizable(broken.at),
+            detail: broken.detail.say(lang),
+            more: Html::default(),
+        }),
         _ => None,
-    }
+    };
+    violation.into_iter().chain(read)
 }
 
 fn properties(safety: &SafetyView, policy: Policy, texts: ShellTexts) -> Html {
@@ -74,22 +93,14 @@ fn properties(safety: &SafetyView, policy: Policy, texts: ShellTexts) -> Html {
         html! { <li><span {class}>{ sign }</span>{ " " }{ text }</li> }
     };
     let property = |property: Property| {
-        let lesson = to_lesson(property.name(), lang);
-        match safety
-            .violations
-            .iter()
-            .find(|violation| violation.property == property)
-        {
+        let (title, lesson) = (property.title(lang), to_lesson(property.name(), lang));
+        match safety.violations.iter().find(|it| it.property == property) {
             Some(first) => line(
                 "bad",
                 "✕",
-                html! { <>{ texts.violated(property.title(lang), first.at) }{ " " }{ lesson }</> },
+                html! { <>{ texts.violated(title, first.at) }{ " " }{ lesson }</> },
             ),
-            None => line(
-                "good",
-                "✓",
-                html! { <>{ property.title(lang) }{ " " }{ lesson }</> },
-            ),
+            None => line("good", "✓", html! { <>{ title }{ " " }{ lesson }</> }),
         }
     };
     let reads = match &safety.linearizability {
@@ -114,21 +125,17 @@ fn properties(safety: &SafetyView, policy: Policy, texts: ShellTexts) -> Html {
 
 /// The first violation, the first wrong read, and the offer to run by the right rules.
 pub(super) fn warnings(page: &Page) -> Html {
-    let (texts, lang, safety) = (page.texts(), page.lang, &page.view.safety);
+    let (texts, headline) = (page.texts(), page.fresh_violation().map(|harm| harm.detail));
     let policy = page.run.config.raft.policy;
     let names: Vec<_> = policy.iter().map(Mutant::name).collect();
     html! {
         <div class="warnings">
-            if let Some(first) = safety.violations.first() {
+            for harm in harms(&page.view.safety, texts) {
                 <p>
-                    <strong>{ first.property.title(lang) }{ ": " }</strong>
-                    { first.detail.say(lang) }{ " " }
-                    if safety.violations.len() > 1 { { format!("({}) ", texts.more_violations(safety.violations.len() - 1)) } }
-                    { to_lesson(first.property.name(), lang) }
+                    <strong>{ harm.verdict }</strong>
+                    if headline.as_ref() != Some(&harm.detail) { { ": " }{ harm.detail } }
+                    { " " }{ harm.more }
                 </p>
-            }
-            if let Linearizability::Broken(broken) = &safety.linearizability {
-                <p><strong>{ texts.not_linearizable(broken.at) }{ ": " }</strong>{ broken.detail.say(lang) }</p>
             }
             if !policy.is_correct() {
                 <p>

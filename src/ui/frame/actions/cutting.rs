@@ -40,7 +40,7 @@ impl Page {
             <div class="cutting" role="group" aria-label={texts.cut()}>
                 <p role="status">{ if is_whole { texts.needs_two_sides() } else { texts.move_across() } }</p>
                 <button type="button" id={CONFIRM} class="primary" disabled={is_whole} onclick={then(None, cut)}>{ name }</button>
-                if groups.ids().count() > 2 {
+                if groups.all().len() > 2 {
                     <button type="button" onclick={then(Some(groups.with_other_parts()), Callback::noop())}>
                         { if groups.has_three_parts() { texts.two_parts() } else { texts.three_parts() } }
                     </button>

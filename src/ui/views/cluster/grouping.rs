@@ -1,113 +1,92 @@
 //! The groups of a partition while they are being chosen.
 
+use std::cmp::max_by_key;
+
 use crate::raft::{NodeId, NodeSet};
 use crate::ui::session::view::{NodeView, RoleView};
 
-/// The most groups of a cut.
-const GROUPS: usize = 3;
-
-/// The group of each server, in the order of the ring.
+/// Two or three groups that hold every server once. A group may be empty.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Grouping {
-    groups: Vec<(NodeId, usize)>,
-    /// Number of groups through which a press moves a server.
-    parts: usize,
-}
+pub struct Grouping(Vec<NodeSet>);
 
 impl Grouping {
     /// Starts with the current partition. Without one, puts the leader and its neighbours in a
     /// minority, so that the other side can continue.
     pub fn new(nodes: &[NodeView], in_force: &[NodeSet]) -> Self {
-        let count = nodes.len();
+        let all = servers(nodes);
+        let in_force = Self(in_force.to_vec());
+        if matches!(in_force.0.len(), 2 | 3) {
+            // Servers that joined after the cut are in no group.
+            return in_force.with(all.difference(in_force.all()), 1);
+        }
         let leader = nodes.iter().position(|node| node.role == RoleView::Leader);
-        let first = leader.unwrap_or(0);
-        let minority = (count.saturating_sub(1) / 2).max(1);
-        let default = |seat: usize| usize::from((seat + count - first) % count >= minority);
-        let fits = (2..=GROUPS).contains(&in_force.len());
-        let group = |seat: usize, id: NodeId| {
-            let now = in_force.iter().position(|set| set.contains(id));
-            now.filter(|_| fits).unwrap_or_else(|| default(seat))
-        };
-        let ids = nodes.iter().map(|node| node.id).enumerate();
-        Self {
-            groups: ids.map(|(seat, id)| (id, group(seat, id))).collect(),
-            parts: if fits { in_force.len() } else { 2 },
-        }
+        let from_leader = nodes.iter().cycle().skip(leader.unwrap_or(0));
+        let minority = from_leader.take((nodes.len().saturating_sub(1) / 2).max(1));
+        Self(vec![NodeSet::EMPTY, all]).with(minority.map(|node| node.id).collect(), 0)
     }
 
-    pub fn group(&self, id: NodeId) -> usize {
-        let own = self.groups.iter().find(|(other, _)| *other == id);
-        own.map_or(0, |&(_, group)| group)
+    pub fn all(&self) -> NodeSet {
+        self.0.iter().copied().fold(NodeSet::EMPTY, NodeSet::union)
     }
 
-    /// Returns a copy with `id` in `group`.
-    pub fn with(&self, id: NodeId, group: usize) -> Self {
-        let mut groups = self.groups.clone();
-        for (other, now) in &mut groups {
-            if *other == id {
-                *now = group;
-            }
-        }
-        Self { groups, ..*self }
+    fn group(&self, id: NodeId) -> usize {
+        self.0.iter().position(|set| set.contains(id)).unwrap_or(0)
+    }
+
+    /// Returns a copy with these servers in `group`.
+    fn with(&self, moved: NodeSet, group: usize) -> Self {
+        let mut groups = Vec::from_iter(self.0.iter().map(|set| set.difference(moved)));
+        groups[group] = groups[group].union(moved);
+        Self(groups)
     }
 
     /// Returns a copy with `id` in the next group.
     pub fn toggled(&self, id: NodeId) -> Self {
-        self.with(id, (self.group(id) + 1) % self.parts)
+        self.with(id.into(), (self.group(id) + 1) % self.0.len())
+    }
+
+    /// Returns a copy with `id` in the group of `other`.
+    pub fn joined(&self, id: NodeId, other: NodeId) -> Self {
+        self.with(id.into(), self.group(other))
     }
 
     pub const fn has_three_parts(&self) -> bool {
-        self.parts == GROUPS
+        self.0.len() == 3
     }
 
-    /// Splits the largest group in two, or joins the third group to the second.
+    /// Splits the larger group in two, or joins the third group to the second.
     pub fn with_other_parts(&self) -> Self {
-        let groups = self.groups();
-        let largest = groups
-            .iter()
-            .copied()
-            .max_by_key(|group| group.len())
-            .unwrap_or_default();
-        let (moved, parts) = match self.has_three_parts() {
-            true => (groups[2], 2),
-            false => (
-                largest.iter().skip(largest.len().div_ceil(2)).collect(),
-                GROUPS,
-            ),
-        };
-        let start = Self {
-            parts,
-            ..self.clone()
-        };
-        moved
-            .iter()
-            .fold(start, |draft, id| draft.with(id, parts - 1))
-    }
-
-    pub fn ids(&self) -> impl Iterator<Item = NodeId> {
-        self.groups.iter().map(|&(id, _)| id)
+        let (first, second) = (self.0[0], self.0[1]);
+        if let Some(&third) = self.0.get(2) {
+            return Self(vec![first, second.union(third)]);
+        }
+        let larger = max_by_key(first, second, |set| set.len());
+        let half = larger.iter().skip(larger.len().div_ceil(2)).collect();
+        Self(vec![first, second, NodeSet::EMPTY]).with(half, 2)
     }
 
     /// A new run may have other servers.
     pub fn is_about(&self, nodes: &[NodeView]) -> bool {
-        self.ids().eq(nodes.iter().map(|node| node.id))
+        self.all() == servers(nodes)
     }
 
     /// Returns every group, even empty ones.
     pub fn groups(&self) -> Vec<NodeSet> {
-        let set = |group| {
-            let own = self.groups.iter().filter(|(_, other)| *other == group);
-            own.map(|&(id, _)| id).collect()
-        };
-        (0..GROUPS).map(set).collect()
+        self.0.clone()
     }
 
     /// Returns the groups that are not empty.
     pub fn sets(&self) -> Vec<NodeSet> {
-        let mut sets = self.groups();
-        sets.retain(|set| !set.is_empty());
-        sets
+        self.0
+            .iter()
+            .copied()
+            .filter(|set| !set.is_empty())
+            .collect()
     }
+}
+
+fn servers(nodes: &[NodeView]) -> NodeSet {
+    nodes.iter().map(|node| node.id).collect()
 }
 
 #[cfg(test)]

@@ -94,7 +94,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         <section class="stage" tabindex="-1" aria-label={StageText::Cluster.get(lang)}>
             <StageCanvas session={menus.session.clone()} selected={props.selected}
                 draft={props.draft.as_ref().map(Grouping::groups)} {on_press} />
-            { menu }
+            if let Some(menu) = menu { { menu } }
         </section>
     }
 }
@@ -111,7 +111,7 @@ fn press(props: &StageProps, press: Press) -> Option<(MenuSubject, Point)> {
             props.on_draft.emit(draft.toggled(id))
         }
         (Press::Dropped { server, beside }, Some(draft)) => {
-            props.on_draft.emit(draft.with(server, draft.group(beside)))
+            props.on_draft.emit(draft.joined(server, beside))
         }
         (_, Some(_)) | (Press::Dropped { .. } | Press::Ground, None) => {}
         (Press::Server(id), None) => {

@@ -25,6 +25,8 @@ const BAR: f64 = 0.16;
 #[derive(Clone, PartialEq, Default)]
 pub(super) struct Attention {
     pub selected: Option<Selection>,
+    /// A server that is down says that a press restarts it.
+    pub offers_restart: bool,
     pub hovered: Option<NodeId>,
     pub hovered_link: Option<(NodeId, NodeId)>,
     /// The groups of a partition while the reader chooses them; some may be empty.
@@ -94,6 +96,9 @@ impl Frame<'_> {
             let letter =
                 |groups: &Vec<NodeSet>| char::from(b'A' + group_of(position, groups) as u8);
             server.insignia(servers.len(), attention.draft.as_ref().map(letter));
+        }
+        if attention.offers_restart && attention.draft.is_none() && servers.len() <= FEW_SERVERS {
+            servers.iter().for_each(ServerBrush::restart_hint);
         }
         self.flights(brush);
         // Requests slide out from behind the pill.

@@ -146,6 +146,11 @@ impl Gestures {
             .player
             .borrow()
             .target(at, if is_finger { FINGER_REACH } else { MOUSE_REACH });
+        if is_finger && matches!(target, Some(HitTarget::Sign(_))) {
+            // A finger cannot hover, so the sentence of a mark stays until the next touch.
+            self.player.borrow_mut().mouse = Some(at);
+            wake();
+        }
         self.on_press.emit(match target {
             Some(HitTarget::Server(id)) => Press::Server(id),
             Some(HitTarget::Log(id)) => Press::Log(id),

@@ -131,6 +131,7 @@ impl Player {
         } = self.shown.as_ref()?;
         let target = self.mouse.and_then(|mouse| self.target(mouse, MOUSE_REACH));
         let mut attention = setting.attention.clone();
+        attention.offers_restart = scene.is_lab;
         match target {
             Some(HitTarget::Server(id) | HitTarget::Log(id)) => attention.hovered = Some(id),
             Some(HitTarget::Link(one, other)) => attention.hovered_link = Some((one, other)),

@@ -254,6 +254,21 @@ impl ServerBrush<'_> {
         }
     }
 
+    /// It stands above the disc, because the disc has no room for it.
+    pub fn restart_hint(&self) {
+        let Brush { pen, sizes } = self.brush;
+        if self.server.node.role == RoleView::Down && sizes.chip_text.is_some() {
+            let (at, size) = (sizes.crown(self.seat, 0.0), sizes.small_text());
+            let text = SceneTexts::new(self.lang).press_to_restart();
+            pen.write(
+                text,
+                at.moved(0.0, -size - sizes.ring() - 3.0),
+                Font::Plain(size),
+                &pen.theme.muted,
+            );
+        }
+    }
+
     /// Draws everything around the disc. `group` is the server's letter while groups are chosen.
     pub fn insignia(&self, servers: usize, group: Option<char>) {
         let (Brush { pen, sizes }, server, id) = (self.brush, self.server, self.id());

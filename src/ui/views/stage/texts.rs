@@ -20,6 +20,7 @@ catalogue! {
         outside: "outside", "fuera", "fora";
         term(term: Term): "term {0}", "mandato {0}", "mandato {0}";
         short_term(term: Term): "t {0}", "m {0}", "m {0}";
+        press_to_restart: "press to restart", "pulsa para reiniciar", "pressione para reiniciar";
         disk: "disk", "disco", "disco";
         clock(rate: Decimal): "clock ×{0}", "reloj ×{0}", "relógio ×{0}";
         ends_at(index: u64): "ends at {0}", "acaba en {0}", "acaba em {0}";
