@@ -281,7 +281,7 @@ walk("terms on the cluster are explained, and the keyboard goes on where it was"
   await button(page, words.newRun).click();
   const [group, field] = ["summary", "details input[inputmode]"].map((part) => dialog(page).locator(part).first());
   await group.click();
-  await field.fill("soon");
+  await field.fill("-1");
   await group.click();
   await button(page, words.start).click();
   await hasFocus(field);

@@ -212,6 +212,24 @@ walk("a server is added, gets its state by a snapshot after its disk was wiped, 
   await isSafe(page);
 });
 
+walk("a key and a value have limits, and a read does not look at the value", async (page) => {
+  await stand(page, 1_000_000);
+  const [key, value] = [words.key, words.value].map((name) => page.getByRole("textbox", { name }));
+  await write(page, "", "1");
+  await isRefused(key, /^Type 1 to 256 characters/);
+  await write(page, "ж".repeat(256), "x".repeat(4097));
+  await isRefused(value, /^Type 0 to 4096 characters/);
+  await button(page, words.read).click();
+  await write(page, "y", "");
+  // The fields come back as they were left.
+  await button(page, words.partition).click();
+  await page.keyboard.press("Escape");
+  assert.equal(await key.inputValue(), "y");
+  await stand(page, 2_000_000);
+  assert.equal((await state(page)).ops.ok, 2);
+  await everywhere(page, "y", "");
+});
+
 walk("a load and chaos run until they are stopped, the network is as its form says, and undo takes them back", async (page) => {
   await stand(page, 1_000_000);
   const faults = page.getByRole("group", { name: words.faults });
@@ -219,7 +237,11 @@ walk("a load and chaos run until they are stopped, the network is as its form sa
 
   await fromMore(page, words.setUpLoad);
   const load = page.getByRole("dialog", { name: words.load });
-  await load.getByRole("spinbutton", { name: words.operationsASecond }).fill("100");
+  const rate = load.getByRole("spinbutton", { name: words.operationsASecond });
+  await rate.fill("1001");
+  await button(load, words.begin).click();
+  await isRefused(rate, /^Give a number from 0.01 to 1000/);
+  await rate.fill("100");
   await load.getByRole("checkbox", { name: words.untilStopped }).check();
   await button(load, words.begin).click();
   await stand(page, 3_000_000);
@@ -245,7 +267,7 @@ walk("a load and chaos run until they are stopped, the network is as its form sa
   const chaos = page.getByRole("dialog", { name: words.chaos });
   await chaos.getByRole("textbox", { name: words.seed }).fill("seven");
   await button(chaos, words.begin).click();
-  await isRefused(chaos.getByRole("textbox", { name: words.seed }), /^A seed is a whole number/);
+  await isRefused(chaos.getByRole("textbox", { name: words.seed }), /^Give a whole number from 0 to 18446744073709551615/);
   await chaos.getByRole("textbox", { name: words.seed }).fill("7");
   await page.keyboard.press("Enter");
   await hasFocus(button(faults, words.more));
@@ -283,10 +305,28 @@ walk("the settings make the next run, and what a wrong rule breaks is named and 
   await newRun(page, "none");
   const seedField = page.getByRole("textbox", { name: words.seed });
   await isRefused(seedField, /^Give a whole number/);
+  await seedField.fill("18446744073709551616");
+  await seedField.press("Enter");
+  await isRefused(seedField, /^Give a whole number/);
+  await seedField.fill("7");
+
+  // A group shows its values, and "Usual settings" restores them.
+  const elections = page.locator("summary", { hasText: /^Elections/ });
+  const [low, high] = ["from", "to"].map((end) => page.getByRole("spinbutton", { name: `Election timeout: ${end}` }));
+  await elections.click();
+  await low.fill("400");
+  await low.press("Enter");
+  await isRefused(high, /^The longest must not be below the shortest/);
+  await high.clear();
+  await high.pressSequentially("500,5");
+  await elections.click();
+  await reads(elections, /timeout 400–500.5 ms, heartbeat 50 ms/);
+  await button(page, words.usualSettings).click();
+  await reads(elections, /timeout 150–300 ms/);
+
   await page.getByRole("radio", { name: "3" }).check();
   await page.getByText("Break a rule").click();
   await page.getByRole("checkbox", { name: /^apply-before-commit / }).check();
-  await seedField.fill("7");
   await seedField.press("Enter");
   await page.getByText("Broken on purpose: apply-before-commit").waitFor();
   const { seed, nodes } = await state(page);

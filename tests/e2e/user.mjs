@@ -108,6 +108,7 @@ export const words = {
   operationsASecond: "Operations a second",
   untilStopped: "Until it is stopped",
   lossShare: "Loss",
+  usualSettings: "Usual settings",
   readsRule: "Reads",
   mend: "Mend: a new run by the right rules",
   set: "Set",

@@ -17,7 +17,7 @@ use super::transport::use_until;
 use crate::obstacle::Obstacle;
 use crate::ui::session::Session;
 use crate::ui::session::act::{Act, LectureAct};
-use crate::ui::views::operations::form::use_operation_draft;
+use crate::ui::views::operations::form::use_operation_form;
 use crate::ui::widgets::dom;
 use crate::ui::widgets::hooks::{After, use_frames, use_tasks};
 use crate::ui::widgets::text::Lang;
@@ -48,7 +48,7 @@ pub fn App(props: &AppProps) -> Html {
         still: (branch, view.now, view.events),
         // The frame comes first, then the stage, then the logs, so that no task is long.
         parts_ready: use_tasks(2),
-        operation: use_operation_draft(&on_act, lang),
+        operation: use_operation_form(&on_act, lang),
         on_act: lessons.on_act.clone(),
         view,
         run,

@@ -7,7 +7,7 @@ use crate::sim::Activity;
 use crate::ui::session::Session;
 use crate::ui::session::view::View;
 use crate::ui::views::cluster::Grouping;
-use crate::ui::views::cluster::course::CourseDraft;
+use crate::ui::views::cluster::activity::ActivitySettings;
 use crate::ui::widgets::hooks::use_media;
 
 /// A modal dialog. Only one is open at a time.
@@ -45,8 +45,8 @@ pub(super) struct Arrangement {
     pub(super) on_cut: Callback<Grouping>,
     pub(super) sheet: UseStateHandle<Option<Sheet>>,
     pub(super) details: DetailsState,
-    pub(super) load: UseStateHandle<CourseDraft>,
-    pub(super) chaos: UseStateHandle<CourseDraft>,
+    pub(super) load: UseStateHandle<ActivitySettings>,
+    pub(super) chaos: UseStateHandle<ActivitySettings>,
 }
 
 #[hook]
@@ -84,8 +84,8 @@ pub(super) fn use_arrangement(session: &Session, view: &View, is_lesson: bool) -
         on_cut,
         sheet: use_state_eq(|| None),
         details,
-        load: use_state_eq(CourseDraft::usual),
-        chaos: use_state_eq(CourseDraft::usual),
+        load: use_state_eq(|| ActivitySettings::usual(Activity::Load)),
+        chaos: use_state_eq(|| ActivitySettings::usual(Activity::Chaos)),
     }
 }
 
@@ -102,7 +102,7 @@ impl Arrangement {
         Callback::from(move |_| set.set(!shows))
     }
 
-    pub(super) const fn course(&self, course: Activity) -> &UseStateHandle<CourseDraft> {
+    pub(super) const fn course(&self, course: Activity) -> &UseStateHandle<ActivitySettings> {
         match course {
             Activity::Load => &self.load,
             Activity::Chaos => &self.chaos,

@@ -27,13 +27,13 @@ use crate::ui::session::selection::Selection;
 use crate::ui::session::view::{RoleView, Still, TimeView, UndoTarget, View};
 use crate::ui::session::{RunView, Session};
 use crate::ui::views::branches::Branches;
+use crate::ui::views::cluster::activity::activity_form;
 use crate::ui::views::cluster::conditions::conditions;
-use crate::ui::views::cluster::course::CourseForm;
 use crate::ui::views::cluster::menus::Menus;
 use crate::ui::views::cluster::{Stage, StageText};
 use crate::ui::views::logs::texts::LogsTexts;
 use crate::ui::views::operations::Clients;
-use crate::ui::views::operations::form::OperationDraft;
+use crate::ui::views::operations::form::OperationForm;
 use crate::ui::views::stage::{Key, headline};
 use crate::ui::views::state::texts::StateTexts;
 use crate::ui::widgets::hooks::{CLUSTER, focus};
@@ -55,7 +55,7 @@ pub(super) struct Page {
     pub(super) on_until: Callback<Kinds>,
     pub(super) selecting: Selecting,
     pub(super) arrangement: Arrangement,
-    pub(super) operation: OperationDraft,
+    pub(super) operation: OperationForm,
     pub(super) preferences: Preferences,
     pub(super) lessons: Lessons,
     pub(super) is_lesson: bool,
@@ -320,9 +320,13 @@ impl Page {
                 <Setup config={Shared::new(&self.run.config)} seed={self.run.seed}
                     shows_rules={sheet == Sheet::BreakRule} {on_close} />
             },
-            Some(Sheet::Course(course)) => html! {
-                <CourseForm {course} session={self.session.clone()} last={self.arrangement.course(course).clone()} {on_close} />
-            },
+            Some(Sheet::Course(course)) => activity_form(
+                self.arrangement.course(course),
+                &self.session,
+                &self.on_act,
+                on_close,
+                self.lang,
+            ),
             Some(Sheet::Conditions) => {
                 conditions(self.run.network, &self.on_act, on_close, self.lang)
             }

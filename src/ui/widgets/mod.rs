@@ -2,6 +2,7 @@
 
 pub(crate) mod arrows;
 pub(crate) mod axis;
+pub(crate) mod button;
 pub(crate) mod choice;
 pub(crate) mod clipboard;
 pub(crate) mod dialog;

@@ -83,9 +83,7 @@ impl ActionsProps {
         let (session, on_act) = (self.menus.session.clone(), self.menus.on_act.clone());
         let last = self.arrangement.course(course).clone();
         let on_begin = Callback::from(move |()| {
-            if let Some(verb) = last.verb(course, session.time().now) {
-                on_act.emit(Act::Do(verb));
-            }
+            on_act.emit(Act::Do(last.verb(session.time().now)));
         });
         [
             Item::new(begin, on_begin),

@@ -19,7 +19,7 @@ use crate::ui::session::selection::Selection;
 use crate::ui::session::view::{NodeView, RoleView, UndoTarget};
 use crate::ui::views::cluster::menus::Menus;
 use crate::ui::views::cluster::{Grouping, StageText};
-use crate::ui::views::operations::form::{OperationDraft, OperationKind};
+use crate::ui::views::operations::form::{OperationForm, OperationKind};
 use crate::ui::views::operations::texts::OperationsTexts;
 use crate::ui::widgets::hooks::{focus, focus_new};
 use crate::ui::widgets::icon::{self, icon};
@@ -39,7 +39,7 @@ pub(super) struct ActionsProps {
     /// The groups of the cut that is in force.
     pub(super) groups: Rc<[NodeSet]>,
     pub(super) arrangement: Arrangement,
-    pub(super) operation: OperationDraft,
+    pub(super) operation: OperationForm,
     pub(super) is_lesson: bool,
     /// The row offers only the verbs that a task allows.
     pub(super) may: May,
@@ -117,19 +117,14 @@ impl ActionsProps {
 
     fn operation_form(&self) -> Html {
         let (texts, words) = (self.texts(), OperationsTexts::new(self.menus.lang));
-        let send = self.operation.send(OperationKind::Write, None);
-        let onsubmit = send.reform(|event: SubmitEvent| event.prevent_default());
         let write = html! { <button type="submit" class="primary">{ words.write() }</button> };
         let read = html! {
             <button type="button" onclick={self.operation.send(OperationKind::Read, None)}>{ words.read() }</button>
         };
-        html! {
-            <form class="operation-form" {onsubmit} novalidate=true autocomplete="off">
-                { self.operation.fields() }
-                { self.pair(write, "writes", texts.other_writes(), Self::write_items) }
-                { self.pair(read, "reads", texts.other_reads(), Self::read_items) }
-            </form>
-        }
+        self.operation.render([
+            self.pair(write, "writes", texts.other_writes(), Self::write_items),
+            self.pair(read, "reads", texts.other_reads(), Self::read_items),
+        ])
     }
 
     fn crash_button(&self) -> Html {

@@ -11,10 +11,10 @@ use yew::prelude::*;
 
 use super::name;
 use crate::raft::Time;
+use crate::ui::frame::setup::SetupTexts;
 use crate::ui::frame::transport::jump;
 use crate::ui::session::Session;
 use crate::ui::session::act::Act;
-use crate::ui::views::cluster::course_texts::CourseTexts;
 use crate::ui::widgets::download;
 use crate::ui::widgets::picture::{Ground, Part, Picture, Shot, frame};
 use crate::ui::widgets::text::{Lang, use_lang};
@@ -89,7 +89,7 @@ pub(super) fn use_camera(session: &Session) -> Camera {
 
 impl Camera {
     fn shoot(&self, part: &Part) -> Result<Shot, JsValue> {
-        let seed = CourseTexts::new(self.lang).seed().to_lowercase();
+        let seed = SetupTexts::new(self.lang).seed().to_lowercase();
         let (run, at) = (self.session.run().seed, self.session.time().now);
         part.take(format!("Flotilla · {seed} {run} · {at}"))
     }

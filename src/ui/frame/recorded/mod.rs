@@ -1,7 +1,7 @@
 //! The page for the log of a real cluster: the badge, the findings under the headline, and the row that takes the
 //! place of the actions. The verdict concerns the whole run, whichever moment is shown.
 
-mod entrance;
+mod own_raft;
 mod texts;
 
 use yew::prelude::*;
@@ -19,7 +19,7 @@ use crate::ui::session::recorded::RecordedRun;
 use crate::ui::widgets::choice::Choice;
 use crate::ui::widgets::popover::Dropdown;
 use crate::ui::widgets::text::{Lang, use_lang};
-pub(super) use entrance::Entrance;
+pub(super) use own_raft::OwnRaft;
 use texts::RecordedTexts;
 
 /// The list shows at most this many runs, the worst ones.

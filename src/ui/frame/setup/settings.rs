@@ -1,132 +1,97 @@
 //! The groups of less common settings in the sheet *New run…*.
 
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::draft::SetupField;
-use super::form::SetupForm;
-use super::texts::SettingsTexts;
-use crate::raft::Mutant;
-use crate::scenario::settings::{Group, Kind, Setting, of_group};
-use crate::sim::{Config, ReadMode};
-use crate::ui::frame::safety::wrong_rule;
-use crate::ui::frame::wrong_rules::WrongRulesTexts;
-use crate::ui::widgets::choice::Choice;
-use crate::ui::widgets::form::check_row;
+use super::section;
+use super::texts::SetupTexts;
+use crate::raft::ClockBound;
+use crate::scenario::settings::{Group, Setting, SettingKind, of_group};
+use crate::sim::{Config, ReadMode, SpanRange};
+use crate::ui::widgets::form::{FieldValue, FormField, field, rows};
+use crate::ui::widgets::number::millis;
+use crate::ui::widgets::text::{Decimal, Lang};
 
-pub(super) fn settings(state: &SetupForm) -> Html {
-    html! { <>{ for Group::ALL.map(|one| group(state, one)) }</> }
+/// The limit for entries per message, messages in flight, and entries between snapshots.
+const COUNT_MAX: u64 = 10_000;
+
+/// The settings that the form asks for, in its order.
+pub(super) fn in_form() -> impl Iterator<Item = &'static Setting> {
+    Group::ALL
+        .into_iter()
+        .flat_map(of_group)
+        .map(|(setting, _)| setting)
 }
 
-/// A closed group names its settings.
-fn group(state: &SetupForm, group: Group) -> Html {
-    let texts = SettingsTexts::new(state.texts.lang());
-    let title = match group {
-        Group::Elections => texts.elections(),
-        Group::Clients => texts.clients(),
-        Group::Storage => texts.storage(),
-        Group::Replication => texts.replication(),
-    };
-    let settings = of_group(group);
-    let settings = settings.map(|(it, name)| setting(state, it, name[texts.lang() as usize]));
-    let names: Vec<_> = of_group(group)
-        .map(|(_, name)| name[texts.lang() as usize])
-        .collect();
-    html! {
-        <details>
-            <summary>{ title }<small aria-hidden="true">{ names.join(", ") }</small></summary>
-            { for settings }
-        </details>
-    }
-}
-
-fn setting(state: &SetupForm, setting: &Setting, title: &'static str) -> Html {
-    let field = SetupField::of(setting.key);
-    match setting.kind {
-        Kind::Whole { .. } | Kind::ClockBound(_) => number(state, field, title, ""),
-        Kind::Span(_) => number(state, field, title, " ms"),
-        Kind::Range(_) | Kind::PositiveRange(_) => range(state, field, title),
-        Kind::Switch(of) => switch(state, title, of),
-        Kind::ReadMode(of) => reads(state, title, of),
-        // Only files have the first two, and the wrong rules have their own list.
-        Kind::Probability(_) | Kind::ReadFrom(_) | Kind::Policy(_) => Html::default(),
-    }
-}
-
-fn number(state: &SetupForm, field: SetupField, title: &'static str, unit: &'static str) -> Html {
-    html! {
-        <div class="setting">
-            <label>
-                <span>{ title }</span>
-                <span class="with-unit">{ state.number(field, Some(title.to_owned())) }{ unit }</span>
-            </label>
-        </div>
-    }
-}
-
-/// Renders two labelled fields for a range of milliseconds.
-fn range(state: &SetupForm, low: SetupField, title: &'static str) -> Html {
-    let texts = SettingsTexts::new(state.texts.lang());
-    let end = |(field, word): (SetupField, &'static str)| {
-        html! {
-            <span class="with-unit">
-                <span aria-hidden="true">{ word }{ " " }</span>
-                { state.number(field, Some(format!("{title}: {word}"))) }{ " ms" }
-            </span>
+/// The setting's field, if it has one. Each borrows the whole configuration, so they come one at a time.
+pub(super) fn fields<'a>(
+    setting: &Setting,
+    config: &'a mut Config,
+    lang: Lang,
+) -> Vec<FormField<'a>> {
+    let value = match setting.kind {
+        SettingKind::Whole { get, set, limits } => {
+            let limits = (limits.0, limits.1.min(COUNT_MAX));
+            FieldValue::Whole(
+                get(config),
+                limits,
+                Box::new(move |typed| set(config, typed)),
+            )
         }
-    };
-    let ends = [(low, texts.from()), (low.end(), texts.to())];
-    html! {
-        <div class="setting" role="group" aria-label={title}>
-            <span>{ title }</span>
-            <span class="range">{ for ends.map(end) }</span>
-        </div>
-    }
-}
-
-fn switch(state: &SetupForm, title: &'static str, of: fn(&mut Config) -> &mut bool) -> Html {
-    let on_change = state.change(move |draft, is_on| *of(&mut draft.config) = is_on);
-    check_row(title, *of(&mut state.draft.config.clone()), &on_change)
-}
-
-pub(super) fn wrong_rules(state: &SetupForm, is_open: bool) -> Html {
-    let texts = WrongRulesTexts::new(state.texts.lang());
-    let rule = |mutant: Mutant| {
-        let onchange = state.change(move |draft, event: Event| {
-            match event.target_unchecked_into::<HtmlInputElement>().checked() {
-                true => draft.config.raft.policy.insert(mutant),
-                false => draft.config.raft.policy.remove(mutant),
-            }
-        });
-        html! {
-            <label>
-                <input type="checkbox" checked={state.draft.config.raft.policy.has(mutant)} {onchange} />
-                { wrong_rule(mutant, texts) }
-            </label>
+        SettingKind::ClockBound(of) => {
+            let shown = of(config).as_f64();
+            let set = move |typed| *of(config) = ClockBound::new(typed).unwrap_or_default();
+            FieldValue::Number(shown, (1.0, 1_000.0, ""), Box::new(set))
         }
+        SettingKind::Span(of) => FieldValue::millis(of(config), 1.0),
+        SettingKind::Range(of) => FieldValue::Range(of(config), 0.0),
+        SettingKind::PositiveRange(of) => FieldValue::Range(of(config), 1.0),
+        SettingKind::Probability(of) => FieldValue::percent(of(config)),
+        SettingKind::Switch(of) => FieldValue::Switch(of(config)),
+        SettingKind::ReadMode(of) => {
+            FieldValue::choice(of(config), &ReadMode::ALL.map(|mode| (mode, mode.name())))
+        }
+        // The row of actions has the first, and the wrong rules have their own list.
+        SettingKind::ReadFrom(_) | SettingKind::Policy(_) => return Vec::new(),
     };
-    let broken = state.draft.config.raft.policy.iter().count();
-    html! {
-        <details class="wrong-rules" open={is_open}>
-            <summary>{ texts.title() }if broken > 0 { { format!(" ({broken})") } }</summary>
-            <div class="wrong-rules-list">{ for Mutant::ALL.map(rule) }</div>
-        </details>
-    }
+    let label = setting
+        .form
+        .map_or(setting.key, |(_, labels)| labels[lang as usize]);
+    vec![field(setting.key, label, value)]
 }
 
-fn reads(state: &SetupForm, title: &'static str, of: fn(&mut Config) -> &mut ReadMode) -> Html {
-    let on_choose = state.change(move |draft, chosen: String| {
-        let mode = ReadMode::ALL.into_iter().find(|mode| mode.name() == chosen);
-        *of(&mut draft.config) = mode.unwrap_or_default();
-    });
-    let options: Vec<_> = ReadMode::ALL
-        .map(|mode| (mode.name().into(), mode.name().into()))
-        .into();
-    let chosen = of(&mut state.draft.config.clone()).name();
-    html! {
-        <label class="setting">
-            <span>{ title }</span>
-            <Choice class="mono" {options} {chosen} {on_choose} />
-        </label>
-    }
+pub(super) fn group(group: Group, config: &mut Config, texts: SetupTexts) -> Html {
+    let range = |range: SpanRange| match [range.low(), range.high()].map(millis) {
+        [low, high] if low == high => Decimal(low).to_string(),
+        [low, high] => format!("{}–{}", Decimal(low), Decimal(high)),
+    };
+    let raft = &config.raft;
+    let (title, values) = match group {
+        Group::Elections => {
+            let mut values = texts.timers(
+                &range(raft.election_timeout),
+                Decimal(millis(raft.heartbeat)),
+            );
+            values.extend(raft.pre_vote.then_some(", PreVote"));
+            values.extend(raft.check_quorum.then_some(", CheckQuorum"));
+            (texts.elections(), values)
+        }
+        Group::Clients => (
+            texts.clients(),
+            texts.reads(raft.reads.name(), config.clients.session_timeout),
+        ),
+        Group::Storage => match raft.snapshot_after {
+            0 => (
+                texts.storage(),
+                texts.no_snapshots(&range(config.disk.sync)),
+            ),
+            entries => (
+                texts.storage(),
+                texts.snapshots(&range(config.disk.sync), entries),
+            ),
+        },
+        Group::Replication => (texts.replication(), texts.batch(raft.max_batch)),
+    };
+    let lang = texts.lang();
+    let row = |(setting, _)| rows(&fields(setting, config, lang), lang);
+    section(title, values, false, of_group(group).map(row).collect())
 }

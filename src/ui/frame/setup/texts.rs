@@ -1,6 +1,8 @@
 //! The texts of the sheet *New run…*.
 
 use crate::catalogue::catalogue;
+use crate::raft::Span;
+use crate::ui::widgets::text::Decimal;
 
 catalogue! {
     pub(crate) SetupTexts {
@@ -14,28 +16,19 @@ catalogue! {
             "Abrir uma execução ou um registro de Raft…";
         start: "Start", "Empezar", "Começar";
         defaults: "Usual settings", "Ajustes habituales", "Ajustes habituais";
-        whole(low: u64, high: u64): "Give a whole number from {0} to {1}.",
-            "Escribe un número entero de {0} a {1}.", "Escreva um número inteiro de {0} a {1}.";
-    }
-}
-
-catalogue! {
-    pub(crate) SettingsTexts {
         elections: "Elections", "Elecciones", "Eleições";
+        timers(timeout: &str, heartbeat: Decimal): "timeout {0} ms, heartbeat {1} ms",
+            "plazo {0} ms, latido {1} ms", "prazo {0} ms, batimento {1} ms";
+        clients: "Clients and reads", "Clientes y lecturas", "Clientes e leituras";
+        reads(mode: &str, session: Span): "reads: {0}, sessions {1}", "lecturas: {0}, sesiones {1}",
+            "leituras: {0}, sessões {1}";
         storage: "Disk and log", "Disco y registro", "Disco e registro";
-        clients: "Clients", "Clientes", "Clientes";
+        no_snapshots(sync: &str): "sync {0} ms, no snapshots", "escritura {0} ms, sin instantáneas",
+            "escrita {0} ms, sem instantâneos";
+        snapshots(sync: &str, entries: u64): "sync {0} ms, entries per snapshot: {1}",
+            "escritura {0} ms, entradas por instantánea: {1}", "escrita {0} ms, entradas por instantâneo: {1}";
         replication: "Replication", "Replicación", "Replicação";
-        from: "from", "de", "de";
-        to: "to", "a", "a";
-        bound:
-            "Give a number from 1 to 1000, such as 1.25.",
-            "Escribe un número de 1 a 1000, como 1,25.",
-            "Escreva um número de 1 a 1000, como 1,25.";
-        millis(low: u64, high: u64): "Give milliseconds from {0} to {1}.",
-            "Escribe milisegundos de {0} a {1}.", "Escreva milissegundos de {0} a {1}.";
-        order:
-            "The longest must not be below the shortest.",
-            "El más largo no puede ser menor que el más corto.",
-            "O mais longo não pode ser menor que o mais curto.";
+        batch(entries: usize): "entries per message: {0}", "entradas por mensaje: {0}", "entradas por mensagem: {0}";
+        broken(count: usize): "{0} broken", "rotas: {0}", "quebradas: {0}";
     }
 }

@@ -6,15 +6,46 @@ use super::menu_text::MenuText;
 use super::text::StageText;
 use crate::raft::Span;
 use crate::scenario::Verb;
-use crate::sim::{NetworkChange, NetworkConfig, Probability, SpanRange};
+use crate::sim::{NetworkChange, NetworkConfig, SpanRange};
 use crate::ui::session::act::Act;
 use crate::ui::widgets::dialog::Dialog;
-use crate::ui::widgets::form::{check_row, number_row};
-use crate::ui::widgets::number::{millis, percent, span_of_millis};
+use crate::ui::widgets::form::{FieldValue, FilledForm, FormField, field, form, rows};
 use crate::ui::widgets::text::Lang;
 
-/// The longest latency that can be set.
-const LATENCY_MS_MAX: f64 = 10_000.0;
+fn fields<'a>(
+    network: &'a mut NetworkConfig,
+    [low, high]: &'a mut [Span; 2],
+    lang: Lang,
+) -> Vec<FormField<'a>> {
+    vec![
+        field(
+            "loss",
+            MenuText::Loss.get(lang),
+            FieldValue::percent(&mut network.loss),
+        ),
+        field(
+            "duplicate",
+            MenuText::Duplication.get(lang),
+            FieldValue::percent(&mut network.duplicate),
+        ),
+        field(
+            "low",
+            MenuText::LatencyFrom.get(lang),
+            FieldValue::millis(low, 0.0),
+        ),
+        field(
+            "high",
+            MenuText::LatencyTo.get(lang),
+            FieldValue::millis(high, 0.0),
+        ),
+        field(
+            "reorder",
+            MenuText::Reorder.get(lang),
+            FieldValue::Switch(&mut network.reorder),
+        )
+        .hint(MenuText::ReorderHint.get(lang)),
+    ]
+}
 
 /// Every change takes effect at once.
 pub fn conditions(
@@ -23,70 +54,40 @@ pub fn conditions(
     on_close: Callback<()>,
     lang: Lang,
 ) -> Html {
-    let NetworkConfig {
-        latency,
-        loss,
-        duplicate,
-        reorder,
-    } = network;
-    let change = |make: fn(f64) -> NetworkChange| {
-        let act = on_act.clone();
-        Callback::from(move |value| act.emit(Act::Do(Verb::Network(make(value)))))
-    };
-    let on_reorder = on_act.reform(|reorder| {
-        Act::Do(Verb::Network(NetworkChange {
-            reorder: Some(reorder),
-            ..NetworkChange::default()
-        }))
+    let (on_act, ends) = (
+        on_act.clone(),
+        [network.latency.low(), network.latency.high()],
+    );
+    let on_event = Callback::from(move |form: FilledForm| {
+        let form = form.submitted();
+        let (mut typed, mut typed_ends) = (network, ends);
+        if !form.read(fields(&mut typed, &mut typed_ends, lang)) {
+            return;
+        }
+        // An end of the latency that passes the other takes it along.
+        let [low, high] = typed_ends;
+        let moved = if low == ends[0] { high } else { low };
+        typed.latency = SpanRange::new(low, high).unwrap_or(SpanRange::exactly(moved));
+        form.reset();
+        if typed != network {
+            on_act.emit(Act::Do(Verb::Network(difference(network, typed))));
+        }
     });
-    let from = delay(network, on_act, |low, high| (low, high.max(low)), true);
-    let to = delay(network, on_act, |low, high| (low.min(high), high), false);
+    let rows = rows(&fields(&mut { network }, &mut { ends }, lang), lang);
     html! {
         <Dialog title={StageText::Conditions.get(lang)} class="form-dialog" {on_close}>
             <p class="hint">{ MenuText::ConditionsHint.get(lang) }</p>
-            <div class="stage-form">
-                { number_row(MenuText::Loss.get(lang), "%", (percent(loss), 100.0), change(lose)) }
-                { number_row(MenuText::Duplication.get(lang), "%", (percent(duplicate), 100.0), change(double)) }
-                { number_row(MenuText::LatencyFrom.get(lang), "ms", (millis(latency.low()), LATENCY_MS_MAX), from) }
-                { number_row(MenuText::LatencyTo.get(lang), "ms", (millis(latency.high()), LATENCY_MS_MAX), to) }
-                <div title={MenuText::ReorderHint.get(lang)}>{ check_row(MenuText::Reorder.get(lang), reorder, &on_reorder) }</div>
-            </div>
+            { form("", on_event, rows, lang) }
         </Dialog>
     }
 }
 
-fn lose(percent: f64) -> NetworkChange {
+/// The change that names only the conditions that differ.
+pub(crate) fn difference(from: NetworkConfig, to: NetworkConfig) -> NetworkChange {
     NetworkChange {
-        loss: Probability::new(percent / 100.0),
-        ..NetworkChange::default()
+        latency: (from.latency != to.latency).then_some(to.latency),
+        loss: (from.loss != to.loss).then_some(to.loss),
+        duplicate: (from.duplicate != to.duplicate).then_some(to.duplicate),
+        reorder: (from.reorder != to.reorder).then_some(to.reorder),
     }
-}
-
-fn double(percent: f64) -> NetworkChange {
-    NetworkChange {
-        duplicate: Probability::new(percent / 100.0),
-        ..NetworkChange::default()
-    }
-}
-
-/// Changes one end of the latency. `keep` moves the other end so that the range stays valid.
-fn delay(
-    network: NetworkConfig,
-    on_act: &Callback<Act>,
-    keep: fn(Span, Span) -> (Span, Span),
-    is_low: bool,
-) -> Callback<f64> {
-    let (act, now) = (on_act.clone(), network.latency);
-    Callback::from(move |millis: f64| {
-        let span = span_of_millis(millis);
-        let (low, high) = if is_low {
-            keep(span, now.high())
-        } else {
-            keep(now.low(), span)
-        };
-        act.emit(Act::Do(Verb::Network(NetworkChange {
-            latency: SpanRange::new(low, high),
-            ..NetworkChange::default()
-        })));
-    })
 }

@@ -1,9 +1,8 @@
 //! The region *Cluster*: the picture from `stage`, with a menu over it. This module decides what a press on the
 //! picture does.
 
+pub(crate) mod activity;
 pub(crate) mod conditions;
-pub(crate) mod course;
-pub(crate) mod course_texts;
 mod grouping;
 pub(crate) mod menu_text;
 pub(crate) mod menus;

@@ -1,6 +1,5 @@
 //! The form that shows and changes the conditions of one link.
 
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::texts::NetworkTexts;
@@ -8,13 +7,11 @@ use super::{direction, toggled};
 use crate::catalogue::fill;
 use crate::raft::NodeId;
 use crate::scenario::{Links, NodeSelector, Verb};
-use crate::sim::{NetworkChange, NetworkConfig, Probability, SpanRange};
+use crate::sim::{NetworkChange, NetworkConfig};
 use crate::ui::session::act::{Act, use_act};
-use crate::ui::widgets::number::{NumberField, millis, percent, span_of_millis};
+use crate::ui::views::cluster::conditions::difference;
+use crate::ui::widgets::form::{FieldValue, FilledForm, FormField, field, form, rows};
 use crate::ui::widgets::text::use_lang;
-
-/// In milliseconds.
-const LATENCY_MAX: f64 = 10_000.0;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct LinkFormProps {
@@ -26,122 +23,79 @@ pub(crate) struct LinkFormProps {
     pub(crate) cut: bool,
 }
 
-impl LinkFormProps {
-    fn conditions(&self) -> NetworkConfig {
-        self.network.changed(self.own.unwrap_or_default())
-    }
-
-    /// Returns this direction, or both.
-    fn links(&self, both: bool) -> Links {
-        let node = |id| NodeSelector::Node(id).into();
-        match both {
-            true => Links::Between(node(self.from), node(self.to)),
-            false => direction(self.from, self.to),
-        }
-    }
-}
-
-/// The shortest and longest latency in milliseconds, and the loss in percent.
-type Figures = [f64; 3];
-
-fn figures(conditions: NetworkConfig) -> Figures {
-    let NetworkConfig { latency, loss, .. } = conditions;
-    [millis(latency.low()), millis(latency.high()), percent(loss)]
-}
-
-/// Returns only the changed conditions, so that the others keep following the network.
-fn change(was: Figures, then: Figures) -> NetworkChange {
-    let [low, high, loss] = then;
-    let (low, high) = (span_of_millis(low), span_of_millis(high.max(low)));
-    NetworkChange {
-        latency: SpanRange::new(low, high).filter(|_| was[..2] != then[..2]),
-        loss: Probability::new(loss / 100.0).filter(|_| was[2] != then[2]),
-        ..NetworkChange::default()
-    }
+fn fields<'a>(
+    link: &'a mut NetworkConfig,
+    both: &'a mut bool,
+    texts: NetworkTexts,
+) -> Vec<FormField<'a>> {
+    vec![
+        field(
+            "latency",
+            texts.latency(),
+            FieldValue::Range(&mut link.latency, 0.0),
+        ),
+        field("loss", texts.loss(), FieldValue::percent(&mut link.loss)),
+        field("both", texts.both(), FieldValue::Switch(both)),
+    ]
 }
 
 #[component]
-pub(crate) fn LinkForm(props: &LinkFormProps) -> Html {
-    let on_act = use_act();
-    let texts = NetworkTexts::new(use_lang());
-    let was = figures(props.conditions());
-    let figures = use_state_eq(|| was);
-    // Update the fields in place after a change, so that the form keeps the focus.
-    use_effect_with(was, {
-        let figures = figures.setter();
-        move |&was| figures.set(was)
-    });
+pub(crate) fn LinkForm(
+    &LinkFormProps {
+        from,
+        to,
+        network,
+        own,
+        cut,
+    }: &LinkFormProps,
+) -> Html {
+    let (on_act, texts) = (use_act(), NetworkTexts::new(use_lang()));
     let both = use_state_eq(|| false);
-    let links = props.links(*both);
-    let onsubmit = {
-        let (figures, links, act) = (figures.clone(), links.clone(), on_act.clone());
-        // The other direction also gets this direction's earlier overrides.
-        let own = props.own.filter(|_| *both).unwrap_or_default();
-        move |event: SubmitEvent| {
-            event.prevent_default();
-            let change = change(was, *figures).over(own);
+    let shown = network.changed(own.unwrap_or_default());
+    let links = match *both {
+        true => Links::Between(
+            NodeSelector::Node(from).into(),
+            NodeSelector::Node(to).into(),
+        ),
+        false => direction(from, to),
+    };
+    let toggle = toggled(links.clone(), cut);
+    let set = on_act.reform(move |change| {
+        Act::Do(Verb::Link {
+            links: links.clone(),
+            change,
+        })
+    });
+    let name = fill(texts.link(), &[&from, &to]);
+    let content = html! {
+        <fieldset>
+            <legend>{ name }</legend>
+            { rows(&fields(&mut { shown }, &mut { *both }, texts), texts.lang()) }
+            <div class="buttons">
+                <button type="submit">{ texts.set() }</button>
+                <button type="button" data-term="partition" onclick={on_act.reform(move |_| toggle.clone())}>
+                    { if cut { texts.heal_it() } else { texts.cut_it() } }
+                </button>
+                <button type="button" disabled={own.is_none() && !*both} onclick={set.reform(move |event: MouseEvent| {
+                    FilledForm::around(&event, texts.lang()).reset();
+                    None
+                })}>{ texts.reset() }</button>
+            </div>
+            <p class="sub" role="status">{ if own.is_some() { texts.is_own() } else { texts.is_usual() } }</p>
+        </fieldset>
+    };
+    let on_event = Callback::from(move |form: FilledForm| {
+        let (mut typed, mut is_both) = (shown, *both);
+        let is_right = form.read(fields(&mut typed, &mut is_both, texts));
+        both.set(is_both);
+        if form.is_submitted && is_right {
+            // Unchanged conditions keep following the network. The other direction also gets the earlier changes.
+            let change = difference(shown, typed).over(own.filter(|_| is_both).unwrap_or_default());
+            form.reset();
             if change != NetworkChange::default() {
-                let (links, change) = (links.clone(), Some(change));
-                act.emit(Act::Do(Verb::Link { links, change }));
+                set.emit(Some(change));
             }
         }
-    };
-    let reset = {
-        let links = links.clone();
-        on_act.reform(move |_: MouseEvent| {
-            let (links, change) = (links.clone(), None);
-            Act::Do(Verb::Link { links, change })
-        })
-    };
-    let toggle = {
-        let cut = props.cut;
-        on_act.reform(move |_: MouseEvent| toggled(links.clone(), cut))
-    };
-    let on_both = {
-        let both = both.setter();
-        move |event: Event| {
-            let input: HtmlInputElement = event.target_unchecked_into();
-            both.set(input.checked());
-        }
-    };
-    let field = |place: usize, label: Option<&'static str>, most: f64| {
-        let figures = figures.clone();
-        let value = figures[place];
-        let on_change = Callback::from(move |value| {
-            let mut then = *figures;
-            then[place] = value;
-            figures.set(then);
-        });
-        html! { <NumberField {label} {value} {most} {on_change} /> }
-    };
-    let name = fill(texts.link(), &[&props.from, &props.to]);
-    html! {
-        <form class="link-form" aria-label={name.clone()} {onsubmit}>
-            <h3>{ name }</h3>
-            <span>
-                { texts.latency() }
-                { field(0, Some(texts.latency_from()), LATENCY_MAX) }
-                { "–" }
-                { field(1, Some(texts.latency_to()), LATENCY_MAX) }
-                { "ms" }
-            </span>
-            <label>{ texts.loss() }{ field(2, None, 100.0) }{ "%" }</label>
-            <label>
-                <input type="checkbox" checked={*both} onchange={on_both} />
-                { texts.both() }
-            </label>
-            <span class="acts">
-                <button type="submit">{ texts.set() }</button>
-                <button type="button" data-term="partition" onclick={toggle}>
-                    { if props.cut { texts.heal_it() } else { texts.cut_it() } }
-                </button>
-                <button type="button" disabled={props.own.is_none() && !*both} onclick={reset}>
-                    { texts.reset() }
-                </button>
-            </span>
-            <p class="sub" role="status">
-                { if props.own.is_some() { texts.is_own() } else { texts.is_usual() } }
-            </p>
-        </form>
-    }
+    });
+    form("link-form", on_event, content, texts.lang())
 }

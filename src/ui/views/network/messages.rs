@@ -5,25 +5,23 @@ use yew::prelude::*;
 
 use super::texts::NetworkTexts;
 use crate::catalogue::fill;
-use crate::raft::{MessageKind, NodeId, Time};
+use crate::raft::{MessageKind, NodeId, Span, Time};
 use crate::scenario::{InFlight, Verb};
 use crate::ui::session::Session;
 use crate::ui::session::act::{Act, use_act};
 use crate::ui::session::selection::Selection;
 use crate::ui::session::view::{Flight, FlightEnd};
 use crate::ui::views::inspector::term_of;
+use crate::ui::widgets::form::{FieldValue, FilledForm, FormField, field, form, rows};
 use crate::ui::widgets::menu::focus;
-use crate::ui::widgets::number::{NumberField, span_of_millis};
 use crate::ui::widgets::text::use_lang;
 
 /// The most messages listed while paused.
 const LISTED: usize = 100;
 /// The most messages listed while playing.
 const LISTED_RUNNING: usize = 10;
-/// The initial, longest and shortest delay in milliseconds.
-const DELAY: f64 = 20.0;
-const DELAY_MAX: f64 = 60_000.0;
-const DELAY_MIN: f64 = 0.001;
+/// The initial delay.
+const DELAY: Span = Span::from_millis(20);
 
 #[derive(Clone, PartialEq)]
 pub(crate) struct ListedMessage {
@@ -71,13 +69,25 @@ pub(crate) struct UnderWayProps {
     pub(crate) on_select: Callback<Option<Selection>>,
 }
 
+fn delay_field(delay: &mut Span, texts: NetworkTexts) -> Vec<FormField<'_>> {
+    vec![field(
+        "delay",
+        texts.delay_by(),
+        FieldValue::millis(delay, 0.001),
+    )]
+}
+
 #[component]
 pub(crate) fn UnderWay(props: &UnderWayProps) -> Html {
     let texts = NetworkTexts::new(use_lang());
     let delay = use_state_eq(|| DELAY);
     let on_change = {
-        let delay = delay.setter();
-        Callback::from(move |millis: f64| delay.set(millis.max(DELAY_MIN)))
+        let delay = delay.clone();
+        Callback::from(move |form: FilledForm| {
+            let mut typed = *delay;
+            form.submitted().read(delay_field(&mut typed, texts));
+            delay.set(typed);
+        })
     };
     let messages = &props.messages;
     let listed = match props.playing {
@@ -108,11 +118,7 @@ pub(crate) fn UnderWay(props: &UnderWayProps) -> Html {
         <>
             <h3>{ fill(texts.under_way(), &[&messages.len()]) }</h3>
             if props.can_act {
-                <label class="delay">
-                    { texts.delay_by() }
-                    <NumberField value={*delay} most={DELAY_MAX} {on_change} />
-                    { "ms" }
-                </label>
+                { form("delay", on_change, rows(&delay_field(&mut { *delay }, texts), texts.lang()), texts.lang()) }
             }
             if messages.is_empty() {
                 <p class="empty">{ texts.nothing() }</p>
@@ -134,8 +140,7 @@ struct MessageRowProps {
     is_selected: bool,
     /// `true` shows the buttons.
     has_acts: bool,
-    /// In milliseconds.
-    delay: f64,
+    delay: Span,
     on_select: Callback<Option<Selection>>,
 }
 
@@ -170,7 +175,7 @@ fn MessageRow(props: &MessageRowProps) -> Html {
             if props.has_acts {
                 <span class="acts">
                     { button(texts.deliver(), Verb::Deliver(it())) }
-                    { button(texts.delay(), Verb::Delay(it(), span_of_millis(props.delay))) }
+                    { button(texts.delay(), Verb::Delay(it(), props.delay)) }
                     { button(texts.duplicate(), Verb::Duplicate(it())) }
                     { button(texts.drop(), Verb::Drop(it())) }
                 </span>

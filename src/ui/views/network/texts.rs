@@ -19,8 +19,6 @@ catalogue! {
             "Cada celda es un sentido de un enlace. Elige una para cambiarla abajo; un doble clic la corta o la repara. El número cuenta los mensajes en camino. Lo que está debajo vale solo para ese enlace.",
             "Cada célula é um sentido de um enlace. Escolha uma para mudá-la abaixo; um clique duplo a corta ou a repara. O número conta as mensagens a caminho. O que está embaixo vale só para esse enlace.";
         latency: "Latency", "Latencia", "Latência";
-        latency_from: "Latency from", "Latencia desde", "Latência de";
-        latency_to: "Latency to", "Latencia hasta", "Latência até";
         loss: "Loss", "Pérdida", "Perda";
         takes: "takes {0} ms", "tarda {0} ms", "leva {0} ms";
         loses: "loses {0} %", "pierde {0} %", "perde {0} %";

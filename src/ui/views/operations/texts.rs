@@ -17,15 +17,6 @@ catalogue! {
         leader: "leader", "líder", "líder";
         read_leader: "from the leader", "del líder", "do líder";
         read_followers: "from followers", "de seguidores", "de seguidores";
-        key_missing: "Type a key first.", "Escribe primero una clave.", "Escreva primeiro uma chave.";
-        key_long(has: usize, most: usize):
-            "The key has {0} characters; at most {1} are allowed.",
-            "La clave tiene {0} caracteres; se permiten {1} como máximo.",
-            "A chave tem {0} caracteres; no máximo {1} são permitidos.";
-        value_long(has: usize, most: usize):
-            "The value has {0} characters; at most {1} are allowed.",
-            "El valor tiene {0} caracteres; se permiten {1} como máximo.",
-            "O valor tem {0} caracteres; no máximo {1} são permitidos.";
         clients: "Clients", "Clientes", "Clientes";
         more_clients(count: usize): "and {0} more", "y {0} más", "e mais {0}";
         waits(time: &str): "waits {0}", "espera {0}", "espera {0}";

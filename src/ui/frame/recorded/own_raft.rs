@@ -20,13 +20,13 @@ const LANGUAGES: [(&str, &str); 4] = [
 ];
 
 #[derive(Properties, PartialEq)]
-pub(crate) struct EntranceProps {
+pub(crate) struct OwnRaftProps {
     /// The button that opens a file.
     pub(crate) children: Html,
 }
 
 #[component]
-pub(crate) fn Entrance(props: &EntranceProps) -> Html {
+pub(crate) fn OwnRaft(props: &OwnRaftProps) -> Html {
     let texts = RecordedTexts::new(use_lang());
     let manual = use_state_eq(|| Ok(String::new()));
     let language = use_state_eq(|| LANGUAGES[0].0.to_owned());

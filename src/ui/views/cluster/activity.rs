@@ -1,0 +1,167 @@
+//! The form that sets up a load or a chaos.
+
+use yew::prelude::*;
+
+use crate::catalogue::catalogue;
+use crate::raft::{Span, Time};
+use crate::scenario::{MAX_DURATION, MAX_LOAD_CLIENTS, MAX_LOAD_KEYS, Verb};
+use crate::sim::{Activity, ENDLESS, LoadConfig, Probability};
+use crate::ui::session::Session;
+use crate::ui::session::act::Act;
+use crate::ui::widgets::dialog::Dialog;
+use crate::ui::widgets::form::{FieldValue, FilledForm, FormField, field, form, rows};
+use crate::ui::widgets::text::Lang;
+
+catalogue! {
+    ActivityTexts {
+        load: "Load", "Carga", "Carga";
+        load_hint: "Clients write and read at random.", "Unos clientes escriben y leen al azar.",
+            "Clientes escrevem e leem ao acaso.";
+        clients: "Clients", "Clientes", "Clientes";
+        rate: "Operations a second", "Operaciones por segundo", "Operações por segundo";
+        keys: "Keys", "Claves", "Chaves";
+        writes: "Share of writes", "Proporción de escrituras", "Proporção de escritas";
+        chaos: "Chaos", "Caos", "Caos";
+        chaos_hint:
+            "Crashes, pauses, partitions and loss at random; at its end all is healed.",
+            "Caídas, pausas, particiones y pérdidas al azar; al final todo se repara.",
+            "Quedas, pausas, partições e perdas ao acaso; no fim tudo é reparado.";
+        seed: "Seed", "Semilla", "Semente";
+        seed_hint: "empty: the run's", "vacía: la de la ejecución", "vazia: a da execução";
+        endless: "Until it is stopped", "Hasta que se detenga", "Até ser parado";
+        lasts: "For", "Durante", "Durante";
+        begin: "Begin", "Empezar", "Começar";
+    }
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) struct ActivitySettings {
+    activity: Activity,
+    clients: u32,
+    per_second: f64,
+    keys: u32,
+    writes: Probability,
+    seconds: f64,
+    is_endless: bool,
+    seed: Option<u64>,
+}
+
+impl ActivitySettings {
+    pub(crate) fn usual(activity: Activity) -> Self {
+        Self {
+            activity,
+            clients: 3,
+            per_second: 50.0,
+            keys: 5,
+            writes: Probability::from_percent(50),
+            seconds: 10.0,
+            is_endless: false,
+            seed: None,
+        }
+    }
+
+    /// The step that begins the activity at `now`.
+    pub(crate) fn verb(&self, now: Time) -> Verb {
+        let until = match self.is_endless {
+            true => ENDLESS,
+            // A scenario cannot name a later end.
+            false => (now + Span((self.seconds * 1e6) as u64)).min(Time::ZERO + MAX_DURATION),
+        };
+        match self.activity {
+            Activity::Load => Verb::Load(LoadConfig {
+                clients: self.clients,
+                interval: Span((1e6 / self.per_second).round() as u64),
+                keys: self.keys,
+                writes: self.writes,
+                until,
+            }),
+            Activity::Chaos => Verb::Chaos {
+                until,
+                seed: self.seed,
+            },
+        }
+    }
+
+    fn fields(&mut self, run_seed: u64, texts: ActivityTexts) -> Vec<FormField<'_>> {
+        let mut fields = match self.activity {
+            Activity::Load => vec![
+                field(
+                    "clients",
+                    texts.clients(),
+                    FieldValue::count(&mut self.clients, MAX_LOAD_CLIENTS),
+                ),
+                field(
+                    "rate",
+                    texts.rate(),
+                    FieldValue::number(&mut self.per_second, (0.01, 1_000.0, "")),
+                ),
+                field(
+                    "keys",
+                    texts.keys(),
+                    FieldValue::count(&mut self.keys, MAX_LOAD_KEYS),
+                ),
+                field(
+                    "writes",
+                    texts.writes(),
+                    FieldValue::percent(&mut self.writes),
+                ),
+            ],
+            Activity::Chaos => {
+                let seed = FieldValue::Seed(&mut self.seed, Some(run_seed));
+                vec![field("seed", texts.seed(), seed).hint(texts.seed_hint())]
+            }
+        };
+        if !self.is_endless {
+            fields.push(field(
+                "lasts",
+                texts.lasts(),
+                FieldValue::number(&mut self.seconds, (0.001, 3_600.0, "s")),
+            ));
+        }
+        fields.push(field(
+            "endless",
+            texts.endless(),
+            FieldValue::Switch(&mut self.is_endless),
+        ));
+        fields
+    }
+}
+
+/// Keeps each change in `settings`, so that the activity can begin again without the form.
+pub(crate) fn activity_form(
+    settings: &UseStateHandle<ActivitySettings>,
+    session: &Session,
+    on_act: &Callback<Act>,
+    on_close: Callback<()>,
+    lang: Lang,
+) -> Html {
+    let (texts, seed, mut shown) = (ActivityTexts::new(lang), session.run().seed, **settings);
+    let (settings, session, on_act, close) = (
+        settings.setter(),
+        session.clone(),
+        on_act.clone(),
+        on_close.clone(),
+    );
+    let on_event = Callback::from(move |form: FilledForm| {
+        let mut typed = shown;
+        let is_right = form.read(typed.fields(seed, texts));
+        settings.set(typed);
+        if form.is_submitted && is_right {
+            on_act.emit(Act::Do(typed.verb(session.time().now)));
+            close.emit(());
+        }
+    });
+    let (title, hint) = match shown.activity {
+        Activity::Load => (texts.load(), texts.load_hint()),
+        Activity::Chaos => (texts.chaos(), texts.chaos_hint()),
+    };
+    let content = html! {
+        <>{ rows(&shown.fields(seed, texts), lang) }<button type="submit" class="primary">{ texts.begin() }</button></>
+    };
+    html! {
+        <Dialog {title} class="form-dialog" {on_close}>
+            <p class="hint">{ hint }</p>
+            { form("", on_event, content, lang) }
+        </Dialog>
+    }
+}

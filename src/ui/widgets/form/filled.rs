@@ -1,0 +1,146 @@
+//! Reads a form, and shows the message of a wrong field.
+
+use wasm_bindgen::JsCast;
+use web_sys::{Element, FormData, HtmlFormElement, HtmlInputElement};
+use yew::prelude::*;
+
+use super::{FieldValue, FormField, FormTexts, MILLIS_MAX, upper};
+use crate::sim::SpanRange;
+use crate::ui::widgets::dom;
+use crate::ui::widgets::number::span_of_millis;
+use crate::ui::widgets::text::{Decimal, Lang};
+
+/// A form in the page, with what the user has typed.
+pub(crate) struct FilledForm {
+    element: HtmlFormElement,
+    texts: FormTexts,
+    /// `false` while the user is still filling it.
+    pub(crate) is_submitted: bool,
+}
+
+/// A wrong input and its message.
+type FieldProblem = (HtmlInputElement, String);
+
+impl FilledForm {
+    /// The event's target must be within a form.
+    pub(crate) fn around(event: &Event, lang: Lang) -> Self {
+        let target: Element = event.target_unchecked_into();
+        Self::new(
+            target.closest("form").ok().flatten().unwrap_or(target),
+            lang,
+        )
+    }
+
+    pub(crate) fn find(selector: &str, lang: Lang) -> Option<Self> {
+        Some(Self::new(
+            dom::document()?.query_selector(selector).ok()??,
+            lang,
+        ))
+    }
+
+    fn new(element: Element, lang: Lang) -> Self {
+        Self {
+            element: element.unchecked_into(),
+            texts: FormTexts::new(lang),
+            is_submitted: false,
+        }
+    }
+
+    pub(crate) const fn submitted(mut self) -> Self {
+        self.is_submitted = true;
+        self
+    }
+
+    /// Writes the typed values into the fields. Until the form is submitted, it skips wrong ones. Then it shows the
+    /// message of the first wrong one, and returns `false`.
+    pub(crate) fn read(&self, fields: Vec<FormField>) -> bool {
+        let mut problems = fields
+            .into_iter()
+            .filter_map(|field| self.take(field).err());
+        let Some((input, message)) = problems.find(|_| self.is_submitted) else {
+            return true;
+        };
+        if let Ok(Some(section)) = input.closest("details") {
+            // A valid name cannot fail.
+            let _ = section.set_attribute("open", "");
+        }
+        input.set_custom_validity(&message);
+        input.report_validity();
+        false
+    }
+
+    /// Discards the typed text, so that the fields follow their values again.
+    pub(crate) fn reset(&self) {
+        self.element.reset();
+    }
+
+    /// The value of the control with this name. A checkbox has one only while it is checked.
+    pub(crate) fn value(&self, name: &str) -> Option<String> {
+        FormData::new_with_form(&self.element)
+            .ok()?
+            .get(name)
+            .as_string()
+    }
+
+    pub(crate) fn input(&self, name: &str) -> Option<HtmlInputElement> {
+        let input = self
+            .element
+            .query_selector(&format!("[name='{name}']"))
+            .ok()??;
+        let input: HtmlInputElement = input.unchecked_into();
+        input.set_custom_validity("");
+        Some(input)
+    }
+
+    /// A field that the form does not show keeps its value. So does an unchanged number, which may be rounded, or come
+    /// from a file with wider limits.
+    fn take(&self, field: FormField) -> Result<(), FieldProblem> {
+        let (texts, Some(input)) = (self.texts, self.input(field.name)) else {
+            return Ok(());
+        };
+        let text = self.value(field.name).unwrap_or_default();
+        let is_shown = |number| text == Decimal(number).to_string();
+        let number = |input: &HtmlInputElement, least, most| match input.check_validity() {
+            true => Ok(input.value_as_number()),
+            false => Err((input.clone(), texts.number(Decimal(least), Decimal(most)))),
+        };
+        match field.value {
+            FieldValue::Number(shown, ..) if is_shown(shown) => {}
+            FieldValue::Number(_, (least, most, _), mut set) => set(number(&input, least, most)?),
+            FieldValue::Whole(shown, ..) if is_shown(shown as f64) => {}
+            FieldValue::Whole(_, _, mut set) if input.check_validity() => {
+                set(input.value_as_number() as u64)
+            }
+            FieldValue::Whole(_, (least, most), _) => {
+                return Err((input, texts.whole(least, most)));
+            }
+            FieldValue::Range(range, least) => {
+                let end = self.input(&upper(field.name)).unwrap_or(input.clone());
+                let span = |input| number(input, least, MILLIS_MAX).map(span_of_millis);
+                *range = SpanRange::new(span(&input)?, span(&end)?)
+                    .ok_or((end, texts.order().to_owned()))?;
+            }
+            FieldValue::Seed(seed, Some(_)) if text.trim().is_empty() => *seed = None,
+            FieldValue::Seed(seed, _) => {
+                *seed = Some(
+                    text.trim()
+                        .parse()
+                        .map_err(|_| (input, texts.whole(0, u64::MAX)))?,
+                );
+            }
+            // `maxlength` would cut a pasted text without a word.
+            FieldValue::Text(value, (least, most)) => {
+                match (least..=most).contains(&text.chars().count()) {
+                    true => *value = text,
+                    false => return Err((input, texts.characters(least, most))),
+                }
+            }
+            FieldValue::Switch(is_on) => *is_on = input.checked(),
+            FieldValue::Choice(_, options, mut set) => {
+                let place = text.parse().ok().filter(|place| *place < options.len());
+                place.into_iter().for_each(&mut set);
+            }
+        }
+        Ok(())
+    }
+}
