@@ -303,7 +303,7 @@ walk("fields and tabs show what is so now", async (page) => {
   const network = await openTab(page, words.networkPanel);
   const cell = (name) => button(network, new RegExp(`^${name}: .*takes 5–50 ms`));
   await button(network, /^S1 to S2: /).click();
-  const form = network.getByRole("form");
+  const form = network.getByRole("group", { name: "S1 to S2" });
   await form.getByRole("spinbutton").nth(1).fill("50");
   await button(form, words.set).click();
   await cell("S1 to S2").waitFor();

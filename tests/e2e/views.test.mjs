@@ -141,7 +141,7 @@ walk("the network shows who can send to whom, and its links and messages are cha
   const cell = (from, to) => button(network, new RegExp(`^${from} to ${to}: `));
   const is = (from, to, pattern) => eventually(async () => assert.match(await cell(from, to).getAttribute("aria-label"), pattern));
   await cell("S1", "S2").click();
-  const form = network.getByRole("form", { name: "S1 to S2" });
+  const form = network.getByRole("group", { name: "S1 to S2" });
   await form.getByRole("spinbutton", { name: words.lossShare }).fill("12.5");
   await button(form, words.set).click();
   await is("S1", "S2", /loses 12.5 %$/);

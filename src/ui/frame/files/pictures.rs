@@ -102,7 +102,7 @@ pub(super) fn Pictures(props: &PicturesProps) -> Html {
             <div class="pictures-preview" role="img" aria-label={texts.preview()}>
                 { for preview.map(|canvas| Html::VRef(canvas.into())) }
             </div>
-            <form ref={form} class="stage-form" {onchange} {onsubmit}>
+            <form ref={form} {onchange} {onsubmit}>
                 { fields(&wish, &names, texts) }
                 <button type="submit" class="primary" disabled={taken.is_some()}>{ texts.save() }</button>
                 <p role="status">
@@ -148,7 +148,7 @@ fn list(name: &'static str, label: &'static str, says: &[&str], chosen: usize) -
         html! { <option value={place.to_string()} selected={place == chosen}>{ *says }</option> }
     };
     html! {
-        <label>
+        <label class="setting">
             <span>{ label }</span>
             <select {name}>{ for says.iter().enumerate().map(option) }</select>
         </label>
@@ -163,7 +163,7 @@ fn number(
     most: f64,
 ) -> Html {
     html! {
-        <label>
+        <label class="setting">
             <span>{ label }</span>
             <span>
                 <input type="number" {name} min="1" max={most.to_string()} value={value.to_string()} />{ unit }
