@@ -58,6 +58,7 @@ pub use recording::{
     RecordedCommand, Recording,
 };
 pub use server::{ArmedTimer, Server};
+pub(crate) use world::is_starting_entry;
 pub use world::{StartingWrite, World};
 
 // Former names.

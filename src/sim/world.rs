@@ -30,6 +30,7 @@ use super::server::{Server, TimerDue};
 use super::servers::Servers;
 
 pub use start::StartingWrite;
+pub(crate) use start::is_starting_entry;
 use start::{starting_clock, starting_state};
 
 /// A simulated cluster. A clone is cheap: logs, stores and histories share their structure.

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::catalogue::catalogue;
 use crate::kv::{Operation, Response, SharedCommand};
-use crate::raft::{LogIndex, NodeId, NodeSet, Payload, Role, Rule, Term, Time};
+use crate::raft::{Entry, LogIndex, NodeId, NodeSet, Payload, Role, Rule, Term, Time};
 use crate::sim::{
     Happening, LossCause, MessageHead, OperationRecord, OperationStep, Outcome, Says, Server, World,
 };
@@ -684,7 +684,7 @@ fn lost(head: &MessageHead, world: &World) -> Option<(Line, Term)> {
         let Payload::Command(command) = &entry.payload else {
             return None;
         };
-        let what = short_form(&command.operation);
+        let what = entry_name(LogIndex(index), entry, &command.operation);
         let line = match minority(sender, world) {
             // The sentence would show a committed entry as open.
             _ if LogIndex(index) <= sender.commit_index() => return None,
@@ -746,7 +746,7 @@ fn committed(
         if command.session.is_some() && before.any(|index| command_at(index).is_some_and(is_same)) {
             return None;
         }
-        let what = short_form(&command.operation);
+        let what = entry_name(index, entry, &command.operation);
         if entry.term < term {
             // A leader does not count the copies of an entry from an earlier term (§5.4.2).
             return Some((Line::CommittedWith(what, node, term), entry.term));
@@ -759,6 +759,14 @@ fn committed(
         let count = members.iter().filter(has).count();
         Some((Line::Committed(what, count, members.len()), term))
     })
+}
+
+/// Names an entry of the starting state by its index, as in `#3`, and any other by its operation.
+fn entry_name(index: LogIndex, entry: &Entry<SharedCommand>, operation: &Operation) -> String {
+    match crate::sim::is_starting_entry(index, entry) {
+        true => format!("#{index}"),
+        false => short_form(operation),
+    }
 }
 
 /// `x=1` for a put, and the usual text for other operations.

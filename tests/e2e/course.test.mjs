@@ -41,8 +41,14 @@ walk("a student finishes the path, and prints a recap that begins with the misse
   await points.first().click();
   await card(page).getByText(/Who can commit writes\?/).waitFor();
 
-  await button(page, words.lessons).click();
+  // Any other picture plays its moment.
   const path = region(page, words.path);
+  await button(page, words.lessons).click();
+  await button(path, words.recap).click();
+  await points.nth(1).click();
+  await button(page, words.watchAgain).or(button(page, words.skip)).waitFor();
+
+  await button(page, words.lessons).click();
   await reads(path, /10 of 10 done/);
   await button(path, "Two leaders right at the first try").waitFor();
   await button(path, /^Two are left done/).waitFor();

@@ -6,8 +6,8 @@ import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import { isInSight } from "./layout.mjs";
 import {
-  alert, button, card, counts, drawn, dropFiles, focused, fromMenu, goes, hasFocus, newLeader, node, openCard,
-  pick, reads, region, state, stateOf, words,
+  alert, button, card, counts, drawn, dropFiles, focused, fromMenu, goes, hasFocus, isMoment, moment, newLeader,
+  node, openCard, pick, reads, region, state, stateOf, words,
 } from "./user.mjs";
 
 const FIRST_ANSWER_MS = 30_000;
@@ -115,7 +115,7 @@ async function readLesson(page, first, learn, next) {
     await eventually(async () => assert.deepEqual(await place(page), [at, count]));
     const isQuestion = await button(page, words.notSure).isVisible();
     await learn(isQuestion);
-    await reads(told(page), isQuestion ? /^The answer: .{20}/s : /This is one way to do it\. .{20}/s);
+    await reads(card(page), isQuestion ? /^The answer: .{20}/s : /This is one way to do it\. .{20}/s);
     if (isQuestion) await rightAnswer(page);
     if (at < count) await next();
   }
@@ -146,6 +146,36 @@ walk("who only reads on a phone is shown each answer, and nothing counts as righ
   const lesson = button(page, /^A forgotten vote/);
   await reads(lesson, /done\s+★ 0 of \d$/);
 }, PHONE);
+
+walk("an answer is watched more slowly, and then asked about in the lab", async (page) => {
+  await openCard(page, "first-election/when-done");
+  const entry = card(page).locator(".words .chip").first();
+  await eventually(async () => assert.doesNotMatch(await entry.getAttribute("class"), /is-committed/));
+  await button(page, words.notSure).click();
+  await button(page, words.skip).click();
+  await card(page).locator(".chip.is-committed").first().waitFor();
+  const outcome = await moment(page);
+  // The session's unit tests check the pace.
+  await button(page, words.slower).click();
+  await button(page, words.skip).click();
+  await button(page, words.askInLab).click();
+  await reads(page.locator(".caption"), /^Operation/);
+  await button(page, words.play).waitFor();
+  await isMoment(page, outcome);
+});
+
+walk("on a phone, a question with logs leaves the cluster room, and it stands still", async (page) => {
+  await openCard(page, "longest-log/best-log");
+  // Entries of the starting state show their terms.
+  await reads(region(page, words.logs), /^[^=]*\b3\b[^=]*$/);
+  const stage = () => page.locator(".stage-slot").evaluate(({ offsetTop, offsetHeight }) => ({ offsetTop, offsetHeight }));
+  const asked = await stage();
+  assert(asked.offsetHeight >= 320);
+  await button(page, words.notSure).tap();
+  await button(page, words.skip).tap();
+  await rightAnswer(page);
+  assert.deepEqual(await stage(), asked);
+}, { ...PHONE, viewport: { width: 390, height: 844 } });
 
 walk("a task is done whichever way the reader does it", async (page) => {
   const isDone = () => reads(told(page), /Done!/);

@@ -139,6 +139,8 @@ export const words = {
   nextLesson: "Next lesson",
   notSure: "Not sure",
   watchAgain: "Watch again",
+  slower: "Slower",
+  askInLab: "Ask in the lab",
   skip: "Skip to the answer",
   startAgain: "Start again",
   backToCard: "Back to the lesson",

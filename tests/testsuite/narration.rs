@@ -145,7 +145,7 @@ fn what_an_earlier_leader_left_is_committed_with_an_entry_of_the_new_one() {
     assert_eq!(
         committed,
         [
-            "k3=3 is committed, too: S1 has an entry of its own term 4 on a majority.",
+            "#3 is committed, too: S1 has an entry of its own term 4 on a majority.",
             "x=1 is on 3 of 5 servers: committed.",
         ]
     );

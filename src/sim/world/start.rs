@@ -88,6 +88,13 @@ fn starting_entry(index: LogIndex, term: Term) -> Entry<SharedCommand> {
     }
 }
 
+/// `true` for an entry that a scenario's starting state put into the log. Its key and value mean nothing to a reader.
+pub(crate) fn is_starting_entry(index: LogIndex, entry: &Entry<SharedCommand>) -> bool {
+    // The cheap test comes first, because the stage asks for each entry in each frame.
+    matches!(&entry.payload, Payload::Command(command) if command.stamp == Time::ZERO)
+        && *entry == starting_entry(index, entry.term)
+}
+
 fn starting_pair((index, term): (LogIndex, Term)) -> (Arc<str>, Arc<str>) {
     (format!("k{index}").into(), term.to_string().into())
 }

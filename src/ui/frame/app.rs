@@ -13,13 +13,15 @@ use super::page::Page;
 use super::preference::use_preferences;
 use super::presentation::{use_prepare, use_presented};
 use super::selecting::use_selecting;
-use super::transport::use_until;
+use super::transport::TransportBar;
 use crate::obstacle::Obstacle;
+use crate::timeline::Kind;
 use crate::ui::session::Session;
 use crate::ui::session::act::{Act, LectureAct};
 use crate::ui::views::operations::form::use_operation_form;
 use crate::ui::widgets::dom;
 use crate::ui::widgets::hooks::{After, use_frames, use_tasks};
+use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::Lang;
 
 #[derive(Properties, PartialEq)]
@@ -35,21 +37,20 @@ pub fn App(props: &AppProps) -> Html {
     let branch = time.branches.iter().find(|branch| branch.shown);
     let branch = branch.map(|branch| branch.id);
     let selecting = use_selecting(session, branch);
-    let lessons = use_lessons(session, &on_act, &selecting.on_select);
-    let is_lesson = lessons.is_open(run.is_card);
+    let (lessons, on_page_act) = use_lessons(session, &on_act, &selecting.on_select);
+    let is_lesson = lessons.is_open();
     let preferences = use_preferences();
     let lang = preferences.lang;
     let arrangement = use_arrangement(session, &view, is_lesson);
     let (presented, on_presented) = use_presented(session, &on_act, is_lesson);
     let preparing = use_prepare(session, &on_act, &arrangement.details.on_tab);
-    let (until, on_until) = use_until(&on_act);
     let page = Rc::new(Page {
         session: session.clone(),
         still: (branch, view.now, view.events),
         // The frame comes first, then the stage, then the logs, so that no task is long.
         parts_ready: use_tasks(2),
         operation: use_operation_form(&on_act, lang),
-        on_act: lessons.on_act.clone(),
+        on_act: on_page_act,
         view,
         run,
         time,
@@ -62,11 +63,11 @@ pub fn App(props: &AppProps) -> Html {
         presented,
         on_presented,
         preparing,
-        on_until,
+        until: use_mut_ref(|| Kind::Leader.into()),
     });
     let on_key = Callback::from({
         let page = page.clone();
-        move |key| page.press(key, until)
+        move |key| page.press(key)
     });
     use_shortcut_keys(
         page.preferences.shortcuts.is_on,
@@ -84,9 +85,9 @@ pub fn App(props: &AppProps) -> Html {
                 { page.header() }
                 { notice(&failure, &page.run, &on_act, page.texts()) }
                 { page.main() }
-                { page.transport() }
+                <TransportBar page={Shared::new(&page)} />
                 { page.sheet() }
-                { page.lessons.contents() }
+                { page.lessons.sheet(lang) }
             </ContextProvider<Callback<Act>>>
         </ContextProvider<Lang>>
     }

@@ -42,7 +42,7 @@ impl Page {
                     if is_phone && !self.is_lesson {
                         { undo_button(self.time.undo.as_ref(), self.time.redo.is_some(), &self.on_act, self.lang) }
                     }
-                    { self.lessons.buttons(self.is_lesson, self.lang) }
+                    { self.lessons.buttons(self.lang) }
                     if !is_phone && !self.is_lesson {
                         <button type="button" class="quiet" aria-haspopup="dialog" onclick={arrangement.open(Some(Sheet::NewRun))}>
                             { texts.new_run() }

@@ -1,6 +1,7 @@
 //! The regions of the page: headline, stage, Details, the column of the logs, the row of actions, and the run.
 //! `layout.css` places them.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use yew::prelude::*;
@@ -8,7 +9,7 @@ use yew::prelude::*;
 use super::actions::{ActionTexts, Actions};
 use super::arrangement::{Arrangement, Sheet};
 use super::details::Details;
-use super::help::{Asked, Help};
+use super::help::{Help, TermTooltip};
 use super::lessons::Lessons;
 use super::preference::Preferences;
 use super::presentation::Preparing;
@@ -17,7 +18,7 @@ use super::safety::warnings;
 use super::selecting::Selecting;
 use super::setup::Setup;
 use super::texts::ShellTexts;
-use super::transport::{Remark, TransportBar, TransportMode};
+use super::transport::RemarkLine;
 use crate::scenario::lesson::{May, Show};
 use crate::timeline::Kinds;
 use crate::timeline::share::Presentation;
@@ -26,7 +27,6 @@ use crate::ui::session::recorded::RecordedRun;
 use crate::ui::session::selection::Selection;
 use crate::ui::session::view::{RoleView, Still, TimeView, UndoTarget, View};
 use crate::ui::session::{RunView, Session};
-use crate::ui::views::branches::Branches;
 use crate::ui::views::cluster::activity::activity_form;
 use crate::ui::views::cluster::conditions::conditions;
 use crate::ui::views::cluster::menus::Menus;
@@ -52,7 +52,8 @@ pub(super) struct Page {
     pub(super) parts_ready: u8,
     /// In a lesson, it turns a click on a server into an answer.
     pub(super) on_act: Callback<Act>,
-    pub(super) on_until: Callback<Kinds>,
+    /// The last choice of *Run until…*.
+    pub(super) until: Rc<RefCell<Kinds>>,
     pub(super) selecting: Selecting,
     pub(super) arrangement: Arrangement,
     pub(super) operation: OperationForm,
@@ -102,7 +103,7 @@ impl Page {
         html! {
             <main {class} style={format!("--servers: {}", self.view.nodes.len())}>
                 if self.is_lesson {
-                    { self.lessons.card(&self.view, &self.run, self.headline(), self.lang) }
+                    { self.lessons.card(self.headline(), window.is_phone, self.lang) }
                 } else {
                     <div class="words">{ self.headline() }{ self.why_nobody_leads() }</div>
                 }
@@ -111,7 +112,7 @@ impl Page {
                 } else if !self.is_lesson {
                     { warnings(self) }
                 }
-                <Remark said={self.time.said.clone()} playing={self.run.playing} branches={Rc::clone(&self.time.branches)} />
+                <RemarkLine remark={self.time.remark.clone()} playing={self.run.playing} />
                 <div class="stage-slot" id={CLUSTER} tabindex="-1">
                     if self.parts_ready >= 1 {
                         { if self.arrangement.shows_messages { self.diagram() } else { self.cluster() } }
@@ -128,12 +129,12 @@ impl Page {
                 } else if !self.is_lesson || self.is_task() {
                     { self.actions() }
                 }
-                <Asked />
+                <TermTooltip />
             </main>
         }
     }
 
-    fn is_task(&self) -> bool {
+    pub(super) fn is_task(&self) -> bool {
         self.is_lesson && self.lessons.task().is_some()
     }
 
@@ -216,7 +217,9 @@ impl Page {
 
     /// The views that the card names. The selection has no card here: it would tell the answer.
     fn lesson_side(&self) -> Html {
-        let shows = |show| self.lessons.shows(show);
+        // On a phone, a long table would leave no room for the answers. The logs under the servers stand in.
+        let is_crowded = self.arrangement.window.is_phone && self.view.nodes.len() > 5;
+        let shows = |show| self.lessons.shows(show) && !(is_crowded && show == Show::Logs);
         html! {
             <div class="side">
                 if shows(Show::Logs) { { self.logs() } }
@@ -279,33 +282,6 @@ impl Page {
                         on_select={&self.selecting.on_select} />
                 }
             </div>
-        }
-    }
-
-    pub(super) fn transport(&self) -> Html {
-        let arrangement = &self.arrangement;
-        let mode = match &self.presented {
-            Some(_) => TransportMode::Audience {
-                has_stops: self.has_stops(),
-            },
-            None if self.is_task() => TransportMode::Task,
-            None if self.is_lesson => TransportMode::Question,
-            None if arrangement.details.is_open => TransportMode::Details,
-            None => TransportMode::Lab,
-        };
-        let swap = match arrangement.shows_messages {
-            true => self.texts().show_cluster(),
-            false => self.texts().show_messages(),
-        };
-        let compared = self.session.comparison().map(|view| view.sides[1].branch);
-        html! {
-            <TransportBar {mode} is_phone={arrangement.window.is_phone} playing={self.run.playing} speed={self.run.speed}
-                hurries={self.run.hurries} reached={self.run.reached} time={self.time.clone()}
-                session={self.session.clone()}
-                events={self.view.events} on_until={&self.on_until}
-                swap={(swap, arrangement.toggle_messages())}>
-                <Branches time={self.time.clone()} {compared} />
-            </TransportBar>
         }
     }
 

@@ -7,13 +7,11 @@ use super::lessons::press_answer;
 use super::page::Page;
 use super::transport::{jump, run_until};
 use crate::raft::Time;
-use crate::timeline::Kinds;
 use crate::ui::session::act::Act;
 use crate::ui::widgets::hooks::{CLUSTER, focus_from};
 
 impl Page {
-    /// `until` is the last choice of *Run until…*.
-    pub(super) fn press(&self, key: Shortcut, until: Kinds) {
+    pub(super) fn press(&self, key: Shortcut) {
         if let Shortcut::Turn { is_held: true, .. } = key
             && (self.is_lesson || self.presented.is_some())
         {
@@ -21,7 +19,7 @@ impl Page {
             return;
         }
         if let (Shortcut::Turn { back, .. }, true) = (key, self.is_lesson) {
-            return self.lessons.on_leaf.emit(back);
+            return self.lessons.turn(back);
         }
         if self.presented.is_some() {
             match key {
@@ -62,7 +60,7 @@ impl Page {
             Shortcut::Jump { back } => jump(back),
             Shortcut::Start => Act::Seek(Time::ZERO),
             Shortcut::End => Act::SeekEnd,
-            Shortcut::Until => run_until(until),
+            Shortcut::Until => run_until(*self.until.borrow()),
             Shortcut::Undo => Act::Undo,
             Shortcut::Redo => Act::Redo,
         });

@@ -6,24 +6,41 @@ use std::sync::Arc;
 use yew::prelude::*;
 
 use crate::raft::{NodeId, Time};
-use crate::scenario::lesson::May;
-use crate::scenario::{Expectation, Scenario, Verb};
+use crate::scenario::lesson::{AllowedVerbs, Task};
+use crate::scenario::{Expectation, Run, Scenario, Verb};
 use crate::sim::Config;
 use crate::timeline::share::{Lecture, Presentation, Shared};
 use crate::timeline::{BranchId, EventFilter, Moment};
 
 use super::recorded::RecordedRun;
 
-/// The run of a lesson's card at the moment when the card opens.
+/// The run that a lesson's card shows.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Stand {
+pub struct CardRun {
     pub script: Arc<Scenario>,
     pub seed: u64,
+    /// The moment at which the card opens.
     pub at: Moment,
-    /// The goal of the task.
     pub goal: Option<Expectation>,
-    /// The verbs that the user may use.
-    pub may: May,
+    pub may: AllowedVerbs,
+    /// The reader has asked to see it this many times more slowly.
+    pub slowdown: f64,
+}
+
+impl CardRun {
+    pub fn new(opened: &Run, task: &Task) -> Self {
+        Self {
+            script: opened.script().clone(),
+            seed: opened.world().seed(),
+            at: Moment::of(opened),
+            goal: match task {
+                Task::Do { goal, .. } => Some(goal.clone()),
+                _ => None,
+            },
+            may: task.may(),
+            slowdown: 1.0,
+        }
+    }
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -78,7 +95,7 @@ pub enum Act {
     /// Shows a link's run, paused at its moment.
     OpenLink(Rc<Shared>),
     /// Shows a lesson's card, paused at its moment.
-    Card(Rc<Stand>),
+    Card(Rc<CardRun>),
     /// Plays up to this time.
     PlayUntil(Time),
     /// Sets or removes the run's presentation.
@@ -90,7 +107,7 @@ pub enum Act {
     /// Jumps to the stop with this index and pauses.
     GoToStop(usize),
     Lecture(LectureAct),
-    /// Leaves the lesson's card, which allows every verb again.
+    /// Leaves the lesson's card, which allows every verb again. Time runs or stands as before.
     Free,
     /// Swaps this run with the previous one, which resumes where the user left it.
     LastRun,

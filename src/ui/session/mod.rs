@@ -10,7 +10,6 @@ pub(crate) mod view;
 
 use std::rc::Rc;
 
-use crate::raft::Span;
 use crate::scenario::Scenario;
 use crate::sim::{Config, NetworkConfig, ReadFrom};
 
@@ -43,12 +42,6 @@ pub struct RunView {
     pub has_last: bool,
     /// `true` while a lesson's card is open.
     pub is_card: bool,
-    /// `true` once the card's goal is reached.
-    pub has_reached: bool,
-    /// For a goal that must hold for a while: the time it has held, and the time it must hold.
-    pub goal_so_far: Option<(Span, Span)>,
-    /// The truth of each part of the goal.
-    pub goal_parts: Vec<bool>,
 }
 
 /// Returns `true` if the branches hold nothing of the user's, like the page's first run. Such a run

@@ -3,5 +3,9 @@
 use yew::prelude::*;
 
 pub(crate) fn button(class: &'static str, text: &str, onclick: Callback<MouseEvent>) -> Html {
-    html! { <button type="button" {class} {onclick}>{ text }</button> }
+    button_with(class, text.into(), onclick)
+}
+
+pub(crate) fn button_with(class: &'static str, content: Html, press: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" {class} onclick={press}>{ content }</button> }
 }

@@ -160,7 +160,7 @@ impl Work {
 
     /// Shows a note, unless it would cover a card that is about to open.
     fn say_in_lab(&self, note: Note) {
-        if self.session.lesson().is_none_or(|(_, has_acted)| has_acted) {
+        if self.session.lesson().is_none() || self.session.has_acted() {
             self.say(note);
         }
     }

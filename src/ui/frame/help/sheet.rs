@@ -10,7 +10,7 @@ use crate::ui::frame::lessons::to_lesson;
 use crate::ui::frame::preference::Switch;
 use crate::ui::widgets::dialog::Dialog;
 use crate::ui::widgets::tabs::{Tab, Tabs};
-use crate::ui::widgets::text::use_lang;
+use crate::ui::widgets::text::{Lang, use_lang};
 
 #[derive(Properties, PartialEq, Clone)]
 pub(crate) struct HelpProps {
@@ -24,30 +24,20 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
     let lang = use_lang();
     let texts = HelpTexts::new(lang);
     let chosen = use_state_eq(|| "");
-    let tab = |id, title: &'static str, content: Html| {
-        let panel = html! {
-            <div class="help-page" tabindex="0" role="group" aria-label={title}>{ content }</div>
-        };
-        Tab::new(id, title, move || panel.clone())
+    let tab = |id, title: &'static str, page: fn(&HelpProps, Lang) -> Html| {
+        let props = props.clone();
+        Tab::new(id, title, move || {
+            html! { <div class="help-page" tabindex="0" role="group" aria-label={title}>{ page(&props, lang) }</div> }
+        })
     };
-    let tabs = || {
-        vec![
-            tab(
-                "legend",
-                texts.legend(),
-                html! { <>{ checkbox(&props.picture_key, texts.show_key()) }{ legend(lang) }</> },
-            ),
-            tab(
-                "glossary",
-                texts.glossary(),
-                glossary(GlossaryTexts::new(lang), &props.on_close),
-            ),
-            tab("keys", texts.keys(), keys(props, texts)),
-        ]
-    };
+    let tabs = vec![
+        tab("legend", texts.legend(), signs),
+        tab("glossary", texts.glossary(), glossary),
+        tab("keys", texts.keys(), keys),
+    ];
     html! {
         <Dialog title={texts.title()} class="help" on_close={&props.on_close}>
-            <Tabs label={texts.title()} tabs={tabs()} chosen={*chosen} on_choose={move |tab| chosen.set(tab)} />
+            <Tabs label={texts.title()} {tabs} chosen={*chosen} on_choose={move |tab| chosen.set(tab)} />
             <small>{ concat!("Flotilla ", env!("CARGO_PKG_VERSION")) }</small>
         </Dialog>
     }
@@ -59,7 +49,12 @@ fn checkbox(switch: &Switch, label: &str) -> Html {
     html! { <label class="check"><input type="checkbox" checked={switch.is_on} {onchange} /><span>{ label }</span></label> }
 }
 
-fn keys(props: &HelpProps, texts: HelpTexts) -> Html {
+fn signs(props: &HelpProps, lang: Lang) -> Html {
+    html! { <>{ checkbox(&props.picture_key, HelpTexts::new(lang).show_key()) }{ legend(lang) }</> }
+}
+
+fn keys(props: &HelpProps, lang: Lang) -> Html {
+    let texts = HelpTexts::new(lang);
     let rows = [
         (texts.space_key(), texts.space()),
         (", .", texts.step()),
@@ -77,23 +72,21 @@ fn keys(props: &HelpProps, texts: HelpTexts) -> Html {
     ];
     html! {
         <>
-            <dl>
-                { for rows.map(|(key, what)| html! { <><dt><kbd>{ key }</kbd></dt><dd>{ what }</dd></> }) }
-            </dl>
+            <dl>{ for rows.map(|(key, what)| html! { <><dt><kbd>{ key }</kbd></dt><dd>{ what }</dd></> }) }</dl>
             { checkbox(&props.shortcuts, &format!("{} ({} , . p n u d ? 1–5)", texts.shortcuts(), texts.space_key())) }
         </>
     }
 }
 
-fn glossary(texts: GlossaryTexts, on_close: &Callback<()>) -> Html {
+fn glossary(props: &HelpProps, lang: Lang) -> Html {
+    let (texts, on_close) = (GlossaryTexts::new(lang), props.on_close.clone());
     // A lesson opens behind the sheet.
-    let onclick = {
-        let on_close = on_close.clone();
-        move |event: MouseEvent| {
-            let target = event.target_dyn_into::<Element>();
-            if target.is_some_and(|target| target.has_attribute("href")) {
-                on_close.emit(());
-            }
+    let onclick = move |event: MouseEvent| {
+        if event
+            .target_unchecked_into::<Element>()
+            .has_attribute("href")
+        {
+            on_close.emit(());
         }
     };
     let mut terms: Vec<_> = texts.all().collect();

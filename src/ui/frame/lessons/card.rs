@@ -4,367 +4,366 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use super::command::Command;
+use super::chips::with_chips;
 use super::goal;
-use super::homework::{self, HandIn};
-use super::navigation::Destination;
-use super::reading::{Choice, Onward, Phase, Reading};
-use super::shelf;
+use super::navigation::NextStop;
+use super::reading::{Choice, Onward, Reading};
+use super::state::{Lessons, PendingLesson};
 use super::texts::LessonTexts;
-use crate::raft::Span;
-use crate::scenario::lesson::{Answer, May, Phrase, Task};
+use crate::scenario::Run;
+use crate::scenario::lesson::{AllowedVerbs, Answer, Phrase, Task};
 use crate::ui::views::cluster::menu_text::item;
-use crate::ui::widgets::hooks::focus;
-use crate::ui::widgets::text::{Decimal, Lang, use_lang};
+use crate::ui::widgets::button::{button, button_with};
+use crate::ui::widgets::dom;
+use crate::ui::widgets::text::{Decimal, Lang};
+use crate::words::narration::Line;
 
 /// The ids of the card's words and of the button that leads on.
-const WORDS: &str = "card-words";
-const ONWARD: &str = "card-onward";
+pub(super) const WORDS: &str = "card-words";
+pub(super) const ONWARD: &str = "card-onward";
 
-#[derive(Properties, PartialEq)]
-pub(super) struct CardProps {
-    pub(super) reading: Reading,
-    pub(super) onward: Onward,
-    /// The run's own headline.
-    pub(super) headline: Html,
-    /// The timers of a first visit run, and the question has yet to appear.
-    pub(super) is_welcome: bool,
-    /// The time for which the task's goal has held, and the time that it must hold.
-    pub(super) so_far: Option<(Span, Span)>,
-    /// For each part of the goal, `true` if it holds.
-    pub(super) parts: Vec<bool>,
-    pub(super) destination: Destination,
-    /// The run has erased a committed entry, and its headline says so.
-    pub(super) has_lost: bool,
-    pub(super) handed: Option<HandIn>,
-    pub(super) on_command: Callback<Command>,
+impl Lessons {
+    /// The card shows the run's `headline` while the reader watches.
+    pub(crate) fn card(&self, headline: Html, is_phone: bool, lang: Lang) -> Html {
+        let texts = LessonTexts::new(lang);
+        let words = match (&self.state().pending, self.shown_card()) {
+            (Some(PendingLesson::Failed(why)), _) => {
+                html! { <p role="alert"><strong>{ texts.failed() }</strong>{ " " }{ why }</p> }
+            }
+            (Some(PendingLesson::Loading(_)), _) => {
+                html! { <p role="status">{ texts.loading() }</p> }
+            }
+            (None, None) => return self.student_question(lang),
+            (None, Some(reading)) => {
+                return self.session.timeline(|timeline| {
+                    let view = CardView {
+                        lessons: self,
+                        onward: self.onward(&reading),
+                        reading,
+                        run: timeline.run(),
+                        is_phone,
+                        texts,
+                    };
+                    view.card(headline)
+                });
+            }
+        };
+        html! { <article class="card"><div class="words">{ words }</div></article> }
+    }
 }
 
-impl CardProps {
+/// Chooses the answer that shows this number, if a question is open.
+pub(crate) fn press_answer(number: usize) {
+    let selector = format!(".asks .answers li:nth-child({number}) button");
+    if let Some(button) = dom::document().and_then(|page| page.query_selector(&selector).ok()?) {
+        button.unchecked_into::<HtmlElement>().click();
+    }
+}
+
+struct CardView<'a> {
+    lessons: &'a Lessons,
+    reading: Reading,
+    /// The run at the shown moment.
+    run: &'a Run,
+    onward: Onward,
+    is_phone: bool,
+    texts: LessonTexts,
+}
+
+impl CardView<'_> {
     /// The reader has seen the answer, or done the task.
     fn is_over(&self) -> bool {
         self.onward == Onward::Next
     }
 
     fn is_asking(&self) -> bool {
-        self.onward == Onward::Show && matches!(self.reading.card().task, Task::Predict { .. })
+        self.reading.choice.is_none() && !self.reading.answers().is_empty()
     }
 
-    fn button(&self, name: &str, class: &'static str, command: Command) -> Html {
-        html! { <button type="button" {class} onclick={self.on_command.reform(move |_| command.clone())}>{ name }</button> }
+    fn say(&self, phrase: &Phrase) -> String {
+        self.reading.say(phrase, self.texts.lang())
     }
-}
 
-#[component]
-pub(super) fn CardView(props: &CardProps) -> Html {
-    let lang = use_lang();
-    let reading = &props.reading;
-    let (lesson, card) = (reading.lesson(), reading.card());
-    let is_task = matches!(card.task, Task::Do { .. });
-    let is_answered = reading.answered().is_some();
-    use_effect_with(
-        (lesson.id.clone(), reading.place, is_answered),
-        |&(.., is_answered)| {
-            focus(&[if is_answered { ONWARD } else { WORDS }]);
-        },
-    );
-    let on_command = props.on_command.clone();
-    let is_done = is_task && props.is_over() && reading.phase == Phase::Untouched;
-    use_effect_with(is_done, move |is_done| {
-        if *is_done {
-            on_command.emit(Command::TaskDone);
-        }
-    });
-    let words = match &card.task {
-        _ if props.is_welcome => html! { <h2>{ LessonTexts::new(lang).welcome() }</h2> },
-        Task::Look(_) => {
-            html! { <>{ props.headline.clone() }<p>{ reading.say(&card.text, lang) }</p></> }
-        }
-        Task::Predict { ask, .. } if props.is_asking() => question(props, ask, lang),
-        Task::Predict { .. } => explanation(props, lang),
-        Task::Do { ask, hints, .. } => task(props, ask, hints, lang),
-    };
-    let class = classes!(
-        "card",
-        props.is_asking().then_some("asks"),
-        props.is_welcome.then_some("welcome")
-    );
-    html! {
-        <article {class} aria-label={lesson.title.get(lang).to_owned()}>
-            <div class="words">
-                <div id={WORDS} class={classes!((!props.is_asking()).then_some("told"))} tabindex="-1" aria-live="polite">
-                    { words }
-                </div>
-                { room(reading, lang) }
-            </div>
-            <div class="turn">
-                { answers(props, lang) }
-                { buttons(props, lang) }
-            </div>
-        </article>
+    fn draw(&self, phrase: &Phrase) -> Html {
+        with_chips(&self.say(phrase), self.run.world())
     }
-}
 
-/// Unseen copies of the card's longest texts. They give the words one height, so that the cluster stands still.
-fn room(reading: &Reading, lang: Lang) -> Html {
-    let (card, texts) = (reading.card(), LessonTexts::new(lang));
-    let says = |phrase: &Phrase| reading.say(phrase, lang);
-    let longest = |text: fn(&Answer) -> &Phrase| {
-        let all = reading.answers().iter().map(|answer| says(text(answer)));
-        all.max_by_key(String::len).unwrap_or_default()
-    };
-    let copy = |head: String, body: String| {
-        html! { <div class="room" aria-hidden="true"><b data-text={head}></b><p data-text={body}></p></div> }
-    };
-    let Task::Predict { ask, .. } = &card.task else {
-        return Html::default();
-    };
-    let verdict = format!(
-        "{} {}",
-        texts.wrong(),
-        texts.answer(&longest(|answer| &answer.text))
-    );
-    html! {
-        <>
-            { copy(says(ask), format!("{} {}", says(&card.text), texts.press_server())) }
-            { copy(verdict, format!("{} {}", longest(|answer| &answer.why), says(&card.why))) }
-        </>
+    fn press(&self, action: fn(&Lessons, Reading)) -> Callback<MouseEvent> {
+        let card = self.reading.clone();
+        self.lessons
+            .press(move |lessons| action(lessons, card.clone()))
     }
-}
 
-fn question(props: &CardProps, ask: &Phrase, lang: Lang) -> Html {
-    let reading = &props.reading;
-    html! {
-        <>
-            <h2 class="ask">{ reading.say(ask, lang) }</h2>
-            <p>
-                { reading.say(&reading.card().text, lang) }{ " " }
-                if reading.answers().iter().any(|answer| answer.node.is_some()) {
-                    <strong>{ LessonTexts::new(lang).press_server() }</strong>
-                }
-            </p>
-        </>
-    }
-}
-
-/// The answers in words. A server on the stage is the answer that has only its name. After the answer they keep
-/// their room, unseen.
-fn answers(props: &CardProps, lang: Lang) -> Html {
-    let reading = &props.reading;
-    let answers = reading.order().filter_map(|place| {
-        let answer = &reading.answers()[place];
-        let text = reading.say(&answer.text, lang);
-        let is_server = answer.node.is_some_and(|node| node.to_string() == text);
-        (!is_server).then_some((place, text))
-    });
-    let button = |(shown, (place, text)): (usize, (usize, String))| {
-        let onclick = props
-            .on_command
-            .reform(move |_| Command::Answer(Choice::Answer(place)));
-        html! { <li><button type="button" {onclick}><kbd aria-hidden="true">{ shown + 1 }</kbd>{ text }</button></li> }
-    };
-    html! { <ul class="answers">{ for answers.enumerate().map(button) }</ul> }
-}
-
-/// Chooses the answer that shows this number, if a question is open.
-pub(crate) fn press_answer(number: usize) {
-    let document = web_sys::window().and_then(|window| window.document());
-    let selector = format!(".asks .answers li:nth-child({number}) button");
-    if let Some(button) = document.and_then(|document| document.query_selector(&selector).ok()?) {
-        button.unchecked_into::<HtmlElement>().click();
-    }
-}
-
-/// The words after the answer: the run's headline while it plays, then the verdict and its reason.
-fn explanation(props: &CardProps, lang: Lang) -> Html {
-    let (texts, reading) = (LessonTexts::new(lang), &props.reading);
-    let (card, answers) = (reading.card(), reading.answers());
-    let says = |phrase: &Phrase| reading.say(phrase, lang);
-    if let (Some(what_if), Phase::WhatIf { .. }) = (&card.what_if, &reading.phase) {
-        return match props.is_over() {
-            true if props.has_lost => {
-                html! { <>{ props.headline.clone() }<p>{ says(&what_if.why) }</p></> }
+    fn card(&self, headline: Html) -> Html {
+        let (reading, card) = (&self.reading, self.reading.card());
+        let is_early = self.run.world().now() < reading.run.at.at;
+        let is_welcome =
+            self.lessons.state().is_welcome && is_early && self.lessons.session.is_playing();
+        let (heading, mut sentences) = match &card.task {
+            _ if is_welcome => (heading("", self.texts.welcome().into()), Vec::new()),
+            Task::Look(_) => (headline, vec![self.draw(&card.text)]),
+            Task::Predict { ask, .. } if self.is_asking() => {
+                (heading("ask", self.draw(ask)), self.question())
             }
-            true => html! { <><h2>{ says(&what_if.text) }</h2><p>{ says(&what_if.why) }</p></> },
-            false => html! { <>{ props.headline.clone() }<p>{ says(&what_if.text) }</p></> },
+            Task::Predict { .. } => self.explanation(headline),
+            Task::Do { ask, hints, .. } => (heading("ask", self.draw(ask)), self.task(hints)),
         };
-    }
-    let Some((choice, settled)) = reading.answered() else {
-        return Html::default();
-    };
-    let chosen = choice.answer().map(|place| &answers[place]);
-    if !props.is_over() {
-        let yours = chosen.map(|chosen| texts.yours(&says(&chosen.text)));
-        return html! { <>{ props.headline.clone() }<p>{ texts.watch() }{ " " }{ for yours }</p></> };
-    }
-    let right = settled.right().map(|place| &answers[place]);
-    let (verdict, lead_in) = match chosen {
-        Some(_) if choice.answer() == settled.right() => {
-            (html! { <span class="good">{ texts.right() }</span> }, None)
+        // On a phone, the end of the explanation takes the place of the answers.
+        let below =
+            sentences.pop_if(|_| self.is_phone && self.is_over() && reading.choice.is_some());
+        let text = sentences.into_iter().flat_map(|it| [it, " ".into()]);
+        let (room_above, room_below) = self.room();
+        let class = classes!(
+            "card",
+            self.is_asking().then_some("asks"),
+            is_welcome.then_some("welcome")
+        );
+        html! {
+            <article {class} aria-label={reading.lesson.title.get(self.texts.lang()).to_owned()}>
+                <div class="words">
+                    <div id={WORDS} class={classes!((!self.is_asking()).then_some("told"))} tabindex="-1" aria-live="polite">
+                        { heading }<p>{ for text }</p>{ self.conditions() }
+                    </div>
+                    { room_above }
+                </div>
+                <div class="turn">
+                    { room_below }
+                    <div class="explanation" aria-live="polite">{ for below }</div>
+                    <ul class="answers">{ self.answers() }</ul>
+                    <div class="buttons">{ self.buttons() }</div>
+                </div>
+            </article>
         }
-        Some(_) => (texts.wrong().into(), Some(texts.answer(""))),
-        None => (Html::default(), Some(texts.answer(""))),
-    };
-    html! {
-        <>
-            <h2>
-                { verdict }{ " " }
-                if let Some(right) = right { { for lead_in }<span class="right">{ says(&right.text) }</span> }
-            </h2>
-            <p>{ for chosen.or(right).map(|answer| says(&answer.why)) }{ " " }{ says(&card.why) }</p>
-        </>
     }
-}
 
-fn task(props: &CardProps, ask: &Phrase, hints: &[Phrase], lang: Lang) -> Html {
-    let (texts, reading) = (LessonTexts::new(lang), &props.reading);
-    let says = |phrase: &Phrase| reading.say(phrase, lang);
-    let is_shown = reading.phase != Phase::Untouched;
-    html! {
-        <>
-            <h2 class="ask">{ says(ask) }</h2>
-            <p>
-                if is_shown {
-                    { texts.solution() }
-                } else if props.is_over() {
-                    <strong class="good">{ texts.done() }</strong>
+    /// Unseen copies of a question's longest texts, above and below the cluster. They keep the cluster still.
+    fn room(&self) -> (Html, Html) {
+        let (card, texts) = (self.reading.card(), self.texts);
+        let Task::Predict { ask, answers, .. } = &card.task else {
+            return Default::default();
+        };
+        let longest = |text: fn(&Answer) -> &Phrase| {
+            let all = answers.iter().map(|answer| self.say(text(answer)));
+            all.max_by_key(String::len).unwrap_or_default()
+        };
+        let copy = |head: &str, body: &str| {
+            // A chip is about one letter wider than its text.
+            let [head, body] = [head, body].map(|text| text.replace('=', "=="));
+            html! { <div class="room" aria-hidden="true"><b data-text={head}></b><p data-text={body}></p></div> }
+        };
+        let text = format!("{} {}", self.say(&card.text), self.press_server());
+        let verdict = format!(
+            "{} {} {}",
+            texts.wrong(),
+            texts.answer(),
+            longest(|it| &it.text)
+        );
+        let (reason, rule) = (longest(|it| &it.why), self.say(&card.why));
+        let (verdict, below) = match self.is_phone {
+            true => (copy(&verdict, &reason), copy("", &rule)),
+            false => (copy(&verdict, &format!("{reason} {rule}")), Html::default()),
+        };
+        (
+            Html::from_iter([copy(&self.say(ask), &text), verdict]),
+            below,
+        )
+    }
+
+    fn press_server(&self) -> &'static str {
+        let has_server = self.reading.answers().iter().any(|it| it.node.is_some());
+        if has_server {
+            self.texts.press_server()
+        } else {
+            ""
+        }
+    }
+
+    fn question(&self) -> Vec<Html> {
+        vec![
+            self.draw(&self.reading.card().text),
+            html! { <strong>{ self.press_server() }</strong> },
+        ]
+    }
+
+    /// The answers in words. A server on the stage is the answer that has only its name. After the answer they keep
+    /// their room, unseen.
+    fn answers(&self) -> Html {
+        let answers = self.reading.answers();
+        let is_server = |it: &Answer| {
+            it.node
+                .is_some_and(|node| node.to_string() == self.say(&it.text))
+        };
+        let mut order = self.reading.order();
+        order.retain(|&place| !is_server(&answers[place]));
+        let answer = |(number, place): (usize, usize)| {
+            let card = self.reading.clone();
+            let choose =
+                move |lessons: &Lessons| lessons.answer(card.clone(), Choice::Answer(place));
+            let text = html! { <><kbd aria-hidden="true">{ number }</kbd><span>{ self.draw(&answers[place].text) }</span></> };
+            html! { <li>{ button_with("", text, self.lessons.press(choose)) }</li> }
+        };
+        (1..).zip(order).map(answer).collect()
+    }
+
+    /// The words after the answer: the run's headline while it plays, then the verdict and its reason.
+    fn explanation(&self, headline: Html) -> (Html, Vec<Html>) {
+        let (reading, card, texts) = (&self.reading, self.reading.card(), self.texts);
+        if let Some(what_if) = card.what_if.as_ref().filter(|_| reading.is_what_if) {
+            let (text, why) = (self.draw(&what_if.text), self.draw(&what_if.why));
+            return match *self.run.narration().line {
+                _ if !self.is_over() => (headline, vec![text]),
+                Line::ErasedCommitted(..) => (headline, vec![why]),
+                _ => (heading("", text), vec![why]),
+            };
+        }
+        let [chosen, right] =
+            [reading.chosen(), reading.right].map(|it| Some(&reading.answers()[it?]));
+        if !self.is_over() {
+            let yours = chosen
+                .into_iter()
+                .flat_map(|it| [texts.yours().into(), self.draw(&it.text)]);
+            return (
+                headline,
+                [texts.watch().into()].into_iter().chain(yours).collect(),
+            );
+        }
+        let verdict = html! {
+            <>
+                if reading.is_right() {
+                    <span class="good">{ texts.right() }</span>
                 } else {
-                    { says(&reading.card().text) }
-                    { for hints.iter().take(reading.hints).map(|hint| html! { <>{ " " }<em>{ says(hint) }</em></> }) }
+                    { for chosen.map(|_| texts.wrong()) }{ " " }{ for right.map(|_| texts.answer()) }
                 }
-                if props.is_over() { { " " }{ says(&reading.card().why) } }
-            </p>
-            if !is_shown { { conditions(props, lang) } }
-        </>
-    }
-}
-
-/// The parts of the goal, and the verbs that the task forbids.
-fn conditions(props: &CardProps, lang: Lang) -> Html {
-    let texts = LessonTexts::new(lang);
-    let is_open = !props.is_over();
-    let parts = props
-        .reading
-        .goal()
-        .filter(|parts| is_open && parts.len() > 1);
-    let parts = parts.unwrap_or_default().into_iter().zip(&props.parts);
-    let clients = props.reading.clients();
-    let so_far = props.so_far.filter(|_| is_open);
-    let so_far = so_far.map(|(held, whole)| texts.so_far(Decimal(held.0 as f64 / 1e6), whole));
-    let names = |verbs: Vec<_>| {
-        let names: Vec<_> = verbs.into_iter().map(|verb| item(verb, lang)).collect();
-        names.join(", ")
-    };
-    let may = match props.reading.card().task.may() {
-        May::Not(verbs) if verbs.is_empty() => None,
-        May::Not(verbs) => Some(texts.without(&names(verbs))),
-        May::Only(verbs) => Some(texts.only(&names(verbs))),
-    };
-    html! {
-        <ul class="conditions">
-            { for parts.map(|(part, &holds)| html! {
-                <li class={classes!(holds.then_some("met"))}>
-                    <span class="visually-hidden">{ if holds { texts.met() } else { texts.unmet() } }{ " " }</span>
-                    { goal::say(&part, clients, lang) }
-                </li>
-            }) }
-            { for so_far.map(|text| html! { <li>{ text }</li> }) }
-            { for may.map(|text| html! { <li class="met">{ text }</li> }) }
-        </ul>
-    }
-}
-
-fn buttons(props: &CardProps, lang: Lang) -> Html {
-    let (texts, reading) = (LessonTexts::new(lang), &props.reading);
-    let card = reading.card();
-    let next = match props.destination {
-        Destination::DueQuestion | Destination::Card(_) => texts.next(),
-        Destination::Lesson(..) => texts.next_lesson(),
-        Destination::Recap(_) => texts.recap(),
-        Destination::Contents => texts.finish(),
-    };
-    let (on, class) = match props.onward {
-        Onward::Show => (texts.show_me(), "quiet"),
-        Onward::Skip if matches!(card.task, Task::Look(_)) => (texts.skip_on(), ""),
-        Onward::Skip => (texts.skip(), ""),
-        Onward::Next => (next, "primary"),
-        Onward::Leave => (next, ""),
-    };
-    let is_seen = matches!(reading.phase, Phase::WhatIf { .. });
-    let what_if = card.what_if.as_ref().filter(|_| !is_seen);
-    let more = match &card.task {
-        Task::Do { hints, .. } => html! {
-            <>
-                if !props.is_over() && reading.phase == Phase::Untouched && reading.hints < hints.len() {
-                    { props.button(texts.hint(), "quiet", Command::Hint) }
-                }
-                { props.button(texts.restart(), "quiet", Command::Go(reading.place)) }
+                if let Some(right) = right { { " " }<span class="right">{ self.draw(&right.text) }</span> }
             </>
-        },
-        Task::Predict { .. } | Task::Look(Some(_)) if props.is_over() => html! {
-            <>
-                { props.button(texts.again(), "", Command::Again) }
-                { for what_if.map(|what_if| props.button(&reading.say(&what_if.text, lang), "what-if", Command::WhatIf)) }
-            </>
-        },
-        _ => Html::default(),
-    };
-    let onward = props.onward;
-    html! {
-        <div class="buttons">
-            if props.is_asking() { { props.button(texts.not_sure(), "quiet", Command::Answer(Choice::NotSure)) } }
-            <button type="button" id={ONWARD} {class} onclick={props.on_command.reform(move |_| Command::On(onward))}>{ on }</button>
-            { more }
-            if reading.place > 0 { { props.button(texts.back(), "quiet", Command::Go(reading.place - 1)) } }
-            if card.task.is_homework() { { homework::form(props.handed.as_ref(), &props.on_command, lang) } }
-        </div>
+        };
+        let reasons = chosen
+            .or(right)
+            .map(|it| &it.why)
+            .into_iter()
+            .chain([&card.why]);
+        (
+            heading("", verdict),
+            reasons.map(|why| self.draw(why)).collect(),
+        )
+    }
+
+    fn task(&self, hints: &[Phrase]) -> Vec<Html> {
+        let (reading, card) = (&self.reading, self.reading.card());
+        let mut sentences = match (reading.until, self.is_over()) {
+            (Some(_), _) => vec![self.texts.solution().into()],
+            (None, true) => vec![html! { <strong class="good">{ self.texts.done() }</strong> }],
+            (None, false) => {
+                let hints = hints
+                    .iter()
+                    .take(reading.hints)
+                    .map(|hint| html! { <em>{ self.draw(hint) }</em> });
+                [self.draw(&card.text)].into_iter().chain(hints).collect()
+            }
+        };
+        sentences.extend(self.is_over().then(|| self.draw(&card.why)));
+        sentences
+    }
+
+    /// The parts of a task's goal, and the verbs that it forbids.
+    fn conditions(&self) -> Html {
+        let (reading, texts, lang) = (&self.reading, self.texts, self.texts.lang());
+        let (Some(goal), None) = (&reading.run.goal, reading.until) else {
+            return Html::default();
+        };
+        let line = |is_met: bool, unseen: &'static str, text: String| {
+            html! { <li class={classes!(is_met.then_some("met"))}><span class="visually-hidden">{ unseen }{ " " }</span>{ text }</li> }
+        };
+        let (mut lines, parts) = (Vec::new(), goal.parts());
+        if parts.len() > 1 && !self.is_over() {
+            for (part, holds) in parts.iter().zip(self.run.goal_parts()) {
+                let status = if holds { texts.met() } else { texts.unmet() };
+                lines.push(line(
+                    holds,
+                    status,
+                    goal::say(part, &reading.dealt.clients, lang),
+                ));
+            }
+        }
+        if let Some((held, whole)) = self.run.goal_so_far().filter(|_| !self.is_over()) {
+            let seconds = Decimal((held.0 / 100_000) as f64 / 10.0);
+            lines.push(line(false, "", texts.so_far(seconds, whole)));
+        }
+        let names = |verbs: &[&'static str]| goal::list(verbs.iter().map(|verb| item(verb, lang)));
+        match &reading.run.may {
+            AllowedVerbs::Not(verbs) if verbs.is_empty() => {}
+            AllowedVerbs::Not(verbs) => lines.push(line(true, "", texts.without(&names(verbs)))),
+            AllowedVerbs::Only(verbs) => lines.push(line(true, "", texts.only(&names(verbs)))),
+        }
+        html! { <ul class="conditions">{ for lines }</ul> }
+    }
+
+    fn buttons(&self) -> Html {
+        let (reading, card, texts) = (&self.reading, self.reading.card(), self.texts);
+        let next = match self.lessons.state().next_stop(reading) {
+            NextStop::DueQuestion | NextStop::Card(_) => texts.next(),
+            NextStop::Lesson(..) => texts.next_lesson(),
+            NextStop::Recap(_) => texts.recap(),
+            NextStop::Contents => texts.finish(),
+        };
+        let (onward, class) = match self.onward {
+            Onward::Show => (texts.show_me(), "quiet"),
+            Onward::Skip if matches!(card.task, Task::Look(_)) => (texts.skip_on(), ""),
+            Onward::Skip => (texts.skip(), ""),
+            Onward::Next => (next, "primary"),
+            Onward::Leave => (next, ""),
+        };
+        let add = |is_shown: bool, class, name: &str, action| match is_shown {
+            true => button(class, name, self.press(action)),
+            false => Html::default(),
+        };
+        let is_task = reading.run.goal.is_some();
+        let has_hint = matches!(&card.task, Task::Do { hints, .. } if reading.hints < hints.len());
+        let has_watched = self.is_over() && reading.until.is_some();
+        let what_if = card
+            .what_if
+            .as_ref()
+            .filter(|_| has_watched && !is_task && !reading.is_what_if);
+        let what_if = what_if.map(|what_if| match self.is_phone {
+            true => texts.what_if().to_owned(),
+            false => self.say(&what_if.text),
+        });
+        Html::from_iter([
+            add(self.is_asking(), "quiet", texts.not_sure(), |it, card| {
+                it.answer(card, Choice::NotSure)
+            }),
+            html! { <button type="button" id={ONWARD} {class} onclick={self.press(Lessons::go_on)}>{ onward }</button> },
+            add(has_watched, "", texts.again(), Lessons::play_again),
+            add(has_watched, "", texts.slower(), Lessons::play_slower),
+            add(
+                what_if.is_some(),
+                "what-if",
+                &what_if.unwrap_or_default(),
+                Lessons::what_if,
+            ),
+            add(
+                has_hint && !self.is_over() && reading.until.is_none(),
+                "quiet",
+                texts.hint(),
+                Lessons::hint,
+            ),
+            add(is_task, "quiet", texts.restart(), |it, card| {
+                it.go(&card, card.place)
+            }),
+            add(reading.place > 0, "quiet", texts.back(), |it, card| {
+                it.go(&card, card.place - 1)
+            }),
+            add(
+                has_watched && !self.is_phone,
+                "quiet ask-in-lab",
+                texts.ask_in_lab(),
+                Lessons::ask_in_lab,
+            ),
+            self.lessons.hand_in_form(reading, texts),
+        ])
     }
 }
 
-/// The lesson's title, and a dot for each of its cards.
-pub(super) fn position(reading: &Reading, lang: Lang) -> Html {
-    let lesson = reading.lesson();
-    let dot =
-        |place| html! { <i class={classes!((place <= reading.place).then_some("reached"))}></i> };
-    html! {
-        <p class="lesson-position">
-            <strong>{ lesson.title.get(lang) }</strong>
-            <span class="dots" aria-hidden="true">{ for (0..lesson.cards.len()).map(dot) }</span>
-            <span class="card-place">{ LessonTexts::new(lang).place(reading.place + 1, lesson.cards.len()) }</span>
-        </p>
-    }
-}
-
-/// Before the very first answer it starts a fresh cluster; later the lab continues the card's run.
-pub(super) fn lab_button(
-    reading: Option<&Reading>,
-    on_command: &Callback<Command>,
-    lang: Lang,
-) -> Html {
-    let texts = LessonTexts::new(lang);
-    let is_first = |reading: &Reading| {
-        reading.place == 0
-            && reading.phase == Phase::Untouched
-            && shelf::ids().next() == Some(&reading.lesson().id)
-    };
-    let (name, class, command) = match reading {
-        None => (texts.play(), "", Command::Lab(true)),
-        Some(reading) if is_first(reading) => (texts.play(), "", Command::Play),
-        Some(_) => (texts.lab(), "quiet", Command::Lab(true)),
-    };
-    html! { <button type="button" {class} onclick={on_command.reform(move |_| command.clone())}>{ name }</button> }
-}
-
-pub(super) fn loading(lang: Lang) -> Html {
-    notice(html! { <p role="status">{ LessonTexts::new(lang).loading() }</p> })
-}
-
-pub(super) fn failed(why: &str, lang: Lang) -> Html {
-    notice(
-        html! { <p role="alert"><strong>{ LessonTexts::new(lang).failed() }</strong>{ " " }{ why }</p> },
-    )
-}
-
-fn notice(words: Html) -> Html {
-    html! { <article class="card"><div class="words">{ words }</div></article> }
+fn heading(class: &'static str, text: Html) -> Html {
+    html! { <h2 {class}>{ text }</h2> }
 }

@@ -1,286 +1,255 @@
-//! The list of lessons: the path, the chapters with the reader's progress, and the search.
+//! The list of lessons: the path *Exam on Monday*, the chapters with the reader's progress, and the search.
 
 use std::sync::Arc;
 
-use web_sys::HtmlInputElement;
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{HtmlElement, HtmlInputElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use super::command::Command;
-use super::progress::Progress;
+use super::progress::ReaderProgress;
+use super::shelf;
+use super::state::{LessonSheet, Lessons};
 use super::texts::LessonTexts;
-use super::{path, search, shelf};
-use crate::scenario::Scenario;
-use crate::scenario::lesson::{COURSE, CourseLesson, Keywords, Lesson, Part, Query};
+use crate::scenario::lesson::{COURSE, CourseLesson, Keywords, Lesson, PATH, Part, Query};
+use crate::ui::widgets::button::{button, button_with};
 use crate::ui::widgets::dialog::Dialog;
-use crate::ui::widgets::download;
-use crate::ui::widgets::text::{Lang, use_lang};
+use crate::ui::widgets::text::Lang;
+use crate::ui::widgets::{dom, download, fetch};
 
-/// The name of the file with the reader's progress.
+/// The name of the file with the reader's progress, and the id of the field that opens it.
 const FILE: &str = "flotilla-progress.txt";
+const FILE_INPUT: &str = "progress-file";
 
-pub(super) fn press(on_command: &Callback<Command>, command: Command) -> Callback<MouseEvent> {
-    on_command.reform(move |_| command.clone())
+#[derive(Default)]
+pub(super) struct ContentsState {
+    /// Number of lessons that are being fetched.
+    loading: usize,
+    pub(super) keywords: Keywords,
+    search: String,
+    /// The next press deletes the progress.
+    asks_to_forget: bool,
+    /// The last file had no progress.
+    is_wrong_file: bool,
 }
 
-/// The buttons of the header.
-pub(super) fn buttons(
-    due: usize,
-    has_card: bool,
-    on_command: &Callback<Command>,
-    lang: Lang,
-) -> Html {
-    let texts = LessonTexts::new(lang);
-    html! {
-        <>
-            if has_card {
-                <button type="button" class="quiet to-card" aria-label={texts.back_to_card()} onclick={press(on_command, Command::Lab(false))}>
-                    <span class="if-wide">{ texts.back_to_card() }</span>
-                    <span class="if-narrow">{ "‹ " }{ texts.lesson() }</span>
-                </button>
-            }
-            <button type="button" class="quiet" onclick={press(on_command, Command::Contents(true))}
-                title={(due > 0).then(|| texts.due(due))}>
-                { texts.lessons() }
-                if due > 0 { <span class="due">{ due }</span> }
-            </button>
-        </>
+/// `None` until the lesson has arrived.
+pub(super) fn fetched(lesson: &CourseLesson) -> Option<Arc<Lesson>> {
+    shelf::fetched(lesson.id)?.lesson.clone()
+}
+
+impl Lessons {
+    pub(super) fn show_contents(&self) {
+        let mut state = self.change();
+        state.sheet = Some(LessonSheet::Contents);
+        let contents = &mut state.contents;
+        contents.search.clear();
+        (contents.asks_to_forget, contents.is_wrong_file) = (false, false);
+        for lesson in shelf::all().filter(|lesson| fetched(lesson).is_none()) {
+            contents.loading += 1;
+            let lessons = self.clone();
+            spawn_local(async move {
+                // The list says so if a lesson is missing.
+                let _ = shelf::lesson(lesson.id).await;
+                lessons.change().contents.loading -= 1;
+            });
+        }
+        let lessons = self.clone();
+        spawn_local(async move {
+            // Without keywords, the search still finds titles and texts.
+            let text = fetch::text("course/keywords.toml")
+                .await
+                .unwrap_or_default();
+            lessons.change().contents.keywords = Keywords::parse(&text).unwrap_or_default();
+        });
     }
-}
 
-#[derive(Properties, PartialEq)]
-pub(super) struct ContentsProps {
-    pub(super) progress: Progress,
-    /// Number of questions that return today.
-    pub(super) due: usize,
-    pub(super) on_command: Callback<Command>,
-}
-
-/// The list, over the page.
-#[component]
-pub(super) fn Contents(props: &ContentsProps) -> Html {
-    let lang = use_lang();
-    let texts = LessonTexts::new(lang);
-    let fetched = use_lessons_of_shelf();
-    let scenarios = fetched.iter().flatten().flatten();
-    let lessons: Vec<_> = scenarios.filter_map(|it| it.lesson.as_deref()).collect();
-    let keywords = use_state(Keywords::default);
-    let set_keywords = keywords.setter();
-    // Without them, the search still finds titles and texts.
-    use_effect_with((), |()| {
-        spawn_local(async move { set_keywords.set(shelf::keywords().await.unwrap_or_default()) })
-    });
-    let lacks = match fetched.iter().any(Option::is_none) {
-        true => Some(texts.loading()),
-        false => (lessons.len() < fetched.len()).then(|| texts.not_all()),
-    };
-    let wanted = use_state_eq(String::new);
-    let oninput = {
-        let wanted = wanted.setter();
-        move |event: InputEvent| {
+    pub(super) fn contents(&self, lang: Lang) -> Html {
+        let (texts, state) = (LessonTexts::new(lang), self.state());
+        let lacks = match state.contents.loading {
+            0 => shelf::all()
+                .any(|it| fetched(it).is_none())
+                .then(|| texts.not_all()),
+            _ => Some(texts.loading()),
+        };
+        let lessons = self.clone();
+        let oninput = move |event: InputEvent| {
             let input: HtmlInputElement = event.target_unchecked_into();
-            wanted.set(input.value());
-        }
-    };
-    let (repeat, query) = (
-        press(&props.on_command, Command::Repeat),
-        Query::new(&wanted),
-    );
-    let listing = Listing {
-        lessons,
-        progress: &props.progress,
-        on_command: &props.on_command,
-        lang,
-    };
-    html! {
-        <Dialog title={texts.lessons()} class="contents" on_close={props.on_command.reform(|()| Command::Contents(false))}>
-            <div class="contents-top">
-                <input type="search" placeholder={texts.find_examples()} aria-label={texts.find()} {oninput} />
-                if props.due > 0 {
-                    <button type="button" class="primary" onclick={repeat}>{ texts.repeat() }{ " " }
-                        <span class="due">{ props.due }</span></button>
-                }
-            </div>
-            <div class={classes!("help-page", query.is_some().then_some("is-searching"))} tabindex="0" role="group"
-                aria-label={texts.lessons()}>
-                { path::section(&listing) }
-                <div>
-                    { for lacks.map(|lacks| html! { <p role="status">{ lacks }</p> }) }
-                    if let Some(query) = &query {
-                        { search::results(&listing, &keywords, query, lacks.is_none()) }
-                    } else {
-                        <p class="marks-key">{ format!("✓ {} · ★ {}", texts.is_done(), texts.first_try()) }</p>
-                        <ol class="chapters">{ for (0..COURSE.len()).map(|index| listing.chapter(index)) }</ol>
-                    }
-                </div>
-            </div>
-            <Keeping progress={props.progress.clone()} on_command={props.on_command.clone()} />
-        </Dialog>
-    }
-}
-
-/// The lessons of the shelf, each once it has been fetched.
-#[hook]
-fn use_lessons_of_shelf() -> Vec<Option<Result<Arc<Scenario>, String>>> {
-    let lessons = use_mut_ref(|| vec![None; shelf::ids().count()]);
-    let update = use_force_update();
-    use_effect_with((), {
-        let lessons = lessons.clone();
-        move |()| {
-            for (place, id) in shelf::ids().enumerate() {
-                let (lessons, update) = (lessons.clone(), update.clone());
-                spawn_local(async move {
-                    let lesson = shelf::lesson(id).await;
-                    lessons.borrow_mut()[place] = Some(lesson);
-                    update.force_update();
-                });
-            }
-        }
-    });
-    lessons.borrow().clone()
-}
-
-/// The inputs of each part of the list.
-pub(super) struct Listing<'a> {
-    /// The lessons that have arrived.
-    pub(super) lessons: Vec<&'a Lesson>,
-    pub(super) progress: &'a Progress,
-    pub(super) on_command: &'a Callback<Command>,
-    pub(super) lang: Lang,
-}
-
-impl Listing<'_> {
-    fn lesson(&self, id: &str) -> Option<&Lesson> {
-        self.lessons.iter().copied().find(|lesson| lesson.id == id)
-    }
-
-    pub(super) fn title(&self, id: &str) -> &str {
-        self.lesson(id)
-            .map_or("…", |lesson| lesson.title.get(self.lang))
-    }
-
-    /// The button of a lesson. It shows `note` until the reader has begun.
-    pub(super) fn row(
-        &self,
-        part: Part,
-        lesson: &'static CourseLesson,
-        note: Option<String>,
-    ) -> Html {
-        let (texts, all) = (LessonTexts::new(self.lang), lesson.cards);
-        let (mark, note) = match self.progress.tally(lesson) {
-            (0, _) => (None, note),
-            (_, known) if known == all => (Some(("★", texts.first_try())), None),
-            (done, known) if done == all => (
-                Some(("✓", texts.is_done())),
-                Some(format!("★ {}", texts.place(known, all))),
-            ),
-            (done, _) => (None, Some(texts.lessons_done(done, all))),
+            lessons.change().contents.search = input.value();
         };
-        html! {
-            <button type="button" class="quiet" onclick={press(self.on_command, Command::Follow(part, lesson.id))}>
-                <span class="lesson-mark" aria-hidden="true">{ for mark.map(|(sign, _)| sign) }</span>
-                <span>{ self.title(lesson.id) }</span>
-                <span class="visually-hidden">{ for mark.map(|(_, meaning)| meaning) }</span>
-                <span class="card-place">{ for note }</span>
-            </button>
-        }
-    }
-
-    /// Empty until one of its lessons has arrived.
-    fn chapter(&self, index: usize) -> Html {
-        let (texts, part, lessons) = (
-            LessonTexts::new(self.lang),
-            Part::Chapter(index),
-            COURSE[index],
+        let (query, due) = (
+            Query::new(&state.contents.search),
+            state.progress.due().count(),
         );
-        let Some(first) = lessons.iter().find_map(|lesson| self.lesson(lesson.id)) else {
-            return Html::default();
-        };
-        let name = first.chapter.get(self.lang);
+        let repeat = html! { <>{ texts.repeat() }{ " " }<span class="due">{ due }</span></> };
         html! {
+            <Dialog key="contents" title={texts.lessons()} class="contents" on_close={self.close_sheet()}>
+                <div class="contents-top">
+                    <input type="search" placeholder={texts.find_examples()} aria-label={texts.find()} {oninput} />
+                    if due > 0 { { button_with("primary", repeat, self.press(|lessons| lessons.repeat_after(""))) } }
+                </div>
+                <div class={classes!("help-page", query.is_some().then_some("is-searching"))} tabindex="0" role="group"
+                    aria-label={texts.lessons()}>
+                    { self.path(texts) }
+                    <div>
+                        if let Some(lacks) = lacks { <p role="status">{ lacks }</p> }
+                        if let Some(query) = &query {
+                            { self.search(query, lacks.is_none(), texts) }
+                        } else {
+                            <p class="marks-key">{ format!("✓ {} · ★ {}", texts.is_done(), texts.first_try()) }</p>
+                            <ol class="chapters">{ for (0..COURSE.len()).filter_map(|index| self.chapter(index, texts)) }</ol>
+                        }
+                    </div>
+                </div>
+                { self.progress_buttons(texts) }
+            </Dialog>
+        }
+    }
+
+    fn path(&self, texts: LessonTexts) -> Html {
+        let progress = &self.state().progress;
+        let (done, next) = progress.in_part(Part::Path);
+        let row = |(lesson, &(id, minutes)): (_, &(&str, u32))| {
+            let row = self.row(Part::Path, lesson, texts.minutes(minutes), texts);
+            html! { <li aria-current={(next == Some(id)).then_some("step")}>{ row }</li> }
+        };
+        let go_on = next.map(|next| {
+            let name = match progress.is_empty() {
+                true => texts.begin(&title(next, texts)),
+                false => texts.go_on(&title(next, texts)),
+            };
+            button("primary", &name, self.to_lesson(Part::Path, next))
+        });
+        let class = if next.is_some() { "quiet" } else { "primary" };
+        html! {
+            <section class="path" aria-label={texts.path()}>
+                <h3>{ texts.path() }</h3>
+                <p>{ texts.path_is(PATH.iter().map(|(_, minutes)| minutes).sum()) }</p>
+                <label>
+                    <progress value={done.to_string()} max={PATH.len().to_string()} />
+                    { texts.lessons_done(done, PATH.len()) }
+                </label>
+                <div class="buttons">{ for go_on }{ button(class, texts.recap(), self.to_recap(Part::Path)) }</div>
+                <ol>{ for Part::Path.lessons().into_iter().zip(&PATH).map(row) }</ol>
+            </section>
+        }
+    }
+
+    /// `None` until one of its lessons has arrived.
+    fn chapter(&self, index: usize, texts: LessonTexts) -> Option<Html> {
+        let (part, lessons) = (Part::Chapter(index), COURSE[index]);
+        let first = lessons.iter().find_map(fetched)?;
+        let (name, done) = (
+            first.chapter.get(texts.lang()),
+            self.state().progress.in_part(part).0,
+        );
+        Some(html! {
             <li>
-                <h3>{ name }<span class="card-place">{ texts.lessons_done(self.progress.done_in(part), lessons.len()) }</span></h3>
+                <h3>{ name }{ note(texts.lessons_done(done, lessons.len())) }</h3>
                 <ul>
-                    { for lessons.iter().map(|lesson| html! { <li>{ self.row(part, lesson, None) }</li> }) }
+                    { for lessons.iter().map(|lesson| html! { <li>{ self.row(part, lesson, String::new(), texts) }</li> }) }
                     <li>
                         <button type="button" class="quiet to-recap" aria-label={format!("{}: {name}", texts.recap())}
-                            onclick={press(self.on_command, Command::Recap(Some(part)))}>
+                            onclick={self.to_recap(part)}>
                             <span class="lesson-mark" />{ texts.recap() }
                         </button>
                     </li>
                 </ul>
             </li>
+        })
+    }
+
+    /// The button of a lesson. It shows `at_first` until the reader has begun.
+    fn row(&self, part: Part, lesson: &CourseLesson, at_first: String, texts: LessonTexts) -> Html {
+        let all = lesson.cards;
+        let (sign, meaning, status) = match self.state().progress.tally(lesson) {
+            (0, _) => (None, "", at_first),
+            (_, known) if known == all => (Some("★"), texts.first_try(), String::new()),
+            (done, _) if done < all => (None, "", texts.lessons_done(done, all)),
+            (_, known) => (
+                Some("✓"),
+                texts.is_done(),
+                format!("★ {}", texts.place(known, all)),
+            ),
+        };
+        let content = html! {
+            <>
+                <span class="lesson-mark" aria-hidden="true">{ for sign }</span>
+                <span>{ title(lesson.id, texts) }</span>
+                <span class="visually-hidden">{ meaning }</span>
+                { note(status) }
+            </>
+        };
+        button_with("quiet", content, self.to_lesson(part, lesson.id))
+    }
+
+    pub(super) fn to_lesson(&self, part: Part, id: &'static str) -> Callback<MouseEvent> {
+        self.press(move |lessons| lessons.follow(part, id))
+    }
+
+    fn to_recap(&self, part: Part) -> Callback<MouseEvent> {
+        self.press(move |lessons| lessons.show_recap(part))
+    }
+
+    /// The buttons that save, import and delete the progress.
+    fn progress_buttons(&self, texts: LessonTexts) -> Html {
+        let (state, lessons) = (self.state(), self.clone());
+        let quiet = |name: &str, action: fn(&Self)| button("quiet", name, self.press(action));
+        let save = |lessons: &Self| download::text(FILE, &lessons.state().progress.write());
+        let pick = |_: &Self| {
+            let input = dom::document().and_then(|page| page.get_element_by_id(FILE_INPUT));
+            input.inspect(|input| input.unchecked_ref::<HtmlElement>().click());
+        };
+        let onchange = move |event: Event| {
+            spawn_local(lessons.clone().add_progress(event.target_unchecked_into()));
+        };
+        let forget = if state.contents.asks_to_forget {
+            texts.really()
+        } else {
+            texts.forget()
+        };
+        html! {
+            <footer class="buttons">
+                <p>{ texts.progress() }</p>
+                if !state.progress.is_empty() { { quiet(texts.save(), save) } }
+                { quiet(texts.read(), pick) }
+                if !state.progress.is_empty() { { quiet(forget, Self::forget_progress) } }
+                <input id={FILE_INPUT} type="file" hidden=true {onchange} />
+                <p role="status" class="problem">if state.contents.is_wrong_file { { texts.not_read() } }</p>
+            </footer>
+        }
+    }
+
+    async fn add_progress(self, input: HtmlInputElement) {
+        let Some(file) = input.files().and_then(|files| files.get(0)) else {
+            return;
+        };
+        // So that the same file can be opened again.
+        input.set_value("");
+        let text = JsFuture::from(file.text()).await.ok();
+        let added = text.and_then(|text| ReaderProgress::read(&text.as_string()?));
+        self.change().contents.is_wrong_file = added.is_none();
+        if let Some(added) = added {
+            self.change_progress(|progress| progress.merge(&added));
+        }
+    }
+
+    fn forget_progress(&self) {
+        let is_sure = self.state().contents.asks_to_forget;
+        self.change().contents.asks_to_forget = !is_sure;
+        if is_sure {
+            self.change_progress(|progress| *progress = ReaderProgress::default());
         }
     }
 }
 
-#[derive(Properties, PartialEq)]
-struct KeepingProps {
-    progress: Progress,
-    on_command: Callback<Command>,
+fn title(id: &str, texts: LessonTexts) -> String {
+    let lesson = shelf::find(id).and_then(fetched);
+    lesson.map_or("…".into(), |lesson| lesson.title.get(texts.lang()).into())
 }
 
-/// Buttons that save, import and delete the progress.
-#[component]
-fn Keeping(props: &KeepingProps) -> Html {
-    let texts = LessonTexts::new(use_lang());
-    let (is_sure, is_wrong) = (use_state_eq(|| false), use_state_eq(|| false));
-    let input = use_node_ref();
-    let save = {
-        let progress = props.progress.clone();
-        move |_: MouseEvent| download::text(FILE, &progress.write())
-    };
-    let pick = {
-        let input = input.clone();
-        move |_: MouseEvent| {
-            if let Some(input) = input.cast::<HtmlInputElement>() {
-                input.click();
-            }
-        }
-    };
-    let onchange = {
-        let (on_command, is_wrong) = (props.on_command.clone(), is_wrong.setter());
-        move |event: Event| {
-            let input: HtmlInputElement = event.target_unchecked_into();
-            let file = input.files().and_then(|files| files.get(0));
-            // So that the same file can be opened again.
-            input.set_value("");
-            let (on_command, is_wrong) = (on_command.clone(), is_wrong.clone());
-            spawn_local(async move {
-                let Some(file) = file else { return };
-                let text = wasm_bindgen_futures::JsFuture::from(file.text()).await;
-                let text = text.ok().and_then(|text| text.as_string());
-                let progress = text.and_then(|text| Progress::read(&text));
-                is_wrong.set(progress.is_none());
-                if let Some(progress) = progress {
-                    on_command.emit(Command::AddProgress(progress));
-                }
-            });
-        }
-    };
-    let forget = {
-        let (on_command, sure) = (props.on_command.clone(), is_sure.clone());
-        move |_: MouseEvent| {
-            if *sure {
-                on_command.emit(Command::ForgetProgress);
-            }
-            sure.set(!*sure);
-        }
-    };
-    html! {
-        <footer class="buttons">
-            <p>{ texts.progress() }</p>
-            if !props.progress.is_empty() {
-                <button type="button" class="quiet" onclick={save}>{ texts.save() }</button>
-            }
-            <button type="button" class="quiet" onclick={pick}>{ texts.read() }</button>
-            if !props.progress.is_empty() {
-                <button type="button" class="quiet" onclick={forget}>
-                    { if *is_sure { texts.really() } else { texts.forget() } }
-                </button>
-            }
-            <input ref={input} type="file" hidden=true {onchange} />
-            <p role="status" class="problem">if *is_wrong { { texts.not_read() } }</p>
-        </footer>
-    }
+/// Small text at the end of a row.
+pub(super) fn note(text: String) -> Html {
+    html! { <span class="card-place">{ text }</span> }
 }

@@ -1,7 +1,5 @@
 //! Puts each condition of a task's goal into words, for the checklist on the card.
 
-use std::fmt::Display;
-
 use super::texts::LessonTexts;
 use crate::catalogue::catalogue;
 use crate::check::Property;
@@ -84,11 +82,8 @@ pub(super) fn say(fact: &Fact, clients: &[String], lang: Lang) -> String {
             _ => texts.snapshot(index),
         }),
         Fact::Value(values) => each(values, texts, |pairs| {
-            list(
-                pairs
-                    .iter()
-                    .map(|(key, is)| format!("{key} = {}", value(is))),
-            )
+            let pairs = pairs.iter();
+            list(pairs.map(|(key, is)| format!("{key} = {}", value(is))))
         }),
         Fact::Read { client, is } => {
             let name = clients.get(client.0 as usize).map_or("?", |name| name);
@@ -111,16 +106,12 @@ pub(super) fn say(fact: &Fact, clients: &[String], lang: Lang) -> String {
 
 /// Describes a condition for each group of servers, as in `S1: paused, S2: down`.
 fn each<T>(nodes: &PerNode<T>, texts: GoalTexts, describe: impl Fn(&T) -> String) -> String {
-    list(
-        nodes
-            .iter()
-            .map(|(who, expected)| format!("{}: {}", several(who, texts), describe(expected))),
-    )
+    let nodes = nodes.iter();
+    list(nodes.map(|(who, expected)| format!("{}: {}", several(who, texts), describe(expected))))
 }
 
-fn list<T: Display>(words: impl Iterator<Item = T>) -> String {
-    let words: Vec<_> = words.map(|word| word.to_string()).collect();
-    words.join(", ")
+pub(super) fn list(words: impl Iterator<Item = impl Into<String>>) -> String {
+    Vec::from_iter(words.map(Into::into)).join(", ")
 }
 
 fn several(nodes: &Selector, texts: GoalTexts) -> String {

@@ -1,17 +1,22 @@
 //! Opens a lesson: one of the course, which is fetched first, or a custom one that came as a file or a link.
+//!
+//! The address names the shown card as `#lesson/LESSON/CARD`. A custom lesson has no such address, because nobody else
+//! could open it.
 
 use std::sync::Arc;
 
 use yew::platform::spawn_local;
 
-use super::controller::Controller;
-use super::progress::{Progress, key};
+use super::progress::{ReaderProgress, key};
 use super::reading::Reading;
 use super::shelf;
+use super::state::{Lessons, PendingLesson};
 use crate::raft::Time;
 use crate::scenario::lesson::{Task, deal};
 use crate::scenario::{Scenario, parse, write};
-use crate::ui::frame::files::{is_return, is_same, is_told_of_a_run};
+use crate::ui::frame::files::{
+    LESSON, fragment, is_return, is_same, is_told_of_a_run, show_in_address,
+};
 use crate::ui::session::act::Act;
 use crate::ui::session::is_bare;
 use crate::ui::widgets::hooks::Store;
@@ -22,183 +27,218 @@ const LAST_CARD: &str = "flotilla-card-";
 /// The storage key with which pages without lessons marked a visit.
 const TOUR: &str = "flotilla-tour";
 
-impl Controller {
+impl Lessons {
     /// Opens the first lesson on a first visit, unless the reader or a script uses the page before it has loaded.
     pub(super) fn welcome(&self) {
-        let has_visited = Progress::load().is_some() || Store::Browser.recall(TOUR).is_some();
+        let has_visited = ReaderProgress::load().is_some() || Store::Browser.recall(TOUR).is_some();
         // A browser that stores nothing would be welcomed on every visit.
-        if has_visited || is_told_of_a_run() || !Progress::default().store() {
-            return;
-        }
-        let first = shelf::ids().next().unwrap_or_default();
-        self.load(first.to_owned(), |controller, lesson| {
-            match is_bare(&controller.session.shared(None).branches) {
-                true => {
-                    controller.open_fetched(lesson, None);
-                    controller.play_to_question();
-                }
-                false => controller.open_lab(),
-            }
-        });
-    }
-
-    /// Plays the run from its start to the moment of the open card.
-    fn play_to_question(&self) {
-        if let Some(reading) = self.reading() {
-            self.state.borrow_mut().is_welcome = true;
-            self.perform(vec![
-                Act::Seek(Time::ZERO),
-                Act::PlayUntil(reading.opens_at()),
-            ]);
+        if !has_visited && !is_told_of_a_run() && ReaderProgress::default().store() {
+            self.open(shelf::first_id(), "");
+            self.change().is_welcome = true;
         }
     }
 
-    /// Opens a lesson of the course.
-    pub(super) fn fetch(&self, id: String, card: Option<String>) {
-        self.load(id, move |controller, lesson| {
-            controller.open_fetched(lesson, card.as_deref())
-        });
-    }
-
-    /// Fetches a lesson, and calls `then` if the reader still waits for it.
-    fn load(&self, id: String, then: impl FnOnce(&Self, Result<Arc<Scenario>, String>) + 'static) {
-        self.change(|state| {
-            (state.loading, state.error) = (Some(id.clone()), None);
-            (state.shows_contents, state.recap) = (false, None);
-        });
-        let controller = self.clone();
+    /// Opens a lesson of the course at the card with this id. Without one, it opens the first card not yet seen.
+    pub(super) fn open(&self, id: &str, card: &str) {
+        let (lessons, id, card) = (self.clone(), id.to_owned(), card.to_owned());
+        let mut state = self.change();
+        (state.pending, state.sheet) = (Some(PendingLesson::Loading(id.clone())), None);
+        (state.is_repeating, state.is_welcome) = (false, false);
         spawn_local(async move {
-            let lesson = shelf::lesson(&id).await;
-            if controller.state.borrow().loading.as_ref() == Some(&id) {
-                then(&controller, lesson);
+            let written = shelf::lesson(&id).await;
+            if lessons.state().pending == Some(PendingLesson::Loading(id)) {
+                lessons.open_fetched(written, &card);
             }
         });
     }
 
-    fn open_fetched(&self, lesson: Result<Arc<Scenario>, String>, card: Option<&str>) {
-        match lesson.and_then(|lesson| self.read(lesson, card, None, false)) {
-            Ok((reading, acts)) => {
-                self.ask_for_student(&reading, false);
-                self.show_card(&reading, acts);
-            }
-            Err(why) => self.fail(why),
+    fn open_fetched(&self, written: Result<Arc<Scenario>, String>, card: &str) {
+        let is_welcome = self.state().is_welcome;
+        if is_welcome && !is_bare(&self.session.shared(None).branches) {
+            return self.open_lab();
+        }
+        let card = match written.and_then(|written| self.read(written, card, None, false)) {
+            Ok(card) => card,
+            Err(why) => return self.fail(why),
+        };
+        let opens_at = card.run.at.at;
+        self.ask_for_student(&card, false);
+        self.show_card(card);
+        if is_welcome {
+            self.change().is_welcome = true;
+            self.on_act.emit(Act::Seek(Time::ZERO));
+            self.on_act.emit(Act::PlayUntil(opens_at));
         }
     }
 
     /// Opens the lesson of the shown run, which came from a file, a link or the last visit. If somebody has acted on the
     /// run, it stays in the lab, and the card waits behind *Back to the lesson*.
-    pub(super) fn open_run(&self, run: Arc<Scenario>, has_acted: bool) {
-        let Some(lesson) = &run.lesson else { return };
-        let before = self.reading();
-        let is_reload = before.is_none() && is_return();
-        let is_open = before.is_some_and(|reading| reading.lesson() == &**lesson);
-        if is_open && has_acted {
+    pub(super) fn open_run(&self) {
+        let Some(run) = self.session.lesson() else {
+            return;
+        };
+        let (has_acted, before) = (self.session.has_acted(), self.reading());
+        let resumes = has_acted || before.is_none() && is_return();
+        if has_acted && before.map(|before| before.lesson) == run.lesson {
             return;
         }
-        self.state.borrow_mut().is_repeating = false;
-        let stored = Store::Browser.recall(&format!("{LAST_CARD}{}", lesson.id));
-        let stored = stored.unwrap_or_default();
-        let (card, text) = stored.split_once('\n').unwrap_or((&stored, ""));
-        let card =
-            Some(card.to_owned()).filter(|card| (has_acted || is_reload) && !card.is_empty());
-        let (id, stored) = (lesson.id.clone(), parse(text).ok().map(Arc::new));
-        let controller = self.clone();
+        self.change().is_repeating = false;
+        let lessons = self.clone();
         spawn_local(async move {
-            // In links of older pages, the run of a task lacks the author's later steps. The stored text has them, unless
-            // the author has changed the lesson since.
-            let is_source = |written: &Arc<Scenario>| {
-                let dealt = deal(written, run.seed);
-                dealt.lesson == run.lesson && (has_acted || is_same(&dealt, &run))
-            };
-            let of_course = shelf::lesson(&id).await.ok().filter(is_source);
-            let is_custom = of_course.is_none();
-            let written = of_course.or(stored.filter(is_source)).unwrap_or_else(|| {
-                let mut written = Scenario::clone(&run);
-                written.steps.retain(|step| step.line != 0);
-                Arc::new(written)
-            });
-            let shown = controller.session.lesson();
-            if !shown.is_some_and(|(shown, _)| Arc::ptr_eq(&shown, &run)) {
+            let id = run.lesson.as_ref().map_or("", |lesson| &lesson.id);
+            let of_course = shelf::lesson(id).await.ok();
+            if !(lessons.session.lesson()).is_some_and(|shown| Arc::ptr_eq(&shown, &run)) {
                 return;
             }
-            let seed = has_acted.then_some(written.seed);
-            match controller.read(written, card.as_deref(), seed, is_custom) {
-                Ok((reading, acts)) => {
-                    controller.ask_for_student(&reading, has_acted);
+            let stored = Store::Browser
+                .recall(&format!("{LAST_CARD}{id}"))
+                .unwrap_or_default();
+            let (card, text) = stored.split_once('\n').unwrap_or((&stored, ""));
+            let (written, is_custom) = source_of(&run, of_course, text, has_acted);
+            let (card, seed) = (
+                if resumes { card } else { "" },
+                has_acted.then_some(written.seed),
+            );
+            match lessons.read(written, card, seed, is_custom) {
+                Ok(card) => {
+                    lessons.ask_for_student(&card, has_acted);
                     match has_acted {
-                        true => controller.set_card(&reading),
-                        false => controller.show_card(&reading, acts),
+                        true => lessons.set_card(&card),
+                        false => lessons.show_card(card),
                     }
-                    controller.update.force_update();
                 }
-                Err(why) => controller.fail(why),
+                Err(why) => lessons.fail(why),
             }
         });
     }
 
-    /// Prepares the card with this id, or else the first card not yet seen. Without a `seed`, it draws one of the lesson's.
+    /// Prepares a card as [`Self::open`] chooses it. Without a `seed`, it draws one of the lesson's.
     fn read(
         &self,
         written: Arc<Scenario>,
-        card: Option<&str>,
+        card: &str,
         seed: Option<u64>,
         is_custom: bool,
-    ) -> Result<(Reading, Vec<Act>), String> {
+    ) -> Result<Reading, String> {
         let lesson = written.lesson.clone().ok_or("this is no lesson")?;
         let place = lesson.cards.iter().position(|other| match card {
-            Some(card) => other.id == card,
-            None => self
-                .state
-                .borrow()
+            "" => self
+                .state()
                 .progress
-                .of(&key(&lesson.id, &other.id))
+                .of(key(&lesson.id, &other.id))
                 .is_none(),
+            card => other.id == card,
         });
-        let seed = seed.unwrap_or_else(|| {
-            let count = lesson.seeds.end() - lesson.seeds.start() + 1;
-            lesson.seeds.start() + (js_sys::Math::random() * count as f64) as u64
-        });
-        Reading::new(written, seed, place.unwrap_or_default(), is_custom)
+        let count = lesson.seeds.end() - lesson.seeds.start() + 1;
+        let drawn = lesson.seeds.start() + (js_sys::Math::random() * count as f64) as u64;
+        Reading::new(
+            written,
+            seed.unwrap_or(drawn),
+            place.unwrap_or(0),
+            is_custom,
+        )
     }
 
     /// Makes this the open card, and shows its run.
-    pub(super) fn show_card(&self, reading: &Reading, acts: Vec<Act>) {
-        self.set_card(reading);
-        self.perform(acts);
-        self.on_select.emit(reading.selection());
+    pub(super) fn show_card(&self, card: Reading) {
+        self.set_card(&card);
+        self.on_select.emit(card.selection());
         // A card without a question or a task counts as known once it is seen.
-        if matches!(reading.card().task, Task::Look(_)) {
-            self.record(reading, true);
+        if matches!(card.card().task, Task::Look(_)) {
+            self.change_progress(|progress| progress.record(card.key(), true));
         }
+        self.play_again(card);
     }
 
     /// Makes this the open card, without touching the run.
-    fn set_card(&self, reading: &Reading) {
-        let mut last = reading.card().id.clone();
-        if reading.is_custom {
-            last = format!("{last}\n{}", write(&reading.written));
+    fn set_card(&self, card: &Reading) {
+        let mut last = card.card().id.clone();
+        if card.is_custom {
+            last = format!("{last}\n{}", write(&card.written));
         }
-        Store::Browser.remember(&format!("{LAST_CARD}{}", reading.lesson().id), &last);
-        shelf::remember_seed(reading.lesson(), reading.seed());
-        let mut state = self.state.borrow_mut();
-        state.recap = None;
-        (state.answered).retain(|other| Arc::ptr_eq(&other.written, &reading.written));
-        state.reading = Some(reading.clone());
-        (state.loading, state.error, state.hand_in) = (None, None, None);
-        (state.shows_contents, state.is_welcome) = (false, false);
+        Store::Browser.remember(&format!("{LAST_CARD}{}", card.lesson.id), &last);
+        shelf::remember_seed(&card.lesson, card.run.seed);
+        let mut state = self.change();
+        (state.answered).retain(|other| Arc::ptr_eq(&other.written, &card.written));
+        state.reading = Some(card.clone());
+        (state.pending, state.sheet, state.homework.hand_in) = (None, None, None);
+        state.is_welcome = false;
     }
 
     /// Abandons the lesson that is being fetched, or the error of one that failed.
     pub(super) fn stop_loading(&self) {
-        let mut state = self.state.borrow_mut();
-        let abandoned = (state.loading.take(), state.error.take());
-        drop(state);
-        if abandoned != (None, None) {
-            self.update.force_update();
+        if self.state().pending.is_some() {
+            self.change().pending = None;
         }
     }
 
     pub(super) fn fail(&self, why: String) {
-        self.change(|state| (state.loading, state.error) = (None, Some(why)));
+        self.change().pending = Some(PendingLesson::Failed(why));
     }
+
+    /// The address of the open card, whether the card or the lab is shown.
+    fn card_fragment(&self) -> String {
+        let card = self.reading().filter(|card| !card.is_custom);
+        card.map_or_else(String::new, |card| format!("{LESSON}{}", card.key()))
+    }
+
+    /// Call this after an act that replaces the run, which empties the address.
+    pub(super) fn show_address(&self) {
+        show_in_address(&self.card_fragment());
+    }
+
+    /// Removes the card from the address if another run has replaced it, as `window.flotilla.load` does.
+    pub(super) fn drop_stale_address(&self) {
+        let card = self.card_fragment();
+        if !self.session.is_card() && !card.is_empty() && card == fragment() {
+            show_in_address("");
+        }
+    }
+
+    /// Opens the card that the address names. Returns `false` if it names none.
+    pub(super) fn follow_address(&self) -> bool {
+        let (fragment, is_card) = (fragment(), self.session.is_card());
+        if let Some(key) = fragment.strip_prefix(LESSON) {
+            if !is_card || self.card_fragment() != fragment {
+                let (lesson, card) = key.split_once('/').unwrap_or((key, ""));
+                self.open(lesson, card);
+            }
+            return true;
+        }
+        // The browser's *Back* has left the lesson: the run from before it returns.
+        if fragment.is_empty() {
+            self.stop_loading();
+            match (is_card, self.session.run().has_last) {
+                (false, _) => {}
+                (true, true) => self.on_act.emit(Act::LastRun),
+                (true, false) => self.open_lab(),
+            }
+        }
+        false
+    }
+}
+
+/// Returns the scenario from which `run` was dealt, and `true` if it is not the course's.
+///
+/// In links of older pages, the run of a task lacks the author's later steps. The `stored` text has them, unless the
+/// author has changed the lesson since.
+fn source_of(
+    run: &Scenario,
+    of_course: Option<Arc<Scenario>>,
+    stored: &str,
+    has_acted: bool,
+) -> (Arc<Scenario>, bool) {
+    let is_source = |written: &Scenario| {
+        let dealt = deal(written, run.seed);
+        dealt.lesson == run.lesson && (has_acted || is_same(&dealt, run))
+    };
+    if let Some(written) = of_course.filter(|written| is_source(written)) {
+        return (written, false);
+    }
+    let written = parse(stored).ok().filter(is_source).unwrap_or_else(|| {
+        let mut written = run.clone();
+        written.steps.retain(|step| step.line != 0);
+        written
+    });
+    (Arc::new(written), true)
 }

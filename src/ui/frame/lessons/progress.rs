@@ -1,25 +1,25 @@
 //! The reader's progress through the cards. A missed question returns after one day, three days and a week.
 
-use std::collections::BTreeMap;
-
+use super::shelf;
 use crate::scenario::lesson::{CourseLesson, Part};
+use crate::sorted::SortedMap;
 use crate::ui::widgets::hooks::Store;
 
 const STORAGE_KEY: &str = "flotilla-lessons";
 /// Days until a missed question returns, by the number of right answers since.
 const REPEAT_AFTER_DAYS: [u32; 3] = [1, 3, 7];
 
-/// The status of every card that the reader has seen, by its [`key`]. Days count from 1970.
+/// The status of every card that the reader has seen, by its [`key`].
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub(super) struct Progress(BTreeMap<String, CardStatus>);
+pub(super) struct ReaderProgress(SortedMap<String, CardStatus>);
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum CardStatus {
+pub(super) enum CardStatus {
     /// Right at the first try.
     Known,
     /// The reader let the page show the answer, or has learned it after a miss.
     Done,
-    /// The question returns on `day`. `right` counts the right answers since the miss.
+    /// The question returns on `day`, counted from 1970. `right` counts the right answers since the miss.
     Due { day: u32, right: usize },
 }
 
@@ -28,7 +28,11 @@ pub(super) fn key(lesson: &str, card: &str) -> String {
     format!("{lesson}/{card}")
 }
 
-impl Progress {
+fn today() -> u32 {
+    (js_sys::Date::now() / 86_400_000.0) as u32
+}
+
+impl ReaderProgress {
     /// `None` if the browser has stored none.
     pub(super) fn load() -> Option<Self> {
         Self::read(&Store::Browser.recall(STORAGE_KEY)?)
@@ -40,95 +44,85 @@ impl Progress {
     }
 
     /// Records an answer. A right one before the due day does not count.
-    pub(super) fn record(&mut self, key: String, is_right: bool, today: u32) {
-        let status = match (is_right, self.0.get(&key)) {
-            (false, _) => CardStatus::Due {
-                day: today + REPEAT_AFTER_DAYS[0],
-                right: 0,
+    pub(super) fn record(&mut self, key: String, is_right: bool) {
+        self.record_on(today(), key, is_right);
+    }
+
+    fn record_on(&mut self, today: u32, key: String, is_right: bool) {
+        let due = |right: usize| match REPEAT_AFTER_DAYS.get(right) {
+            Some(days) => CardStatus::Due {
+                day: today + days,
+                right,
             },
-            (true, Some(&CardStatus::Due { day, right })) if day > today => {
-                CardStatus::Due { day, right }
-            }
-            (true, Some(&CardStatus::Due { right, .. })) => {
-                match REPEAT_AFTER_DAYS.get(right + 1) {
-                    Some(days) => CardStatus::Due {
-                        day: today + days,
-                        right: right + 1,
-                    },
-                    None => CardStatus::Done,
-                }
-            }
-            (true, Some(CardStatus::Done)) => CardStatus::Done,
-            (true, _) => CardStatus::Known,
+            None => CardStatus::Done,
+        };
+        let status = match self.0.get(&key) {
+            _ if !is_right => due(0),
+            Some(&CardStatus::Due { day, right }) if day <= today => due(right.saturating_add(1)),
+            Some(&status) => status,
+            None => CardStatus::Known,
         };
         self.0.insert(key, status);
     }
 
     /// Records that the page has shown the answer or the solution. An earlier answer stays.
     pub(super) fn record_shown(&mut self, key: String) {
-        self.0.entry(key).or_insert(CardStatus::Done);
+        if self.0.get(&key).is_none() {
+            self.0.insert(key, CardStatus::Done);
+        }
     }
 
-    /// `false` for a missed card that will return, `true` for any other that is done, and `None` for one not yet done.
-    pub(super) fn of(&self, key: &str) -> Option<bool> {
-        self.0
-            .get(key)
-            .map(|status| !matches!(status, CardStatus::Due { .. }))
+    /// `None` for a card that is not yet done.
+    pub(super) fn of(&self, key: String) -> Option<CardStatus> {
+        self.0.get(&key).copied()
     }
 
     /// The numbers of the lesson's cards that are done in any way, and that were right at the first try.
     pub(super) fn tally(&self, lesson: &CourseLesson) -> (usize, usize) {
         let start = key(lesson.id, "");
-        let cards = self.0.iter().filter(|(key, _)| key.starts_with(&start));
+        let later = self.0.from(&start);
+        let cards = &later[..later.partition_point(|(key, _)| key.starts_with(&start))];
         let known = cards
-            .clone()
-            .filter(|(_, status)| **status == CardStatus::Known);
-        (
-            cards.count().min(lesson.cards),
-            known.count().min(lesson.cards),
-        )
+            .iter()
+            .filter(|card| card.1 == CardStatus::Known)
+            .count();
+        (cards.len().min(lesson.cards), known.min(lesson.cards))
     }
 
     pub(super) fn is_done(&self, lesson: &CourseLesson) -> bool {
         self.tally(lesson).0 == lesson.cards
     }
 
-    pub(super) fn done_in(&self, part: Part) -> usize {
-        part.lessons()
-            .into_iter()
-            .filter(|lesson| self.is_done(lesson))
-            .count()
+    /// The number of lessons that are done, and the id of the first that is not.
+    pub(super) fn in_part(&self, part: Part) -> (usize, Option<&'static str>) {
+        let mut open = part.lessons();
+        let all = open.len();
+        open.retain(|lesson| !self.is_done(lesson));
+        (all - open.len(), open.first().map(|lesson| lesson.id))
     }
 
-    /// The id of the first lesson that is not done.
-    pub(super) fn next_in(&self, part: Part) -> Option<&'static str> {
-        Some(
-            part.lessons()
-                .into_iter()
-                .find(|lesson| !self.is_done(lesson))?
-                .id,
-        )
+    /// The keys of the questions to repeat today, in order. The page can fetch only lessons of the course.
+    pub(super) fn due(&self) -> impl Iterator<Item = &str> {
+        let is_on_shelf = |key: &&str| key.split('/').next().and_then(shelf::find).is_some();
+        self.due_on(today()).filter(is_on_shelf)
     }
 
-    /// The keys of the questions that will return.
-    pub(super) fn missed(&self) -> impl Iterator<Item = &str> {
-        self.due(u32::MAX)
-    }
-
-    /// The keys of the questions that are due today or overdue, in order.
-    pub(super) fn due(&self, today: u32) -> impl Iterator<Item = &str> {
-        let is_due = move |status: &CardStatus| matches!(*status, CardStatus::Due { day, .. } if day <= today);
-        let due = self.0.iter().filter(move |(_, status)| is_due(status));
-        due.map(|(key, _)| key.as_str())
+    pub(super) fn due_on(&self, today: u32) -> impl Iterator<Item = &str> {
+        self.0
+            .iter()
+            .filter_map(move |(key, status)| match *status {
+                CardStatus::Due { day, .. } if day <= today => Some(key.as_str()),
+                _ => None,
+            })
     }
 
     pub(super) fn is_empty(&self) -> bool {
-        self.0.is_empty()
+        self.0.iter().len() == 0
     }
 
     /// Writes a line for each card: its key, and then nothing, `done`, or the due day and the number of right answers.
     pub(super) fn write(&self) -> String {
-        let line = |(key, status): (&String, &CardStatus)| match status {
+        let line = |(key, status): &(String, CardStatus)| match status {
             CardStatus::Known => format!("{key}\n"),
             CardStatus::Done => format!("{key} done\n"),
             CardStatus::Due { day, right } => format!("{key} {day} {right}\n"),
@@ -138,10 +132,10 @@ impl Progress {
 
     /// Parses the text of [`Self::write`]; `None` for any other text.
     pub(super) fn read(text: &str) -> Option<Self> {
-        let lines = text.lines().map(str::trim).filter(|line| !line.is_empty());
-        let status = lines.map(|line| {
+        let mut progress = Self::default();
+        for line in text.lines().filter(|line| !line.trim().is_empty()) {
             let mut words = line.split_whitespace();
-            let key = words.next().filter(|key| key.contains('/'))?.to_owned();
+            let key = words.next().filter(|key| key.contains('/'))?;
             let status = match (words.next(), words.next(), words.next()) {
                 (None, ..) => CardStatus::Known,
                 (Some("done"), None, _) => CardStatus::Done,
@@ -151,17 +145,16 @@ impl Progress {
                 },
                 _ => return None,
             };
-            Some((key, status))
-        });
-        status.collect::<Option<_>>().map(Self)
+            progress.0.insert(key.to_owned(), status);
+        }
+        Some(progress)
     }
 
     /// Adds the cards of `other`. A card that either side knows is known.
-    pub(super) fn merge(&mut self, other: Self) {
-        for (key, status) in other.0 {
-            let own = self.0.entry(key).or_insert(status);
-            if status == CardStatus::Known {
-                *own = status;
+    pub(super) fn merge(&mut self, other: &Self) {
+        for (key, status) in other.0.iter() {
+            if *status == CardStatus::Known || self.0.get(key).is_none() {
+                self.0.insert(key.clone(), *status);
             }
         }
     }
@@ -173,16 +166,16 @@ mod tests {
 
     use super::*;
 
-    fn due(progress: &Progress, today: u32) -> usize {
-        progress.due(today).count()
+    fn due(progress: &ReaderProgress, today: u32) -> usize {
+        progress.due_on(today).count()
     }
 
     #[test]
     fn a_question_that_was_missed_returns_after_a_day_three_days_and_a_week() {
-        let mut progress = Progress::default();
+        let mut progress = ReaderProgress::default();
         let mut answer = |is_right, today| {
-            progress.record("a/b".into(), is_right, today);
-            Progress::read(&progress.write()).expect("what is written can be read")
+            progress.record_on(today, "a/b".into(), is_right);
+            ReaderProgress::read(&progress.write()).expect("what is written can be read")
         };
         let after = answer(false, 100);
         assert_eq!((due(&after, 100), due(&after, 101)), (0, 1));
@@ -193,13 +186,13 @@ mod tests {
         let after = answer(true, 110);
         assert_eq!((due(&after, 116), due(&after, 117)), (0, 1));
         let after = answer(true, 117);
-        assert_eq!((due(&after, 1_000), after.of("a/b")), (0, Some(true)));
+        assert_eq!(after.of("a/b".into()), Some(CardStatus::Done));
     }
 
     #[test]
     fn another_text_is_no_progress() {
-        assert_eq!(Progress::read("title = \"x\""), None);
-        assert_eq!(Progress::read("a/b 12"), None);
-        assert_eq!(Progress::read(""), Some(Progress::default()));
+        assert_eq!(ReaderProgress::read("title = \"x\""), None);
+        assert_eq!(ReaderProgress::read("a/b 12"), None);
+        assert_eq!(ReaderProgress::read(""), Some(ReaderProgress::default()));
     }
 }

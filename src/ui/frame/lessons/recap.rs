@@ -6,124 +6,139 @@ use std::sync::Arc;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use super::command::Command;
-use super::contents::press;
-use super::progress::Progress;
+use super::progress::ReaderProgress;
+use super::reading::Reading;
 use super::shelf;
+use super::state::{LessonSheet, Lessons};
 use super::texts::LessonTexts;
-use crate::scenario::lesson::{Lesson, Part, Phrase, Placeholders, Point, deal, open};
+use crate::scenario::Scenario;
+use crate::scenario::lesson::{CardMoment, Part, Point, Recaps};
 use crate::ui::session::view::Scene;
 use crate::ui::views::stage::{StillPicture, StillSubject};
+use crate::ui::widgets::button::{button, button_with};
 use crate::ui::widgets::dialog::Dialog;
+use crate::ui::widgets::fetch;
 use crate::ui::widgets::shared::Shared;
-use crate::ui::widgets::text::{Lang, use_lang};
+use crate::ui::widgets::text::Lang;
 
 /// A point of the recap with its picture.
-struct Tile {
-    lesson: Arc<Lesson>,
-    card: String,
-    sentence: Phrase,
-    names: Placeholders,
+pub(super) struct Tile {
+    point: Point,
+    card: Reading,
     scene: Rc<Scene>,
     is_missed: bool,
 }
 
 impl Tile {
     /// Runs the point's lesson with the seed that the reader had. `None` if the lesson has no such card any more.
-    async fn load(point: Point, is_missed: bool) -> Result<Option<Self>, String> {
-        let written = shelf::lesson(&point.lesson).await?;
-        let tile = || {
-            let seed = shelf::last_seed(written.lesson.as_ref()?);
-            let scenario = Arc::new(deal(&written, seed));
-            let lesson = scenario.lesson.clone()?;
-            let card = lesson.cards.iter().find(|card| card.id == point.card)?;
-            let sentence = if point.sentence.is_empty() {
-                &card.why
-            } else {
-                &point.sentence
-            };
-            Some(Self {
-                sentence: sentence.clone(),
-                names: open(&scenario, seed, card).ok()?.names,
-                scene: Rc::new(Scene::still(&point.moment.run(&scenario, seed, card)?)),
-                card: card.id.clone(),
-                is_missed,
-                lesson,
-            })
-        };
-        Ok(tile())
-    }
-
-    fn view(&self, on_command: &Callback<Command>, lang: Lang) -> Html {
-        let texts = LessonTexts::new(lang);
-        let open = Command::Open(self.lesson.id.clone(), Some(self.card.clone()));
-        html! {
-            <li class={classes!(self.is_missed.then_some("missed"))}>
-                <StillPicture of={StillSubject::Scene(Shared::new(&self.scene))} />
-                <p>
-                    if self.is_missed { <strong>{ texts.you_missed() }{ " " }</strong> }
-                    { self.sentence.say(lang, &self.names) }
-                </p>
-                <button type="button" class="link" onclick={press(on_command, open)}>{ self.lesson.title.get(lang) }</button>
-            </li>
-        }
+    fn new(point: Point, written: Arc<Scenario>, is_missed: bool) -> Option<Self> {
+        let lesson = written.lesson.clone()?;
+        let place = lesson.cards.iter().position(|card| card.id == point.card)?;
+        let card = Reading::new(written, shelf::last_seed(&lesson), place, false).ok()?;
+        let run = point.moment.run(&card.dealt, card.run.seed, card.card())?;
+        Some(Self {
+            scene: Rc::new(Scene::still(&run)),
+            point,
+            card,
+            is_missed,
+        })
     }
 }
 
-async fn tiles(part: Part, progress: Progress) -> Result<Vec<Tile>, String> {
-    let missed: Vec<_> = progress
-        .missed()
-        .filter_map(|key| key.split_once('/'))
-        .collect();
+async fn tiles(part: Part, progress: ReaderProgress) -> Result<Vec<Tile>, String> {
+    let missed = Vec::from_iter(
+        progress
+            .due_on(u32::MAX)
+            .filter_map(|key| key.split_once('/')),
+    );
+    let recaps = Recaps::parse(&fetch::text("course/recaps.toml").await?)?;
     let mut tiles = Vec::new();
-    for (point, is_missed) in shelf::recaps().await?.points(part, &missed) {
-        tiles.extend(Tile::load(point, is_missed).await?);
+    for (point, is_missed) in recaps.points(part, &missed) {
+        let written = shelf::lesson(&point.lesson).await?;
+        tiles.extend(Tile::new(point, written, is_missed));
     }
     Ok(tiles)
 }
 
-#[derive(Properties, PartialEq)]
-pub(super) struct RecapProps {
-    pub(super) part: Part,
-    pub(super) progress: Progress,
-    pub(super) on_command: Callback<Command>,
-}
+impl Lessons {
+    pub(super) fn show_recap(&self, part: Part) {
+        let (lessons, sheet) = (self.clone(), Some(LessonSheet::Recap(part)));
+        let mut state = self.change();
+        (state.sheet, state.recap) = (sheet, None);
+        let tiles = tiles(part, state.progress.clone());
+        spawn_local(async move {
+            let tiles = tiles.await;
+            if lessons.state().sheet == sheet {
+                lessons.change().recap = Some(tiles);
+            }
+        });
+    }
 
-#[component]
-pub(super) fn Recap(props: &RecapProps) -> Html {
-    let (lang, on_command) = (use_lang(), &props.on_command);
-    let texts = LessonTexts::new(lang);
-    let loaded = use_state(|| None);
-    let (set, progress) = (loaded.setter(), props.progress.clone());
-    use_effect_with(props.part, move |&part| {
-        spawn_local(async move { set.set(Some(tiles(part, progress).await)) });
-    });
-    let first = loaded.iter().flatten().flatten().next();
-    let (name, next) = match props.part {
-        Part::Path => (texts.path(), None),
-        Part::Chapter(index) => (
-            first.map_or("", |tile| tile.lesson.chapter.get(lang)),
-            Some(Part::Chapter(index + 1)),
-        ),
-    };
-    let next = next.and_then(|part| Some(Command::Follow(part, part.lessons().first()?.id)));
-    let print = |_| _ = web_sys::window().map(|window| window.print());
-    html! {
-        <Dialog title={texts.recap()} class="recap" on_close={on_command.reform(|()| Command::Recap(None))}>
-            <h3>{ name }</h3>
-            <p class="hint">{ texts.recap_is() }</p>
-            { match &*loaded {
-                None => html! { <p role="status">{ texts.loading() }</p> },
-                Some(Err(why)) => html! { <p role="alert">{ texts.not_all() }{ " " }{ why }</p> },
-                Some(Ok(tiles)) => html! { <ol>{ for tiles.iter().map(|tile| tile.view(on_command, lang)) }</ol> },
-            } }
-            <footer class="buttons">
-                if let Some(next) = next {
-                    <button type="button" class="primary" onclick={press(on_command, next)}>{ texts.next_chapter() }</button>
-                }
-                <button type="button" disabled={first.is_none()} onclick={print}>{ texts.print() }</button>
-                <button type="button" onclick={press(on_command, Command::Contents(true))}>{ texts.finish() }</button>
-            </footer>
-        </Dialog>
+    pub(super) fn recap(&self, part: Part, lang: Lang) -> Html {
+        let (texts, state) = (LessonTexts::new(lang), self.state());
+        let first = state.recap.iter().flatten().flatten().next();
+        let (name, next) = match part {
+            Part::Path => (Some(texts.path()), None),
+            Part::Chapter(index) => (
+                first.map(|tile| tile.card.lesson.chapter.get(lang)),
+                Some(Part::Chapter(index + 1)),
+            ),
+        };
+        let next = next.and_then(|part| Some(self.to_lesson(part, part.lessons().first()?.id)));
+        let print = |_| _ = web_sys::window().map(|window| window.print());
+        html! {
+            <Dialog key="recap" title={texts.recap()} class="recap" on_close={self.close_sheet()}>
+                <h3>{ for name }</h3>
+                <p class="hint">{ texts.recap_is() }</p>
+                { match &state.recap {
+                    None => html! { <p role="status">{ texts.loading() }</p> },
+                    Some(Err(why)) => html! { <p role="alert">{ texts.not_all() }{ " " }{ why }</p> },
+                    Some(Ok(tiles)) => html! { <ol>{ for tiles.iter().map(|tile| self.tile(tile, texts)) }</ol> },
+                } }
+                <footer class="buttons">
+                    { for next.map(|next| button("primary", texts.next_chapter(), next)) }
+                    <button type="button" disabled={first.is_none()} onclick={print}>{ texts.print() }</button>
+                    { button("", texts.finish(), self.press(Self::show_contents)) }
+                </footer>
+            </Dialog>
+        }
+    }
+
+    fn tile(&self, tile: &Tile, texts: LessonTexts) -> Html {
+        let (card, own) = (tile.card.clone(), &tile.point.sentence);
+        let sentence = card.say(
+            if own.is_empty() {
+                &card.card().why
+            } else {
+                own
+            },
+            texts.lang(),
+        );
+        let title = card.lesson.title.get(texts.lang()).into();
+        let moment = if tile.is_missed {
+            CardMoment::Opening
+        } else {
+            tile.point.moment
+        };
+        html! {
+            <li class={classes!(tile.is_missed.then_some("missed"))}>
+                <StillPicture of={StillSubject::Scene(Shared::new(&tile.scene))} />
+                <p>if tile.is_missed { <strong>{ texts.you_missed() }{ " " }</strong> }{ sentence }</p>
+                { button_with("link", title, self.press(move |lessons| lessons.play_to(card.clone(), moment))) }
+            </li>
+        }
+    }
+
+    /// Opens the card, and plays it up to this moment.
+    fn play_to(&self, mut card: Reading, moment: CardMoment) {
+        if moment != CardMoment::Opening && !card.card().task.is_homework() {
+            card.show();
+        }
+        if moment == CardMoment::WhatIf {
+            card.what_if();
+        }
+        self.change().is_repeating = false;
+        self.ask_for_student(&card, false);
+        self.show_card(card);
     }
 }

@@ -2,88 +2,77 @@
 
 use yew::prelude::*;
 
-use super::command::Command;
-use super::contents::{Listing, press};
-use super::progress::key;
+use super::contents::{fetched, note};
+use super::progress::{CardStatus, key};
 use super::shelf;
+use super::state::Lessons;
 use super::texts::LessonTexts;
-use crate::scenario::lesson::{Card, Keywords, Lesson, Phrase, Placeholders, Query, Task};
-use crate::ui::widgets::text::Lang;
+use crate::scenario::lesson::{Phrase, Placeholders, Query, Task};
+use crate::ui::widgets::button::button_with;
 
-/// `is_whole`: no lesson is still loading or missing.
-pub(super) fn results(
-    listing: &Listing<'_>,
-    keywords: &Keywords,
-    query: &Query,
-    is_whole: bool,
-) -> Html {
-    let (lang, texts) = (listing.lang, LessonTexts::new(listing.lang));
-    let found = listing.lessons.iter().filter_map(|lesson| {
-        let rank = keywords.rank(lesson, query, lang);
-        let (title, about) = (lesson.title.get(lang), shelf::about(&lesson.id));
-        let questions = lesson.cards.iter().filter_map(|card| {
-            let (Task::Predict { ask, .. } | Task::Do { ask, .. }) = &card.task else {
-                return None;
-            };
-            let [ask, text, why] = [ask, &card.text, &card.why].map(|it| with_roles(it, lang));
-            let fits =
-                rank.is_some() || query.is_in(&format!("{title} {about} {text} {ask} {why}"));
-            fits.then(|| question(listing, lesson, card, ask))
+impl Lessons {
+    /// `is_whole`: no lesson is still loading or missing.
+    pub(super) fn search(&self, query: &Query, is_whole: bool, texts: LessonTexts) -> Html {
+        let (lang, state) = (texts.lang(), self.state());
+        let row = |lesson: &'static str, card: &str, text: Html, status: &str| {
+            let (card, content) = (
+                card.to_owned(),
+                Html::from_iter([text, note(status.into())]),
+            );
+            button_with(
+                "quiet",
+                content,
+                self.press(move |lessons| lessons.open(lesson, &card)),
+            )
+        };
+        let found = shelf::all().filter_map(|listed| {
+            let lesson = fetched(listed)?;
+            let (title, about) = (lesson.title.get(lang), listed.about);
+            let rank = state.contents.keywords.rank(&lesson, query, lang);
+            let questions = lesson.cards.iter().filter_map(|card| {
+                let (Task::Predict { ask, .. } | Task::Do { ask, .. }) = &card.task else {
+                    return None;
+                };
+                let [ask, text, why] = [ask, &card.text, &card.why].map(|it| with_roles(it, texts));
+                let status = match state.progress.of(key(listed.id, &card.id)) {
+                    None => "",
+                    Some(CardStatus::Due { .. }) => texts.missed(),
+                    Some(_) => texts.is_done(),
+                };
+                (rank.is_some() || query.is_in(&format!("{title} {about} {text} {ask} {why}")))
+                    .then(|| html! { <li>{ row(listed.id, &card.id, ask.into(), status) }</li> })
+            });
+            let questions = Some(Vec::from_iter(questions)).filter(|all| !all.is_empty())?;
+            let head = row(
+                listed.id,
+                "",
+                html! { <strong>{ title }</strong> },
+                lesson.chapter.get(lang),
+            );
+            Some((
+                rank.unwrap_or(usize::MAX),
+                html! { <li>{ head }<ul>{ for questions }</ul></li> },
+            ))
         });
-        let questions: Vec<_> = questions.collect();
-        (!questions.is_empty()).then_some((rank.unwrap_or(usize::MAX), lesson, questions))
-    });
-    let mut found: Vec<_> = found.collect();
-    crate::sorted::sort_by_key(&mut found, |(rank, ..)| *rank);
-    let count = match found.len() {
-        0 if is_whole => texts.nothing_found().to_owned(),
-        count => texts.lessons_found(count),
-    };
-    html! {
-        <>
-            <p role="status">{ count }{ " " }{ for keywords.word_for(query, lang).map(|word| texts.called(word)) }</p>
-            <ul class="found">
-                { for found.into_iter().map(|(_, lesson, questions)| html! {
-                    <li>
-                        <button type="button" class="quiet" onclick={press(listing.on_command, Command::Open(lesson.id.clone(), None))}>
-                            <strong>{ lesson.title.get(lang) }</strong>
-                            <span class="card-place">{ lesson.chapter.get(lang) }</span>
-                        </button>
-                        <ul>{ for questions }</ul>
-                    </li>
-                }) }
-            </ul>
-        </>
-    }
-}
-
-fn question(listing: &Listing<'_>, lesson: &Lesson, card: &Card, ask: String) -> Html {
-    let texts = LessonTexts::new(listing.lang);
-    let status = listing.progress.of(&key(&lesson.id, &card.id));
-    let status = status.map(|is_done| {
-        if is_done {
-            texts.is_done()
-        } else {
-            texts.missed()
+        let mut found = Vec::from_iter(found);
+        crate::sorted::sort_by_key(&mut found, |(rank, _)| *rank);
+        let count = match found.len() {
+            0 if is_whole => texts.nothing_found().to_owned(),
+            count => texts.lessons_found(count),
+        };
+        let word = state.contents.keywords.word_for(query, lang);
+        html! {
+            <>
+                <p role="status">{ count }{ " " }{ for word.map(|word| texts.called(word)) }</p>
+                <ul class="found">{ for found.into_iter().map(|(_, lesson)| lesson) }</ul>
+            </>
         }
-    });
-    let open = Command::Open(lesson.id.clone(), Some(card.id.clone()));
-    html! {
-        <li>
-            <button type="button" class="quiet" onclick={press(listing.on_command, open)}>
-                <span>{ ask }</span><span class="card-place">{ for status }</span>
-            </button>
-        </li>
     }
 }
 
 /// Outside a run, `{leader}` and `{follower}` have no names.
-fn with_roles(phrase: &Phrase, lang: Lang) -> String {
-    let texts = LessonTexts::new(lang);
-    let roles = Placeholders::WORDS
-        .iter()
-        .zip([texts.the_leader(), texts.a_follower()]);
-    roles.fold(phrase.get(lang).to_owned(), |text, (word, role)| {
-        text.replace(word, role)
-    })
+fn with_roles(phrase: &Phrase, texts: LessonTexts) -> String {
+    let [leader, follower] = Placeholders::WORDS;
+    let text = phrase.get(texts.lang()).replace(leader, texts.the_leader());
+    text.replace(follower, texts.a_follower())
 }

@@ -1,10 +1,9 @@
 //! The lessons of the course. Each is a file that the page fetches once, when the reader opens it.
 
 use std::cell::RefCell;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::scenario::lesson::{COURSE, Keywords, Lesson, Recaps, Volume};
+use crate::scenario::lesson::{COURSE, CourseLesson, Lesson};
 use crate::scenario::{Scenario, parse};
 use crate::ui::widgets::fetch;
 use crate::ui::widgets::hooks::Store;
@@ -13,22 +12,20 @@ use crate::ui::widgets::hooks::Store;
 const LAST_SEED: &str = "flotilla-seed-";
 
 thread_local! {
-    static FETCHED: RefCell<BTreeMap<&'static str, Arc<Scenario>>> = const { RefCell::new(BTreeMap::new()) };
+    static FETCHED: RefCell<Vec<(&str, Arc<Scenario>)>> = const { RefCell::new(Vec::new()) };
 }
 
-fn volumes() -> impl DoubleEndedIterator<Item = &'static Volume> {
+/// In the order of the course.
+pub(super) fn all() -> impl Iterator<Item = &'static CourseLesson> {
     COURSE.iter().copied().flatten()
 }
 
-/// The ids of all lessons, in the order of the course.
-pub(super) fn ids() -> impl DoubleEndedIterator<Item = &'static str> {
-    volumes().map(|volume| volume.id)
+pub(super) fn first_id() -> &'static str {
+    COURSE[0][0].id
 }
 
-/// The lesson's topics: names of wrong rules, safety properties and terms of the glossary.
-pub(super) fn about(id: &str) -> &'static str {
-    let volume = volumes().find(|volume| volume.id == id);
-    volume.map_or("", |volume| volume.about)
+pub(super) fn find(id: &str) -> Option<&'static CourseLesson> {
+    all().find(|lesson| lesson.id == id)
 }
 
 pub(super) fn remember_seed(lesson: &Lesson, seed: u64) {
@@ -43,28 +40,20 @@ pub(super) fn last_seed(lesson: &Lesson) -> u64 {
         .unwrap_or(*lesson.seeds.start())
 }
 
-pub(super) async fn keywords() -> Result<Keywords, String> {
-    Keywords::parse(&fetch::text("course/keywords.toml").await?)
+/// `None` until [`lesson`] has fetched it.
+pub(super) fn fetched(id: &str) -> Option<Arc<Scenario>> {
+    FETCHED.with_borrow(|all| Some(all.iter().find(|(other, _)| *other == id)?.1.clone()))
 }
 
-pub(super) async fn recaps() -> Result<Recaps, String> {
-    Recaps::parse(&fetch::text("course/recaps.toml").await?)
-}
-
-/// Fetches and parses a lesson.
-///
-/// # Errors
-/// The id if the course has no such lesson; otherwise the browser's or the parser's message.
+/// The error is the id if the course has no such lesson, and otherwise the browser's or the parser's message.
 pub(super) async fn lesson(id: &str) -> Result<Arc<Scenario>, String> {
-    let volume = volumes().find(|volume| volume.id == id);
-    let volume = volume.ok_or_else(|| id.to_owned())?;
-    if let Some(scenario) = FETCHED.with_borrow(|fetched| fetched.get(volume.id).cloned()) {
+    let id = find(id).ok_or(id)?.id;
+    if let Some(scenario) = fetched(id) {
         return Ok(scenario);
     }
-    let address = format!("lessons/{}.toml", volume.id);
+    let address = format!("lessons/{id}.toml");
     let text = fetch::text(&address).await?;
-    let scenario = parse(&text).map_err(|errors| format!("{address}: {}", errors[0]))?;
-    let scenario = Arc::new(scenario);
-    FETCHED.with_borrow_mut(|fetched| fetched.insert(volume.id, scenario.clone()));
+    let scenario = Arc::new(parse(&text).map_err(|errors| format!("{address}: {}", errors[0]))?);
+    FETCHED.with_borrow_mut(|all| all.push((id, scenario.clone())));
     Ok(scenario)
 }

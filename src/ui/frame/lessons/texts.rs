@@ -19,15 +19,18 @@ catalogue! {
             "Não foi possível abrir esta lição.";
         press_server: "Press a server.", "Pulsa un servidor.", "Pressione um servidor.";
         welcome: "Five servers. No leader yet.", "Cinco servidores. Aún no hay líder.", "Cinco servidores. Ainda sem líder.";
-        yours(answer: &str): "Your answer: {0}", "Tu respuesta: {0}", "A sua resposta: {0}";
+        yours: "Your answer:", "Tu respuesta:", "A sua resposta:";
         not_sure: "Not sure", "No lo sé", "Não sei";
         watch: "Now watch what happens.", "Ahora mira lo que pasa.", "Agora veja o que acontece.";
         skip: "Skip to the answer", "Ir a la respuesta", "Ir para a resposta";
         skip_on: "Skip", "Saltar", "Pular";
         right: "Right.", "Correcto.", "Certo.";
         wrong: "Not quite.", "No exactamente.", "Não exatamente.";
-        answer(answer: &str): "The answer: {0}", "La respuesta: {0}", "A resposta: {0}";
+        answer: "The answer:", "La respuesta:", "A resposta:";
         again: "Watch again", "Ver otra vez", "Ver outra vez";
+        slower: "Slower", "Más lento", "Mais devagar";
+        what_if: "What if…", "¿Y si…?", "E se…";
+        ask_in_lab: "Ask in the lab", "Preguntar en el laboratorio", "Perguntar no laboratório";
         back: "Back", "Atrás", "Voltar";
         next: "Next", "Siguiente", "Próximo";
         next_lesson: "Next lesson", "Siguiente lección", "Próxima lição";
@@ -81,8 +84,9 @@ catalogue! {
         begin(title: &str): "Begin: {0}", "Empezar: {0}", "Começar: {0}";
         go_on(title: &str): "Go on: {0}", "Seguir: {0}", "Continuar: {0}";
         recap: "Recap", "Resumen", "Resumo";
-        recap_is: "Press a picture to open its question.", "Pulsa una imagen para abrir su pregunta.",
-            "Pressione uma imagem para abrir a sua pergunta.";
+        recap_is: "Press a picture to watch that moment, or to try a missed question again.",
+            "Pulsa una imagen para ver ese momento, o para repetir una pregunta fallada.",
+            "Pressione uma imagem para ver esse momento, ou para repetir uma pergunta que errou.";
         you_missed: "You missed this.", "Esto lo fallaste.", "Você errou isto.";
         next_chapter: "Next chapter", "Siguiente capítulo", "Próximo capítulo";
         print: "Print this page", "Imprimir esta página", "Imprimir esta página";

@@ -3,144 +3,78 @@
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
-use super::clock::Clock;
-use super::ribbon::Ribbon;
+use super::clock::use_clock;
+use super::ribbon::use_ribbon;
 use super::speed::{pace, speed};
 use super::texts::TransportTexts;
 use super::until::{jump, until_list};
 use crate::raft::Time;
-use crate::timeline::Kinds;
+use crate::ui::frame::page::Page;
 use crate::ui::frame::presentation::texts::PresentationTexts;
-use crate::ui::session::Session;
-use crate::ui::session::act::{Act, use_act};
-use crate::ui::session::view::TimeView;
+use crate::ui::session::act::Act;
+use crate::ui::views::branches::Branches;
+use crate::ui::widgets::button::button;
 use crate::ui::widgets::icon::{self, icon};
 use crate::ui::widgets::popover::{Dropdown, close_around};
-use crate::ui::widgets::text::{Decimal, use_lang};
+use crate::ui::widgets::shared::Shared;
+use crate::ui::widgets::text::Decimal;
 
 /// A shorter journey shows no progress.
 const SHORT_MS: u32 = 150;
 
-/// Decides which controls the bar has.
-#[derive(Clone, Copy, PartialEq)]
-pub(crate) enum TransportMode {
-    /// Play and the ribbon.
-    Question,
-    /// Also the steps between stops, or between events that matter.
-    Audience { has_stops: bool },
-    /// Also the clock.
-    Task,
-    /// Also the branches and the diagram.
-    Lab,
-    /// Also single events and microseconds.
-    Details,
+#[derive(Properties, PartialEq)]
+pub(in crate::ui::frame) struct TransportBarProps {
+    pub page: Shared<Page>,
 }
 
-#[derive(Properties, PartialEq, Clone)]
-pub(crate) struct TransportBarProps {
-    pub(crate) mode: TransportMode,
-    pub(crate) is_phone: bool,
-    pub(crate) playing: bool,
-    /// Simulated seconds per second; `None` for the automatic pace.
-    pub(crate) speed: Option<f64>,
-    /// The automatic pace hurries on to the next event.
-    pub(crate) hurries: bool,
-    /// The speed that the machine reaches, if that is less.
-    pub(crate) reached: Option<f64>,
-    pub(crate) time: TimeView,
-    pub(crate) session: Session,
-    pub(crate) events: u64,
-    pub(crate) on_until: Callback<Kinds>,
-    /// The name and the action of the button that swaps the cluster and the diagram.
-    pub(crate) swap: (&'static str, Callback<MouseEvent>),
-    pub(crate) children: Html,
-}
-
+/// A question has only Play and the ribbon. An audience also gets steps, a task the clock, and the lab the branches
+/// and the diagram. Details add single events and microseconds.
 #[component]
-pub(crate) fn TransportBar(props: &TransportBarProps) -> Html {
-    use TransportMode::{Audience, Details, Lab, Question, Task};
-    let (texts, on_act) = (TransportTexts::new(use_lang()), use_act());
-    let is_long = use_long(props.time.under_way.is_some());
-    let journey = props.time.under_way.filter(|_| is_long);
-    let (name, path, toggle) = match (journey, props.playing) {
+pub(in crate::ui::frame) fn TransportBar(TransportBarProps { page }: &TransportBarProps) -> Html {
+    let (texts, is_phone) = (
+        TransportTexts::new(page.lang),
+        page.arrangement.window.is_phone,
+    );
+    let has_clock = page.presented.is_none() && (!page.is_lesson || page.is_task());
+    let clock = use_clock(page, has_clock, page.has_single_steps());
+    let ribbon = use_ribbon(page);
+    let is_long = use_long(page.time.under_way.is_some());
+    let journey = page.time.under_way.filter(|_| is_long);
+    let (name, path, toggle) = match (journey, page.run.playing) {
         (Some(_), _) => (texts.stop(), icon::STOP, Act::Stop),
         (None, true) => (texts.pause(), icon::PAUSE, Act::Halt),
         (None, false) => (texts.play(), icon::PLAY, Act::Play),
     };
-    let steps = Steps {
-        on_act: on_act.clone(),
-        texts,
+    let steps = match page.presented {
+        Some(_) if page.has_stops() => page.stop_steps(),
+        Some(_) => page.event_steps(true, false),
+        None => page.event_steps(has_clock && !is_phone, page.has_single_steps()),
     };
-    let is_lab = matches!(props.mode, Lab | Details);
-    let panel = {
-        let (props, steps) = (props.clone(), steps.clone());
-        Callback::from(move |()| clock_panel(&props, &steps))
-    };
+    let compared = page.session.comparison().map(|view| view.sides[1].branch);
+    let shown = page.clone();
     html! {
-        <section class={classes!("transport", is_lab.then_some("full"))} aria-label={texts.title()}>
+        <section class={classes!("transport", page.is_lab().then_some("full"))} aria-label={texts.title()}>
             if let Some(part) = journey {
                 <progress aria-label={texts.under_way()} value={part.map(|part| Decimal(part.into()).to_string())}></progress>
             }
-            <button type="button" class="primary play" aria-label={name} title={name}
-                onclick={on_act.reform(move |_| toggle.clone())}>{ icon(path) }</button>
-            <div class="steps">
-                { match props.mode {
-                    Audience { has_stops: true } => html! { <>{ steps.stop(true) }{ steps.stop(false) }</> },
-                    Question => Html::default(),
-                    Task | Lab | Details if props.is_phone => Html::default(),
-                    Details => steps.all(),
-                    Audience { .. } | Task | Lab => html! { <>{ steps.jump(true) }{ steps.jump(false) }</> },
-                } }
-            </div>
-            <div class="ribbon-slot">
-                <Ribbon time={props.time.clone()} session={props.session.clone()} playing={props.playing} on_act={&on_act} />
-            </div>
-            if is_lab || props.mode == Task {
-                <Dropdown id="clock" class="quiet clock" {panel}>
-                    <Clock session={props.session.clone()} has_micros={props.mode == Details && !props.is_phone} />
-                    <small>
-                        <span class="if-wide">{ texts.speed() }{ ": " }</span>
-                        { pace(props.speed, props.reached, props.hurries, texts) }{ icon(icon::DOWN) }
-                    </small>
+            <button type="button" class="primary play" aria-label={name} title={name} onclick={page.acts(toggle)}>
+                { icon(path) }
+            </button>
+            <div class="steps">{ steps }</div>
+            <div class="ribbon-slot">{ ribbon }</div>
+            if has_clock {
+                <Dropdown id="clock" class="quiet clock" panel={move |()| shown.clock_panel()}>
+                    { clock }
+                    <small><span class="if-wide">{ texts.speed() }{ ": " }</span>{ pace(&page.run, texts) }{ icon(icon::DOWN) }</small>
                 </Dropdown>
             }
-            if is_lab {
+            if page.is_lab() {
                 <div class="transport-end">
-                    { props.children.clone() }
-                    if !props.is_phone {
-                        <button type="button" class="quiet" onclick={&props.swap.1}>{ props.swap.0 }</button>
-                    }
+                    <Branches time={page.time.clone()} {compared} />
+                    if !is_phone { { page.diagram_button("quiet") } }
                 </div>
             }
         </section>
-    }
-}
-
-/// The speed, the steps that the bar has no room for, and *Run until…*.
-fn clock_panel(props: &TransportBarProps, steps: &Steps) -> Html {
-    let texts = steps.texts;
-    let swap = props.swap.1.reform(|event: MouseEvent| {
-        close_around(&event);
-        event
-    });
-    html! {
-        <div class="clock-panel" role="dialog" aria-label={texts.time()}>
-            { speed(props.speed, props.reached, &steps.on_act, texts) }
-            <div class="steps">
-                { steps.button(true, texts.start(), "Home", icon::END, Act::Seek(Time::ZERO)) }
-                if props.is_phone {
-                    { steps.all() }
-                } else if props.mode != TransportMode::Details {
-                    { steps.step(true) }{ steps.step(false) }
-                }
-                { steps.button(false, texts.end(), "End", icon::END, Act::SeekEnd) }
-                <span class="events-count">{ texts.events(props.events) }</span>
-            </div>
-            { until_list(&props.on_until, texts) }
-            if props.is_phone && props.mode != TransportMode::Task {
-                <button type="button" onclick={swap}>{ props.swap.0 }</button>
-            }
-        </div>
     }
 }
 
@@ -150,60 +84,80 @@ fn use_long(goes_on: bool) -> bool {
     let long = use_state_eq(|| false);
     let set = long.setter();
     use_effect_with(goes_on, move |&goes_on| {
-        let timeout = goes_on.then(|| {
-            let set = set.clone();
-            Timeout::new(SHORT_MS, move || set.set(true))
-        });
-        move || {
-            drop(timeout);
-            set.set(false);
-        }
+        set.set(false);
+        let timeout = goes_on.then(|| Timeout::new(SHORT_MS, move || set.set(true)));
+        move || drop(timeout)
     });
     *long
 }
 
-/// Makes the buttons that move the playhead forward or `back`.
-#[derive(Clone)]
-struct Steps {
-    on_act: Callback<Act>,
-    texts: TransportTexts,
-}
-
-impl Steps {
-    fn all(&self) -> Html {
-        html! { <>{ self.jump(true) }{ self.step(true) }{ self.step(false) }{ self.jump(false) }</> }
+impl Page {
+    fn is_lab(&self) -> bool {
+        self.presented.is_none() && !self.is_lesson
     }
 
-    fn jump(&self, back: bool) -> Html {
-        let (name, key) = match back {
-            true => (self.texts.previous_event(), "p"),
-            false => (self.texts.next_event(), "n"),
-        };
-        self.button(back, name, key, icon::NEXT, jump(back))
+    fn has_single_steps(&self) -> bool {
+        self.is_lab() && self.arrangement.details.is_open && !self.arrangement.window.is_phone
     }
 
-    fn step(&self, back: bool) -> Html {
-        match back {
-            true => self.button(back, self.texts.step_back(), ",", icon::STEP, Act::StepBack),
-            false => self.button(back, self.texts.step(), ".", icon::STEP, Act::Step),
+    fn acts(&self, act: Act) -> Callback<MouseEvent> {
+        self.on_act.reform(move |_| act.clone())
+    }
+
+    /// The speed, the steps that the bar has no room for, and *Run until…*.
+    fn clock_panel(&self) -> Html {
+        let (texts, is_phone) = (
+            TransportTexts::new(self.lang),
+            self.arrangement.window.is_phone,
+        );
+        html! {
+            <div class="clock-panel" role="dialog" aria-label={texts.time()}>
+                { speed(&self.run, &self.on_act, texts) }
+                <div class="steps">
+                    { self.step(true, texts.start(), "Home", icon::END, Act::Seek(Time::ZERO)) }
+                    { self.event_steps(is_phone, !self.has_single_steps()) }
+                    { self.step(false, texts.end(), "End", icon::END, Act::SeekEnd) }
+                    <span class="events-count">{ texts.events(self.view.events) }</span>
+                </div>
+                { until_list(self, texts) }
+                if is_phone && self.is_lab() { { self.diagram_button("") } }
+            </div>
         }
     }
 
-    fn stop(&self, back: bool) -> Html {
-        let texts = PresentationTexts::new(self.texts.lang());
-        let (name, key) = if back {
-            (texts.last(), "PageUp")
-        } else {
-            (texts.next(), "PageDown")
+    /// Swaps the cluster and the space-time diagram.
+    fn diagram_button(&self, class: &'static str) -> Html {
+        let name = match self.arrangement.shows_messages {
+            true => self.texts().show_cluster(),
+            false => self.texts().show_messages(),
         };
-        self.button(back, name, key, icon::NEXT, Act::Turn { back })
+        let swap = self.arrangement.toggle_messages();
+        let onclick = swap.reform(|event: MouseEvent| close_around(&event));
+        button(class, name, onclick)
     }
 
-    fn button(&self, back: bool, name: &str, key: &str, path: &'static str, act: Act) -> Html {
+    /// The buttons back and on: to the events that matter, and by single events.
+    fn event_steps(&self, jumps: bool, singles: bool) -> Html {
+        let texts = TransportTexts::new(self.lang);
+        let steps = [
+            jumps.then(|| self.step(true, texts.previous_event(), "p", icon::NEXT, jump(true))),
+            singles.then(|| self.step(true, texts.step_back(), ",", icon::STEP, Act::StepBack)),
+            singles.then(|| self.step(false, texts.step(), ".", icon::STEP, Act::Step)),
+            jumps.then(|| self.step(false, texts.next_event(), "n", icon::NEXT, jump(false))),
+        ];
+        steps.into_iter().map(Option::unwrap_or_default).collect()
+    }
+
+    fn stop_steps(&self) -> Html {
+        let texts = PresentationTexts::new(self.lang);
+        let step = |back, name, key| self.step(back, name, key, icon::NEXT, Act::Turn { back });
+        html! { <>{ step(true, texts.last(), "PageUp") }{ step(false, texts.next(), "PageDown") }</> }
+    }
+
+    fn step(&self, back: bool, name: &str, key: &str, path: &'static str, act: Act) -> Html {
         html! {
             <button type="button" class={classes!("quiet", "icon-button", back.then_some("back"))}
-                aria-label={name.to_owned()} title={format!("{name} ({key})")}
-                onclick={self.on_act.reform(move |_| act.clone())}>
+                aria-label={name.to_owned()} title={format!("{name} ({key})")} onclick={self.acts(act)}>
                 { icon(path) }
             </button>
         }

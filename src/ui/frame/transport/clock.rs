@@ -2,44 +2,34 @@
 
 use yew::prelude::*;
 
+use super::texts::TransportTexts;
 use crate::raft::Time;
-use crate::ui::frame::transport::texts::TransportTexts;
-use crate::ui::session::Session;
-use crate::ui::widgets::hooks::{After, use_frames};
-use crate::ui::widgets::text::use_lang;
-
-#[derive(Properties, PartialEq)]
-pub(crate) struct ClockProps {
-    pub(crate) session: Session,
-    pub(crate) has_micros: bool,
-}
+use crate::ui::frame::page::Page;
+use crate::ui::widgets::hooks::{After, use_frames_while};
 
 /// The clock changes in every frame, so it edits its text node directly. Replacing the node would
 /// make the browser recompute styles.
-#[component]
-pub(crate) fn Clock(props: &ClockProps) -> Html {
-    let texts = TransportTexts::new(use_lang());
+#[hook]
+pub(super) fn use_clock(page: &Page, is_shown: bool, has_micros: bool) -> Html {
     let node = use_node_ref();
-    let draw = use_callback(
-        (node.clone(), props.session.clone(), props.has_micros),
-        |_: f64, (node, session, has_micros)| {
-            let now = session.now().max(0.0) as u64;
-            let text = match has_micros {
-                true => Time(now).to_string(),
-                false => format!("{}.{:03} s", now / 1_000_000, now / 1_000 % 1_000),
-            };
-            if let Some(written) = node.get().and_then(|node| node.first_child())
-                && written.node_value().as_deref() != Some(text.as_str())
-            {
-                written.set_node_value(Some(&text));
-            }
-            After::Rest
-        },
-    );
-    use_frames(draw);
+    let inputs = (node.clone(), page.session.clone(), has_micros);
+    let draw = use_callback(inputs, |_, (node, session, has_micros)| {
+        let now = session.now().max(0.0) as u64;
+        let text = match has_micros {
+            true => Time(now).to_string(),
+            false => format!("{}.{:03} s", now / 1_000_000, now / 1_000 % 1_000),
+        };
+        if let Some(written) = node.get().and_then(|node| node.first_child())
+            && written.node_value().as_deref() != Some(text.as_str())
+        {
+            written.set_node_value(Some(&text));
+        }
+        After::Rest
+    });
+    use_frames_while(is_shown, draw);
     html! {
         <span class="mono">
-            <span class="visually-hidden">{ texts.time() }{ " " }</span>
+            <span class="visually-hidden">{ TransportTexts::new(page.lang).time() }{ " " }</span>
             <span ref={node}>{ " " }</span>
         </span>
     }

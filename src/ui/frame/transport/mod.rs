@@ -2,12 +2,12 @@
 
 mod bar;
 mod clock;
+mod remark;
 mod ribbon;
-mod said;
 mod speed;
 pub(crate) mod texts;
 mod until;
 
-pub(crate) use bar::{TransportBar, TransportMode};
-pub(crate) use said::Remark;
-pub(crate) use until::{jump, run_until, use_until};
+pub(super) use bar::TransportBar;
+pub(super) use remark::RemarkLine;
+pub(super) use until::{jump, run_until};

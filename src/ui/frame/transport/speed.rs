@@ -4,9 +4,9 @@ use js_sys::Math::log;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::ui::frame::transport::texts::TransportTexts;
-use crate::ui::session::AUTOMATIC;
+use super::texts::TransportTexts;
 use crate::ui::session::act::Act;
+use crate::ui::session::{AUTOMATIC, RunView};
 use crate::ui::widgets::text::Decimal;
 
 /// The slider's stops, slowest first: divisors of real time, then factors. Each is about a quarter
@@ -22,10 +22,7 @@ const STOPS: usize = DIVISORS.len() + FACTORS.len();
 fn speed_at(stop: usize) -> f64 {
     match DIVISORS.get(stop) {
         Some(&divisor) => 1.0 / f64::from(divisor),
-        None => {
-            let factor = FACTORS.get(stop - DIVISORS.len()).or(FACTORS.last());
-            factor.copied().map_or(1.0, f64::from)
-        }
+        None => f64::from(FACTORS[stop.min(STOPS - 1) - DIVISORS.len()]),
     }
 }
 
@@ -47,49 +44,37 @@ fn factor_text(speed: f64) -> String {
     }
 }
 
-/// The speed in a word or a number. `chosen` is `None` for the automatic pace.
-pub(super) fn pace(
-    chosen: Option<f64>,
-    reached: Option<f64>,
-    hurries: bool,
-    texts: TransportTexts,
-) -> String {
-    match (reached, chosen) {
+/// The speed in a word or a number.
+pub(super) fn pace(run: &RunView, texts: TransportTexts) -> String {
+    match (run.reached, run.speed) {
         (Some(speed), _) => texts.only(&factor_text(speed)),
         (None, Some(speed)) => format!("{} ×", factor_text(speed)),
-        (None, None) if hurries => texts.fast().to_owned(),
+        (None, None) if run.hurries => texts.fast().to_owned(),
         (None, None) => texts.slow().to_owned(),
     }
 }
 
 /// The slider, and the button for the automatic pace.
-pub(super) fn speed(
-    chosen: Option<f64>,
-    reached: Option<f64>,
-    on_act: &Callback<Act>,
-    texts: TransportTexts,
-) -> Html {
-    let mut said = match chosen {
+pub(super) fn speed(run: &RunView, on_act: &Callback<Act>, texts: TransportTexts) -> Html {
+    let mut said = match run.speed {
         Some(speed) => texts.times_real(&factor_text(speed)),
         None => texts.automatic_hint().to_owned(),
     };
-    if reached.is_some() {
+    if run.reached.is_some() {
         said = format!("{said}. {}", texts.too_fast());
     }
     let oninput = on_act.reform(|event: InputEvent| {
-        let stop = event
-            .target_unchecked_into::<HtmlInputElement>()
-            .value_as_number();
-        Act::Speed(speed_at((stop as usize).min(STOPS - 1)))
+        let slider: HtmlInputElement = event.target_unchecked_into();
+        Act::Speed(speed_at(slider.value_as_number() as usize))
     });
     html! {
         <div class="speed">
             <label>
                 <span>{ texts.speed() }</span>
                 <input type="range" min="0" max={(STOPS - 1).to_string()} step="1"
-                    value={stop_of(chosen.unwrap_or(AUTOMATIC)).to_string()} aria-valuetext={said.clone()} {oninput} />
+                    value={stop_of(run.speed.unwrap_or(AUTOMATIC)).to_string()} aria-valuetext={said.clone()} {oninput} />
             </label>
-            <button type="button" class="quiet" aria-pressed={chosen.is_none().to_string()}
+            <button type="button" class="quiet" aria-pressed={run.speed.is_none().to_string()}
                 onclick={on_act.reform(|_| Act::Speed(AUTOMATIC))}>{ texts.automatic() }</button>
             <small aria-hidden="true">{ said }</small>
         </div>
@@ -106,10 +91,6 @@ mod tests {
     fn the_slider_goes_from_a_thousandth_to_ten_times_real_time() {
         assert_eq!(factor_text(speed_at(0)), "1/1000");
         assert_eq!(factor_text(speed_at(STOPS - 1)), "10");
-    }
-
-    #[test]
-    fn every_stop_is_faster_than_the_one_before_and_found_again() {
         for stop in 0..STOPS {
             assert_eq!(stop_of(speed_at(stop)), stop);
             assert!(stop == 0 || speed_at(stop) > speed_at(stop - 1));

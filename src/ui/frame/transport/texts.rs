@@ -2,7 +2,7 @@
 
 use crate::catalogue::catalogue;
 use crate::raft::Time;
-use crate::ui::session::view::{Said, UndoTarget};
+use crate::ui::session::view::{Remark, UndoTarget};
 use crate::ui::views::cluster::menu_text::item;
 use crate::ui::widgets::text::count_text;
 
@@ -126,18 +126,6 @@ catalogue! {
 }
 
 impl TransportTexts {
-    pub(crate) fn untils(self) -> [&'static str; 7] {
-        [
-            self.until_leader(),
-            self.until_commit(),
-            self.until_election(),
-            self.until_node(),
-            self.until_answer(),
-            self.until_network(),
-            self.until_violation(),
-        ]
-    }
-
     pub(crate) fn undo(self, what: Option<&UndoTarget>) -> String {
         match what {
             Some(UndoTarget::Act(act)) => self.undo_act(&act.text(self.lang())),
@@ -154,29 +142,29 @@ impl TransportTexts {
         }
     }
 
-    pub(crate) fn said(self, said: &Said) -> String {
-        match said {
-            Said::Undone(act) => self.undone(&act.text(self.lang())),
-            Said::Redone(act) => self.redone(&act.text(self.lang())),
-            Said::NothingToUndo => self.nothing_to_undo().to_owned(),
-            Said::NothingToRedo => self.nothing_to_redo().to_owned(),
-            Said::NotBefore => self.not_before().to_owned(),
-            Said::NotBy(at) => self.not_by(*at),
-            Said::Branched(act) => self.branched(&act.text(self.lang())),
-            Said::NotInCard(allowed) if allowed.is_empty() => self.only_watch().to_owned(),
-            Said::NotInCard(allowed) => {
+    pub(crate) fn remark(self, remark: &Remark) -> String {
+        match remark {
+            Remark::Undone(act) => self.undone(&act.text(self.lang())),
+            Remark::Redone(act) => self.redone(&act.text(self.lang())),
+            Remark::NothingToUndo => self.nothing_to_undo().to_owned(),
+            Remark::NothingToRedo => self.nothing_to_redo().to_owned(),
+            Remark::NotBefore => self.not_before().to_owned(),
+            Remark::NotBy(at) => self.not_by(*at),
+            Remark::Branched(act, _) => self.branched(&act.text(self.lang())),
+            Remark::NotInCard(allowed) if allowed.is_empty() => self.only_watch().to_owned(),
+            Remark::NotInCard(allowed) => {
                 let names = allowed.iter().map(|verb| item(verb, self.lang()));
                 self.only_these(&names.collect::<Vec<_>>().join(", "))
             }
-            Said::BeforeTask(at) => self.before_task(*at),
-            Said::Forbidden(verb) => self.forbidden(item(verb, self.lang())),
-            Said::TimeWaits => self.time_waits().to_owned(),
-            Said::LessonGoesOn => self.lesson_goes_on().to_owned(),
-            Said::TooLarge => self.too_large().to_owned(),
-            Said::Discarded(act) => self.discarded(&act.text(self.lang())),
-            Said::NewRun => self.new_run().to_owned(),
-            Said::NewRunOfEquals => self.new_run_of_equals().to_owned(),
-            Said::LastRun => self.is_last_run().to_owned(),
+            Remark::BeforeTask(at) => self.before_task(*at),
+            Remark::Forbidden(verb) => self.forbidden(item(verb, self.lang())),
+            Remark::TimeWaits => self.time_waits().to_owned(),
+            Remark::LessonGoesOn => self.lesson_goes_on().to_owned(),
+            Remark::TooLarge => self.too_large().to_owned(),
+            Remark::Discarded(act) => self.discarded(&act.text(self.lang())),
+            Remark::NewRun => self.new_run().to_owned(),
+            Remark::NewRunOfEquals => self.new_run_of_equals().to_owned(),
+            Remark::LastRun => self.is_last_run().to_owned(),
         }
     }
 

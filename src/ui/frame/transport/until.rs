@@ -2,68 +2,53 @@
 
 use yew::prelude::*;
 
+use super::texts::TransportTexts;
 use crate::raft::MessageKind;
 use crate::timeline::{EventFilter, Kind, Kinds, SearchTarget};
-use crate::ui::frame::transport::texts::TransportTexts;
+use crate::ui::frame::page::Page;
 use crate::ui::session::act::Act;
+use crate::ui::widgets::button::button;
 use crate::ui::widgets::popover::close_around;
 
 /// Goes to the previous or next event that matters to the cluster, whatever is selected.
 pub(crate) fn jump(back: bool) -> Act {
-    let sought = SearchTarget::Kinds(Kinds::of_cluster());
-    let wanted = EventFilter { sought, node: None };
-    Act::Find { wanted, back }
+    find(Kinds::of_cluster(), back)
 }
 
 /// Goes to the next event of these kinds.
 pub(crate) const fn run_until(kinds: Kinds) -> Act {
+    find(kinds, false)
+}
+
+const fn find(kinds: Kinds, back: bool) -> Act {
     let sought = SearchTarget::Kinds(kinds);
     let wanted = EventFilter { sought, node: None };
-    let back = false;
     Act::Find { wanted, back }
 }
 
-/// In the order of [`TransportTexts::untils`].
-const UNTIL: [&[Kind]; 7] = [
-    &[Kind::Leader],
-    &[Kind::Commit],
-    &[Kind::Election, Kind::Leader, Kind::StepDown],
-    &[Kind::Node],
-    &[Kind::Answer],
-    &[Kind::Network],
-    &[Kind::Violation],
-];
-
-/// The kinds of event that were last run to, at first a leader, and the callback that runs to others.
-#[hook]
-pub(crate) fn use_until(on_act: &Callback<Act>) -> (Kinds, Callback<Kinds>) {
-    let until = use_state_eq(|| Kinds::from(Kind::Leader));
-    let run = use_callback(
-        (on_act.clone(), until.setter()),
-        |kinds: Kinds, (on_act, set)| {
-            set.set(kinds);
-            on_act.emit(run_until(kinds));
-        },
-    );
-    (*until, run)
-}
-
-pub(super) fn until_list(on_until: &Callback<Kinds>, texts: TransportTexts) -> Html {
-    let button = |name: &'static str, kinds: Kinds| {
-        let onclick = on_until.reform(move |event: MouseEvent| {
+pub(super) fn until_list(page: &Page, texts: TransportTexts) -> Html {
+    let until = |name: &'static str, kinds: &[Kind]| {
+        let (last, kinds) = (page.until.clone(), kinds.iter().copied().collect());
+        let onclick = page.on_act.reform(move |event: MouseEvent| {
             close_around(&event);
-            kinds
+            last.replace(kinds);
+            run_until(kinds)
         });
-        html! { <button type="button" {onclick}>{ name }</button> }
+        button("", name, onclick)
     };
-    let events = texts.untils().into_iter().zip(UNTIL);
     html! {
         <div class="until" role="group" aria-label={texts.until()}>
             <h2>{ texts.until() }{ " " }<kbd>{ "u" }</kbd></h2>
-            { for events.map(|(name, kinds)| button(name, kinds.iter().copied().collect())) }
+            { until(texts.until_leader(), &[Kind::Leader]) }
+            { until(texts.until_commit(), &[Kind::Commit]) }
+            { until(texts.until_election(), &[Kind::Election, Kind::Leader, Kind::StepDown]) }
+            { until(texts.until_node(), &[Kind::Node]) }
+            { until(texts.until_answer(), &[Kind::Answer]) }
+            { until(texts.until_network(), &[Kind::Network]) }
+            { until(texts.until_violation(), &[Kind::Violation]) }
             <details>
                 <summary>{ texts.until_message() }</summary>
-                { for MessageKind::ALL.map(|kind| button(kind.name(), Kind::Message(kind).into())) }
+                { for MessageKind::ALL.map(|kind| until(kind.name(), &[Kind::Message(kind)])) }
             </details>
         </div>
     }

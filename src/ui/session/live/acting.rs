@@ -1,45 +1,44 @@
 //! Applies the user's acts to the session.
 
 use std::rc::Rc;
+use std::sync::Arc;
 
-use crate::obstacle::Obstacle;
-use crate::scenario::lesson::May;
-use crate::scenario::{Run, Scenario, Verb, verb_name};
-use crate::sim::World;
-use crate::timeline::BranchId;
-use crate::words::Told;
-
-use super::comparing::Comparing;
-use super::pace::Pace;
+use super::journey::PlayheadMove;
+use super::speed_meter::SpeedMeter;
 use super::state::{CardMode, SessionState};
 use super::{time, verbs};
-use crate::ui::session::act::Act;
+use crate::obstacle::Obstacle;
+use crate::scenario::lesson::AllowedVerbs;
+use crate::scenario::{Run, Scenario, Verb, verb_name};
+use crate::sim::World;
+use crate::timeline::{BranchId, Timeline};
+use crate::ui::session::act::{Act, CardRun};
 use crate::ui::session::recorded::RecordedRun;
-use crate::ui::session::view::Said;
+use crate::ui::session::view::Remark;
+use crate::words::EventLine;
 
 impl SessionState {
     pub(crate) fn act(&mut self, act: Act) -> Result<(), Obstacle> {
-        self.touched = true;
-        self.said = None;
+        self.remark = None;
         self.tempo.forget();
         match act {
             Act::Play if self.is_before_a_stop() => self.turn_to_stop(false),
             Act::Play => self.play_on(),
-            Act::Halt => (self.playing, self.pace) = (false, Pace::default()),
-            Act::Speed(speed) => (self.speed, self.pace) = (speed, Pace::default()),
+            Act::Halt => (self.playing, self.speed_meter) = (false, SpeedMeter::default()),
+            Act::Speed(speed) => (self.speed, self.speed_meter) = (speed, SpeedMeter::default()),
             Act::NewRun { mut config, seed } => {
                 let clients = std::mem::take(&mut config.distances);
                 let nodes = std::mem::take(&mut config.start);
-                self.replace(Self::live(*config, seed));
+                self.replace(Run::live(*config, seed));
                 self.playing = true;
                 if !clients.is_empty() || !nodes.is_empty() {
-                    self.say(Said::NewRunOfEquals);
+                    self.say(Remark::NewRunOfEquals);
                 }
             }
-            Act::Open(scenario) => self.open(Scenario::clone(&scenario)),
+            Act::Open(script) => self.replace(Run::new(Arc::new((*script).clone()), script.seed)),
             Act::OpenTrace(recorded) => self.open_trace(recorded),
             Act::OpenLink(shared) => self.put(Self::of_link(&shared)?),
-            Act::Card(stand) => self.show_card(&stand),
+            Act::Card(card) => self.show_card(&card),
             Act::PlayUntil(at) => (self.playing, self.stop) = (true, Some(at)),
             Act::Present(of) => self.present(of),
             Act::Turn { back } => self.turn_to_stop(back),
@@ -48,48 +47,30 @@ impl SessionState {
             Act::Free => {
                 (self.card, self.stop) = (CardMode::Left, None);
                 self.timeline.continue_script();
-                self.play_on();
                 let run = self.timeline.run();
                 if run.steps_taken() < run.script().steps.len() {
-                    self.say(Said::LessonGoesOn);
+                    self.say(Remark::LessonGoesOn);
                 }
             }
-            Act::LastRun => self.turn()?,
+            Act::LastRun => self.swap_runs()?,
             Act::Step | Act::StepBack | Act::Find { .. } | Act::Undo | Act::Redo
                 if self.timeline.is_under_way() =>
             {
                 self.playing = false;
                 self.journey.next.push(act);
             }
-            Act::Undo | Act::Redo if self.turns(act == Act::Redo) => self.turn()?,
+            Act::Undo | Act::Redo if self.swaps_runs(act == Act::Redo) => self.swap_runs()?,
             Act::Step => self.step(),
-            Act::StepBack
-            | Act::Seek(_)
-            | Act::SeekEvent(_)
-            | Act::SeekEnd
-            | Act::Find { .. }
-            | Act::Stop
-            | Act::Undo
-            | Act::Redo
-            | Act::Show(_) => self.go(&act),
-            Act::Discard(id) => {
-                let mut branches = self.timeline.branches().iter();
-                let name = branches
-                    .find(|branch| branch.id() == id)
-                    .and_then(time::name);
-                self.timeline
-                    .discard(id)
-                    .map_err(|_| Obstacle::BranchShown)?;
-                self.watch.discard(id);
-                let mut presentation = self.presenting.of.take();
-                if let Some(of) = &mut presentation {
-                    Rc::make_mut(of).stops.retain(|stop| stop.branch != id);
-                }
-                self.present(presentation);
-                if let Some(name) = name {
-                    self.say(Said::Discarded(name));
-                }
-            }
+            Act::StepBack => self.pause_and_go(Timeline::step_back),
+            Act::Seek(at) => self.go(|timeline| timeline.seek(at)),
+            Act::SeekEvent(number) => self.pause_and_go(|timeline| timeline.seek_event(number)),
+            Act::SeekEnd => self.go(Timeline::seek_end),
+            Act::Find { wanted, back } => self.find(wanted, back),
+            Act::Stop => self.pause_and_go(Timeline::stop),
+            Act::Undo => self.undo(false),
+            Act::Redo => self.undo(true),
+            Act::Show(id) => self.show_branch(id),
+            Act::Discard(id) => self.discard(id)?,
             Act::Compare(with) => self.compare_with(with),
             Act::Do(verb) => self.do_to_world(verb)?,
             Act::DoToMessage(id, verb) => {
@@ -103,86 +84,120 @@ impl SessionState {
 
     /// Starts playing, even beyond the end of a scenario.
     pub(super) fn play_on(&mut self) {
-        if self.timeline.run().has_ended() {
-            self.timeline.extend();
-        }
+        self.pass_the_end();
         self.playing = true;
         self.journey.next.clear();
     }
 
-    fn open_trace(&mut self, recorded: RecordedRun) {
-        // Going back leads out of the log, however many of its runs the user has chosen.
-        let is_same_log =
-            { self.recorded.as_ref() }.is_some_and(|old| old.log.files == recorded.log.files);
-        let last = is_same_log.then(|| self.last.take());
-        self.replace(Self::of(Run::of_trace(recorded.trace())));
-        if let Some(last) = last {
-            (self.last, self.said) = (last, None);
-        }
-        let finding = recorded.first_finding();
-        self.recorded = Some(recorded);
-        if let Some(event) = finding {
-            self.go(&Act::SeekEvent(event));
+    pub(super) fn pass_the_end(&mut self) {
+        if self.timeline.run().has_ended() {
+            self.timeline.extend();
         }
     }
 
-    fn compare_with(&mut self, with: Option<BranchId>) {
-        let timeline = &mut self.timeline;
-        self.comparing = with.and_then(|other| Comparing::with(timeline, other));
-        if self.comparing.is_none() {
-            timeline.put_beside(None);
+    /// Shows another run with the current speed, playing or paused as before.
+    fn replace(&mut self, run: Run) {
+        let mut new = Self::new(Timeline::new(run));
+        (new.playing, new.speed) = (self.playing, self.speed);
+        self.put(new);
+    }
+
+    fn open_trace(&mut self, recorded: RecordedRun) {
+        // Going back leads out of the log, however many of its runs the user has chosen.
+        let is_same_log = (self.recorded.iter()).any(|old| old.log.files == recorded.log.files);
+        let last = is_same_log.then(|| self.last.take());
+        self.replace(Run::of_trace(recorded.trace()));
+        if let Some(last) = last {
+            (self.last, self.remark) = (last, None);
         }
-        self.compare();
+        if let Some(event) = self.recorded.insert(recorded).first_finding() {
+            self.pause_and_go(|timeline| timeline.seek_event(event));
+        }
+    }
+
+    /// Undo leads neither to the previous card nor to the lesson before its first card.
+    fn show_card(&mut self, card: &Rc<CardRun>) {
+        let mut run = Run::new(card.script.clone(), card.seed);
+        run.extend();
+        if let Some(goal) = &card.goal {
+            run.aim(card.at.at, goal);
+        }
+        let mut new = Self::new(Timeline::new(run));
+        (new.speed, new.card) = (self.speed, CardMode::Open(card.clone()));
+        new.pause_and_go(|timeline| timeline.seek_moment(card.at));
+        let lesson = |script: &Scenario| Some(script.lesson.as_ref()?.id.clone());
+        let is_same_lesson = lesson(self.timeline.run().script()) == lesson(&card.script);
+        if is_same_lesson && (self.open_card().is_some() || !self.has_acted()) {
+            (new.last, new.lecturing) = (self.last.take(), std::mem::take(&mut self.lecturing));
+            *self = new;
+        } else {
+            self.put(new);
+            // The card explains the new run.
+            self.remark = None;
+        }
+        if card.goal.is_some() {
+            self.say(Remark::TimeWaits);
+        }
+    }
+
+    fn discard(&mut self, id: BranchId) -> Result<(), Obstacle> {
+        let mut branches = self.timeline.branches().iter();
+        let name = branches.find(|it| it.id() == id).and_then(time::name);
+        (self.timeline.discard(id)).map_err(|_| Obstacle::BranchShown)?;
+        self.watch.other_logs.retain(|(of, _)| *of != id);
+        let mut presentation = self.presenting.of.take();
+        if let Some(of) = &mut presentation {
+            Rc::make_mut(of).stops.retain(|stop| stop.branch != id);
+        }
+        self.present(presentation);
+        if let Some(name) = name {
+            self.say(Remark::Discarded(name));
+        }
+        Ok(())
     }
 
     fn world(&self) -> &World {
         self.timeline.run().world()
     }
 
+    /// Returns the reason why the open card of a lesson does not allow the verb.
+    pub(super) fn forbids(&self, verb: &Verb) -> Option<Remark> {
+        let name = verb_name(verb, &self.timeline.run().scenario().clients);
+        match &self.open_card()?.may {
+            may if may.allows(name) => None,
+            AllowedVerbs::Only(allowed) => Some(Remark::NotInCard(allowed.clone())),
+            AllowedVerbs::Not(_) => Some(Remark::Forbidden(name)),
+        }
+    }
+
     fn do_to_world(&mut self, verb: Verb) -> Result<(), Obstacle> {
         let (branch, event) = (self.timeline.branch().id(), self.world().events());
-        let told = Told::of_act(&verb);
-        let clients = &self.timeline.run().scenario().clients;
-        let name = verb_name(&verb, clients);
-        let mut begins = false;
-        if let CardMode::Open(may, opened) = &self.card {
-            // A task is paused until the first act.
-            begins = self.timeline.moment() == *opened;
-            let refused = match may {
-                May::Only(allowed) if !may.allows(name) => {
-                    Some(Said::NotInCard(allowed.as_slice().into()))
-                }
-                May::Not(_) if !may.allows(name) => Some(Said::Forbidden(name)),
-                _ if self.timeline.moment() < *opened => Some(Said::BeforeTask(opened.at)),
-                _ => None,
-            };
-            if let Some(said) = refused {
-                self.say(said);
-                return Ok(());
-            }
+        let (moment, opened) = (self.timeline.moment(), self.open_card().map(|card| card.at));
+        let too_early = opened.and_then(|it| (moment < it).then_some(Remark::BeforeTask(it.at)));
+        if let Some(refusal) = self.forbids(&verb).or(too_early) {
+            self.say(refusal);
+            return Ok(());
         }
         self.timeline.check(&verb)?;
         // An act may pass through several states: it has several parts, or falls between the parts
         // of a step. The log needs each state.
-        let mut seen = Vec::new();
+        let (name, mut seen) = (EventLine::of_act(&verb), Vec::new());
         let see = &mut |run: &Run| seen.push(run.clone());
-        self.timeline
-            .act_seen(verb, see)
-            .expect("it has been checked");
-        self.acted = true;
-        if begins {
+        (self.timeline.act_seen(verb, see)).expect("it has been checked");
+        (self.acted, self.journey) = (true, PlayheadMove::default());
+        // A task is paused until the first act.
+        if opened == Some(moment) {
             self.play_on();
         }
-        let new = self.timeline.branch().id();
+        let new = self.timeline.branch();
         // A search may have filled the log with events that this act changes.
-        self.watch.fork(new, event);
-        if new != branch {
+        self.watch.fork(branch, new.id(), event);
+        if let Some(parent) = new.parent().filter(|_| new.id() != branch) {
             self.leave_presented();
-            self.say(Said::Branched(told));
+            self.say(Remark::Branched(name, parent));
         }
-        self.leave();
         seen.iter().for_each(|run| self.watch.observe(run));
-        self.watch.parts.renew();
+        self.watch.views.renew();
         self.settled();
         Ok(())
     }

@@ -46,19 +46,12 @@ pub(crate) struct LectureView {
 
 impl SessionState {
     pub(crate) fn place_in_lecture(&self) -> Option<usize> {
-        self.lecturing
-            .outline
-            .order
-            .iter()
-            .position(|&run| Some(run) == self.lecture_run)
+        let mut order = self.lecturing.outline.order.iter();
+        order.position(|&run| Some(run) == self.lecture_run)
     }
 
     pub(crate) fn lecture_view(&self) -> LectureView {
-        let Lecturing {
-            runs,
-            outline,
-            undo,
-        } = &self.lecturing;
+        let Lecturing { runs, outline, .. } = &self.lecturing;
         let row = |&run: &usize| {
             let of = match Some(run) == self.lecture_run {
                 true => self.presenting.of.as_deref(),
@@ -71,7 +64,7 @@ impl SessionState {
             title: outline.title.clone(),
             runs: outline.order.iter().map(row).collect(),
             shown: self.place_in_lecture(),
-            can_undo: !undo.is_empty(),
+            can_undo: !self.lecturing.undo.is_empty(),
         }
     }
 
@@ -87,13 +80,9 @@ impl SessionState {
 
     /// Copies the shown run into the lecture. Experiments before an audience stay out of it.
     pub(super) fn keep_in_lecture(&mut self) {
-        if let Some(run) = self.lecture_run.filter(|_| !self.is_presented()) {
+        if let Some(run) = self.lecture_run.filter(|_| !self.presenting.is_shown()) {
             self.lecturing.runs[run] = self.shared(None);
         }
-    }
-
-    fn is_presented(&self) -> bool {
-        self.presenting.of.as_ref().is_some_and(|of| of.is_shown)
     }
 
     /// Finds the shown run in the lecture, after a reload or after going back to it.
@@ -116,12 +105,9 @@ impl SessionState {
 
     pub(super) fn act_on_lecture(&mut self, act: LectureAct) -> Result<(), Obstacle> {
         let count = self.lecturing.outline.order.len();
+        let can_be_added = self.presenting.of.is_some() && self.recorded.is_none();
         match act {
-            LectureAct::Add
-                if count < MAX_LECTURE_RUNS
-                    && self.presenting.of.is_some()
-                    && self.recorded.is_none() =>
-            {
+            LectureAct::Add if count < MAX_LECTURE_RUNS && can_be_added => {
                 let run = self.lecturing.runs.len();
                 self.lecturing.runs.push(self.shared(None));
                 self.lecture_run = Some(run);
@@ -206,13 +192,13 @@ impl SessionState {
 
     /// Goes to the first stop of the next run, or to the last stop of the run before. `false` if there is no such run.
     pub(super) fn turn_to_run(&mut self, back: bool) -> bool {
-        let place = self.place_in_lecture().filter(|_| self.is_presented());
+        let place = self
+            .place_in_lecture()
+            .filter(|_| self.presenting.is_shown());
         let place = place.and_then(|place| place.checked_add_signed(if back { -1 } else { 1 }));
         let place = place.filter(|&place| place < self.lecturing.outline.order.len());
-        place.is_some_and(|place| {
-            self.show_run(place, true, if back { usize::MAX } else { 0 })
-                .is_ok()
-        })
+        let stop = if back { usize::MAX } else { 0 };
+        place.is_some_and(|place| self.show_run(place, true, stop).is_ok())
     }
 
     /// Shows a run of the lecture at this stop, or at its last one.
@@ -228,7 +214,7 @@ impl SessionState {
         let last = self.place_in_lecture().map(|_| self.last.take());
         self.put(new);
         if let Some(last) = last {
-            (self.last, self.said) = (last, None);
+            (self.last, self.remark) = (last, None);
         }
         self.lecture_run = Some(run);
         Ok(())

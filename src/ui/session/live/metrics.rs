@@ -18,22 +18,14 @@ const BINS: u64 = 80;
 pub(crate) struct MetricsCache {
     plot: Option<(BranchId, Plot)>,
     /// The zoomed range, or `None` for the whole branch.
-    within: Option<(Time, Time)>,
-    view: Option<(Fingerprint, f64, Rc<MetricsView>)>,
+    pub(super) within: Option<(Time, Time)>,
+    view: Option<(MetricsKey, f64, Rc<MetricsView>)>,
 }
 
 /// The branch, its end, the playhead, the times at the edges, and the precision of the last bin.
-type Fingerprint = (BranchId, Moment, Moment, (Time, Time), Last);
+type MetricsKey = (BranchId, Moment, Moment, (Time, Time), Last);
 
 impl MetricsCache {
-    pub(crate) const fn within(&self) -> Option<(Time, Time)> {
-        self.within
-    }
-
-    pub(crate) const fn look(&mut self, within: Option<(Time, Time)>) {
-        self.within = within;
-    }
-
     /// Returns the current view, and `true` if bins remain to be counted.
     pub(crate) fn view(
         &mut self,

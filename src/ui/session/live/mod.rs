@@ -4,30 +4,29 @@
 //! time, so the frame rate never changes a run.
 
 mod acting;
-mod clock;
 mod comparing;
+mod deadline;
 pub(crate) mod figure2;
 mod flights;
+mod inspecting;
 mod journey;
 mod last;
 mod lecturing;
 mod log;
-mod looking;
 mod metrics;
-mod pace;
 pub(crate) mod presenting;
-mod refill;
 mod scene;
-mod sections;
+mod speed_meter;
 mod standing;
 mod state;
 #[cfg(test)]
 mod tests;
 mod time;
 mod verbs;
+mod view_cache;
 mod watch;
 
-use std::cell::RefCell;
+use std::cell::{RefCell, RefMut};
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -45,13 +44,11 @@ use crate::ui::session::view::{
     ComparisonView, EventLog, FigureView, Flight, Inspected, MetricsView, Scene, TimeView, View,
 };
 use crate::ui::widgets::hooks::wake;
-pub(crate) use clock::Deadline;
+pub(crate) use deadline::Deadline;
 use lecturing::LectureView;
 use presenting::Presenting;
 pub(crate) use state::AUTOMATIC;
 use state::{CardMode, SessionState};
-
-const FIRST_SEED: u64 = 1;
 
 /// A handle to the shown run. Clones share one session.
 #[derive(Clone)]
@@ -67,13 +64,21 @@ impl PartialEq for Session {
 
 impl Default for Session {
     fn default() -> Self {
-        let state = SessionState::live(Config::fresh(), FIRST_SEED);
+        let state = SessionState::new(Timeline::new(Run::live(Config::fresh(), 1)));
         let state = Rc::new(RefCell::new(state));
         Self { state }
     }
 }
 
 impl Session {
+    /// Lends the state for a change that the next frame must show.
+    fn touch(&self) -> RefMut<'_, SessionState> {
+        wake();
+        let mut state = self.state.borrow_mut();
+        state.touched = true;
+        state
+    }
+
     /// Returns the JSON report that the command line would print for this moment.
     pub fn report(&self) -> String {
         Report::of(self.state.borrow().timeline.run(), None).to_json()
@@ -97,47 +102,50 @@ impl Session {
 
     /// Runs to `until` or the end of the scenario, whichever comes first, within this call.
     pub fn run_until(&self, until: Time) {
-        let mut state = self.state.borrow_mut();
-        state.run_until(until);
-        state.touched = true;
-        wake();
+        self.touch().run_until(until);
     }
 
     /// Moves the playhead forward or back within this call.
     pub fn seek(&self, at: Time) {
-        let mut state = self.state.borrow_mut();
-        state.seek(at, f64::INFINITY);
-        state.touched = true;
-        wake();
+        let mut state = self.touch();
+        state.go(|timeline| timeline.seek(at));
+        state.arrive();
     }
 
     pub fn view(&self) -> View {
-        self.state.borrow_mut().view()
+        let state = &mut *self.state.borrow_mut();
+        let (run, lines) = (state.timeline.run(), state.watch.log.end());
+        state.watch.views.view(run, lines, state.playing)
     }
 
     pub fn run(&self) -> RunView {
         let state = self.state.borrow();
-        let (config, seed) = state.started_with.clone();
         let world = state.timeline.run().world();
         RunView {
             playing: state.playing,
             speed: Some(state.speed).filter(|&speed| speed != AUTOMATIC),
             hurries: state.hurries && state.playing,
-            reached: state.pace.short().filter(|_| state.playing),
+            reached: state.speed_meter.short.filter(|_| state.playing),
             network: world.network(),
             under_load: world.under_load(),
             in_chaos: world.in_chaos(),
             read_from: world.proxy().reads,
-            config,
-            seed,
+            config: state.started_with.clone(),
+            seed: world.seed(),
             is_trace: state.recorded.is_some(),
             recorded: state.recorded.clone(),
             has_last: state.last.is_some(),
-            is_card: matches!(state.card, CardMode::Open(..)),
-            has_reached: state.timeline.run().reached_goal().is_some(),
-            goal_so_far: state.timeline.run().goal_so_far(),
-            goal_parts: state.timeline.run().goal_parts(),
+            is_card: self.is_card(),
         }
+    }
+
+    /// Returns `true` while the run belongs to a lesson's card.
+    pub(crate) fn is_card(&self) -> bool {
+        self.state.borrow().open_card().is_some()
+    }
+
+    pub(crate) fn has_reached_goal(&self) -> bool {
+        self.timeline(|timeline| timeline.run().reached_goal().is_some())
     }
 
     pub fn time(&self) -> TimeView {
@@ -166,7 +174,7 @@ impl Session {
     }
 
     pub fn comparison(&self) -> Option<Rc<ComparisonView>> {
-        self.state.borrow().comparing.as_ref()?.view()
+        self.state.borrow().comparing.view.clone()
     }
 
     /// Returns a scenario that reproduces the shown branch up to its end.
@@ -174,14 +182,13 @@ impl Session {
         self.state.borrow().timeline.branch().saved()
     }
 
-    /// Returns the scenario if it is a lesson with no card shown, and `true` if the user has acted.
-    pub(crate) fn lesson(&self) -> Option<(Arc<Scenario>, bool)> {
+    /// Returns the scenario if it is a lesson with no card shown.
+    pub(crate) fn lesson(&self) -> Option<Arc<Scenario>> {
         let state = self.state.borrow();
         let script = state.timeline.run().script();
         // A presentation asks its audience no questions.
-        let is_shown = { state.presenting.of.as_ref() }.is_some_and(|of| of.is_shown);
-        let is_lesson = state.card == CardMode::None && script.lesson.is_some() && !is_shown;
-        is_lesson.then(|| (script.clone(), state.has_acted()))
+        let is_free = state.card == CardMode::None && !state.presenting.is_shown();
+        (is_free && script.lesson.is_some()).then(|| script.clone())
     }
 
     /// Returns `true` if the user has acted on the run or made it a presentation.
@@ -214,8 +221,8 @@ impl Session {
     pub fn inspect(&self, subject: Subject) -> Inspected {
         let state = &mut *self.state.borrow_mut();
         let stands = !state.playing && !state.timeline.is_under_way();
-        let inspected = state.looking.inspect(&state.timeline, subject, stands);
-        if !state.looking.rests() {
+        let inspected = state.inspecting.inspect(&state.timeline, subject, stands);
+        if state.inspecting.asked {
             wake();
         }
         inspected
@@ -223,17 +230,17 @@ impl Session {
 
     /// Increases whenever more is found about the inspected subject.
     pub fn found(&self) -> u32 {
-        self.state.borrow().looking.found
+        self.state.borrow().inspecting.found
     }
 
     /// Equal for all moments and branches of one run, and for no other run.
     pub fn run_identity(&self) -> crate::ui::widgets::shared::Shared<Config> {
-        crate::ui::widgets::shared::Shared::new(&self.state.borrow().started_with.0)
+        crate::ui::widgets::shared::Shared::new(&self.state.borrow().started_with)
     }
 
     /// Each run has an event log of its own.
     pub fn events(&self) -> Rc<dyn EventLog> {
-        self.state.borrow().watch.log()
+        self.state.borrow().watch.log.clone()
     }
 
     /// Lends the timeline to views that replay a stretch of it.
@@ -261,9 +268,7 @@ impl Session {
 
     /// `false` if the open card of a lesson forbids the verb.
     pub(crate) fn allows(&self, verb: &Verb) -> bool {
-        let state = self.state.borrow();
-        let name = scenario::verb_name(verb, &state.timeline.run().scenario().clients);
-        !matches!(&state.card, CardMode::Open(may, _) if !may.allows(name))
+        self.state.borrow().forbids(verb).is_none()
     }
 
     /// Returns the reason why the verb is impossible now, if there is one.
@@ -279,7 +284,7 @@ impl Session {
     pub fn metrics(&self) -> Rc<MetricsView> {
         let state = &mut *self.state.borrow_mut();
         let axis = state.time().axis();
-        let (view, more) = state.counted.view(&state.timeline, axis, state.playing);
+        let (view, more) = state.metrics.view(&state.timeline, axis, state.playing);
         if more {
             // The next frame counts the rest.
             state.touched = true;
@@ -290,21 +295,17 @@ impl Session {
 
     /// Returns the zoomed range of the metrics, or `None` for the whole branch.
     pub fn metrics_in_view(&self) -> Option<(Time, Time)> {
-        self.state.borrow().counted.within()
+        self.state.borrow().metrics.within
     }
 
     /// Zooms the metrics to a range, or to the whole branch with `None`.
     pub fn look_at_metrics(&self, within: Option<(Time, Time)>) {
-        let state = &mut *self.state.borrow_mut();
-        state.counted.look(within);
-        state.touched = true;
-        wake();
+        self.touch().metrics.within = within;
     }
 
     /// A refused act leaves the run unchanged.
     pub fn act(&self, act: Act) -> Result<(), Obstacle> {
-        wake();
-        self.state.borrow_mut().act(act)
+        self.touch().act(act)
     }
 
     /// Lets `wall` seconds pass, at most 0.1. The page calls this in every frame, also while
@@ -315,6 +316,9 @@ impl Session {
 
     /// Returns `true` if the page needs no frames until an act or a query wakes it.
     pub fn rests(&self) -> bool {
-        self.state.borrow().rests()
+        let state = self.state.borrow();
+        let moves = state.playing || state.touched || state.timeline.is_under_way();
+        let replays = state.watch.lacks.is_some() || state.inspecting.asked;
+        !moves && !replays && !state.comparing.is_busy
     }
 }

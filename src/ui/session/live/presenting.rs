@@ -5,9 +5,7 @@ use std::rc::Rc;
 use crate::timeline::share::{Presentation, Stop};
 use crate::timeline::{BranchId, Moment};
 
-use super::journey::FRAME_MILLIS;
 use super::state::SessionState;
-use crate::ui::session::act::Act;
 
 /// A presentation and the page's position in it.
 #[derive(Clone, Default)]
@@ -36,8 +34,19 @@ impl Presenting {
         }
     }
 
-    fn stop(&self, place: usize) -> Option<&Stop> {
-        self.of.as_ref()?.stops.get(place)
+    /// `true` while an audience sees it.
+    pub(super) fn is_shown(&self) -> bool {
+        self.of.as_ref().is_some_and(|of| of.is_shown)
+    }
+
+    fn stop(&self, place: usize) -> Option<(BranchId, Moment)> {
+        let stop = self.of.as_ref()?.stops.get(place)?;
+        Some((stop.branch, stop.at))
+    }
+
+    /// The index of the stop that time runs to, or else of the one after the stop reached.
+    fn ahead(&self) -> usize {
+        self.next.unwrap_or(self.reached.map_or(0, |it| it + 1))
     }
 
     /// Updates `reached` for a new playhead. It stays unchanged on a branch without stops.
@@ -53,13 +62,12 @@ impl SessionState {
     /// Returns `true` if playing should run to the next stop. After an act the shown branch differs
     /// from the stop's, and time simply runs on.
     pub(super) fn is_before_a_stop(&self) -> bool {
-        let Presenting { of, reached, next } = &self.presenting;
-        let after = reached.map_or(0, |reached| reached + 1);
-        let near = self.presenting.stop(reached.unwrap_or_default());
-        of.as_ref().is_some_and(|of| of.is_shown)
-            && next.is_none()
-            && self.presenting.stop(after).is_some()
-            && near.is_some_and(|stop| stop.branch == self.timeline.branch().id())
+        let presenting = &self.presenting;
+        let near = presenting.stop(presenting.reached.unwrap_or_default());
+        presenting.is_shown()
+            && presenting.next.is_none()
+            && presenting.stop(presenting.ahead()).is_some()
+            && near.is_some_and(|(branch, _)| branch == self.timeline.branch().id())
     }
 
     pub(super) fn arrive_at_stop(&mut self) {
@@ -67,8 +75,8 @@ impl SessionState {
             return;
         };
         self.presenting.reached = Some(next);
-        let at = self.presenting.stop(next).map(|stop| stop.at);
-        if at.is_some_and(|at| at < self.timeline.moment()) {
+        let stop = self.presenting.stop(next);
+        if stop.is_some_and(|(_, at)| at < self.timeline.moment()) {
             // Acts at the same time, made after the stop was set, do not belong to the stop.
             self.go_to_stop(next);
         }
@@ -76,8 +84,7 @@ impl SessionState {
 
     /// Replaces or removes the presentation. Showing it to an audience starts at the first stop.
     pub(super) fn present(&mut self, of: Option<Rc<Presentation>>) {
-        let is_shown = |of: &Option<Rc<Presentation>>| of.as_ref().is_some_and(|of| of.is_shown);
-        let begins = is_shown(&of) && !is_shown(&self.presenting.of);
+        let begins = of.as_ref().is_some_and(|of| of.is_shown) && !self.presenting.is_shown();
         if begins {
             self.keep_in_lecture();
         }
@@ -102,31 +109,18 @@ impl SessionState {
         let Presenting { reached, next, .. } = self.presenting;
         let here = (self.timeline.branch().id(), self.timeline.moment());
         let last = reached.and_then(|reached| self.presenting.stop(reached));
-        let last = last.map(|stop| (stop.branch, stop.at));
+        let to = self.presenting.ahead();
         let is_at_edge = match back {
             true => reached.is_none_or(|reached| reached == 0 && last == Some(here)),
-            false => {
-                next.is_none()
-                    && self
-                        .presenting
-                        .stop(reached.map_or(0, |reached| reached + 1))
-                        .is_none()
-            }
+            false => self.presenting.stop(to).is_none(),
         };
         if is_at_edge && self.turn_to_run(back) {
             return;
         }
-        if back {
-            if let Some(reached) = reached {
-                let is_there = last == Some(here);
-                self.go_to_stop(reached.saturating_sub(usize::from(is_there)));
-            }
-            return;
-        }
-        let to = next.unwrap_or_else(|| reached.map_or(0, |reached| reached + 1));
-        let Some(&Stop { branch, at, .. }) = self.presenting.stop(to) else {
-            // The user may have acted after the last stop.
-            return reached.map_or((), |reached| self.go_to_stop(reached));
+        let Some((branch, at)) = self.presenting.stop(to).filter(|_| !back) else {
+            // Beyond the last stop, a turn returns to it: the user may have acted since.
+            let steps = usize::from(back && last == Some(here));
+            return reached.map_or((), |reached| self.go_to_stop(reached.saturating_sub(steps)));
         };
         let is_ahead = here.0 == branch && here.1 <= at;
         let from = last.map(|(_, from)| from).filter(|from| *from <= at);
@@ -144,7 +138,7 @@ impl SessionState {
 
     /// Jumps to the stop and pauses.
     pub(super) fn go_to_stop(&mut self, place: usize) {
-        if let Some(&Stop { branch, at, .. }) = self.presenting.stop(place) {
+        if let Some((branch, at)) = self.presenting.stop(place) {
             self.playing = false;
             self.go_on_branch(branch, at);
             self.presenting.reached = Some(place);
@@ -153,10 +147,8 @@ impl SessionState {
 
     fn go_on_branch(&mut self, branch: BranchId, at: Moment) {
         let reached = self.presenting.reached;
-        self.go(&Act::Show(branch));
-        self.leave();
-        self.timeline.seek_moment(at);
-        self.travel(FRAME_MILLIS);
+        self.show_branch(branch);
+        self.go(|timeline| timeline.seek_moment(at));
         self.presenting.reached = reached;
     }
 }

@@ -7,7 +7,7 @@ use super::{flights, standing};
 use crate::kv::{ClientId, Operation, SharedCommand};
 use crate::raft::{Configuration, Entry, LogIndex, NodeId, NodeSet, Payload, Span};
 use crate::scenario::Run;
-use crate::sim::{ClockRate, Outcome, Server, World};
+use crate::sim::{ClockRate, Outcome, Server, World, is_starting_entry};
 use crate::ui::session::view::{
     CHIPS_MAX, Chip, Label, Lid, NewestOperation, NodeView, Quorums, Scene, SceneClient,
     SceneServer,
@@ -197,6 +197,7 @@ pub(super) fn chip(
     world: &World,
 ) -> Chip {
     let label = match &entry.payload {
+        _ if is_starting_entry(LogIndex(index), entry) => Label::new(&[&entry.term.to_string()]),
         Payload::Command(command) => label(&command.operation),
         Payload::Recorded(command) => Label::new(&[command]),
         Payload::Noop | Payload::Unknown => Label::new(&[&entry.term.to_string()]),

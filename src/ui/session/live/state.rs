@@ -4,29 +4,26 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
+use super::comparing::Comparing;
+use super::deadline::Deadline;
+use super::inspecting::Inspecting;
+use super::journey::{FRAME_MILLIS, PlayheadMove};
+use super::last::OtherRun;
+use super::lecturing::Lecturing;
+use super::metrics::MetricsCache;
+use super::presenting::Presenting;
+use super::speed_meter::SpeedMeter;
+use super::watch::RunObserver;
 use crate::obstacle::Obstacle;
 use crate::raft::{NodeId, Span, Time};
-use crate::scenario::lesson::May;
-use crate::scenario::{Run, Scenario};
+use crate::scenario::Run;
 use crate::sim::Config;
 use crate::timeline::share::{Presentation, Shared};
 use crate::timeline::{Branch, BranchId, Moment, Played, Tempo, Timeline};
-
-use super::clock::Deadline;
-use super::comparing::Comparing;
-use super::journey::{FRAME_MILLIS, Move};
-use super::last::OtherRun;
-use super::lecturing::Lecturing;
-use super::looking::Inspecting;
-use super::metrics::MetricsCache;
-use super::pace::Pace;
-use super::presenting::Presenting;
-use super::sections::Tables;
-use super::time;
-use super::watch::Watch;
-use crate::ui::session::act::Stand;
+use crate::ui::session::act::CardRun;
 use crate::ui::session::recorded::RecordedRun;
-use crate::ui::session::view::{EventLog, Said, TimeView, View};
+use crate::ui::session::view::Remark;
+use crate::ui::widgets::shared;
 
 pub(crate) use crate::timeline::share::AUTOMATIC;
 
@@ -44,94 +41,78 @@ const GOAL_SECONDS: f64 = 6.0;
 const WELCOME_SLOWDOWN: f64 = 5.0;
 /// Ticks between two looks at the clock.
 const PLAY_SLICE: usize = 32;
-/// The time that a frame may spend on recovering lines of the event log.
-pub(crate) const REFILL_MILLIS: f64 = 4.0;
 
 /// The run's relation to a lesson's card.
 #[derive(PartialEq)]
-pub(crate) enum CardMode {
+pub(super) enum CardMode {
     None,
-    /// The card is shown: the allowed acts, and the moment at which it opened.
-    Open(May, Moment),
+    Open(Rc<CardRun>),
     /// The user has continued from the card into the lab.
     Left,
 }
 
-pub(crate) struct SessionState {
-    pub(crate) timeline: Timeline,
-    pub(crate) watch: Watch,
-    pub(crate) comparing: Option<Comparing>,
-    pub(crate) counted: MetricsCache,
-    pub(crate) playing: bool,
+pub(super) struct SessionState {
+    pub(super) timeline: Timeline,
+    pub(super) watch: RunObserver,
+    pub(super) comparing: Comparing,
+    pub(super) metrics: MetricsCache,
+    pub(super) playing: bool,
     /// Simulated seconds per second, or [`AUTOMATIC`].
-    pub(crate) speed: f64,
-    pub(crate) tempo: Tempo,
+    pub(super) speed: f64,
+    pub(super) tempo: Tempo,
     /// The [`Tempo::slowdown`] of a card, known once it plays to a stop.
     slowdown: Option<f64>,
     /// `true` while the automatic pace fast-forwards.
-    pub(crate) hurries: bool,
+    pub(super) hurries: bool,
     /// The drawn simulated time in µs. It can be slightly later than the last event.
-    pub(crate) drawn: f64,
-    pub(crate) started_with: (Rc<Config>, u64),
-    pub(crate) journey: Move,
+    pub(super) drawn: f64,
+    pub(super) started_with: Rc<Config>,
+    pub(super) journey: PlayheadMove,
     /// The branch and the end time of the last forward search that found nothing.
-    pub(crate) failed_search: Option<(BranchId, Time)>,
-    pub(crate) pace: Pace,
+    pub(super) failed_search: Option<(BranchId, Time)>,
+    pub(super) speed_meter: SpeedMeter,
     /// Wall seconds since playing last caused a render.
-    pub(crate) unrendered: f64,
-    pub(crate) said: Option<(u32, Said)>,
-    /// Number of notices so far.
-    pub(crate) notice_count: u32,
+    pub(super) unrendered: f64,
+    pub(super) remark: Option<shared::Shared<Remark>>,
     /// `true` if anything but time has changed since the last frame.
-    pub(crate) touched: bool,
-    pub(crate) looking: Inspecting,
+    pub(super) touched: bool,
+    pub(super) inspecting: Inspecting,
     /// Present if the run replays a trace.
-    pub(crate) recorded: Option<RecordedRun>,
+    pub(super) recorded: Option<RecordedRun>,
     /// `true` if the user has acted since this run appeared.
-    pub(crate) acted: bool,
-    pub(crate) last: Option<OtherRun>,
+    pub(super) acted: bool,
+    pub(super) last: Option<OtherRun>,
     /// Playing pauses once at this time.
-    pub(crate) stop: Option<Time>,
-    pub(crate) card: CardMode,
-    pub(crate) presenting: Presenting,
+    pub(super) stop: Option<Time>,
+    pub(super) card: CardMode,
+    pub(super) presenting: Presenting,
     /// Passes from each run to the next.
-    pub(crate) lecturing: Lecturing,
+    pub(super) lecturing: Lecturing,
     /// The index of this run among those that the lecture has had.
-    pub(crate) lecture_run: Option<usize>,
+    pub(super) lecture_run: Option<usize>,
 }
 
 impl SessionState {
-    pub(crate) fn live(config: Config, seed: u64) -> Self {
-        Self::of(Run::live(config, seed))
-    }
-
-    pub(crate) fn of(run: Run) -> Self {
-        Self::on(Timeline::new(run))
-    }
-
-    fn on(timeline: Timeline) -> Self {
-        let world = timeline.run().world();
-        let started_with = (Rc::new(world.config().clone()), world.seed());
+    pub(super) fn new(timeline: Timeline) -> Self {
         Self {
-            watch: Watch::new(timeline.run(), timeline.branch().id()),
+            started_with: Rc::new(timeline.run().world().config().clone()),
+            watch: RunObserver::default(),
             timeline,
-            comparing: None,
-            counted: MetricsCache::default(),
+            comparing: Comparing::default(),
+            metrics: MetricsCache::default(),
             playing: true,
             speed: AUTOMATIC,
             tempo: Tempo::default(),
             slowdown: None,
             hurries: false,
             drawn: 0.0,
-            started_with,
-            journey: Move::default(),
+            journey: PlayheadMove::default(),
             failed_search: None,
-            pace: Pace::default(),
+            speed_meter: SpeedMeter::default(),
             unrendered: 0.0,
-            said: None,
-            notice_count: 0,
+            remark: None,
             touched: true,
-            looking: Inspecting::default(),
+            inspecting: Inspecting::default(),
             recorded: None,
             acted: false,
             last: None,
@@ -145,10 +126,10 @@ impl SessionState {
 
     /// Opens a link and starts the move to its moment. Fails if its branches do not belong to one
     /// run.
-    pub(crate) fn of_link(shared: &Shared) -> Result<Self, Obstacle> {
+    pub(super) fn of_link(shared: &Shared) -> Result<Self, Obstacle> {
         let scripts = shared.branches.iter().cloned().map(Arc::new).collect();
         let timeline = Timeline::of_branches(scripts, shared.shown);
-        let mut state = Self::on(timeline.ok_or(Obstacle::DamagedLink)?);
+        let mut state = Self::new(timeline.ok_or(Obstacle::DamagedLink)?);
         state.playing = false;
         state.timeline.tell_ends(&shared.ends);
         // The slider goes from 1/1000 to 10; a link may hold any number.
@@ -164,49 +145,27 @@ impl SessionState {
         Ok(state)
     }
 
-    /// Undo leads neither to the previous card nor to the lesson before its first card.
-    pub(crate) fn show_card(&mut self, stand: &Stand) {
-        let mut run = Run::new(stand.script.clone(), stand.seed);
-        run.extend();
-        if let Some(goal) = &stand.goal {
-            run.aim(stand.at.at, goal);
-        }
-        let mut new = Self::of(run);
-        (new.playing, new.speed) = (false, self.speed);
-        new.card = CardMode::Open(stand.may.clone(), stand.at);
-        new.timeline.seek_moment(stand.at);
-        new.travel(FRAME_MILLIS);
-        let lesson = |script: &Scenario| Some(script.lesson.as_ref()?.id.clone());
-        let is_same_lesson = lesson(self.timeline.run().script()) == lesson(&stand.script);
-        if is_same_lesson && (matches!(self.card, CardMode::Open(..)) || !self.has_acted()) {
-            new.notice_count = self.notice_count;
-            new.last = self.last.take();
-            new.lecturing = std::mem::take(&mut self.lecturing);
-            *self = new;
-        } else {
-            self.put(new);
-            // The card explains the new run.
-            self.said = None;
-        }
-        if stand.goal.is_some() {
-            self.say(Said::TimeWaits);
+    pub(super) fn open_card(&self) -> Option<&CardRun> {
+        match &self.card {
+            CardMode::Open(card) => Some(card),
+            CardMode::None | CardMode::Left => None,
         }
     }
 
     /// Returns `true` if the user has acted on the run or made it a presentation.
-    pub(crate) fn has_acted(&self) -> bool {
+    pub(super) fn has_acted(&self) -> bool {
         let mut steps = self.timeline.run().script().steps.iter();
         self.timeline.branches().len() > 1
             || steps.any(|step| step.line == 0)
             || self.presenting.of.is_some()
     }
 
-    pub(crate) fn has_homework(&self) -> bool {
+    pub(super) fn has_homework(&self) -> bool {
         let lesson = self.timeline.run().script().lesson.as_ref();
         self.has_acted() && lesson.is_some_and(|lesson| lesson.has_homework())
     }
 
-    pub(crate) fn shared(&self, selected: Option<NodeId>) -> Shared {
+    pub(super) fn shared(&self, selected: Option<NodeId>) -> Shared {
         let branches = self.timeline.branches();
         let place = |id| branches.iter().position(|branch| branch.id() == id);
         let Moment { tick, at } = self.timeline.moment();
@@ -231,68 +190,12 @@ impl SessionState {
         }
     }
 
-    /// Shows another run with the current speed, playing or paused as before.
-    pub(crate) fn replace(&mut self, new: Self) {
-        let (playing, speed) = (self.playing, self.speed);
-        self.put(Self {
-            playing,
-            speed,
-            ..new
-        });
-    }
-
-    pub(crate) fn open(&mut self, scenario: Scenario) {
-        let seed = scenario.seed;
-        self.replace(Self::of(Run::new(Arc::new(scenario), seed)));
-    }
-
-    pub(crate) fn view(&mut self) -> View {
-        let lines = self.watch.log().end();
-        let parts = &mut self.watch.parts;
-        parts.set_lines(lines);
-        let tables = if self.playing {
-            Tables::InTurns
-        } else {
-            Tables::All
-        };
-        parts.view(self.timeline.run(), tables)
-    }
-
-    pub(crate) fn time(&self) -> TimeView {
-        let turns = |again| self.turns(again);
-        time::view(
-            &self.timeline,
-            self.journey.under_way,
-            self.said.clone(),
-            turns,
-        )
-    }
-
     /// Lets `wall` seconds pass. Returns `true` if a view has changed.
-    pub(crate) fn tick(&mut self, wall: f64) -> bool {
+    pub(super) fn tick(&mut self, wall: f64) -> bool {
         let changed = self.pass(wall);
-        let changed = self.looking.work(&self.timeline) || changed;
+        let changed = self.inspecting.work(&self.timeline) || changed;
         // During a move, the playhead is not yet at the moment to compare.
         !self.timeline.is_under_way() && self.compare() || changed
-    }
-
-    pub(crate) fn rests(&self) -> bool {
-        let is_busy = self.playing || self.touched || self.timeline.is_under_way();
-        let compared = self.comparing.as_ref().is_none_or(Comparing::rests);
-        !is_busy && self.watch.rests() && self.looking.rests() && compared
-    }
-
-    /// Continues the comparison, if any. Returns `true` if it changed.
-    pub(crate) fn compare(&mut self) -> bool {
-        let Some(comparing) = &mut self.comparing else {
-            return false;
-        };
-        let parts = &mut self.watch.parts;
-        let changed = comparing.tick(&mut self.timeline, parts, self.playing);
-        if changed.is_none() {
-            self.comparing = None;
-        }
-        changed.unwrap_or(true)
     }
 
     fn pass(&mut self, wall: f64) -> bool {
@@ -301,16 +204,15 @@ impl SessionState {
             self.travel(FRAME_MILLIS);
             return true;
         }
-        let deadline = Deadline::after_ms(REFILL_MILLIS);
-        let refilled = self.watch.refill(&self.timeline, &deadline);
+        let refilled = self.watch.refill(&self.timeline);
         if !self.playing {
             return touched || refilled;
         }
         self.play(wall);
         self.unrendered += wall;
-        let wait = match self.watch.parts.is_stale() {
-            true => NEWS_SECONDS,
-            false => QUIET_SECONDS,
+        let wait = match self.watch.views.turns_due {
+            0 => QUIET_SECONDS,
+            _ => NEWS_SECONDS,
         };
         let renders = !self.playing || self.unrendered >= wait;
         if renders {
@@ -327,20 +229,22 @@ impl SessionState {
             self.leave_presented();
             self.stop = None;
         }
+        let slowed = wall / self.open_card().map_or(1.0, |card| card.slowdown);
         let target = match self.speed == AUTOMATIC {
             true => {
-                let slowed = wall / self.slowdown();
-                let target = self.tempo.pass(self.timeline.run(), from, slowed);
-                target.max(from + wall * self.goal_speed() * 1e6)
+                let paced = slowed / self.slowdown();
+                let target = self.tempo.pass(self.timeline.run(), from, paced);
+                target.max(from + slowed * self.goal_speed() * 1e6)
             }
-            false => from + wall * self.speed * 1e6,
+            false => from + slowed * self.speed * 1e6,
         };
         let target = self.stop.map_or(target, |stop| target.min(stop.0 as f64));
         let speed = (target - from) / (wall * 1e6);
         self.hurries = self.speed == AUTOMATIC && speed > FAST;
         let mut played = Played::Part;
         while played == Played::Part && !deadline.has_passed() {
-            played = self.take(Time(target as u64), PLAY_SLICE);
+            let observe = &mut |run: &Run| self.watch.observe(run);
+            played = self.timeline.play(Time(target as u64), PLAY_SLICE, observe);
         }
         self.played(played);
         let has_ended = self.timeline.run().has_ended();
@@ -356,22 +260,21 @@ impl SessionState {
         }
         self.playing &= !has_ended && !stops;
         if self.playing {
-            self.pace.note(wall, (self.drawn - from) / 1e6, speed);
+            self.speed_meter
+                .note(wall, (self.drawn - from) / 1e6, speed);
         } else {
             self.hurries = false;
-            self.pace = Pace::default();
+            self.speed_meter = SpeedMeter::default();
         }
     }
 
     /// The factor by which the automatic pace is slower while a card plays its answer.
     fn slowdown(&mut self) -> f64 {
         let (run, moment) = (self.timeline.run(), self.timeline.moment());
-        match (&self.card, self.stop) {
-            (CardMode::Open(_, opened), Some(stop)) if moment >= *opened => *self
-                .slowdown
-                .get_or_insert_with(|| Tempo::slowdown(run, stop)),
-            (CardMode::Open(..), Some(_)) => WELCOME_SLOWDOWN,
-            _ => 1.0,
+        match self.open_card().zip(self.stop) {
+            None => 1.0,
+            Some((card, _)) if moment < card.at => WELCOME_SLOWDOWN,
+            Some((_, stop)) => *(self.slowdown).get_or_insert_with(|| Tempo::slowdown(run, stop)),
         }
     }
 
@@ -386,24 +289,23 @@ impl SessionState {
         }
     }
 
-    /// Finishes the current move, then takes every event up to `until`.
-    pub(crate) fn run_until(&mut self, until: Time) {
+    /// Finishes the current move, however long it takes.
+    pub(super) fn arrive(&mut self) {
         while self.timeline.is_under_way() {
             self.travel(f64::INFINITY);
         }
-        let watch = &mut self.watch;
-        let leap = &mut |run: &Run| watch.leap(run);
-        let played = self.timeline.play(until, usize::MAX, leap);
+    }
+
+    /// Finishes the current move, then takes every event up to `until`. The user sees only the end.
+    pub(super) fn run_until(&mut self, until: Time) {
+        self.arrive();
+        let played = self.timeline.play(until, usize::MAX, &mut |run| {
+            self.watch.pass(run);
+            self.watch.see(run);
+        });
         self.played(played);
         self.watch.take = Rc::new(());
         self.tempo.forget();
-    }
-
-    /// Plays at most `most` ticks up to `until`.
-    fn take(&mut self, until: Time, most: usize) -> Played {
-        let watch = &mut self.watch;
-        self.timeline
-            .play(until, most, &mut |run| watch.observe(run))
     }
 
     fn played(&mut self, played: Played) {
@@ -413,19 +315,18 @@ impl SessionState {
         }
     }
 
-    pub(crate) fn stop_too_large(&mut self) {
+    pub(super) fn stop_too_large(&mut self) {
         self.playing = false;
-        self.say(Said::TooLarge);
+        self.say(Remark::TooLarge);
     }
 
     /// Prepares the current moment for showing.
-    pub(crate) fn settled(&mut self) {
+    pub(super) fn settled(&mut self) {
         self.watch.settle(self.timeline.run());
         self.drawn = self.timeline.moment().at.0 as f64;
     }
 
-    pub(crate) fn say(&mut self, said: Said) {
-        self.notice_count += 1;
-        self.said = Some((self.notice_count, said));
+    pub(super) fn say(&mut self, remark: Remark) {
+        self.remark = Some(shared::Shared::new(&Rc::new(remark)));
     }
 }

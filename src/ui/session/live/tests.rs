@@ -6,9 +6,10 @@ use super::log::LINES_MAX;
 use super::*;
 use crate::raft::Span;
 use crate::scenario::{InFlight, Verb};
+use crate::sim::World;
 use crate::timeline::{EventFilter, Kind, SearchTarget};
-use crate::ui::session::act::{Act, Stand};
-use crate::ui::session::view::{EventLine, Said};
+use crate::ui::session::act::{Act, CardRun};
+use crate::ui::session::view::{EventLine, Remark};
 
 /// Loses many messages and makes more lines than the log keeps in tests.
 const BUSY: &str = r#"
@@ -53,8 +54,34 @@ fn deaths(session: &Session) -> Vec<(u64, Time)> {
     lost.iter().map(|lost| (lost.flight.id, lost.at)).collect()
 }
 
+fn world(session: &Session) -> World {
+    session.timeline(|timeline| timeline.run().world().clone())
+}
+
 fn events(session: &Session) -> u64 {
-    session.state.borrow().timeline.run().world().events()
+    world(session).events()
+}
+
+fn crash_s1() -> Act {
+    Act::Do(Verb::Crash(NodeId::new(1).unwrap().into()))
+}
+
+fn find(kind: Kind, back: bool) -> Act {
+    let sought = SearchTarget::Kinds(kind.into());
+    let wanted = EventFilter { sought, node: None };
+    Act::Find { wanted, back }
+}
+
+fn remark(session: &Session) -> Remark {
+    (*session.time().remark.unwrap()).clone()
+}
+
+/// Returns a session on its way to 20 s.
+fn under_way() -> Session {
+    let session = at(0);
+    session.touch().timeline.seek(Time(20 * SECOND));
+    session.touch().travel(0.0);
+    session
 }
 
 /// Returns the lines before the playhead.
@@ -85,41 +112,20 @@ fn what_was_lost_is_drawn_once_however_one_came_there() {
     assert_eq!(deaths(&session), [lost]);
     do_all(&session, Act::StepBack);
     do_all(&session, Act::Step);
-    assert_eq!(
-        deaths(&session)
-            .iter()
-            .filter(|death| **death == lost)
-            .count(),
-        1
-    );
+    let deaths = deaths(&session);
+    assert_eq!(deaths.iter().filter(|death| **death == lost).count(), 1);
 }
 
 #[test]
 fn nothing_lost_is_drawn_after_a_jump_to_where_nothing_was_lost() {
     let session = at(2);
-    let before = {
-        // Find an event that loses no message.
-        while !session
-            .state
-            .borrow()
-            .timeline
-            .run()
-            .world()
-            .lost()
-            .is_empty()
-        {
-            session.act(Act::Step).unwrap();
-        }
-        session.view().now
-    };
-    let id = {
-        let state = session.state.borrow();
-        let world = state.timeline.run().world();
-        world.flights().next().map(sim_id).unwrap()
-    };
-    session
-        .act(Act::DoToMessage(id, Verb::Drop(InFlight::default())))
-        .unwrap();
+    while !world(&session).lost().is_empty() {
+        do_all(&session, Act::Step);
+    }
+    let before = session.view().now;
+    let id = world(&session).flights().next().unwrap().id();
+    let drop = Verb::Drop(InFlight::default());
+    do_all(&session, Act::DoToMessage(id, drop));
     assert!(
         deaths(&session).iter().any(|(lost, _)| *lost == id),
         "it is seen to break"
@@ -131,30 +137,17 @@ fn nothing_lost_is_drawn_after_a_jump_to_where_nothing_was_lost() {
     assert_eq!(deaths(&session), [(id, before)]);
 }
 
-const fn sim_id(flight: &crate::sim::Flight) -> u64 {
-    flight.id()
-}
-
 #[test]
 fn nothing_lost_stays_when_another_branch_is_shown() {
     let session = at(2);
     step_to_loss(&session);
     do_all(&session, Act::Seek(Time(SECOND)));
     let first = session.state.borrow().timeline.branch().id();
-    let leader = session
-        .state
-        .borrow()
-        .timeline
-        .run()
-        .world()
-        .leader()
-        .unwrap();
+    let leader = world(&session).leader().unwrap();
     do_all(&session, Act::Do(Verb::Crash(leader.into())));
     step_to_loss(&session);
     do_all(&session, Act::Show(first));
-    let lost = session.state.borrow();
-    let lost = lost.timeline.run().world().lost().len();
-    assert!(deaths(&session).len() <= lost);
+    assert!(deaths(&session).len() <= world(&session).lost().len());
 }
 
 #[test]
@@ -180,11 +173,7 @@ fn the_log_before_a_moment_is_what_it_was_wherever_one_goes() {
     do_all(&session, Act::Step);
     rest(&session);
     assert_ends_alike(&lines(&session), &late);
-    let wanted = EventFilter {
-        sought: SearchTarget::Kinds(Kind::Leader.into()),
-        node: None,
-    };
-    do_all(&session, Act::Find { wanted, back: true });
+    do_all(&session, find(Kind::Leader, true));
     do_all(&session, Act::Seek(Time(3 * SECOND)));
     rest(&session);
     assert_ends_alike(&lines(&session), &early);
@@ -207,7 +196,7 @@ fn play_to(session: &Session, seconds: u64) {
 
 /// Compares as many of the last lines as a refill guarantees.
 fn assert_ends_alike(one: &[EventLine], other: &[EventLine]) {
-    let wanted = refill::LINES.min(other.len());
+    let wanted = watch::REFILL_LINES.min(other.len());
     assert!(one.len() >= wanted, "only {} lines", one.len());
     assert!(one[one.len() - wanted..] == other[other.len() - wanted..]);
 }
@@ -216,11 +205,7 @@ fn assert_ends_alike(one: &[EventLine], other: &[EventLine]) {
 fn moves_asked_for_on_the_way_are_taken_from_where_it_leads() {
     let there = at(20);
     let event = events(&there);
-    let wanted = EventFilter {
-        sought: SearchTarget::Kinds(Kind::Leader.into()),
-        node: None,
-    };
-    let find = Act::Find { wanted, back: true };
+    let find = find(Kind::Leader, true);
     do_all(&there, find.clone());
     for (steps, expected) in [
         (vec![find], events(&there)),
@@ -230,8 +215,7 @@ fn moves_asked_for_on_the_way_are_taken_from_where_it_leads() {
         (vec![Act::StepBack], event),
         (vec![Act::StepBack, Act::StepBack, Act::StepBack], event - 2),
     ] {
-        let session = at(0);
-        session.state.borrow_mut().seek(Time(20 * SECOND), 0.0);
+        let session = under_way();
         assert!(session.time().under_way.is_some());
         for step in steps {
             session.act(step).unwrap();
@@ -245,8 +229,7 @@ fn moves_asked_for_on_the_way_are_taken_from_where_it_leads() {
 
 #[test]
 fn a_way_that_is_given_up_takes_its_steps_with_it() {
-    let session = at(0);
-    session.state.borrow_mut().seek(Time(20 * SECOND), 0.0);
+    let session = under_way();
     session.act(Act::Step).unwrap();
     session.act(Act::Stop).unwrap();
     let event = events(&session);
@@ -255,21 +238,16 @@ fn a_way_that_is_given_up_takes_its_steps_with_it() {
 }
 
 fn moment_of(session: &Session) -> (String, Moment) {
-    let moment = session.state.borrow().timeline.moment();
-    (session.report(), moment)
+    (session.report(), session.moment())
 }
 
 #[test]
 fn a_run_that_is_gone_back_to_is_where_it_was_left_however_much_is_kept_of_it() {
     for (seconds, is_whole) in [(1, true), (20, false)] {
         let session = at(seconds);
-        assert_eq!(
-            session.state.borrow().timeline.weight() <= last::WEIGHT_MAX,
-            is_whole
-        );
-        session
-            .act(Act::Do(Verb::Crash(NodeId::new(1).unwrap().into())))
-            .unwrap();
+        let weight = session.timeline(Timeline::weight);
+        assert_eq!(weight <= last::WEIGHT_MAX, is_whole);
+        do_all(&session, crash_s1());
         let left = moment_of(&session);
         session.load(BUSY).unwrap();
         // The new run has no act to undo.
@@ -292,24 +270,12 @@ fn a_search_in_vain_leaves_nothing_of_the_future() {
     let session = Session::default();
     session.act(Act::Halt).unwrap();
     session.run_until(Time(SECOND));
-    let wanted = EventFilter {
-        sought: SearchTarget::Kinds(Kind::Violation.into()),
-        node: None,
-    };
     let axis = session.time().axis();
-    do_all(
-        &session,
-        Act::Find {
-            wanted,
-            back: false,
-        },
-    );
-    let time = session.time();
-    assert!(matches!(time.said, Some((_, Said::NotBy(_)))));
-    assert_eq!(time.axis(), axis);
+    do_all(&session, find(Kind::Violation, false));
+    assert!(matches!(remark(&session), Remark::NotBy(_)));
+    assert_eq!(session.time().axis(), axis);
     // The search has seen a future without this crash. The event log must not list it.
-    let crash = Verb::Crash(NodeId::new(1).unwrap().into());
-    session.act(Act::Do(crash)).unwrap();
+    session.act(crash_s1()).unwrap();
     let newest = lines(&session).pop().map(|line| line.event);
     assert_eq!(newest, Some(events(&session)));
     do_all(&session, Act::Seek(Time(5 * SECOND)));
@@ -335,8 +301,7 @@ fn nobody_acts_at_the_start_of_a_link_that_is_on_its_way_and_a_script_runs_on_fr
     let session = Session::default();
     session.act(Act::OpenLink(shared)).unwrap();
     assert!(session.time().under_way.is_some());
-    let crash = Verb::Crash(NodeId::new(1).unwrap().into());
-    assert!(session.act(Act::Do(crash)).is_err());
+    assert!(session.act(crash_s1()).is_err());
     session.run_until(Time(26 * SECOND));
     rest(&session);
     assert_eq!(session.view().now, Time(26 * SECOND));
@@ -374,10 +339,7 @@ fn a_new_run_leaves_out_the_settings_of_single_clients_and_nodes_and_says_so() {
     session.load(OWN).unwrap();
     let config = Box::new((*session.run().config).clone());
     session.act(Act::NewRun { config, seed: 2 }).unwrap();
-    assert!(matches!(
-        session.time().said,
-        Some((_, Said::NewRunOfEquals))
-    ));
+    assert_eq!(remark(&session), Remark::NewRunOfEquals);
     let text = scenario::write(&session.script());
     let written = scenario::parse(&text).unwrap().config;
     let alike = Config {
@@ -387,22 +349,38 @@ fn a_new_run_leaves_out_the_settings_of_single_clients_and_nodes_and_says_so() {
     assert_eq!(written, alike, "{text}");
 }
 
-#[test]
-fn the_lab_continues_with_the_authors_steps_after_a_task() {
+/// Returns a session that shows the card of [`OWN`].
+fn at_card(slowdown: f64) -> Session {
     let scenario = Arc::new(scenario::parse(OWN).unwrap());
     let card = &scenario.lesson.as_ref().unwrap().cards[0];
     let open = scenario::lesson::open(&scenario, 1, card).unwrap().run;
-    let stand = Stand {
-        script: open.script().clone(),
-        seed: 1,
-        at: Moment::of(&open),
-        goal: None,
-        may: card.task.may(),
-    };
+    let mut run = CardRun::new(&open, &card.task);
+    run.slowdown = slowdown;
     let session = Session::default();
-    do_all(&session, Act::Card(Rc::new(stand)));
+    do_all(&session, Act::Card(Rc::new(run)));
+    session
+}
+
+#[test]
+fn slower_slows_a_card_at_the_automatic_pace_and_at_a_chosen_speed() {
+    for speed in [AUTOMATIC, 0.01] {
+        let [usual, slower] = [1.0, 2.0].map(|slowdown| {
+            let session = at_card(slowdown);
+            let from = session.now();
+            do_all(&session, Act::Speed(speed));
+            do_all(&session, Act::PlayUntil(Time(3 * SECOND)));
+            session.tick(0.01);
+            session.now() - from
+        });
+        assert!((usual / slower - 2.0).abs() < 0.01, "{usual} {slower}");
+    }
+}
+
+#[test]
+fn the_lab_continues_with_the_authors_steps_after_a_task() {
+    let (session, scenario) = (at_card(1.0), scenario::parse(OWN).unwrap());
     do_all(&session, Act::Free);
-    assert!(matches!(session.time().said, Some((_, Said::LessonGoesOn))));
+    assert_eq!(remark(&session), Remark::LessonGoesOn);
     do_all(&session, Act::Click(NodeId::new(2).unwrap()));
     let steps = session.script().steps;
     assert_eq!((steps.len(), &steps[1]), (2, &scenario.steps[0]));

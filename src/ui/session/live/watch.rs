@@ -1,183 +1,135 @@
 //! Observes the run for the page. It keeps the event log of each branch and the recently lost
-//! messages, and marks the sections of the view that may have changed.
+//! messages, and tells the cache of the view about each event.
 
+use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use crate::raft::{Span, Time};
-use crate::scenario::Run;
-use crate::timeline::{BranchId, Timeline};
-
-use super::clock::Deadline;
+use super::deadline::Deadline;
 use super::flights;
-use super::log::LiveLog;
-use super::refill::{self, Refill};
-use super::sections::Sections;
+use super::log::LogLines;
+use super::view_cache::ViewCache;
+use crate::raft::{Span, Time};
+use crate::scenario::{Advance, Run};
+use crate::timeline::{BranchId, Timeline};
 use crate::ui::session::view::LostFlight;
 
 /// A lost message is kept for this simulated time after it would have arrived, so that a frame sees it.
 const LOST_KEPT: Span = Span::from_millis(30);
 /// A move logs at most this many events directly. Later lines would mostly be dropped unseen, so a
-/// refill recovers the needed ones afterwards.
-pub(crate) const WRITTEN_MAX: u64 = 500;
-/// Events that a refill replays between two looks at the clock.
+/// refill replays the needed ones afterwards.
+pub(super) const WRITTEN_MAX: u64 = 500;
+/// A refill ends once this many lines precede the playhead.
+pub(super) const REFILL_LINES: usize = if cfg!(test) { 100 } else { 2_000 };
+/// A refill replays at most this many events, plus those since the checkpoint before them.
+const REFILL_EVENTS: u64 = 250_000;
+/// The time that a frame may spend on a refill, and the ticks between two looks at the clock.
+const REFILL_MILLIS: f64 = 4.0;
 const REFILL_SLICE: usize = 100;
 
-pub(crate) struct Watch {
-    pub(crate) parts: Sections,
+#[derive(Default)]
+pub(super) struct RunObserver {
+    pub(super) views: ViewCache,
     /// Messages lost in the last event, or shortly before it if the user has not jumped since.
-    pub(crate) lost: VecDeque<LostFlight>,
+    pub(super) lost: VecDeque<LostFlight>,
     /// Replaced at every jump; see [`Scene::take`](crate::ui::session::view::Scene::take).
-    pub(crate) take: Rc<()>,
-    /// The event log of each branch that has been shown.
-    logs: Vec<(BranchId, Rc<LiveLog>)>,
-    branch: BranchId,
+    pub(super) take: Rc<()>,
+    /// The event log of the shown branch. It is replaced when its lines get other numbers.
+    pub(super) log: Rc<RefCell<LogLines>>,
+    pub(super) other_logs: Vec<(BranchId, Rc<RefCell<LogLines>>)>,
     /// The last event of the moment that was shown last.
     shown: u64,
     /// The log may lack lines before this event.
-    lacks: Option<u64>,
-    refill: Option<Refill>,
+    pub(super) lacks: Option<u64>,
+    /// A replay from a checkpoint, its lines so far, and the event at which it ends.
+    refill: Option<(Run, LogLines, u64)>,
 }
 
-impl Watch {
-    pub(crate) fn new(run: &Run, branch: BranchId) -> Self {
-        Self {
-            parts: Sections::of(run),
-            lost: VecDeque::new(),
-            take: Rc::new(()),
-            logs: vec![(branch, Rc::default())],
-            branch,
-            shown: run.world().events(),
-            lacks: None,
-            refill: None,
-        }
-    }
-
-    /// Returns the log of the shown branch.
-    pub(crate) fn log(&self) -> Rc<LiveLog> {
-        self.log_of(self.branch).cloned().unwrap_or_default()
-    }
-
-    fn log_of(&self, branch: BranchId) -> Option<&Rc<LiveLog>> {
-        let log = self.logs.iter().find(|(id, _)| *id == branch);
-        log.map(|(_, log)| log)
-    }
-
+impl RunObserver {
     /// Records an event that the user watches.
-    pub(crate) fn observe(&mut self, run: &Run) {
-        self.log().record(run.world());
+    pub(super) fn observe(&mut self, run: &Run) {
+        self.log.borrow_mut().record(run.world());
         self.see(run);
-    }
-
-    /// Records an event during a long stretch of playing. The user sees only the end of the stretch.
-    pub(crate) fn leap(&mut self, run: &Run) {
-        self.pass(run);
-        self.see(run);
-    }
-
-    fn see(&mut self, run: &Run) {
-        let world = run.world();
-        self.lost.extend(flights::lost(world));
-        self.forget_lost(world.now());
-        self.parts.observe(world);
     }
 
     /// Records an event during a move, in the log only.
-    pub(crate) fn pass(&self, run: &Run) {
+    pub(super) fn pass(&self, run: &Run) {
+        if run.world().events().saturating_sub(self.shown) <= WRITTEN_MAX {
+            self.log.borrow_mut().record(run.world());
+        }
+    }
+
+    /// Records an event everywhere but in the log.
+    pub(super) fn see(&mut self, run: &Run) {
         let world = run.world();
-        if world.events().saturating_sub(self.shown) <= WRITTEN_MAX {
-            self.log().record(world);
-        }
+        self.lost.extend(flights::lost(world));
+        let is_over = |lost: &mut LostFlight| lost.flight.arrives + LOST_KEPT < world.now();
+        while self.lost.pop_front_if(is_over).is_some() {}
+        self.views.observe(world);
     }
 
-    fn set_log(&mut self, log: Rc<LiveLog>) {
-        self.logs.retain(|(id, _)| *id != self.branch);
-        self.logs.push((self.branch, log));
+    /// Switches from one branch to another, which may be the same.
+    pub(super) fn show(&mut self, from: BranchId, to: BranchId) {
+        self.other_logs.push((from, self.log.clone()));
+        let known = self.other_logs.iter().position(|(id, _)| *id == to);
+        self.log = known.map_or_else(Rc::default, |place| self.other_logs.remove(place).1);
     }
 
-    /// Switches to a new branch that begins after the event `begin`.
-    pub(crate) fn fork(&mut self, branch: BranchId, begin: u64) {
-        let log = self.log().up_to(begin);
-        self.branch = branch;
-        self.set_log(Rc::new(log));
-    }
-
-    pub(crate) fn show(&mut self, branch: BranchId) {
-        self.branch = branch;
-        if self.log_of(branch).is_none() {
-            self.set_log(Rc::default());
-        }
-    }
-
-    pub(crate) fn discard(&mut self, branch: BranchId) {
-        self.logs.retain(|(id, _)| *id != branch);
+    /// Switches to a branch that differs after the event `begin`.
+    pub(super) fn fork(&mut self, from: BranchId, to: BranchId, begin: u64) {
+        let mut lines = self.log.borrow().clone();
+        lines.forget_after(begin);
+        self.show(from, to);
+        self.log = Rc::new(lines.into());
     }
 
     /// Resets everything that depends on the previous position of the playhead.
-    pub(crate) fn moved(&mut self, run: &Run) {
-        let world = run.world();
-        self.parts.renew();
-        self.take = Rc::new(());
+    pub(super) fn moved(&mut self, run: &Run) {
+        self.views.renew();
+        self.take = Rc::default();
         self.lost.clear();
-        self.lost.extend(flights::lost(world));
-        self.forget_lost(world.now());
-        self.look_back(world.events());
+        self.see(run);
+        (self.lacks, self.refill) = (Some(run.world().events()), None);
         self.settle(run);
     }
 
     /// Prepares the log for showing the current moment.
-    pub(crate) fn settle(&mut self, run: &Run) {
+    pub(super) fn settle(&mut self, run: &Run) {
         self.shown = run.world().events();
-        if !self.log().covers(self.shown) {
-            self.set_log(Rc::new(LiveLog::after(self.shown)));
-            self.look_back(self.shown);
+        if !(self.log.borrow().begin..=self.log.borrow().last).contains(&self.shown) {
+            self.log = Rc::new(LogLines::after(self.shown).into());
+            (self.lacks, self.refill) = (Some(self.shown), None);
         }
-        self.log().show(self.shown);
+        let mut log = self.log.borrow_mut();
+        log.shown = log.count_up_to(self.shown);
     }
 
-    /// Schedules a refill of the lines before `event`.
-    fn look_back(&mut self, event: u64) {
-        self.lacks = Some(event);
-        self.refill = None;
-    }
-
-    pub(crate) const fn rests(&self) -> bool {
-        self.lacks.is_none()
-    }
-
-    /// Recovers missing lines until the deadline. Returns `true` if the log has grown.
-    pub(crate) fn refill(&mut self, timeline: &Timeline, deadline: &Deadline) -> bool {
-        let mut has_more = false;
-        while let Some(from) = self.lacks {
-            let log = self.log();
-            let begin = log.begin();
-            if log.shown() >= refill::LINES
-                || begin == 0
-                || from.saturating_sub(begin) >= refill::EVENTS_MAX
-            {
+    /// Recovers missing lines for a part of a frame. Returns `true` if the log has grown.
+    pub(super) fn refill(&mut self, timeline: &Timeline) -> bool {
+        let (deadline, mut has_grown) = (Deadline::after_ms(REFILL_MILLIS), false);
+        while let Some(from) = self.lacks.filter(|_| !deadline.has_passed()) {
+            let LogLines { begin, shown, .. } = *self.log.borrow();
+            if shown >= REFILL_LINES || begin == 0 || from.saturating_sub(begin) >= REFILL_EVENTS {
                 (self.lacks, self.refill) = (None, None);
                 break;
             }
-            let refill = self.refill.take();
             // The log may have dropped its oldest lines during the refill.
-            let refill = refill.filter(|refill| refill.end() == begin);
-            let mut refill = refill.unwrap_or_else(|| Refill::before(timeline, begin));
-            match refill.work(REFILL_SLICE) {
-                Some((begin, earlier)) => {
-                    self.set_log(Rc::new(log.with_earlier(begin, earlier)));
-                    has_more = true;
-                }
-                None => self.refill = Some(refill),
-            }
-            if deadline.has_passed() {
-                break;
+            self.refill.take_if(|(.., end)| *end != begin);
+            let (run, lines, _) = self.refill.get_or_insert_with(|| {
+                let run = timeline.run_before(begin);
+                let lines = LogLines::after(run.world().events());
+                (run, lines, begin)
+            });
+            let is_done = (0..REFILL_SLICE).any(|_| {
+                let is_done = lines.last >= begin || run.advance(Time(u64::MAX)) == Advance::Idle;
+                lines.record(run.world());
+                is_done
+            });
+            if let Some((_, mut lines, _)) = self.refill.take_if(|_| is_done) {
+                lines.append(self.log.borrow().clone());
+                (self.log, has_grown) = (Rc::new(lines.into()), true);
             }
         }
-        has_more
-    }
-
-    fn forget_lost(&mut self, now: Time) {
-        let is_over = |lost: &mut LostFlight| lost.flight.arrives + LOST_KEPT < now;
-        while self.lost.pop_front_if(is_over).is_some() {}
+        has_grown
     }
 }

@@ -1,14 +1,14 @@
 //! The lines of the event log.
 
 use crate::raft::Time;
-use crate::words::Told;
+use crate::words;
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct EventLine {
     pub event: u64,
     pub at: Time,
     /// The page puts this into words when it shows the line, in the current language.
-    pub told: Told,
+    pub told: words::EventLine,
 }
 
 /// The kept lines of the event log, numbered from 0 at the start of the run.

@@ -4,7 +4,6 @@
 //! Each part of a [`View`] is an `Rc` that is replaced only when the part changes, so a component
 //! renders only then. The stage draws a new [`Scene`] in every frame.
 
-mod axis;
 mod events;
 pub(crate) mod figure2;
 mod flight;
@@ -30,13 +29,13 @@ pub use metrics::MetricsView;
 pub use scene::{
     CHIPS_MAX, Chip, Label, Lid, NewestOperation, Quorums, Scene, SceneClient, SceneServer,
 };
-pub use time::{BranchView, ComparisonView, Said, SideView, TimeView, UndoTarget};
+pub use time::{BranchView, ComparisonView, Remark, SideView, TimeView, UndoTarget};
 
 /// Identifies the moment while time stands: the branch, the time, and the number of events.
 pub type Still = (Option<crate::timeline::BranchId>, Time, u64);
 
 /// One moment of the run.
-#[derive(Clone, PartialEq)]
+#[derive(Clone, PartialEq, Default)]
 pub struct View {
     pub now: Time,
     pub narration: Narration,

@@ -1,11 +1,12 @@
-//! The view of the playhead and the branches, and the notices about moves in time.
+//! The view of the playhead and the branches, and the remarks about moves in time.
 
 use std::rc::Rc;
 
-use super::{View, axis};
+use super::View;
 use crate::raft::Time;
 use crate::timeline::{BranchId, Differences, PartingStatus};
-use crate::words::Told;
+use crate::ui::widgets::shared::Shared;
+use crate::words::EventLine;
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct TimeView {
@@ -20,21 +21,31 @@ pub struct TimeView {
     pub under_way: Option<Option<f32>>,
     pub undo: Option<UndoTarget>,
     pub redo: Option<UndoTarget>,
-    /// The last notice. The number tells equal notices apart.
-    pub said: Option<(u32, Said)>,
+    /// The answer to the last act.
+    pub remark: Option<Shared<Remark>>,
 }
 
 impl TimeView {
-    /// Returns the time at the right edge of a view of the whole branch.
+    /// Returns the time at the right edge of a view of the whole branch: the end of the scenario, or else a round time.
     pub fn axis(&self) -> Time {
-        axis::axis(self.end, self.until)
+        match self.until {
+            Some(until) => until.max(self.end).max(Time(1)),
+            None => round_up(self.end),
+        }
     }
+}
+
+/// With few round times, a drawing seldom rescales as the run grows.
+fn round_up(end: Time) -> Time {
+    let units = (4..).map(|power| 10_u64.pow(power));
+    let mut round = units.flat_map(|unit| [10, 15, 20, 30, 40, 60, 80].map(|of| Time(of * unit)));
+    round.find(|&at| at >= end).unwrap_or(end)
 }
 
 /// The target of undo or redo.
 #[derive(Clone, PartialEq, Debug)]
 pub enum UndoTarget {
-    Act(Told),
+    Act(EventLine),
     /// The replacement of the previous run.
     Run,
 }
@@ -48,7 +59,7 @@ pub struct BranchView {
     /// The simulated end of the branch.
     pub end: Time,
     /// The act that began it, or `None` for the first branch.
-    pub name: Option<Told>,
+    pub name: Option<EventLine>,
     pub shown: bool,
 }
 
@@ -67,27 +78,27 @@ pub struct ComparisonView {
 pub struct SideView {
     pub branch: BranchId,
     /// The act that began the branch, or `None` for the first branch.
-    pub name: Option<Told>,
+    pub name: Option<EventLine>,
     pub view: View,
 }
 
-/// A notice from the session to the user.
+/// A remark of the session, which stands under the headline for a while.
 #[derive(Clone, PartialEq, Debug)]
-pub enum Said {
+pub enum Remark {
     /// The playhead is now before this act. Another act begins a branch.
-    Undone(Told),
+    Undone(EventLine),
     /// The playhead is after this act again.
-    Redone(Told),
+    Redone(EventLine),
     NothingToUndo,
     NothingToRedo,
     /// A backward search found nothing.
     NotBefore,
     /// A forward search found nothing up to this time.
     NotBy(Time),
-    /// This act began a branch; the old future is kept.
-    Branched(Told),
+    /// This act began a branch of that one.
+    Branched(EventLine, BranchId),
     /// The lesson's card allows only these verbs, which may be none.
-    NotInCard(Rc<[&'static str]>),
+    NotInCard(Vec<&'static str>),
     /// The playhead is before the task, which opened at this time.
     BeforeTask(Time),
     /// The task forbids this verb.
@@ -99,11 +110,25 @@ pub enum Said {
     /// The run is too large to continue.
     TooLarge,
     /// The user discarded the branch that began with this act.
-    Discarded(Told),
+    Discarded(EventLine),
     /// A new run has begun, and the user can go back to the previous one.
     NewRun,
     /// A new run has begun without the previous run's settings for single clients or servers.
     NewRunOfEquals,
     /// The previous run is shown again.
     LastRun,
+}
+
+#[cfg(test)]
+mod tests {
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    use super::*;
+
+    #[test]
+    fn the_axis_ends_at_a_round_time_that_is_not_before_the_end() {
+        let ends = [0, 100_000, 100_001, 810_000, 86_400_000_000];
+        let round = [100_000, 100_000, 150_000, 1_000_000, 100_000_000_000];
+        assert_eq!(ends.map(|end| round_up(Time(end)).0), round);
+    }
 }

@@ -193,6 +193,7 @@ fn EntryCell(props: &EntryCellProps) -> Html {
     }
     let text = match entry.payload {
         Payload::Noop | Payload::Unknown => entry.term.to_string(),
+        _ if crate::sim::is_starting_entry(place.1, entry) => entry.term.to_string(),
         _ => short(command).replacen('←', "=", 1),
     };
     // The text is too short to be read aloud: the title is the button's name.

@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::catalogue::Lang;
+use crate::raft::Term;
 use crate::ui::widgets::theme::term_colour;
 use crate::words::narration::{EntryFate, Narration};
 
@@ -15,12 +16,17 @@ pub(crate) fn headline(narration: &Narration, lang: Lang) -> Html {
     else {
         return html! { <span>{ sentence }</span> };
     };
+    html! { <span>{ before }{ entry_chip(text, fate, narration.term) }{ after }</span> }
+}
+
+/// An entry within a sentence.
+pub(crate) fn entry_chip(text: &str, fate: EntryFate, term: Term) -> Html {
     let class = match fate {
         EntryFate::Requested => "is-requested",
         EntryFate::Stored => "is-stored",
         EntryFate::Committed => "is-committed",
         EntryFate::Removed => "is-stored is-removed",
     };
-    let style = term_colour(narration.term).map(|colour| format!("--term: var(--term-{colour})"));
-    html! { <span>{ before }<span class={classes!("chip", class)} {style}>{ text }</span>{ after }</span> }
+    let style = term_colour(term).map(|colour| format!("--term: var(--term-{colour})"));
+    html! { <span class={classes!("chip", class)} {style}>{ text }</span> }
 }

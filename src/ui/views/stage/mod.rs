@@ -40,7 +40,7 @@ use crate::ui::widgets::text::{Decimal, Lang, use_lang};
 use crate::ui::widgets::theme::{use_reduced_motion, use_size, use_theme};
 use frame::Attention;
 use gestures::{Gestures, Held, server_of};
-pub(crate) use headline::headline;
+pub(crate) use headline::{entry_chip, headline};
 use player::{Overlay, Player, PlayerInputs, ServerButton};
 pub(crate) use signs::{Key, legend};
 pub(crate) use still::{StillPicture, StillSubject};

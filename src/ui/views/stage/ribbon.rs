@@ -13,6 +13,8 @@ pub(super) const NAMES: f64 = 26.0;
 pub(super) const EPISODES: f64 = 20.0;
 /// The height of the row of marks, and the least distance between two marks.
 const MARKS: f64 = 8.0;
+/// The least distance between two names of servers above each other.
+const NAME_HEIGHT: f64 = 10.0;
 /// A lower ribbon leaves out the episodes.
 const LOW: f64 = 60.0;
 
@@ -72,16 +74,11 @@ impl RibbonPicture {
             pitch
         };
         let top = |node: NodeId| bottom - (count - node.index().min(count - 1)) as f64 * pitch;
-        // A name is 9 px high, so low lanes share one.
-        for node in branch
-            .nodes()
-            .iter()
-            .step_by((8.5 / pitch).ceil().max(1.0) as usize)
-        {
-            let at = Point::new(
-                NAMES / 2.0 - 2.0,
-                (top(node) + height / 2.0).min(self.size.1 - 5.0),
-            );
+        // Low lanes share a name.
+        let step = (NAME_HEIGHT / pitch).ceil().max(1.0) as usize;
+        for node in branch.nodes().iter().step_by(step) {
+            let y = (top(node) + height / 2.0).min(self.size.1 - 5.0);
+            let at = Point::new(NAMES / 2.0 - 2.0, y);
             pen.write(&node.to_string(), at, Font::Plain(10.0), &theme.muted);
         }
         let stretch = |lane: &LaneChange, until: Time| {

@@ -6,13 +6,14 @@ const SECONDS: f64 = 0.5;
 const SHORT: f64 = 0.95;
 
 #[derive(Default)]
-pub(crate) struct Pace {
+pub(crate) struct SpeedMeter {
     wall: f64,
     simulated: f64,
-    short: Option<f64>,
+    /// The reached speed in simulated seconds per second, if it falls short.
+    pub(super) short: Option<f64>,
 }
 
-impl Pace {
+impl SpeedMeter {
     /// Adds `wall` seconds in which `simulated` seconds passed, at the requested `speed`.
     pub(crate) fn note(&mut self, wall: f64, simulated: f64, speed: f64) {
         self.wall += wall;
@@ -26,11 +27,6 @@ impl Pace {
             };
         }
     }
-
-    /// Returns the reached speed in simulated seconds per second, if it falls short.
-    pub(crate) const fn short(&self) -> Option<f64> {
-        self.short
-    }
 }
 
 #[cfg(test)]
@@ -41,15 +37,12 @@ mod tests {
 
     #[test]
     fn a_speed_that_is_not_reached_is_told_until_it_is() {
-        let mut pace = Pace::default();
-        pace.note(0.3, 0.9, 10.0);
-        assert_eq!(pace.short(), None, "too early to tell");
-        pace.note(0.3, 0.9, 10.0);
-        assert!(
-            pace.short()
-                .is_some_and(|actual| (actual - 3.0).abs() < 1e-9)
-        );
-        pace.note(0.6, 5.9, 10.0);
-        assert_eq!(pace.short(), None, "near enough");
+        let mut meter = SpeedMeter::default();
+        meter.note(0.3, 0.9, 10.0);
+        assert_eq!(meter.short, None, "too early to tell");
+        meter.note(0.3, 0.9, 10.0);
+        assert!((meter.short.unwrap() - 3.0).abs() < 1e-9);
+        meter.note(0.6, 5.9, 10.0);
+        assert_eq!(meter.short, None, "near enough");
     }
 }

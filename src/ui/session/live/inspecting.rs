@@ -2,12 +2,13 @@
 //! last event, and its history.
 
 use crate::inspect::{Inspection, Past, Way, changes, inspect};
-use crate::raft::{LogIndex, NodeId, Role, Term};
+use crate::raft::{LogIndex, NodeId, NodeSet, Term};
 use crate::scenario::{Advance, Run};
+use crate::sim::Server;
 use crate::timeline::{BranchId, Timeline};
 use crate::why::{Subject, Why};
 
-use super::clock::Deadline;
+use super::deadline::Deadline;
 use crate::ui::session::view::Inspected;
 
 /// The time that a frame may spend on replaying the past.
@@ -24,7 +25,7 @@ pub(crate) struct Inspecting {
     /// `true` once `followed` has reached the playhead.
     has_caught_up: bool,
     /// `true` if a view has asked for a replay since the last frame.
-    asked: bool,
+    pub(super) asked: bool,
     /// Increases whenever a replay finds more.
     pub(crate) found: u32,
 }
@@ -101,10 +102,6 @@ impl Inspecting {
             };
         }
         self.asked |= self.followed.is_some();
-    }
-
-    pub(crate) const fn rests(&self) -> bool {
-        !self.asked
     }
 
     /// Continues the replay while a view asks for it. Returns `true` if there is more to show.
@@ -191,21 +188,9 @@ fn votes(run: &Run, subject: Subject) -> Vec<(NodeId, Why)> {
     let Subject::Node(candidate) = subject else {
         return Vec::new();
     };
-    let node = run
-        .world()
-        .server(candidate)
-        .and_then(|server| server.node());
-    let asks = node.filter(|node| {
-        matches!(
-            node.role(),
-            Role::Candidate { .. } | Role::PreCandidate { .. }
-        )
-    });
-    let voters = asks.map(|node| node.configuration().electorate());
-    let voters = voters.into_iter().flat_map(|voters| voters.iter());
-    let each = voters.filter_map(|voter| {
-        let why = run.why(Subject::Vote { candidate, voter })?;
-        Some((voter, why))
-    });
-    each.collect()
+    let node = run.world().server(candidate).and_then(Server::node);
+    let asks = node.filter(|node| node.votes().is_some());
+    let voters = asks.map_or(NodeSet::EMPTY, |node| node.configuration().electorate());
+    let decision = |voter| Some((voter, run.why(Subject::Vote { candidate, voter })?));
+    voters.iter().filter_map(decision).collect()
 }

@@ -1,0 +1,48 @@
+//! Draws the entries that a text of a card names, such as `x=3`, as the stage draws them at that moment.
+
+use yew::prelude::*;
+
+use crate::kv::Operation;
+use crate::raft::{LogIndex, Payload, Term};
+use crate::sim::World;
+use crate::ui::views::stage::entry_chip;
+use crate::words::narration::EntryFate;
+
+/// Only so many of a log's last entries are searched, because the card is drawn many times a second.
+const SEARCHED: u64 = 32;
+
+pub(super) fn with_chips(text: &str, world: &World) -> Html {
+    let ends_word = |letter: char| !letter.is_alphanumeric() && !"=_".contains(letter);
+    let (mut parts, mut plain) = (Vec::new(), String::new());
+    for piece in text.split_inclusive(ends_word) {
+        let (word, end) = piece.split_at(piece.trim_end_matches(ends_word).len());
+        match word.split_once('=') {
+            Some((key, value)) if !key.is_empty() && !value.is_empty() => {
+                let (fate, term) = fate(key, value, world);
+                parts.push(Html::from(std::mem::replace(&mut plain, end.to_owned())));
+                parts.push(entry_chip(word, fate, term));
+            }
+            _ => plain.push_str(piece),
+        }
+    }
+    parts.into_iter().chain([plain.into()]).collect()
+}
+
+fn fate(key: &str, value: &str, world: &World) -> (EntryFate, Term) {
+    let mut found = (EntryFate::Requested, Term::ZERO);
+    for server in world.servers() {
+        let log = server.log();
+        let first = LogIndex(log.last_index().0.saturating_sub(SEARCHED));
+        for (index, entry) in log.iter_from(first.max(log.first_index())) {
+            if let Payload::Command(command) = &entry.payload
+                && matches!(&command.operation, Operation::Put { key: k, value: v } if **k == *key && **v == *value)
+            {
+                if index <= server.commit_index() {
+                    return (EntryFate::Committed, entry.term);
+                }
+                found = (EntryFate::Stored, entry.term);
+            }
+        }
+    }
+    found
+}

@@ -1,0 +1,59 @@
+//! The remark under the headline, which answers the last act or move in time.
+
+use gloo_timers::callback::Interval;
+use yew::prelude::*;
+
+use super::texts::TransportTexts;
+use crate::ui::session::act::{Act, use_act};
+use crate::ui::session::view::Remark;
+use crate::ui::widgets::button::button;
+use crate::ui::widgets::hooks::{BRANCHES, CLUSTER, focus, is_attended};
+use crate::ui::widgets::shared::Shared;
+use crate::ui::widgets::text::use_lang;
+
+/// A remark goes after this time, unless the pointer or the focus is on it.
+const SHOWN_MS: u32 = 8_000;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct RemarkLineProps {
+    pub(crate) remark: Option<Shared<Remark>>,
+    pub(crate) playing: bool,
+}
+
+#[component]
+pub(crate) fn RemarkLine(props: &RemarkLineProps) -> Html {
+    let (texts, on_act) = (TransportTexts::new(use_lang()), use_act());
+    let expired = use_state_eq(|| None);
+    let remark = props.remark.clone().filter(|_| *expired != props.remark);
+    use_effect_with(remark.clone(), move |remark| {
+        let interval = remark.clone().map(|remark| {
+            Interval::new(SHOWN_MS, move || {
+                if !is_attended(".said") {
+                    expired.set(Some(remark.clone()));
+                }
+            })
+        });
+        move || drop(interval)
+    });
+    let link = |name: &'static str, act: Act| {
+        let onclick = on_act.reform(move |_| {
+            // The focused button is about to disappear.
+            focus(&[BRANCHES, CLUSTER]);
+            act.clone()
+        });
+        button("link", name, onclick)
+    };
+    let offers = match remark.as_deref() {
+        Some(&Remark::Branched(_, parent)) => html! {
+            <>
+                // After an undo time stands, so the act that begins a branch waits for Play.
+                if !props.playing { { " " }{ texts.stands() }{ link(texts.go_on(), Act::Play) } }
+                { link(texts.old_future(), Act::Show(parent)) }
+            </>
+        },
+        Some(Remark::NewRun | Remark::NewRunOfEquals) => link(texts.last_run(), Act::LastRun),
+        _ => Html::default(),
+    };
+    // The live region always exists, so that screen readers announce new content.
+    html! { <p role="status" class="said">if let Some(remark) = &remark { { texts.remark(remark) }{ offers } }</p> }
+}
