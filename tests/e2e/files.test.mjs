@@ -5,7 +5,8 @@ import { readFile } from "node:fs/promises";
 import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import {
-  alert, button, choose, counts, download, dropFiles, fromMenu, isMoment, moment, newRun, reads, said, seek, stand, state, words, write,
+  alert, button, choose, counts, download, dropFiles, fromMenu, hasFocus, isMoment, moment, newRun, node, openCard, reads,
+  region, said, seek, stand, state, tab, words, write,
 } from "./user.mjs";
 
 const SCENARIO = `# A comment of its author.
@@ -92,6 +93,30 @@ walk("a scenario is dropped, edited and saved, and what is wrong in one is shown
   await newRun(page);
   await reads(said(page), /What the scenario says of single clients and servers is left out/);
   assert.doesNotMatch(`${(await download(page, words.save)).content}`, /Ana/);
+});
+
+walk("the editor and the 200 seeds are tabs beside the cluster, and the editor follows the run", async (page) => {
+  await stand(page, 1_000_000);
+  await fromMenu(page, words.edit);
+  await hasFocus(editor(page));
+  assert.doesNotMatch(await editor(page).inputValue(), /crash = "S2"/);
+  await node(page, "S2").click();
+  await eventually(async () => assert.match(await editor(page).inputValue(), /crash = "S2"/));
+  await editor(page).fill(SCENARIO);
+  await editor(page).press("Control+Enter");
+  await eventually(async () => assert.equal((await state(page)).seed, 9));
+
+  await fromMenu(page, words.repeatSeeds);
+  await region(page, words.seeds).getByRole("row", { name: /^without a leader/ }).waitFor();
+  await button(region(page, words.seeds), "Close").click();
+  await counts(tab(page, words.seeds), 0);
+  await tab(page, words.scenario).click();
+  assert.equal(await editor(page).inputValue(), SCENARIO);
+
+  // A lesson has no Details, so a note lists the errors of a file.
+  await openCard(page, "lose-a-write");
+  await dropFiles(page, ["wrong.toml", WRONG]);
+  await reads(alert(page), /2:1[^]*untl/);
 });
 
 walk("a trace is opened, and events are saved", async (page) => {

@@ -5,7 +5,7 @@ import { createHash } from "node:crypto";
 import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import {
-  button, choose, counts, drawn, goes, hurry, isMoment, moment, newLeader, node, openTab, reads, region, runUntil, said,
+  button, choose, counts, drawn, fromMenu, goes, hurry, isMoment, moment, newLeader, node, openTab, reads, region, runUntil, said,
   seek, stand, state, stateOf, tab, words, write,
 } from "./user.mjs";
 
@@ -186,14 +186,17 @@ walk("an act in the past begins a branch, which is compared with the old future 
   await button(page, words.goThere).click();
   await comparison.getByText("Nothing differs now.").waitFor();
 
-  // With its branch the comparison goes, and who looks at something else stays there.
-  await openTab(page, words.networkPanel);
-  await branches.click();
+  // The menu leads to both tabs. The comparison goes with its branch, and the chosen tab stays.
+  await button(comparison, "Close").click();
+  await goes(tab(page, words.comparison));
+  await fromMenu(page, words.comparison);
+  await comparison.getByRole("columnheader", { name: /put x=2/ }).waitFor();
+  await fromMenu(page, words.branches);
   await button(page, "Discard put x=2").click();
   await button(page, "Discard for good put x=2").click();
   await counts(branches, 0);
   await goes(tab(page, words.comparison));
-  assert.equal(await tab(page, words.networkPanel).getAttribute("aria-selected"), "true");
+  assert.equal(await tab(page, words.branches).getAttribute("aria-selected"), "true");
   await reads(page.getByRole("status", { name: words.safety }), /safe/);
 
   // What is cut differs at once, before any server does.

@@ -36,6 +36,7 @@ export const words = {
   stopChaos: "Stop the chaos",
   network: "Loss and latency",
   setUpNetwork: "Slow or lossy network…",
+  setUpLink: "Delay and loss…",
   breakRule: "Break a rule…",
   begin: "Begin",
   // Operations.
@@ -82,8 +83,10 @@ export const words = {
   all: "All",
   // Files and links.
   edit: "Edit the scenario",
+  scenario: "Scenario",
   editorText: "Text of the scenario",
   save: "Save as a scenario",
+  seeds: "200 seeds",
   repeatSeeds: "Repeat with 200 seeds",
   copyLink: "Copy link",
   prepare: "Prepare a presentation",
@@ -118,7 +121,8 @@ export const words = {
   delay: "Delay",
   deliverNow: "Deliver now",
   // Branches.
-  twoBranches: "Branches (2)",
+  twoBranches: "2 futures",
+  branches: "Branches",
   compare: "Compare with original run",
   showOther: "Show the other",
   goThere: "Go there",

@@ -5,13 +5,13 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::arrangement::use_arrangement;
-use super::files::{remember_speed, show_in_address};
+use super::files::{remember_speed, show_in_address, use_files};
 use super::keys::use_shortcut_keys;
 use super::lessons::use_lessons;
 use super::notice::notice;
 use super::page::Page;
 use super::preference::use_preferences;
-use super::presentation::{use_prepare, use_presented};
+use super::presentation::use_presented;
 use super::selecting::use_selecting;
 use super::transport::TransportBar;
 use crate::obstacle::Obstacle;
@@ -32,7 +32,7 @@ pub struct AppProps {
 #[component]
 pub fn App(props: &AppProps) -> Html {
     let session = &props.session;
-    let (on_act, failure) = use_session(session);
+    let (on_act, acts, failure) = use_session(session);
     let (view, run, time) = (session.view(), session.run(), session.time());
     let branch = time.branches.iter().find(|branch| branch.shown);
     let branch = branch.map(|branch| branch.id);
@@ -43,7 +43,8 @@ pub fn App(props: &AppProps) -> Html {
     let lang = preferences.lang;
     let arrangement = use_arrangement(session, &view, is_lesson);
     let (presented, on_presented) = use_presented(session, &on_act, is_lesson);
-    let preparing = use_prepare(session, &on_act, &arrangement.details.on_tab);
+    let on_tab = &arrangement.details.on_tab;
+    let files = use_files(session, &on_act, &selecting, on_tab, lang);
     let page = Rc::new(Page {
         session: session.clone(),
         still: (branch, view.now, view.events),
@@ -62,7 +63,9 @@ pub fn App(props: &AppProps) -> Html {
         is_lesson,
         presented,
         on_presented,
-        preparing,
+        deleted_stop: use_mut_ref(|| None),
+        files,
+        acts,
         until: use_mut_ref(|| Kind::Leader.into()),
     });
     let on_key = Callback::from({
@@ -93,9 +96,10 @@ pub fn App(props: &AppProps) -> Html {
     }
 }
 
-/// Runs the session frame by frame until it rests. Returns the callback that acts on it, and the last failure.
+/// Runs the session frame by frame until it rests. Returns the callback that acts on it, the number of acts
+/// so far, and the last failure.
 #[hook]
-fn use_session(session: &Session) -> (Callback<Act>, UseStateHandle<Option<Obstacle>>) {
+fn use_session(session: &Session) -> (Callback<Act>, u32, UseStateHandle<Option<Obstacle>>) {
     let update = use_force_update();
     let failure = use_state_eq(|| None::<Obstacle>);
     let tick = use_callback(session.clone(), {
@@ -110,6 +114,8 @@ fn use_session(session: &Session) -> (Callback<Act>, UseStateHandle<Option<Obsta
         }
     });
     use_frames(tick);
+    let acts = use_mut_ref(|| 0);
+    let count = *acts.borrow();
     let on_act = {
         let failure = failure.setter();
         use_callback(session.clone(), move |act: Act, session| {
@@ -123,8 +129,9 @@ fn use_session(session: &Session) -> (Callback<Act>, UseStateHandle<Option<Obsta
                 // The address still names the previous run.
                 show_in_address("");
             }
+            *acts.borrow_mut() += 1;
             update.force_update();
         })
     };
-    (on_act, failure)
+    (on_act, count, failure)
 }

@@ -2,7 +2,8 @@
 
 use yew::prelude::*;
 
-use super::details::{COMPARISON, DetailsState, use_details};
+use super::details::{DetailsState, use_details};
+use crate::raft::NodeId;
 use crate::sim::Activity;
 use crate::ui::session::Session;
 use crate::ui::session::view::View;
@@ -18,7 +19,8 @@ pub(super) enum Sheet {
     /// *New run…* with the wrong rules in view.
     BreakRule,
     Course(Activity),
-    Conditions,
+    /// Delay and loss of one link, or of all.
+    Conditions(Option<(NodeId, NodeId)>),
 }
 
 /// `layout.css` has the same three media queries.
@@ -44,6 +46,7 @@ pub(super) struct Arrangement {
     pub(super) set_cut: UseStateSetter<Option<Grouping>>,
     pub(super) on_cut: Callback<Grouping>,
     pub(super) sheet: UseStateHandle<Option<Sheet>>,
+    pub(super) on_conditions: Callback<(NodeId, NodeId)>,
     pub(super) details: DetailsState,
     pub(super) load: UseStateHandle<ActivitySettings>,
     pub(super) chaos: UseStateHandle<ActivitySettings>,
@@ -59,15 +62,7 @@ pub(super) fn use_arrangement(session: &Session, view: &View, is_lesson: bool) -
         let cut = cut.setter();
         move |_| cut.set(None)
     });
-    let details = use_details();
-    use_effect_with(session.comparison().is_some(), {
-        let on_tab = details.on_tab.clone();
-        move |&compares| {
-            if compares {
-                on_tab.emit(COMPARISON);
-            }
-        }
-    });
+    let sheet = use_state_eq(|| None);
     let groups = (*cut).clone().filter(|groups| groups.is_about(&view.nodes));
     Arrangement {
         window: WindowClass {
@@ -82,8 +77,11 @@ pub(super) fn use_arrangement(session: &Session, view: &View, is_lesson: bool) -
         cut: groups,
         set_cut: cut.setter(),
         on_cut,
-        sheet: use_state_eq(|| None),
-        details,
+        on_conditions: use_callback(sheet.setter(), |link, sheet| {
+            sheet.set(Some(Sheet::Conditions(Some(link))))
+        }),
+        sheet,
+        details: use_details(),
         load: use_state_eq(|| ActivitySettings::usual(Activity::Load)),
         chaos: use_state_eq(|| ActivitySettings::usual(Activity::Chaos)),
     }

@@ -1,6 +1,9 @@
 //! *Details*: the tabs between the stage and the logs. The browser remembers whether they are open, the tab and the
 //! width.
 
+use std::cell::RefCell;
+use std::rc::Rc;
+
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -13,6 +16,11 @@ pub(super) const INSPECTOR: &str = "inspector";
 pub(super) const COMPARISON: &str = "comparison";
 pub(super) const OPERATIONS: &str = "operations";
 pub(super) const NETWORK: &str = "network";
+// These tabs exist only after the user has asked for them.
+pub(super) const BRANCH_TREE: &str = "branch-tree";
+pub(super) const EDITOR: &str = "editor";
+pub(super) const PRESENTATION: &str = "presentation";
+pub(super) const SEEDS_TAB: &str = "seeds";
 /// The id of the header's button.
 pub(super) const DETAILS: &str = "details";
 
@@ -28,6 +36,8 @@ const WIDTH_STEP: i32 = 20;
 pub(super) struct DetailsState {
     pub(super) is_open: bool,
     tab: AttrValue,
+    /// The tabs that the user has asked for and not closed.
+    asked: Rc<RefCell<Vec<&'static str>>>,
     pub(super) on_open: Callback<bool>,
     on_choose: Callback<&'static str>,
     /// Opens Details at that tab, and moves the focus there.
@@ -37,7 +47,9 @@ pub(super) struct DetailsState {
 #[hook]
 pub(super) fn use_details() -> DetailsState {
     let is_open = use_state_eq(|| Store::Browser.recall(OPEN_KEY).as_deref() == Some("open"));
-    let tab = use_state_eq(|| AttrValue::from(Store::Browser.recall(TAB_KEY).unwrap_or_default()));
+    // Setting the same tab again must render, because `asked` may have changed.
+    let tab = use_state(|| AttrValue::from(Store::Browser.recall(TAB_KEY).unwrap_or_default()));
+    let asked = use_mut_ref(Vec::new);
     let on_open = use_callback(is_open.setter(), |is_open, set| {
         Store::Browser.remember(OPEN_KEY, if is_open { "open" } else { "closed" });
         set.set(is_open);
@@ -46,20 +58,40 @@ pub(super) fn use_details() -> DetailsState {
         Store::Browser.remember(TAB_KEY, tab);
         set.set(tab.into());
     });
-    let on_tab = use_callback(
-        (on_open.clone(), on_choose.clone()),
-        |tab, (on_open, on_choose)| {
+    let on_tab = use_callback((), {
+        let (on_open, on_choose, asked) = (on_open.clone(), on_choose.clone(), asked.clone());
+        move |tab, ()| {
+            if !asked.borrow().contains(&tab) {
+                asked.borrow_mut().push(tab);
+            }
             on_open.emit(true);
             on_choose.emit(tab);
             focus_new(format!("tab-{tab}"));
-        },
-    );
+        }
+    });
     DetailsState {
         is_open: *is_open,
         tab: (*tab).clone(),
+        asked,
         on_open,
         on_choose,
         on_tab,
+    }
+}
+
+impl DetailsState {
+    pub(super) fn is_asked(&self, tab: &'static str) -> bool {
+        self.asked.borrow().contains(&tab)
+    }
+
+    /// Removes a tab that the user has asked for.
+    pub(super) fn on_close(&self, tab: &'static str) -> Callback<()> {
+        let asked = self.asked.clone();
+        self.on_choose.reform(move |()| {
+            asked.borrow_mut().retain(|other| *other != tab);
+            focus(&[RUN]);
+            INSPECTOR
+        })
     }
 }
 

@@ -6,16 +6,13 @@ use yew::prelude::*;
 use super::actions::undo_button;
 use super::arrangement::{Arrangement, Sheet};
 use super::details::DETAILS;
-use super::files::RunMenu;
 use super::page::Page;
 use super::preference::Preferences;
 use super::presentation::fill_screen;
 use super::presentation::texts::PresentationTexts;
-use super::recorded::RecordedBadge;
 use super::texts::ShellTexts;
 use crate::ui::widgets::hooks::{CLUSTER, focus};
 use crate::ui::widgets::menu::Item;
-use crate::ui::widgets::shared::Shared;
 
 impl Page {
     pub(super) fn header(&self) -> Html {
@@ -33,8 +30,8 @@ impl Page {
                 <h1>{ "Flotilla" }</h1>
                 if self.is_lesson {
                     { self.lessons.position(self.lang) }
-                } else if let Some(recorded) = self.recorded() {
-                    <RecordedBadge ..recorded />
+                } else if let Some(verdict) = self.verdict() {
+                    { verdict.badge() }
                 } else {
                     { self.safety_badge() }
                 }
@@ -67,17 +64,11 @@ impl Page {
             on_presented: self.on_presented.clone(),
             is_lesson: self.is_lesson,
         };
-        html! {
-            <RunMenu session={self.session.clone()} is_trace={self.run.is_trace} has_last={self.run.has_last}
-                config={Shared::new(&self.run.config)} playing={self.run.playing} selected={self.selecting.node()}
-                on_select={&self.selecting.on_node} on_prepare={&self.preparing.on_prepare}
-                requested={self.preparing.requested} {page} />
-        }
+        self.files.menu(page, self.run.playing)
     }
 }
 
 /// The items of *Menu* that concern the page and not the run.
-#[derive(Clone, PartialEq)]
 pub(crate) struct PageItems {
     arrangement: Arrangement,
     preferences: Preferences,

@@ -9,11 +9,12 @@ use yew::prelude::*;
 use super::actions::{ActionTexts, Actions};
 use super::arrangement::{Arrangement, Sheet};
 use super::details::Details;
+use super::files::RunFiles;
 use super::help::{Help, TermTooltip};
 use super::lessons::Lessons;
 use super::preference::Preferences;
-use super::presentation::Preparing;
-use super::recorded::{RecordedBar, RecordedFindings};
+use super::presentation::DeletedStop;
+use super::recorded::RecordedBar;
 use super::safety::warnings;
 use super::selecting::Selecting;
 use super::setup::Setup;
@@ -32,7 +33,7 @@ use crate::ui::views::cluster::conditions::conditions;
 use crate::ui::views::cluster::menus::Menus;
 use crate::ui::views::cluster::{Stage, StageText};
 use crate::ui::views::logs::texts::LogsTexts;
-use crate::ui::views::operations::Clients;
+use crate::ui::views::operations::clients;
 use crate::ui::views::operations::form::OperationForm;
 use crate::ui::views::stage::{Key, headline};
 use crate::ui::views::state::texts::StateTexts;
@@ -64,7 +65,10 @@ pub(super) struct Page {
     pub(super) presented: Option<Rc<Presentation>>,
     /// `true` shows the presentation, `false` the lab.
     pub(super) on_presented: Callback<bool>,
-    pub(super) preparing: Preparing,
+    pub(super) deleted_stop: Rc<RefCell<Option<DeletedStop>>>,
+    pub(super) files: Rc<RunFiles>,
+    /// Number of the user's acts so far.
+    pub(super) acts: u32,
 }
 
 impl Page {
@@ -107,8 +111,8 @@ impl Page {
                 } else {
                     <div class="words">{ self.headline() }{ self.why_nobody_leads() }</div>
                 }
-                if let Some(recorded) = self.recorded() {
-                    <RecordedFindings ..recorded />
+                if let Some(verdict) = self.verdict() {
+                    { verdict.findings() }
                 } else if !self.is_lesson {
                     { warnings(self) }
                 }
@@ -124,8 +128,8 @@ impl Page {
                 } else if !(has_details && window.is_tight) {
                     <div class="side">if is_ready { { self.side() } }</div>
                 }
-                if let Some(recorded) = self.recorded() {
-                    <RecordedBar ..recorded />
+                if let Some(run) = self.run.recorded.clone() {
+                    <RecordedBar {run} files={self.files.clone()} />
                 } else if !self.is_lesson || self.is_task() {
                     { self.actions() }
                 }
@@ -210,7 +214,7 @@ impl Page {
                     { table }
                 </div>
                 { self.selecting.selected.map_or_else(|| self.key(), |selection| self.card(selection)) }
-                if !self.run.is_trace { <Clients list={self.operation_list()} now={self.view.now} /> }
+                if !self.run.is_trace { { clients(&self.operation_list(), self.view.now, self.lang) } }
             </>
         }
     }
@@ -256,6 +260,7 @@ impl Page {
             cuts: Rc::clone(&self.view.cuts),
             session: self.session.clone(),
             on_act: self.on_act.clone(),
+            on_conditions: self.arrangement.on_conditions.clone(),
             lang: self.lang,
         }
     }
@@ -303,8 +308,11 @@ impl Page {
                 on_close,
                 self.lang,
             ),
-            Some(Sheet::Conditions) => {
-                conditions(self.run.network, &self.on_act, on_close, self.lang)
+            Some(Sheet::Conditions(link)) => {
+                let mut own = self.view.own.iter();
+                let own = own.find(|(from, to, _)| Some((*from, *to)) == link);
+                let network = (self.run.network).changed(own.map(|own| own.2).unwrap_or_default());
+                conditions(network, link, &self.on_act, on_close, self.lang)
             }
         }
     }

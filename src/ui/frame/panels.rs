@@ -4,16 +4,18 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::details::{COMPARISON, INSPECTOR, NETWORK, OPERATIONS};
+use super::details::{
+    BRANCH_TREE, COMPARISON, EDITOR, INSPECTOR, NETWORK, OPERATIONS, PRESENTATION, SEEDS_TAB,
+};
+use super::files::texts::{EditorTexts, SeedsTexts};
 use super::page::Page;
 use super::presentation::texts::PresentationTexts;
-use super::presentation::{self, PRESENTATION};
 use crate::raft::NodeId;
-use crate::timeline::BranchId;
+use crate::ui::session::act::Act;
 use crate::ui::session::looker::Looker;
 use crate::ui::session::selection::Selection;
-use crate::ui::views::branches::Comparison;
 use crate::ui::views::branches::texts::BranchesTexts;
+use crate::ui::views::branches::{Branches, comparison};
 use crate::ui::views::events::Events;
 use crate::ui::views::events::texts::EventsTexts;
 use crate::ui::views::figure2::Figure;
@@ -29,25 +31,27 @@ use crate::ui::views::operations::texts::OperationsTexts;
 use crate::ui::views::spacetime::SpaceTime;
 use crate::ui::views::state::StateTable;
 use crate::ui::views::state::texts::StateTexts;
+use crate::ui::widgets::button::button;
+use crate::ui::widgets::dialog::DialogTexts;
 use crate::ui::widgets::hooks::Axis;
+use crate::ui::widgets::panel::panel;
 use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::tabs::Tab;
 
 impl Page {
     /// The tabs of Details. Those that the user asked for come first.
     pub(super) fn tabs(self: &Rc<Self>) -> Vec<Tab> {
-        let lang = self.lang;
-        let mut tabs = Vec::new();
-        if self.preparing.prepare.is_some() {
-            let (page, title) = (self.clone(), PresentationTexts::new(lang).presentation());
-            tabs.push(Tab::new(PRESENTATION, title, move || page.prepared()));
-        }
+        let (lang, branches) = (self.lang, BranchesTexts::new(self.lang));
+        let presentation = PresentationTexts::new(lang).presentation();
+        let asked = [
+            self.asked_tab(EDITOR, EditorTexts::new(lang).scenario(), Self::editor),
+            self.asked_tab(SEEDS_TAB, SeedsTexts::new(lang).title(), Self::seeds),
+            self.asked_tab(PRESENTATION, presentation, Self::prepare),
+            self.asked_tab(BRANCH_TREE, branches.title(), Self::branches),
+        ];
+        let mut tabs: Vec<Tab> = asked.into_iter().flatten().collect();
         if self.session.comparison().is_some() {
-            tabs.push(self.tab(
-                COMPARISON,
-                BranchesTexts::new(lang).comparison(),
-                Self::comparison,
-            ));
+            tabs.push(self.tab(COMPARISON, branches.comparison(), Self::comparison));
         }
         if self.arrangement.window.is_tight {
             tabs.extend(self.table_tabs());
@@ -92,6 +96,22 @@ impl Page {
     fn tab(self: &Rc<Self>, id: &'static str, title: &'static str, view: fn(&Self) -> Html) -> Tab {
         let page = self.clone();
         Tab::new(id, title, move || view(&page))
+    }
+
+    /// A tab that exists from the user's request until its button closes it.
+    fn asked_tab(
+        self: &Rc<Self>,
+        id: &'static str,
+        title: &'static str,
+        view: fn(&Rc<Self>) -> Html,
+    ) -> Option<Tab> {
+        let page = self.clone();
+        let render = move || {
+            let close = page.arrangement.details.on_close(id).reform(|_| ());
+            let close = button("quiet", DialogTexts::new(page.lang).close(), close);
+            panel("panel-asked", title, close, view(&page))
+        };
+        (self.arrangement.details.is_asked(id)).then(|| Tab::new(id, title, render))
     }
 
     pub(super) fn logs(&self) -> Html {
@@ -177,22 +197,46 @@ impl Page {
         }
     }
 
-    fn comparison(&self) -> Html {
-        html! {
-            if let Some(view) = self.session.comparison() {
-                <Comparison view={Shared::new(&view)} />
-            }
-        }
+    fn editor(self: &Rc<Self>) -> Html {
+        self.files
+            .editor(self.acts, self.arrangement.details.on_close(EDITOR))
     }
 
-    fn prepared(self: &Rc<Self>) -> Html {
-        let Some(prepare) = &self.preparing.prepare else {
+    fn seeds(self: &Rc<Self>) -> Html {
+        self.files.seeds(self.run.is_trace)
+    }
+
+    fn branches(self: &Rc<Self>) -> Html {
+        let on_compare = self.arrangement.details.on_tab.reform(|()| COMPARISON);
+        html! { <Branches time={self.time.clone()} {on_compare} /> }
+    }
+
+    fn comparison(&self) -> Html {
+        let (texts, Some(view)) = (BranchesTexts::new(self.lang), self.session.comparison()) else {
             return Html::default();
         };
-        let views = self.presentable().into_iter();
-        let views = views.map(|view| (view.id.into(), view.title.into()));
-        // One branch is always shown.
-        let moment = (self.still.0.unwrap_or(BranchId(0)), self.still.1);
-        presentation::prepare(prepare, views.collect(), moment, self.lang)
+        let (other, close) = (
+            view.sides[1].branch,
+            self.arrangement.details.on_close(COMPARISON),
+        );
+        let end = self.on_act.reform(move |_| {
+            close.emit(());
+            Act::Compare(None)
+        });
+        let controls = [
+            button(
+                "quiet",
+                texts.swap(),
+                self.on_act.reform(move |_| Act::Show(other)),
+            ),
+            button("quiet", DialogTexts::new(self.lang).close(), end),
+        ];
+        let table = comparison(&view, &self.on_act, self.lang);
+        panel(
+            "panel-comparison",
+            texts.comparison(),
+            Html::from_iter(controls),
+            table,
+        )
     }
 }

@@ -9,3 +9,8 @@ pub(crate) fn button(class: &'static str, text: &str, onclick: Callback<MouseEve
 pub(crate) fn button_with(class: &'static str, content: Html, press: Callback<MouseEvent>) -> Html {
     html! { <button type="button" {class} onclick={press}>{ content }</button> }
 }
+
+/// A button whose text is too short to name it.
+pub(crate) fn named_button(name: String, text: &str, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" class="quiet" aria-label={name.clone()} title={name} {onclick}>{ text }</button> }
+}

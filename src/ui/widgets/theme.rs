@@ -51,7 +51,7 @@ thread_local! {
 }
 
 impl Theme {
-    fn last() -> Rc<Self> {
+    pub(crate) fn current() -> Rc<Self> {
         let last = LAST.with_borrow(Clone::clone);
         last.unwrap_or_else(Self::renew)
     }
@@ -132,7 +132,7 @@ fn mix(colour: &str, percent: u32, ground: &str) -> String {
 /// Returns the theme, and renders again when the system or the page changes it.
 #[hook]
 pub fn use_theme() -> Rc<Theme> {
-    let theme = use_state_eq(Theme::last);
+    let theme = use_state_eq(Theme::current);
     let set = theme.clone();
     use_effect_with((), move |()| {
         let is_unread = set.paper.is_empty();

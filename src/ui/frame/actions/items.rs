@@ -112,7 +112,7 @@ impl ActionsProps {
             }
         }
         if self.may.allows("network") {
-            items.push(sheet(texts.conditions(), Sheet::Conditions));
+            items.push(sheet(texts.conditions(), Sheet::Conditions(None)));
         }
         if !self.is_lesson {
             let why = self.on_select.reform(|()| Some(Selection::Leader));

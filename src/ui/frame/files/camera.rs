@@ -1,24 +1,19 @@
 //! Takes and saves pictures of a part of the page, at one moment or at several.
 
-use std::rc::Rc;
-
 use gloo_timers::future::TimeoutFuture;
 use js_sys::Promise;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, HtmlCanvasElement};
-use yew::prelude::*;
 
-use super::name;
-use crate::raft::Time;
+use super::{RunFiles, name};
+use crate::raft::{Span, Time};
 use crate::ui::frame::setup::SetupTexts;
 use crate::ui::frame::transport::jump;
-use crate::ui::session::Session;
 use crate::ui::session::act::Act;
 use crate::ui::widgets::download;
 use crate::ui::widgets::picture::{Ground, Part, Picture, Shot, frame};
-use crate::ui::widgets::text::{Lang, use_lang};
-use crate::ui::widgets::theme::{Theme, use_theme};
+use crate::ui::widgets::theme::Theme;
 
 /// The time that the page needs to draw a new moment.
 pub(super) const SETTLED_MILLIS: u32 = 250;
@@ -42,85 +37,66 @@ pub(super) enum Moments {
 }
 
 #[derive(Clone, PartialEq)]
-pub(super) struct Wish {
+pub(super) struct PictureSettings {
     /// The name of a part of the page.
     pub(super) part: String,
     pub(super) format: ImageFormat,
     pub(super) ground: Ground,
     pub(super) moments: Moments,
-    /// In milliseconds.
-    pub(super) interval: f64,
+    pub(super) interval: Span,
     /// The most pictures in a series.
-    pub(super) count: usize,
+    pub(super) count: u32,
     /// `true` saves a series as one file.
     pub(super) is_sheet: bool,
 }
 
-impl Default for Wish {
+impl Default for PictureSettings {
     fn default() -> Self {
         Self {
             part: String::new(),
             format: ImageFormat::Png,
             ground: Ground::Page,
             moments: Moments::One,
-            interval: 50.0,
+            interval: Span::from_millis(50),
             count: 6,
             is_sheet: true,
         }
     }
 }
 
-/// Takes pictures of the shown run, in the page's theme and language.
-#[derive(Clone)]
-pub(super) struct Camera {
-    session: Session,
-    pub(super) theme: Rc<Theme>,
-    lang: Lang,
-}
-
-#[hook]
-pub(super) fn use_camera(session: &Session) -> Camera {
-    Camera {
-        session: session.clone(),
-        theme: use_theme(),
-        lang: use_lang(),
-    }
-}
-
-impl Camera {
+impl RunFiles {
     fn shoot(&self, part: &Part) -> Result<Shot, JsValue> {
-        let seed = SetupTexts::new(self.lang).seed().to_lowercase();
+        let seed = SetupTexts::new(self.lang.get()).seed().to_lowercase();
         let (run, at) = (self.session.run().seed, self.session.time().now);
         part.take(format!("Flotilla · {seed} {run} · {at}"))
     }
 
     pub(super) fn picture(&self, part: &Part, ground: Ground) -> Result<Picture, JsValue> {
         let shots = [self.shoot(part)?];
-        Picture::new(&shots, frame(&shots), ground, &self.theme)
+        Picture::new(&shots, frame(&shots), ground, &Theme::current())
     }
 
     /// Takes the pictures and saves them. `goes_on` receives the count after each picture; if it
     /// returns `false`, nothing is saved.
-    pub(super) async fn save(
+    pub(super) async fn save_pictures(
         &self,
-        wish: &Wish,
-        on_act: &Callback<Act>,
+        settings: &PictureSettings,
         goes_on: &dyn Fn(usize) -> bool,
     ) -> Result<(), JsValue> {
-        let (shots, times) = self.series(wish, on_act, goes_on).await?;
+        let (shots, times) = self.series(settings, goes_on).await?;
         if !goes_on(shots.len()) {
             return Ok(());
         }
         let frame = frame(&shots);
-        let each = if wish.is_sheet { shots.len() } else { 1 };
+        let each = if settings.is_sheet { shots.len() } else { 1 };
         for (place, (shots, times)) in shots.chunks(each).zip(times.chunks(each)).enumerate() {
             if place > 0 {
                 TimeoutFuture::new(APART_MILLIS).await;
             }
-            let picture = Picture::new(shots, frame, wish.ground, &self.theme)?;
+            let picture = Picture::new(shots, frame, settings.ground, &Theme::current())?;
             let script = self.session.script();
-            let name = |ending| name::of_picture(&script, &wish.part, times[0], ending);
-            match wish.format {
+            let name = |ending| name::of_picture(&script, &settings.part, times[0], ending);
+            match settings.format {
                 ImageFormat::Svg => download::file(&name("svg"), "image/svg+xml", &picture.svg()?),
                 ImageFormat::Png => save_bitmap(&picture.bitmap()?, &name("png")).await?,
             }
@@ -131,31 +107,33 @@ impl Camera {
     /// Returns the shots and their times, then moves the playhead back.
     async fn series(
         &self,
-        wish: &Wish,
-        on_act: &Callback<Act>,
+        settings: &PictureSettings,
         goes_on: &dyn Fn(usize) -> bool,
     ) -> Result<(Vec<Shot>, Vec<Time>), JsValue> {
         let (began, event) = (self.session.time().now, self.session.view().events);
         let (mut shots, mut times, mut last) = (Vec::new(), Vec::new(), (event, began));
         loop {
             // Another moment may render another element.
-            let part = Part::all().into_iter().find(|part| part.name == wish.part);
+            let part = Part::all()
+                .into_iter()
+                .find(|part| part.name == settings.part);
             shots.push(self.shoot(&part.ok_or(JsValue::NULL)?)?);
             times.push(self.session.time().now);
-            if wish.moments == Moments::One {
+            if settings.moments == Moments::One {
                 return Ok((shots, times));
             }
-            if shots.len() >= wish.count || !goes_on(shots.len()) {
+            if shots.len() >= settings.count as usize || !goes_on(shots.len()) {
                 break;
             }
-            let interval = (wish.interval * 1e3) as u64;
-            let next = match wish.moments {
-                Moments::Every => Act::Seek(Time(began.0 + interval * shots.len() as u64)),
+            let next = match settings.moments {
+                Moments::Every => {
+                    Act::Seek(Time(began.0 + settings.interval.0 * shots.len() as u64))
+                }
                 Moments::One | Moments::Events => jump(false),
             };
-            self.go(on_act, next).await;
+            self.go(next).await;
             let now = (self.session.view().events, self.session.time().now);
-            let has_ended = match wish.moments {
+            let has_ended = match settings.moments {
                 Moments::Every => now.1 == last.1,
                 // No important event follows.
                 Moments::One | Moments::Events => now.0 == last.0,
@@ -165,17 +143,17 @@ impl Camera {
             }
             last = now;
         }
-        self.go(on_act, Act::SeekEvent(event)).await;
+        self.go(Act::SeekEvent(event)).await;
         if self.session.time().now < began {
             // The playhead was later than its last event.
-            self.go(on_act, Act::Seek(began)).await;
+            self.go(Act::Seek(began)).await;
         }
         Ok((shots, times))
     }
 
     /// Applies a move and waits until the page has drawn the new moment.
-    async fn go(&self, on_act: &Callback<Act>, act: Act) {
-        on_act.emit(act);
+    async fn go(&self, act: Act) {
+        self.on_act.emit(act);
         loop {
             TimeoutFuture::new(SETTLED_MILLIS).await;
             if self.session.time().under_way.is_none() {

@@ -1,201 +1,273 @@
-//! The editor, in which the user changes the run's scenario and runs it again.
+//! The tab in which the user changes the run's scenario and runs it again.
+
+use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use web_sys::{HtmlElement, HtmlTextAreaElement};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use super::editing::{Author, Edited, EditorDraft};
-use super::lectures::errors_in;
+use super::RunFiles;
+use super::note::FileNote;
+use super::opening::{RunFile, lesson_errors};
 use super::texts::{EditorTexts, RunTexts};
 use crate::scenario::Error;
-use crate::ui::widgets::dialog::Dialog;
-use crate::ui::widgets::text::{Lang, use_lang};
+use crate::sim::Config;
+use crate::ui::frame::details::EDITOR;
+use crate::ui::widgets::button::button;
+use crate::ui::widgets::dom;
+use crate::ui::widgets::hooks::{Store, focus, focus_new};
+use crate::ui::widgets::shared::Shared;
+use crate::ui::widgets::text::use_lang;
 
+/// The storage key of the tab's draft.
+pub(super) const DRAFT: &str = "flotilla-draft";
+/// The id of the text area.
+const AREA: &str = "scenario-text";
 /// The text is checked after this pause in typing.
 const DEBOUNCE_MILLIS: u32 = 150;
 /// The height of a line in pixels, as in the style sheet.
 const LINE: u32 = 20;
 
-#[derive(Properties, PartialEq)]
-pub(crate) struct EditorProps {
-    /// `None` while the editor is closed.
-    pub(crate) draft: Option<EditorDraft>,
-    pub(crate) on_edit: Callback<Edited>,
+/// A text that is not the shown run.
+#[derive(Clone, PartialEq, Default)]
+pub(super) struct ScenarioDraft {
+    text: String,
+    errors: Vec<Error>,
+    /// `false` for an opened file with errors.
+    is_typed: bool,
+    /// The user has left the editor or opened another run since.
+    is_old: bool,
 }
 
-#[component]
-pub(crate) fn Editor(props: &EditorProps) -> Html {
-    let lang = use_lang();
-    let texts = EditorTexts::new(lang);
-    let (area, gutter) = (use_node_ref(), use_node_ref());
-    let check = use_mut_ref(|| None::<Timeout>);
-    let run = {
-        let (area, on_edit, check) = (area.clone(), props.on_edit.clone(), check.clone());
-        let draft = props.draft.clone();
-        Callback::from(move |()| {
-            check.replace(None);
-            let (Some(area), Some(draft)) = (area.cast::<HtmlTextAreaElement>(), draft.clone())
-            else {
-                return;
-            };
-            let text = area.value();
-            match errors_in(&text) {
-                errors if errors.is_empty() => on_edit.emit(Edited::Run(text)),
-                errors => {
-                    if let Some(error) = errors.first() {
-                        go_to(&area, &text, error.line);
-                    }
-                    on_edit.emit(Edited::Draft(EditorDraft {
-                        text,
-                        errors,
-                        ..draft
-                    }));
+/// Returns the draft from before the page was reloaded.
+pub(super) fn kept_draft() -> Option<Rc<ScenarioDraft>> {
+    let text = Store::Tab.recall(DRAFT)?;
+    Some(Rc::new(ScenarioDraft {
+        errors: errors_in(&text),
+        text,
+        is_typed: true,
+        is_old: true,
+    }))
+}
+
+fn errors_in(text: &str) -> Vec<Error> {
+    RunFile::parse(text).err().unwrap_or_default()
+}
+
+impl RunFiles {
+    fn draft(&self) -> Option<ScenarioDraft> {
+        self.state.borrow().draft.as_deref().cloned()
+    }
+
+    /// Also cancels the check of the previous draft. A typed draft is stored, so that it survives a reload.
+    fn set_draft(&self, draft: Option<ScenarioDraft>) {
+        match draft.as_ref().filter(|draft| draft.is_typed) {
+            Some(draft) => drop(Store::Tab.remember(DRAFT, &draft.text)),
+            None => Store::Tab.forget(DRAFT),
+        }
+        self.change(|state| (state.draft, state.draft_timer) = (draft.map(Rc::new), None));
+    }
+
+    /// Keeps only a typed draft.
+    pub(super) fn leave_draft(&self) {
+        let typed = self.draft().filter(|draft| draft.is_typed);
+        self.set_draft(typed.map(|draft| ScenarioDraft {
+            is_old: true,
+            ..draft
+        }));
+    }
+
+    /// Opens the editor with its earlier draft, or else with the shown run.
+    pub(super) fn edit(&self) {
+        self.set_draft(self.draft().map(|draft| ScenarioDraft {
+            is_old: true,
+            ..draft
+        }));
+        self.show_editor();
+    }
+
+    fn show_editor(&self) {
+        self.on_tab.emit(EDITOR);
+        focus_new(AREA.to_owned());
+    }
+
+    /// Shows an invalid file in the editor. A note lists its errors instead if the user has typed a draft, or if a
+    /// lesson or a presentation hides Details.
+    pub(super) fn edit_wrong(self: &Rc<Self>, text: &str, errors: Vec<Error>) {
+        if self.draft().is_some_and(|draft| draft.is_typed) {
+            return self.say(FileNote::errors(errors));
+        }
+        if self.session.run().is_card || self.session.presenting().of.is_some_and(|of| of.is_shown)
+        {
+            self.say(FileNote::errors(errors.clone()));
+        } else {
+            self.clear_note();
+            self.show_editor();
+        }
+        let text = text.replace("\r\n", "\n");
+        self.set_draft(Some(ScenarioDraft {
+            text,
+            errors,
+            ..ScenarioDraft::default()
+        }));
+    }
+
+    fn type_text(self: &Rc<Self>) {
+        let Some(area) = area() else { return };
+        let mut draft = ScenarioDraft {
+            text: area.value(),
+            is_typed: true,
+            ..self.draft().unwrap_or_default()
+        };
+        self.set_draft(Some(draft.clone()));
+        let files = self.clone();
+        let timer = Timeout::new(DEBOUNCE_MILLIS, move || {
+            draft.errors = errors_in(&draft.text);
+            files.set_draft(Some(draft));
+        });
+        self.state.borrow_mut().draft_timer = Some(timer);
+    }
+
+    fn run_text(self: &Rc<Self>) {
+        let Some(text) = area().map(|area| area.value()) else {
+            return;
+        };
+        let errors = match RunFile::parse(&text) {
+            Ok(file) => match lesson_errors(&file) {
+                errors if errors.is_empty() => {
+                    self.set_draft(None);
+                    return self.open_file(text, file, true);
                 }
+                errors => errors,
+            },
+            Err(errors) => errors,
+        };
+        go_to(errors.first().map_or(1, |error| error.line));
+        self.set_draft(Some(ScenarioDraft {
+            text,
+            errors,
+            ..self.draft().unwrap_or_default()
+        }));
+    }
+
+    /// `acts` counts the user's acts, after which the run's text may differ.
+    pub(crate) fn editor(self: &Rc<Self>, acts: u32, on_close: Callback<()>) -> Html {
+        let (draft, config) = (self.state.borrow().draft.clone(), self.session.run().config);
+        let run = self.callback(Self::run_text);
+        let onkeydown = move |event: KeyboardEvent| {
+            match event.key().as_str() {
+                "Enter" if event.ctrl_key() || event.meta_key() => run.emit(()),
+                "Escape" => on_close.emit(()),
+                _ => return,
             }
-        })
-    };
-    let onkeydown = {
-        let run = run.clone();
-        move |event: KeyboardEvent| {
-            if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
-                event.prevent_default();
-                run.emit(());
-            }
-        }
-    };
-    let revert = {
-        let check = check.clone();
-        props.on_edit.reform(move |_: MouseEvent| {
-            check.replace(None);
-            Edited::Revert
-        })
-    };
-    let oninput = {
-        let (on_edit, draft) = (props.on_edit.clone(), props.draft.clone());
-        move |event: InputEvent| {
-            let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
-            let Some(draft) = draft.clone() else {
-                return;
-            };
-            let by = Author::Hand;
-            let draft = EditorDraft { text, by, ..draft };
-            on_edit.emit(Edited::Draft(draft.clone()));
-            let on_edit = on_edit.clone();
-            let later = Timeout::new(DEBOUNCE_MILLIS, move || {
-                let errors = errors_in(&draft.text);
-                on_edit.emit(Edited::Draft(EditorDraft { errors, ..draft }));
-            });
-            // Cancels the earlier check.
-            check.replace(Some(later));
-        }
-    };
-    let onscroll = {
-        let gutter = gutter.clone();
-        move |event: Event| {
-            let area: HtmlTextAreaElement = event.target_unchecked_into();
-            if let Some(gutter) = gutter.cast::<HtmlElement>() {
-                let up = format!("translateY({}px)", -area.scroll_top());
-                // Setting a valid property cannot fail.
-                let _ = gutter.style().set_property("transform", &up);
-            }
-        }
-    };
-    let Some(draft) = &props.draft else {
-        return Html::default();
-    };
-    let to_line = {
-        let text = draft.text.clone();
-        let area = area.clone();
-        Callback::from(move |line: u32| {
-            if let Some(area) = area.cast::<HtmlTextAreaElement>() {
-                go_to(&area, &text, line);
-            }
-        })
-    };
-    html! {
-        <Dialog title={texts.scenario()} class="editor" on_close={props.on_edit.reform(|()| Edited::Close)}>
-            <div class="code mono" {onkeydown}>
-                <div class="gutter" aria-hidden="true" ref={gutter}>
-                    { numbers(&draft.text) }
-                    { for draft.errors.iter().map(|error| html! {
-                        <i style={format!("--row:{}", error.line.saturating_sub(1))} />
-                    }) }
-                </div>
-                <textarea ref={area} aria-describedby={draft.is_kept.then_some("editor-kept")} autofocus=true spellcheck="false" autocapitalize="off" wrap="off"
-                    aria-label={texts.text()} aria-invalid={(!draft.errors.is_empty()).to_string()}
-                    value={draft.text.clone()} {oninput} {onscroll} />
+            event.prevent_default();
+        };
+        html! {
+            <div class="editor" {onkeydown}>
+                <Editor files={self.clone()} {draft} version={(acts, Shared::new(&config))} />
             </div>
-            if draft.is_kept {
-                <p id="editor-kept">{ texts.kept() }</p>
-            }
-            { problems(&draft.errors, &to_line, lang) }
-            <div class="buttons">
-                <button type="button" class="primary" onclick={run.reform(|_| ())}>
-                    { texts.run_it() }<kbd>{ "Ctrl ⏎" }</kbd>
-                </button>
-                <button type="button" disabled={draft.by == Author::Run} onclick={revert}>
-                    { texts.revert() }
-                </button>
-            </div>
-        </Dialog>
+        }
     }
 }
 
-fn numbers(text: &str) -> String {
-    let lines = text.split('\n').count();
-    let mut numbers = String::new();
-    for line in 1..=lines {
-        numbers.push_str(&line.to_string());
-        numbers.push('\n');
-    }
-    numbers
+#[derive(Properties, PartialEq)]
+struct EditorProps {
+    files: Rc<RunFiles>,
+    draft: Option<Rc<ScenarioDraft>>,
+    version: (u32, Shared<Config>),
 }
 
-/// A press on an error goes to its line.
-fn problems(errors: &[Error], to_line: &Callback<u32>, lang: Lang) -> Html {
+/// A component, so that the run's text is not written anew in each frame.
+#[component]
+fn Editor(EditorProps { files, draft, .. }: &EditorProps) -> Html {
+    let lang = use_lang();
+    let (texts, run_texts) = (EditorTexts::new(lang), RunTexts::new(lang));
+    if draft.is_none() && files.session.run().is_trace {
+        return html! { <p class="empty">{ run_texts.is_trace() }</p> };
+    }
+    let of_run = || {
+        Rc::new(ScenarioDraft {
+            text: files.text(),
+            ..ScenarioDraft::default()
+        })
+    };
+    let ScenarioDraft {
+        text,
+        errors,
+        is_old,
+        ..
+    } = &*draft.clone().unwrap_or_else(of_run);
+    let onscroll = |event: Event| {
+        let area: Element = event.target_unchecked_into();
+        if let Some(gutter) = area.previous_element_sibling() {
+            // Setting a valid attribute cannot fail.
+            let _ =
+                gutter.set_attribute("style", &format!("translate: 0 {}px", -area.scroll_top()));
+        }
+    };
+    let numbers: String = (1..=text.split('\n').count())
+        .map(|line| format!("{line}\n"))
+        .collect();
     let problem = |error: &Error| {
         let line = error.line;
         html! {
             <li>
-                <button type="button" class="quiet" onclick={to_line.reform(move |_| line)}>
-                    <span>{ format!("{}:{}", error.line, error.column) }</span>
-                    { &error.message }
+                <button type="button" class="quiet" onclick={move |_| go_to(line)}>
+                    <span>{ format!("{line}:{}", error.column) }</span>{ &error.message }
                 </button>
             </li>
         }
     };
-    let texts = RunTexts::new(lang);
-    let verdict = match errors.len() {
-        0 => EditorTexts::new(lang).is_right().to_owned(),
-        count => texts.problems(count),
-    };
     html! {
         <>
+            <div class="code mono">
+                <div class="gutter" aria-hidden="true">
+                    { numbers }
+                    { for errors.iter().map(|error| html! { <i style={format!("--row:{}", error.line.saturating_sub(1))} /> }) }
+                </div>
+                <textarea id={AREA} aria-describedby={is_old.then_some("editor-kept")} spellcheck="false"
+                    autocapitalize="off" wrap="off" aria-label={texts.text()} aria-invalid={(!errors.is_empty()).to_string()}
+                    value={text.clone()} oninput={files.callback(RunFiles::type_text)} {onscroll} />
+            </div>
+            if *is_old { <p id="editor-kept">{ texts.kept() }</p> }
             <p class="verdict" role="status">
-                { verdict }
+                if errors.is_empty() { { texts.is_right() } } else { { run_texts.problems(errors.len()) } }
             </p>
             if !errors.is_empty() {
-                <ul class="problems mono" tabindex="0" role="list" aria-label={texts.problems_list()}>
+                <ul class="problems mono" tabindex="0" role="list" aria-label={run_texts.problems_list()}>
                     { for errors.iter().map(problem) }
                 </ul>
             }
+            <div class="buttons">
+                <button type="button" class="primary" onclick={files.callback(RunFiles::run_text)}>
+                    { texts.run_it() }<kbd>{ "Ctrl ⏎" }</kbd>
+                </button>
+                if draft.is_some() {
+                    { button("", texts.revert(), files.callback(|files| {
+                        files.set_draft(None);
+                        focus(&[AREA]);
+                    })) }
+                }
+            </div>
         </>
     }
 }
 
+fn area() -> Option<HtmlTextAreaElement> {
+    Some(dom::document()?.get_element_by_id(AREA)?.unchecked_into())
+}
+
 /// Selects a line and scrolls to it.
-fn go_to(area: &HtmlTextAreaElement, text: &str, line: u32) {
-    let before = (line as usize).saturating_sub(1);
-    let length = |line: &str| line.encode_utf16().count() as u32;
-    let mut lines = text.split('\n');
-    let start = lines
-        .by_ref()
-        .take(before)
-        .map(|line| length(line) + 1)
-        .sum();
-    let end = start + lines.next().map_or(0, length);
+fn go_to(line: u32) {
+    let Some(area) = area() else { return };
+    let (text, before) = (area.value(), (line as usize).saturating_sub(1));
+    let mut lengths = text
+        .split('\n')
+        .map(|line| line.encode_utf16().count() as u32);
+    let start = lengths.by_ref().take(before).map(|length| length + 1).sum();
     // Focusing a mounted field cannot fail.
     let _ = area.focus();
-    let _ = area.set_selection_range(start, end);
+    let _ = area.set_selection_range(start, start + lengths.next().unwrap_or(0));
     area.set_scroll_top((line.saturating_sub(4) * LINE) as i32);
 }

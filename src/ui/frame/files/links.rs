@@ -3,25 +3,22 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use gloo_events::EventListener;
 use wasm_bindgen::JsValue;
 use web_sys::Location;
-use yew::prelude::*;
+use yew::platform::spawn_local;
 
 use super::handed_in::HandedIn;
-use super::memory::{self, RememberedRun};
-use super::note::Note;
-use super::opening::TEXT;
-use super::own::{self, Own};
-use super::work::Work;
+use super::note::{FileNote, NoteKind};
+use super::texts::RunTexts;
+use super::{RunFiles, memory};
 use crate::raft::Time;
-use crate::scenario;
-use crate::timeline::share::{LECTURE, Lecture, Shared, decode, encode};
+use crate::timeline::share::{LECTURE, Lecture, ShareError, Shared, decode, encode};
 use crate::ui::frame::presentation;
 use crate::ui::session::act::{Act, LectureAct};
 use crate::ui::widgets::clipboard;
-use crate::ui::widgets::hooks::Store;
 
+/// The length limit of a message on Discord.
+const CUT_LINK_CHARS: usize = 2_000;
 /// The prefix of the fragment of a lesson's card.
 pub(crate) const LESSON: &str = "lesson/";
 /// The prefix of the fragment of a run that demonstrates a wrong rule.
@@ -86,80 +83,57 @@ pub(crate) fn is_return() -> bool {
     })
 }
 
-/// Opens the run in the address, or else the remembered run. Then opens each link that enters the
-/// address bar.
-#[hook]
-pub(super) fn use_links(work: &Work) {
-    let now = use_mut_ref(|| work.clone());
-    *now.borrow_mut() = work.clone();
-    use_effect_with((), move |()| {
-        let work = now.borrow().clone();
-        match memory::left() {
-            Some(left) => {
-                work.resume(left);
-                work.recall_lecture();
+impl RunFiles {
+    /// Opens the run in the address, or else continues the remembered run where the user left it.
+    pub(super) fn open_first_run(self: &Rc<Self>) {
+        let Some(left) = memory::left() else {
+            self.recall_lecture();
+            if let Some(speed) = memory::speed() {
+                self.on_act.emit(Act::Speed(speed));
             }
-            None => {
-                work.recall_lecture();
-                if let Some(speed) = memory::speed() {
-                    work.on_act.emit(Act::Speed(speed));
-                }
-                work.open_address();
-            }
-        }
-        let listeners = web_sys::window().map(|window| {
-            ["hashchange", "popstate"].map(|event| {
-                let now = now.clone();
-                EventListener::new(&window, event, move |_| {
-                    let work = now.borrow().clone();
-                    work.open_new_address();
-                })
-            })
-        });
-        move || drop(listeners)
-    });
-}
+            return self.open_address();
+        };
+        self.memory.borrow_mut().resumed(&left);
+        self.go_to(left.shared);
+        self.recall_source();
+        let mut note = FileNote::new(NoteKind::UntilPlay, RunTexts::restored);
+        note.offers_new_run = true;
+        self.say_in_lab(note);
+        self.recall_lecture();
+    }
 
-impl Work {
     fn recall_lecture(&self) {
         if let Some(lecture) = memory::lecture() {
             self.on_act
                 .emit(Act::Lecture(LectureAct::Recall(Rc::new(lecture))));
         }
-        self.memory.opened_lecture();
+        self.memory.borrow_mut().opened_lecture(&self.session);
     }
 
-    /// Continues a remembered run where the user left it.
-    fn resume(&self, left: RememberedRun) {
-        self.memory.resumed(&left);
-        self.go_to(left.shared);
-        // `own::text_of` checks later whether the text belongs to the run.
-        let own = Store::Tab.recall(TEXT).and_then(|text| {
-            let scenario = scenario::parse(&text).ok()?;
-            Some(Own { text, scenario })
-        });
-        self.own.replace(own.into_iter().collect());
-        self.say_in_lab(Note::Restored);
-    }
-
-    fn open_link(&self, mut shared: Shared) {
+    fn open_link(self: &Rc<Self>, mut shared: Shared) {
         // Save the current run's latest changes first.
-        self.memory.write();
-        self.memory.opened(&shared);
-        let homework = HandedIn::of(&shared);
-        let note = Note::Shared(shared.student.clone(), homework.tasks);
-        if let Some((branch, _)) = homework.start {
+        self.remember();
+        self.memory.borrow_mut().opened(&shared);
+        let (HandedIn { tasks, start }, student) = (HandedIn::of(&shared), shared.student.clone());
+        if let Some((branch, _)) = start {
             (shared.shown, shared.tick, shared.at) = (branch, 0, Time::ZERO);
         }
         self.go_to(shared);
-        if let Some((_, at)) = homework.start {
+        if let Some((_, at)) = start {
             self.on_act.emit(Act::Seek(at));
         }
-        self.say_in_lab(note);
+        self.say_in_lab(FileNote::new(
+            NoteKind::UntilPlay,
+            move |texts| match &student {
+                None => texts.shared().to_owned(),
+                Some(student) if tasks < 2 => texts.handed_in(student),
+                Some(student) => texts.tasks_handed_in(student, tasks),
+            },
+        ));
     }
 
     /// Shows a note, unless it would cover a card that is about to open.
-    fn say_in_lab(&self, note: Note) {
+    fn say_in_lab(self: &Rc<Self>, note: FileNote) {
         if self.session.lesson().is_none() || self.session.has_acted() {
             self.say(note);
         }
@@ -167,27 +141,27 @@ impl Work {
 
     fn go_to(&self, shared: Shared) {
         self.on_select.emit(shared.selected);
-        self.forget();
+        self.leave_run();
         self.on_act.emit(Act::OpenLink(Rc::new(shared)));
     }
 
     /// Opens the link in the address bar, unless it is already open.
-    fn open_new_address(&self) {
+    pub(super) fn open_new_address(self: &Rc<Self>) {
         if seen() != fragment() {
             self.open_address();
         }
     }
 
-    fn open_address(&self) {
+    fn open_address(self: &Rc<Self>) {
         let (before, fragment) = (seen(), see());
         if fragment.is_empty() || fragment.starts_with(LESSON) {
             return;
         }
         if let Some(rule) = fragment.strip_prefix(RULE) {
-            return self.show_rule(rule.to_owned());
+            return spawn_local(self.clone().show_rule(rule.to_owned()));
         }
         if fragment == EXAMPLE_LOG {
-            return self.check_example();
+            return spawn_local(self.clone().check_example());
         }
         let opened = match fragment.starts_with(LECTURE) {
             true => {
@@ -197,62 +171,75 @@ impl Work {
         };
         if let Err(why) = opened {
             // The same link can then be tried again. A card that stays open keeps its address.
-            show(if self.session.run().is_card {
-                &before
-            } else {
-                ""
-            });
-            self.say(Note::BadLink(why));
+            let is_card = self.session.run().is_card;
+            show(if is_card { &before } else { "" });
+            self.say(FileNote::link_error(RunTexts::bad_link, why));
         }
     }
 
-    pub(super) fn copy_link(&self) {
+    pub(super) fn copy_link(self: &Rc<Self>) {
         if let Some(place) = self.session.place_in_lecture() {
             return self.copy_lecture(place, None);
         }
-        let own = self.own.borrow();
-        match own::lesson(&self.session.script(), &own) {
-            Some(own) if !self.session.has_acted() => self.copy(&Shared::of(own.scenario.clone())),
-            _ => self.copy(&self.session.shared(self.selected)),
-        }
+        let lesson = self.original_lesson().map(Shared::of);
+        let shared = lesson.unwrap_or_else(|| self.session.shared(self.selected.get()));
+        self.copy(encode(&shared));
     }
 
     /// Copies a link that opens the presentation at `stop`, or at the playhead if that stop does
     /// not exist.
-    pub(super) fn copy_presentation(&self, stop: usize) {
+    pub(crate) fn copy_presentation(self: &Rc<Self>, stop: usize) {
         if let Some(place) = self.session.place_in_lecture() {
             return self.copy_lecture(place, Some(stop));
         }
         let mut shared = self.session.shared(None);
-        let mut presentation =
-            (shared.presentation.take()).unwrap_or_else(|| presentation::of_run(&self.session));
-        presentation.is_shown = true;
-        shared.presentation = Some(presentation);
+        shared
+            .presentation
+            .get_or_insert_with(|| presentation::of_run(&self.session))
+            .is_shown = true;
         shared.go_to_stop(stop);
-        self.copy(&shared);
+        self.copy(encode(&shared));
     }
 
-    fn copy(&self, shared: &Shared) {
-        match encode(shared) {
-            Err(why) => self.say(Note::NoLink(why)),
-            Ok(fragment) => self.copy_fragment(&fragment),
+    /// Copies a link that opens a run of the lecture before an audience at this stop, or in the lab where it was left.
+    pub(crate) fn copy_lecture(self: &Rc<Self>, place: usize, stop: Option<usize>) {
+        let mut lecture = self.session.lecture();
+        if let Some((run, stop)) = lecture.runs.get_mut(place).zip(stop) {
+            run.presentation.get_or_insert_default().is_shown = true;
+            run.go_to_stop(stop);
         }
+        self.copy(lecture.encode(place));
     }
 
-    pub(super) fn copy_fragment(&self, fragment: &str) {
+    fn copy(self: &Rc<Self>, fragment: Result<String, ShareError>) {
+        let fragment = match fragment {
+            Ok(fragment) => fragment,
+            Err(why) => return self.say(FileNote::link_error(RunTexts::no_link, why)),
+        };
         // The address of a card names the card.
         if !self.session.run().is_card {
-            show(fragment);
+            show(&fragment);
         }
-        let link = address(fragment);
-        let work = self.clone();
-        let has_homework = self.session.has_homework();
-        clipboard::copy(&link.clone(), move |copied| {
-            work.say(match copied {
-                true if has_homework => Note::CopiedHomework(link.len()),
-                true => Note::Copied(link.len()),
-                false => Note::CopyYourself(link),
+        let (files, link, has_homework) = (
+            self.clone(),
+            address(&fragment),
+            self.session.has_homework(),
+        );
+        let (length, is_long) = (link.len(), link.len() > CUT_LINK_CHARS);
+        clipboard::copy(&link.clone(), move |is_copied| {
+            let is_plain = is_copied && !has_homework && !is_long;
+            let kind = if is_plain {
+                NoteKind::Passing
+            } else {
+                NoteKind::Lasting
+            };
+            let mut note = FileNote::new(kind, move |texts| match is_copied {
+                true if has_homework => texts.copied_homework().to_owned(),
+                true => texts.copied(length),
+                false => texts.copy_yourself().to_owned(),
             });
+            (note.link, note.offers_file) = ((!is_copied).then_some(link), is_long);
+            files.say(note);
         });
     }
 }

@@ -1,23 +1,21 @@
 //! Remembers the last run as a link. The tab's storage restores it after a reload. Once the user
 //! has made the run their own, the browser's storage also keeps it for the next visit.
 
-use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
-use yew::prelude::*;
 
-use super::editing::DRAFT;
-use super::links;
-use super::own::is_same;
+use super::editor::DRAFT;
+use super::note::{FileNote, NoteKind};
+use super::source::is_same;
+use super::texts::RunTexts;
+use super::{RunFiles, links};
 use crate::raft::NodeId;
 use crate::scenario::Scenario;
 use crate::sim::Config;
 use crate::timeline::share::{Lecture, Shared, decode, encode};
 use crate::ui::session::{Session, is_bare};
-use crate::ui::widgets::hooks::{After, Store, use_document_event, use_frames, wake};
-use crate::ui::widgets::shared::Shared as Same;
+use crate::ui::widgets::hooks::Store;
 
 /// The least time between two writes.
 const EVERY_MILLIS: u32 = 2_000;
@@ -115,117 +113,69 @@ pub(crate) fn lecture() -> Option<Lecture> {
     Lecture::parse(&text.or_else(|| Store::Browser.recall(LECTURE))?).ok()
 }
 
-#[derive(Clone)]
-pub(crate) struct Memory(Rc<RefCell<MemoryWriter>>);
-
-struct MemoryWriter {
-    session: Session,
-    selected: Option<NodeId>,
-    on_forgotten: Callback<()>,
+pub(super) struct RunMemory {
     /// `false` while a fresh page only plays by itself, which is not worth remembering.
-    is_used: bool,
+    pub(super) is_used: bool,
+    /// Tells the page's first run from later ones.
+    first: Rc<Config>,
     /// The last two runs from links. Two suffice, because the user can go back by one run.
     guests: Vec<Shared>,
     written: Option<Shared>,
     /// The text of the lecture when it was last opened or written.
     lecture: String,
+    /// The next write.
+    timer: Option<Timeout>,
 }
 
-/// Stores the run shortly after each change, and when the page is hidden or left. Calls
-/// `on_forgotten` when a stored run can no longer be stored.
-#[hook]
-pub(crate) fn use_memory(
-    session: &Session,
-    selected: Option<NodeId>,
-    config: &Same<Config>,
-    on_forgotten: Callback<()>,
-) -> Memory {
-    let first = use_memo((), |()| config.clone());
-    let writer = use_mut_ref(|| MemoryWriter {
-        session: session.clone(),
-        selected,
-        on_forgotten: Callback::noop(),
-        is_used: is_told_of_a_run(),
-        guests: Vec::new(),
-        written: None,
-        lecture: String::new(),
-    });
-    {
-        let mut writer = writer.borrow_mut();
-        writer.session = session.clone();
-        writer.selected = selected;
-        writer.on_forgotten = on_forgotten;
-        writer.is_used |= *first != *config;
+impl RunFiles {
+    pub(super) fn remember_soon(self: &Rc<Self>) {
+        self.memory.borrow_mut().timer.get_or_insert_with(|| {
+            let files = self.clone();
+            Timeout::new(EVERY_MILLIS, move || files.remember())
+        });
     }
-    let used = use_callback((), {
-        let writer = writer.clone();
-        move |_: Event, ()| writer.borrow_mut().is_used = true
-    });
-    use_document_event("pointerdown", used.clone());
-    use_document_event("keydown", used.clone());
-    use_document_event("dragenter", used);
-    let memory = Memory(writer);
-    use_effect_with((), {
-        let memory = memory.clone();
-        move |()| {
-            let window = web_sys::window();
-            let document = window.as_ref().and_then(web_sys::Window::document);
-            let left = window.map(|window| {
-                let memory = memory.clone();
-                EventListener::new(&window, "pagehide", move |_| memory.write())
-            });
-            let hidden = document.map(|document| {
-                let memory = memory.clone();
-                EventListener::new(&document, "visibilitychange", move |_| memory.write())
-            });
-            move || drop((left, hidden))
+
+    pub(super) fn remember(self: &Rc<Self>) {
+        let is_lost = self
+            .memory
+            .borrow_mut()
+            .write(&self.session, self.selected.get());
+        if is_lost {
+            self.say(FileNote::new(NoteKind::Problem, RunTexts::forgotten));
         }
-    });
-    use_writing_later(&memory);
-    use_effect_with(selected, |_| wake());
-    memory
+    }
 }
 
-/// Schedules a write after each frame. Without frames, nothing changes.
-#[hook]
-fn use_writing_later(memory: &Memory) {
-    let (later, is_scheduled) = (use_mut_ref(|| None), use_memo((), |()| Cell::new(false)));
-    let memory = memory.clone();
-    let frame = use_callback((), move |_: f64, ()| {
-        if !is_scheduled.replace(true) {
-            let (memory, is_scheduled) = (memory.clone(), is_scheduled.clone());
-            let write = Timeout::new(EVERY_MILLIS, move || {
-                is_scheduled.set(false);
-                memory.write();
-            });
-            later.replace(Some(write));
+impl RunMemory {
+    pub(super) fn new(session: &Session) -> Self {
+        Self {
+            is_used: is_told_of_a_run(),
+            first: session.run().config,
+            guests: Vec::new(),
+            written: None,
+            lecture: String::new(),
+            timer: None,
         }
-        After::Rest
-    });
-    use_frames(frame);
-}
+    }
 
-impl Memory {
     /// Only the tab remembers a lecture that was merely opened: it must not replace an unfinished one in the browser.
-    pub(crate) fn opened_lecture(&self) {
-        let mut writer = self.0.borrow_mut();
-        writer.lecture = writer.session.lecture().write_with_ticks();
-        Store::Tab.remember(LECTURE, &writer.lecture);
+    pub(super) fn opened_lecture(&mut self, session: &Session) {
+        self.lecture = session.lecture().write_with_ticks();
+        Store::Tab.remember(LECTURE, &self.lecture);
     }
 
-    pub(crate) fn changed_lecture(&self) {
-        self.0.borrow_mut().lecture.clear();
+    pub(super) fn changed_lecture(&mut self) {
+        self.lecture.clear();
     }
 
     /// Notes that the shown run came from a link.
-    pub(crate) fn opened(&self, shared: &Shared) {
-        let guests = &mut self.0.borrow_mut().guests;
-        guests.insert(0, shared.clone());
-        guests.truncate(2);
+    pub(super) fn opened(&mut self, shared: &Shared) {
+        self.guests.insert(0, shared.clone());
+        self.guests.truncate(2);
     }
 
     /// Notes that a remembered run is shown again, which alone needs no write.
-    pub(crate) fn resumed(&self, left: &RememberedRun) {
+    pub(super) fn resumed(&mut self, left: &RememberedRun) {
         if left.is_guest {
             self.opened(&left.shared);
         }
@@ -233,52 +183,45 @@ impl Memory {
         if let Ok(link) = encode(&left.shared) {
             Store::Tab.remember(RUN, &link);
         }
-        self.0.borrow_mut().written = Some(left.shared.clone());
+        self.written = Some(left.shared.clone());
     }
 
-    pub(crate) fn write(&self) {
-        let on_forgotten = self.0.borrow_mut().write();
-        if let Some(on_forgotten) = on_forgotten {
-            on_forgotten.emit(());
-        }
-    }
-}
-
-impl MemoryWriter {
-    /// Returns `on_forgotten` if the run can no longer be stored.
-    fn write(&mut self) -> Option<Callback<()>> {
-        let lecture = self.session.lecture().write_with_ticks();
+    /// Returns `true` if a stored run or lecture can no longer be stored.
+    fn write(&mut self, session: &Session, selected: Option<NodeId>) -> bool {
+        self.timer = None;
+        self.is_used |= !Rc::ptr_eq(&self.first, &session.run().config);
+        let lecture = session.lecture().write_with_ticks();
         if lecture != self.lecture {
             Store::Tab.remember(LECTURE, &lecture);
             let was_kept = Store::Browser.recall(LECTURE).is_some();
             let is_kept = Store::Browser.remember(LECTURE, &lecture);
             self.lecture = lecture;
             if was_kept && !is_kept {
-                return Some(self.on_forgotten.clone());
+                return true;
             }
         }
         // The address already names the open card.
         if !self.is_used || links::seen().starts_with(links::LESSON) {
-            return None;
+            return false;
         }
         // A link cannot hold a trace. The empty entry keeps a reload from opening the browser's
         // run.
-        if self.session.run().is_trace {
+        if session.run().is_trace {
             Store::Tab.remember(RUN, "");
             self.written = None;
-            return None;
+            return false;
         }
-        let shared = self.session.shared(self.selected);
+        let shared = session.shared(selected);
         let written = self.written.as_ref();
         if written == Some(&shared) {
             // The user may have copied a link since the last write.
             Store::Tab.remember(ADDRESS, &links::seen());
-            return None;
+            return false;
         }
         // During a move, the playhead is not final. Write only if the branches have changed.
-        let is_under_way = self.session.time().under_way.is_some();
+        let is_under_way = session.time().under_way.is_some();
         if is_under_way && written.is_none_or(|old| are_same(&old.branches, &shared.branches)) {
-            return None;
+            return false;
         }
         let link = encode(&shared).ok();
         let write = |store: Store| match &link {
@@ -293,7 +236,7 @@ impl MemoryWriter {
         Store::Tab.remember(ADDRESS, &links::seen());
         let mut guests = self.guests.iter();
         // An untouched lesson still belongs to its author.
-        let is_lesson = shared.branches[0].lesson.is_some() && !self.session.has_acted();
+        let is_lesson = shared.branches[0].lesson.is_some() && !session.has_acted();
         let is_guest = is_lesson && shared.stops().is_empty()
             || guests.any(|guest| {
                 guest.stops() == shared.stops() && are_same(&guest.branches, &shared.branches)
@@ -307,7 +250,7 @@ impl MemoryWriter {
             }
         }
         self.written = Some(shared);
-        (was_kept && !is_kept).then(|| self.on_forgotten.clone())
+        was_kept && !is_kept
     }
 }
 

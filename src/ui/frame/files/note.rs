@@ -1,226 +1,188 @@
-//! The note about links and files under the header. It shows one message at a time, beside a
-//! running export.
+//! The note about links and files under the header. It shows one message at a time, beside the running jobs.
 
 use std::rc::Rc;
 
+use gloo_timers::callback::Interval;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::export::{ExportRef, Exporting};
-use super::texts::{EditorTexts, RunTexts};
-use crate::raft::Mutant;
+use super::RunFiles;
+use super::texts::RunTexts;
 use crate::scenario::{Error, LIVE_TITLE};
 use crate::timeline::share::ShareError;
 use crate::ui::frame::texts::ShellTexts;
-use crate::ui::frame::wrong_rules::WrongRulesTexts;
-use crate::ui::widgets::text::{Lang, use_lang};
+use crate::ui::session::act::Act;
+use crate::ui::widgets::button::button;
+use crate::ui::widgets::hooks::{RUN, focus_from, focus_new, is_attended};
+use crate::ui::widgets::text::Lang;
 
-/// The length limit of a message on Discord.
-const CUT_LINK_CHARS: usize = 2_000;
+pub(crate) const LINK_FIELD: &str = "link-field";
+/// The selector of the notes.
+const NOTES: &str = ".run-notes";
+/// A passing note disappears after this time, or a multiple of it while the user is at the note.
+const PASSING_MILLIS: u32 = 8_000;
 
-#[derive(Clone, PartialEq)]
-pub(crate) enum Note {
-    /// A link of this many characters is on the clipboard.
-    Copied(usize),
-    /// Like `Copied`, for a link that contains the steps of a homework.
-    CopiedHomework(usize),
-    /// The browser refused the clipboard, so the user must copy this link.
-    CopyYourself(String),
-    /// The run does not fit in a link.
-    NoLink(ShareError),
-    /// A link could not be opened.
-    BadLink(ShareError),
-    /// A scenario with this title was opened.
-    Opened(String),
-    /// A log is being checked: its name, and the progress in percent.
-    Checking(String, u8),
-    /// The shown run demonstrates this wrong rule.
-    Broken(Mutant),
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum NoteKind {
+    Passing,
+    Lasting,
+    /// Disappears once the run plays.
+    UntilPlay,
+    Problem,
+}
+
+pub(super) struct FileNote {
+    kind: NoteKind,
+    /// A function, so that the note follows the language.
+    text: Box<dyn Fn(RunTexts) -> String>,
+    pub(super) errors: Vec<Error>,
+    /// A link that the user must copy by hand.
+    pub(super) link: Option<String>,
+    /// Offers a file instead of a link that some programs cut.
+    pub(super) offers_file: bool,
+    pub(super) offers_new_run: bool,
+}
+
+impl FileNote {
+    pub(super) fn new<T: Into<String>>(
+        kind: NoteKind,
+        text: impl Fn(RunTexts) -> T + 'static,
+    ) -> Self {
+        let text = Box::new(move |texts| text(texts).into());
+        Self {
+            kind,
+            text,
+            errors: Vec::new(),
+            link: None,
+            offers_file: false,
+            offers_new_run: false,
+        }
+    }
+
+    pub(super) fn opened(title: String) -> Self {
+        Self::new(NoteKind::Passing, move |texts| {
+            texts.opened(if title == LIVE_TITLE {
+                texts.live()
+            } else {
+                &title
+            })
+        })
+    }
+
     /// A file is not a valid scenario or trace.
-    Wrong(Rc<[Error]>),
-    /// A lesson was opened despite these errors.
-    WrongLesson(Rc<[Error]>),
-    TooLarge,
-    Unreadable,
-    /// The remembered run is shown again.
-    Restored,
-    /// A link was opened; for homework, the student and the number of attempted tasks.
-    Shared(Option<String>, usize),
-    /// The run can no longer be remembered.
-    Forgotten,
-    /// The browser could not draw a picture.
-    NoPicture,
-    /// A file of the site could not be fetched, for this reason.
-    Unfetched(String),
-    /// Only the first of this many files was opened, with this result.
-    FirstOf(usize, Box<Note>),
+    pub(super) fn errors(errors: Vec<Error>) -> Self {
+        let count = errors.len();
+        Self {
+            errors,
+            ..Self::new(NoteKind::Problem, move |texts| texts.problems(count))
+        }
+    }
+
+    /// `failure` says whether the link could not be made or not be opened.
+    pub(super) fn link_error(failure: fn(RunTexts) -> &'static str, why: ShareError) -> Self {
+        Self::new(NoteKind::Problem, move |texts| {
+            format!("{} {}", failure(texts), texts.link_error(&why))
+        })
+    }
+
+    pub(super) fn unfetched(why: String) -> Self {
+        Self::new(NoteKind::Problem, move |texts| {
+            format!("{} {why}", texts.unfetched())
+        })
+    }
+
+    /// `chosen` is the number of chosen files, if only the first ones were read.
+    pub(super) fn among(mut self, chosen: Option<usize>) -> Self {
+        if let Some(count) = chosen {
+            let text = self.text;
+            self.text =
+                Box::new(move |texts| format!("{} {}", text(texts), texts.only_first(count)));
+        }
+        self
+    }
 }
 
-impl Note {
-    /// `of` is the number of chosen files, if only the first ones were read.
-    pub(super) fn among(self, of: Option<usize>) -> Self {
-        match of {
-            None => self,
-            Some(count) => Self::FirstOf(count, Box::new(self)),
+/// Moves the focus out of a note that is about to disappear.
+pub(super) fn leave_notes() {
+    focus_from(NOTES, &[RUN]);
+}
+
+impl RunFiles {
+    pub(super) fn say(self: &Rc<Self>, note: FileNote) {
+        if note.link.is_some() {
+            focus_new(LINK_FIELD.to_owned());
         }
-    }
-
-    fn is_bad(&self) -> bool {
-        !matches!(
-            self.of_one(),
-            Self::Copied(_)
-                | Self::CopiedHomework(_)
-                | Self::CopyYourself(_)
-                | Self::Opened(_)
-                | Self::Checking(..)
-                | Self::Broken(_)
-                | Self::Restored
-                | Self::Shared(..)
-        )
-    }
-
-    /// Returns `true` if the note disappears by itself.
-    pub(crate) fn is_passing(&self) -> bool {
-        match self.of_one() {
-            Self::Copied(_) => !self.is_cut_elsewhere(),
-            note => matches!(note, Self::Opened(_) | Self::Broken(_)),
-        }
-    }
-
-    /// `true` for a link that some programs cut.
-    fn is_cut_elsewhere(&self) -> bool {
-        let characters = match self {
-            Self::Copied(characters) | Self::CopiedHomework(characters) => *characters,
-            Self::CopyYourself(link) => link.len(),
-            _ => 0,
+        let files = self.clone();
+        let expire = move || {
+            if !is_attended(NOTES) {
+                files.clear_note();
+            }
         };
-        characters > CUT_LINK_CHARS
+        let timer = (note.kind == NoteKind::Passing).then(|| Interval::new(PASSING_MILLIS, expire));
+        self.change(|state| (state.note, state.note_timer) = (Some(note), timer));
     }
 
-    /// Unwraps `FirstOf`.
-    fn of_one(&self) -> &Self {
-        match self {
-            Self::FirstOf(_, note) => note,
-            note => note,
+    pub(super) fn clear_note(&self) {
+        leave_notes();
+        self.change(|state| (state.note, state.note_timer) = (None, None));
+    }
+
+    pub(super) fn notes(self: &Rc<Self>, is_playing: bool, texts: RunTexts) -> Html {
+        let mut state = self.state.borrow_mut();
+        state
+            .note
+            .take_if(|note| is_playing && note.kind == NoteKind::UntilPlay);
+        let note = |is_problem| {
+            let note = state.note.as_ref()?;
+            ((note.kind == NoteKind::Problem) == is_problem).then(|| self.note(note, texts))
+        };
+        // The live regions always exist, so that screen readers announce new content.
+        html! {
+            <div class="run-notes">
+                <div role="status">{ for state.jobs.iter().filter_map(|job| self.job_note(job, texts)) }</div>
+                <div role="status">{ note(false) }</div>
+                <div role="alert">{ note(true) }</div>
+            </div>
         }
     }
-}
 
-pub(crate) struct NotedProps {
-    pub(crate) note: Option<Note>,
-    pub(crate) export: Option<ExportRef>,
-    pub(crate) on_export_end: Callback<()>,
-    pub(crate) on_close: Callback<()>,
-    pub(crate) on_new_run: Callback<()>,
-    pub(crate) on_save: Callback<()>,
-}
-
-pub(crate) fn noted(props: &NotedProps, lang: Lang) -> Html {
-    let bad = props.note.as_ref().is_some_and(Note::is_bad);
-    let class = classes!("run-note", bad.then_some("bad"));
-    // The live regions always exist, so that screen readers announce new content.
-    html! {
-        <div class="run-notes">
-            <div role="status">
-                if let Some(export) = props.export.clone() {
-                    <div class="run-note">
-                        <Exporting {export} on_end={props.on_export_end.clone()} />
-                    </div>
+    fn note(self: &Rc<Self>, note: &FileNote, texts: RunTexts) -> Html {
+        html! {
+            <div class={classes!("run-note", (note.kind == NoteKind::Problem).then_some("bad"))}>
+                <p>{ (note.text)(texts) }</p>
+                if !note.errors.is_empty() {
+                    <ul class="problems mono" tabindex="0" aria-label={texts.problems_list()}>
+                        { for note.errors.iter().map(|error| html! { <li>{ error.to_string() }</li> }) }
+                    </ul>
                 }
+                if let Some(link) = &note.link { { link_field(link, texts.lang()) } }
+                if note.offers_file {
+                    <p>{ texts.cut_elsewhere() }</p>
+                    { button("", texts.save(), self.callback(|files| files.save())) }
+                }
+                if note.offers_new_run {
+                    { button("", ShellTexts::new(texts.lang()).start_new_run(), self.callback(Self::start_anew)) }
+                }
+                { button("quiet", texts.dismiss(), self.callback(|files| files.clear_note())) }
             </div>
-            <div role="status">
-                if let Some(note) = props.note.as_ref().filter(|_| !bad) {
-                    <div class={class.clone()}>{ said(note, props, lang) }</div>
-                }
-            </div>
-            <div role="alert">
-                if let Some(note) = props.note.as_ref().filter(|_| bad) {
-                    <div {class}>{ said(note, props, lang) }</div>
-                }
-            </div>
-        </div>
-    }
-}
-
-fn said(note: &Note, props: &NotedProps, lang: Lang) -> Html {
-    let (texts, shell) = (RunTexts::new(lang), ShellTexts::new(lang));
-    let (whole, note) = (note, note.of_one());
-    let what = match note {
-        Note::Copied(length) => texts.copied(*length),
-        Note::CopiedHomework(_) => texts.copied_homework().to_owned(),
-        Note::CopyYourself(_) => texts.copy_yourself().to_owned(),
-        Note::NoLink(why) => format!("{} {}", texts.no_link(), texts.link_error(why)),
-        Note::BadLink(why) => format!("{} {}", texts.bad_link(), texts.link_error(why)),
-        Note::Opened(title) if title == LIVE_TITLE => texts.opened(texts.live()),
-        Note::Opened(title) => texts.opened(title),
-        Note::Checking(name, _) => texts.checking(name),
-        Note::Broken(rule) => WrongRulesTexts::new(lang).what(*rule).to_owned(),
-        Note::Wrong(errors) => texts.problems(errors.len()),
-        Note::WrongLesson(_) => texts.wrong_lesson().to_owned(),
-        Note::TooLarge => texts.too_large(),
-        Note::Unreadable => texts.unreadable().to_owned(),
-        Note::Restored => texts.restored().to_owned(),
-        Note::Shared(None, _) => texts.shared().to_owned(),
-        Note::Shared(Some(student), 0 | 1) => texts.handed_in(student),
-        Note::Shared(Some(student), tasks) => texts.tasks_handed_in(student, *tasks),
-        Note::Forgotten => texts.forgotten().to_owned(),
-        Note::NoPicture => texts.no_picture().to_owned(),
-        Note::Unfetched(why) => format!("{} {why}", texts.unfetched()),
-        Note::FirstOf(..) => String::new(),
-    };
-    html! {
-        <>
-            <p>
-                { what }
-                if let Note::FirstOf(count, _) = *whole {
-                    { " " }{ texts.only_first(count) }
-                }
-            </p>
-            if let Note::Wrong(errors) | Note::WrongLesson(errors) = note {
-                <ul class="problems mono" tabindex="0" aria-label={texts.problems_list()}>
-                    { for errors.iter().map(|error| html! { <li>{ error.to_string() }</li> }) }
-                </ul>
-            }
-            if let Note::Checking(name, percent) = note {
-                <progress max="100" value={percent.to_string()} aria-label={texts.checking(name)} />
-            }
-            if let Note::CopyYourself(link) = note {
-                <LinkField link={link.clone()} />
-            }
-            if note.is_cut_elsewhere() {
-                <p>{ texts.cut_elsewhere() }</p>
-                <button type="button" onclick={props.on_save.reform(|_| ())}>{ texts.save() }</button>
-            }
-            if *note == Note::Restored {
-                <button type="button" onclick={props.on_new_run.reform(|_| ())}>
-                    { shell.start_new_run() }
-                </button>
-            }
-            <button type="button" class="quiet" onclick={props.on_close.reform(|_| ())}>
-                { if let Note::Checking(..) = note { EditorTexts::new(lang).stop() } else { texts.dismiss() } }
-            </button>
-        </>
-    }
-}
-
-#[derive(Properties, PartialEq)]
-pub(crate) struct LinkFieldProps {
-    pub(crate) link: String,
-}
-
-/// A field with the link selected, for copying by hand.
-#[component]
-pub(crate) fn LinkField(props: &LinkFieldProps) -> Html {
-    let texts = RunTexts::new(use_lang());
-    let node = use_node_ref();
-    use_effect_with(node.clone(), |node| {
-        if let Some(field) = node.cast::<HtmlInputElement>() {
-            // Focusing a mounted field cannot fail.
-            let _ = field.focus();
-            field.select();
         }
-    });
+    }
+
+    /// Starts a new run with this run's settings and seed.
+    fn start_anew(self: &Rc<Self>) {
+        let run = self.session.run();
+        self.clear_note();
+        self.on_act.emit(Act::NewRun {
+            config: Box::new((*run.config).clone()),
+            seed: run.seed,
+        });
+    }
+}
+
+/// A field for copying a link by hand. It has the id [`LINK_FIELD`], and selects the link when it gets the focus.
+pub(crate) fn link_field(link: &str, lang: Lang) -> Html {
+    let onfocus = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
     html! {
-        <input ref={node} class="mono" readonly=true aria-label={texts.link()} value={props.link.clone()} />
+        <input id={LINK_FIELD} class="mono" readonly=true aria-label={RunTexts::new(lang).link()} value={link.to_owned()} {onfocus} />
     }
 }

@@ -1,82 +1,64 @@
-//! Opens the user's files, which are scenarios or traces.
+//! Opens the user's files, which are scenarios, lectures or traces. They are chosen, or dropped anywhere on the page.
 
 use std::rc::Rc;
 
 use js_sys::Uint8Array;
+use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::File;
-use web_sys::FileList;
+use web_sys::{DragEvent, File, FileList, HtmlElement, HtmlInputElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::checking::LogFiles;
-use super::editing::{Author, EditorDraft, wrong_lesson};
-use super::note::Note;
-use super::own::Own;
-use super::work::Work;
-
-use crate::scenario::{self, Error, MAX_FILE_BYTES, Scenario};
+use super::job::JobKind;
+use super::note::{FileNote, NoteKind};
+use super::texts::RunTexts;
+use super::{RunFiles, links};
+use crate::scenario::{self, Error, Failure, MAX_FILE_BYTES, Scenario, lesson};
 use crate::timeline::share::Lecture;
 use crate::trace::{self, MAX_TRACE_BYTES, Split};
+use crate::ui::frame::details::PRESENTATION;
 use crate::ui::session::act::Act;
-use crate::ui::widgets::hooks::Store;
+use crate::ui::widgets::dom;
 
-/// The storage key of the last opened scenario's original text.
-pub(super) const TEXT: &str = "flotilla-text";
+const FILE_INPUT: &str = "open-files";
+/// Number of a lesson's seeds that the page checks before opening it.
+const SEEDS_LOOKED_AT: u64 = 5;
 
-/// The result of reading a file.
-enum Incoming {
-    /// A scenario and its text.
-    Scenario(Rc<Scenario>, String),
-    Lecture(Lecture, String),
-    Log(LogFiles),
-    /// An invalid scenario's text and errors.
-    Wrong(String, Vec<Error>),
-    /// The file holds no text.
-    Undecoded(Error),
-    TooLarge,
-    Unreadable,
+/// A file that the editor can show.
+pub(super) enum RunFile {
+    Scenario(Rc<Scenario>),
+    Lecture(Lecture),
 }
 
-/// Reads the first file, and the following ones if all are traces, which then belong to one
-/// cluster. Also returns the number of files read.
-async fn read(files: &[File]) -> (Incoming, usize) {
-    let mut log = LogFiles::default();
-    let mut size = 0.0;
-    for file in files {
-        size += file.size();
-        if size > MAX_TRACE_BYTES as f64 {
-            return (Incoming::TooLarge, files.len());
-        }
-        let Ok(bytes) = JsFuture::from(file.array_buffer()).await else {
-            return (Incoming::Unreadable, log.texts.len() + 1);
-        };
-        let bytes = Uint8Array::new(&bytes).to_vec();
-        let start = bytes[..bytes.len().min(MAX_FILE_BYTES)].to_vec();
-        match trace::decode(bytes) {
-            Ok(text) if is_trace(&file.name(), &text) => {
-                log.names.push(file.name());
-                log.texts.push(text);
-            }
-            Ok(text) if log.texts.is_empty() => return (scenario(text, &start), 1),
-            Ok(_) => break,
-            Err(why) => {
-                let message = format!("{}: {why}", file.name());
-                return (Incoming::Undecoded(whole(message)), files.len());
-            }
-        }
+impl RunFile {
+    pub(super) fn parse(text: &str) -> Result<Self, Vec<Error>> {
+        Ok(match scenario::is_lecture(text) {
+            true => Self::Lecture(Lecture::parse(text)?),
+            false => Self::Scenario(Rc::new(scenario::parse(text)?)),
+        })
     }
-    let count = log.texts.len();
-    (Incoming::Log(log), count)
 }
 
-/// Returns an error about a file as a whole.
-const fn whole(message: String) -> Error {
-    Error {
-        line: 1,
+/// Returns the errors that a lesson shows in its first seeds. The command line checks all of them.
+pub(super) fn lesson_errors(file: &RunFile) -> Vec<Error> {
+    let RunFile::Scenario(scenario) = file else {
+        return Vec::new();
+    };
+    let Some(lesson) = &scenario.lesson else {
+        return Vec::new();
+    };
+    let first = *lesson.seeds.start();
+    let seeds = first..=(first + SEEDS_LOOKED_AT - 1).min(*lesson.seeds.end());
+    let error = |Failure { line, message, .. }| Error {
+        line,
         column: 1,
         message,
-    }
+    };
+    lesson::check(scenario, seeds)
+        .into_iter()
+        .map(error)
+        .collect()
 }
 
 /// No scenario begins with a brace or contains `"nid":`, the field that names a trace's node.
@@ -90,108 +72,154 @@ fn is_trace(name: &str, text: &str) -> bool {
         || text.contains("\\\"nid\\\":")
 }
 
-/// Parses `text`, which was decoded from `bytes`.
-fn scenario(text: String, bytes: &[u8]) -> Incoming {
-    if text.len() > MAX_FILE_BYTES {
-        return Incoming::TooLarge;
-    }
-    if let Some(error) = trace::undecoded(bytes, &text) {
-        return Incoming::Wrong(text, vec![error]);
-    }
-    if scenario::is_lecture(&text) {
-        return match Lecture::parse(&text) {
-            Ok(lecture) => Incoming::Lecture(lecture, text),
-            Err(errors) => Incoming::Wrong(text, errors),
-        };
-    }
-    match scenario::parse(&text) {
-        Ok(scenario) => Incoming::Scenario(Rc::new(scenario), text),
-        Err(errors) => Incoming::Wrong(text, errors),
+/// Opens the browser's dialog for files.
+pub(crate) fn choose_files() {
+    if let Some(input) = dom::document().and_then(|document| document.get_element_by_id(FILE_INPUT))
+    {
+        input.unchecked_into::<HtmlElement>().click();
     }
 }
 
-impl Work {
-    /// Returns a callback that opens the first of the files, or all if they are traces.
-    pub(super) fn take(&self) -> Callback<FileList> {
-        let work = self.clone();
-        Callback::from(move |files: FileList| {
-            let files: Vec<File> = (0..files.length()).filter_map(|at| files.get(at)).collect();
-            if files.is_empty() {
-                return;
-            }
-            let work = work.clone();
-            spawn_local(async move {
-                let (incoming, read) = read(&files).await;
-                let unread = read < files.len();
-                work.took(incoming, &files[0].name(), unread.then_some(files.len()));
-            });
-        })
-    }
-
-    /// `of` is the number of chosen files, if only the first ones were read.
-    fn took(&self, incoming: Incoming, name: &str, of: Option<usize>) {
-        let noted = |note: Note| note.among(of);
-        self.stop_checking();
-        match incoming {
-            Incoming::Scenario(scenario, text) => {
-                let errors = wrong_lesson(&scenario);
-                let is_lesson = scenario.lesson.is_some();
-                match errors.is_empty() {
-                    false => self.say(noted(Note::WrongLesson(errors.into()))),
-                    // The note would cover the lesson's card.
-                    true if is_lesson && of.is_none() => self.note.set(None),
-                    true => self.say(noted(Note::Opened(scenario.title.clone()))),
-                }
-                self.run(text, scenario);
-            }
-            Incoming::Lecture(lecture, text) => {
-                let title = if lecture.title.is_empty() {
-                    name
-                } else {
-                    &lecture.title
-                };
-                let note = noted(Note::Opened(title.to_owned()));
-                self.open_lecture_file(&text, lecture);
-                self.say(note);
-            }
-            Incoming::Log(files) => self.check_log(Rc::new(files), Split::AtTestsAndNewStarts, of),
-            // The editor could not say that other files were skipped.
-            Incoming::Wrong(text, errors) if of.is_none() => self.show_wrong(text, errors),
-            Incoming::Wrong(_, errors) => self.complain(noted(Note::Wrong(errors.into()))),
-            Incoming::Undecoded(error) => self.complain(noted(Note::Wrong([error].into()))),
-            Incoming::TooLarge => self.complain(noted(Note::TooLarge)),
-            Incoming::Unreadable => self.complain(noted(Note::Unreadable)),
-        }
-    }
-
-    /// Runs the scenario from its start, and remembers its text.
-    pub(super) fn run(&self, text: String, scenario: Rc<Scenario>) {
-        Store::Tab.remember(TEXT, &text);
-        let own = Own {
-            text,
-            scenario: (*scenario).clone(),
+impl RunFiles {
+    pub(super) fn file_input(self: &Rc<Self>) -> Html {
+        let files = self.clone();
+        let onchange = move |event: Event| {
+            let input: HtmlInputElement = event.target_unchecked_into();
+            files.take(input.files());
+            // Clear the field, so that the same file can be opened again.
+            input.set_value("");
         };
-        let mut owns = self.own.borrow_mut();
-        owns.insert(0, own);
-        owns.truncate(2);
-        drop(owns);
-        self.forget_draft();
-        self.editing.set(false);
-        self.on_act.emit(Act::Open(scenario));
+        // Accept any type: phones do not know ours, and the content tells the format.
+        html! { <input id={FILE_INPUT} type="file" multiple=true hidden=true {onchange} /> }
     }
 
-    /// Shows an invalid scenario in the editor, unless that would overwrite the user's draft.
-    fn show_wrong(&self, text: String, errors: Vec<Error>) {
-        if self.has_written() {
-            return self.complain(Note::Wrong(errors.into()));
+    /// Follows a drag of files over the page.
+    pub(super) fn drag(self: &Rc<Self>, event: &Event) {
+        let Some(event) = event.dyn_ref::<DragEvent>() else {
+            return;
+        };
+        let Some(data) = event
+            .data_transfer()
+            .filter(|data| data.types().includes(&"Files".into(), 0))
+        else {
+            return;
+        };
+        // By default the browser refuses the drop, or navigates to the file.
+        event.prevent_default();
+        let is_over = match event.type_().as_str() {
+            "drop" => {
+                self.take(data.files());
+                false
+            }
+            // A drag from one element to another stays over the page.
+            "dragleave" => event.related_target().is_some(),
+            _ => true,
+        };
+        self.change(|state| state.is_dragged_over = is_over);
+    }
+
+    fn take(self: &Rc<Self>, list: Option<FileList>) {
+        let chosen: Vec<File> = (0..).map_while(|place| list.as_ref()?.get(place)).collect();
+        if chosen.is_empty() {
+            return;
         }
-        self.note.set(None);
-        self.set_draft(EditorDraft {
-            text: text.replace("\r\n", "\n"),
-            errors,
-            by: Author::File,
-            is_kept: false,
+        let files = self.clone();
+        spawn_local(async move {
+            files.end_job(JobKind::Check);
+            if let Err(note) = files.read(&chosen).await {
+                files.say(note);
+            }
         });
-        self.editing.set(true);
+    }
+
+    /// Opens the first file, and the following ones if all are traces, which then belong to one cluster.
+    async fn read(self: &Rc<Self>, chosen: &[File]) -> Result<(), FileNote> {
+        let unless_all = |read: usize| (read < chosen.len()).then_some(chosen.len());
+        let too_large = FileNote::new(NoteKind::Problem, RunTexts::too_large);
+        let (mut log, mut size) = (LogFiles::default(), 0.0);
+        for file in chosen {
+            let name = file.name();
+            size += file.size();
+            if size > MAX_TRACE_BYTES as f64 {
+                return Err(too_large);
+            }
+            let Ok(bytes) = JsFuture::from(file.array_buffer()).await else {
+                return Err(FileNote::new(NoteKind::Problem, RunTexts::unreadable)
+                    .among(unless_all(log.texts.len() + 1)));
+            };
+            let bytes = Uint8Array::new(&bytes).to_vec();
+            let start = bytes[..bytes.len().min(MAX_FILE_BYTES)].to_vec();
+            let text = trace::decode(bytes).map_err(|why| {
+                let message = format!("{name}: {why}");
+                FileNote::errors(vec![Error {
+                    line: 1,
+                    column: 1,
+                    message,
+                }])
+            })?;
+            if is_trace(&name, &text) {
+                log.names.push(name);
+                log.texts.push(text);
+            } else if !log.texts.is_empty() {
+                break;
+            } else if text.len() > MAX_FILE_BYTES {
+                return Err(too_large.among(unless_all(1)));
+            } else {
+                self.open_text(name, text, &start, unless_all(1));
+                return Ok(());
+            }
+        }
+        let chosen = unless_all(log.texts.len());
+        self.check_log(Rc::new(log), Split::AtTestsAndNewStarts, chosen);
+        Ok(())
+    }
+
+    /// `text` was decoded from `bytes`. `chosen` is the number of chosen files, if there were several.
+    fn open_text(self: &Rc<Self>, name: String, text: String, bytes: &[u8], chosen: Option<usize>) {
+        let file = match trace::undecoded(bytes, &text)
+            .map_or_else(|| RunFile::parse(&text), |error| Err(vec![error]))
+        {
+            Ok(file) => file,
+            Err(errors) if chosen.is_none() => return self.edit_wrong(&text, errors),
+            // The editor could not say that other files were skipped.
+            Err(errors) => return self.say(FileNote::errors(errors).among(chosen)),
+        };
+        let errors = lesson_errors(&file);
+        let note = match &file {
+            _ if !errors.is_empty() => {
+                let mut note = FileNote::new(NoteKind::Problem, RunTexts::wrong_lesson);
+                note.errors = errors;
+                Some(note)
+            }
+            // The note would cover the lesson's card.
+            RunFile::Scenario(scenario) if scenario.lesson.is_some() && chosen.is_none() => None,
+            RunFile::Scenario(scenario) => Some(FileNote::opened(scenario.title.clone())),
+            RunFile::Lecture(lecture) if lecture.title.is_empty() => Some(FileNote::opened(name)),
+            RunFile::Lecture(lecture) => Some(FileNote::opened(lecture.title.clone())),
+        };
+        self.open_file(text, file, false);
+        if let Some(note) = note {
+            self.say(note.among(chosen));
+        }
+    }
+
+    /// Runs the file from its start, and keeps its text. `is_typed` tells that it comes from the editor.
+    pub(super) fn open_file(self: &Rc<Self>, text: String, file: RunFile, is_typed: bool) {
+        self.keep_source(text, &file);
+        match file {
+            RunFile::Scenario(scenario) => {
+                self.leave_run();
+                self.on_act.emit(Act::Open(scenario));
+            }
+            RunFile::Lecture(lecture) => {
+                links::show("");
+                self.open_lecture(lecture, 0);
+                match is_typed {
+                    // The user wrote this one, so the browser remembers it.
+                    true => self.memory.borrow_mut().changed_lecture(),
+                    false => self.on_tab.emit(PRESENTATION),
+                }
+            }
+        }
     }
 }

@@ -1,15 +1,8 @@
 //! Prints pictures of the visible views instead of the page, whose layout only suits a screen.
 
-use std::cell::RefCell;
-use std::rc::Rc;
-
-use gloo_events::EventListener;
 use wasm_bindgen::JsValue;
-use web_sys::Element;
-use yew::prelude::*;
 
-use super::camera::{Camera, use_camera};
-use crate::ui::session::Session;
+use super::RunFiles;
 use crate::ui::widgets::dom;
 use crate::ui::widgets::picture::{Ground, Part};
 
@@ -21,9 +14,9 @@ const STILL: &str = "data-still";
 const TEXTS: &str = ".card, .presentation h1, .presentation .narration";
 
 /// Forces the light theme until it is dropped, because light ink is unreadable on white.
-pub(super) struct Light(Option<String>);
+pub(super) struct LightTheme(Option<String>);
 
-impl Light {
+impl LightTheme {
     pub(super) fn new() -> Self {
         let before = dom::root().and_then(|root| root.get_attribute(THEME));
         set_theme(Some("light"), true);
@@ -31,7 +24,7 @@ impl Light {
     }
 }
 
-impl Drop for Light {
+impl Drop for LightTheme {
     fn drop(&mut self) {
         set_theme(self.0.as_deref(), false);
     }
@@ -48,70 +41,42 @@ fn set_theme(theme: Option<&str>, is_still: bool) {
     }
 }
 
-/// Makes the browser's print command print pictures of the run.
-#[hook]
-pub(super) fn use_printing(session: &Session) {
-    let camera = use_mut_ref(|| None::<Camera>);
-    camera.replace(Some(use_camera(session)));
-    use_effect_with((), move |()| {
-        let (light, printed) = (Rc::new(RefCell::new(None)), Rc::new(RefCell::new(None)));
-        let listen = |event: &'static str, then: Box<dyn Fn()>| {
-            web_sys::window().map(|window| EventListener::new(&window, event, move |_| then()))
-        };
-        let listeners = [
-            // The page renders in its new colours between the two listeners.
-            listen("beforeprint", {
-                let light = light.clone();
-                Box::new(move || drop(light.replace(Some(Light::new()))))
-            }),
-            listen("beforeprint", {
-                let printed = printed.clone();
-                Box::new(move || {
-                    drop(
-                        printed.replace(
-                            camera
-                                .borrow()
-                                .as_ref()
-                                .and_then(|camera| print(camera).ok()),
-                        ),
-                    )
-                })
-            }),
-            listen("afterprint", {
-                Box::new(move || {
-                    light.replace(None);
-                    if let Some(printed) = printed.take() {
-                        printed.remove();
-                    }
-                })
-            }),
-        ];
-        move || drop(listeners)
-    });
-}
+impl RunFiles {
+    pub(super) fn begin_printing(&self) {
+        self.state
+            .borrow_mut()
+            .printing
+            .get_or_insert_with(LightTheme::new);
+    }
 
-/// Appends the element that the style sheet prints instead of the page.
-fn print(camera: &Camera) -> Result<Element, JsValue> {
-    let document = dom::document().ok_or(JsValue::NULL)?;
-    if document.query_selector(".recap")?.is_some() {
+    pub(super) fn end_printing(&self) {
+        self.state.borrow_mut().printing = None;
+        if let Some(sheet) =
+            dom::document().and_then(|page| page.query_selector(".printed").ok()?)
+        {
+            sheet.remove();
+        }
+    }
+
+    /// Appends the element that the style sheet prints instead of the page.
+    pub(super) fn print(&self) -> Result<(), JsValue> {
+        let document = dom::document().ok_or(JsValue::NULL)?;
         // The style sheet prints a recap as it is.
-        return Err(JsValue::NULL);
+        if document.query_selector(".recap, .printed")?.is_some() {
+            return Ok(());
+        }
+        let sheet = document.create_element("main")?;
+        sheet.set_class_name("printed");
+        let texts = document.query_selector_all(TEXTS)?;
+        for text in (0..texts.length()).filter_map(|place| texts.get(place)) {
+            sheet.append_child(&text.clone_node_with_deep(true)?)?;
+        }
+        for part in Part::all() {
+            let picture = self.picture(&part, Ground::Transparent)?.svg()?;
+            let section = format!("<section><h2>{}</h2>{picture}</section>", part.name);
+            sheet.insert_adjacent_html("beforeend", &section)?;
+        }
+        document.body().ok_or(JsValue::NULL)?.append_child(&sheet)?;
+        Ok(())
     }
-    let sheet = document.create_element("main")?;
-    sheet.set_class_name("printed");
-    let texts = document.query_selector_all(TEXTS)?;
-    for text in (0..texts.length()).filter_map(|place| texts.get(place)) {
-        sheet.append_child(&text.clone_node_with_deep(true)?)?;
-    }
-    let mut pictures = String::new();
-    for part in Part::all() {
-        let picture = camera.picture(&part, Ground::Transparent)?.svg()?;
-        pictures.push_str(&format!(
-            "<section><h2>{}</h2>{picture}</section>",
-            part.name
-        ));
-    }
-    sheet.insert_adjacent_html("beforeend", &pictures)?;
-    document.body().ok_or(JsValue::NULL)?.append_child(&sheet)?;
-    Ok(sheet)
 }

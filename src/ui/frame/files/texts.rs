@@ -6,8 +6,10 @@ use crate::timeline::share::{Limit, MAX_LINK_CHARS, ShareError};
 use crate::trace::MAX_TRACE_BYTES;
 
 catalogue! {
-    pub(crate) RepeatTexts {
-        title: "Repeat with 200 seeds", "Repetir con 200 semillas", "Repetir com 200 sementes";
+    pub(crate) SeedsTexts {
+        title: "200 seeds", "200 semillas", "200 sementes";
+        again: "Repeat the shown run", "Repetir la ejecución mostrada", "Repetir a execução mostrada";
+        repeat: "Repeat with 200 seeds", "Repetir con 200 semillas", "Repetir com 200 sementes";
         hint:
             "The same scenario with the seeds 1 to 200. What you did to the leader happens to whoever leads then. Press a maximum to watch its run.",
             "El mismo escenario con las semillas 1 a 200. Lo que hiciste al líder le ocurre a quien lidere entonces. Pulsa un máximo para ver su ejecución.",
@@ -23,14 +25,9 @@ catalogue! {
 }
 
 catalogue! {
-    pub(crate) FilesTexts {
-        title: "Menu", "Menú", "Menu";
-        drop_here: "Drop the file to open it", "Suelta el archivo para abrirlo", "Solte o arquivo para abri-lo";
-    }
-}
-
-catalogue! {
     pub(crate) RunTexts {
+        menu: "Menu", "Menú", "Menu";
+        drop_here: "Drop the file to open it", "Suelta el archivo para abrirlo", "Solte o arquivo para abri-lo";
         copy_link: "Copy link", "Copiar el enlace", "Copiar o link";
         open: "Open a file…", "Abrir un archivo…", "Abrir um arquivo…";
         save: "Save as a scenario", "Guardar como escenario", "Salvar como cenário";
@@ -40,6 +37,8 @@ catalogue! {
         export_shiviz: "Export for ShiViz", "Exportar para ShiViz", "Exportar para o ShiViz";
         picture: "Save a picture…", "Guardar una imagen…", "Salvar uma imagem…";
         checking(name: &str): "Checking {0}", "Se comprueba {0}", "Verificando {0}";
+        exporting(name: &str): "Writing {0}", "Se escribe {0}", "Escrevendo {0}";
+        stop: "Stop", "Detener", "Parar";
         is_trace:
             "A trace tells what was seen elsewhere: pass its file on",
             "Una traza cuenta lo que se vio en otra parte: envía su archivo",
@@ -208,8 +207,6 @@ catalogue! {
             "This is what you wrote here before, not the run that is shown. “Discard changes” shows that.",
             "Esto es lo que escribiste aquí antes, no la ejecución que se muestra. «Descartar los cambios» la muestra.",
             "Isto é o que você escreveu aqui antes, não a execução que se mostra. “Descartar as mudanças” a mostra.";
-        exporting(name: &str): "Writing {0}", "Se escribe {0}", "Escrevendo {0}";
-        stop: "Stop", "Detener", "Parar";
     }
 }
 
@@ -236,7 +233,7 @@ catalogue! {
         sheet: "On one sheet", "En una hoja", "Em uma folha";
         files: "As a file each", "Cada una en un archivo", "Cada uma em um arquivo";
         save: "Save", "Guardar", "Salvar";
-        taken(taken: usize, count: usize): "{0} of {1} taken", "{0} de {1} tomadas", "{0} de {1} tiradas";
+        taken(taken: usize, count: u32): "{0} of {1} taken", "{0} de {1} tomadas", "{0} de {1} tiradas";
         preview: "Preview", "Vista previa", "Pré-visualização";
     }
 }

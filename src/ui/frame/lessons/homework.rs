@@ -12,10 +12,10 @@ use super::state::Lessons;
 use super::texts::LessonTexts;
 use crate::timeline::share::{ShareError, Shared, encode};
 use crate::ui::frame::files::texts::RunTexts;
-use crate::ui::frame::files::{LinkField, address};
+use crate::ui::frame::files::{LINK_FIELD, address, link_field};
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::clipboard;
-use crate::ui::widgets::hooks::Store;
+use crate::ui::widgets::hooks::{Store, focus_new};
 use crate::ui::widgets::text::Lang;
 
 /// The storage key, before a lesson's id, for [`last_student`].
@@ -169,7 +169,10 @@ impl Lessons {
             Ok(link) => clipboard::copy(&link.clone(), move |is_copied| {
                 report(match is_copied {
                     true => HandIn::Copied(solved, tasks),
-                    false => HandIn::CopyYourself(link),
+                    false => {
+                        focus_new(LINK_FIELD.to_owned());
+                        HandIn::CopyYourself(link)
+                    }
                 });
             }),
         }
@@ -238,7 +241,7 @@ impl Lessons {
                         ~defaultValue={solved::last_name()} />
                 </label>
                 <button type="submit">{ texts.hand_in() }</button>
-                <div role="status">{ for status }if let Some(link) = link { <LinkField {link} /> }</div>
+                <div role="status">{ for status }if let Some(link) = link { { link_field(&link, texts.lang()) } }</div>
             </form>
         }
     }

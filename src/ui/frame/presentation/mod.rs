@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-pub(crate) use prepare::{Preparing, Request, prepare, use_prepare};
+pub(super) use prepare::DeletedStop;
 
 use super::details::OPERATIONS;
 use super::page::Page;
@@ -17,11 +17,10 @@ use crate::scenario::LIVE_TITLE;
 use crate::timeline::share::Presentation;
 use crate::ui::session::Session;
 use crate::ui::session::act::Act;
+use crate::ui::widgets::dom;
 use crate::ui::widgets::hooks::{CLUSTER, focus};
 use texts::PresentationTexts;
 
-/// The id of the tab that prepares a presentation.
-pub(crate) const PRESENTATION: &str = "presentation";
 /// The id that stands for no view beside the cluster.
 pub(crate) const NOTHING: &str = "nothing";
 
@@ -29,13 +28,9 @@ pub(crate) const NOTHING: &str = "nothing";
 pub(crate) fn of_run(session: &Session) -> Presentation {
     let of = session.presenting().of;
     of.map(Rc::unwrap_or_clone).unwrap_or_else(|| {
-        let title = session.script().title;
+        let title = Some(session.script().title).filter(|title| title != LIVE_TITLE);
         Presentation {
-            title: if title == LIVE_TITLE {
-                String::new()
-            } else {
-                title
-            },
+            title: title.unwrap_or_default(),
             ..Presentation::default()
         }
     })
@@ -51,8 +46,7 @@ pub(crate) fn show(session: &Session, is_shown: bool) -> Act {
 
 /// Asks the browser for the whole screen. A frame or a phone may refuse; the presentation then fills the window.
 pub(crate) fn fill_screen() {
-    let document = web_sys::window().and_then(|window| window.document());
-    let document = document.filter(web_sys::Document::fullscreen_enabled);
+    let document = dom::document().filter(web_sys::Document::fullscreen_enabled);
     if let Some(root) = document.and_then(|document| document.document_element()) {
         let _ = root.request_fullscreen();
     }
@@ -71,7 +65,7 @@ pub(crate) fn use_presented(
         .filter(|of| of.is_shown && !is_lesson);
     let was_shown = use_mut_ref(|| false);
     use_effect_with(presented.is_some(), move |&is_shown| {
-        let Some(document) = web_sys::window().and_then(|window| window.document()) else {
+        let Some(document) = dom::document() else {
             return;
         };
         if let Some(root) = document.document_element() {

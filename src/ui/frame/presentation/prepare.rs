@@ -5,254 +5,205 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::lecture::lecture;
 use super::texts::PresentationTexts;
-use super::{NOTHING, PRESENTATION, of_run, show};
-use crate::raft::Time;
+use super::{NOTHING, of_run};
+use crate::sim::Config;
 use crate::timeline::BranchId;
 use crate::timeline::share::{MAX_CAPTION_CHARS, MAX_STOPS, Presentation, Stop};
 use crate::ui::frame::files::texts::RunTexts;
-use crate::ui::session::Session;
+use crate::ui::frame::page::Page;
 use crate::ui::session::act::Act;
-use crate::ui::widgets::choice::Choice;
-use crate::ui::widgets::hooks::{RUN, focus, focus_new};
-use crate::ui::widgets::panel::panel;
-use crate::ui::widgets::text::Lang;
+use crate::ui::widgets::button::{button, named_button};
+use crate::ui::widgets::choice::choice;
+use crate::ui::widgets::hooks::focus_new;
 
 /// The id of the button that puts a deleted stop back.
 const PUT_BACK: &str = "put-back";
 
-#[derive(Clone)]
-pub(crate) struct Prepare {
-    pub(crate) session: Session,
-    pub(crate) on_act: Callback<Act>,
-    pub(crate) on_request: Callback<Request>,
-    /// The last deleted stop and its index, for putting it back.
-    deleted: UseStateHandle<Option<(usize, Stop)>>,
-    /// Closes the tab.
-    pub(crate) on_close: Callback<()>,
+pub(crate) struct DeletedStop {
+    /// Identifies the stop's run.
+    config: Rc<Config>,
+    place: usize,
+    stop: Stop,
 }
 
-/// A job for the run's menu, which handles links and files.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Request {
-    LinkToStop(usize),
-    LinkToLecture,
-    SaveLecture,
-}
-
-pub(crate) struct Preparing {
-    /// Present while the tab *Presentation* is open.
-    pub(crate) prepare: Option<Prepare>,
-    pub(crate) on_prepare: Callback<()>,
-    /// The number of requests, and the last one.
-    pub(crate) requested: Option<(u32, Request)>,
-}
-
-#[hook]
-pub(crate) fn use_prepare(
-    session: &Session,
-    on_act: &Callback<Act>,
-    on_tab: &Callback<&'static str>,
-) -> Preparing {
-    let prepares = use_state_eq(|| false);
-    let requested = use_state_eq(|| None::<(u32, Request)>);
-    let deleted = use_state_eq(|| None::<(usize, Stop)>);
-    // Stops belong to their run.
-    use_effect_with(Rc::as_ptr(&session.run().config).addr(), {
-        let deleted = deleted.setter();
-        move |_| deleted.set(None)
-    });
-    let on_prepare = use_callback((prepares.setter(), on_tab.clone()), |(), (set, on_tab)| {
-        set.set(true);
-        on_tab.emit(PRESENTATION);
-    });
-    let on_request = use_callback(requested.clone(), |request, last| {
-        last.set(Some((last.map_or(0, |(count, _)| count + 1), request)));
-    });
-    let close = prepares.setter();
-    let prepare = prepares.then(|| Prepare {
-        session: session.clone(),
-        on_act: on_act.clone(),
-        on_request,
-        deleted,
-        on_close: Callback::from(move |()| {
-            focus(&[RUN]);
-            close.set(false);
-        }),
-    });
-    Preparing {
-        prepare,
-        on_prepare,
-        requested: *requested,
-    }
-}
-
-impl Prepare {
-    /// Copies a link that opens at this stop. No link holds a trace.
-    fn on_link(&self, stop: usize) -> Option<Callback<MouseEvent>> {
-        let on_link = self.on_request.reform(move |_| Request::LinkToStop(stop));
-        (!self.session.run().is_trace).then_some(on_link)
-    }
-
-    /// Applies a change to the presentation.
-    fn change<E: 'static>(&self, change: impl Fn(&mut Presentation, E) + 'static) -> Callback<E> {
-        let (session, on_act) = (self.session.clone(), self.on_act.clone());
-        Callback::from(move |event| {
-            let mut of = of_run(&session);
-            change(&mut of, event);
-            on_act.emit(Act::Present(Some(Rc::new(of))));
-        })
-    }
-
-    /// Renders a text field with the placeholder `hint`.
-    fn line(
-        &self,
-        id: String,
-        (text, hint): (&str, &'static str),
-        change: impl Fn(&mut Presentation, String) + 'static,
-    ) -> Html {
-        let oninput = { self.change(change) }
-            .reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
-        html! { <input {id} value={text.to_owned()} placeholder={hint} maxlength={MAX_CAPTION_CHARS.to_string()} {oninput} /> }
-    }
-
-    /// Adds a stop at the playhead, in time order within its branch, and focuses its caption.
-    fn on_add(&self, branch: BranchId) -> Callback<MouseEvent> {
-        let session = self.session.clone();
-        self.change(move |of, _| {
-            let at = session.moment();
-            let mut stops = of.stops.iter();
-            let later = stops.position(|stop| stop.branch == branch && stop.at > at);
-            let place = later.unwrap_or(of.stops.len());
-            let caption = String::new();
-            of.stops.insert(
-                place,
-                Stop {
-                    branch,
-                    at,
-                    caption,
-                },
-            );
-            focus_new(caption_id(place));
-        })
-    }
-
-    fn on_delete(&self, place: usize) -> Callback<MouseEvent> {
-        let deleted = self.deleted.setter();
-        self.change(move |of, _| {
-            deleted.set(Some((place, of.stops.remove(place))));
-            focus_new(PUT_BACK.to_owned());
-        })
-    }
-
-    /// A deleted stop can be put back only while its branch exists.
-    fn is_deleted_of_a_branch(&self) -> bool {
-        let branches = self.session.time().branches;
-        let is_there = |stop: &Stop| branches.iter().any(|branch| branch.id == stop.branch);
-        { self.deleted.as_ref() }.is_some_and(|(_, stop)| is_there(stop))
-    }
-
-    /// Puts back the stop that was deleted last.
-    fn on_put_back(&self) -> Callback<MouseEvent> {
-        let deleted = self.deleted.clone();
-        self.change(move |of, _| {
-            if let Some((place, stop)) = (*deleted).clone() {
-                let place = place.min(of.stops.len());
-                of.stops.insert(place, stop);
-                deleted.set(None);
-                focus_new(caption_id(place));
-            }
-        })
-    }
-}
-
-/// Renders the tab. It offers the views for the place beside the cluster; the playhead is at `now`
-/// of `branch`.
-pub(crate) fn prepare(
-    props: &Prepare,
-    views: Vec<(AttrValue, AttrValue)>,
-    (branch, now): (BranchId, Time),
-    lang: Lang,
-) -> Html {
-    let texts = PresentationTexts::new(lang);
-    let of = of_run(&props.session);
-    let on_panel = props.change(|of, panel| of.panel = panel);
-    let on_present = {
-        let (session, on_act) = (props.session.clone(), props.on_act.clone());
-        move |_: MouseEvent| on_act.emit(show(&session, true))
-    };
-    let nothing = (NOTHING.into(), texts.nothing().into());
-    let options: Vec<_> = views.into_iter().chain([nothing]).collect();
-    let is_known = options.iter().any(|(id, _)| *id == of.panel);
-    let chosen = if is_known {
-        of.panel.clone().into()
-    } else {
-        options[0].0.clone()
-    };
-    let stops = of.stops.iter().enumerate();
-    let content = html! {
-        <div class="scroller prepare">
-            <p class="hint">{ texts.hint() }</p>
-            <label class="field">
-                <span>{ texts.title() }</span>
-                { props.line("presentation-title".into(), (&of.title, ""), |of, title| of.title = title) }
-            </label>
-            <label class="field">
-                <span>{ texts.beside() }</span>
-                <Choice {options} {chosen} on_choose={on_panel} />
-            </label>
-            <ol aria-label={texts.stops()}>
-                { for stops.map(|(place, stop)| row(props, place, stop, texts)) }
-            </ol>
-            if of.stops.is_empty() { <p class="hint">{ texts.no_stops() }</p> }
-            <div class="buttons">
-                if of.stops.len() < MAX_STOPS {
-                    <button type="button" onclick={props.on_add(branch)}>{ texts.add(now) }</button>
-                    if props.is_deleted_of_a_branch() {
-                        <button type="button" id={PUT_BACK} onclick={props.on_put_back()}>{ texts.put_back() }</button>
+impl Page {
+    pub(in crate::ui::frame) fn prepare(self: &Rc<Self>) -> Html {
+        let (texts, of) = (PresentationTexts::new(self.lang), of_run(&self.session));
+        let views = self
+            .presentable()
+            .into_iter()
+            .map(|view| (view.id, view.title.to_owned()));
+        let (ids, titles): (Vec<_>, _) =
+            views.chain([(NOTHING, texts.nothing().to_owned())]).unzip();
+        let chosen = ids.iter().position(|id| *id == of.panel).unwrap_or(0);
+        let page = self.clone();
+        let on_view = Callback::from(move |place: usize| {
+            page.change_presentation(|of| of.panel = ids[place].to_owned())
+        });
+        let title = self.text_field(
+            "presentation-title".into(),
+            texts.title(),
+            (&of.title, ""),
+            0,
+            |page, _, title| {
+                page.change_presentation(|of| of.title = title);
+            },
+        );
+        html! {
+            <div class="scroller prepare">
+                <p class="hint">{ texts.hint() }</p>
+                <label class="field"><span>{ texts.title() }</span>{ title }</label>
+                <label class="field"><span>{ texts.beside() }</span>{ choice(None, titles, chosen, on_view) }</label>
+                <ol aria-label={texts.stops()}>
+                    { for of.stops.iter().enumerate().map(|(place, stop)| self.stop_row(place, stop, texts)) }
+                </ol>
+                if of.stops.is_empty() { <p class="hint">{ texts.no_stops() }</p> }
+                <div class="buttons">
+                    if of.stops.len() < MAX_STOPS {
+                        { button("", &texts.add(self.view.now), self.on_row(0, |page, _| page.add_stop())) }
+                        if self.can_put_back() {
+                            <button type="button" id={PUT_BACK} onclick={self.on_row(0, |page, _| page.put_back())}>
+                                { texts.put_back() }
+                            </button>
+                        }
                     }
-                }
-                <button type="button" class="primary" onclick={on_present}>{ texts.present() }</button>
-                if let Some(onclick) = props.on_link(0) {
-                    <button type="button" {onclick}>{ RunTexts::new(lang).copy_link() }</button>
-                }
+                    { button("primary", texts.present(), self.on_presented.reform(|_| true)) }
+                    // No link holds a trace.
+                    if !self.run.is_trace { { button("", RunTexts::new(self.lang).copy_link(), self.on_link(0)) } }
+                </div>
+                { self.lecture(texts) }
             </div>
-            { lecture(props, texts) }
-        </div>
-    };
-    let close = html! {
-        <button type="button" class="quiet" onclick={props.on_close.reform(|_| ())}>{ texts.close() }</button>
-    };
-    panel("panel-presentation", texts.presentation(), close, content)
-}
-
-/// Renders a stop: the button that goes there, its caption, and its actions.
-fn row(props: &Prepare, place: usize, stop: &Stop, texts: PresentationTexts) -> Html {
-    let number = place + 1;
-    let on_caption = move |of: &mut Presentation, caption| of.stops[place].caption = caption;
-    let button = |name, sign: &str, onclick| sign_button(name, sign.into(), onclick);
-    let on_earlier = props.change(move |of, _| of.stops.swap(place - 1, place));
-    html! {
-        // Without keys, Yew matches rows from the end, and a new stop would shift the focus to another caption.
-        <li key={place}>
-            <button type="button" class="quiet" title={texts.go(number, stop.at.at)}
-                onclick={props.on_act.reform(move |_| Act::GoToStop(place))}>{ stop.at.at.to_string() }</button>
-            if place > 0 { { button(texts.earlier(number), "↑", on_earlier) } }
-            if let Some(on_link) = props.on_link(place) {
-                { button(texts.link(number), RunTexts::new(texts.lang()).link(), on_link) }
-            }
-            { button(texts.delete(number), "×", props.on_delete(place)) }
-            <label class="field">
-                <span class="visually-hidden">{ texts.caption(number) }</span>
-                { props.line(caption_id(place), (&stop.caption, texts.caption_hint()), on_caption) }
-            </label>
-        </li>
+        }
     }
-}
 
-pub(super) fn sign_button(name: String, sign: String, onclick: Callback<MouseEvent>) -> Html {
-    html! { <button type="button" class="quiet" aria-label={name.clone()} title={name} {onclick}>{ sign }</button> }
+    /// Renders a stop: the button that goes there, its actions, and its caption.
+    fn stop_row(self: &Rc<Self>, place: usize, stop: &Stop, texts: PresentationTexts) -> Html {
+        let (number, at) = (place + 1, stop.at.at);
+        let on_earlier = self.on_row(place, |page, place| {
+            page.change_presentation(|of| of.stops.swap(place - 1, place))
+        });
+        let shown = (&*stop.caption, texts.caption_hint());
+        let caption = self.text_field(
+            caption_id(place),
+            &texts.caption(number),
+            shown,
+            place,
+            |page, place, caption| {
+                page.change_presentation(|of| of.stops[place].caption = caption);
+            },
+        );
+        html! {
+            // Without keys, Yew matches rows from the end, and a new stop would shift the focus to another caption.
+            <li key={place}>
+                <button type="button" class="quiet" title={texts.go(number, at)}
+                    onclick={self.on_act.reform(move |_| Act::GoToStop(place))}>{ at.to_string() }</button>
+                if place > 0 { { named_button(texts.earlier(number), "↑", on_earlier) } }
+                if !self.run.is_trace { { named_button(texts.link(number), RunTexts::new(self.lang).link(), self.on_link(place)) } }
+                { named_button(texts.delete(number), "×", self.on_row(place, Self::delete_stop)) }
+                <div class="field">{ caption }</div>
+            </li>
+        }
+    }
+
+    /// A press that concerns the stop or the run at `place`.
+    pub(super) fn on_row(
+        self: &Rc<Self>,
+        place: usize,
+        act: fn(&Self, usize),
+    ) -> Callback<MouseEvent> {
+        let page = self.clone();
+        Callback::from(move |_| act(&page, place))
+    }
+
+    /// A title or a caption, which `change` takes with each key.
+    pub(super) fn text_field(
+        self: &Rc<Self>,
+        id: String,
+        label: &str,
+        (text, placeholder): (&str, &str),
+        place: usize,
+        change: fn(&Self, usize, String),
+    ) -> Html {
+        let page = self.clone();
+        let oninput = move |event: InputEvent| {
+            change(
+                &page,
+                place,
+                event.target_unchecked_into::<HtmlInputElement>().value(),
+            )
+        };
+        html! {
+            <input {id} aria-label={label.to_owned()} placeholder={placeholder.to_owned()} value={text.to_owned()}
+                maxlength={MAX_CAPTION_CHARS.to_string()} {oninput} />
+        }
+    }
+
+    fn on_link(self: &Rc<Self>, stop: usize) -> Callback<MouseEvent> {
+        self.on_row(stop, |page, stop| page.files.copy_presentation(stop))
+    }
+
+    fn change_presentation(&self, change: impl FnOnce(&mut Presentation)) {
+        let mut of = of_run(&self.session);
+        change(&mut of);
+        self.on_act.emit(Act::Present(Some(Rc::new(of))));
+    }
+
+    /// Adds a stop at the playhead, in time order within its branch.
+    fn add_stop(&self) {
+        // One branch is always shown.
+        let (branch, at) = (self.still.0.unwrap_or(BranchId(0)), self.session.moment());
+        let stops = of_run(&self.session).stops;
+        let later = stops
+            .iter()
+            .position(|stop| stop.branch == branch && stop.at > at);
+        self.insert_stop(
+            later.unwrap_or(stops.len()),
+            Stop {
+                branch,
+                at,
+                caption: String::new(),
+            },
+        );
+    }
+
+    fn insert_stop(&self, place: usize, stop: Stop) {
+        self.change_presentation(|of| {
+            let place = place.min(of.stops.len());
+            of.stops.insert(place, stop);
+            focus_new(caption_id(place));
+        });
+    }
+
+    fn delete_stop(&self, place: usize) {
+        self.change_presentation(|of| {
+            let (config, stop) = (self.run.config.clone(), of.stops.remove(place));
+            self.deleted_stop.replace(Some(DeletedStop {
+                config,
+                place,
+                stop,
+            }));
+        });
+        focus_new(PUT_BACK.to_owned());
+    }
+
+    /// A deleted stop can be put back only into its run, and while its branch exists.
+    fn can_put_back(&self) -> bool {
+        self.deleted_stop.borrow().as_ref().is_some_and(|deleted| {
+            Rc::ptr_eq(&deleted.config, &self.run.config)
+                && self
+                    .time
+                    .branches
+                    .iter()
+                    .any(|branch| branch.id == deleted.stop.branch)
+        })
+    }
+
+    fn put_back(&self) {
+        if let Some(DeletedStop { place, stop, .. }) = self.deleted_stop.take() {
+            self.insert_stop(place, stop);
+        }
+    }
 }
 
 fn caption_id(place: usize) -> String {

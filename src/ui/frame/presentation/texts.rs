@@ -45,7 +45,6 @@ catalogue! {
         link_lecture: "Copy a link to the lecture", "Copiar un enlace a la clase", "Copiar um link para a aula";
         last: "Last stop", "Última parada", "Última parada";
         next: "Next stop", "Parada siguiente", "Próxima parada";
-        close: "Close", "Cerrar", "Fechar";
         leave: "Back to the lab (Esc)", "Volver al laboratorio (Esc)", "Voltar ao laboratório (Esc)";
     }
 }

@@ -4,19 +4,22 @@
 mod own_raft;
 mod texts;
 
+use std::rc::Rc;
+
 use yew::prelude::*;
 
-use super::files::choose_files;
+use super::files::{RunFiles, choose_files};
 use super::lessons::to_lesson;
 use super::page::Page;
 use super::texts::ShellTexts;
 use crate::check::Property;
 use crate::raft::NodeId;
 use crate::sim::Coverage;
-use crate::trace::{Breach, Clue, SourceLine, TraceRemark, Verdict, WantedData};
-use crate::ui::session::act::{Act, use_act};
+use crate::trace::{Breach, Clue, SourceLine, TraceRemark, WantedData};
+use crate::ui::session::act::Act;
 use crate::ui::session::recorded::RecordedRun;
-use crate::ui::widgets::choice::Choice;
+use crate::ui::widgets::button::button;
+use crate::ui::widgets::choice::choice;
 use crate::ui::widgets::popover::Dropdown;
 use crate::ui::widgets::text::{Lang, use_lang};
 pub(super) use own_raft::OwnRaft;
@@ -25,29 +28,10 @@ use texts::RecordedTexts;
 /// The list shows at most this many runs, the worst ones.
 const LISTED_RUNS: usize = 2_000;
 
-#[derive(Properties, PartialEq)]
-pub(super) struct RecordedProps {
-    pub(super) run: RecordedRun,
-    /// The number of the event that is shown.
-    pub(super) event: u64,
-    pub(super) on_select: Callback<Option<NodeId>>,
-}
-
-impl Page {
-    /// Returns `None` for a simulated run.
-    pub(super) fn recorded(&self) -> Option<RecordedProps> {
-        Some(RecordedProps {
-            run: self.run.recorded.clone()?,
-            event: self.view.events,
-            on_select: self.selecting.on_node.clone(),
-        })
-    }
-}
-
 /// Renders the parts of a verdict.
-#[derive(Clone)]
-struct VerdictView {
+pub(super) struct VerdictView {
     run: RecordedRun,
+    /// The number of the event that is shown.
     event: u64,
     on_act: Callback<Act>,
     on_select: Callback<Option<NodeId>>,
@@ -55,149 +39,115 @@ struct VerdictView {
     texts: RecordedTexts,
 }
 
-#[hook]
-fn use_verdict(props: &RecordedProps) -> VerdictView {
-    let lang = use_lang();
-    VerdictView {
-        run: props.run.clone(),
-        event: props.event,
-        on_act: use_act(),
-        on_select: props.on_select.clone(),
-        lang,
-        texts: RecordedTexts::new(lang),
+impl Page {
+    /// Returns `None` for a simulated run.
+    pub(super) fn verdict(&self) -> Option<VerdictView> {
+        Some(VerdictView {
+            run: self.run.recorded.clone()?,
+            event: self.view.events,
+            on_act: self.on_act.clone(),
+            on_select: self.selecting.on_node.clone(),
+            lang: self.lang,
+            texts: RecordedTexts::new(self.lang),
+        })
     }
 }
 
-/// A press lists what was judged, what was not, and what the reader skipped.
-#[component]
-pub(super) fn RecordedBadge(props: &RecordedProps) -> Html {
-    let view = use_verdict(props);
-    let (verdict, texts, lang) = (props.run.verdict(), view.texts, view.lang);
-    let (class, result) = match verdict.breaches.first() {
-        Some(first) => (
-            "bad",
-            format!("✕ {}", texts.violated(first.violation.property.title(lang))),
-        ),
-        None => ("good", format!("✓ {}", texts.no_violation())),
-    };
-    let all = Property::ALL.len();
-    let mut more = format!(" · {}", texts.judged(all - verdict.not_judged.len(), all));
-    if let count @ 1.. = props.run.log.remarks.len() {
-        more += &format!(" · {}", texts.remark_count(count));
-    }
-    let panel = Callback::from(move |()| view.properties());
-    html! {
-        <div class={classes!("safety", class)} role="status" aria-label={ShellTexts::new(lang).safety()}>
-            <Dropdown id="safety" class="quiet" {panel}><span>{ result }{ more }</span></Dropdown>
-        </div>
-    }
+#[derive(Properties, PartialEq)]
+pub(super) struct RecordedBarProps {
+    pub(super) run: RecordedRun,
+    pub(super) files: Rc<RunFiles>,
 }
 
-/// The first violation and its cause, or the warnings; and the question about servers that start anew.
+/// The file, the choice of its runs, and the names of the servers. A component, because the list can be long.
 #[component]
-pub(super) fn RecordedFindings(props: &RecordedProps) -> Html {
-    let view = use_verdict(props);
-    let (verdict, log, texts) = (props.run.verdict(), &props.run.log, view.texts);
-    use_effect_with(props.run.clone(), {
-        let warned = verdict.warnings.first().map(|clue| clue.node);
-        let node = verdict
-            .breaches
-            .first()
-            .map_or(warned, |breach| breach.node);
-        let on_select = props.on_select.clone();
-        move |_| on_select.emit(node)
-    });
-    let cause = verdict
-        .cause
-        .iter()
-        .map(|clue| match clue.text.is_mistake() {
-            true => view.clue(texts.cause(), clue),
-            false => view.clue(texts.earlier(), clue),
-        });
-    // The question concerns the run that ends there as well as the one that begins.
-    let mut neighbours = log.runs.iter().skip(props.run.place).take(2);
-    let anew = neighbours.find(|(trace, _)| trace.starts_anew());
-    html! {
-        <div class="warnings findings">
-            { for verdict.breaches.first().map(|breach| view.breach(breach)) }
-            { for cause }
-            { for verdict.warnings.iter().map(|clue| view.clue(texts.warning(), clue)) }
-            if let Some((trace, _)) = anew {
-                <p>
-                    <span class="line">{ view.line(trace.first_line()) }</span>
-                    <span>
-                        { texts.question() }{ " " }
-                        <button type="button" class="link" onclick={log.on_same_cluster.reform(|_| ())}>{ texts.same_cluster() }</button>
-                    </span>
-                </p>
-            }
-        </div>
-    }
-}
-
-/// The file, the choice of its runs, and the names of the servers.
-#[component]
-pub(super) fn RecordedBar(props: &RecordedProps) -> Html {
-    let VerdictView {
-        run,
-        on_act,
-        lang,
-        texts,
-        ..
-    } = use_verdict(props);
-    let runs = &run.log.runs;
-    let option = |place: usize| {
-        let (
-            trace,
-            Verdict {
-                breaches, warnings, ..
-            },
-        ) = &runs[place];
-        let name = [
-            Some(texts.run_name(place + 1)),
-            trace.test().map(str::to_owned),
-        ];
-        let name = name.into_iter().flatten().collect::<Vec<_>>().join(", ");
-        let text = match breaches.first() {
-            Some(first) => format!("✕ {name}: {}", first.violation.property.title(lang)),
-            None if warnings.is_empty() => format!("✓ {name}"),
+pub(super) fn RecordedBar(RecordedBarProps { run, files }: &RecordedBarProps) -> Html {
+    let (texts, runs) = (RecordedTexts::new(use_lang()), &run.log.runs);
+    let option = |&place: &usize| {
+        let (trace, verdict) = &runs[place];
+        let mut name = texts.run_name(place + 1);
+        name.extend(trace.test().map(|test| format!(", {test}")));
+        match verdict.breaches.first() {
+            Some(first) => format!("✕ {name}: {}", first.violation.property.title(texts.lang())),
+            None if verdict.warnings.is_empty() => format!("✓ {name}"),
             None => format!("⚠ {name}"),
-        };
-        (place.to_string().into(), text.into())
+        }
     };
-    let log = run.log.clone();
-    let on_choose = on_act.reform(move |place: String| {
-        let (log, place) = (log.clone(), place.parse().unwrap_or_default());
-        Act::OpenTrace(RecordedRun { log, place })
-    });
+    let listed: Vec<usize> = run.log.worst_first().take(LISTED_RUNS).collect();
+    let options = listed.iter().map(option).collect();
+    let chosen = listed.iter().position(|&place| place == run.place);
+    let (files, log) = (files.clone(), run.log.clone());
+    let on_choose = Callback::from(move |row: usize| files.open_recorded(log.clone(), listed[row]));
     let failed = runs
         .iter()
-        .filter(|(_, verdict)| !verdict.breaches.is_empty())
-        .count();
-    let names: Vec<String> = run
-        .trace()
-        .renamed()
-        .map(|(id, name)| format!("{id} = {name}"))
-        .collect();
+        .filter(|(_, verdict)| !verdict.breaches.is_empty());
+    let renamed = run.trace().renamed();
+    let names: Vec<String> = renamed.map(|(id, name)| format!("{id} = {name}")).collect();
     html! {
         <div class="act recorded-bar">
             <b>{ run.log.files.join(", ") }</b>
             if runs.len() > 1 {
-                <span class="field">
-                    <Choice label={texts.run()} options={run.log.worst_first().take(LISTED_RUNS).map(option).collect::<Vec<_>>()}
-                        chosen={run.place.to_string()} {on_choose} />
-                </span>
-                <span>{ texts.failed_runs(failed, runs.len()) }</span>
+                <span class="field">{ choice(Some(texts.run()), options, chosen.unwrap_or(0), on_choose) }</span>
+                <span>{ texts.failed_runs(failed.count(), runs.len()) }</span>
             } else if let Some(test) = run.trace().test() {
                 <span>{ test }</span>
             }
             if !names.is_empty() { <span class="mono" title={texts.names()}>{ names.join(", ") }</span> }
-            <button type="button" onclick={|_| choose_files()}>{ texts.open_another() }</button>
+            { button("", texts.open_another(), Callback::from(|_| choose_files())) }
         </div>
     }
 }
 
 impl VerdictView {
+    /// A press lists what was judged, what was not, and what the reader skipped.
+    pub(super) fn badge(self) -> Html {
+        let (verdict, texts, lang) = (self.run.verdict(), self.texts, self.lang);
+        let broken = verdict
+            .breaches
+            .first()
+            .map(|first| first.violation.property.title(lang));
+        let (class, mut text) = match broken {
+            Some(property) => ("bad", format!("✕ {}", texts.violated(property))),
+            None => ("good", format!("✓ {}", texts.no_violation())),
+        };
+        let all = Property::ALL.len();
+        text += &format!(" · {}", texts.judged(all - verdict.not_judged.len(), all));
+        if let count @ 1.. = self.run.log.remarks.len() {
+            text += &format!(" · {}", texts.remark_count(count));
+        }
+        let panel = Callback::from(move |()| self.properties());
+        html! {
+            <div class={classes!("safety", class)} role="status" aria-label={ShellTexts::new(lang).safety()}>
+                <Dropdown id="safety" class="quiet" {panel}><span>{ text }</span></Dropdown>
+            </div>
+        }
+    }
+
+    /// The first violation and its cause, or the warnings; and the question about servers that start anew.
+    pub(super) fn findings(&self) -> Html {
+        let (verdict, log, texts) = (self.run.verdict(), &self.run.log, self.texts);
+        let cause = |clue: &Clue| match clue.text.is_mistake() {
+            true => self.clue(texts.cause(), clue),
+            false => self.clue(texts.earlier(), clue),
+        };
+        // The question concerns the run that ends there as well as the one that begins.
+        let mut neighbours = log.runs.iter().skip(self.run.place).take(2);
+        let anew = neighbours.find(|(trace, _)| trace.starts_anew());
+        html! {
+            <div class="warnings findings">
+                { for verdict.breaches.first().map(|breach| self.breach(breach)) }
+                { for verdict.cause.iter().map(cause) }
+                { for verdict.warnings.iter().map(|clue| self.clue(texts.warning(), clue)) }
+                if let Some((trace, _)) = anew {
+                    <p>
+                        <span class="line">{ self.line(trace.first_line()) }</span>
+                        <span>{ texts.question() }{ " " }{ button("link", texts.same_cluster(), log.on_same_cluster.reform(|_| ())) }</span>
+                    </p>
+                }
+            </div>
+        }
+    }
+
     fn line(&self, at: SourceLine) -> String {
         match &self.run.log.files[..] {
             [_] => self.texts.line(at.line),

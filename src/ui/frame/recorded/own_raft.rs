@@ -4,8 +4,9 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::texts::RecordedTexts;
-use crate::ui::frame::files::{EXAMPLE_LOG, address};
-use crate::ui::widgets::choice::Choice;
+use crate::ui::frame::files::{EXAMPLE_LOG, address, choose_files};
+use crate::ui::widgets::button::button;
+use crate::ui::widgets::choice::choice;
 use crate::ui::widgets::fetch;
 use crate::ui::widgets::text::use_lang;
 
@@ -19,17 +20,11 @@ const LANGUAGES: [(&str, &str); 4] = [
     ("java", "Java"),
 ];
 
-#[derive(Properties, PartialEq)]
-pub(crate) struct OwnRaftProps {
-    /// The button that opens a file.
-    pub(crate) children: Html,
-}
-
 #[component]
-pub(crate) fn OwnRaft(props: &OwnRaftProps) -> Html {
+pub(crate) fn OwnRaft() -> Html {
     let texts = RecordedTexts::new(use_lang());
     let manual = use_state_eq(|| Ok(String::new()));
-    let language = use_state_eq(|| LANGUAGES[0].0.to_owned());
+    let language = use_state_eq(|| 0_usize);
     let ontoggle = use_callback(manual.setter(), |_: Event, manual| {
         let manual = manual.clone();
         spawn_local(async move { manual.set(fetch::text(MANUAL).await) });
@@ -37,24 +32,25 @@ pub(crate) fn OwnRaft(props: &OwnRaftProps) -> Html {
     let code = match &*manual {
         Ok(text) => text
             .split("```")
-            .find_map(|block| block.strip_prefix(&*language))
+            .find_map(|block| block.strip_prefix(LANGUAGES[*language].0))
             .map(str::trim),
         Err(why) => Some(why.as_str()),
     };
-    let options = LANGUAGES
-        .map(|(mark, name)| (mark.into(), name.into()))
-        .to_vec();
+    let options = LANGUAGES.map(|(_, name)| name.to_owned()).into();
+    let languages = choice(
+        Some(texts.language()),
+        options,
+        *language,
+        Callback::from(move |place| language.set(place)),
+    );
     html! {
         <section class="own-raft" aria-label={texts.entrance()}>
             <h3>{ texts.entrance() }</h3>
             <p>{ texts.promise() }</p>
-            <div class="buttons">{ props.children.clone() }<a href={address(EXAMPLE_LOG)}>{ texts.example() }</a></div>
+            <div class="buttons leaves">{ button("", texts.open(), Callback::from(|_| choose_files())) }<a href={address(EXAMPLE_LOG)}>{ texts.example() }</a></div>
             <details {ontoggle}>
                 <summary>{ texts.function() }</summary>
-                <span class="field">
-                    <Choice label={texts.language()} {options} chosen={(*language).clone()}
-                        on_choose={let language = language.setter(); move |mark| language.set(mark)} />
-                </span>
+                <span class="field">{ languages }</span>
                 <pre class="mono" tabindex="0">{ code }</pre>
                 <p>{ texts.calls() }</p>
             </details>

@@ -37,6 +37,8 @@ catalogue! {
             "Open its log, or drop it on the page. Flotilla shows the line where it broke, and the line that caused it. The file stays on your computer.",
             "Abre su registro, o suéltalo en la página. Flotilla muestra la línea donde falló, y la línea que lo causó. El archivo no sale de tu ordenador.",
             "Abra o registro dele, ou solte-o na página. O Flotilla mostra a linha onde falhou, e a linha que causou isso. O arquivo fica no seu computador.";
+        open: "Open a run or a Raft log…", "Abrir una ejecución o un registro de Raft…",
+            "Abrir uma execução ou um registro de Raft…";
         example: "Try an example", "Probar un ejemplo", "Experimentar um exemplo";
         function: "The function that prints the log", "La función que imprime el registro", "A função que imprime o registro";
         language: "Programming language", "Lenguaje de programación", "Linguagem de programação";

@@ -6,7 +6,6 @@ mod texts;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::files::choose_files;
 use super::recorded::OwnRaft;
 use super::safety::wrong_rule;
 use super::wrong_rules::WrongRulesTexts;
@@ -17,7 +16,7 @@ use crate::ui::session::act::{Act, use_act};
 use crate::ui::session::view::NODES_MAX;
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::dialog::Dialog;
-use crate::ui::widgets::form::{FieldValue, FilledForm, FormField, checkbox, field, form, rows};
+use crate::ui::widgets::form::{FilledForm, FormField, FormValue, checkbox, field, form, rows};
 use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::use_lang;
 pub(super) use texts::SetupTexts;
@@ -44,7 +43,7 @@ impl NextRun {
         vec![field(
             "seed",
             texts.seed(),
-            FieldValue::Seed(&mut self.seed, None),
+            FormValue::Seed(&mut self.seed, None),
         )]
     }
 
@@ -104,13 +103,11 @@ pub(crate) fn Setup(props: &SetupProps) -> Html {
         restored.config.raft.policy = Policy::CORRECT;
         next.set(restored);
     };
-    // A link opens its run or lesson behind the sheet.
+    // A link or a file opens its run or lesson behind the sheet.
     let on_close = props.on_close.clone();
     let onclick = move |event: MouseEvent| {
-        if event
-            .target_unchecked_into::<Element>()
-            .has_attribute("href")
-        {
+        let target: Element = event.target_unchecked_into();
+        if target.matches("[href], .leaves > button") == Ok(true) {
             on_close.emit(());
         }
     };
@@ -131,7 +128,7 @@ pub(crate) fn Setup(props: &SetupProps) -> Html {
                 { for Group::ALL.map(|group| settings::group(group, &mut shown.config, texts)) }
                 { section(WrongRulesTexts::new(lang).title(), broken.unwrap_or_default(), props.shows_rules,
                     Mutant::ALL.into_iter().map(rule).collect()) }
-                <OwnRaft>{ button("", texts.open(), props.on_close.reform(|_| choose_files())) }</OwnRaft>
+                <OwnRaft />
             </div>
             <footer class="buttons">
                 <button type="submit" class="primary" autofocus=true>{ texts.start() }</button>

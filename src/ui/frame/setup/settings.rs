@@ -7,7 +7,7 @@ use super::texts::SetupTexts;
 use crate::raft::ClockBound;
 use crate::scenario::settings::{Group, Setting, SettingKind, of_group};
 use crate::sim::{Config, ReadMode, SpanRange};
-use crate::ui::widgets::form::{FieldValue, FormField, field, rows};
+use crate::ui::widgets::form::{FormField, FormValue, field, rows};
 use crate::ui::widgets::number::millis;
 use crate::ui::widgets::text::{Decimal, Lang};
 
@@ -31,7 +31,7 @@ pub(super) fn fields<'a>(
     let value = match setting.kind {
         SettingKind::Whole { get, set, limits } => {
             let limits = (limits.0, limits.1.min(COUNT_MAX));
-            FieldValue::Whole(
+            FormValue::Whole(
                 get(config),
                 limits,
                 Box::new(move |typed| set(config, typed)),
@@ -40,15 +40,15 @@ pub(super) fn fields<'a>(
         SettingKind::ClockBound(of) => {
             let shown = of(config).as_f64();
             let set = move |typed| *of(config) = ClockBound::new(typed).unwrap_or_default();
-            FieldValue::Number(shown, (1.0, 1_000.0, ""), Box::new(set))
+            FormValue::Number(shown, (1.0, 1_000.0, ""), Box::new(set))
         }
-        SettingKind::Span(of) => FieldValue::millis(of(config), 1.0),
-        SettingKind::Range(of) => FieldValue::Range(of(config), 0.0),
-        SettingKind::PositiveRange(of) => FieldValue::Range(of(config), 1.0),
-        SettingKind::Probability(of) => FieldValue::percent(of(config)),
-        SettingKind::Switch(of) => FieldValue::Switch(of(config)),
+        SettingKind::Span(of) => FormValue::millis(of(config), 1.0),
+        SettingKind::Range(of) => FormValue::Range(of(config), 0.0),
+        SettingKind::PositiveRange(of) => FormValue::Range(of(config), 1.0),
+        SettingKind::Probability(of) => FormValue::percent(of(config)),
+        SettingKind::Switch(of) => FormValue::Switch(of(config)),
         SettingKind::ReadMode(of) => {
-            FieldValue::choice(of(config), &ReadMode::ALL.map(|mode| (mode, mode.name())))
+            FormValue::choice(of(config), &ReadMode::ALL.map(|mode| (mode, mode.name())))
         }
         // The row of actions has the first, and the wrong rules have their own list.
         SettingKind::ReadFrom(_) | SettingKind::Policy(_) => return Vec::new(),

@@ -12,8 +12,6 @@ catalogue! {
         random_seed: "Another", "Otra", "Outra";
         seed_hint: "The same seed gives the same run.", "La misma semilla da la misma ejecución.",
             "A mesma semente dá a mesma execução.";
-        open: "Open a run or a Raft log…", "Abrir una ejecución o un registro de Raft…",
-            "Abrir uma execução ou um registro de Raft…";
         start: "Start", "Empezar", "Começar";
         defaults: "Usual settings", "Ajustes habituales", "Ajustes habituais";
         elections: "Elections", "Elecciones", "Eleições";

@@ -9,11 +9,13 @@ use super::speed::{pace, speed};
 use super::texts::TransportTexts;
 use super::until::{jump, until_list};
 use crate::raft::Time;
+use crate::ui::frame::details::BRANCH_TREE;
 use crate::ui::frame::page::Page;
 use crate::ui::frame::presentation::texts::PresentationTexts;
 use crate::ui::session::act::Act;
-use crate::ui::views::branches::Branches;
+use crate::ui::views::branches::texts::BranchesTexts;
 use crate::ui::widgets::button::button;
+use crate::ui::widgets::hooks::BRANCHES;
 use crate::ui::widgets::icon::{self, icon};
 use crate::ui::widgets::popover::{Dropdown, close_around};
 use crate::ui::widgets::shared::Shared;
@@ -50,7 +52,6 @@ pub(in crate::ui::frame) fn TransportBar(TransportBarProps { page }: &TransportB
         Some(_) => page.event_steps(true, false),
         None => page.event_steps(has_clock && !is_phone, page.has_single_steps()),
     };
-    let compared = page.session.comparison().map(|view| view.sides[1].branch);
     let shown = page.clone();
     html! {
         <section class={classes!("transport", page.is_lab().then_some("full"))} aria-label={texts.title()}>
@@ -70,7 +71,12 @@ pub(in crate::ui::frame) fn TransportBar(TransportBarProps { page }: &TransportB
             }
             if page.is_lab() {
                 <div class="transport-end">
-                    <Branches time={page.time.clone()} {compared} />
+                    if let count @ 2.. = page.time.branches.len() {
+                        <button type="button" id={BRANCHES} class="quiet futures"
+                            onclick={page.arrangement.details.on_tab.reform(|_| BRANCH_TREE)}>
+                            { BranchesTexts::new(page.lang).futures(count) }
+                        </button>
+                    }
                     if !is_phone { { page.diagram_button("quiet") } }
                 </div>
             }

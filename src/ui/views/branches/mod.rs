@@ -1,13 +1,12 @@
 //! The branches of the run: a tree to choose from, and the comparison of two.
 
 mod comparison;
-mod panel;
 pub(crate) mod texts;
 mod tree;
 
-pub(crate) use comparison::Comparison;
-pub(crate) use panel::Branches;
+pub(crate) use comparison::comparison;
 use texts::BranchesTexts;
+pub(crate) use tree::Branches;
 
 use crate::words::Told;
 

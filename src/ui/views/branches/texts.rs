@@ -6,6 +6,10 @@ use crate::raft::Time;
 catalogue! {
     pub(crate) BranchesTexts {
         title: "Branches", "Ramas", "Ramos";
+        futures(count: usize): "{0} futures", "{0} futuros", "{0} futuros";
+        only_one: "Go back and act differently: that begins a second branch.",
+            "Retrocede y haz otra cosa: así empieza una segunda rama.",
+            "Volte e faça outra coisa: assim começa um segundo ramo.";
         first: "original run", "ejecución original", "execução original";
         /// Precedes the time at which a branch begins.
         from: "from", "desde", "desde";
@@ -15,7 +19,6 @@ catalogue! {
         discard: "Discard", "Descartar", "Descartar";
         sure: "Discard for good", "Descartar del todo", "Descartar de vez";
         swap: "Show the other", "Mostrar la otra", "Mostrar o outro";
-        leave: "Leave", "Salir", "Sair";
         on_its_way:
             "The other branch is on its way to this time.",
             "La otra rama está en camino a este momento.",

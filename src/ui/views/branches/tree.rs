@@ -1,40 +1,114 @@
-//! Arranges the branches as a tree.
+//! The tree of branches: a line for each along time, under the branch that it parts from.
 
+use yew::prelude::*;
+
+use super::name_of;
+use super::texts::BranchesTexts;
 use crate::raft::Time;
 use crate::timeline::BranchId;
-use crate::ui::session::view::BranchView;
+use crate::ui::session::act::{Act, use_act};
+use crate::ui::session::view::{BranchView, TimeView};
+use crate::ui::widgets::hooks::{CLUSTER, focus};
+use crate::ui::widgets::text::{Decimal, use_lang};
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct TreeRow {
-    /// An index into the given branches.
-    pub(crate) branch: usize,
-    /// Rows between the branch and its parent; 0 for the first branch.
-    pub(crate) below: usize,
+#[derive(Properties, PartialEq)]
+pub(crate) struct BranchesProps {
+    pub(crate) time: TimeView,
+    /// Shows the comparison.
+    pub(crate) on_compare: Callback<()>,
 }
 
-/// Lists each branch under its parent, later ones first, so that no connecting lines cross.
-pub(crate) fn rows(branches: &[BranchView]) -> Vec<TreeRow> {
-    let mut rows = Vec::with_capacity(branches.len());
-    add(branches, None, 0, &mut rows);
-    rows
-}
-
-fn add(branches: &[BranchView], parent: Option<BranchId>, at: usize, rows: &mut Vec<TreeRow>) {
-    let children = (0..branches.len()).filter(|&place| branches[place].parent == parent);
-    let mut children: Vec<usize> = children.collect();
-    children.reverse();
-    crate::sorted::sort_by_key(&mut children, |&place| u64::MAX - branches[place].begin.0);
-    for branch in children {
-        let row = rows.len();
-        let below = parent.map_or(0, |_| row - at);
-        rows.push(TreeRow { branch, below });
-        add(branches, Some(branches[branch].id), row, rows);
+#[component]
+pub(crate) fn Branches(BranchesProps { time, on_compare }: &BranchesProps) -> Html {
+    let (texts, on_act) = (BranchesTexts::new(use_lang()), use_act());
+    // Two presses discard a branch. Losing the focus cancels the first.
+    let doomed = use_state_eq(|| None::<BranchId>);
+    if time.branches.len() < 2 {
+        return html! { <p class="empty">{ texts.only_one() }</p> };
     }
+    let end = time
+        .branches
+        .iter()
+        .fold(time.now, |end, branch| end.max(branch.end));
+    let percent = |at: Time| Decimal(at.0 as f64 * 100.0 / end.0.max(1) as f64);
+    let row = |(branch, below): (&BranchView, usize)| {
+        let (id, name, is_sure) = (
+            branch.id,
+            name_of(&branch.name, texts),
+            *doomed == Some(branch.id),
+        );
+        let (begin, end, now) = (
+            percent(branch.begin),
+            percent(branch.end),
+            percent(time.now),
+        );
+        let style = format!("--begin: {begin}%; --end: {end}%; --now: {now}%; --below: {below}");
+        let (act, doom, spare) = (on_act.clone(), doomed.setter(), doomed.setter());
+        let compare = on_compare.reform(move |_| act.emit(Act::Compare(Some(id))));
+        let discard = match is_sure {
+            false => Callback::from(move |_| doom.set(Some(id))),
+            true => on_act.reform(move |_| {
+                // The focused button is about to disappear.
+                focus(&["tab-branch-tree", CLUSTER]);
+                Act::Discard(id)
+            }),
+        };
+        let word = if is_sure {
+            texts.sure()
+        } else {
+            texts.discard()
+        };
+        // All other branches descend from the first.
+        let has_parent = branch.parent.is_some();
+        html! {
+            <div class={classes!("branch", branch.shown.then_some("shown"))} key={id.0} {style}>
+                <label>
+                    <input type="radio" name="branch" checked={branch.shown} onchange={on_act.reform(move |_| Act::Show(id))} />
+                    <span class="branch-lane" aria-hidden="true">
+                        if has_parent { <i class="branch-down"></i> }
+                        <i class="branch-line"></i>
+                        <i class="branch-now"></i>
+                    </span>
+                    <span class="branch-name">
+                        <bdi class="mono">{ &name }</bdi>
+                        if has_parent { <span class="sub">{ format!(" {} {}", texts.from(), branch.begin) }</span> }
+                    </span>
+                </label>
+                if !branch.shown {
+                    <span class="branch-acts">
+                        <button type="button" class="quiet" aria-label={format!("{} {name}", texts.compare_with())}
+                            onclick={compare}>{ texts.compare() }</button>
+                        if has_parent {
+                            <button type="button" class={if is_sure { "doomed" } else { "quiet" }} aria-label={format!("{word} {name}")}
+                                onclick={discard} onblur={move |_| spare.set(None)}>{ word }</button>
+                        }
+                    </span>
+                }
+            </div>
+        }
+    };
+    let mut rows = Vec::new();
+    arrange(&time.branches, None, &mut rows);
+    html! { <div role="radiogroup" aria-label={texts.title()}>{ for rows.into_iter().map(row) }</div> }
 }
 
-/// Returns the position of `at` on an axis up to `end`.
-pub(crate) fn percent(at: Time, end: Time) -> f64 {
-    at.0 as f64 * 100.0 / end.0.max(1) as f64
+/// Lists the descendants of `parent`, later ones first, so that no connecting lines cross. Each comes with its distance
+/// in rows from its parent.
+fn arrange<'a>(
+    branches: &'a [BranchView],
+    parent: Option<BranchId>,
+    rows: &mut Vec<(&'a BranchView, usize)>,
+) {
+    let first_row = rows.len();
+    let mut children: Vec<_> = branches
+        .iter()
+        .filter(|branch| branch.parent == parent)
+        .collect();
+    crate::sorted::sort_by_key(&mut children, |branch| branch.begin.0);
+    for branch in children.into_iter().rev() {
+        rows.push((branch, rows.len() + 1 - first_row));
+        arrange(branches, Some(branch.id), rows);
+    }
 }
 
 #[cfg(test)]
@@ -43,35 +117,27 @@ mod tests {
 
     use super::*;
 
-    fn branch(id: u32, parent: Option<u32>, begin: u64) -> BranchView {
-        BranchView {
+    #[test]
+    fn a_branch_that_parts_later_stands_nearer_to_the_one_it_parts_from() {
+        let branches = [
+            (0, None, 0),
+            (1, Some(0), 10),
+            (2, Some(0), 50),
+            (3, Some(2), 60),
+        ];
+        let branches = branches.map(|(id, parent, begin)| BranchView {
             id: BranchId(id),
             parent: parent.map(BranchId),
             begin: Time(begin),
             end: Time(100),
             name: None,
             shown: false,
-        }
-    }
-
-    #[test]
-    fn a_branch_that_parts_later_stands_nearer_to_the_one_it_parts_from() {
-        let branches = [
-            branch(0, None, 0),
-            branch(1, Some(0), 10),
-            branch(2, Some(0), 50),
-            branch(3, Some(2), 60),
-        ];
-        let rows: Vec<_> = rows(&branches)
+        });
+        let mut rows = Vec::new();
+        arrange(&branches, None, &mut rows);
+        let rows = rows[1..]
             .iter()
-            .map(|row| (row.branch, row.below))
-            .collect();
-        assert_eq!(rows, [(0, 0), (2, 1), (3, 1), (1, 3)]);
-    }
-
-    #[test]
-    fn an_axis_without_length_is_none_to_divide_by() {
-        assert_eq!(percent(Time(0), Time(0)), 0.0);
-        assert_eq!(percent(Time(50), Time(200)), 25.0);
+            .map(|(branch, below)| (branch.id.0, *below));
+        assert_eq!(Vec::from_iter(rows), [(2, 1), (3, 1), (1, 3)]);
     }
 }

@@ -9,7 +9,7 @@ use crate::sim::{Activity, ENDLESS, LoadConfig, Probability};
 use crate::ui::session::Session;
 use crate::ui::session::act::Act;
 use crate::ui::widgets::dialog::Dialog;
-use crate::ui::widgets::form::{FieldValue, FilledForm, FormField, field, form, rows};
+use crate::ui::widgets::form::{FilledForm, FormField, FormValue, field, form, rows};
 use crate::ui::widgets::text::Lang;
 
 catalogue! {
@@ -88,26 +88,26 @@ impl ActivitySettings {
                 field(
                     "clients",
                     texts.clients(),
-                    FieldValue::count(&mut self.clients, MAX_LOAD_CLIENTS),
+                    FormValue::count(&mut self.clients, MAX_LOAD_CLIENTS),
                 ),
                 field(
                     "rate",
                     texts.rate(),
-                    FieldValue::number(&mut self.per_second, (0.01, 1_000.0, "")),
+                    FormValue::number(&mut self.per_second, (0.01, 1_000.0, "")),
                 ),
                 field(
                     "keys",
                     texts.keys(),
-                    FieldValue::count(&mut self.keys, MAX_LOAD_KEYS),
+                    FormValue::count(&mut self.keys, MAX_LOAD_KEYS),
                 ),
                 field(
                     "writes",
                     texts.writes(),
-                    FieldValue::percent(&mut self.writes),
+                    FormValue::percent(&mut self.writes),
                 ),
             ],
             Activity::Chaos => {
-                let seed = FieldValue::Seed(&mut self.seed, Some(run_seed));
+                let seed = FormValue::Seed(&mut self.seed, Some(run_seed));
                 vec![field("seed", texts.seed(), seed).hint(texts.seed_hint())]
             }
         };
@@ -115,13 +115,13 @@ impl ActivitySettings {
             fields.push(field(
                 "lasts",
                 texts.lasts(),
-                FieldValue::number(&mut self.seconds, (0.001, 3_600.0, "s")),
+                FormValue::number(&mut self.seconds, (0.001, 3_600.0, "s")),
             ));
         }
         fields.push(field(
             "endless",
             texts.endless(),
-            FieldValue::Switch(&mut self.is_endless),
+            FormValue::Switch(&mut self.is_endless),
         ));
         fields
     }

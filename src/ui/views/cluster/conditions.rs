@@ -1,15 +1,15 @@
-//! The form for loss, duplication and latency on all links.
+//! The form for loss, duplication and latency on all links, or on one link in both directions.
 
 use yew::prelude::*;
 
 use super::menu_text::MenuText;
 use super::text::StageText;
-use crate::raft::Span;
-use crate::scenario::Verb;
+use crate::raft::{NodeId, Span};
+use crate::scenario::{Links, Verb};
 use crate::sim::{NetworkChange, NetworkConfig, SpanRange};
 use crate::ui::session::act::Act;
 use crate::ui::widgets::dialog::Dialog;
-use crate::ui::widgets::form::{FieldValue, FilledForm, FormField, field, form, rows};
+use crate::ui::widgets::form::{FilledForm, FormField, FormValue, field, form, rows};
 use crate::ui::widgets::text::Lang;
 
 fn fields<'a>(
@@ -21,27 +21,27 @@ fn fields<'a>(
         field(
             "loss",
             MenuText::Loss.get(lang),
-            FieldValue::percent(&mut network.loss),
+            FormValue::percent(&mut network.loss),
         ),
         field(
             "duplicate",
             MenuText::Duplication.get(lang),
-            FieldValue::percent(&mut network.duplicate),
+            FormValue::percent(&mut network.duplicate),
         ),
         field(
             "low",
             MenuText::LatencyFrom.get(lang),
-            FieldValue::millis(low, 0.0),
+            FormValue::millis(low, 0.0),
         ),
         field(
             "high",
             MenuText::LatencyTo.get(lang),
-            FieldValue::millis(high, 0.0),
+            FormValue::millis(high, 0.0),
         ),
         field(
             "reorder",
             MenuText::Reorder.get(lang),
-            FieldValue::Switch(&mut network.reorder),
+            FormValue::Switch(&mut network.reorder),
         )
         .hint(MenuText::ReorderHint.get(lang)),
     ]
@@ -50,6 +50,7 @@ fn fields<'a>(
 /// Every change takes effect at once.
 pub fn conditions(
     network: NetworkConfig,
+    link: Option<(NodeId, NodeId)>,
     on_act: &Callback<Act>,
     on_close: Callback<()>,
     lang: Lang,
@@ -70,13 +71,24 @@ pub fn conditions(
         typed.latency = SpanRange::new(low, high).unwrap_or(SpanRange::exactly(moved));
         form.reset();
         if typed != network {
-            on_act.emit(Act::Do(Verb::Network(difference(network, typed))));
+            let change = difference(network, typed);
+            on_act.emit(Act::Do(match link {
+                None => Verb::Network(change),
+                Some((one, other)) => Verb::Link {
+                    links: Links::Between(one.into(), other.into()),
+                    change: Some(change),
+                },
+            }));
         }
     });
+    let hint = match link {
+        None => MenuText::ConditionsHint.get(lang).to_owned(),
+        Some((one, other)) => format!("{one} ↔ {other}"),
+    };
     let rows = rows(&fields(&mut { network }, &mut { ends }, lang), lang);
     html! {
         <Dialog title={StageText::Conditions.get(lang)} class="form-dialog" {on_close}>
-            <p class="hint">{ MenuText::ConditionsHint.get(lang) }</p>
+            <p class="hint">{ hint }</p>
             { form("", on_event, rows, lang) }
         </Dialog>
     }

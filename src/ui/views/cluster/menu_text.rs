@@ -30,6 +30,7 @@ catalogue! {
             "On every link, for what is sent from now on. The tab Network has each link's own.",
             "En todos los enlaces, para lo que se envíe desde ahora. La pestaña Red tiene las de cada enlace.",
             "Em todos os enlaces, para o que for enviado a partir de agora. A aba Rede tem as de cada enlace.";
+        LinkConditions: "Delay and loss…", "Retraso y pérdida…", "Atraso e perda…";
         Loss: "Loss", "Pérdida", "Perda";
         Duplication: "Duplication", "Duplicación", "Duplicação";
         LatencyFrom: "Shortest latency", "Latencia mínima", "Latência mínima";

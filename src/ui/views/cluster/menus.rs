@@ -29,6 +29,8 @@ pub struct Menus {
     pub cuts: Rc<[(NodeId, NodeId)]>,
     pub session: Session,
     pub on_act: Callback<Act>,
+    /// Opens the form for a link's delay and loss.
+    pub on_conditions: Callback<(NodeId, NodeId)>,
     pub lang: Lang,
 }
 
@@ -180,6 +182,10 @@ impl Menus {
             self.item(label, Verb::Cut(Links::Direction { from, to }))
                 .barred(reason(cut[way], MenuText::IsCut))
         };
+        let open = self.on_conditions.reform(move |()| (one, other));
+        let mut conditions = Item::new(MenuText::LinkConditions.get(self.lang), open);
+        let (links, change) = (both.clone(), Some(Default::default()));
+        conditions.is_allowed = self.session.allows(&Verb::Link { links, change });
         let mut items = vec![
             self.named(MenuText::CutBoth, Verb::Cut(both.clone()))
                 .barred(reason(cut == [true; 2], MenuText::IsCut)),
@@ -188,6 +194,7 @@ impl Menus {
             self.item(StageText::Heal.get(self.lang), Verb::Heal(Some(both)))
                 .barred(reason(cut == [false; 2], MenuText::IsWhole)),
         ];
+        items.extend(conditions.is_allowed.then_some(conditions));
         // A menu cannot be empty. A press on a forbidden item says what is allowed.
         if items.iter().any(|item| item.is_allowed) {
             items.retain(|item| item.is_allowed);

@@ -10,7 +10,7 @@ use crate::scenario::{Links, NodeSelector, Verb};
 use crate::sim::{NetworkChange, NetworkConfig};
 use crate::ui::session::act::{Act, use_act};
 use crate::ui::views::cluster::conditions::difference;
-use crate::ui::widgets::form::{FieldValue, FilledForm, FormField, field, form, rows};
+use crate::ui::widgets::form::{FilledForm, FormField, FormValue, field, form, rows};
 use crate::ui::widgets::text::use_lang;
 
 #[derive(Properties, PartialEq)]
@@ -32,10 +32,10 @@ fn fields<'a>(
         field(
             "latency",
             texts.latency(),
-            FieldValue::Range(&mut link.latency, 0.0),
+            FormValue::Range(&mut link.latency, 0.0),
         ),
-        field("loss", texts.loss(), FieldValue::percent(&mut link.loss)),
-        field("both", texts.both(), FieldValue::Switch(both)),
+        field("loss", texts.loss(), FormValue::percent(&mut link.loss)),
+        field("both", texts.both(), FormValue::Switch(both)),
     ]
 }
 

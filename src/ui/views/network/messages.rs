@@ -12,7 +12,7 @@ use crate::ui::session::act::{Act, use_act};
 use crate::ui::session::selection::Selection;
 use crate::ui::session::view::{Flight, FlightEnd};
 use crate::ui::views::inspector::term_of;
-use crate::ui::widgets::form::{FieldValue, FilledForm, FormField, field, form, rows};
+use crate::ui::widgets::form::{FilledForm, FormField, FormValue, field, form, rows};
 use crate::ui::widgets::menu::focus;
 use crate::ui::widgets::text::use_lang;
 
@@ -73,7 +73,7 @@ fn delay_field(delay: &mut Span, texts: NetworkTexts) -> Vec<FormField<'_>> {
     vec![field(
         "delay",
         texts.delay_by(),
-        FieldValue::millis(delay, 0.001),
+        FormValue::millis(delay, 0.001),
     )]
 }
 

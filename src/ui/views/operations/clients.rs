@@ -7,22 +7,15 @@ use super::texts::OperationsTexts;
 use crate::raft::{Span, Time};
 use crate::ui::session::selection::Selection;
 use crate::ui::session::view::{OperationView, OutcomeView};
-use crate::ui::widgets::text::{latency_text, use_lang};
+use crate::ui::widgets::text::{Lang, latency_text};
 
 /// Further clients are only counted.
 const LINES_MAX: usize = 4;
 /// A client that has done nothing within this many operations has no line.
 const RECENT: usize = 128;
 
-#[derive(Properties, PartialEq)]
-pub(crate) struct ClientsProps {
-    pub(crate) list: OperationListProps,
-    pub(crate) now: Time,
-}
-
-#[component]
-pub(crate) fn Clients(ClientsProps { list: props, now }: &ClientsProps) -> Html {
-    let texts = OperationsTexts::new(use_lang());
+pub(crate) fn clients(props: &OperationListProps, now: Time, lang: Lang) -> Html {
+    let texts = OperationsTexts::new(lang);
     let current = current_operations(&props.operations);
     if current.is_empty() {
         return Html::default();

@@ -10,7 +10,7 @@ use crate::kv::{ClientId, Operation};
 use crate::raft::NodeId;
 use crate::scenario::{NodeSelector, Verb};
 use crate::ui::session::act::Act;
-use crate::ui::widgets::form::{FieldValue, FilledForm, FormField, field, form, rows};
+use crate::ui::widgets::form::{FilledForm, FormField, FormValue, field, form, rows};
 use crate::ui::widgets::text::Lang;
 
 /// The form's operations come from the run's first client, `c1`.
@@ -45,8 +45,8 @@ pub(crate) fn use_operation_form(on_act: &Callback<Act>, lang: Lang) -> Operatio
 fn fields([key, value]: &mut [String; 2], lang: Lang) -> Vec<FormField<'_>> {
     let texts = OperationsTexts::new(lang);
     vec![
-        field("key", texts.key(), FieldValue::Text(key, (1, 256))),
-        field("value", texts.value(), FieldValue::Text(value, (0, 4_096))),
+        field("key", texts.key(), FormValue::Text(key, (1, 256))),
+        field("value", texts.value(), FormValue::Text(value, (0, 4_096))),
     ]
 }
 

@@ -1,7 +1,5 @@
 //! The list of all operations with their outcomes, the newest first.
 
-use wasm_bindgen::JsCast;
-use web_sys::Element;
 use yew::prelude::*;
 
 use crate::ui::session::selection::Selection;
@@ -54,9 +52,9 @@ fn table(props: &OperationListProps, scroll: &Scroll, high: f64, texts: Operatio
     let is_selected = |of: &&OperationView| Some(of.number) == selected;
     let stop = in_view.iter().find(is_selected).or(in_view.first());
     let stop = stop.map(|of| of.number);
+    let onkeydown = |event: KeyboardEvent| drop(move_focus(&event, "table", "button"));
     html! {
-        <table class="operations" aria-rowcount={(operations.len() + 1).to_string()}
-            onclick={on_click(&props.on_select)} onkeydown={on_key}>
+        <table class="operations" aria-rowcount={(operations.len() + 1).to_string()} {onkeydown}>
             <thead>
                 <tr>
                     <th scope="col" class="client">{ texts.client() }</th>
@@ -69,7 +67,7 @@ fn table(props: &OperationListProps, scroll: &Scroll, high: f64, texts: Operatio
             <tbody>
                 { spacer(shown.start, high) }
                 // A list of their own lets the rows keep their elements as the spacers come and go.
-                <>{ for in_view.iter().map(|operation| row(operation, selected, stop, texts)) }</>
+                <>{ for in_view.iter().map(|operation| row(operation, props, stop, texts)) }</>
                 { spacer(operations.len() - shown.end, high) }
             </tbody>
         </table>
@@ -78,15 +76,16 @@ fn table(props: &OperationListProps, scroll: &Scroll, high: f64, texts: Operatio
 
 fn row(
     operation: &OperationView,
-    selected: Option<u64>,
+    props: &OperationListProps,
     stop: Option<u64>,
     texts: OperationsTexts,
 ) -> Html {
     let number = operation.number;
-    let is_selected = selected == Some(number);
+    let is_selected = props.selected == Some(number);
+    let onclick = (props.on_select).reform(move |_| Some(Selection::Operation(number)));
     let tabindex = if stop == Some(number) { "0" } else { "-1" };
     html! {
-        <tr key={number} class={classes!(is_selected.then_some("selected"))} data-operation={number.to_string()}>
+        <tr key={number} class={classes!(is_selected.then_some("selected"))} {onclick}>
             <td class="client mono" title={operation.client.to_string()}><bdi>{ &*operation.client }</bdi></td>
             <td class="what mono" title={operation.what.to_string()}>
                 <button type="button" {tabindex} aria-pressed={is_selected.to_string()}>
@@ -99,27 +98,6 @@ fn row(
             <td class="tries">{ operation.tries }</td>
         </tr>
     }
-}
-
-/// Returns the row that contains the event's target.
-fn row_of(event: &Event) -> Option<Element> {
-    let target = event.target()?.dyn_into::<Element>().ok()?;
-    target.closest("[data-operation]").ok()?
-}
-
-/// A press on a row selects its operation.
-fn on_click(on_select: &Callback<Option<Selection>>) -> Callback<MouseEvent> {
-    let on_select = on_select.clone();
-    Callback::from(move |event: MouseEvent| {
-        let number = row_of(&event).and_then(|row| row.get_attribute("data-operation"));
-        if let Some(number) = number.and_then(|number| number.parse().ok()) {
-            on_select.emit(Some(Selection::Operation(number)));
-        }
-    })
-}
-
-fn on_key(event: KeyboardEvent) {
-    move_focus(&event, "table", "button");
 }
 
 /// The result of a read, such as ` → 1`.

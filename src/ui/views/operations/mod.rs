@@ -5,5 +5,5 @@ pub(crate) mod form;
 pub(crate) mod list;
 pub(crate) mod texts;
 
-pub(crate) use clients::Clients;
+pub(crate) use clients::clients;
 pub(crate) use list::OperationList;

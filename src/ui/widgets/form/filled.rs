@@ -4,7 +4,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, FormData, HtmlFormElement, HtmlInputElement};
 use yew::prelude::*;
 
-use super::{FieldValue, FormField, FormTexts, MILLIS_MAX, upper};
+use super::{FormField, FormTexts, FormValue, MILLIS_MAX, upper};
 use crate::sim::SpanRange;
 use crate::ui::widgets::dom;
 use crate::ui::widgets::number::span_of_millis;
@@ -105,23 +105,23 @@ impl FilledForm {
             false => Err((input.clone(), texts.number(Decimal(least), Decimal(most)))),
         };
         match field.value {
-            FieldValue::Number(shown, ..) if is_shown(shown) => {}
-            FieldValue::Number(_, (least, most, _), mut set) => set(number(&input, least, most)?),
-            FieldValue::Whole(shown, ..) if is_shown(shown as f64) => {}
-            FieldValue::Whole(_, _, mut set) if input.check_validity() => {
+            FormValue::Number(shown, ..) if is_shown(shown) => {}
+            FormValue::Number(_, (least, most, _), mut set) => set(number(&input, least, most)?),
+            FormValue::Whole(shown, ..) if is_shown(shown as f64) => {}
+            FormValue::Whole(_, _, mut set) if input.check_validity() => {
                 set(input.value_as_number() as u64)
             }
-            FieldValue::Whole(_, (least, most), _) => {
+            FormValue::Whole(_, (least, most), _) => {
                 return Err((input, texts.whole(least, most)));
             }
-            FieldValue::Range(range, least) => {
+            FormValue::Range(range, least) => {
                 let end = self.input(&upper(field.name)).unwrap_or(input.clone());
                 let span = |input| number(input, least, MILLIS_MAX).map(span_of_millis);
                 *range = SpanRange::new(span(&input)?, span(&end)?)
                     .ok_or((end, texts.order().to_owned()))?;
             }
-            FieldValue::Seed(seed, Some(_)) if text.trim().is_empty() => *seed = None,
-            FieldValue::Seed(seed, _) => {
+            FormValue::Seed(seed, Some(_)) if text.trim().is_empty() => *seed = None,
+            FormValue::Seed(seed, _) => {
                 *seed = Some(
                     text.trim()
                         .parse()
@@ -129,14 +129,14 @@ impl FilledForm {
                 );
             }
             // `maxlength` would cut a pasted text without a word.
-            FieldValue::Text(value, (least, most)) => {
+            FormValue::Text(value, (least, most)) => {
                 match (least..=most).contains(&text.chars().count()) {
                     true => *value = text,
                     false => return Err((input, texts.characters(least, most))),
                 }
             }
-            FieldValue::Switch(is_on) => *is_on = input.checked(),
-            FieldValue::Choice(_, options, mut set) => {
+            FormValue::Switch(is_on) => *is_on = input.checked(),
+            FormValue::Choice(_, options, mut set) => {
                 let place = text.parse().ok().filter(|place| *place < options.len());
                 place.into_iter().for_each(&mut set);
             }

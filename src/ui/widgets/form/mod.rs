@@ -40,10 +40,10 @@ pub(crate) struct FormField<'a> {
     name: &'static str,
     label: &'static str,
     hint: Option<&'static str>,
-    value: FieldValue<'a>,
+    value: FormValue<'a>,
 }
 
-pub(crate) enum FieldValue<'a> {
+pub(crate) enum FormValue<'a> {
     Number(f64, NumberLimits, Box<dyn FnMut(f64) + 'a>),
     /// A whole number from the least to the greatest.
     Whole(u64, (u64, u64), Box<dyn FnMut(u64) + 'a>),
@@ -58,7 +58,7 @@ pub(crate) enum FieldValue<'a> {
     Choice(usize, Vec<String>, Box<dyn FnMut(usize) + 'a>),
 }
 
-impl<'a> FieldValue<'a> {
+impl<'a> FormValue<'a> {
     pub(crate) fn number(number: &'a mut f64, limits: NumberLimits) -> Self {
         Self::Number(*number, limits, Box::new(|typed| *number = typed))
     }
@@ -100,7 +100,7 @@ impl<'a> FieldValue<'a> {
 pub(crate) fn field<'a>(
     name: &'static str,
     label: &'static str,
-    value: FieldValue<'a>,
+    value: FormValue<'a>,
 ) -> FormField<'a> {
     FormField {
         name,
@@ -121,18 +121,18 @@ impl FormField<'_> {
         let Self { name, label, .. } = *self;
         let (mut tag, mut unit) = ("label", "");
         let control = match &self.value {
-            FieldValue::Number(number, limits, _) => {
+            FormValue::Number(number, limits, _) => {
                 unit = limits.2;
                 number_input(name.into(), None, *number, *limits, "any")
             }
-            FieldValue::Whole(number, (least, most), _) => number_input(
+            FormValue::Whole(number, (least, most), _) => number_input(
                 name.into(),
                 None,
                 *number as f64,
                 (*least as f64, *most as f64, ""),
                 "1",
             ),
-            FieldValue::Range(range, least) => {
+            FormValue::Range(range, least) => {
                 // A label can name only one input.
                 (tag, unit) = ("div", "ms");
                 let end = |name, word, span| {
@@ -146,16 +146,16 @@ impl FormField<'_> {
                 Html::from_iter([low, "–".into(), high])
             }
             // A number field cannot hold all digits of a seed.
-            FieldValue::Seed(seed, usual) => html! {
+            FormValue::Seed(seed, usual) => html! {
                 <input type="text" inputmode="numeric" {name} placeholder={usual.map(|seed| seed.to_string())}
                     ~defaultValue={seed.map(|seed| seed.to_string()).unwrap_or_default()} />
             },
-            FieldValue::Text(text, _) => html! {
+            FormValue::Text(text, _) => html! {
                 <input type="text" class="mono" {name} placeholder={label} spellcheck="false" autocapitalize="off"
                     ~defaultValue={text.as_str()} />
             },
-            FieldValue::Switch(is_on) => checkbox(name, **is_on),
-            FieldValue::Choice(chosen, options, _) => {
+            FormValue::Switch(is_on) => checkbox(name, **is_on),
+            FormValue::Choice(chosen, options, _) => {
                 let option = |(place, text): (usize, &String)| {
                     html! { <option value={place.to_string()} selected={place == *chosen}>{ text }</option> }
                 };

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::ui::widgets::dom;
 
-/// The id of the button that opens the tree of branches.
+/// The id of the button that opens the tab *Branches*.
 pub(crate) const BRANCHES: &str = "branches";
 /// The id of the cluster, which is always present.
 pub(crate) const CLUSTER: &str = "cluster";

@@ -1,0 +1,197 @@
+//! The tab that repeats the scenario with many seeds in a worker.
+
+use std::rc::Rc;
+
+use gloo_events::EventListener;
+use js_sys::Array;
+use wasm_bindgen::JsCast;
+use web_sys::{MessageEvent, Worker, WorkerOptions, WorkerType};
+use yew::prelude::*;
+
+use super::RunFiles;
+use super::texts::SeedsTexts;
+use crate::experiment::{Distribution, Experiment, QUANTITIES, Quantity, Unit, for_any_seed};
+use crate::raft::Span;
+use crate::scenario::{Scenario, write};
+use crate::ui::frame::details::SEEDS_TAB;
+use crate::ui::repeating::SEEDS;
+use crate::ui::session::act::{Act, use_act};
+use crate::ui::widgets::button::button;
+use crate::ui::widgets::shared::Shared;
+use crate::ui::widgets::text::{Decimal, use_lang};
+use crate::ui::widgets::{dom, fetch};
+
+/// In thousandths.
+const QUANTILES: [u64; 3] = [500, 900, 990];
+
+impl RunFiles {
+    pub(super) fn repeat(self: &Rc<Self>) {
+        let scenario = Rc::new(for_any_seed(&self.session.script()));
+        self.change(|state| state.repeated = Some(scenario));
+        self.on_tab.emit(SEEDS_TAB);
+    }
+
+    /// The table keeps its scenario while the user watches single runs of it.
+    pub(crate) fn seeds(self: &Rc<Self>, is_trace: bool) -> Html {
+        html! {
+            <div class="seeds">
+                if let Some(scenario) = &self.state.borrow().repeated { <SeedsTable scenario={Shared::new(scenario)} /> }
+                if !is_trace { { button("", SeedsTexts::new(self.lang.get()).again(), self.callback(Self::repeat)) } }
+            </div>
+        }
+    }
+}
+
+/// Dropping this ends the worker.
+struct SeedsWorker {
+    worker: Worker,
+    _listeners: [EventListener; 2],
+}
+
+impl Drop for SeedsWorker {
+    fn drop(&mut self) {
+        self.worker.terminate();
+    }
+}
+
+/// The results so far, or `Err` if the worker cannot start.
+type SeedsResults = Result<Option<Experiment>, ()>;
+
+impl SeedsWorker {
+    fn start(scenario: &Scenario, results: UseStateSetter<SeedsResults>) -> Option<Self> {
+        let options = WorkerOptions::new();
+        options.set_type(WorkerType::Module);
+        let worker = Worker::new_with_options(&fetch::versioned("repeat.js"), &options).ok()?;
+        let (text, port, failed) = (write(scenario), worker.clone(), results.clone());
+        let on_message = EventListener::new(&worker, "message", move |event| {
+            let message = event.unchecked_ref::<MessageEvent>().data().as_string();
+            match message.as_deref().unwrap_or_default() {
+                // An empty message means that the worker is ready.
+                "" => drop(port.post_message(&text.as_str().into())),
+                report => results.set(serde_json::from_str(report).map(Some).map_err(drop)),
+            }
+        });
+        let on_error = EventListener::new(&worker, "error", move |_| failed.set(Err(())));
+        // The addresses of the page's own module and program, which `scripts/start.js` reads as well.
+        let address = |link| {
+            dom::document()?
+                .query_selector(link)
+                .ok()??
+                .get_attribute("href")
+        };
+        let program = Array::of2(
+            &address("link[rel=modulepreload]")?.into(),
+            &address("link[as=fetch]")?.into(),
+        );
+        worker.post_message(&program).ok()?;
+        Some(Self {
+            worker,
+            _listeners: [on_message, on_error],
+        })
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct SeedsTableProps {
+    scenario: Shared<Scenario>,
+}
+
+#[component]
+fn SeedsTable(SeedsTableProps { scenario }: &SeedsTableProps) -> Html {
+    let (texts, results) = (SeedsTexts::new(use_lang()), use_state(|| Ok(None)));
+    use_effect_with(scenario.clone(), {
+        let results = results.setter();
+        move |scenario| {
+            let worker = SeedsWorker::start(scenario, results.clone());
+            results.set(worker.as_ref().map(|_| None).ok_or(()));
+            move || drop(worker)
+        }
+    });
+    // Show the run instead of the lesson's card.
+    let run = Scenario {
+        lesson: None,
+        ..(**scenario).clone()
+    };
+    let on_seed = use_act().reform(move |seed| {
+        Act::Open(Rc::new(Scenario {
+            seed,
+            ..run.clone()
+        }))
+    });
+    let Ok(experiment) = &*results else {
+        return html! { <p role="alert">{ texts.failed() }</p> };
+    };
+    let runs = experiment.as_ref().map_or(0, |experiment| experiment.runs);
+    // In the order of `Experiment::measured`.
+    let quantities = Quantity::ALL.into_iter().zip(QUANTITIES);
+    let names = quantities.map(|(quantity, (_, unit, _))| (quantity.get(texts.lang()), unit));
+    let names = names.chain(
+        scenario
+            .measures
+            .iter()
+            .map(|stretch| (&*stretch.name, Unit::Time)),
+    );
+    html! {
+        <>
+            <p class="hint">{ texts.hint() }</p>
+            <progress max={SEEDS.to_string()} value={runs.to_string()} aria-label={texts.runs()} />
+            if let Some(experiment) = experiment {
+                <table>
+                    <tr><td />{ for ["p50", "p90", "p99", texts.most()].map(|name| html! { <th>{ name }</th> }) }<td /></tr>
+                    { for names.zip(&experiment.measured).map(|((name, unit), values)| row(name, unit, values, &on_seed, texts)) }
+                </table>
+            }
+        </>
+    }
+}
+
+fn row(
+    name: &str,
+    unit: Unit,
+    values: &Distribution,
+    on_seed: &Callback<u64>,
+    texts: SeedsTexts,
+) -> Html {
+    let said = |value: u64| match unit {
+        Unit::Time => Span(value).to_string(),
+        Unit::Count => value.to_string(),
+        Unit::Share => Decimal(value as f64 / 100.0).to_string(),
+    };
+    let cell = |thousandths| {
+        values
+            .quantile(thousandths)
+            .map_or_else(|| "–".to_owned(), said)
+    };
+    let most = values.largest();
+    html! {
+        <tr>
+            <th scope="row">{ name }</th>
+            { for QUANTILES.map(|thousandths| html! { <td>{ cell(thousandths) }</td> }) }
+            <td>
+                if let Some((value, seed)) = most {
+                    <button type="button" class="quiet" title={texts.watch(seed)}
+                        onclick={on_seed.reform(move |_: MouseEvent| seed)}>{ said(value) }</button>
+                } else {
+                    { "–" }
+                }
+            </td>
+            <td>{ plot(values, most.map_or(0, |(value, _)| value)) }</td>
+        </tr>
+    }
+}
+
+/// Plots the cumulative distribution.
+fn plot(values: &Distribution, most: u64) -> Html {
+    if most == 0 {
+        return Html::default();
+    }
+    let point = |(value, share, _): (u64, f64, u64)| {
+        format!(
+            "{},{} ",
+            Decimal(value as f64 / most as f64),
+            Decimal(1.0 - share)
+        )
+    };
+    let points: String = values.curve().map(point).collect();
+    html! { <svg viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true"><polyline {points} /></svg> }
+}
