@@ -112,12 +112,15 @@ const VIEWS = {
     await button(page, words.spacetime).click();
     await page.getByRole("application", { name: words.diagram }).waitFor();
   },
-  comparison: async (page) => {
+  branches: async (page) => {
     await seek(page, 1_300_000);
     await node(page, "S1").focus();
     await page.keyboard.press("Enter");
     await stand(page, MOMENT_US);
     await button(page, words.twoBranches).click();
+  },
+  comparison: async (page) => {
+    await VIEWS.branches(page);
     await button(page, words.compare).click();
     await region(page, words.comparison).waitFor();
   },
