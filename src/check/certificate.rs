@@ -15,7 +15,6 @@ const KEPT: usize = 1 << 10;
 #[derive(Clone, Debug)]
 pub(super) struct CertificateCheck {
     /// For each term and candidate, the nodes whose disks ever had a vote for it.
-    /// For each term and candidate, the nodes whose disks ever had a vote for it.
     votes: Arc<SortedMap<(Term, NodeId), NodeSet>>,
 }
 

@@ -1,7 +1,5 @@
 //! Checks that every client operation takes effect exactly once.
 
-use rpds::RedBlackTreeMapSync;
-
 use crate::kv::{ClientId, SharedCommand};
 use crate::raft::{Entry, LogIndex, NodeId, Payload, RecentVec, Term};
 
@@ -20,7 +18,7 @@ const KEPT: usize = 1 << 10;
 #[derive(Clone, Debug)]
 pub(super) struct ExactlyOnceCheck {
     /// The entry for each client and sequence number; index 0 stands for none.
-    by_operation: RedBlackTreeMapSync<ClientId, RecentVec<(LogIndex, Term)>>,
+    by_operation: Vec<RecentVec<(LogIndex, Term)>>,
     /// The last index that each node has applied since it started.
     applied: NodeMap<LogIndex>,
 }
@@ -37,7 +35,7 @@ pub(super) struct AppliedEntry {
 impl ExactlyOnceCheck {
     pub(super) fn new(nodes: usize) -> Self {
         Self {
-            by_operation: RedBlackTreeMapSync::new_sync(),
+            by_operation: Vec::new(),
             applied: NodeMap::new(nodes),
         }
     }
@@ -74,24 +72,24 @@ impl ExactlyOnceCheck {
     }
 
     fn effect_of(&self, (client, sequence): (ClientId, u64)) -> Option<(LogIndex, Term)> {
-        let entry = *self.by_operation.get(&client)?.get(sequence as usize)?;
+        let known = self.by_operation.get(client.0 as usize)?;
+        let entry = *known.get(sequence as usize)?;
         (entry.0 > LogIndex::ZERO).then_some(entry)
     }
 
     fn remember(&mut self, (client, sequence): (ClientId, u64), entry: (LogIndex, Term)) {
-        if !self.by_operation.contains_key(&client) {
-            self.by_operation.insert_mut(client, RecentVec::default());
+        while self.by_operation.len() <= client.0 as usize {
+            self.by_operation.push(RecentVec::default());
         }
-        if let Some(known) = self.by_operation.get_mut(&client) {
-            while known.len() <= sequence as usize {
-                known.push(Default::default());
-                if known.is_due(KEPT) {
-                    known.forget_before(usize::MAX);
-                }
+        let known = &mut self.by_operation[client.0 as usize];
+        while known.len() <= sequence as usize {
+            known.push(Default::default());
+            if known.is_due(KEPT) {
+                known.forget_before(usize::MAX);
             }
-            if let Some(place) = known.get_mut(sequence as usize) {
-                *place = entry;
-            }
+        }
+        if let Some(place) = known.get_mut(sequence as usize) {
+            *place = entry;
         }
     }
 

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use rpds::{RedBlackTreeMapSync, RedBlackTreeSetSync};
+use rpds::RedBlackTreeMapSync;
 use serde::{Deserialize, Serialize};
 
 use crate::raft::{Mutant, Policy, Span, Time};
@@ -28,14 +28,24 @@ struct ClientSession {
 ///
 /// No command takes effect twice, whatever the clocks show. A session expires at the earliest one
 /// timeout after the client opened it. From then on, the store refuses to open this session again.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, Eq, Debug)]
 pub struct Store {
     pairs: RedBlackTreeMapSync<Arc<str>, Arc<str>>,
+    /// May still have sessions that expired after `swept`. They count as absent.
     sessions: RedBlackTreeMapSync<ClientId, ClientSession>,
-    by_last_use: RedBlackTreeSetSync<(Time, ClientId)>,
+    swept: Time,
     time: Time,
     session_timeout: Span,
     policy: Policy,
+}
+
+impl PartialEq for Store {
+    fn eq(&self, other: &Self) -> bool {
+        let scalars = |store: &Self| (store.time, store.session_timeout, store.policy);
+        scalars(self) == scalars(other)
+            && self.pairs == other.pairs
+            && self.open_sessions().eq(other.open_sessions())
+    }
 }
 
 impl Default for Store {
@@ -64,7 +74,7 @@ impl Store {
         Self {
             pairs: RedBlackTreeMapSync::new_sync(),
             sessions: RedBlackTreeMapSync::new_sync(),
-            by_last_use: RedBlackTreeSetSync::new_sync(),
+            swept: Time::ZERO,
             time: Time::ZERO,
             session_timeout: SESSION_TIMEOUT,
             policy,
@@ -81,14 +91,14 @@ impl Store {
     /// A retry changes nothing and gets the session's last response.
     pub fn apply(&mut self, command: &Command) -> Applied {
         self.time = self.time.max(command.stamp);
-        self.expire_sessions();
+        self.sweep();
         let Some((client, sequence)) = command.session else {
             return Applied {
                 response: Ok(self.execute(&command.operation)),
                 duplicate: false,
             };
         };
-        let known = self.sessions.get(&client);
+        let known = self.sessions.get(&client).filter(|it| self.is_open(it));
         let is_open = match known {
             Some(session) if session.opened >= command.opened => session.opened == command.opened,
             _ => self.time <= command.opened + self.session_timeout,
@@ -114,38 +124,36 @@ impl Store {
             sequence,
             response: response.clone(),
         };
-        self.remember(client, session);
+        match self.sessions.get_mut(&client) {
+            Some(known) => *known = session,
+            None => self.sessions.insert_mut(client, session),
+        }
         Applied {
             response: Ok(response),
             duplicate,
         }
     }
 
-    fn remember(&mut self, client: ClientId, session: ClientSession) {
-        let used = session.last_used;
-        match self.sessions.get_mut(&client) {
-            Some(known) => {
-                let before = std::mem::replace(known, session);
-                self.by_last_use.remove_mut(&(before.last_used, client));
-            }
-            None => self.sessions.insert_mut(client, session),
-        }
-        self.by_last_use.insert_mut((used, client));
+    fn is_open(&self, session: &ClientSession) -> bool {
+        self.time <= session.last_used + self.session_timeout
     }
 
-    fn expire_sessions(&mut self) {
-        while let Some(&(used, client)) = self.by_last_use.first()
-            && used + self.session_timeout < self.time
-        {
-            self.by_last_use.remove_mut(&(used, client));
-            self.sessions.remove_mut(&client);
+    fn open_sessions(&self) -> impl Iterator<Item = (&ClientId, &ClientSession)> {
+        self.sessions.iter().filter(|(_, it)| self.is_open(it))
+    }
+
+    /// Frees the expired sessions, once in each timeout: a command then pays for one session on average.
+    fn sweep(&mut self) {
+        if self.swept + self.session_timeout < self.time {
+            let open = self.open_sessions().map(|(id, it)| (*id, it.clone()));
+            (self.sessions, self.swept) = (open.collect(), self.time);
         }
     }
 
     /// Serialises pairs, sessions and time for a snapshot. Equal stores have equal bytes.
     pub fn to_bytes(&self) -> Vec<u8> {
         let pairs: Vec<_> = self.pairs.iter().collect();
-        let sessions: Vec<_> = self.sessions.iter().collect();
+        let sessions: Vec<_> = self.open_sessions().collect();
         postcard::to_allocvec(&(self.time, pairs, sessions)).expect("writing to memory cannot fail")
     }
 
@@ -159,10 +167,7 @@ impl Store {
         Ok(Self {
             time,
             pairs: pairs.into_iter().collect(),
-            by_last_use: sessions
-                .iter()
-                .map(|(client, s)| (s.last_used, *client))
-                .collect(),
+            swept: time,
             sessions: sessions.into_iter().collect(),
             session_timeout: self.session_timeout,
             policy: self.policy,
@@ -178,7 +183,7 @@ impl Store {
     }
 
     pub fn sessions(&self) -> usize {
-        self.sessions.size()
+        self.open_sessions().count()
     }
 
     /// Yields the pairs in order of their keys.
@@ -315,7 +320,7 @@ mod tests {
         // Another client's command advances the time. A leader whose clock is behind does not set
         // it back.
         assert_eq!(applied(&mut store, put_at(1, 181, 181, 1)), done);
-        assert_eq!(store.sessions.size(), 1);
+        assert_eq!(store.sessions(), 1);
         for sequence in 1..=3 {
             assert_eq!(applied(&mut store, put_at(0, 1, 7, sequence)), refused);
         }
@@ -330,6 +335,22 @@ mod tests {
         // The new session works, and the store refuses late commands of the old one.
         assert_eq!(applied(&mut store, put_at(0, 1, 182, 3)), refused);
         assert_eq!(applied(&mut store, put_at(0, 181, 182, 3)), retried);
+    }
+
+    #[test]
+    fn an_expired_session_leaves_no_trace_before_it_is_swept() {
+        let (mut store, mut without) = (Store::default(), Store::default());
+        store.apply(&put_at(0, 30, 30, 1));
+        // The sweep at 70 s keeps the first session, which expires at 90 s.
+        for command in [put_at(1, 70, 70, 1), put_at(1, 70, 100, 2)] {
+            store.apply(&command);
+            without.apply(&command);
+        }
+        assert_eq!((store.sessions.size(), store.sessions()), (2, 1));
+        assert_eq!((&store, store.to_bytes()), (&without, without.to_bytes()));
+        assert!(store.apply(&put_at(0, 30, 100, 2)).response.is_err());
+        store.apply(&put_at(1, 70, 131, 3));
+        assert_eq!(store.sessions.size(), 1);
     }
 
     #[test]

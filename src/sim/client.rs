@@ -6,7 +6,7 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use crate::kv::{ClientId, Operation, Response};
-use crate::raft::{NodeId, RecentVec, SharedVec, Span, Time};
+use crate::raft::{NodeId, RecentVec, Span, Time};
 
 /// The outcome of an operation as its client knows it.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -114,7 +114,7 @@ pub(super) struct Clients {
     records: RecentVec<OperationRecord>,
     /// Numbers of the operations that bypass the proxy: few, because only a user or a scenario
     /// makes them.
-    direct: SharedVec<u64>,
+    direct: Arc<Vec<u64>>,
     tally: Tally,
 }
 
@@ -184,7 +184,7 @@ impl Clients {
     pub(super) fn is_direct(&self, number: u64) -> bool {
         match self.record(number) {
             Some(record) => record.direct.is_some(),
-            None => self.direct.iter().any(|&direct| direct == number),
+            None => self.direct.contains(&number),
         }
     }
 
@@ -242,7 +242,7 @@ impl Clients {
             tries: 0,
         });
         if direct.is_some() {
-            self.direct.push(number);
+            Arc::make_mut(&mut self.direct).push(number);
         }
         self.tally.pending += 1;
         let is_free = asking.current.is_none();

@@ -18,10 +18,10 @@ use rpds::{RedBlackTreeMapSync, RedBlackTreeSetSync};
 use crate::raft::Time;
 use crate::sim::{Happening, OperationRecord, OperationStep, World};
 
-use effect::{KeyEffect, KnownEffect, StoredValue};
+use effect::{KeyEffect, KnownEffect};
 pub use misfit::Misfit;
 use register::{AnswerVerdict, Register};
-use stale::StaleReads;
+use stale::KeyWrites;
 
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub enum Linearizability {
@@ -61,28 +61,34 @@ pub struct NotLinearizable {
 }
 
 #[derive(Clone, Debug)]
-enum KeyHistory {
-    Followed(Register),
-    /// Too many operations were open at once.
-    GivenUp,
+struct KeyHistory {
+    /// `None` after too many operations were open at once, and after the verdict on the whole history.
+    register: Option<Register>,
+    writes: KeyWrites,
+}
+
+impl KeyHistory {
+    fn call(&mut self, number: u64, effect: Option<KeyEffect>) {
+        self.writes.call(number, effect.as_ref());
+        if let Some(register) = &mut self.register {
+            register.call(number, effect);
+        }
+    }
+
+    /// The flag is `true` for a stale read.
+    fn answer(&mut self, number: u64, known: KnownEffect) -> (Option<AnswerVerdict>, bool) {
+        let is_stale = self.writes.answer(number, &known);
+        let register = self.register.as_mut();
+        (register.map(|it| it.answer(number, known)), is_stale)
+    }
 }
 
 /// Follows the calls and answers of all clients. A clone is cheap.
-#[derive(Clone, Debug)]
+#[derive(Clone, Default, Debug)]
 pub struct ClientHistory {
     keys: RedBlackTreeMapSync<Arc<str>, KeyHistory>,
     linearizability: Linearizability,
-    stale: StaleReads,
-}
-
-impl Default for ClientHistory {
-    fn default() -> Self {
-        Self {
-            keys: RedBlackTreeMapSync::new_sync(),
-            linearizability: Linearizability::Holds,
-            stale: StaleReads::default(),
-        }
-    }
+    stale_reads: RedBlackTreeSetSync<u64>,
 }
 
 impl ClientHistory {
@@ -90,33 +96,18 @@ impl ClientHistory {
     pub fn new(world: &World) -> Self {
         let mut history = Self::default();
         for write in world.starting_writes() {
-            let value = effect::value(&write.value);
-            match write.is_committed {
-                true => history.begin_after(&write.key, &KeyEffect::Write(value)),
-                false => history.begin_with(&write.key, value),
+            let (key, value) = (history.key(&write.key), effect::value(&write.value));
+            if write.is_committed {
+                // It is operation 0, before those of the run.
+                key.call(0, Some(KeyEffect::Write(value.clone())));
+                key.answer(0, KnownEffect::Took(KeyEffect::Write(value)));
+            } else if let Some(register) = &mut key.register {
+                // It may take effect at any time, or never.
+                register.start_with(value.clone());
+                key.writes.start_with(value);
             }
         }
         history
-    }
-
-    /// Adds a committed write from before the history as its first operation. The run's operations have numbers from 1.
-    fn begin_after(&mut self, key: &Arc<str>, write: &KeyEffect) {
-        const FIRST: u64 = 0;
-        let known = KnownEffect::Took(write.clone());
-        self.stale.call(key, FIRST, Some(write));
-        self.stale.answer(key, FIRST, &known);
-        if let Some(register) = self.register(key) {
-            register.call(FIRST, Some(write.clone()));
-            register.answer(FIRST, known);
-        }
-    }
-
-    /// Adds an uncommitted write from before the history. It may take effect at any time, or never.
-    fn begin_with(&mut self, key: &Arc<str>, value: StoredValue) {
-        self.stale.start_with(key, value.clone());
-        if let Some(register) = self.register(key) {
-            register.start_with(value);
-        }
     }
 
     pub const fn linearizability(&self) -> &Linearizability {
@@ -126,7 +117,7 @@ impl ClientHistory {
     /// The numbers of the operations that read a value which had been overwritten before the client asked. Each stale
     /// read breaks linearizability, but a history can break it without one.
     pub const fn stale_reads(&self) -> &RedBlackTreeSetSync<u64> {
-        self.stale.found()
+        &self.stale_reads
     }
 
     pub(super) fn look(&mut self, world: &World, happening: &Happening) {
@@ -155,34 +146,26 @@ impl ClientHistory {
 
     /// Adds a call. Calls and answers must be added in order of time.
     pub fn called(&mut self, record: &OperationRecord) {
-        let (key, effect) = (
-            record.operation.key(),
-            KeyEffect::possible(&record.operation),
-        );
-        self.stale.call(key, record.number, effect.as_ref());
-        if let Some(register) = self.register(key) {
-            register.call(record.number, effect);
-        }
+        let effect = KeyEffect::possible(&record.operation);
+        self.key(record.operation.key()).call(record.number, effect);
     }
 
     /// Adds an answer, or the end of a client's wait. Calls and answers must be added in order of time.
     pub fn answered(&mut self, record: &OperationRecord, client: &str, event: u64) {
         let key = record.operation.key();
         let known = KnownEffect::from_outcome(&record.operation, &record.outcome);
-        self.stale.answer(key, record.number, &known);
-        let Some(register) = self.register(key) else {
-            return;
-        };
+        let (verdict, is_stale) = self.key(key).answer(record.number, known);
+        if is_stale {
+            self.stale_reads.insert_mut(record.number);
+        }
         let at = record.ended.unwrap_or_default();
-        let read = match register.answer(record.number, known) {
-            AnswerVerdict::Fits => return,
-            AnswerVerdict::TooManyStates => return self.give_up(key, at),
-            AnswerVerdict::SeenThoughRefused => None,
-            AnswerVerdict::Misread { found, possible } => Some((found, possible)),
+        let read = match verdict {
+            None | Some(AnswerVerdict::Fits) => return,
+            Some(AnswerVerdict::TooManyStates) => return self.give_up(key, at),
+            Some(AnswerVerdict::SeenThoughRefused) => None,
+            Some(AnswerVerdict::Misread { found, possible }) => Some((found, possible)),
         };
         let detail = Misfit::of(record, client, read);
-        // The verdict is final, so the keys are not needed any more.
-        self.keys = RedBlackTreeMapSync::new_sync();
         self.linearizability = Linearizability::Broken(NotLinearizable {
             key: key.clone(),
             operation: record.number,
@@ -192,24 +175,22 @@ impl ClientHistory {
         });
     }
 
-    /// Returns `None` if the key or the whole history is not followed any more.
-    fn register(&mut self, key: &Arc<str>) -> Option<&mut Register> {
-        if matches!(self.linearizability, Linearizability::Broken(_)) {
-            return None;
-        }
+    fn key(&mut self, key: &Arc<str>) -> &mut KeyHistory {
         if !self.keys.contains_key(key) {
-            let register = KeyHistory::Followed(Register::default());
-            self.keys.insert_mut(key.clone(), register);
+            let (register, writes) = (Some(Register::default()), KeyWrites::default());
+            self.keys
+                .insert_mut(key.clone(), KeyHistory { register, writes });
         }
-        match self.keys.get_mut(key) {
-            Some(KeyHistory::Followed(register)) => Some(register),
-            Some(KeyHistory::GivenUp) | None => None,
+        let history = self.keys.get_mut(key).expect("it has just been put there");
+        if let Linearizability::Broken(_) = self.linearizability {
+            history.register = None;
         }
+        history
     }
 
     /// Stops following a key. Another key may still show that the history is not linearizable.
     fn give_up(&mut self, key: &Arc<str>, at: Time) {
-        self.keys.insert_mut(key.clone(), KeyHistory::GivenUp);
+        self.key(key).register = None;
         if self.linearizability == Linearizability::Holds {
             let key = key.clone();
             self.linearizability = Linearizability::Undecided { key, at };

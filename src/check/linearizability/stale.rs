@@ -5,24 +5,15 @@
 //! writes, and for each value, the last answer to a write of it. Values that every new read would find stale are
 //! forgotten.
 
-use std::sync::Arc;
-
-use rpds::{RedBlackTreeMapSync, RedBlackTreeSetSync};
+use rpds::RedBlackTreeSetSync;
 
 use super::effect::{KeyEffect, KnownEffect, StoredValue};
 use super::frontier::LogicalTime;
 
-/// A clone is cheap.
-#[derive(Clone, Debug)]
-pub(super) struct StaleReads {
-    now: LogicalTime,
-    keys: RedBlackTreeMapSync<Arc<str>, KeyWrites>,
-    /// The numbers of the stale reads.
-    found: RedBlackTreeSetSync<u64>,
-}
-
 #[derive(Clone, Default, Debug)]
-struct KeyWrites {
+pub(super) struct KeyWrites {
+    /// Counts the calls and answers on this key.
+    now: LogicalTime,
     /// The latest call among the answered writes.
     last_write: LogicalTime,
     /// Operations that wait for an answer.
@@ -42,68 +33,41 @@ struct PendingCall {
     makes: Option<StoredValue>,
 }
 
-impl Default for StaleReads {
-    fn default() -> Self {
-        Self {
-            now: 0,
-            keys: RedBlackTreeMapSync::new_sync(),
-            found: RedBlackTreeSetSync::new_sync(),
-        }
-    }
-}
-
-impl StaleReads {
-    pub(super) const fn found(&self) -> &RedBlackTreeSetSync<u64> {
-        &self.found
-    }
-
+impl KeyWrites {
     /// Adds an uncommitted write from before the history.
-    pub(super) fn start_with(&mut self, key: &Arc<str>, value: StoredValue) {
-        self.key(key).any_time.insert_mut(value);
+    pub(super) fn start_with(&mut self, value: StoredValue) {
+        self.any_time.insert_mut(value);
     }
 
     /// `effect` is the possible effect of the called operation.
-    pub(super) fn call(&mut self, key: &Arc<str>, number: u64, effect: Option<&KeyEffect>) {
+    pub(super) fn call(&mut self, number: u64, effect: Option<&KeyEffect>) {
         self.now += 1;
-        let called = self.now;
-        let key = self.key(key);
-        key.open.push(PendingCall {
+        self.open.push(PendingCall {
             number,
-            called,
-            last_write: key.last_write,
+            called: self.now,
+            last_write: self.last_write,
             makes: effect.and_then(KeyEffect::writes).cloned(),
         });
     }
 
-    pub(super) fn answer(&mut self, key: &Arc<str>, number: u64, known: &KnownEffect) {
+    /// Returns `true` for a stale read.
+    pub(super) fn answer(&mut self, number: u64, known: &KnownEffect) -> bool {
         self.now += 1;
-        let now = self.now;
-        let key = self.key(key);
-        let place = key.open.iter().position(|open| open.number == number);
-        let Some(open) = place.map(|place| key.open.remove(place)) else {
-            return;
+        let Some(place) = self.open.iter().position(|open| open.number == number) else {
+            return false;
         };
+        let open = self.open.remove(place);
         match (known, open.makes) {
-            (KnownEffect::Unknown, Some(value)) => key.any_time.insert_mut(value),
+            (KnownEffect::Unknown, Some(value)) => self.any_time.insert_mut(value),
             (KnownEffect::Unknown | KnownEffect::Never, _) => {}
-            (KnownEffect::Took(effect), _) => match effect {
-                KeyEffect::Read(value) if key.was_overwritten(value, open.last_write) => {
-                    self.found.insert_mut(number);
-                }
-                _ => key.answered(effect, open.called, now),
-            },
+            (KnownEffect::Took(KeyEffect::Read(value)), _) => {
+                return self.was_overwritten(value, open.last_write);
+            }
+            (KnownEffect::Took(effect), _) => self.answered(effect, open.called),
         }
+        false
     }
 
-    fn key(&mut self, key: &Arc<str>) -> &mut KeyWrites {
-        if !self.keys.contains_key(key) {
-            self.keys.insert_mut(key.clone(), KeyWrites::default());
-        }
-        self.keys.get_mut(key).expect("it has just been put there")
-    }
-}
-
-impl KeyWrites {
     /// `last_write` is the latest call among the writes that were answered before the read was called.
     fn was_overwritten(&self, value: &StoredValue, last_write: LogicalTime) -> bool {
         let may_come = self.any_time.contains(value)
@@ -115,12 +79,12 @@ impl KeyWrites {
         !may_come && last_write > written.map_or(0, |&(_, at)| at)
     }
 
-    fn answered(&mut self, effect: &KeyEffect, called: LogicalTime, now: LogicalTime) {
+    fn answered(&mut self, effect: &KeyEffect, called: LogicalTime) {
         let Some(value) = effect.writes() else {
             return;
         };
         self.written.retain(|(written, _)| written != value);
-        self.written.push((value.clone(), now));
+        self.written.push((value.clone(), self.now));
         self.last_write = self.last_write.max(called);
         // Values that were written before `oldest` are stale for all open and later reads.
         let open = self.open.iter().map(|open| open.last_write);
