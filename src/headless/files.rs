@@ -21,7 +21,8 @@ pub fn read<T>(
     }
     for path in paths {
         let name = path.display().to_string();
-        match utf_8(path, most).map(|text| (parse(&text), text)) {
+        let text = bytes(path, most).and_then(|bytes| utf_8_in(path, &bytes, most));
+        match text.map(|text| (parse(&text), text)) {
             Ok((Ok(content), _)) => read.push((name, content)),
             // No scenario begins so.
             Ok((Err(_), text)) if text.trim_start().starts_with('{') => wrong.push(format!(
@@ -59,7 +60,7 @@ pub fn create(path: &Path) -> io::Result<Box<dyn Write>> {
 }
 
 /// Adds the file's name to an error.
-fn named(path: &Path, error: &io::Error) -> io::Error {
+pub fn named(path: &Path, error: &io::Error) -> io::Error {
     io::Error::new(error.kind(), format!("{}: {error}", path.display()))
 }
 
@@ -110,14 +111,6 @@ fn decoded(path: &Path, bytes: Vec<u8>) -> Result<String, String> {
     Ok(text)
 }
 
-/// The text of a file that is all UTF-8.
-///
-/// # Errors
-/// The place of the first byte that is not.
-fn utf_8(path: &Path, most: usize) -> Result<String, String> {
-    utf_8_in(path, &bytes(path, most)?, most)
-}
-
 /// The text of bytes that were read from `path`.
 ///
 /// # Errors
@@ -144,10 +137,7 @@ pub fn must_be_free<'a>(
         true => path.clone(),
         false => path.canonicalize().unwrap_or_else(|_| path.clone()),
     };
-    let inputs: Vec<_> = { inputs.iter() }
-        .filter(|path| !is_standard(path))
-        .map(file)
-        .collect();
+    let inputs = Vec::from_iter(inputs.iter().filter(|path| !is_standard(path)).map(file));
     let mut taken: Vec<(&str, PathBuf)> = Vec::new();
     for (option, path) in outputs {
         let (name, file) = (path.display(), file(path));

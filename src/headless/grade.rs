@@ -17,7 +17,7 @@ use rayon::prelude::*;
 
 use self::person::Identity;
 use self::submission::{Submission, submissions};
-use super::{FAILED, OK, UNREADABLE, files, progress, say};
+use super::{FAILED, OK, files, progress, unreadable};
 
 #[derive(clap::Args)]
 pub struct GradeArguments {
@@ -79,17 +79,15 @@ pub fn grade_all(arguments: &GradeArguments) -> io::Result<u8> {
     let outputs = arguments.list.iter().map(|path| ("--list", path));
     errors.extend(files::must_be_free(outputs, &inputs).err());
     let Some((_, task)) = tasks.pop().filter(|_| errors.is_empty()) else {
-        errors.iter().for_each(say);
-        return Ok(UNREADABLE);
+        return unreadable(errors);
     };
     let (submissions, lists) = submissions(&arguments.submissions);
     if let Some(path) = &arguments.list {
         if lists.len() != 1 {
             let count = lists.len();
-            say(format_args!(
+            return unreadable([format!(
                 "--list writes one list back, but the submissions have {count}; give exactly one list of links"
-            ));
-            return Ok(UNREADABLE);
+            )]);
         }
         files::must_be_writable(path)?;
     }
@@ -127,12 +125,11 @@ fn grade(task: &Scenario, mut submission: Submission) -> GradedSubmission {
             problems.push(problem);
         }
     }
-    let early = graded.iter().map(|task| task.early).max();
-    problems.extend(
-        early.filter(|&early| early > 0).map(|early| {
-            format!("steps taken before the task opened, which do not count: {early}")
-        }),
-    );
+    if let Some(early @ 1..) = graded.iter().map(|task| task.early).max() {
+        problems.push(format!(
+            "steps taken before the task opened, which do not count: {early}"
+        ));
+    }
     GradedSubmission {
         submission,
         graded,
@@ -173,12 +170,9 @@ fn hint(task: usize, graded: &Graded, others: &[&GradedSubmission]) -> Option<St
         Some((&other.submission, likeness))
     });
     let (other, likeness) = alike.next()?;
-    let whose = match [&other.person.name, &other.student]
-        .into_iter()
-        .find(|name| !name.is_empty())
-    {
-        Some(name) => format!("{name} ({})", other.source),
-        None => other.source.clone(),
+    let whose = match (other.person.name.as_str(), other.student.as_str()) {
+        ("", "") => other.source.clone(),
+        ("", name) | (name, _) => format!("{name} ({})", other.source),
     };
     let more = match alike.count() {
         0 => String::new(),

@@ -16,8 +16,8 @@ use indicatif::ProgressBar;
 use serde::Serialize;
 
 use super::{
-    FAILED, OK, UNREADABLE, count, files, progress, progress_style, say, seeds, stopped_by_hand,
-    threads, time,
+    FAILED, OK, count, files, progress, progress_style, say, seeds, stopped_by_hand, threads, time,
+    unreadable,
 };
 
 #[derive(clap::Args)]
@@ -106,11 +106,11 @@ pub fn hunt(arguments: &HuntArguments) -> io::Result<u8> {
     let stopped = stopped_by_hand()?;
     let is_over =
         || stopped.load(Ordering::Relaxed) || end.is_some_and(|end| Instant::now() >= end);
+    let cores = || std::thread::available_parallelism().map_or(1, usize::from);
     let threads = arguments.threads.unwrap_or_else(cores);
     let (find, hunted) = first(&hunt, &range, threads, &is_over);
     if hunted == 0 {
-        say("no seed was hunted; give the hunt more time");
-        return Ok(UNREADABLE);
+        return unreadable(["no seed was hunted; give the hunt more time"]);
     }
     let is_whole =
         find.is_some() && arguments.seeds.is_some() || hunted > range.end() - range.start();
@@ -128,7 +128,7 @@ pub fn hunt(arguments: &HuntArguments) -> io::Result<u8> {
         std::fs::write(path, &found.scenario).map_err(|error| {
             // The find took a while, so it is not lost.
             say(&found.scenario);
-            io::Error::new(error.kind(), format!("{}: {error}", path.display()))
+            files::named(path, &error)
         })?;
     }
     let status = if found.is_some() { FAILED } else { OK };
@@ -174,21 +174,19 @@ fn first(
     let next = AtomicU64::new(0);
     let best = AtomicU64::new(u64::MAX);
     let work = || {
-        let mut found = None;
-        loop {
-            if is_over() {
-                return found;
-            }
+        while !is_over() {
             let place = next.fetch_add(1, Ordering::Relaxed);
             if place >= count || place > best.load(Ordering::Relaxed) {
-                return found;
+                break;
             }
-            if let Some(find) = hunt.seed(range.start() + place) {
-                best.fetch_min(place, Ordering::Relaxed);
-                found = found.or(Some(find));
-            }
+            let find = hunt.seed(range.start() + place);
             bar.inc(1);
+            if find.is_some() {
+                best.fetch_min(place, Ordering::Relaxed);
+                return find;
+            }
         }
+        None
     };
     let finds: Vec<Option<Find>> = std::thread::scope(|scope| {
         let threads: Vec<_> = (0..threads).map(|_| scope.spawn(work)).collect();
@@ -209,19 +207,13 @@ fn first(
     (find, hunted)
 }
 
-fn cores() -> usize {
-    std::thread::available_parallelism().map_or(1, usize::from)
-}
-
 fn shrunk(find: &Find) -> Counterexample {
     let (seed, falls, detail) = (find.seed, find.falls, &find.detail);
     say(format_args!("seed {seed}: {falls} falls: {detail}"));
     let bar = ProgressBar::new_spinner().with_style(progress_style("{spinner} shrinking: {msg}"));
     let smallest = find.shrunk(&mut |progress| {
-        bar.set_message(format!(
-            "{} steps after {} tries",
-            progress.steps, progress.tried
-        ));
+        let (steps, tried) = (progress.steps, progress.tried);
+        bar.set_message(format!("{steps} steps after {tried} tries"));
         bar.tick();
     });
     bar.finish_and_clear();

@@ -207,6 +207,12 @@ pub fn say(what: impl Display) {
     let _ = writeln!(io::stderr(), "{what}");
 }
 
+/// Says why nothing is done, and returns the exit status for that.
+fn unreadable(errors: impl IntoIterator<Item: Display>) -> io::Result<u8> {
+    errors.into_iter().for_each(say);
+    Ok(UNREADABLE)
+}
+
 /// `true` if the reader of the output has stopped.
 pub fn is_unread(told: &io::Result<()>) -> bool {
     matches!(told, Err(error) if error.kind() == io::ErrorKind::BrokenPipe)
@@ -218,20 +224,19 @@ fn manual(command: Option<&str>) -> io::Result<()> {
     let mut program = Arguments::command();
     program.build();
     if let Some(name) = command {
-        let command = program.find_subcommand(name).ok_or_else(|| {
-            io::Error::other(format!(
-                "there is no command `{name}`; see `flotilla --help`"
-            ))
-        })?;
+        let unknown = format!("there is no command `{name}`; see `flotilla --help`");
+        let command = program.find_subcommand(name);
+        let command = command.ok_or_else(|| io::Error::other(unknown))?;
         return clap_mangen::Man::new(command.clone()).render(&mut out);
     }
     clap_mangen::Man::new(program.clone()).render(&mut out)?;
-    let commands = program
+    for command in program
         .get_subcommands()
-        .filter(|command| command.get_name() != "help");
-    commands
-        .cloned()
-        .try_for_each(|command| clap_mangen::Man::new(command).render(&mut out))
+        .filter(|it| it.get_name() != "help")
+    {
+        clap_mangen::Man::new(command.clone()).render(&mut out)?;
+    }
+    Ok(())
 }
 
 pub fn main() -> ExitCode {

@@ -17,8 +17,8 @@ use serde_json::json;
 
 use super::record::{self, Record, RecordFormat};
 use super::{
-    Escaped, FAILED, INTERRUPTED, OK, STOPPED, UNREADABLE, is_unread, progress, say, seed, seeds,
-    stopped_by_hand,
+    Escaped, FAILED, INTERRUPTED, OK, STOPPED, is_unread, progress, say, seed, seeds,
+    stopped_by_hand, unreadable,
 };
 use super::{files, why};
 
@@ -79,15 +79,12 @@ impl RunArguments {
     /// The files to write, with their options and formats.
     fn outputs(&self) -> Vec<(&'static str, &PathBuf, RecordFormat)> {
         let export = |format| RecordFormat::Export(Box::new(Exporter::new(format)));
+        let trace = RecordFormat::Trace(Recorder::default());
         [
             ("--log", &self.log, RecordFormat::Words),
             ("--events", &self.events, export(Format::JsonLines)),
             ("--shiviz", &self.shiviz, export(Format::ShiViz)),
-            (
-                "--trace",
-                &self.trace,
-                RecordFormat::Trace(Recorder::default()),
-            ),
+            ("--trace", &self.trace, trace),
             ("--metrics", &self.metrics, RecordFormat::Metrics(None)),
         ]
         .into_iter()
@@ -158,10 +155,12 @@ fn scenarios_in(text: &str) -> Result<Vec<Scenario>, Vec<scenario::Error>> {
 }
 
 /// Reads all files before anything runs, and checks the other arguments.
-fn read(arguments: &RunArguments) -> Result<Vec<(String, Scenario)>, Vec<String>> {
+fn read(arguments: &RunArguments) -> Result<Vec<(String, Arc<Scenario>)>, Vec<String>> {
     let (read, mut errors) = files::read(&arguments.files, MAX_FILE_BYTES, scenarios_in);
-    let named = |(file, all): (String, Vec<_>)| all.into_iter().map(move |one| (file.clone(), one));
-    let scenarios: Vec<_> = read.into_iter().flat_map(named).collect();
+    let mut scenarios = Vec::new();
+    for (file, all) in read {
+        scenarios.extend(all.into_iter().map(|one| (file.clone(), Arc::new(one))));
+    }
     if arguments.trace.is_some() && arguments.has_several_runs(scenarios.len()) {
         errors.push("a trace is of one run: give one file and no more than one seed".into());
     }
@@ -182,133 +181,106 @@ pub fn cut_short(run: &Run) -> Option<String> {
     (!courses.is_empty()).then(|| format!("the run ends at {end}, before its {what}"))
 }
 
-/// Prints the result of a run in the form that was asked for.
-fn tell(out: &mut impl Write, run: &Run, file: &str, asked: &RunArguments) -> io::Result<()> {
-    if asked.json {
-        return writeln!(out, "{}", Report::of(run, Some(file.into())).to_json());
-    }
-    tell_wrong(out, run, file)?;
-    let (title, seed) = (&run.scenario().title, run.world().seed());
-    let verdict = if run.is_ok() { "ok" } else { "failed" };
-    write!(out, "{title}: {verdict} (seed {seed}")?;
-    if let Some(why) = cut_short(run) {
-        write!(out, "; {why}")?;
-    }
-    if let Some(why) = run.monitor().unhealthy() {
-        write!(out, "; liveness not judged: {why}")?;
-    }
-    if let Linearizability::Undecided { key, at } = run.monitor().linearizability() {
-        let key = key.escape_debug();
-        write!(
-            out,
-            "; linearizability not judged: from {at} on, too much was done to key `{key}` at once"
-        )?;
-    }
-    writeln!(out, ")")?;
-    match asked.why {
-        true => why::tell(out, run),
-        false => Ok(()),
-    }
-}
-
-/// Prints the result of checking a lesson with these seeds.
-fn tell_lesson(
-    out: &mut impl Write,
-    file: &str,
-    lesson: &Lesson,
-    seeds: RangeInclusive<u64>,
-    failures: &[Failure],
-    json: bool,
-) -> io::Result<()> {
-    let (ok, cards) = (failures.is_empty(), lesson.cards.len());
-    if json {
-        let failures = failures.iter().map(FailureReport::from);
-        let told = json!({
-            "file": file,
-            "lesson": lesson.id,
-            "ok": ok,
-            "cards": cards,
-            "seeds": [seeds.start(), seeds.end()],
-            "failures": failures.collect::<Vec<_>>(),
-        });
-        return writeln!(out, "{told}");
-    }
-    for failure in failures {
-        tell_failure(out, file, failure)?;
-    }
-    let verdict = if ok { "ok" } else { "failed" };
-    let (first, last) = seeds.into_inner();
-    writeln!(
-        out,
-        "lesson {}: {verdict} ({cards} cards, seeds {first} to {last})",
-        lesson.id
-    )
-}
-
-fn tell_failure(out: &mut impl Write, file: &str, failure: &Failure) -> io::Result<()> {
-    let (line, at, message) = (failure.line, failure.at, &failure.message);
-    writeln!(out, "{file}:{line}: at {at}: {message}")
-}
-
-/// Prints a line for each failed expectation and each violation.
-pub fn tell_wrong(out: &mut impl Write, run: &Run, file: &str) -> io::Result<()> {
-    for failure in run.failures() {
-        tell_failure(out, file, failure)?;
-    }
-    for violation in run.unexpected_violations() {
-        let (property, at, detail) = (violation.property, violation.at, &violation.detail);
-        writeln!(out, "{file}: at {at}: {property} is violated: {detail}")?;
-    }
-    Ok(())
-}
-
 /// The result of a run, or of checking a lesson.
 struct RunReport {
     /// `seed 7`, or `lesson ID`.
     name: String,
     is_ok: bool,
-    /// A line for each failure.
-    wrong: Vec<u8>,
-    text: Vec<u8>,
+    /// A line for each failed expectation and each violation.
+    wrong: String,
+    /// The lines to print, in the form that was asked for.
+    text: String,
 }
 
 impl RunReport {
-    fn of(run: &Run, file: &str, arguments: &RunArguments) -> io::Result<Self> {
-        let (mut wrong, mut text) = (Vec::new(), Vec::new());
-        tell_wrong(&mut wrong, run, file)?;
-        tell(&mut text, run, file, arguments)?;
-        Ok(Self {
-            name: format!("seed {}", run.world().seed()),
-            is_ok: run.is_ok(),
+    fn of(run: &Run, file: &str, asked: &RunArguments) -> Self {
+        let (title, seed, is_ok) = (&run.scenario().title, run.world().seed(), run.is_ok());
+        let mut wrong = failure_lines(file, run.failures());
+        for violation in run.unexpected_violations() {
+            let (property, at, detail) = (violation.property, violation.at, &violation.detail);
+            wrong += &format!("{file}: at {at}: {property} is violated: {detail}\n");
+        }
+        let mut text = match asked.json {
+            true => Report::of(run, Some(file.into())).to_json() + "\n",
+            false => format!(
+                "{wrong}{title}: {} (seed {seed}{})\n",
+                verdict(is_ok),
+                caveats(run)
+            ),
+        };
+        if asked.why {
+            text += &why::open_matters(run);
+        }
+        Self {
+            name: format!("seed {seed}"),
+            is_ok,
             wrong,
             text,
-        })
+        }
     }
 
     fn of_lesson(
-        scenario: &Scenario,
         lesson: &Lesson,
-        seeds: RangeInclusive<u64>,
+        seeds: &RangeInclusive<u64>,
         failures: &[Failure],
         file: &str,
-        arguments: &RunArguments,
-    ) -> io::Result<Self> {
-        let (mut wrong, mut text) = (Vec::new(), Vec::new());
-        { failures.iter() }.try_for_each(|failure| tell_failure(&mut wrong, file, failure))?;
-        let seed = *seeds.start();
-        tell_lesson(&mut text, file, lesson, seeds, failures, arguments.json)?;
-        if arguments.why {
-            for (card, answer) in lesson::right_answers(scenario, seed) {
-                writeln!(text, "  {card}: {answer}")?;
-            }
-        }
-        Ok(Self {
-            name: format!("lesson {}", lesson.id),
-            is_ok: failures.is_empty(),
+        json: bool,
+    ) -> Self {
+        let (is_ok, cards, first, last) = (
+            failures.is_empty(),
+            lesson.cards.len(),
+            seeds.start(),
+            seeds.end(),
+        );
+        let (name, wrong) = (
+            format!("lesson {}", lesson.id),
+            failure_lines(file, failures),
+        );
+        let told = json!({
+                        "file": file,
+                        "lesson": lesson.id,
+                        "ok": is_ok,
+                        "cards": cards,
+                        "seeds": [first, last],
+                        "failures": Vec::from_iter(failures.iter().map(FailureReport::from)),
+        });
+        let verdict = verdict(is_ok);
+        let text = match json {
+            true => format!("{told}\n"),
+            false => format!("{wrong}{name}: {verdict} ({cards} cards, seeds {first} to {last})\n"),
+        };
+        Self {
+            name,
+            is_ok,
             wrong,
             text,
-        })
+        }
     }
+}
+
+const fn verdict(is_ok: bool) -> &'static str {
+    if is_ok { "ok" } else { "failed" }
+}
+
+fn failure_lines(file: &str, failures: &[Failure]) -> String {
+    let line =
+        |Failure { line, at, message }: &Failure| format!("{file}:{line}: at {at}: {message}\n");
+    failures.iter().map(line).collect()
+}
+
+/// The limits of a run's verdict, each after a semicolon.
+fn caveats(run: &Run) -> String {
+    let mut text = cut_short(run).map_or_else(String::new, |why| format!("; {why}"));
+    if let Some(why) = run.monitor().unhealthy() {
+        text += &format!("; liveness not judged: {why}");
+    }
+    if let Linearizability::Undecided { key, at } = run.monitor().linearizability() {
+        let key = key.escape_debug();
+        text += &format!(
+            "; linearizability not judged: from {at} on, too much was done to key `{key}` at once"
+        );
+    }
+    text
 }
 
 /// The results of all runs so far. A lesson counts as a run.
@@ -339,14 +311,13 @@ impl Summary<'_> {
             let cases = &mut self.cases;
             *cases += &format!("<testcase classname=\"{}\" name=\"{name}\">", Escaped(file));
             if !is_ok {
-                let wrong = String::from_utf8_lossy(&told.wrong);
-                *cases += &format!("<failure>{}</failure>", Escaped(&wrong));
+                *cases += &format!("<failure>{}</failure>", Escaped(&told.wrong));
             }
             *cases += "</testcase>\n";
         }
         if !self.arguments.quiet || !is_ok {
             let (progress, out) = (&self.progress, &mut self.out);
-            let written = progress.suspend(|| out.write_all(&told.text));
+            let written = progress.suspend(|| out.write_all(told.text.as_bytes()));
             if self.failed > 0 && is_unread(&written) {
                 return Ok(true);
             }
@@ -395,32 +366,23 @@ impl Summary<'_> {
 /// # Errors
 /// When something cannot be written.
 pub fn run_all(arguments: &RunArguments) -> io::Result<u8> {
-    let scenarios: Vec<_> = match read(arguments) {
-        Ok(scenarios) => { scenarios.into_iter() }
-            .map(|(file, scenario)| (file, Arc::new(scenario)))
-            .collect(),
-        Err(errors) => {
-            errors.iter().for_each(say);
-            return Ok(UNREADABLE);
-        }
+    let scenarios = match read(arguments) {
+        Ok(scenarios) => scenarios,
+        Err(errors) => return unreadable(errors),
     };
     if let Some(path) = &arguments.junit {
         files::must_be_writable(path)?;
     }
-    let mut records = Vec::new();
-    for (_, path, style) in arguments.outputs() {
-        records.push(Record::create(
-            path,
-            style,
-            arguments.has_several_runs(scenarios.len()),
-        )?);
+    let of_several = arguments.has_several_runs(scenarios.len());
+    let (mut records, mut written) = (Vec::new(), Vec::new());
+    for (_, path, format) in arguments.outputs() {
+        records.push(Record::create(path, format, of_several)?);
+        written.push(path);
     }
-    let written = arguments.outputs();
-    let written = written.iter().map(|&(_, path, _)| path);
     let mut summary = Summary {
         arguments,
         stopped: stopped_by_hand()?,
-        out: files::beside(written.chain(&arguments.junit)),
+        out: files::beside(written.into_iter().chain(&arguments.junit)),
         progress: arguments.progress(scenarios.iter().map(|(_, scenario)| &**scenario)),
         runs: 0,
         failed: 0,
@@ -460,7 +422,7 @@ fn take_all(
     let run = |seed, records: &mut [Record]| {
         let run = record::to_end(Run::new(scenario.clone(), seed), records)?;
         bar.inc(1);
-        RunReport::of(&run, file, arguments)
+        Ok(RunReport::of(&run, file, arguments))
     };
     let stopped = summary.stopped.clone();
     let goes_on = || !stopped.load(Ordering::Relaxed);
@@ -503,6 +465,11 @@ fn take_all(
     }
     let failures = wrong.map(|first| lesson::check(scenario, first..=*seeds.end()));
     let failures = failures.unwrap_or_default();
-    let told = RunReport::of_lesson(scenario, lesson, seeds, &failures, file, arguments)?;
+    let mut told = RunReport::of_lesson(lesson, &seeds, &failures, file, arguments.json);
+    if arguments.why {
+        for (card, answer) in lesson::right_answers(scenario, *seeds.start()) {
+            told.text += &format!("  {card}: {answer}\n");
+        }
+    }
     summary.take(file, &told)
 }

@@ -11,7 +11,7 @@ use flotilla::trace::{self, MAX_TRACE_BYTES, SourceLine, Split, Trace, TraceFile
 
 use super::files;
 use super::record::{self, Record, RecordFormat};
-use super::{FAILED, OK, UNREADABLE, is_unread, say};
+use super::{FAILED, OK, is_unread, say, unreadable};
 
 const QUESTION: &str = "all servers start anew in term 0. Did they forget their term? If this is \
                         a restart and not a new cluster, check it with --same-cluster";
@@ -53,24 +53,16 @@ fn read(arguments: &TraceArguments) -> Result<Vec<TraceInput>, Vec<String>> {
     let together = if arguments.cluster { usize::MAX } else { 1 };
     let (mut inputs, mut errors) = (Vec::new(), Vec::new());
     for paths in arguments.files.chunks(together) {
-        let files: Vec<String> = paths
-            .iter()
-            .map(|path| path.display().to_string())
-            .collect();
-        let texts = paths
-            .iter()
-            .filter_map(|path| text(path).map_err(|error| errors.push(error)).ok());
-        let texts: Vec<String> = texts.collect();
+        let files = Vec::from_iter(paths.iter().map(|path| path.display().to_string()));
+        let text = |path: &PathBuf| text(path).map_err(|error| errors.push(error)).ok();
+        let texts: Vec<String> = paths.iter().filter_map(text).collect();
         if texts.len() < paths.len() {
             continue;
         }
+        let named = |(file, error): &trace::FileError| format!("{}:{error}", files[*file]);
         match trace::read(&texts.iter().map(String::as_str).collect::<Vec<_>>(), split) {
             Ok(content) => inputs.push(TraceInput { files, content }),
-            Err(wrong) => errors.extend(
-                wrong
-                    .iter()
-                    .map(|(file, error)| format!("{}:{error}", files[*file])),
-            ),
+            Err(wrong) => errors.extend(wrong.iter().map(named)),
         }
     }
     let outputs = arguments.log.iter().map(|path| ("--log", path));
@@ -165,29 +157,21 @@ impl TraceInput {
             add("question", Some(trace.first_line()), QUESTION.to_owned());
         }
         for breach in &verdict.breaches {
-            let writes = breach
-                .say_writes(English)
-                .map(|writes| format!("; {writes}"));
-            let message = format!(
-                "{}{}",
-                breach.violation.property,
-                writes.unwrap_or_default()
-            );
+            let message = match (breach.violation.property, breach.say_writes(English)) {
+                (property, Some(writes)) => format!("{property}; {writes}"),
+                (property, None) => property.to_string(),
+            };
             add("violation", Some(breach.line), message);
         }
-        let cause = verdict
-            .cause
-            .iter()
-            .map(|clue| match clue.text.is_mistake() {
-                true => ("cause", clue),
-                false => ("earlier", clue),
-            });
+        let cause = verdict.cause.iter().map(|clue| ("cause", clue));
         for (kind, clue) in cause.chain(verdict.warnings.iter().map(|clue| ("warning", clue))) {
-            add(
-                kind,
-                Some(clue.line),
-                trace.with_names(&clue.text.to_string(), English),
-            );
+            let kind = if clue.text.is_mistake() {
+                kind
+            } else {
+                "earlier"
+            };
+            let message = trace.with_names(&clue.text.to_string(), English);
+            add(kind, Some(clue.line), message);
         }
         for wanted in &verdict.wanted {
             let line = wanted.gaps.iter().find_map(|gap| gap.line);
@@ -309,10 +293,7 @@ impl TraceInput {
 pub fn play_all(arguments: &TraceArguments) -> io::Result<u8> {
     let inputs = match read(arguments) {
         Ok(inputs) => inputs,
-        Err(errors) => {
-            errors.iter().for_each(say);
-            return Ok(UNREADABLE);
-        }
+        Err(errors) => return unreadable(errors),
     };
     let mut records = Vec::new();
     if let Some(path) = &arguments.log {

@@ -1,8 +1,5 @@
 //! `flotilla run --why`: explains the open matters at the end of a run.
 
-use std::io::{self, Write};
-
-use flotilla::raft::LogIndex;
 use flotilla::scenario::Run;
 use flotilla::sim::Outcome;
 use flotilla::why::{Answer, NodeWhy, Subject};
@@ -10,25 +7,27 @@ use flotilla::why::{Answer, NodeWhy, Subject};
 /// The most operations that are explained.
 const OPERATIONS: usize = 10;
 
-/// Writes a line for each open matter at the end of a run: no leader, a change of the members that waits, snapshots
+/// Returns a line for each open matter at the end of a run: no leader, a change of the members that waits, snapshots
 /// that came too late, the first uncommitted entry of each server, and operations that wait or came out unknown.
-pub fn tell(out: &mut impl Write, run: &Run) -> io::Result<()> {
-    let world = run.world();
+pub fn open_matters(run: &Run) -> String {
+    let (world, mut text) = (run.world(), String::new());
+    let mut say = |what: &str, subject| {
+        if let Some(why) = run.why(subject) {
+            text += &format!("  {what}{why}\n");
+        }
+    };
     if world.leader().is_none() {
-        say(out, run, "", Subject::Leader)?;
+        say("", Subject::Leader);
     }
     for server in world.servers() {
         let (node, last) = (server.id(), server.log().last_index());
         let index = server.commit_index().max(server.snapshot_index()).next();
         if index <= last && server.is_up() {
-            let what = match index == last {
-                true => format!("entry {index} of {node}: "),
-                false => format!(
-                    "entry {index} of {node}, the first of {}: ",
-                    count(index, last)
-                ),
+            let what = match last.0 - index.0 + 1 {
+                1 => format!("entry {index} of {node}: "),
+                count => format!("entry {index} of {node}, the first of {count}: "),
             };
-            say(out, run, &what, Subject::Entry { node, index })?;
+            say(&what, Subject::Entry { node, index });
         }
         let is_open = match run.why(Subject::Node(node)).map(|why| why.answer) {
             Some(Answer::Node(NodeWhy::Follows(follows))) => follows.outdated.is_some(),
@@ -36,7 +35,7 @@ pub fn tell(out: &mut impl Write, run: &Run) -> io::Result<()> {
             _ => false,
         };
         if is_open {
-            say(out, run, "", Subject::Node(node))?;
+            say("", Subject::Node(node));
         }
     }
     let is_open = |outcome: &Outcome| matches!(outcome, Outcome::Pending | Outcome::Unknown);
@@ -46,21 +45,10 @@ pub fn tell(out: &mut impl Write, run: &Run) -> io::Result<()> {
         // A key can have any characters, also a line feed.
         let (number, key) = (record.number, record.operation.key().escape_debug());
         let what = format!("operation {number}, on key `{key}`: ");
-        say(out, run, &what, Subject::Operation(number))?;
+        say(&what, Subject::Operation(number));
     }
     match open.count() {
-        0 => Ok(()),
-        more => writeln!(out, "  and {more} more operations"),
-    }
-}
-
-const fn count(first: LogIndex, last: LogIndex) -> u64 {
-    last.0 - first.0 + 1
-}
-
-fn say(out: &mut impl Write, run: &Run, what: &str, subject: Subject) -> io::Result<()> {
-    match run.why(subject) {
-        Some(why) => writeln!(out, "  {what}{why}"),
-        None => Ok(()),
+        0 => text,
+        more => format!("{text}  and {more} more operations\n"),
     }
 }

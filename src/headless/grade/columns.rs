@@ -1,6 +1,8 @@
 //! Finds the titles of a list and the meaning of its columns. It knows usual titles in English, Spanish, Portuguese,
 //! German and French. In other languages it goes by the content of the rows that have links.
 
+use std::collections::BTreeSet;
+
 use super::list::{Row, without_links};
 use super::person::words;
 use super::submission::has_link;
@@ -57,11 +59,7 @@ pub fn find(rows: &[Row]) -> (usize, Vec<Column>) {
     let handed_in: Vec<_> = rows.iter().filter(|row| link_in(row).is_some()).collect();
     let links = handed_in.first().and_then(|row| link_in(row));
     let above = &rows[..rows.iter().take_while(|row| link_in(row).is_none()).count()];
-    let width = rows
-        .iter()
-        .map(|row| row.cells.len())
-        .max()
-        .unwrap_or_default();
+    let width = rows.iter().map(|row| row.cells.len()).max().unwrap_or(0);
     let contents: Vec<_> = (0..width).map(|place| content(&handed_in, place)).collect();
     let titles = known_titles(above, links).or_else(|| foreign_titles(above, links?, &contents));
     let titled = |place: usize| title(rows[titles?].cells.get(place)?);
@@ -85,26 +83,18 @@ pub fn find(rows: &[Row]) -> (usize, Vec<Column>) {
 fn title(cell: &str) -> Option<Column> {
     let cell = words(cell).concat();
     let has = |titles: &str| titles.split(' ').any(|title| title == cell);
-    TITLES
-        .iter()
-        .find(|(_, titles)| has(titles))
-        .map(|&(column, _)| column)
+    Some(TITLES.iter().find(|(_, titles)| has(titles))?.0)
 }
 
 fn mentions_name(rows: &[Row], titles: Option<usize>, place: usize) -> bool {
     let cell = titles.and_then(|titles| rows[titles].cells.get(place));
-    cell.is_some_and(|cell| {
-        words(cell)
-            .iter()
-            .any(|word| title(word) == Some(Column::Name))
-    })
+    let is_name = |word: &String| title(word) == Some(Column::Name);
+    cell.is_some_and(|cell| words(cell).iter().any(is_name))
 }
 
 fn filled(row: &Row) -> usize {
-    row.cells
-        .iter()
-        .filter(|cell| !cell.trim().is_empty())
-        .count()
+    let cells = row.cells.iter();
+    cells.filter(|cell| !cell.trim().is_empty()).count()
 }
 
 /// The row with the most usual titles. A row that may be a student's is no title: a lecturer sees a row too many in the
@@ -118,11 +108,8 @@ fn known_titles(above: &[Row], links: Option<usize>) -> Option<usize> {
         };
         row.cells.iter().enumerate().filter(counts).count()
     };
-    let (place, row) = above
-        .iter()
-        .enumerate()
-        .rev()
-        .max_by_key(|(_, row)| count(row))?;
+    let upwards = above.iter().enumerate().rev();
+    let (place, row) = upwards.max_by_key(|(_, row)| count(row))?;
     let is_first = above[..place].iter().all(|row| filled(row) == 1);
     (count(row) > 1 || count(row) == 1 && is_first).then_some(place)
 }
@@ -144,10 +131,8 @@ fn foreign_titles(above: &[Row], links: usize, contents: &[Option<Column>]) -> O
     let names_links = above_links(row)
         .iter()
         .any(|word| word.starts_with("link") || word == "url");
-    let is_terse = row
-        .cells
-        .iter()
-        .all(|cell| cell.split_whitespace().count() == 1);
+    let is_word = |cell: &String| cell.split_whitespace().count() == 1;
+    let is_terse = row.cells.iter().all(is_word);
     (!agrees && (differs || names_links && above_links(row).len() <= 2 || is_terse))
         .then_some(place)
 }
@@ -155,25 +140,12 @@ fn foreign_titles(above: &[Row], links: usize, contents: &[Option<Column>]) -> O
 /// The kind of more than half of the cells in a column. Numbers and addresses identify students only if most differ.
 fn content(rows: &[&Row], place: usize) -> Option<Column> {
     let cells: Vec<_> = rows.iter().filter_map(|row| row.cells.get(place)).collect();
-    let is_usual = |column: &Column| {
-        2 * cells
-            .iter()
-            .filter(|cell| kind(cell) == Some(*column))
-            .count()
-            > rows.len()
-    };
+    let count = |column| cells.iter().filter(|it| kind(it) == Some(column)).count();
     let usual = [Column::Name, Column::Number, Column::Email, Column::Other]
         .into_iter()
-        .find(is_usual)?;
-    let different = cells
-        .iter()
-        .collect::<std::collections::BTreeSet<_>>()
-        .len();
-    Some(if 2 * different > cells.len() {
-        usual
-    } else {
-        Column::Other
-    })
+        .find(|&column| 2 * count(column) > rows.len())?;
+    let most_differ = 2 * BTreeSet::from_iter(&cells).len() > cells.len();
+    Some(if most_differ { usual } else { Column::Other })
 }
 
 /// The meaning that a cell suggests; `None` if it has only links or nothing.

@@ -75,11 +75,7 @@ impl List {
         separator: u8,
     ) -> io::Result<Vec<u8>> {
         let table = &self.rows[self.first_student.saturating_sub(1)..];
-        let width = table
-            .iter()
-            .map(|row| row.cells.len())
-            .max()
-            .unwrap_or_default();
+        let width = table.iter().map(|row| row.cells.len()).max().unwrap_or(0);
         let (mut out, mut copied) = (String::new(), 0);
         for (place, cells) in added {
             let row = &self.rows[place];
@@ -138,11 +134,8 @@ fn separator(text: &str) -> Option<u8> {
     let mut found: Vec<_> = lines().filter_map(separator_at_link).collect();
     if found.is_empty() {
         // Names have commas, but hardly the other separators.
-        let any = |line: &str| {
-            SEPARATORS
-                .into_iter()
-                .find(|by| line.as_bytes().contains(by))
-        };
+        let has = |line: &str, by: u8| line.as_bytes().contains(&by);
+        let any = |line| SEPARATORS.into_iter().find(|&by| has(line, by));
         found = lines().filter_map(any).collect();
     }
     let count = |by: &u8| found.iter().filter(|&other| other == by).count();

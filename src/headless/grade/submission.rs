@@ -6,7 +6,7 @@ use std::path::Path;
 use flotilla::scenario::{self, MAX_FILE_BYTES, Scenario};
 use flotilla::timeline::share;
 
-use super::encoding;
+use super::encoding::{self, Encoding};
 use super::list::List;
 use super::person::Person;
 use crate::headless::{files, say};
@@ -60,58 +60,55 @@ pub fn submissions(arguments: &[String]) -> (Vec<Submission>, Vec<List>) {
             all.push(of_links("link".into(), std::slice::from_ref(argument)));
             continue;
         }
-        let wrong = |why: String| {
-            say(&why);
-            Submission {
-                source: argument.clone(),
-                problems: vec![why],
-                ..Submission::default()
-            }
+        let mut submission = Submission {
+            source: argument.clone(),
+            ..Submission::default()
         };
-        match files::bytes(path, MAX_LIST_BYTES)
-            .and_then(|bytes| encoding::decode(path, &bytes, MAX_LIST_BYTES))
-        {
-            Err(_) if is_workbook(path) => {
-                all.push(wrong(format!(
-                    "{argument}: this is a workbook; save it as CSV"
-                )));
-            }
-            Err(why) => all.push(wrong(why)),
-            Ok((text, _)) if text.len() > MAX_LIST_BYTES => {
-                all.push(wrong(format!(
-                    "{argument}: the file has more than {} MiB",
-                    MAX_LIST_BYTES >> 20
-                )));
-            }
-            Ok((text, _)) if text.trim().is_empty() => {
-                all.push(wrong(format!("{argument}: the file is empty")));
+        match text_of(path) {
+            Err(why) => {
+                say(&why);
+                submission.problems.push(why);
             }
             Ok((text, encoding)) if is_list(path, &text) => {
                 let list = List::read(text, encoding);
                 all.extend(of_list(argument, &list));
                 lists.push(list);
+                continue;
             }
             Ok((text, _)) => {
-                let scenario = file(&text);
-                let name = |path: &Path| path.file_stem().unwrap_or_default().to_os_string();
-                let is_same = |other: &&String| name(Path::new(other)) == name(path);
-                // A course page may give each student a folder, with a file of the same name in it.
-                let has_same = arguments.iter().filter(is_same).count() > 1;
-                let student = match path.parent().and_then(Path::file_name) {
-                    Some(folder) if has_same => Path::new(folder).join(name(path)),
-                    _ => name(path).into(),
-                };
-                all.push(Submission {
-                    student: student.to_string_lossy().into(),
-                    source: argument.clone(),
-                    problems: scenario.as_ref().err().cloned().into_iter().collect(),
-                    runs: scenario.into_iter().collect(),
-                    ..Submission::default()
-                });
+                submission.student = student_of(path, arguments);
+                match file(&text) {
+                    Ok(run) => submission.runs.push(run),
+                    Err(why) => submission.problems.push(why),
+                }
             }
         }
+        all.push(submission);
     }
     (all, lists)
+}
+
+fn text_of(path: &Path) -> Result<(String, Encoding), String> {
+    let bytes = files::bytes(path, MAX_LIST_BYTES);
+    let why = match bytes.and_then(|bytes| encoding::decode(path, &bytes, MAX_LIST_BYTES)) {
+        Err(_) if is_workbook(path) => "this is a workbook; save it as CSV",
+        Ok((text, _)) if text.len() > MAX_LIST_BYTES => {
+            &format!("the file has more than {} MiB", MAX_LIST_BYTES >> 20)
+        }
+        Ok((text, _)) if text.trim().is_empty() => "the file is empty",
+        read => return read,
+    };
+    Err(format!("{}: {why}", path.display()))
+}
+
+/// The name of a file. A course page may give each student a folder, with a file of the same name in it.
+fn student_of(path: &Path, arguments: &[String]) -> String {
+    let name = path.file_stem().unwrap_or_default();
+    let is_same = |other: &&String| Path::new(other).file_stem().unwrap_or_default() == name;
+    let has_same = arguments.iter().filter(is_same).count() > 1;
+    let folder = path.parent().and_then(Path::file_name).filter(|_| has_same);
+    let student = Path::new(folder.unwrap_or_default()).join(name);
+    student.to_string_lossy().into()
 }
 
 /// `true` for a file of a spreadsheet program.
@@ -122,11 +119,10 @@ fn is_workbook(path: &Path) -> bool {
 
 /// `true` for a list, `false` for a scenario.
 fn is_list(path: &Path, text: &str) -> bool {
-    let is_scenario = path
-        .extension()
-        .is_some_and(|end| end.eq_ignore_ascii_case("toml"));
+    let end = path.extension().unwrap_or_default();
     let has_lesson = || text.lines().any(|line| line.trim_end() == "[lesson]");
-    !is_scenario && (has_link(text) || !has_lesson() && scenario::parse(text).is_err())
+    !end.eq_ignore_ascii_case("toml")
+        && (has_link(text) || !has_lesson() && scenario::parse(text).is_err())
 }
 
 fn file(text: &str) -> Result<Scenario, String> {

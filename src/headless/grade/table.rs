@@ -20,10 +20,9 @@ pub fn csv(
     site: &str,
     separator: u8,
 ) -> io::Result<()> {
-    let mut table = Vec::from("\u{feff}");
     let mut writer = csv::WriterBuilder::new()
         .delimiter(separator)
-        .from_writer(&mut table);
+        .from_writer(Vec::from("\u{feff}"));
     let titles = titles(task);
     let head = ["student"].into_iter().chain(titles.iter().copied());
     writer.write_record(head.chain(["link", "source", "listed"]))?;
@@ -38,8 +37,7 @@ pub fn csv(
         writer.write_record(cells.into_iter().map(harmless))?;
     }
     writer.flush()?;
-    drop(writer);
-    io::stdout().write_all(&table)
+    io::stdout().write_all(writer.get_ref())
 }
 
 /// The bytes of the list with the results after its last column.
@@ -50,12 +48,8 @@ pub fn list(
     separator: u8,
 ) -> io::Result<Vec<u8>> {
     let titles = titles(task);
-    let head = { list.first_student.checked_sub(1) }.map(|place| {
-        (
-            place,
-            titles.iter().map(|&title| title.to_owned()).collect(),
-        )
-    });
+    let head = Vec::from_iter(titles.iter().map(|&title| title.to_owned()));
+    let head = list.first_student.checked_sub(1).zip(Some(head));
     let students = rows.iter().filter_map(|row| {
         let cells = results(row, &titles).into_iter().map(harmless);
         Some((row.submission.row?, cells.collect()))
@@ -67,12 +61,8 @@ pub fn list(
 fn titles(task: &Scenario) -> Vec<&str> {
     let cards = task.lesson.iter().flat_map(|lesson| &lesson.cards);
     let tasks = cards.filter(|card| card.task.is_homework());
-    let tasks = tasks.map(|card| card.id.as_str());
-    ["met"]
-        .into_iter()
-        .chain(tasks)
-        .chain(["problems"])
-        .collect()
+    let tasks = Vec::from_iter(tasks.map(|card| card.id.as_str()));
+    [&["met"], &tasks[..], &["problems"]].concat()
 }
 
 fn results(row: &GradedSubmission, titles: &[&str]) -> Vec<String> {
@@ -153,10 +143,7 @@ fn link(row: &GradedSubmission, site: &str) -> String {
     // A link has the branches of one run.
     let graded = { row.graded.iter() }.filter(|graded| graded.run.seed == first.run.seed);
     let graded: Vec<_> = graded.collect();
-    let shown = graded
-        .iter()
-        .position(|graded| !graded.is_met())
-        .unwrap_or_default();
+    let shown = graded.iter().position(|it| !it.is_met()).unwrap_or(0);
     let (at, tick) = graded[shown].opened;
     let shared = Shared {
         branches: graded.iter().map(|graded| graded.run.clone()).collect(),

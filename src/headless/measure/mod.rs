@@ -21,7 +21,7 @@ use self::measurement::Measurement;
 use self::vary::{Variation, variants};
 use super::run::cut_short;
 use super::{
-    FAILED, OK, STOPPED, UNREADABLE, files, progress, say, seeds, stopped_by_hand, threads,
+    FAILED, OK, STOPPED, files, progress, say, seeds, stopped_by_hand, threads, unreadable,
 };
 
 /// The address of the page under `trunk serve`.
@@ -113,8 +113,7 @@ pub fn measure(arguments: &MeasureArguments) -> io::Result<u8> {
     }
     errors.extend(arguments.output.check(&arguments.files).err());
     if !errors.is_empty() {
-        errors.iter().for_each(say);
-        return Ok(UNREADABLE);
+        return unreadable(errors);
     }
     let seeds = seeds_of(&arguments.seeds, arguments.shard.unwrap_or((1, 1)));
     // After Ctrl+C, no new run starts, and the output covers the finished runs.
@@ -174,60 +173,11 @@ fn run(
 /// # Errors
 /// The output cannot be written.
 pub fn merge(arguments: &MergeArguments) -> io::Result<u8> {
-    if let Err(why) = arguments.output.check(&arguments.files) {
-        say(why);
-        return Ok(UNREADABLE);
-    }
-    let mut measurements: Vec<Measurement> = Vec::new();
-    for path in &arguments.files {
-        let text = match files::text(path, usize::MAX - 1) {
-            Ok(text) => text,
-            Err(why) => {
-                say(why);
-                return Ok(UNREADABLE);
-            }
-        };
-        let name = path.display();
-        // Windows may begin each part with a byte order mark, also in the middle of a joined file.
-        let lines = { text.lines() }.map(|line| line.trim_start_matches('\u{feff}'));
-        let lines = (1..).zip(lines);
-        let lines = lines.filter(|(_, line)| !line.trim().is_empty());
-        // `kubectl logs` and the like mix the standard error into the results.
-        let (objects, others): (Vec<_>, Vec<_>) =
-            lines.partition(|(_, line)| line.starts_with('{'));
-        if objects.is_empty() {
-            say(format_args!(
-                "{name}: there is nothing that `flotilla measure --json` prints"
-            ));
-            return Ok(UNREADABLE);
-        }
-        if !others.is_empty() {
-            let others = others.len();
-            say(format_args!(
-                "{name}: lines left out, which are no results: {others}"
-            ));
-        }
-        for (line, object) in objects {
-            let measurement = match Measurement::read(object) {
-                Ok(measurement) => measurement,
-                Err(why) => {
-                    say(format_args!("{name}:{line}: {why}"));
-                    return Ok(UNREADABLE);
-                }
-            };
-            match { measurements.iter_mut() }.find(|other| other.is_like(&measurement)) {
-                None => measurements.push(measurement),
-                Some(same) => {
-                    if let Err(seed) = same.join(&measurement) {
-                        say(format_args!(
-                            "{name}:{line}: the runs with seed {seed} are in an earlier file too; give each part once"
-                        ));
-                        return Ok(UNREADABLE);
-                    }
-                }
-            }
-        }
-    }
+    let checked = arguments.output.check(&arguments.files);
+    let measurements = match checked.and_then(|()| joined_parts(&arguments.files)) {
+        Ok(measurements) => measurements,
+        Err(why) => return unreadable([why]),
+    };
     let mut is_whole = true;
     for measurement in &measurements {
         for (first, last) in measurement.missing() {
@@ -246,13 +196,46 @@ pub fn merge(arguments: &MergeArguments) -> io::Result<u8> {
             };
             let (file, settings) = (&measurement.file, measurement.settings());
             let with = if settings.is_empty() { "" } else { " with " };
-            say(format_args!(
+            say(format!(
                 "{file}{with}{settings}: the seeds {first}..{last} are missing{why}"
             ));
         }
     }
     let status = arguments.output.print(&measurements)?;
     Ok(if is_whole { status } else { FAILED })
+}
+
+fn joined_parts(paths: &[PathBuf]) -> Result<Vec<Measurement>, String> {
+    let mut measurements: Vec<Measurement> = Vec::new();
+    for path in paths {
+        let (name, text) = (path.display(), files::text(path, usize::MAX - 1)?);
+        // Windows may begin each part with a byte order mark, also in the middle of a joined file.
+        let lines = (1..).zip(text.lines().map(|line| line.trim_start_matches('\u{feff}')));
+        let lines = lines.filter(|(_, line)| !line.trim().is_empty());
+        // `kubectl logs` and the like mix the standard error into the results.
+        let (objects, others): (Vec<_>, Vec<_>) =
+            lines.partition(|(_, line)| line.starts_with('{'));
+        if objects.is_empty() {
+            return Err(format!(
+                "{name}: there is nothing that `flotilla measure --json` prints"
+            ));
+        }
+        if let others @ 1.. = others.len() {
+            say(format!(
+                "{name}: lines left out, which are no results: {others}"
+            ));
+        }
+        for (line, object) in objects {
+            let part = Measurement::read(object).map_err(|why| format!("{name}:{line}: {why}"))?;
+            match measurements.iter_mut().find(|other| other.is_like(&part)) {
+None => measurements.push(part),
+Some(same) => same.join(&part).map_err(|seed| {
+                    format!("{name}:{line}: the runs with seed {seed} are in an earlier file too; give each part once")
+})?,
+}
+        }
+    }
+    Ok(measurements)
 }
 
 impl OutputOptions {

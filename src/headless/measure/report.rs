@@ -41,11 +41,8 @@ fn page(out: &mut String, measurements: &[Measurement], site: &str) -> fmt::Resu
     )?;
     for measurements in tables(measurements) {
         let first = &measurements[0];
-        let (title, file, runs) = (
-            Escaped(&first.title),
-            Escaped(&first.file),
-            first.experiment.runs,
-        );
+        let (title, file) = (Escaped(&first.title), Escaped(&first.file));
+        let runs = first.experiment.runs;
         write!(out, "<h2>{title}</h2>\n<p>{file}, runs: {runs}</p>\n")?;
         if first.link(site, 1).is_empty() {
             writeln!(
@@ -142,9 +139,7 @@ fn plot(
             "<tr><td style=\"color:{colour}\">● {}",
             Escaped(&settings)
         )?;
-        numbers(curve)
-            .iter()
-            .try_for_each(|number| write!(rows, "<td>{number}"))?;
+        write!(rows, "<td>{}", numbers(curve).join("<td>"))?;
     }
     writeln!(
         out,

@@ -44,11 +44,8 @@ pub fn text(
                 )?;
             }
         }
-        let mut rows = vec![
-            ["", "", "values", "p50", "p90", "p99", "max", "seed"]
-                .map(str::to_owned)
-                .to_vec(),
-        ];
+        let titles = ["", "", "values", "p50", "p90", "p99", "max", "seed"];
+        let mut rows = vec![titles.map(str::to_owned).to_vec()];
         let mut has_difference = false;
         for (place, reference) in first.measured().enumerate() {
             for (variant, measurement) in measurements.iter().enumerate() {
@@ -84,18 +81,11 @@ pub fn text(
 pub fn numbers(measured: &Measured<'_>) -> Vec<String> {
     let Measured { unit, values, .. } = measured;
     let or_none = |value: Option<String>| value.unwrap_or_else(|| "–".to_owned());
-    let quantiles = QUANTILES.map(|thousandths| {
-        or_none(
-            values
-                .quantile(thousandths)
-                .map(|value| value_text(value, *unit)),
-        )
-    });
-    let largest = values.largest();
+    let text = |value: Option<u64>| or_none(value.map(|value| value_text(value, *unit)));
+    let (largest, seed) = values.largest().unzip();
     let mut numbers = vec![values.count().to_string()];
-    numbers.extend(quantiles);
-    numbers.push(or_none(largest.map(|(value, _)| value_text(value, *unit))));
-    numbers.push(or_none(largest.map(|(_, seed)| seed.to_string())));
+    numbers.extend(QUANTILES.map(|thousandths| text(values.quantile(thousandths))));
+    numbers.extend([text(largest), or_none(seed.map(|seed| seed.to_string()))]);
     numbers
 }
 
@@ -103,17 +93,12 @@ pub fn numbers(measured: &Measured<'_>) -> Vec<String> {
 fn aligned(out: &mut impl Write, rows: &[Vec<String>]) -> io::Result<()> {
     let width = |column: usize| {
         let cells = rows.iter().filter_map(|row| row.get(column));
-        cells
-            .map(|cell| cell.chars().count())
-            .max()
-            .unwrap_or_default()
+        cells.map(|cell| cell.chars().count()).max().unwrap_or(0)
     };
     let widths: Vec<_> = (0..8).map(width).collect();
     for row in rows {
-        let cells = row
-            .iter()
-            .enumerate()
-            .filter(|&(column, _)| widths.get(column) != Some(&0));
+        let cells = row.iter().enumerate();
+        let cells = cells.filter(|&(column, _)| widths.get(column) != Some(&0));
         let cells = cells.map(|(column, cell)| match (column, widths.get(column)) {
             (0 | 1, Some(width)) => format!("{cell:<width$}"),
             (_, Some(width)) => format!("{cell:>width$}"),
@@ -151,32 +136,27 @@ enum Number {
 
 impl QuantityRow {
     fn new(measurement: &Measurement, measured: &Measured<'_>, site: Option<&str>) -> Self {
-        let Measured {
-            name, unit, values, ..
-        } = measured;
+        let (unit, values) = (measured.unit, measured.values);
         let number = |value| match unit {
             Unit::Time | Unit::Count => Number::Whole(value),
             Unit::Share => Number::Part(value as f64 / 100.0),
         };
         let [p50, p90, p99] =
             QUANTILES.map(|thousandths| Some(number(values.quantile(thousandths)?)));
-        let largest = values.largest();
-        let seed = largest.map(|(_, seed)| seed);
+        let (largest, seed) = values.largest().unzip();
         Self {
             file: measurement.file.clone(),
             settings: measurement.settings(),
-            quantity: (*name).to_owned(),
-            unit: if *unit == Unit::Time { "us" } else { "" },
+            quantity: measured.name.to_owned(),
+            unit: if unit == Unit::Time { "us" } else { "" },
             runs: measurement.experiment.runs,
             values: values.count(),
             p50,
             p90,
             p99,
-            max: largest.map(|(value, _)| number(value)),
+            max: largest.map(number),
             seed,
-            link: site
-                .zip(seed)
-                .map(|(site, seed)| measurement.link(site, seed)),
+            link: seed.and_then(|seed| Some(measurement.link(site?, seed))),
         }
     }
 }
@@ -194,14 +174,12 @@ pub fn csv(
     measurements: &[Measurement],
     site: Option<&str>,
 ) -> io::Result<()> {
-    let mut table = Vec::new();
-    let mut writer = csv::Writer::from_writer(&mut table);
+    let mut writer = csv::Writer::from_writer(Vec::new());
     for row in { measurements.iter() }.flat_map(|measurement| rows(measurement, site)) {
         writer.serialize(row)?;
     }
     writer.flush()?;
-    drop(writer);
-    out.write_all(&table)
+    out.write_all(writer.get_ref())
 }
 
 /// Prints a JSON object for each combination of settings. [`Measurement::read`] reads it again.
@@ -211,14 +189,14 @@ pub fn json(
     site: Option<&str>,
 ) -> io::Result<()> {
     #[derive(Serialize)]
-    struct Object<'a> {
+    struct MeasurementJson<'a> {
         quantities: Vec<QuantityRow>,
         #[serde(flatten)]
         measurement: &'a Measurement,
     }
     for measurement in measurements {
         let quantities = rows(measurement, site);
-        let object = Object {
+        let object = MeasurementJson {
             quantities,
             measurement,
         };
