@@ -29,6 +29,7 @@ pub mod experiment;
 pub mod export;
 pub mod hunt;
 pub mod inspect;
+mod joined;
 pub mod kv;
 pub mod measure;
 pub mod obstacle;

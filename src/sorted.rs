@@ -3,6 +3,7 @@
 
 use std::cmp::Ordering;
 use std::mem;
+use std::ops::Index;
 
 /// A stable sort. All callers share one copy of the standard sort, which orders their positions.
 pub(crate) fn sort_by_key<T, K: Ord>(items: &mut [T], key: impl Fn(&T) -> K) {
@@ -114,6 +115,14 @@ impl<K: Ord, V> SortedMap<K, V> {
 
     pub(crate) fn iter(&self) -> std::slice::Iter<'_, (K, V)> {
         self.0.iter()
+    }
+}
+
+impl<K: Ord, V> Index<&K> for SortedMap<K, V> {
+    type Output = V;
+
+    fn index(&self, key: &K) -> &V {
+        self.get(key).expect("the key is there")
     }
 }
 

@@ -1,11 +1,8 @@
 //! Writes each event as one line of JSON. docs/traces.md describes the fields, whose names must not change.
 
-use std::fmt::Display;
+use serde::Serialize;
 
-use serde::ser::{Error, SerializeMap};
-use serde::{Serialize, Serializer};
-use serde_json::value::RawValue;
-
+use crate::joined::joined;
 use crate::kv::{Operation, Response};
 use crate::raft::{AppendResult, HardState, InstallResult, NodeId, NodeSet, Refusal, Rule};
 use crate::scenario::probability;
@@ -17,75 +14,49 @@ use crate::words;
 
 use super::json;
 
-/// Writes the line that precedes one run among several.
-pub(super) fn run(title: &str, seed: u64, out: &mut String) {
-    #[derive(Serialize)]
-    struct RunJson<'t> {
-        title: &'t str,
-        seed: u64,
-    }
-    out.push_str(&json(&RunJson { title, seed }));
-    out.push('\n');
-}
+/// A JSON object that is written field by field, without its closing brace.
+#[derive(Default)]
+struct ObjectWriter(String);
 
-pub(super) fn event(world: &World, out: &mut String) {
-    #[derive(Serialize)]
-    struct ExportedEvent<'w> {
-        event: u64,
-        at_us: u64,
-        cause: u64,
-        nodes: NodeSet,
-        happenings: Vec<HappeningJson<'w>>,
+impl ObjectWriter {
+    fn put(&mut self, key: &str, value: &impl Serialize) {
+        self.put_json(key, &json(value));
     }
-    let happenings = world.happenings().iter();
-    let about = happenings
-        .clone()
-        .map(|happening| happening.facts().site.nodes());
-    out.push_str(&json(&ExportedEvent {
-        event: world.events(),
-        at_us: world.now().0,
-        cause: world.cause().0,
-        nodes: about.fold(NodeSet::EMPTY, NodeSet::union),
-        happenings: happenings.map(|what| HappeningJson(what, world)).collect(),
-    }));
-    out.push('\n');
-}
 
-struct HappeningJson<'w>(&'w Happening, &'w World);
+    /// `key` needs no escape.
+    fn put_json(&mut self, key: &str, json: &str) {
+        let before = if self.0.is_empty() { "{\"" } else { ",\"" };
+        self.0.extend([before, key, "\":", json]);
+    }
+
+    fn end(self) -> String {
+        self.0 + "}"
+    }
+}
 
 /// Writes fields of an object: a variable under its own name, anything else as `name: value`.
 macro_rules! put {
-    (@ $map:ident $name:ident) => {
-        $map.serialize_entry(stringify!($name), &$name)?
-    };
-    (@ $map:ident $name:ident $value:expr) => {
-        $map.serialize_entry(stringify!($name), &$value)?
-    };
-    ($map:ident, $($name:ident $(: $value:expr)?),+) => {{
-        $( put!(@ $map $name $($value)?); )+
-    }};
+    (@ $map:ident $name:ident) => { $map.put(stringify!($name), &$name) };
+    (@ $map:ident $name:ident $value:expr) => { $map.put(stringify!($name), &$value) };
+    ($map:ident, $($name:ident $(: $value:expr)?),+) => {{ $( put!(@ $map $name $($value)?); )+ }};
 }
 
-impl Serialize for HappeningJson<'_> {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let &Self(happening, world) = self;
-        let words = words::describe(happening, world).map(|words| words.text);
-        if let Happening::Rule(node, rule) = happening {
-            return RuleJson {
-                what: "rule",
-                node: *node,
-                rule,
-                words,
-            }
-            .serialize(serializer);
-        }
-        let mut map = serializer.serialize_map(None)?;
-        fields(happening, world, &mut map)?;
-        if words.is_some() {
-            put!(map, words);
-        }
-        map.end()
-    }
+/// Writes the line that precedes one run among several.
+pub(super) fn run(title: &str, seed: u64, out: &mut String) {
+    let mut map = ObjectWriter::default();
+    put!(map, title, seed);
+    out.extend([&map.end(), "\n"]);
+}
+
+pub(super) fn event(world: &World, out: &mut String) {
+    let all = world.happenings().iter();
+    let about = all.clone().map(|happening| happening.facts().site.nodes());
+    let happenings = joined(all.map(|happening| object(happening, world)), ",");
+    let mut map = ObjectWriter::default();
+    put!(map, event: world.events(), at_us: world.now(), cause: world.cause().0);
+    put!(map, nodes: about.fold(NodeSet::EMPTY, NodeSet::union));
+    map.put_json("happenings", &format!("[{happenings}]"));
+    out.extend([&map.end(), "\n"]);
 }
 
 #[derive(Serialize)]
@@ -94,28 +65,32 @@ struct RuleJson<'w> {
     node: NodeId,
     #[serde(flatten)]
     rule: &'w Rule,
-    words: Option<String>,
 }
 
-fn fields<M: SerializeMap>(
-    happening: &Happening,
-    world: &World,
-    map: &mut M,
-) -> Result<(), M::Error> {
+fn object(happening: &Happening, world: &World) -> String {
+    let mut map = ObjectWriter::default();
+    fields(happening, world, &mut map);
+    if let Some(line) = words::describe(happening, world) {
+        put!(map, words: line.text);
+    }
+    map.end()
+}
+
+fn fields(happening: &Happening, world: &World, map: &mut ObjectWriter) {
     match happening {
-        Happening::Sent(head) => message("sent", head, map)?,
-        Happening::Duplicated(head) => message("duplicated", head, map)?,
-        Happening::Delivered(head) => message("delivered", head, map)?,
+        Happening::Sent(head) => message("sent", head, map),
+        Happening::Duplicated(head) => message("duplicated", head, map),
+        Happening::Delivered(head) => message("delivered", head, map),
         Happening::Lost(head, by) => {
-            message("lost", head, map)?;
+            message("lost", head, map);
             put!(map, by);
         }
         Happening::Copied(head, first) => {
-            message("copied", head, map)?;
+            message("copied", head, map);
             put!(map, of: first);
         }
         Happening::Delayed(head, by) => {
-            message("delayed", head, map)?;
+            message("delayed", head, map);
             put!(map, by_us: by);
         }
         Happening::ElectionTimeout(node) => put!(map, what: "election-timeout", node),
@@ -128,8 +103,15 @@ fn fields<M: SerializeMap>(
         Happening::DiskGoesOn(node) => put!(map, what: "disk-goes-on", node),
         Happening::Wiped(node) => put!(map, what: "wiped", node),
         Happening::Added(node) => put!(map, what: "added", node),
-        // `HappeningJson::serialize` writes rules.
-        Happening::Rule(..) => {}
+        &Happening::Rule(node, ref rule) => {
+            map.0 = json(&RuleJson {
+                what: "rule",
+                node,
+                rule,
+            });
+            // The words follow.
+            map.0.pop();
+        }
         Happening::Wrote {
             node,
             seq,
@@ -137,7 +119,7 @@ fn fields<M: SerializeMap>(
             log,
         } => {
             put!(map, what: "wrote", node, write: seq.0);
-            hard_state(*state, map)?;
+            hard_state(*state, map);
             if let Some((first, last, removed)) = log {
                 put!(map, first, last, removed);
             }
@@ -148,7 +130,7 @@ fn fields<M: SerializeMap>(
             hard_state: state,
         } => {
             put!(map, what: "durable", node, write: seq.0);
-            hard_state(*state, map)?;
+            hard_state(*state, map);
         }
         Happening::Applied {
             node,
@@ -176,21 +158,24 @@ fn fields<M: SerializeMap>(
         } => {
             put!(map, what: "link", from, to);
             if let Some(own) = own {
-                conditions(own, map)?;
+                conditions(own, map);
             }
         }
         Happening::Network(network) => {
             put!(map, what: "network");
-            conditions(network, map)?;
+            conditions(network, map);
         }
         Happening::Reads(from) => put!(map, what: "reads", from),
-        Happening::Operation { number, step } => operation(*number, *step, world, map)?,
+        Happening::Operation { number, step } => operation(*number, *step, world, map),
         Happening::Partitioned(groups) => put!(map, what: "partitioned", groups),
-        Happening::Clock { node, rate } => put!(map, what: "clock", node, rate: shown(rate)?),
+        Happening::Clock { node, rate } => {
+            put!(map, what: "clock", node);
+            map.put_json("rate", &rate.to_string());
+        }
         Happening::Node { node, change } => {
             put!(map, what: "node", node);
             if let Some(change) = change {
-                own_settings(change, map)?;
+                own_settings(change, map);
             }
         }
         Happening::ChaosBegan => put!(map, what: "chaos-began"),
@@ -198,67 +183,50 @@ fn fields<M: SerializeMap>(
         Happening::AllHealed => put!(map, what: "all-healed"),
         Happening::LoadStopped => put!(map, what: "load-stopped"),
     }
-    Ok(())
 }
 
-/// Writes a fraction with the digits of its `Display`.
-fn shown<E: Error>(number: impl Display) -> Result<Box<RawValue>, E> {
-    RawValue::from_string(number.to_string()).map_err(E::custom)
-}
-
-fn hard_state<M: SerializeMap>(state: Option<HardState>, map: &mut M) -> Result<(), M::Error> {
+fn hard_state(state: Option<HardState>, map: &mut ObjectWriter) {
     if let Some(state) = state {
         put!(map, term: state.current_term, voted_for: state.voted_for);
     }
-    Ok(())
 }
 
-fn conditions<M: SerializeMap>(network: &NetworkConditions, map: &mut M) -> Result<(), M::Error> {
-    put!(map, latency_us: network.latency, loss: shown(probability(network.loss))?);
-    put!(map, duplicate: shown(probability(network.duplicate))?, reorder: network.reorder);
-    Ok(())
+fn conditions(network: &NetworkConditions, map: &mut ObjectWriter) {
+    put!(map, latency_us: network.latency);
+    map.put_json("loss", &probability(network.loss));
+    map.put_json("duplicate", &probability(network.duplicate));
+    put!(map, reorder: network.reorder);
 }
 
 /// Writes only the settings that change.
-fn own_settings<M: SerializeMap>(change: &NodeChange, map: &mut M) -> Result<(), M::Error> {
+fn own_settings(change: &NodeChange, map: &mut ObjectWriter) {
     let range = |range: SpanRange| (range.low(), range.high());
-    let NodeChange {
-        sync,
-        lose_unsynced,
-        disk_hangs,
-        election_timeout,
-        heartbeat,
-        pre_vote,
-        check_quorum,
-    } = *change;
-    if let Some(sync) = sync.map(range) {
+
+    if let Some(sync) = change.sync.map(range) {
         put!(map, sync_us: sync);
     }
-    if let Some(timeout) = election_timeout.map(range) {
+    if let Some(timeout) = change.election_timeout.map(range) {
         put!(map, election_timeout_us: timeout);
     }
-    if let Some(heartbeat) = heartbeat {
+    if let Some(heartbeat) = change.heartbeat {
         put!(map, heartbeat_us: heartbeat);
     }
     let switches = [
-        ("lose_unsynced", lose_unsynced),
-        ("disk_hangs", disk_hangs),
-        ("pre_vote", pre_vote),
-        ("check_quorum", check_quorum),
+        ("lose_unsynced", change.lose_unsynced),
+        ("disk_hangs", change.disk_hangs),
+        ("pre_vote", change.pre_vote),
+        ("check_quorum", change.check_quorum),
     ];
     for (key, switch) in switches {
         if let Some(switch) = switch {
-            map.serialize_entry(key, &switch)?;
+            map.put(key, &switch);
         }
     }
-    Ok(())
 }
 
-fn message<M: SerializeMap>(what: &str, head: &MessageHead, map: &mut M) -> Result<(), M::Error> {
-    let MessageHead {
-        id, from, to, term, ..
-    } = head;
-    put!(map, what, message: id, kind: head.kind().name(), from, to, term);
+fn message(what: &str, head: &MessageHead, map: &mut ObjectWriter) {
+    put!(map, what, message: head.id, kind: head.kind().name());
+    put!(map, from: head.from, to: head.to, term: head.term);
     match &head.says {
         Says::RequestVote { last } => put!(map, last_log_index: last.1, last_log_term: last.0),
         Says::RequestVoteReply { granted } => put!(map, granted),
@@ -302,15 +270,9 @@ fn message<M: SerializeMap>(what: &str, head: &MessageHead, map: &mut M) -> Resu
         },
         Says::ReadIndex | Says::TimeoutNow => {}
     }
-    Ok(())
 }
 
-fn operation<M: SerializeMap>(
-    number: u64,
-    step: OperationStep,
-    world: &World,
-    map: &mut M,
-) -> Result<(), M::Error> {
+fn operation(number: u64, step: OperationStep, world: &World, map: &mut ObjectWriter) {
     put!(map, what: "operation", operation: number, step: step_name(step));
     if let Some(node) = step.node() {
         put!(map, node);
@@ -325,7 +287,7 @@ fn operation<M: SerializeMap>(
         _ => {}
     }
     let Some(record) = world.operation(number) else {
-        return Ok(());
+        return;
     };
     put!(map, client: world.client(record.client).map(|client| client.name()));
     // The keys are those of the verb in a scenario file.
@@ -349,7 +311,6 @@ fn operation<M: SerializeMap>(
             Outcome::Ok(_) | Outcome::Pending | Outcome::Unknown => {}
         }
     }
-    Ok(())
 }
 
 const fn step_name(step: OperationStep) -> &'static str {

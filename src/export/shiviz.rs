@@ -6,11 +6,13 @@
 use std::fmt::Write;
 use std::rc::Rc;
 
+use crate::catalogue::Lang;
+use crate::joined::joined;
 use crate::raft::NodeId;
 use crate::scenario::quoted;
-use crate::sim::{Happening, Host, Leg, LegEnd, OperationStep, World};
+use crate::sim::{Happening, Host, World};
 use crate::sorted::SortedMap;
-use crate::words;
+use crate::words::{self, HostEvent};
 
 /// The regular expression with which ShiViz parses an entry.
 const EVENT: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
@@ -27,15 +29,6 @@ pub(super) struct VectorClocks {
     messages: SortedMap<u64, Rc<VectorClock>>,
     /// The same for each operation or answer between clients, proxy and nodes.
     legs: SortedMap<u64, Rc<VectorClock>>,
-}
-
-/// The part of an event that affects one host.
-struct HostEntry {
-    host: Host,
-    received: Vec<Rc<VectorClock>>,
-    texts: Vec<String>,
-    /// The text to use if `texts` is empty.
-    fallback: Option<String>,
 }
 
 pub(super) fn header(of_several: bool, out: &mut String) {
@@ -57,84 +50,51 @@ pub(super) fn run(title: &str, seed: u64, out: &mut String) {
 
 impl VectorClocks {
     pub(super) fn event(&mut self, world: &World, out: &mut String) {
-        let mut parts = Vec::new();
-        self.legs_end(world, &mut parts);
-        self.happen(world, &mut parts);
-        legs_depart(world, &mut parts);
-        for part in &parts {
-            self.tick(part);
-            self.write_entry(part, world, out);
+        for part in words::by_host(world, Lang::English) {
+            self.tick(&part, world);
+            self.write_entry(&part, world, out);
+        }
+        for leg in world.ended_legs() {
+            self.legs.remove(&leg.id);
         }
         self.depart(world);
     }
 
-    fn legs_end(&mut self, world: &World, parts: &mut Vec<HostEntry>) {
-        for leg in world.ended_legs() {
-            let sent = self.legs.remove(&leg.id);
-            if arrived(leg, world)
-                && let Some(host) = Host::at(leg.to, leg, world)
-            {
-                let part = part(parts, host);
-                part.received.extend(sent);
-                part.texts.extend(words::leg_arrives(leg, world));
-            }
-        }
-    }
-
-    fn happen(&mut self, world: &World, parts: &mut Vec<HostEntry>) {
-        for happening in world.happenings() {
-            let Some(host) = Host::of(happening, world) else {
-                continue;
-            };
-            let part = part(parts, host);
-            if let Happening::Delivered(head) = happening {
-                part.received.extend(self.messages.remove(&head.id));
-            }
-            match happening {
-                Happening::Durable { node, .. } => {
-                    part.fallback = Some(format!("a write of {node} is durable"));
-                }
-                Happening::Wrote { node, .. } => {
-                    part.fallback = Some(format!("{node} hands a write to its disk"));
-                }
-                // The legs have these texts.
-                Happening::Operation {
-                    step: OperationStep::Tried { .. } | OperationStep::Answered(_),
-                    ..
-                } => {}
-                _ => {
-                    let told = words::describe(happening, world);
-                    part.texts.extend(told.map(|words| words.text));
-                }
-            }
-        }
-    }
-
     /// Merges the received clocks, and counts the host's own event.
-    fn tick(&mut self, part: &HostEntry) {
+    fn tick(&mut self, part: &HostEvent<'_>, world: &World) {
+        let legs = world.ended_legs().iter();
+        let legs = legs.filter(|leg| Host::receiving(leg, world) == Some(part.host));
+        let mut received: Vec<_> = legs.filter_map(|leg| self.legs.remove(&leg.id)).collect();
+        for happening in &part.happenings {
+            if let Happening::Delivered(head) = happening {
+                received.extend(self.messages.remove(&head.id));
+            }
+        }
         let clock = Rc::make_mut(self.hosts.or_default(part.host));
-        for &(host, events) in part.received.iter().flat_map(|received| received.iter()) {
+        for &(host, events) in received.iter().flat_map(|received| received.iter()) {
             let known = clock.or_default(host);
             *known = events.max(*known);
         }
         *clock.or_default(part.host) += 1;
     }
 
-    fn write_entry(&self, part: &HostEntry, world: &World, out: &mut String) {
-        out.push_str(&name(part.host, world));
-        out.push_str(" {");
-        let clock = self.hosts.get(&part.host);
-        for (place, &(host, events)) in clock.into_iter().flat_map(|clock| clock.iter()).enumerate()
-        {
-            let comma = if place == 0 { "" } else { "," };
-            let _ = write!(out, "{comma}{}:{events}", quoted(&name(host, world)));
-        }
-        out.push_str("}\n");
-        match &part.fallback {
-            Some(fallback) if part.texts.is_empty() => out.push_str(fallback),
-            _ => out.push_str(&part.texts.join("; ")),
-        }
-        let _ = writeln!(out, " (#{}, {})", world.events(), world.now());
+    fn write_entry(&self, part: &HostEvent<'_>, world: &World, out: &mut String) {
+        let clock = self.hosts.get(&part.host).into_iter();
+        let count =
+            |&(host, events): &(Host, u64)| format!("{}:{events}", quoted(&name(host, world)));
+        let clock = joined(clock.flat_map(|clock| clock.iter()).map(count), ",");
+        let of_disk = |happening: &&Happening| match happening {
+            Happening::Durable { node, .. } => Some(format!("a write of {node} is durable")),
+            Happening::Wrote { node, .. } => Some(format!("{node} hands a write to its disk")),
+            _ => None,
+        };
+        let text = match part.texts.is_empty() {
+            true => part.happenings.iter().rev().find_map(of_disk),
+            false => Some(part.texts.join("; ")),
+        };
+        let (host, text) = (name(part.host, world), text.unwrap_or_default());
+        let (event, at) = (world.events(), world.now());
+        let _ = writeln!(out, "{host} {{{clock}}}\n{text} (#{event}, {at})");
     }
 
     /// Attaches the sender's clock to everything that the event sent.
@@ -164,37 +124,6 @@ impl VectorClocks {
             }
         }
     }
-}
-
-fn legs_depart(world: &World, parts: &mut Vec<HostEntry>) {
-    for leg in world.departed_legs() {
-        if let Some(host) = Host::at(leg.from, leg, world) {
-            let told = words::leg_departs(leg, world);
-            part(parts, host).texts.extend(told);
-        }
-    }
-}
-
-fn arrived(leg: &Leg, world: &World) -> bool {
-    match leg.to {
-        LegEnd::Node(node) => world.server(node).is_some_and(|server| server.is_up()),
-        LegEnd::Client | LegEnd::Proxy => true,
-    }
-}
-
-/// Finds or adds the part of a host.
-fn part(parts: &mut Vec<HostEntry>, host: Host) -> &mut HostEntry {
-    let place = parts.iter().position(|part| part.host == host);
-    let place = place.unwrap_or_else(|| {
-        parts.push(HostEntry {
-            host,
-            received: Vec::new(),
-            texts: Vec::new(),
-            fallback: None,
-        });
-        parts.len() - 1
-    });
-    &mut parts[place]
 }
 
 /// A unique name without spaces. Ambiguous characters in a client's name become `%` and their code point.

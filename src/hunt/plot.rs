@@ -2,7 +2,6 @@
 //! survives all of them.
 
 use std::collections::VecDeque;
-use std::sync::Arc;
 
 use crate::kv::{ClientId, Operation};
 use crate::raft::{MessageKind, NodeId, Span};
@@ -28,7 +27,7 @@ impl Plot {
         let leader = run.world().leader()?;
         let mut others = ids(run.world());
         others.retain(|&id| id != leader);
-        shuffle(&mut others, random);
+        random.shuffle(&mut others);
         let mut builder = PlotBuilder {
             plot: Self::default(),
             successor: *others.first()?,
@@ -108,27 +107,37 @@ impl PlotBuilder<'_> {
         Pause::Span(Span(low * 1_000 + self.random.below((high - low) * 1_000)))
     }
 
-    fn ask(&mut self, number: u64, operation: Operation, node: NodeSelector) -> Verb {
-        Verb::Operation {
-            client: ClientId(number as u32 - 1),
-            operation,
-            node: Some(node),
-        }
+    /// A client writes to a node.
+    fn put(&mut self, pause: Pause, number: u64, node: impl Into<NodeSelector>) {
+        let (key, value) = ("x".into(), self.verbs.value());
+        self.ask(pause, number, Operation::Put { key, value }, node.into());
     }
 
-    fn put(&mut self, number: u64, node: NodeSelector) -> Verb {
-        let put = Operation::Put {
-            key: "x".into(),
-            value: self.verbs.value(),
-        };
-        self.ask(number, put, node)
+    fn get(&mut self, pause: Pause, number: u64, node: NodeId) {
+        self.ask(
+            pause,
+            number,
+            Operation::Get { key: "x".into() },
+            node.into(),
+        );
     }
 
-    fn get(&mut self, number: u64, node: NodeId) -> Verb {
-        let get = Operation::Get {
-            key: Arc::from("x"),
-        };
-        self.ask(number, get, NodeSelector::Node(node))
+    fn ask(&mut self, pause: Pause, number: u64, operation: Operation, node: NodeSelector) {
+        let (client, node) = (ClientId(number as u32 - 1), Some(node));
+        self.then(
+            pause,
+            Verb::Operation {
+                client,
+                operation,
+                node,
+            },
+        );
+    }
+
+    /// Takes a step after a pause between `low` and `high` milliseconds.
+    fn after(&mut self, low: u64, high: u64, verb: Verb) {
+        let pause = self.span(low, high);
+        self.then(pause, verb);
     }
 
     fn all_others(&self) -> Selector {
@@ -141,31 +150,25 @@ impl PlotBuilder<'_> {
         if self.is_leased() && self.perhaps(60) {
             self.slow_leader();
         }
-        let put = self.put(1, old);
-        self.then(Pause::None, put);
+        self.put(Pause::None, 1, old);
         let transfers = self.perhaps(40);
         self.leave_behind(transfers);
         for number in 1..=self.random.below(4) {
-            let put = self.put(number, old);
-            self.then(Pause::None, put);
+            self.put(Pause::None, number, old);
         }
         if !transfers && self.perhaps(30) {
-            let pause = self.span(10, 600);
-            self.then(pause, Verb::Timeout(self.successor.into()));
+            self.after(10, 600, Verb::Timeout(self.successor.into()));
         }
         for _ in 0..=self.random.below(2) {
-            let put = self.put(2, NodeSelector::Leader);
-            self.then(Pause::Election, put);
+            self.put(Pause::Election, 2, NodeSelector::Leader);
         }
-        let (pause, get) = (self.span(30, 90), self.get(3, self.leader));
-        self.then(pause, get);
+        let pause = self.span(30, 90);
+        self.get(pause, 3, self.leader);
         if self.perhaps(40) {
-            let pause = self.span(5, 60);
-            self.then(pause, Verb::Snapshot(NodeSelector::Leader.into()));
+            self.after(5, 60, Verb::Snapshot(NodeSelector::Leader.into()));
         }
         if self.perhaps(70) {
-            let pause = self.span(5, 200);
-            self.then(pause, Verb::Heal(None));
+            self.after(5, 200, Verb::Heal(None));
         }
     }
 
@@ -184,8 +187,7 @@ impl PlotBuilder<'_> {
         }
         // Waits for the promises made at the old rates to expire.
         let pause = self.span(50, 400);
-        let put = self.put(1, NodeSelector::Node(self.leader));
-        self.then(pause, put);
+        self.put(pause, 1, NodeSelector::Node(self.leader));
     }
 
     /// Cuts the leader off. With `transfers`, it first tells its successor to take over.
@@ -224,19 +226,15 @@ impl PlotBuilder<'_> {
         let entries = InFlight {
             kind: Some(MessageKind::AppendEntries),
             from: Some(new.into()),
-            to: None,
-            nth: None,
-            optional: false,
+            ..InFlight::default()
         };
         self.then(pause, Verb::Drop(entries));
         self.then(Pause::None, Verb::Crash(new.into()));
         for _ in 0..2 {
-            let pause = self.span(1, 40);
-            self.then(pause, Verb::Timeout(other.into()));
+            self.after(1, 40, Verb::Timeout(other.into()));
         }
         if self.perhaps(50) {
-            let pause = self.span(1, 60);
-            self.then(pause, Verb::Restart(new.into()));
+            self.after(1, 60, Verb::Restart(new.into()));
         }
     }
 
@@ -252,18 +250,15 @@ impl PlotBuilder<'_> {
         }
         let behind = several(behind);
         self.then(Pause::None, Verb::Isolate(behind));
-        let put = self.put(1, NodeSelector::Node(leader));
-        self.then(Pause::None, put);
+        self.put(Pause::None, 1, NodeSelector::Node(leader));
         self.then(Pause::Commit, Verb::Isolate(leader.into()));
         let rest = several(&self.others[1..]);
         let back = Links::Between(successor.into(), rest);
         self.then(Pause::None, Verb::Heal(Some(back)));
         for _ in 0..2 {
-            let pause = self.span(1, 40);
-            self.then(pause, Verb::Timeout(successor.into()));
+            self.after(1, 40, Verb::Timeout(successor.into()));
         }
-        let get = self.get(2, successor);
-        self.then(Pause::Election, get);
+        self.get(Pause::Election, 2, successor);
     }
 
     /// Figure 8 of the paper: two leaders each append an entry that reaches nobody. The first leads again and
@@ -276,17 +271,14 @@ impl PlotBuilder<'_> {
         let rest = several(&self.others[1..]);
         let back = |node: NodeId| Verb::Heal(Some(Links::Between(node.into(), rest.clone())));
         self.then(Pause::None, Verb::Isolate(first.into()));
-        let put = self.put(1, NodeSelector::Node(first));
-        self.then(Pause::None, put);
-        let pause = self.span(1, 40);
-        self.then(pause, Verb::Timeout(second.into()));
+        self.put(Pause::None, 1, NodeSelector::Node(first));
+        self.after(1, 40, Verb::Timeout(second.into()));
         self.then(Pause::Election, Verb::Isolate(second.into()));
         for (node, until) in [(first, Pause::Commit), (second, Pause::Election)] {
             self.then(Pause::None, back(node));
             // The first timeout leads to a term in which the others have already voted.
             for _ in 0..2 {
-                let pause = self.span(1, 40);
-                self.then(pause, Verb::Timeout(node.into()));
+                self.after(1, 40, Verb::Timeout(node.into()));
             }
             self.then(until, Verb::Isolate(node.into()));
         }
@@ -314,8 +306,7 @@ impl PlotBuilder<'_> {
         let ally = self.others[self.others.len().min(2) - 1];
         let first = members(self.random, &self.others, ally);
         self.then(Pause::None, first);
-        let pause = self.span(1, 20);
-        self.then(pause, Verb::Timeout(self.successor.into()));
+        self.after(1, 20, Verb::Timeout(self.successor.into()));
         // Separates the new leader and a few others before anybody has its first entry.
         let place = match self.perhaps(70) {
             true => self.others.len().div_ceil(2),
@@ -332,69 +323,46 @@ impl PlotBuilder<'_> {
         self.then(Pause::Events(1), second);
         // The old leader ignores timeouts until it hears of a later term.
         for _ in 0..3 {
-            let pause = self.span(20, 100);
-            self.then(pause, Verb::Timeout(self.leader.into()));
+            self.after(20, 100, Verb::Timeout(self.leader.into()));
         }
     }
 
     /// A lagging follower is sent a snapshot that is so slow that newer snapshots and entries overtake it.
     fn old_snapshot(&mut self) {
-        let (leader, behind) = (
-            NodeSelector::Node(self.leader),
-            Selector::from(self.successor),
-        );
+        let (leader, behind) = (self.leader, Selector::from(self.successor));
         let (away, back) = match self.random.below(2) {
             0 => (Verb::Crash(behind.clone()), Verb::Restart(behind)),
             _ => (Verb::Isolate(behind), Verb::Heal(None)),
         };
         self.then(Pause::None, away);
         for number in 1..=2 {
-            let put = self.put(number, leader);
-            self.then(Pause::None, put);
+            self.put(Pause::None, number, leader);
         }
-        let pause = self.span(30, 120);
-        self.then(pause, Verb::Snapshot(self.leader.into()));
+        self.after(30, 120, Verb::Snapshot(self.leader.into()));
         let usual = self.run.world().config().network.latency;
         let slow = pick(self.random, &[(200, 600), (1_000, 3_000)]);
-        for (pause, latency, verb) in [
-            (
-                Pause::None,
-                SpanRange::from_millis(slow.0, slow.1),
-                Some(back),
-            ),
-            (self.span(40, 130), usual, None),
-        ] {
-            let change = NetworkChange {
+        let with = |latency| {
+            Verb::Network(NetworkChange {
                 latency: Some(latency),
                 ..NetworkChange::default()
-            };
-            self.then(pause, Verb::Network(change));
-            verb.into_iter()
-                .for_each(|verb| self.then(Pause::None, verb));
-        }
+            })
+        };
+        self.then(Pause::None, with(SpanRange::from_millis(slow.0, slow.1)));
+        self.then(Pause::None, back);
+        self.after(40, 130, with(usual));
         for number in 1..=2 {
-            let (pause, put) = (self.span(20, 250), self.put(number, leader));
-            self.then(pause, put);
+            let pause = self.span(20, 250);
+            self.put(pause, number, leader);
         }
         let late = InFlight {
             kind: Some(MessageKind::InstallSnapshot),
-            from: None,
             to: Some(self.successor.into()),
-            nth: None,
-            optional: false,
+            ..InFlight::default()
         };
-        let pause = self.span(20, 250);
-        self.then(pause, Verb::Deliver(late));
+        self.after(20, 250, Verb::Deliver(late));
     }
 }
 
 fn several(nodes: &[NodeId]) -> Selector {
     nodes.iter().copied().collect()
-}
-
-/// The Fisher–Yates shuffle.
-fn shuffle(nodes: &mut [NodeId], random: &mut Stream) {
-    for place in (1..nodes.len()).rev() {
-        nodes.swap(place, random.below(place as u64 + 1) as usize);
-    }
 }

@@ -12,17 +12,8 @@ use super::{Find, first_violation, up_to};
 /// violation, returns the steps taken before it. Clients are renumbered in order of appearance, as the parser numbers
 /// them.
 pub(super) fn replay(scenario: &Scenario, falls: Falls) -> Option<Find> {
-    let bare = Scenario {
-        title: scenario.title.clone(),
-        seed: scenario.seed,
-        config: scenario.config.clone(),
-        steps: Vec::new(),
-        card_steps: Vec::new(),
-        until: scenario.until,
-        clients: vec!["c1".into()],
-        lesson: None,
-        measures: Vec::new(),
-    };
+    let config = scenario.config.clone();
+    let bare = Scenario::empty(&scenario.title, config, scenario.seed, scenario.until);
     let mut run = Run::new(Arc::new(bare), scenario.seed);
     let mut clients = Vec::new();
     for step in &scenario.steps {

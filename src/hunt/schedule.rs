@@ -27,17 +27,9 @@ pub(super) fn run(hunt: &Hunt, seed: u64) -> Run {
     let bias = Bias::new(&mut random);
     let calm = bias::end_of_faults(&mut random);
     let verbs = VerbSource::new(config.network);
-    let scenario = Scenario {
-        title: format!("Found by hunting, seed {seed}"),
-        seed,
-        until: calm + config.raft.election_timeout.high() * REST_ELECTION_TIMEOUTS,
-        config,
-        steps: Vec::new(),
-        card_steps: Vec::new(),
-        clients: vec!["c1".into()],
-        lesson: None,
-        measures: Vec::new(),
-    };
+    let title = format!("Found by hunting, seed {seed}");
+    let until = calm + config.raft.election_timeout.high() * REST_ELECTION_TIMEOUTS;
+    let scenario = Scenario::empty(&title, config, seed, until);
     let mut schedule = Schedule {
         run: Run::new(Arc::new(scenario), seed),
         random,

@@ -19,34 +19,31 @@ const IGNORED: [&str; 4] = ["clockShows", "leaseEndedAgo", "leaseLeft", "promise
 /// Returns the different fields in the order of `after`, and then those that only `before` has.
 pub fn changes(before: &Inspection, after: &Inspection) -> Vec<FieldChange> {
     let (old, new) = (leaves(before), leaves(after));
+    let removed = old.iter().filter(|leaf| value_in(&new, leaf).is_none());
     let mut differ = Vec::new();
-    for (group, path, value) in &new {
-        let was = old.iter().find(|leaf| (leaf.0, &leaf.1) == (*group, path));
-        let was = was.map(|leaf| leaf.2);
-        if was != Some(*value) {
+    for leaf in new.iter().chain(removed) {
+        let (before, after) = (value_in(&old, leaf), value_in(&new, leaf));
+        if before != after {
             differ.push(FieldChange {
-                group: *group,
-                path: path.clone(),
-                before: was.cloned(),
-                after: Some((*value).clone()),
-            });
-        }
-    }
-    for (group, path, value) in old {
-        if !new.iter().any(|leaf| (leaf.0, &leaf.1) == (group, &path)) {
-            differ.push(FieldChange {
-                group,
-                path,
-                before: Some(value.clone()),
-                after: None,
+                group: leaf.0,
+                path: leaf.1.clone(),
+                before: before.cloned(),
+                after: after.cloned(),
             });
         }
     }
     differ
 }
 
-/// Every field without inner fields, with its group and its path.
-fn leaves(inspection: &Inspection) -> Vec<(GroupName, String, &FieldValue)> {
+/// A field without inner fields, with its group and its path.
+type Leaf<'a> = (GroupName, String, &'a FieldValue);
+
+fn value_in<'a>(leaves: &[Leaf<'a>], (group, path, _): &Leaf<'_>) -> Option<&'a FieldValue> {
+    let mut same = leaves.iter().filter(|it| it.0 == *group && it.1 == *path);
+    same.next().map(|it| it.2)
+}
+
+fn leaves(inspection: &Inspection) -> Vec<Leaf<'_>> {
     let mut found = Vec::new();
     for group in &inspection.groups {
         let fields = group.fields.iter();
@@ -57,12 +54,7 @@ fn leaves(inspection: &Inspection) -> Vec<(GroupName, String, &FieldValue)> {
     found
 }
 
-fn descend<'a>(
-    group: GroupName,
-    within: &str,
-    field: &'a Field,
-    found: &mut Vec<(GroupName, String, &'a FieldValue)>,
-) {
+fn descend<'a>(group: GroupName, within: &str, field: &'a Field, found: &mut Vec<Leaf<'a>>) {
     let path = format!("{within}{}", field.name);
     match &field.value {
         FieldValue::Fields(fields) => {

@@ -1,7 +1,7 @@
 //! The fields of a log entry, and its copies on all nodes.
 
 use crate::kv::SharedCommand;
-use crate::raft::{Entry, LogIndex, Node, NodeId, Payload, Term};
+use crate::raft::{Entry, LogIndex, Payload, Term};
 use crate::sim::{Server, World};
 use crate::why::Witness;
 
@@ -16,82 +16,75 @@ pub(super) fn groups(
     let entry = server.log().get(index)?;
     let mut fields = vec![Field::new("node", server.id()), Field::new("index", index)];
     fields.extend(self::fields(entry));
+    let copies = Field::new("nodes", copies(world, witness, index, entry.term));
     Some(vec![
-        FieldGroup::new(GroupName::Entry, fields),
-        FieldGroup::new(
-            GroupName::Copies,
-            vec![Field::new(
-                "nodes",
-                copies(world, witness, index, entry.term),
-            )],
-        ),
+        GroupName::Entry.with(fields),
+        GroupName::Copies.with(vec![copies]),
     ])
 }
 
 /// The fields that do not depend on the node.
 pub(super) fn fields(entry: &Entry<SharedCommand>) -> Vec<Field> {
-    let mut fields = vec![Field::new("term", entry.term)];
+    let kind = |kind: &'static str| Field::new("kind", kind);
+    let term = Field::new("term", entry.term);
     match &entry.payload {
-        Payload::Noop => fields.push(Field::new("kind", "no-op")),
-        Payload::Unknown => fields.push(Field::new("kind", "unknown")),
-        Payload::Recorded(command) => {
-            fields.push(Field::new("kind", "command"));
-            fields.push(Field::new("command", command.to_string()));
-        }
-        Payload::Configuration(members) => {
-            fields.push(Field::new("kind", "configuration"));
-            fields.push(Field::new("members", **members));
-        }
-        Payload::Command(command) => {
-            fields.push(Field::new("kind", "command"));
-            fields.push(Field::new("command", command.operation.to_string()));
-            fields.push(Field::new(
-                "clientId",
-                command.session.map(|(client, _)| client.0),
-            ));
-            fields.push(Field::new(
-                "sequence",
-                command.session.map(|(_, sequence)| sequence),
-            ));
-            fields.push(Field::new("sessionOpened", command.opened));
-            fields.push(Field::new("stamp", command.stamp));
-        }
+        Payload::Noop => vec![term, kind("no-op")],
+        Payload::Unknown => vec![term, kind("unknown")],
+        Payload::Recorded(command) => vec![
+            term,
+            kind("command"),
+            Field::new("command", command.to_string()),
+        ],
+        Payload::Configuration(members) => vec![
+            term,
+            kind("configuration"),
+            Field::new("members", **members),
+        ],
+        Payload::Command(command) => vec![
+            term,
+            kind("command"),
+            Field::new("command", command.operation.to_string()),
+            Field::new("clientId", command.session.map(|(client, _)| client.0)),
+            Field::new("sequence", command.session.map(|(_, sequence)| sequence)),
+            Field::new("sessionOpened", command.opened),
+            Field::new("stamp", command.stamp),
+        ],
     }
-    fields
 }
 
-/// Tells if a node has the entry in its log or in a snapshot. A snapshot has the entry only if that entry was
-/// committed.
-pub(super) fn has(server: &Server, witness: &Witness, index: LogIndex, term: Term) -> bool {
+/// Tells if the node has stored the entry, has it on disk, knows that it is committed, and has applied it. A snapshot
+/// has the entry only if that entry was committed.
+pub(super) fn stages(server: &Server, witness: &Witness, index: LogIndex, term: Term) -> [bool; 4] {
     let is_meant = |committed: Term| committed == term;
-    match server.log().term_at(index) {
+    let has = match server.log().term_at(index) {
         Some(found) => found == term,
         None => {
             server.log().covers(index, term) && witness.committed_term(index).is_none_or(is_meant)
         }
-    }
+    };
+    [
+        has,
+        has && server.durable_index() >= index,
+        has && server.commit_index() >= index,
+        has && server.last_applied() >= index,
+    ]
 }
 
 fn copies(world: &World, witness: &Witness, index: LogIndex, term: Term) -> FieldValue {
-    let servers = world.servers().iter();
-    let rows: Vec<(NodeId, Vec<Field>)> = servers
-        .map(|server| {
-            let found = server.log().term_at(index);
-            let has = has(server, witness, index, term);
-            let counted = world
-                .leader()
-                .and_then(|leader| world.server(leader)?.node())
-                .and_then(|leader| Node::counted_index(leader, server.id()));
-            let fields = vec![
-                Field::new("stored", has),
-                Field::new("durable", has && server.durable_index() >= index),
-                Field::new("counted", counted.map(|up_to| has && up_to >= index)),
-                Field::new("committed", has && server.commit_index() >= index),
-                Field::new("applied", has && server.last_applied() >= index),
-                Field::new("otherTerm", found.filter(|found| *found != term)),
-            ];
-            (server.id(), fields)
-        })
-        .collect();
-    FieldValue::Table(rows)
+    let leader = world.leader().and_then(|id| world.server(id)?.node());
+    let row = |server: &Server| {
+        let found = server.log().term_at(index);
+        let [has, durable, committed, applied] = stages(server, witness, index, term);
+        let counted = leader.and_then(|leader| leader.counted_index(server.id()));
+        let fields = vec![
+            Field::new("stored", has),
+            Field::new("durable", durable),
+            Field::new("counted", counted.map(|up_to| has && up_to >= index)),
+            Field::new("committed", committed),
+            Field::new("applied", applied),
+            Field::new("otherTerm", found.filter(|found| *found != term)),
+        ];
+        (server.id(), fields)
+    };
+    FieldValue::Table(world.servers().iter().map(row).collect())
 }

@@ -4,9 +4,8 @@
 
 use crate::raft::{LogIndex, NodeId, Term, Time};
 use crate::scenario::{Advance, Run};
-use crate::sim::Server;
+use crate::sim::World;
 use crate::timeline::{BranchId, Timeline};
-use crate::why::Witness;
 
 use super::entry;
 
@@ -19,6 +18,13 @@ pub struct EventTime {
     pub at: Time,
     /// 0 stands for the start of the run.
     pub event: u64,
+}
+
+impl EventTime {
+    pub(super) const fn of(world: &World) -> Self {
+        let (at, event) = (world.now(), world.events());
+        Self { at, event }
+    }
 }
 
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
@@ -53,10 +59,8 @@ impl EntryHistory {
     /// Starts a replay of the current branch.
     pub fn new(timeline: &Timeline, index: LogIndex, term: Term) -> Self {
         let has_it = |run: &Run| {
-            run.world()
-                .servers()
-                .iter()
-                .any(|server| entry::has(server, run.witness(), index, term))
+            let mut servers = run.world().servers().iter();
+            servers.any(|server| entry::stages(server, run.witness(), index, term)[0])
         };
         let mut way = Self {
             branch: timeline.branch().id(),
@@ -128,7 +132,7 @@ impl EntryHistory {
         Milestones {
             proposed: self.proposed.filter(|(_, time)| time.event <= event),
             committed: first(2),
-            nodes: nodes.clone(),
+            nodes,
             there,
         }
     }
@@ -144,7 +148,7 @@ impl EntryHistory {
         run.world().servers().iter().any(|server| {
             let known = self.nodes.iter().find(|(id, _)| *id == server.id());
             let known = known.map_or([None; STAGES], |(_, times)| *times);
-            let reached = reached(server, run.witness(), self.index, self.term);
+            let reached = entry::stages(server, run.witness(), self.index, self.term);
             let mut stages = known.iter().zip(reached);
             has_lost(&known, reached) || stages.any(|(known, reached)| reached && known.is_none())
         })
@@ -152,12 +156,9 @@ impl EntryHistory {
 
     fn observe(&mut self) {
         let world = self.run.world();
-        let time = EventTime {
-            at: world.now(),
-            event: world.events(),
-        };
+        let time = EventTime::of(world);
         for server in world.servers() {
-            let reached = reached(server, self.run.witness(), self.index, self.term);
+            let reached = entry::stages(server, self.run.witness(), self.index, self.term);
             let place = self.nodes.iter().position(|(id, _)| *id == server.id());
             if place.is_none() && !reached[0] {
                 continue;
@@ -188,15 +189,4 @@ impl EntryHistory {
 /// lost the entry.
 const fn has_lost(known: &[Option<EventTime>; STAGES], reached: [bool; STAGES]) -> bool {
     known[0].is_some() && !reached[0] || known[1].is_some() && !reached[1]
-}
-
-/// Tells for each stage if the node has reached it.
-fn reached(server: &Server, witness: &Witness, index: LogIndex, term: Term) -> [bool; STAGES] {
-    let has_it = entry::has(server, witness, index, term);
-    [
-        has_it,
-        has_it && server.durable_index() >= index,
-        has_it && server.commit_index() >= index,
-        has_it && server.last_applied() >= index,
-    ]
 }

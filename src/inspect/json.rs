@@ -36,7 +36,7 @@ impl Serialize for Inspection {
     }
 }
 
-/// FieldsObject as an object.
+/// Writes fields as an object.
 struct FieldsObject<'f>(&'f [Field]);
 
 impl Serialize for FieldsObject<'_> {

@@ -2,7 +2,7 @@
 
 use crate::kv::SharedCommand;
 use crate::raft::{AppendResult, Body, InstallResult, LogIndex, NodeId};
-use crate::sim::{Flight, LossCause, World};
+use crate::sim::{Flight, LossCause, MessageHead, World};
 use crate::why::{Loss, Witness};
 
 use super::entry;
@@ -17,34 +17,32 @@ pub(super) fn groups(world: &World, witness: &Witness, id: u64) -> Option<Vec<Fi
 
 pub(super) fn contents(flight: &Flight) -> Vec<FieldGroup> {
     let message = flight.message();
-    let mut groups = vec![FieldGroup::new(
-        GroupName::Message,
-        vec![
-            Field::new("kind", message.kind().name()),
-            Field::new("from", message.from),
-            Field::new("to", message.to),
-            Field::new("term", message.term),
-        ],
-    )];
+    let mut groups = vec![head(flight.head())];
     let body = body(message.from, &message.body);
     if !body.is_empty() {
-        groups.push(FieldGroup::new(GroupName::Body, body));
+        groups.push(GroupName::Body.with(body));
     }
     groups
 }
 
+fn head(head: MessageHead) -> FieldGroup {
+    GroupName::Message.with(vec![
+        Field::new("kind", head.kind().name()),
+        Field::new("from", head.from),
+        Field::new("to", head.to),
+        Field::new("term", head.term),
+    ])
+}
+
 fn in_flight(flight: &Flight) -> Vec<FieldGroup> {
     let mut groups = contents(flight);
-    groups.push(FieldGroup::new(
-        GroupName::Transit,
-        vec![
-            Field::new("id", FieldValue::Number(flight.id())),
-            Field::new("sent", flight.sent()),
-            Field::new("sentIn", FieldValue::Event(flight.cause().0)),
-            Field::new("arrives", flight.arrives()),
-            Field::new("dies", flight.dies()),
-        ],
-    ));
+    groups.push(GroupName::Transit.with(vec![
+        Field::new("id", FieldValue::Number(flight.id())),
+        Field::new("sent", flight.sent()),
+        Field::new("sentIn", FieldValue::Event(flight.cause().0)),
+        Field::new("arrives", flight.arrives()),
+        Field::new("dies", flight.dies()),
+    ]));
     groups
 }
 
@@ -58,25 +56,13 @@ pub(super) const fn loss_cause(cause: LossCause) -> &'static str {
 }
 
 fn lost(loss: Loss) -> Vec<FieldGroup> {
-    let head = loss.message;
     vec![
-        FieldGroup::new(
-            GroupName::Message,
-            vec![
-                Field::new("kind", head.kind().name()),
-                Field::new("from", head.from),
-                Field::new("to", head.to),
-                Field::new("term", head.term),
-            ],
-        ),
-        FieldGroup::new(
-            GroupName::Transit,
-            vec![
-                Field::new("id", FieldValue::Number(head.id)),
-                Field::new("lost", loss.at),
-                Field::new("cause", loss_cause(loss.cause)),
-            ],
-        ),
+        head(loss.message),
+        GroupName::Transit.with(vec![
+            Field::new("id", FieldValue::Number(loss.message.id)),
+            Field::new("lost", loss.at),
+            Field::new("cause", loss_cause(loss.cause)),
+        ]),
     ]
 }
 
@@ -153,14 +139,10 @@ fn body(from: NodeId, body: &Body<SharedCommand>) -> Vec<Field> {
             result,
             round,
         } => {
-            let (word, bytes) = match result {
-                InstallResult::Received { bytes } => ("received", Some(*bytes)),
-                InstallResult::Matched { .. } => ("matched", None),
-                InstallResult::Refused => ("refused", None),
-            };
-            let matched = match result {
-                InstallResult::Matched { match_index } => Some(*match_index),
-                InstallResult::Received { .. } | InstallResult::Refused => None,
+            let (word, bytes, matched) = match *result {
+                InstallResult::Received { bytes } => ("received", Some(bytes), None),
+                InstallResult::Matched { match_index } => ("matched", None, Some(match_index)),
+                InstallResult::Refused => ("refused", None, None),
             };
             vec![
                 Field::new("lastIncludedIndex", *last_index),
@@ -174,24 +156,22 @@ fn body(from: NodeId, body: &Body<SharedCommand>) -> Vec<Field> {
 }
 
 fn append_reply(result: AppendResult, round: u64) -> Vec<Field> {
-    let mut fields = vec![Field::new(
-        "success",
-        matches!(result, AppendResult::Matched { .. }),
-    )];
-    match result {
-        AppendResult::Matched { match_index } => {
-            fields.push(Field::new("matchIndex", match_index));
-        }
+    let mut fields = match result {
+        AppendResult::Matched { match_index } => vec![
+            Field::new("success", true),
+            Field::new("matchIndex", match_index),
+        ],
         AppendResult::Conflict {
             prev_log_index,
             conflict_term,
             conflict_index,
-        } => {
-            fields.push(Field::new("prevLogIndex", prev_log_index));
-            fields.push(Field::new("conflictTerm", conflict_term));
-            fields.push(Field::new("conflictIndex", conflict_index));
-        }
-    }
+        } => vec![
+            Field::new("success", false),
+            Field::new("prevLogIndex", prev_log_index),
+            Field::new("conflictTerm", conflict_term),
+            Field::new("conflictIndex", conflict_index),
+        ],
+    };
     fields.push(Field::new("round", round));
     fields
 }

@@ -8,7 +8,7 @@ use crate::timeline::{BranchId, Timeline};
 
 use super::entry_history::EventTime;
 use super::message;
-use super::value::{Field, FieldGroup, FieldValue, GroupName, Inspection};
+use super::value::{Field, FieldValue, GroupName, Inspection};
 use crate::why::Subject;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -17,25 +17,14 @@ pub enum MessageFate {
     Lost(LossCause),
 }
 
-/// The reason why a node sent a message.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Cause {
-    Message(u64),
-    ElectionTimer,
-    HeartbeatTimer,
-    Disk,
-    Operation(u64),
-    Start,
-    Other,
-}
-
 /// A replay in search of a message.
 #[derive(Clone, Debug)]
 pub struct MessageHistory {
     branch: BranchId,
     id: u64,
     run: Run,
-    sent: Option<(Flight, EventTime, Cause)>,
+    /// With the reason why the node sent it.
+    sent: Option<(Flight, EventTime, FieldValue)>,
     ended: Option<(MessageFate, EventTime)>,
 }
 
@@ -81,10 +70,7 @@ impl MessageHistory {
 
     fn observe(&mut self) {
         let world = self.run.world();
-        let end = EventTime {
-            at: world.now(),
-            event: world.events(),
-        };
+        let end = EventTime::of(world);
         let lost = |id| world.lost().iter().find(move |flight| flight.id() == id);
         if self.sent.is_none() {
             let flight = world.message(self.id).or_else(|| lost(self.id));
@@ -117,7 +103,7 @@ impl MessageHistory {
             Field::new("id", FieldValue::Number(self.id)),
             Field::new("sent", flight.sent()),
             Field::new("sentIn", FieldValue::Event(sent.event)),
-            Field::new("sentBecauseOf", value(*cause)),
+            Field::new("sentBecauseOf", cause.clone()),
         ];
         match self.ended(event) {
             Some((MessageFate::Delivered, end)) => {
@@ -134,7 +120,7 @@ impl MessageHistory {
                 way.push(Field::new("dies", flight.dies()));
             }
         }
-        groups.push(FieldGroup::new(GroupName::Transit, way));
+        groups.push(GroupName::Transit.with(way));
         Some(Inspection {
             subject: Subject::Message(self.id),
             groups,
@@ -142,29 +128,18 @@ impl MessageHistory {
     }
 }
 
-fn value(cause: Cause) -> FieldValue {
-    match cause {
-        Cause::Message(id) => FieldValue::Message(id),
-        Cause::Operation(number) => FieldValue::Operation(number),
-        Cause::ElectionTimer => FieldValue::Word("election timer"),
-        Cause::HeartbeatTimer => FieldValue::Word("heartbeat timer"),
-        Cause::Disk => FieldValue::Word("durable write"),
-        Cause::Start => FieldValue::Word("restart"),
-        Cause::Other => FieldValue::None,
-    }
-}
-
 /// Finds the reason why `sender` sent a message in the world's last event.
-fn cause(world: &World, sender: NodeId) -> Cause {
-    let of = |happening: &Happening| match happening {
-        Happening::Delivered(head) if head.to == sender => Some(Cause::Message(head.id)),
-        Happening::ElectionTimeout(node) if *node == sender => Some(Cause::ElectionTimer),
-        Happening::HeartbeatTimeout(node) if *node == sender => Some(Cause::HeartbeatTimer),
-        Happening::Durable { node, .. } if *node == sender => Some(Cause::Disk),
-        Happening::Restarted(node) if *node == sender => Some(Cause::Start),
-        Happening::Operation { number, .. } => Some(Cause::Operation(*number)),
-        _ => None,
+fn cause(world: &World, sender: NodeId) -> FieldValue {
+    let of = |happening: &Happening| {
+        Some(match *happening {
+            Happening::Delivered(head) if head.to == sender => FieldValue::Message(head.id),
+            Happening::ElectionTimeout(node) if node == sender => "election timer".into(),
+            Happening::HeartbeatTimeout(node) if node == sender => "heartbeat timer".into(),
+            Happening::Durable { node, .. } if node == sender => "durable write".into(),
+            Happening::Restarted(node) if node == sender => "restart".into(),
+            Happening::Operation { number, .. } => FieldValue::Operation(number),
+            _ => return None,
+        })
     };
-    let mut happened = world.happenings().iter();
-    happened.find_map(of).unwrap_or(Cause::Other)
+    world.happenings().iter().find_map(of).into()
 }

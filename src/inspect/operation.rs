@@ -1,5 +1,7 @@
 //! The fields of a client's operation: the request, its outcome, and the log entry.
 
+use std::sync::Arc;
+
 use crate::kv::Response;
 use crate::raft::{LogIndex, Payload, Refusal, RequestWait};
 use crate::sim::{OperationFailure, OperationRecord, Outcome, World};
@@ -22,8 +24,8 @@ pub(super) fn groups(world: &World, witness: &Witness, number: u64) -> Option<Ve
         Field::new("ended", record.ended),
     ];
     Some(vec![
-        FieldGroup::new(GroupName::Operation, request),
-        FieldGroup::new(GroupName::Outcome, outcome(world, witness, record)),
+        GroupName::Operation.with(request),
+        GroupName::Outcome.with(outcome(world, witness, record)),
     ])
 }
 
@@ -42,16 +44,10 @@ fn outcome(world: &World, witness: &Witness, record: &OperationRecord) -> Vec<Fi
         Refusal::HandsOver { .. } => "hands over",
         Refusal::Deposed => "deposed",
     });
+    let text = |value: Arc<str>| FieldValue::Text(value.to_string());
     vec![
         Field::new("outcome", word),
-        Field::new(
-            "found",
-            found.map(|value| {
-                value.map_or(FieldValue::Word("absent"), |value| {
-                    FieldValue::Text(value.to_string())
-                })
-            }),
-        ),
+        Field::new("found", found.map(|it| it.map_or("absent".into(), text))),
         Field::new("latency", record.latency()),
         Field::new("askedOf", record.asked_of),
         Field::new("answeredBy", record.answered_by),

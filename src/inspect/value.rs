@@ -108,9 +108,9 @@ impl Field {
     }
 }
 
-impl FieldGroup {
-    pub(super) const fn new(name: GroupName, fields: Vec<Field>) -> Self {
-        Self { name, fields }
+impl GroupName {
+    pub(super) const fn with(self, fields: Vec<Field>) -> FieldGroup {
+        FieldGroup { name: self, fields }
     }
 }
 

@@ -3,6 +3,7 @@
 use std::fmt::Display;
 
 use crate::check::{Linearizability, Monitor};
+use crate::joined::joined;
 use crate::measure::can_commit;
 use crate::raft::{NodeId, Role, Term};
 use crate::sim::{Server, World};
@@ -11,27 +12,21 @@ use super::resolve::{one, several};
 use super::script::{ByNode, ExpectedFact, ExpectedLeader, ExpectedRole, Fact, OpCounts, Selector};
 
 /// The error says what was expected and what was found.
-pub(super) fn check(fact: &Fact, world: &World, monitor: &Monitor) -> Result<(), String> {
+type Checked = Result<(), String>;
+
+pub(super) fn check(fact: &Fact, world: &World, monitor: &Monitor) -> Checked {
     match fact {
         Fact::Leader(expected) => leader(*expected, world),
         Fact::Roles(roles) => each(world, roles, |server, expected| {
-            same(server, "to be", expected.name(), role(server).name())
+            same(server, "to be", &expected.name(), &role(server).name())
         }),
         Fact::Term(terms) => each(world, terms, |server, expected| {
-            same(
-                server,
-                "in term",
-                expected,
-                &server.hard_state().current_term,
-            )
+            let found = server.hard_state().current_term;
+            same(server, "in term", expected, &found)
         }),
         Fact::Commit(commits) => each(world, commits, |server, expected| {
-            same(
-                server,
-                "to have commit index",
-                expected,
-                &server.commit_index(),
-            )
+            let found = server.commit_index();
+            same(server, "to have commit index", expected, &found)
         }),
         Fact::VotedFor(votes) => each(world, votes, |server, expected| {
             let expected = expected.map(|node| one(node, world)).transpose()?;
@@ -39,50 +34,28 @@ pub(super) fn check(fact: &Fact, world: &World, monitor: &Monitor) -> Result<(),
             same(server, "to have voted for", &name(expected), &name(found))
         }),
         Fact::Log(logs) => each(world, logs, |server, expected| {
-            let found = log_terms(server);
-            let wrong = || {
-                format!(
-                    "expected the log of {} to be {}, found {}",
-                    server.id(),
-                    list(expected),
-                    list(&found)
-                )
-            };
-            (found == *expected).then_some(()).ok_or_else(wrong)
+            let (id, found) = (server.id(), log_terms(server));
+            require(found == *expected, &|| {
+                let (expected, found) = (joined(expected, ", "), joined(&found, ", "));
+                format!("expected the log of {id} to be [{expected}], found [{found}]")
+            })
         }),
         Fact::Entry(entries) => each(world, entries, |server, terms| {
             terms.iter().try_for_each(|(index, expected)| {
-                let entry = server.log().get(*index);
-                let found = entry.map(|entry| entry.term).unwrap_or_default();
-                same(
-                    server,
-                    &format!("to have at index {index} an entry of term"),
-                    expected,
-                    &found,
-                )
+                let found = server.log().get(*index).map_or(Term::ZERO, |it| it.term);
+                let what = format!("to have at index {index} an entry of term");
+                same(server, &what, expected, &found)
             })
         }),
         Fact::Snapshot(indices) => each(world, indices, |server, expected| {
-            same(
-                server,
-                "to have a snapshot up to index",
-                expected,
-                &server.snapshot_index(),
-            )
+            let found = server.snapshot_index();
+            same(server, "to have a snapshot up to index", expected, &found)
         }),
         Fact::Value(values) => each(world, values, |server, pairs| {
             pairs.iter().try_for_each(|(key, expected)| {
-                let found = server
-                    .store()
-                    .get(key)
-                    .map(|value| &**value)
-                    .unwrap_or_default();
-                same(
-                    server,
-                    &format!("to have {} =", key.escape_debug()),
-                    &quoted(expected),
-                    &quoted(found),
-                )
+                let found = server.store().get(key).map_or("", |value| value);
+                let what = format!("to have {} =", key.escape_debug());
+                same(server, &what, &quoted(expected), &quoted(found))
             })
         }),
         Fact::Read { client, is } => read(world, *client, is),
@@ -103,13 +76,11 @@ pub(super) fn check(fact: &Fact, world: &World, monitor: &Monitor) -> Result<(),
         },
         Fact::Linearizable(expected) => linearizable(*expected, monitor),
         Fact::Violates(property) => {
-            let violated = monitor
-                .violations()
-                .iter()
-                .any(|v| v.property.name() == *property);
-            violated
-                .then_some(())
-                .ok_or_else(|| format!("expected {property} to be violated, and it is not"))
+            let mut violations = monitor.violations().iter();
+            let violated = violations.any(|it| it.property.name() == *property);
+            require(violated, &|| {
+                format!("expected {property} to be violated, and it is not")
+            })
         }
     }
 }
@@ -149,7 +120,7 @@ pub(super) fn log_terms(server: &Server) -> Vec<Term> {
     entries.map(|(_, entry)| entry.term).collect()
 }
 
-fn leader(expected: ExpectedLeader, world: &World) -> Result<(), String> {
+fn leader(expected: ExpectedLeader, world: &World) -> Checked {
     let found = world.leader();
     let (holds, expected) = match expected {
         ExpectedLeader::Node(node) => {
@@ -159,29 +130,27 @@ fn leader(expected: ExpectedLeader, world: &World) -> Result<(), String> {
         ExpectedLeader::Some => (found.is_some(), "a leader".into()),
         ExpectedLeader::None => (found.is_none(), "no leader".into()),
     };
-    holds
-        .then_some(())
-        .ok_or_else(|| format!("expected {expected}, found {}", name(found)))
+    require(holds, &|| {
+        format!("expected {expected}, found {}", name(found))
+    })
 }
 
-fn read(world: &World, client: crate::kv::ClientId, expected: &str) -> Result<(), String> {
+fn read(world: &World, client: crate::kv::ClientId, expected: &str) -> Checked {
     let client = world.client(client);
     let name = client.map_or("?", |client| client.name()).escape_debug();
-    match client.and_then(|client| client.last_read()) {
-        None => Err(format!(
-            "expected the last read of {name} to answer {}, and none has been answered",
-            quoted(expected)
-        )),
-        Some(found) if found.as_deref().unwrap_or_default() == expected => Ok(()),
-        Some(found) => Err(format!(
-            "expected the last read of {name} to answer {}, found {}",
-            quoted(expected),
-            quoted(found.as_deref().unwrap_or_default())
-        )),
-    }
+    let but = match client.and_then(|client| client.last_read()) {
+        None => "and none has been answered".to_owned(),
+        Some(found) => match found.as_deref().unwrap_or_default() {
+            found if found == expected => return Ok(()),
+            found => format!("found {found:?}"),
+        },
+    };
+    Err(format!(
+        "expected the last read of {name} to answer {expected:?}, {but}"
+    ))
 }
 
-fn linearizable(expected: bool, monitor: &Monitor) -> Result<(), String> {
+fn linearizable(expected: bool, monitor: &Monitor) -> Checked {
     let history = match expected {
         true => "expected the client history to be linearizable",
         false => "expected the client history not to be linearizable",
@@ -203,7 +172,7 @@ fn linearizable(expected: bool, monitor: &Monitor) -> Result<(), String> {
     }
 }
 
-fn operations(expected: OpCounts, world: &World) -> Result<(), String> {
+fn operations(expected: OpCounts, world: &World) -> Checked {
     let tally = world.tally();
     let counts = [
         ("ok", expected.ok, tally.ok),
@@ -223,7 +192,7 @@ fn operations(expected: OpCounts, world: &World) -> Result<(), String> {
     Ok(())
 }
 
-fn members(expected: &Selector, world: &World) -> Result<(), String> {
+fn members(expected: &Selector, world: &World) -> Checked {
     let leader = world.leader().and_then(|id| world.server(id));
     let Some(leader) = leader.and_then(|server| server.node()) else {
         return Err(format!(
@@ -233,29 +202,28 @@ fn members(expected: &Selector, world: &World) -> Result<(), String> {
     let expected = several(expected, world)?;
     let found = leader.configuration().electorate();
     let id = leader.id();
-    (found == expected).then_some(()).ok_or_else(|| {
+    require(found == expected, &|| {
         format!("expected the members {expected}, found {found} in the configuration of {id}")
     })
 }
 
 /// All up members have the same log from the highest kept index on, commit index and state machine.
-fn agree(world: &World) -> Result<(), String> {
+fn agree(world: &World) -> Checked {
     let members = world.configuration().members();
     let servers = world.servers().iter();
     let mut up = servers.filter(|server| server.is_up() && members.contains(server.id()));
     let Some(first) = up.next() else {
         return Ok(());
     };
-    up.try_for_each(|other| {
-        let what = difference(first, other);
-        what.map_or(Ok(()), |what| {
-            Err(format!(
-                "expected all up nodes to agree; {} and {} differ in {what}",
-                first.id(),
-                other.id()
-            ))
-        })
-    })
+    for other in up {
+        if let Some(what) = difference(first, other) {
+            let (one, other) = (first.id(), other.id());
+            return Err(format!(
+                "expected all up nodes to agree; {one} and {other} differ in {what}"
+            ));
+        }
+    }
+    Ok(())
 }
 
 /// Names the first difference. The cheap comparisons come first.
@@ -275,30 +243,29 @@ fn difference(one: &Server, other: &Server) -> Option<&'static str> {
     (one.store() != other.store()).then_some("their state machines")
 }
 
-fn each<T>(
-    world: &World,
-    expected: &ByNode<T>,
-    check: impl Fn(&Server, &T) -> Result<(), String>,
-) -> Result<(), String> {
+fn each<T>(world: &World, expected: &ByNode<T>, check: impl Fn(&Server, &T) -> Checked) -> Checked {
     for (selector, value) in expected {
-        for id in several(selector, world)?.iter() {
-            let server = world
-                .server(id)
-                .ok_or_else(|| format!("there is no {id}"))?;
-            check(server, value)?;
-        }
+        each_server(world, selector, &|server| check(server, value))?;
     }
     Ok(())
 }
 
-fn same<T: PartialEq + Display + ?Sized>(
-    server: &Server,
-    what: &str,
-    expected: &T,
-    found: &T,
-) -> Result<(), String> {
+/// The part of [`each`] that all types share.
+fn each_server(world: &World, nodes: &Selector, check: &dyn Fn(&Server) -> Checked) -> Checked {
+    for id in several(nodes, world)?.iter() {
+        let server = world.server(id);
+        check(server.ok_or_else(|| format!("there is no {id}"))?)?;
+    }
+    Ok(())
+}
+
+fn require(holds: bool, wrong: &dyn Fn() -> String) -> Checked {
+    if holds { Ok(()) } else { Err(wrong()) }
+}
+
+fn same<T: PartialEq + Display>(server: &Server, what: &str, expected: &T, found: &T) -> Checked {
     let wrong = || format!("expected {} {what} {expected}, found {found}", server.id());
-    (expected == found).then_some(()).ok_or_else(wrong)
+    require(expected == found, &wrong)
 }
 
 fn name(id: Option<NodeId>) -> String {
@@ -307,9 +274,4 @@ fn name(id: Option<NodeId>) -> String {
 
 fn quoted(text: &str) -> String {
     format!("{text:?}")
-}
-
-fn list(terms: &[Term]) -> String {
-    let terms: Vec<String> = terms.iter().map(Term::to_string).collect();
-    format!("[{}]", terms.join(", "))
 }

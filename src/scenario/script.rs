@@ -8,6 +8,7 @@ use std::num::NonZeroU32;
 use std::sync::Arc;
 
 use crate::catalogue::{Lang, say};
+use crate::joined::joined;
 use crate::kv::ClientId;
 use crate::raft::{LogIndex, MessageKind, NodeId, Span, Term, Time};
 use crate::sim::Config;
@@ -59,13 +60,21 @@ impl Scenario {
             .map(|client| format!("c{}", client + 1))
             .collect();
         Self {
-            title: LIVE_TITLE.into(),
+            clients,
+            ..Self::empty(LIVE_TITLE, config, seed, Time(u64::MAX))
+        }
+    }
+
+    /// A cluster without a script, and with one client.
+    pub(crate) fn empty(title: &str, config: Config, seed: u64, until: Time) -> Self {
+        Self {
+            title: title.into(),
             seed,
             config,
             steps: Vec::new(),
             card_steps: Vec::new(),
-            until: Time(u64::MAX),
-            clients,
+            until,
+            clients: vec!["c1".into()],
             lesson: None,
             measures: Vec::new(),
         }
@@ -83,7 +92,7 @@ impl Scenario {
         }
         let mut whole = self.clone();
         whole.steps.append(&mut whole.card_steps);
-        sort_by_key(&mut whole.steps, |step| step.at);
+        Step::sort(&mut whole.steps);
         Cow::Owned(whole)
     }
 
@@ -96,7 +105,7 @@ impl Scenario {
             .into_iter();
         let (acts, own): (Vec<_>, Vec<_>) = later.partition(|step| step.line == 0);
         self.card_steps.extend(own);
-        sort_by_key(&mut self.card_steps, |step| step.at);
+        Step::sort(&mut self.card_steps);
         acts
     }
 
@@ -127,6 +136,13 @@ pub struct Step {
     /// The line in the file, from 1. 0 marks an act of a person.
     pub line: u32,
     pub verb: Verb,
+}
+
+impl Step {
+    /// Steps with the same time keep their order.
+    pub(super) fn sort(steps: &mut [Self]) {
+        sort_by_key(steps, |step| step.at);
+    }
 }
 
 /// One node, by name or by its role when the step is taken.
@@ -218,12 +234,7 @@ impl FromIterator<NodeId> for Selector {
 impl fmt::Display for Selector {
     /// In words: `S1`, `S1, leader`, `followers`, `all`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mut separator = "";
-        for who in &self.0 {
-            write!(f, "{separator}{who}")?;
-            separator = ", ";
-        }
-        Ok(())
+        f.write_str(&joined(&self.0, ", "))
     }
 }
 
@@ -299,10 +310,11 @@ impl Expectation {
 
     /// The facts one by one: a fact about several nodes becomes one fact for each.
     pub fn parts(&self) -> Vec<Fact> {
-        self.items
-            .iter()
-            .flat_map(|item| item.fact.parts())
-            .collect()
+        let mut parts = Vec::new();
+        for item in &self.items {
+            parts.append(&mut item.fact.parts());
+        }
+        parts
     }
 }
 
@@ -359,12 +371,13 @@ pub enum Fact {
 impl Fact {
     fn parts(&self) -> Vec<Self> {
         fn each<T: Clone>(nodes: &ByNode<T>, fact: fn(ByNode<T>) -> Fact) -> Vec<Fact> {
-            let pairs = nodes
-                .iter()
-                .flat_map(|(who, what)| who.0.iter().map(move |&who| (who, what)));
-            pairs
-                .map(|(who, what)| fact(vec![(who.into(), what.clone())]))
-                .collect()
+            let mut parts = Vec::new();
+            for (words, what) in nodes {
+                for &who in &words.0 {
+                    parts.push(fact(vec![(who.into(), what.clone())]));
+                }
+            }
+            parts
         }
         match self {
             Self::Roles(roles) => each(roles, Self::Roles),

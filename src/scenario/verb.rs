@@ -3,7 +3,8 @@
 
 use std::fmt;
 
-use crate::catalogue::{Lang, say};
+use crate::catalogue::{Lang, catalogue, fill};
+use crate::joined::joined;
 use crate::kv::{ClientId, Operation};
 use crate::obstacle::Obstacle;
 use crate::raft::{MembershipChange, NodeId, Span, Time};
@@ -238,217 +239,93 @@ impl Verb {
     }
 }
 
+catalogue! {
+    VerbTexts {
+        crash: "crash {0}", "hacer caer {0}", "derrubar {0}";
+        restart: "restart {0}", "reiniciar {0}", "reiniciar {0}";
+        pause: "pause {0}", "pausar {0}", "pausar {0}";
+        resume: "resume {0}", "reanudar {0}", "retomar {0}";
+        wipe: "wipe {0}", "borrar el disco de {0}", "apagar o disco de {0}";
+        timeout: "time out {0}", "hacer vencer el plazo de {0}", "esgotar o prazo de {0}";
+        transfer: "transfer to {0}", "ceder el liderazgo a {0}", "ceder a liderança a {0}";
+        add: "add {0}", "añadir {0}", "adicionar {0}";
+        add_learner: "add {0} as a learner", "añadir {0} como aprendiz", "adicionar {0} como aprendiz";
+        remove: "remove {0}", "quitar {0}", "remover {0}";
+        members: "members {0}", "miembros {0}", "membros {0}";
+        ask: "{0} by {1}", "{0} por {1}", "{0} por {1}";
+        snapshot: "snapshot on {0}", "instantánea en {0}", "instantâneo em {0}";
+        partition: "partition {0}", "particionar {0}", "particionar {0}";
+        cut: "cut {0}", "cortar {0}", "cortar {0}";
+        isolate: "isolate {0}", "aislar {0}", "isolar {0}";
+        heal_all: "heal", "reparar", "reparar";
+        heal: "heal {0}", "reparar {0}", "reparar {0}";
+        drop: "drop {0}", "descartar {0}", "descartar {0}";
+        deliver: "deliver {0}", "entregar {0}", "entregar {0}";
+        duplicate: "duplicate {0}", "duplicar {0}", "duplicar {0}";
+        delay: "delay {0} by {1}", "retrasar {0} {1}", "atrasar {0} em {1}";
+        link: "conditions of {0}", "condiciones de {0}", "condições de {0}";
+        link_reset: "{0} as the network", "{0} como la red", "{0} como a rede";
+        network: "change the network", "cambiar la red", "mudar a rede";
+        disk_hangs: "disk of {0} hangs", "el disco de {0} se cuelga", "o disco de {0} trava";
+        disk_works: "disk of {0} works again", "el disco de {0} vuelve a funcionar", "o disco de {0} volta a funcionar";
+        node: "settings of {0}", "ajustes de {0}", "ajustes de {0}";
+        node_reset: "{0} as the cluster", "{0} como el clúster", "{0} como o cluster";
+        reads: "change where reads go", "cambiar adónde van las lecturas", "mudar para onde vão as leituras";
+        clock: "clock of {0} at {1}", "reloj de {0} a {1}", "relógio de {0} a {1}";
+        load: "load", "carga", "carga";
+        chaos: "chaos", "caos", "caos";
+        stop_load: "stop the load", "detener la carga", "parar a carga";
+        stop_chaos: "stop the chaos", "detener el caos", "parar o caos";
+        expect: "expect", "esperar", "esperar";
+    }
+}
+
 impl Verb {
     /// A few words in that language: `crash S1`, `put x=1`.
     pub fn text(&self, lang: Lang) -> String {
+        let texts = VerbTexts::new(lang);
         match self {
             Self::Operation { operation, .. } => operation.to_string(),
-            Self::Crash(nodes) => say!(
-                lang,
-                "crash {nodes}",
-                "hacer caer {nodes}",
-                "derrubar {nodes}"
-            ),
-            Self::Restart(nodes) => say!(
-                lang,
-                "restart {nodes}",
-                "reiniciar {nodes}",
-                "reiniciar {nodes}"
-            ),
-            Self::Pause(nodes) => say!(lang, "pause {nodes}", "pausar {nodes}", "pausar {nodes}"),
-            Self::Resume(nodes) => say!(
-                lang,
-                "resume {nodes}",
-                "reanudar {nodes}",
-                "retomar {nodes}"
-            ),
-            Self::Wipe(nodes) => say!(
-                lang,
-                "wipe {nodes}",
-                "borrar el disco de {nodes}",
-                "apagar o disco de {nodes}"
-            ),
-            Self::Timeout(nodes) => {
-                say!(
-                    lang,
-                    "time out {nodes}",
-                    "hacer vencer el plazo de {nodes}",
-                    "esgotar o prazo de {nodes}"
-                )
-            }
-            Self::Transfer(to) => {
-                say!(
-                    lang,
-                    "transfer to {to}",
-                    "ceder el liderazgo a {to}",
-                    "ceder a liderança a {to}"
-                )
-            }
-            Self::Add(node) => say!(lang, "add {node}", "añadir {node}", "adicionar {node}"),
-            Self::AddLearner(node) => {
-                say!(
-                    lang,
-                    "add {node} as a learner",
-                    "añadir {node} como aprendiz",
-                    "adicionar {node} como aprendiz"
-                )
-            }
-            Self::Remove(node) => say!(lang, "remove {node}", "quitar {node}", "remover {node}"),
-            Self::Members(voters) => say!(
-                lang,
-                "members {voters}",
-                "miembros {voters}",
-                "membros {voters}"
-            ),
-            Self::Ask { leader, change } => {
-                let change = change.text(lang);
-                say!(
-                    lang,
-                    "{change} by {leader}",
-                    "{change} por {leader}",
-                    "{change} por {leader}"
-                )
-            }
-            Self::Snapshot(nodes) => {
-                say!(
-                    lang,
-                    "snapshot on {nodes}",
-                    "instantánea en {nodes}",
-                    "instantâneo em {nodes}"
-                )
-            }
-            Self::Partition(groups) => {
-                let groups: Vec<_> = groups.iter().map(ToString::to_string).collect();
-                let groups = groups.join(" | ");
-                say!(
-                    lang,
-                    "partition {groups}",
-                    "particionar {groups}",
-                    "particionar {groups}"
-                )
-            }
-            Self::Cut(links) => say!(lang, "cut {links}", "cortar {links}", "cortar {links}"),
-            Self::Isolate(nodes) => {
-                say!(lang, "isolate {nodes}", "aislar {nodes}", "isolar {nodes}")
-            }
-            Self::Heal(None) => say!(lang, "heal", "reparar", "reparar"),
-            Self::Heal(Some(links)) => {
-                say!(lang, "heal {links}", "reparar {links}", "reparar {links}")
-            }
-            Self::Drop(messages) => {
-                let messages = messages.text(lang);
-                say!(
-                    lang,
-                    "drop {messages}",
-                    "descartar {messages}",
-                    "descartar {messages}"
-                )
-            }
-            Self::Deliver(messages) => {
-                let messages = messages.text(lang);
-                say!(
-                    lang,
-                    "deliver {messages}",
-                    "entregar {messages}",
-                    "entregar {messages}"
-                )
-            }
-            Self::Duplicate(messages) => {
-                let messages = messages.text(lang);
-                say!(
-                    lang,
-                    "duplicate {messages}",
-                    "duplicar {messages}",
-                    "duplicar {messages}"
-                )
-            }
-            Self::Delay(messages, by) => {
-                let messages = messages.text(lang);
-                say!(
-                    lang,
-                    "delay {messages} by {by}",
-                    "retrasar {messages} {by}",
-                    "atrasar {messages} em {by}"
-                )
-            }
-            Self::Link {
-                links,
-                change: Some(_),
-            } => say!(
-                lang,
-                "conditions of {links}",
-                "condiciones de {links}",
-                "condições de {links}"
-            ),
-            Self::Link { links, .. } => {
-                say!(
-                    lang,
-                    "{links} as the network",
-                    "{links} como la red",
-                    "{links} como a rede"
-                )
-            }
-            Self::Network(_) => say!(lang, "change the network", "cambiar la red", "mudar a rede"),
-            Self::Node {
-                nodes,
-                change: Some(change),
-            } => match change.disk_hangs {
-                Some(true) => {
-                    say!(
-                        lang,
-                        "disk of {nodes} hangs",
-                        "el disco de {nodes} se cuelga",
-                        "o disco de {nodes} trava"
-                    )
-                }
-                Some(false) => {
-                    say!(
-                        lang,
-                        "disk of {nodes} works again",
-                        "el disco de {nodes} vuelve a funcionar",
-                        "o disco de {nodes} volta a funcionar"
-                    )
-                }
-                None => say!(
-                    lang,
-                    "settings of {nodes}",
-                    "ajustes de {nodes}",
-                    "ajustes de {nodes}"
-                ),
+            Self::Crash(nodes) => fill(texts.crash(), &[nodes]),
+            Self::Restart(nodes) => fill(texts.restart(), &[nodes]),
+            Self::Pause(nodes) => fill(texts.pause(), &[nodes]),
+            Self::Resume(nodes) => fill(texts.resume(), &[nodes]),
+            Self::Wipe(nodes) => fill(texts.wipe(), &[nodes]),
+            Self::Timeout(nodes) => fill(texts.timeout(), &[nodes]),
+            Self::Transfer(to) => fill(texts.transfer(), &[to]),
+            Self::Add(node) => fill(texts.add(), &[node]),
+            Self::AddLearner(node) => fill(texts.add_learner(), &[node]),
+            Self::Remove(node) => fill(texts.remove(), &[node]),
+            Self::Members(voters) => fill(texts.members(), &[voters]),
+            Self::Ask { leader, change } => fill(texts.ask(), &[&change.text(lang), leader]),
+            Self::Snapshot(nodes) => fill(texts.snapshot(), &[nodes]),
+            Self::Partition(groups) => fill(texts.partition(), &[&joined(groups, " | ")]),
+            Self::Cut(links) => fill(texts.cut(), &[links]),
+            Self::Isolate(nodes) => fill(texts.isolate(), &[nodes]),
+            Self::Heal(None) => texts.heal_all().to_owned(),
+            Self::Heal(Some(links)) => fill(texts.heal(), &[links]),
+            Self::Drop(messages) => fill(texts.drop(), &[&messages.text(lang)]),
+            Self::Deliver(messages) => fill(texts.deliver(), &[&messages.text(lang)]),
+            Self::Duplicate(messages) => fill(texts.duplicate(), &[&messages.text(lang)]),
+            Self::Delay(messages, by) => fill(texts.delay(), &[&messages.text(lang), by]),
+            Self::Link { links, change } => match change {
+                Some(_) => fill(texts.link(), &[links]),
+                None => fill(texts.link_reset(), &[links]),
             },
-            Self::Node { nodes, .. } => {
-                say!(
-                    lang,
-                    "{nodes} as the cluster",
-                    "{nodes} como el clúster",
-                    "{nodes} como o cluster"
-                )
-            }
-            Self::Reads(_) => {
-                say!(
-                    lang,
-                    "change where reads go",
-                    "cambiar adónde van las lecturas",
-                    "mudar para onde vão as leituras"
-                )
-            }
-            Self::Clock { nodes, rate } => {
-                say!(
-                    lang,
-                    "clock of {nodes} at {rate}",
-                    "reloj de {nodes} a {rate}",
-                    "relógio de {nodes} a {rate}"
-                )
-            }
-            Self::Load(_) => say!(lang, "load", "carga", "carga"),
-            Self::Chaos { .. } => say!(lang, "chaos", "caos", "caos"),
-            Self::Stop(Activity::Load) => {
-                say!(lang, "stop the load", "detener la carga", "parar a carga")
-            }
-            Self::Stop(Activity::Chaos) => {
-                say!(lang, "stop the chaos", "detener el caos", "parar o caos")
-            }
-            Self::Expect(_) => say!(lang, "expect", "esperar", "esperar"),
+            Self::Network(_) => texts.network().to_owned(),
+            Self::Node { nodes, change } => match change.map(|change| change.disk_hangs) {
+                Some(Some(true)) => fill(texts.disk_hangs(), &[nodes]),
+                Some(Some(false)) => fill(texts.disk_works(), &[nodes]),
+                Some(None) => fill(texts.node(), &[nodes]),
+                None => fill(texts.node_reset(), &[nodes]),
+            },
+            Self::Reads(_) => texts.reads().to_owned(),
+            Self::Clock { nodes, rate } => fill(texts.clock(), &[nodes, rate]),
+            Self::Load(_) => texts.load().to_owned(),
+            Self::Chaos { .. } => texts.chaos().to_owned(),
+            Self::Stop(Activity::Load) => texts.stop_load().to_owned(),
+            Self::Stop(Activity::Chaos) => texts.stop_chaos().to_owned(),
+            Self::Expect(_) => texts.expect().to_owned(),
         }
     }
 }

@@ -114,24 +114,13 @@ impl World {
 
     fn run_action(&mut self, action: Action) {
         match action {
-            Action::Crash(id) => {
-                self.crash_server(id);
-            }
-            Action::Restart(id) => {
-                self.restart_server(id);
-            }
+            Action::Crash(id) => _ = self.crash_server(id),
+            Action::Restart(id) => self.restart_server(id),
             Action::Wipe(id) => {
                 self.servers[id].wipe();
                 self.emit(Happening::Wiped(id));
             }
-            Action::Pause(id) => {
-                self.servers[id].paused = true;
-                self.emit(Happening::Paused(id));
-            }
-            Action::Resume(id) => {
-                self.emit(Happening::Resumed(id));
-                self.resume_server(id);
-            }
+            Action::Pause(id) | Action::Resume(id) => self.toggle_pause(id),
             Action::Timeout(id) => self.fire_election_timer(id),
             Action::Transfer(to) => {
                 if let Some(leader) = self.leader() {

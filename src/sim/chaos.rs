@@ -61,9 +61,7 @@ impl World {
             6 => self.isolate(node),
             7 => self.heal_all(),
             8 => self.random_network(&mut chaos),
-            _ => {
-                self.restart_all();
-            }
+            _ => self.restart_all(),
         }
         self.chaos = Some(chaos);
         self.next_strike();
@@ -83,7 +81,7 @@ impl World {
         }
     }
 
-    fn toggle_pause(&mut self, node: NodeId) {
+    pub(super) fn toggle_pause(&mut self, node: NodeId) {
         let server = &mut self.servers[node];
         if server.paused {
             self.emit(Happening::Resumed(node));

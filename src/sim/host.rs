@@ -25,6 +25,14 @@ impl Host {
         }
     }
 
+    /// Returns the host at which a leg has ended; `None` for a node that is down.
+    pub(crate) fn receiving(leg: &Leg, world: &World) -> Option<Self> {
+        match leg.to {
+            LegEnd::Node(node) if !world.server(node)?.is_up() => None,
+            to => Self::at(to, leg, world),
+        }
+    }
+
     /// Returns the host that did or noticed the happening; `None` if it takes place in the network.
     pub fn of(happening: &Happening, world: &World) -> Option<Self> {
         match happening.facts().site {

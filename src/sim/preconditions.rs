@@ -1,5 +1,6 @@
 //! The preconditions of actions. Each function returns the obstacle, if there is one.
 
+use crate::joined::joined;
 use crate::obstacle::Obstacle;
 use crate::raft::{Node, NodeId, NodeSet};
 
@@ -97,10 +98,10 @@ impl World {
             has_direction.then(|| "→".to_owned()),
             nodes(filter.to),
         ];
-        let words: Vec<String> = words.into_iter().flatten().collect();
+        let words = joined(words.iter().flatten(), " ");
         Err(match words.is_empty() {
             true => Obstacle::NoMessage,
-            false => Obstacle::NoSuchMessage(words.join(" ")),
+            false => Obstacle::NoSuchMessage(words),
         })
     }
 }

@@ -135,15 +135,7 @@ pub struct NodeState {
 
 impl NodeState {
     pub(super) fn without_log(&self) -> Self {
-        Self {
-            log: None,
-            hard_state: self.hard_state,
-            durable: self.durable,
-            role: self.role,
-            commit: self.commit,
-            applied: self.applied,
-            configuration: self.configuration,
-        }
+        Self { log: None, ..*self }
     }
 }
 

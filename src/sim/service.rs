@@ -65,23 +65,17 @@ impl World {
             return self.ask_node(number, LegEnd::Client, node, DIRECT_ATTEMPT);
         }
         record.answered_by = by;
-        let outcome = match (answer, by) {
-            (OperationAnswer::Response(Response::Mismatch(found)), _) => {
+        let outcome = match answer {
+            OperationAnswer::Response(Response::Mismatch(found)) => {
                 Outcome::Failed(OperationFailure::Mismatch(found))
             }
-            (OperationAnswer::Response(response), _) => Outcome::Ok(response),
-            (
-                OperationAnswer::Refused(Refusal::NotLeader { .. } | Refusal::HandsOver { .. }),
-                Some(node),
-            ) => Outcome::Failed(OperationFailure::NotLeader(node)),
-            (
-                OperationAnswer::Refused(_)
-                | OperationAnswer::SessionExpired(_)
-                | OperationAnswer::Unknown
-                | OperationAnswer::ConnectionRefused
-                | OperationAnswer::ConnectionReset,
-                _,
-            ) => Outcome::Unknown,
+            OperationAnswer::Response(response) => Outcome::Ok(response),
+            OperationAnswer::Refused(Refusal::NotLeader { .. } | Refusal::HandsOver { .. })
+                if let Some(node) = by =>
+            {
+                Outcome::Failed(OperationFailure::NotLeader(node))
+            }
+            _ => Outcome::Unknown,
         };
         self.finish_operation(number, outcome);
     }
@@ -211,12 +205,8 @@ impl World {
             attempt: record.tries,
         };
         self.operation_step(operation, step);
-        self.send_leg(
-            operation,
-            attempt,
-            (from, LegEnd::Node(node)),
-            LegLoad::Request,
-        );
+        let ends = (from, LegEnd::Node(node));
+        self.send_leg(operation, attempt, ends, LegLoad::Request);
         let times_out_at = self.now + self.proxy.config.timeout;
         self.schedule(times_out_at, Trigger::AnswerTimeout { operation, attempt });
     }
@@ -237,13 +227,9 @@ impl World {
     fn node_hears(&mut self, leg: &Leg, node: NodeId) {
         let number = leg.operation;
         if !self.servers[node].is_up() {
+            let refused = OperationAnswer::ConnectionRefused;
             return match leg.from == LegEnd::Proxy && self.proxy.config.detect_down {
-                true => self.disconnect(
-                    number,
-                    leg.attempt,
-                    node,
-                    OperationAnswer::ConnectionRefused,
-                ),
+                true => self.disconnect(number, leg.attempt, node, refused),
                 false => self.operation_step(number, OperationStep::NodeDown(node)),
             };
         }
@@ -324,22 +310,13 @@ impl World {
         match (leg.to, leg.load.clone()) {
             (LegEnd::Node(node), _) => self.node_hears(&leg, node),
             (LegEnd::Proxy, LegLoad::Request) => self.proxy_accepts(leg.operation),
-            (
-                LegEnd::Proxy,
-                LegLoad::Answer {
-                    answer,
-                    by: Some(by),
-                },
-            ) => {
-                self.proxy_hears(leg, answer, by);
+            (LegEnd::Proxy, LegLoad::Answer { answer, by }) => {
+                self.proxy_hears(leg, answer, by.expect("only nodes answer the proxy"))
             }
             (LegEnd::Client, LegLoad::Answer { answer, by }) => {
-                self.client_hears(leg.operation, answer, by);
+                self.client_hears(leg.operation, answer, by)
             }
-            (LegEnd::Proxy, LegLoad::Answer { by: None, .. })
-            | (LegEnd::Client, LegLoad::Request) => {
-                unreachable!("only nodes answer the proxy, and nobody sends requests to clients")
-            }
+            (LegEnd::Client, LegLoad::Request) => unreachable!("clients get no requests"),
         }
     }
 

@@ -17,6 +17,7 @@ use crate::raft::{LogIndex, NodeId, NodeSet, Output, Time};
 use super::action::NodeChange;
 use super::chaos::Chaos;
 use super::client::Clients;
+use super::clock::{ClockRate, ServerClock};
 use super::config::Config;
 use super::digest::Digest;
 use super::event::{EventId, Happening};
@@ -31,7 +32,7 @@ use super::servers::Servers;
 
 pub use start::StartingWrite;
 pub(crate) use start::is_starting_entry;
-use start::{starting_clock, starting_state};
+use start::starting_state;
 
 /// A simulated cluster. A clone is cheap: logs, stores and histories share their structure.
 #[derive(Clone, Debug)]
@@ -70,21 +71,19 @@ pub struct World {
 
 impl World {
     pub fn new(config: Config, seed: u64) -> Self {
-        let servers: Servers = config
-            .nodes
-            .iter()
-            .map(|id| {
-                Server::new(
-                    id,
-                    seed,
-                    starting_clock(&config, id),
-                    config
-                        .start_of(id)
-                        .map_or(NodeChange::NONE, |start| start.own),
-                    starting_state(&config, id),
-                )
-            })
-            .collect();
+        let server = |id| {
+            let start = config.start_of(id);
+            let clock = ServerClock::new(start.map_or(ClockRate::TRUE, |start| start.clock));
+            let own = start.map_or(NodeChange::NONE, |start| start.own);
+            Server::new(
+                id,
+                seed,
+                clock,
+                own,
+                start.map(starting_state).unwrap_or_default(),
+            )
+        };
+        let servers: Servers = config.nodes.iter().map(server).collect();
         let mut world = Self {
             network: Network::new(config.network, config.nodes, seed),
             proxy: Proxy::new(config.proxy),

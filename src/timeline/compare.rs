@@ -70,24 +70,17 @@ pub fn differences(one: &World, other: &World) -> Differences {
 }
 
 fn node_differences(id: NodeId, one: Option<&Server>, other: Option<&Server>) -> NodeDifferences {
-    let mut found = NodeDifferences {
+    let both = one.zip(other);
+    let differ = |is_so: fn(&Server, &Server) -> bool| both.is_some_and(|(a, b)| is_so(a, b));
+    NodeDifferences {
         id,
-        only_in_one: true,
-        role: false,
-        term: false,
-        commit: false,
-        log: None,
-        keys: Vec::new(),
-    };
-    if let (Some(one), Some(other)) = (one, other) {
-        found.only_in_one = false;
-        found.role = role(one) != role(other);
-        found.term = one.hard_state().current_term != other.hard_state().current_term;
-        found.commit = one.commit_index() != other.commit_index();
-        found.log = first_log_difference(one, other);
-        found.keys = differing_keys(one, other);
+        only_in_one: both.is_none(),
+        role: differ(|a, b| role(a) != role(b)),
+        term: differ(|a, b| a.hard_state().current_term != b.hard_state().current_term),
+        commit: differ(|a, b| a.commit_index() != b.commit_index()),
+        log: both.and_then(|(a, b)| first_log_difference(a, b)),
+        keys: both.map_or_else(Vec::new, |(a, b)| differing_keys(a, b)),
     }
-    found
 }
 
 /// `None` if the server is down. The flag is `true` if it is paused.
@@ -112,36 +105,15 @@ fn first_log_difference(one: &Server, other: &Server) -> Option<LogIndex> {
 }
 
 fn differing_keys(one: &Server, other: &Server) -> Vec<Arc<str>> {
-    let [mut a, mut b] = [one, other].map(|server| server.store().iter().peekable());
+    let [mut one, mut other] = [one, other].map(|server| server.store().iter().peekable());
     let mut found = Vec::new();
     while found.len() < LISTED_MAX {
-        match (a.peek(), b.peek()) {
-            (None, None) => break,
-            (Some((key, _)), None) => {
-                found.push(Arc::clone(key));
-                a.next();
-            }
-            (None, Some((key, _))) => {
-                found.push(Arc::clone(key));
-                b.next();
-            }
-            (Some((key, value)), Some((key_b, value_b))) => match key.cmp(key_b) {
-                std::cmp::Ordering::Less => {
-                    found.push(Arc::clone(key));
-                    a.next();
-                }
-                std::cmp::Ordering::Greater => {
-                    found.push(Arc::clone(key_b));
-                    b.next();
-                }
-                std::cmp::Ordering::Equal => {
-                    if value != value_b {
-                        found.push(Arc::clone(key));
-                    }
-                    a.next();
-                    b.next();
-                }
-            },
+        let next = [one.peek(), other.peek()].into_iter().flatten();
+        let Some(key) = next.map(|&(key, _)| key).min() else {
+            break;
+        };
+        if one.next_if(|pair| pair.0 == key) != other.next_if(|pair| pair.0 == key) {
+            found.push(key.clone());
         }
     }
     found
@@ -151,15 +123,8 @@ fn differing_operations(one: &World, other: &World) -> Vec<u64> {
     let (one, other) = (one.operations(), other.operations());
     let count = one.len().max(other.len());
     let indices = (0..count).rev().take(OPERATIONS_MAX);
-    let compared_part = |record: &OperationRecord| {
-        let OperationRecord {
-            client,
-            operation,
-            outcome,
-            ..
-        } = record;
-        (*client, operation.clone(), outcome.clone())
-    };
+    let compared_part =
+        |it: &OperationRecord| (it.client, it.operation.clone(), it.outcome.clone());
     let differs =
         |&index: &usize| one.get(index).map(compared_part) != other.get(index).map(compared_part);
     let numbers = indices.filter(differs).map(|index| index as u64 + 1);

@@ -94,14 +94,6 @@ pub(super) struct Journey {
     pub(super) branch_copy: Option<Branch>,
 }
 
-/// The result of one portion of a journey.
-pub(super) enum WorkResult {
-    UnderWay,
-    Arrived,
-    NotFound,
-    TooLarge,
-}
-
 impl Journey {
     /// Starts at `here`, the run at the playhead, unless a checkpoint is nearer or the destination
     /// lies before it. Returns `None` for a backward search if no segment can contain a match.
@@ -113,10 +105,13 @@ impl Journey {
         if let Destination::Last(filter, before) = destination {
             return Self::search_back(branch, filter, before);
         }
-        if let Destination::Next(filter, until) = destination
+        if let Destination::Next(..) = destination
             && let Some(here) = here
         {
-            return Some(Self::search_forward(branch, here, filter, until));
+            let mut journey = Self::starting(here.clone(), destination);
+            journey.branch_copy = Some(branch.clone());
+            journey.skip_segments(branch);
+            return Some(journey);
         }
         let checkpoint = match destination {
             Destination::Moment(Moment { tick, .. }) | Destination::Tick(tick) => {
@@ -131,31 +126,22 @@ impl Journey {
             }
         };
         let near = here.filter(|run| can_reach(run, destination));
-        let run = match near.filter(|run| is_nearer(run, checkpoint, destination)) {
+        let run = match near.filter(|run| run.ticks() >= checkpoint.ticks()) {
             Some(run) => run.clone(),
             None => branch.restore(checkpoint),
         };
-        Some(Self {
+        Some(Self::starting(run, destination))
+    }
+
+    fn starting(run: Run, destination: Destination) -> Self {
+        Self {
             from: Moment::of(&run),
             run,
             destination,
             search_end: 0,
             last_match: None,
             branch_copy: None,
-        })
-    }
-
-    fn search_forward(branch: &Branch, here: &Run, filter: EventFilter, until: Time) -> Self {
-        let mut journey = Self {
-            from: Moment::of(here),
-            run: here.clone(),
-            destination: Destination::Next(filter, until),
-            search_end: 0,
-            last_match: None,
-            branch_copy: Some(branch.clone()),
-        };
-        journey.skip_segments(branch);
-        journey
+        }
     }
 
     /// In a forward search, jumps to a checkpoint beyond the segments that contain no match.
@@ -184,12 +170,8 @@ impl Journey {
         let begin = branch.segments.tick_before(index);
         let run = branch.restore(branch.checkpoints.at_or_before(begin));
         Some(Self {
-            from: Moment::of(&run),
-            run,
-            destination: Destination::Last(filter, before),
             search_end: (begin + branch.segments.length).min(before - 1),
-            last_match: None,
-            branch_copy: None,
+            ..Self::starting(run, Destination::Last(filter, before))
         })
     }
 
@@ -199,13 +181,13 @@ impl Journey {
         branch: &mut Branch,
         max_ticks: usize,
         on_event: &mut dyn FnMut(&Run),
-    ) -> WorkResult {
+    ) -> JourneyProgress {
         for _ in 0..max_ticks {
             if self.needs_no_tick() {
                 return self.arrive(branch);
             }
             if is_too_large(&self.run) {
-                return WorkResult::TooLarge;
+                return JourneyProgress::TooLarge;
             }
             let before = Before::of(&self.run);
             match self.run.advance(self.time_limit()) {
@@ -221,7 +203,7 @@ impl Journey {
                 self.skip_segments(branch);
             }
         }
-        WorkResult::UnderWay
+        JourneyProgress::UnderWay(self.progress())
     }
 
     fn time_limit(&self) -> Time {
@@ -261,45 +243,37 @@ impl Journey {
     }
 
     /// Continues after the run has found nothing more to do by its time limit.
-    fn on_idle(&mut self, branch: &mut Branch) -> WorkResult {
+    fn on_idle(&mut self, branch: &mut Branch) -> JourneyProgress {
         match self.destination {
             Destination::Next(filter, at) => {
                 let before = Before::of(&self.run);
                 self.rest(branch, at);
                 if before.had_violation(&self.run) && filter.sought.has(MarkKind::Violation) {
-                    return WorkResult::Arrived;
+                    return JourneyProgress::Arrived;
                 }
                 // The time limit ends the search, but the end of the scenario does not.
                 if !self.run.has_ended() {
-                    return WorkResult::NotFound;
+                    return JourneyProgress::NotFound;
                 }
                 self.run.extend();
                 branch.goes_on = true;
-                WorkResult::UnderWay
+                JourneyProgress::UnderWay(self.progress())
             }
             Destination::Time(at) => {
                 self.rest(branch, at);
-                WorkResult::Arrived
+                JourneyProgress::Arrived
             }
-            Destination::Moment(_)
-            | Destination::Tick(_)
-            | Destination::Event(_)
-            | Destination::Step(..)
-            | Destination::Last(..) => self.arrive(branch),
+            _ => self.arrive(branch),
         }
     }
 
-    fn arrive(&mut self, branch: &mut Branch) -> WorkResult {
+    fn arrive(&mut self, branch: &mut Branch) -> JourneyProgress {
         match self.destination {
             Destination::Moment(moment) => self.rest(branch, moment.at),
             Destination::Last(filter, _) => return self.go_to_last(branch, filter),
-            Destination::Tick(_)
-            | Destination::Time(_)
-            | Destination::Event(_)
-            | Destination::Step(..)
-            | Destination::Next(..) => {}
+            _ => {}
         }
-        WorkResult::Arrived
+        JourneyProgress::Arrived
     }
 
     /// Advances the clock to `at`, but not past the next tick: a link can name a moment that does
@@ -314,7 +288,7 @@ impl Journey {
     }
 
     /// Ends the replay of a segment: travels to its last match, or searches an earlier segment.
-    fn go_to_last(&mut self, branch: &Branch, filter: EventFilter) -> WorkResult {
+    fn go_to_last(&mut self, branch: &Branch, filter: EventFilter) -> JourneyProgress {
         let next = match self.last_match {
             Some(tick) => Self::new(branch, None, Destination::Tick(tick)),
             None => {
@@ -327,13 +301,13 @@ impl Journey {
         match next {
             Some(next) => {
                 *self = next;
-                WorkResult::UnderWay
+                JourneyProgress::UnderWay(self.progress())
             }
-            None => WorkResult::NotFound,
+            None => JourneyProgress::NotFound,
         }
     }
 
-    pub(super) fn progress(&self) -> Option<f32> {
+    fn progress(&self) -> Option<f32> {
         let now = Moment::of(&self.run);
         let part = |from: u64, now: u64, to: u64| {
             let way = to.saturating_sub(from).max(1) as f32;
@@ -384,9 +358,4 @@ fn can_reach(run: &Run, destination: Destination) -> bool {
         Destination::Next(..) => true,
         Destination::Last(..) => false,
     }
-}
-
-/// `true` if `run` is a better starting point than the checkpoint.
-fn is_nearer(run: &Run, checkpoint: &Run, destination: Destination) -> bool {
-    matches!(destination, Destination::Next(..)) || run.ticks() >= checkpoint.ticks()
 }

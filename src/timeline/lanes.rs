@@ -63,7 +63,9 @@ impl Lanes {
     }
 
     pub(super) fn mark(&mut self, mark: Mark) {
-        make_room(&mut self.marks);
+        if self.marks.len() == KEPT_MAX {
+            self.marks.drain(..KEPT_MAX / 2);
+        }
         self.marks.push(mark);
     }
 
@@ -143,12 +145,6 @@ impl Lanes {
     /// Oldest first.
     pub(super) fn marks(&self) -> &[Mark] {
         &self.marks
-    }
-}
-
-fn make_room<T>(kept: &mut Vec<T>) {
-    if kept.len() == KEPT_MAX {
-        kept.drain(..KEPT_MAX / 2);
     }
 }
 

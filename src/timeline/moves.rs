@@ -5,7 +5,7 @@ use crate::raft::Time;
 use crate::scenario::{Run, Step};
 
 use super::branch::{Branch, TakenStep, is_act};
-use super::journey::{Destination, Direction, EventFilter, Journey, JourneyProgress, WorkResult};
+use super::journey::{Destination, Direction, EventFilter, Journey, JourneyProgress};
 use super::moment::Moment;
 use super::timelines::Timeline;
 
@@ -138,22 +138,15 @@ impl Timeline {
         let outcome = journey.work(branch, max_ticks, on_event);
         journey.branch_copy = branch_copy;
         match outcome {
-            WorkResult::UnderWay => {
-                let progress = journey.progress();
-                self.journey = Some(journey);
-                JourneyProgress::UnderWay(progress)
-            }
-            WorkResult::NotFound => {
-                self.switching = false;
-                JourneyProgress::NotFound
-            }
-            WorkResult::TooLarge => self.end_at(journey, JourneyProgress::TooLarge),
-            WorkResult::Arrived => self.end_at(journey, JourneyProgress::Arrived),
+            JourneyProgress::UnderWay(_) => self.journey = Some(journey),
+            JourneyProgress::NotFound | JourneyProgress::Idle => self.switching = false,
+            JourneyProgress::TooLarge | JourneyProgress::Arrived => self.end_at(journey),
         }
+        outcome
     }
 
     /// Ends the journey, and moves the playhead to the moment that it has reached.
-    fn end_at(&mut self, journey: Journey, progress: JourneyProgress) -> JourneyProgress {
+    fn end_at(&mut self, journey: Journey) {
         self.switching = false;
         self.run = journey.run;
         if let Some(branch_copy) = journey.branch_copy {
@@ -162,7 +155,6 @@ impl Timeline {
             // A discard during the search may have given the branch another parent.
             (shown.parent, shown.begin) = (before.parent, before.begin);
         }
-        progress
     }
 
     /// Ends the journey early. The playhead moves to the moment reached so far, unless a backward
@@ -172,7 +164,7 @@ impl Timeline {
         if let Some(journey) = self.journey.take()
             && !journey.is_search_back()
         {
-            self.end_at(journey, JourneyProgress::Arrived);
+            self.end_at(journey);
         }
     }
 }

@@ -79,15 +79,8 @@ impl Segments {
 
     fn merge_pairs(&mut self) {
         self.length *= 2;
-        let pairs = self.all.chunks(2);
-        self.all = pairs
-            .map(|pair| {
-                let [one, others @ ..] = pair else {
-                    return Segment::default();
-                };
-                others.iter().fold(*one, |one, other| one.union(other))
-            })
-            .collect();
+        let merged = |pair: &[Segment]| pair.iter().fold(Segment::default(), Segment::union);
+        self.all = self.all.chunks(2).map(merged).collect();
     }
 
     /// The index of the last segment that has a tick before `tick` and may contain a match.

@@ -67,10 +67,14 @@ pub struct Timeline {
 impl Timeline {
     /// `run` must be at its start.
     pub fn new(run: Run) -> Self {
+        Self::showing(vec![Branch::first(BranchId(0), &run)], 0, run)
+    }
+
+    fn showing(branches: Vec<Branch>, shown: usize, run: Run) -> Self {
         Self {
-            branches: vec![Branch::first(BranchId(0), &run)],
-            shown: 0,
-            branches_made: 1,
+            branches_made: branches.len() as u32,
+            branches,
+            shown,
             run,
             journey: None,
             switching: false,
@@ -96,17 +100,8 @@ impl Timeline {
             let id = BranchId(branches.len() as u32);
             branches.push(Branch::of_script(id, script, &branches));
         }
-        let branch = branches.get(shown)?;
-        Some(Self {
-            run: branch.start(),
-            branches_made: branches.len() as u32,
-            branches,
-            shown,
-            journey: None,
-            switching: false,
-            beside: None,
-            weighed_at: 0,
-        })
+        let run = branches.get(shown)?.start();
+        Some(Self::showing(branches, shown, run))
     }
 
     /// Notes the end that a link reports for each branch, in the order of [`Timeline::branches`].

@@ -143,7 +143,7 @@ pub(super) struct NodeLog {
 }
 
 /// Facts about the logs of all nodes.
-#[derive(Debug)]
+#[derive(Default, Debug)]
 pub(super) struct ClusterLogs {
     assumed: AssumedTerms,
     /// The highest index at which the entry of a node is assumed.
@@ -166,13 +166,7 @@ impl ClusterLogs {
     pub(super) fn new(assumed: AssumedTerms) -> Self {
         Self {
             assumed,
-            assumed_to: 0,
-            refuted_at: None,
-            agreed: Vec::new(),
-            earlier: 0,
-            grown: 0,
-            doubts: Vec::new(),
-            gaps: Gaps::default(),
+            ..Self::default()
         }
     }
 
@@ -263,16 +257,11 @@ impl ClusterLogs {
                 entries.told = true;
                 self.compare_with_assumed(*first, *before, terms);
                 // The size limit of the text also limits these entries.
-                let told = terms.iter().copied().map(Term);
+                let told: Vec<Term> = terms.iter().copied().map(Term).collect();
                 let before = before.or_else(|| self.snapshot_term(entries, *first, terms));
-                let mut change = self.before(entries, *first, before, line)?;
-                let from = change.as_ref().map_or(*first, |change| change.first.0);
-                let rest = entries.replace(*first, told);
-                change = match (change, rest) {
-                    (Some(_), _) => Some(entries.since(from)),
-                    (None, rest) => rest,
-                };
-                Ok(change)
+                let filled = self.before(entries, *first, before, line)?;
+                let rest = entries.replace(*first, &told);
+                Ok(filled.map(|filled| entries.since(filled.first.0)).or(rest))
             }
             Some(PrintedLog::Last(last)) => {
                 entries.counted |= *last > 0;
@@ -313,10 +302,7 @@ impl ClusterLogs {
         // The node has installed a snapshot, which holds committed entries.
         self.grow(line, last)?;
         let agreed = self.agreed.len().min(last as usize);
-        let mut terms: Vec<Term> = self.agreed[..agreed]
-            .iter()
-            .map(|&(term, _)| term)
-            .collect();
+        let mut terms = Vec::from_iter(self.agreed[..agreed].iter().map(|&(term, _)| term));
         if (agreed as u64) < last {
             self.gaps.add(Need::EarlierEntries);
         }
@@ -324,7 +310,7 @@ impl ClusterLogs {
         if let (Some(end), Some(told)) = (terms.last_mut(), before) {
             *end = Term(told);
         }
-        Ok(entries.replace(1, terms.into_iter()))
+        Ok(entries.replace(1, &terms))
     }
 
     /// Stores a delivery if the node confirms it, if the new length fits it, or if the node commits
@@ -364,11 +350,8 @@ impl ClusterLogs {
         };
         if let Some(place) = entries.pending.iter().position(is_stored) {
             let mut arrived: Vec<Delivery> = entries.pending.drain(..=place).collect();
-            let stored = arrived.pop();
-            return match stored {
-                Some(stored) => self.store(entries, event.line, arrived, stored),
-                None => Ok(None),
-            };
+            let stored = arrived.remove(place);
+            return self.store(entries, event.line, arrived, stored);
         }
         match answer {
             Some(answer) if answer.reject => {
@@ -512,12 +495,10 @@ impl ClusterLogs {
         self.grown = self.grown.saturating_add(more);
         if self.grown > MAX_TRACE_ENTRIES {
             let most = MAX_TRACE_ENTRIES;
-            return Err(error(
-                line,
-                format!(
-                    "the logs get too long; those of a trace get at most {most} entries in all"
-                ),
-            ));
+            let message = format!(
+                "the logs get too long; those of a trace get at most {most} entries in all"
+            );
+            return Err(error(line, message));
         }
         Ok(())
     }
@@ -599,29 +580,15 @@ impl NodeLog {
     }
 
     /// Sets the entries from `first` on, which must leave no gap. Returns the part that differs.
-    fn replace(
-        &mut self,
-        first: u64,
-        mut terms: impl ExactSizeIterator<Item = Term>,
-    ) -> Option<LogChange> {
-        let end = first as usize - 1 + terms.len();
-        let mut at = first as usize - 1;
-        let mut differs = None;
-        for term in terms.by_ref() {
-            match self.terms.get(at) {
-                Some(&own) if own == term => at += 1,
-                _ => {
-                    differs = Some(term);
-                    break;
-                }
-            }
-        }
-        if differs.is_none() && self.terms.len() == end {
+    fn replace(&mut self, first: u64, terms: &[Term]) -> Option<LogChange> {
+        let own = &self.terms[first as usize - 1..];
+        if own == terms {
             return None;
         }
-        self.terms.truncate(at);
-        self.terms.extend(differs.into_iter().chain(terms));
-        Some(self.since(at as u64 + 1))
+        let same = own.iter().zip(terms).take_while(|(a, b)| a == b).count();
+        self.terms.truncate(first as usize - 1 + same);
+        self.terms.extend_from_slice(&terms[same..]);
+        Some(self.since(first + same as u64))
     }
 }
 

@@ -88,12 +88,8 @@ impl PrintedLog {
     }
 }
 
-#[derive(Clone, PartialEq, Debug)]
-pub(super) struct PrintedMembers {
-    pub(super) voters: Vec<u64>,
-    pub(super) outgoing: Vec<u64>,
-    pub(super) learners: Vec<u64>,
-}
+/// The voters, the outgoing voters and the learners.
+pub(super) type PrintedMembers = [Vec<u64>; 3];
 
 /// The names are etcd's.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Default, Debug)]

@@ -4,6 +4,7 @@ use std::collections::{HashMap, VecDeque};
 
 use crate::raft::{AppendResult, LogIndex, NodeId, Span, Term, Time};
 use crate::sim::{ObservedMessage, Says};
+use crate::sorted::sort_by_key;
 
 use super::entries::{Delivery, NodeLog};
 use super::event::{MessageType, PrintedMessage};
@@ -28,7 +29,7 @@ struct EqualMessages {
     has_arrived: bool,
 }
 
-#[derive(Debug)]
+#[derive(Default, Debug)]
 pub(super) struct MessageMatcher {
     sent: Vec<SentMessage>,
     known: HashMap<PrintedMessage, EqualMessages>,
@@ -49,11 +50,9 @@ pub(super) struct Sender<'t> {
 impl MessageMatcher {
     pub(super) fn new() -> Self {
         Self {
-            sent: Vec::new(),
-            known: HashMap::new(),
-            carried: 0,
             stray: MAX_NUMBER,
             causal: true,
+            ..Self::default()
         }
     }
 
@@ -123,12 +122,8 @@ impl MessageMatcher {
             _ => return Ok(None),
         };
         self.carry(line, terms.len())?;
-        Ok(Some(Delivery::new(
-            seen.from,
-            previous,
-            terms.to_vec(),
-            position,
-        )))
+        let delivery = Delivery::new(seen.from, previous, terms.to_vec(), position);
+        Ok(Some(delivery))
     }
 
     fn observe(
@@ -162,10 +157,9 @@ impl MessageMatcher {
         self.carried += more as u64;
         if self.carried > 4 * MAX_TRACE_ENTRIES {
             let most = MAX_TRACE_ENTRIES;
-            return Err(error(
-                line,
-                format!("the messages carry too much; those of a trace carry about {most} entries"),
-            ));
+            let message =
+                format!("the messages carry too much; those of a trace carry about {most} entries");
+            return Err(error(line, message));
         }
         Ok(())
     }
@@ -187,12 +181,9 @@ impl MessageMatcher {
         let mut ways: Vec<Span> = ways
             .filter_map(|sent| Some(sent.arrives?.since(sent.at)))
             .collect();
-        let middle = ways.len() / 2;
-        let usual = match ways.is_empty() {
-            true => DEFAULT_LATENCY,
-            false => *ways.select_nth_unstable(middle).1,
-        };
-        let usual = usual.max(Span(1));
+        sort_by_key(&mut ways, |&way| way);
+        let median = ways.get(ways.len() / 2);
+        let usual = median.map_or(DEFAULT_LATENCY, |&way| way.max(Span(1)));
         let arrives = |sent: &SentMessage| match sent.arrives {
             Some(arrives) => (arrives, false),
             None => (sent.at + usual, true),

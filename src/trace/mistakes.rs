@@ -1,12 +1,12 @@
 //! Finds the steps of a recorded run that break a rule of the paper's Figure 2. Such a step often
 //! comes long before the violation that it causes, and in most runs it causes none.
 
-use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
 use crate::catalogue::catalogue;
 use crate::raft::{LogIndex, NodeId, NodeSet, ObservedRole, Term};
 use crate::sim::{NodeEvent, NodeState, Observation, Observed, Recording};
+use crate::sorted::SortedMap;
 
 use super::SourceLine;
 
@@ -101,7 +101,7 @@ pub(super) enum Affected {
 
 /// Follows a recording event by event.
 pub(super) struct MistakeFinder<'r> {
-    nodes: BTreeMap<NodeId, (&'r NodeState, Vec<Term>)>,
+    nodes: SortedMap<NodeId, (&'r NodeState, Vec<Term>)>,
     /// The terms of the committed entries, as the first node to commit each had them.
     pub(super) committed: Vec<Term>,
     /// The clues in the last event.
@@ -123,7 +123,7 @@ fn term_at(log: &[Term], index: LogIndex) -> Option<Term> {
 impl<'r> MistakeFinder<'r> {
     pub(super) fn new(recording: &'r Recording) -> Self {
         let mut finder = Self {
-            nodes: BTreeMap::new(),
+            nodes: SortedMap::new(),
             committed: Vec::new(),
             found: Vec::new(),
         };
@@ -168,12 +168,15 @@ impl<'r> MistakeFinder<'r> {
     }
 
     fn set(&mut self, node: NodeId, new: &'r NodeState) {
-        let (state, log) = self.nodes.entry(node).or_insert((new, Vec::new()));
-        *state = new;
+        let mut log = self
+            .nodes
+            .remove(&node)
+            .map_or_else(Vec::new, |(_, log)| log);
         if let Some(change) = &new.log {
             log.truncate(change.first.0 as usize - 1);
             log.extend(&change.terms);
         }
+        self.nodes.insert(node, (new, log));
     }
 
     fn commit(&mut self, node: NodeId, commit: LogIndex) {
@@ -182,10 +185,14 @@ impl<'r> MistakeFinder<'r> {
         self.committed.extend(new.unwrap_or_default());
     }
 
+    fn found_in(&mut self, text: ClueText, entries: RangeInclusive<LogIndex>) {
+        self.found.push((text, Affected::Entries(entries)));
+    }
+
     /// The other node that leads this node's term now, with its log.
     fn leader_of(&self, step: &NodeStep<'_>) -> Option<(NodeId, &[Term])> {
         let term = step.new.hard_state.current_term;
-        let mut others = self.nodes.iter().filter(|(id, _)| **id != step.node);
+        let mut others = self.nodes.iter().filter(|(id, _)| *id != step.node);
         let (id, (_, log)) = others.find(|(_, (state, _))| {
             state.role == ObservedRole::Leader && state.hard_state.current_term == term
         })?;
@@ -207,14 +214,12 @@ impl<'r> MistakeFinder<'r> {
         } else if let (Some(candidate), None) = (old.voted_for, new.voted_for)
             && new.current_term == old.current_term
         {
-            self.found.push((
-                ClueText::ForgotVote(node, candidate, old.current_term),
-                terms,
-            ));
+            let text = ClueText::ForgotVote(node, candidate, old.current_term);
+            self.found.push((text, terms));
         }
         if let Some(removed) = self.removed(step).filter(|_| knows_logs) {
             let text = ClueText::ForgotEntries(node, *removed.start());
-            self.found.push((text, Affected::Entries(removed)));
+            self.found_in(text, removed);
         }
     }
 
@@ -252,14 +257,10 @@ impl<'r> MistakeFinder<'r> {
             return;
         };
         let first = *removed.start();
-        let only_removes = step
-            .new
-            .log
-            .as_ref()
-            .is_some_and(|change| change.terms.is_empty());
+        let only_removes = step.new.log.iter().any(|change| change.terms.is_empty());
         if only_removes && term_at(of_leader, first) == term_at(self.log(step.node), first) {
             let text = ClueText::TruncatedWithoutConflict(step.node, first, leader);
-            self.found.push((text, Affected::Entries(removed)));
+            self.found_in(text, removed);
         }
     }
 
@@ -267,10 +268,7 @@ impl<'r> MistakeFinder<'r> {
     fn look_at_commit(&mut self, step: &NodeStep<'_>, event: &Observation) {
         let (node, old, index) = (step.node, step.old.commit, step.new.commit);
         if index < old {
-            self.found.push((
-                ClueText::LoweredCommit(node),
-                Affected::Entries(index.next()..=old),
-            ));
+            self.found_in(ClueText::LoweredCommit(node), index.next()..=old);
         }
         let Some(term) =
             term_at(self.log(node), index).filter(|_| index > old && event.certain.logs)
@@ -280,15 +278,18 @@ impl<'r> MistakeFinder<'r> {
         let highest = LogIndex(self.committed.len() as u64);
         let current = step.new.hard_state.current_term;
         let has_it = |id: &NodeId| term_at(self.log(*id), index) == Some(term);
-        let holders: NodeSet = self.nodes.keys().copied().filter(has_it).collect();
+        let holders: NodeSet = self
+            .nodes
+            .iter()
+            .map(|&(id, _)| id)
+            .filter(has_it)
+            .collect();
         let configuration = step.new.configuration;
         let is_everywhere = configuration.electorate().difference(holders).is_empty();
         let text = match (step.new.role, self.leader_of(step)) {
             (ObservedRole::Follower, Some((leader, _))) if !holders.contains(leader) => {
                 let text = ClueText::CommittedUnmatched(node, index, leader);
-                return self
-                    .found
-                    .push((text, Affected::Entries(old.next()..=index)));
+                return self.found_in(text, old.next()..=index);
             }
             _ if index <= highest => return,
             // A leader may commit an older entry that every voter has (§5.4.2).
@@ -302,7 +303,6 @@ impl<'r> MistakeFinder<'r> {
             }
             _ => ClueText::Committed(node, index),
         };
-        self.found
-            .push((text, Affected::Entries(highest.next()..=index)));
+        self.found_in(text, highest.next()..=index);
     }
 }

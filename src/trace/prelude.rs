@@ -1,9 +1,9 @@
 //! Finds the nodes of a trace, and their states before the first event.
 
-use crate::raft::{Configuration, NodeId, NodeSet, ObservedRole};
+use crate::raft::{Configuration, HardState, NodeId, NodeSet, ObservedRole, Term};
 use crate::sorted::{SortedMap, sort_by_key};
 
-use super::event::{EventName, PrintedLog, PrintedMembers, TraceEvent};
+use super::event::{EventName, PrintedLog, TraceEvent};
 use super::names::{self, NodeNames};
 use super::{FileError, error};
 
@@ -32,21 +32,17 @@ impl NodeIds {
                 meet(message.from);
                 meet(message.to);
             }
-            if let Some(PrintedMembers {
-                voters,
-                outgoing,
-                learners,
-            }) = &event.members
-            {
-                let members = voters.iter().chain(outgoing).chain(learners);
-                members.copied().for_each(meet);
-            }
+            event
+                .members
+                .iter()
+                .flatten()
+                .flatten()
+                .copied()
+                .for_each(meet);
             if numbers.iter().len() > usize::from(NodeId::MAX) {
                 let most = NodeId::MAX;
-                return Err(error(
-                    event.line,
-                    format!("there are too many nodes; a trace tells of at most {most}"),
-                ));
+                let message = format!("there are too many nodes; a trace tells of at most {most}");
+                return Err(error(event.line, message));
             }
         }
         let numbers = numbers.iter().map(|&(number, ())| number);
@@ -76,23 +72,29 @@ impl NodeIds {
         self.all.iter().copied()
     }
 
-    /// The nodes that printed these lines.
-    pub(super) fn of_lines<'e>(&self, lines: impl Iterator<Item = &'e TraceEvent>) -> NodeSet {
+    /// The nodes that printed a line for which `counts` returns `true`.
+    pub(super) fn of_lines(
+        &self,
+        lines: &[TraceEvent],
+        counts: fn(&TraceEvent) -> bool,
+    ) -> NodeSet {
+        let lines = lines.iter().filter(|line| counts(line));
         lines.filter_map(|line| self.id(line.node)).collect()
     }
 
-    fn set(&self, numbers: &[u64]) -> NodeSet {
-        numbers
-            .iter()
-            .filter_map(|&number| self.id(number))
-            .collect()
+    /// The term and the vote in a line; absent fields count as 0.
+    pub(super) fn hard_state(&self, event: &TraceEvent) -> HardState {
+        HardState {
+            current_term: Term(event.term.unwrap_or(0)),
+            voted_for: event.vote.and_then(|vote| self.id(vote)),
+        }
     }
 
     /// The configuration in a line, unless it has no voters.
     pub(super) fn configuration(&self, event: &TraceEvent) -> Option<Configuration> {
-        let members = event.members.as_ref()?;
-        let [voters, outgoing, learners] =
-            [&members.voters, &members.outgoing, &members.learners].map(|list| self.set(list));
+        let set =
+            |numbers: &Vec<u64>| NodeSet::from_iter(numbers.iter().filter_map(|&it| self.id(it)));
+        let [voters, outgoing, learners] = event.members.as_ref()?.each_ref().map(set);
         (!voters.is_empty()).then(|| Configuration::of(voters, outgoing, learners))
     }
 }

@@ -2,6 +2,7 @@
 //! reported once, however many lines it concerns.
 
 use crate::catalogue::catalogue;
+use crate::joined::joined;
 use crate::scenario::MAX_ERRORS;
 use crate::sorted::sort_by_key;
 
@@ -127,9 +128,8 @@ impl Problems {
                 LISTED => "…".to_owned(),
                 _ => format!("`{}`", name.escape_debug()),
             };
-            let quoted: Vec<String> = names.iter().enumerate().map(quote).collect();
-            if !quoted.is_empty() {
-                let text = text(quoted.join(", "));
+            if !names.is_empty() {
+                let text = text(joined(names.iter().enumerate().map(quote), ", "));
                 self.remarks.push(TraceRemark { line, text });
             }
         }

@@ -67,10 +67,8 @@ impl Resolver {
     /// `events` are in order of time.
     pub(super) fn new(events: &[TraceEvent], names: &NodeNames) -> Result<Self, FileError> {
         let epoch = events.first().map_or(0, |first| first.micros);
-        if let Some(late) = events
-            .iter()
-            .find(|event| event.micros - epoch > MAX_DURATION.as_micros())
-        {
+        let is_late = |event: &&TraceEvent| event.micros - epoch > MAX_DURATION.as_micros();
+        if let Some(late) = events.iter().find(is_late) {
             let message =
                 format!("this is more than {MAX_DURATION} after the first event; cut the trace");
             return Err(error(late.line, message));
@@ -125,10 +123,7 @@ impl Resolver {
                 if track.configuration == Configuration::default() {
                     track.configuration = told.unwrap_or_default();
                 }
-                track.hard_state = HardState {
-                    current_term: Term(event.term.unwrap_or(0)),
-                    voted_for: event.vote.and_then(|vote| self.nodes.id(vote)),
-                };
+                track.hard_state = self.nodes.hard_state(event);
                 self.logs.start(&mut track.entries, event)?;
                 let last = track.entries.last();
                 track.commit = event.commit.unwrap_or(0).min(last);
@@ -193,16 +188,10 @@ impl Resolver {
     /// Ends the node's life at a crash, and notes the content of its disk as soon as a line shows
     /// it.
     fn end_life(&mut self, id: NodeId, event: &TraceEvent, is_blind: bool) {
-        let ends = matches!(
-            event.name,
-            EventName::Crash | EventName::Restart | EventName::Wipe
-        ) || (event.name == EventName::InitState && self.tracks[id.index()].seen);
-        let left = HardState {
-            current_term: Term(event.term.unwrap_or(0)),
-            voted_for: event.vote.and_then(|vote| self.nodes.id(vote)),
-        };
+        let is_first_start = event.name == EventName::InitState && !self.tracks[id.index()].seen;
+        let left = self.nodes.hard_state(event);
         let track = &mut self.tracks[id.index()];
-        if ends {
+        if event.name.is_power() && !is_first_start {
             self.logs.end_life(&mut track.entries);
             // A life that never showed its disk ends together with the one before.
             let mut events = track.unsettled.take().unwrap_or_default();
@@ -339,10 +328,7 @@ impl Resolver {
         if grants && hard_state.current_term.0 == message.term {
             hard_state.voted_for = hard_state.voted_for.or(Some(ends.1));
         }
-        let sender = Sender {
-            term: track.hard_state.current_term,
-            entries: &track.entries,
-        };
+        let sender = track.sender();
         let sent = self.messages.send((line, at), message, ends, sender)?;
         self.answers |= message.kind == MessageType::AppResp;
         if message.kind == MessageType::AppResp && !message.reject {
@@ -359,10 +345,7 @@ impl Resolver {
         message: &PrintedMessage,
     ) -> Result<NodeEvent, FileError> {
         let track = &self.tracks[ends.0.index()];
-        let sender = Sender {
-            term: track.hard_state.current_term,
-            entries: &track.entries,
-        };
+        let sender = track.sender();
         let received = self.messages.receive((line, at), message, ends, sender)?;
         if !self.messages.causal {
             self.logs.gaps.add(Need::Sending);
@@ -381,15 +364,12 @@ impl Resolver {
 
     /// Notes the gaps that show only when all lines are known. `printing` are the nodes with lines.
     fn find_gaps(&mut self, lines: &[TraceEvent], printing: NodeSet) {
-        let gaps = &mut self.logs.gaps;
-        let with_logs = self
-            .nodes
-            .of_lines(lines.iter().filter(|line| line.log.is_some()));
+        let (gaps, nodes) = (&mut self.logs.gaps, &self.nodes);
+        let with_logs = nodes.of_lines(lines, |line| line.log.is_some());
         let mut has_voters = false;
         for (position, line) in lines.iter().enumerate() {
             (gaps.position, gaps.line) = (position.saturating_sub(self.prelude), Some(line.line));
-            if self
-                .nodes
+            if nodes
                 .id(line.node)
                 .is_some_and(|id| !with_logs.contains(id))
             {
@@ -404,31 +384,25 @@ impl Resolver {
             }
         }
         for (position, answers) in &self.logs.doubts {
-            if !answers
-                .iter()
-                .any(|&number| self.messages.has_arrived(number))
-            {
+            let has_arrived = |&number: &u64| self.messages.has_arrived(number);
+            if !answers.iter().any(has_arrived) {
                 gaps.line = Some(lines[self.prelude + position].line);
                 gaps.add_from(*position, Need::Terms);
             }
         }
         (gaps.position, gaps.line) = (0, None);
         // A server that prints its entries when it stores them needs no reply to show that it has them.
-        let with_terms = self
-            .nodes
-            .of_lines(lines.iter().filter(|line| line.has_terms()));
+        let with_terms = nodes.of_lines(lines, TraceEvent::has_terms);
         let is_counted = |line: &TraceEvent| matches!(line.log, Some(PrintedLog::Last(1..)));
         let prints_entries = with_terms == printing && !lines.iter().any(is_counted);
+        let lacks_answers = self.commits && !self.answers && !prints_entries;
         let is_refuted = self.logs.is_refuted();
         let gaps = &mut self.logs.gaps;
         for (is_lacking, need) in [
             (is_refuted, Need::EarlierEntries),
             (!has_voters, Need::Voters),
             (!self.grants, Need::Grants),
-            (
-                self.commits && !self.answers && !prints_entries,
-                Need::Answers,
-            ),
+            (lacks_answers, Need::Answers),
         ] {
             if is_lacking {
                 gaps.add(need);
@@ -474,7 +448,7 @@ impl Resolver {
         origin: Origin,
     ) -> Trace {
         lives::settle(&self.lives, &mut self.events, &self.messages);
-        let printing = self.nodes.of_lines(lines.iter());
+        let printing = self.nodes.of_lines(lines, |_| true);
         self.find_gaps(lines, printing);
         let lines = &lines[self.prelude..];
         for (position, (event, line)) in self.events.iter_mut().zip(lines).enumerate() {
@@ -485,23 +459,17 @@ impl Resolver {
         let losses = self.losses();
         let mut events: Vec<_> = self.events.into_iter().zip(0..).chain(losses).collect();
         sort_by_key(&mut events, |(event, _)| event.at);
-        let lines = events
-            .iter()
-            .map(|&(_, position)| lines[position].line)
-            .collect();
+        let lines = events.iter().map(|&(_, at)| lines[at].line).collect();
         let recording = Recording {
             start: self.start,
             events: events.into_iter().map(|(event, _)| event).collect(),
             sight: self.logs.gaps.coverage_at(usize::MAX),
             commands: self.commands,
         };
+        let named = |(id, number)| (id, names.name(number));
         Trace {
             recording: Arc::new(recording),
-            names: self
-                .nodes
-                .iter()
-                .map(|(id, number)| (id, names.name(number)))
-                .collect(),
+            names: self.nodes.iter().map(named).collect(),
             printing,
             lines,
             gaps: self.logs.gaps.into_vec(),
@@ -511,6 +479,11 @@ impl Resolver {
 }
 
 impl NodeTrack {
+    const fn sender(&self) -> Sender<'_> {
+        let (term, entries) = (self.hard_state.current_term, &self.entries);
+        Sender { term, entries }
+    }
+
     const fn state(&self, log: Option<LogChange>) -> NodeState {
         NodeState {
             hard_state: self.hard_state,

@@ -12,17 +12,8 @@ impl Run {
     pub fn of_trace(trace: &Trace) -> Self {
         let mut world = World::observed(trace.recording().clone());
         world.set_recorded_names(trace.names.clone());
-        let scenario = Scenario {
-            title: "A trace".into(),
-            seed: world.seed(),
-            config: world.config().clone(),
-            steps: Vec::new(),
-            card_steps: Vec::new(),
-            until: trace.end(),
-            clients: vec!["c1".into()],
-            lesson: None,
-            measures: Vec::new(),
-        };
+        let scenario =
+            Scenario::empty("A trace", world.config().clone(), world.seed(), trace.end());
         Self::begin(Arc::new(scenario), world)
     }
 }

@@ -3,8 +3,9 @@
 
 use std::mem::discriminant;
 
-use crate::catalogue::{Lang, say};
+use crate::catalogue::{Lang, catalogue, fill};
 use crate::check::{Detail, Property, Violation};
+use crate::joined::joined;
 use crate::raft::{LogIndex, NodeId, Term};
 use crate::scenario::Run;
 use crate::sim::{NodeEvent, Observed, RecordedCommand, Recording};
@@ -15,6 +16,15 @@ use super::{Gap, SourceLine, Trace};
 /// Number of writes that a sentence lists, and number of bytes of each.
 const LISTED_WRITES: usize = 3;
 const LISTED_BYTES: usize = 60;
+
+catalogue! {
+    enum VerdictText {
+        InDanger: "write in danger: {0}", "escritura en peligro: {0}", "escrita em perigo: {0}";
+        LostWrite: "lost write: {0}", "escritura perdida: {0}", "escrita perdida: {0}";
+        LostWrites: "lost writes: {0}", "escrituras perdidas: {0}", "escritas perdidas: {0}";
+        ToJudge: "to judge {0}, print {1}", "para juzgar {0}, imprime {1}", "para julgar {0}, imprima {1}";
+    }
+}
 
 /// A violation with its place in the trace.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -35,36 +45,21 @@ impl Breach {
             let shown = shown.replace(char::is_control, " ");
             format!("`{shown}{}`", if rest.is_empty() { "" } else { "…" })
         };
-        let mut writes: Vec<String> = self.writes.iter().take(LISTED_WRITES).map(quote).collect();
+        let mut writes = joined(self.writes.iter().take(LISTED_WRITES).map(quote), ", ");
         if self.writes.len() > LISTED_WRITES {
-            writes.push(format!("… ({})", self.writes.len()));
+            writes += &format!(", … ({})", self.writes.len());
         }
-        let writes = writes.join(", ");
         let has_copies = matches!(
             self.violation.detail,
             Detail::TooFewKeep(..) | Detail::QuorumWithout(..) | Detail::RemovedCommitted(..)
         );
-        Some(match self.writes.len() {
+        let text = match self.writes.len() {
             0 => return None,
-            _ if has_copies => say!(
-                lang,
-                "write in danger: {writes}",
-                "escritura en peligro: {writes}",
-                "escrita em perigo: {writes}"
-            ),
-            1 => say!(
-                lang,
-                "lost write: {writes}",
-                "escritura perdida: {writes}",
-                "escrita perdida: {writes}"
-            ),
-            _ => say!(
-                lang,
-                "lost writes: {writes}",
-                "escrituras perdidas: {writes}",
-                "escritas perdidas: {writes}"
-            ),
-        })
+            _ if has_copies => VerdictText::InDanger,
+            1 => VerdictText::LostWrite,
+            _ => VerdictText::LostWrites,
+        };
+        Some(fill(text.get(lang), &[&writes]))
     }
 }
 
@@ -78,15 +73,9 @@ pub struct WantedData {
 impl WantedData {
     /// Says which fields to print.
     pub fn say(&self, lang: Lang) -> String {
-        let properties: Vec<&str> = self.properties.iter().map(|one| one.title(lang)).collect();
-        let needs: Vec<&str> = self.gaps.iter().map(|gap| gap.need.get(lang)).collect();
-        let (properties, needs) = (properties.join(", "), needs.join("; "));
-        say!(
-            lang,
-            "to judge {properties}, print {needs}",
-            "para juzgar {properties}, imprime {needs}",
-            "para julgar {properties}, imprima {needs}"
-        )
+        let properties = joined(self.properties.iter().map(|one| one.title(lang)), ", ");
+        let needs = joined(self.gaps.iter().map(|gap| gap.need.get(lang)), "; ");
+        fill(VerdictText::ToJudge.get(lang), &[&properties, &needs])
     }
 }
 
@@ -122,20 +111,12 @@ impl Verdict {
         let mut last_node = None;
         let mut events = (1..).zip(&recording.events).peekable();
         // Messages show whether a loss in a crash broke a promise, so it needs no warning.
-        let has_messages = (recording.events.iter()).any(|event| {
-            matches!(
-                event.what,
-                Observed::Node {
-                    seen: NodeEvent::Sent(_),
-                    ..
-                }
-            )
+        let has_messages = recording.events.iter().any(|event| match &event.what {
+            Observed::Node { seen, .. } => matches!(seen, NodeEvent::Sent(_)),
+            Observed::Lost(_) => false,
         });
-        for violation in violations
-            .iter()
-            .map(Some)
-            .chain(violations.is_empty().then_some(None))
-        {
+        let whole_run = violations.is_empty().then_some(None);
+        for violation in violations.iter().map(Some).chain(whole_run) {
             let end = violation.map_or(u64::MAX, |violation| violation.event);
             while let Some((event, observation)) = events.next_if(|&(event, _)| event <= end) {
                 let Observed::Node { node, .. } = observation.what else {
@@ -252,14 +233,8 @@ fn writes(trace: &Trace, finder: &MistakeFinder<'_>, detail: &Detail) -> Vec<Rec
 fn wanted(gaps: &[Gap], not_judged: &[Property]) -> Vec<WantedData> {
     let mut groups: Vec<WantedData> = Vec::new();
     for &gap in gaps {
-        let properties: Vec<Property> = gap
-            .properties()
-            .filter(|one| not_judged.contains(one))
-            .collect();
-        match groups
-            .iter_mut()
-            .find(|group| group.properties == properties)
-        {
+        let properties = Vec::from_iter(gap.properties().filter(|one| not_judged.contains(one)));
+        match groups.iter_mut().find(|it| it.properties == properties) {
             Some(group) => group.gaps.push(gap),
             None if properties.is_empty() => {}
             None => groups.push(WantedData {

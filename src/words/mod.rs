@@ -1,6 +1,7 @@
 //! Events as sentences in three languages: the lines of the event log, and the [`narration`].
 
 mod happenings;
+mod hosts;
 pub mod narration;
 mod operations;
 
@@ -10,6 +11,7 @@ use crate::sim::{Happening, Importance, MessageHead, Server, World};
 use crate::why::Say;
 
 pub use crate::sim::EventKind;
+pub(crate) use hosts::{HostEvent, by_host};
 pub(crate) use operations::on_one_line;
 pub use operations::{leg_arrives, leg_departs, leg_words};
 

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use crate::catalogue::catalogue;
+use crate::joined::joined;
 use crate::kv::{Operation, Response, SharedCommand};
 use crate::raft::{Entry, LogIndex, NodeId, NodeSet, Payload, Role, Rule, Term, Time};
 use crate::sim::{
@@ -530,10 +531,7 @@ fn of_happening(happening: &Happening, world: &World, witness: &Witness) -> Opti
         }
         Happening::DiskGoesOn(node) => Some(Line::DiskGoesOn(node)),
         Happening::Isolated(node) => Some(Line::Isolated(node)),
-        Happening::Partitioned(ref groups) => {
-            let groups: Vec<String> = groups.iter().map(NodeSet::to_string).collect();
-            Some(Line::Partitioned(groups.join(" | ")))
-        }
+        Happening::Partitioned(ref groups) => Some(Line::Partitioned(joined(groups, " | "))),
         Happening::AllHealed => Some(Line::Healed),
         Happening::LinkCut(..) => links(world, true).map(Line::Cut),
         Happening::LinkHealed(..) => links(world, false).map(Line::Mended),
@@ -661,7 +659,7 @@ fn links(world: &World, cut: bool) -> Option<String> {
         let arrow = if both(way) { '↔' } else { '→' };
         format!("{} {arrow} {}", way.0, way.1)
     });
-    Some(told.collect::<Vec<_>>().join(", "))
+    Some(joined(told, ", "))
 }
 
 /// The line for a client's write that is lost on a link that was already cut.

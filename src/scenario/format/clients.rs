@@ -15,7 +15,7 @@ pub(super) fn distances(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Ve
         let is_known = |one: &Distance| distances.iter().any(|other| other.client == one.client);
         if of_one.iter().any(is_known) {
             let message = "there is a [[client]] of that name already; each has one";
-            reader.error(table.span().start, message);
+            reader.error_at(table, message);
         }
         distances.extend(of_one);
     }
@@ -34,7 +34,7 @@ fn of_client(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Vec<Di
     for (nodes, latency) in latency {
         let Some(node) = nodes.named().next() else {
             let message = format!("\"{}\" changes during a run; name each node", nodes);
-            reader.error(value.span().start, message);
+            reader.error_at(value, message);
             continue;
         };
         distances.push(Distance {
@@ -51,7 +51,7 @@ pub(super) fn tables(config: &Config, clients: &[String]) -> String {
     for of_one in config.distances.chunk_by(|a, b| a.client == b.client) {
         let name = client(of_one[0].client, clients);
         let latency = |at: &Distance| format!("{} = {}", at.node, range(at.latency));
-        let latency = braces(&of_one.iter().map(latency).collect::<Vec<_>>());
+        let latency = braces(of_one.iter().map(latency));
         // Writing to a string never fails.
         let _ = writeln!(out, "\n[[client]]\nname = {name}\nlatency = {latency}");
     }

@@ -20,9 +20,8 @@ pub(super) fn tables(reader: &mut FileReader<'_>, document: &TomlTable<'_>, conf
         let table = document.get(name);
         let table = table.and_then(|value| reader.table(value, &place, &keys));
         for setting in settings::of_table(name) {
-            if let Some(value) = table.as_ref().and_then(|table| table.get(setting.key)) {
-                read(reader, Some(value), setting.kind, config);
-            }
+            let value = table.as_ref().and_then(|table| table.get(setting.key));
+            read(reader, value, setting.kind, config);
         }
     }
 }
@@ -48,8 +47,7 @@ fn read(
         SettingKind::Probability(of) => reader.set(of(config), value, FileReader::probability),
         SettingKind::ClockBound(of) => reader.set(of(config), value, clock_bound),
         SettingKind::ReadMode(of) => reader.set(of(config), value, |reader, value| {
-            let known = ReadMode::ALL.map(|mode| (mode.name(), mode));
-            reader.choice(value, "read mode", &known)
+            reader.choice(value, "read mode", &ReadMode::ALL, ReadMode::name)
         }),
         SettingKind::ReadFrom(of) => reader.set(of(config), value, reads_from),
         SettingKind::Policy(of) => reader.set(of(config), value, policy),
@@ -79,13 +77,11 @@ fn written(kind: SettingKind, config: &mut Config) -> String {
         SettingKind::ReadMode(of) => text(of(config).name()),
         SettingKind::ReadFrom(of) => text(of(config).name()),
         SettingKind::Policy(of) => {
-            let names: Vec<_> = of(config)
-                .iter()
-                .map(|mutant| text(mutant.name()))
-                .collect();
-            match names.as_slice() {
-                [one] => one.clone(),
-                several => array(several),
+            let policy = *of(config);
+            let names = policy.iter().map(|mutant| text(mutant.name()));
+            match policy.iter().count() {
+                1 => names.collect(),
+                _ => array(names),
             }
         }
     }
@@ -102,19 +98,15 @@ fn policy(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Policy> {
 }
 
 pub(super) fn mutant(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Mutant> {
-    let known = Mutant::ALL.map(|mutant| (mutant.name(), mutant));
-    reader.choice(value, "mutant", &known)
+    reader.choice(value, "mutant", &Mutant::ALL, Mutant::name)
 }
 
 fn clock_bound(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<ClockBound> {
     let what =
         "by which factor at most one clock goes faster than another, from 1 to 1000, such as 1.25";
-    reader
-        .number(value, what, |factor| ClockBound::new(factor).is_some())
-        .and_then(ClockBound::new)
+    reader.number(value, what, ClockBound::new)
 }
 
 pub(super) fn reads_from(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<ReadFrom> {
-    let known = ReadFrom::ALL.map(|from| (from.name(), from));
-    reader.choice(value, "target of reads", &known)
+    reader.choice(value, "target of reads", &ReadFrom::ALL, ReadFrom::name)
 }

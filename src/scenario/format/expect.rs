@@ -2,8 +2,6 @@
 
 use std::sync::Arc;
 
-use toml::de::DeValue;
-
 use crate::check::Property;
 use crate::kv::ClientId;
 use crate::raft::{LogIndex, Term};
@@ -11,6 +9,7 @@ use crate::scenario::script::{
     Expectation, ExpectedFact, ExpectedLeader, ExpectedRole, Fact, NodeSelector, OpCounts,
 };
 
+use super::nodes::selector;
 use super::reader::{FileReader, MAX_INTEGER, TomlValue, entries};
 use super::start;
 
@@ -81,18 +80,12 @@ fn fact(reader: &mut FileReader<'_>, key: &str, value: TomlValue<'_>) -> Option<
     Some(match key {
         "leader" => Fact::Leader(leader(reader, value)?),
         "roles" => Fact::Roles(reader.per_node(value, "{ S1 = \"follower\" }", role)?),
-        "term" => Fact::Term(reader.per_node(value, "{ S1 = 3 }", |reader, value| {
-            reader.integer(value, 0..=MAX_INTEGER).map(Term)
-        })?),
-        "commit" => Fact::Commit(reader.per_node(value, "{ S1 = 4 }", |reader, value| {
-            reader.integer(value, 0..=MAX_INTEGER).map(LogIndex)
-        })?),
+        "term" => Fact::Term(reader.per_node(value, "{ S1 = 3 }", term)?),
+        "commit" => Fact::Commit(reader.per_node(value, "{ S1 = 4 }", index)?),
         "voted_for" => Fact::VotedFor(reader.per_node(value, "{ S1 = \"S2\" }", vote)?),
         "log" => Fact::Log(reader.per_node(value, "{ S1 = [1, 1, 2] }", start::terms)?),
         "entry" => Fact::Entry(reader.per_node(value, "{ S1 = { 2 = 1 } }", terms_at)?),
-        "snapshot" => Fact::Snapshot(reader.per_node(value, "{ S1 = 10 }", |reader, value| {
-            reader.integer(value, 0..=MAX_INTEGER).map(LogIndex)
-        })?),
+        "snapshot" => Fact::Snapshot(reader.per_node(value, "{ S1 = 10 }", index)?),
         "value" => Fact::Value(reader.per_node(value, "{ S1 = { x = \"1\" } }", values)?),
         "read" => read(reader, value)?,
         "ops" => Fact::Ops(ops(reader, value)?),
@@ -102,30 +95,33 @@ fn fact(reader: &mut FileReader<'_>, key: &str, value: TomlValue<'_>) -> Option<
         "safe" => reader.only_true(value, key).map(|()| Fact::Safe)?,
         "linearizable" => Fact::Linearizable(reader.boolean(value)?),
         // The only key left is `violates`.
-        _ => {
-            let known = Property::ALL.map(|property| (property.name(), property.name()));
-            Fact::Violates(reader.choice(value, "safety property", &known)?)
-        }
+        _ => Fact::Violates(
+            reader
+                .choice(value, "safety property", &Property::ALL, Property::name)?
+                .name(),
+        ),
     })
+}
+
+fn term(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Term> {
+    reader.whole(value).map(Term)
+}
+
+fn index(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<LogIndex> {
+    reader.whole(value).map(LogIndex)
 }
 
 /// Pairs of an index and the expected term of the entry there.
 fn terms_at(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Vec<(LogIndex, Term)>> {
-    let map = match value.get_ref() {
-        DeValue::Table(map) if !map.is_empty() => map,
-        _ => {
-            let message =
-                "expected indices and terms, such as { 2 = 1 }; the term 0 means: no entry";
-            reader.error(value.span().start, message);
-            return None;
-        }
+    let Some(map) = value.get_ref().as_table().filter(|map| !map.is_empty()) else {
+        let message = "expected indices and terms, such as { 2 = 1 }; the term 0 means: no entry";
+        return reader.refuse(value, message);
     };
     let mut terms = Vec::new();
     for (key, byte, value) in entries(map) {
         match key.parse() {
             Ok(index @ 1..=MAX_INTEGER) => {
-                let term = reader.integer(value, 0..=MAX_INTEGER).map(Term);
-                terms.extend(term.map(|term| (LogIndex(index), term)));
+                terms.extend(Some(LogIndex(index)).zip(term(reader, value)))
             }
             _ => reader.error(
                 byte,
@@ -137,40 +133,27 @@ fn terms_at(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Vec<(Lo
 }
 
 fn leader(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<ExpectedLeader> {
-    let words = [
-        ("some", ExpectedLeader::Some),
-        ("none", ExpectedLeader::None),
-        ("leader", ExpectedLeader::Node(NodeSelector::Leader)),
-        ("follower", ExpectedLeader::Node(NodeSelector::Follower)),
-    ];
-    reader.named(value, &words, |id| {
-        ExpectedLeader::Node(NodeSelector::Node(id))
-    })
+    match reader.named(value, &["some", "none", "leader", "follower"])? {
+        "some" => Some(ExpectedLeader::Some),
+        "none" => Some(ExpectedLeader::None),
+        node => selector(node).map(ExpectedLeader::Node),
+    }
 }
 
 fn role(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<ExpectedRole> {
-    let known = ExpectedRole::ALL.map(|role| (role.name(), role));
-    reader.choice(value, "role", &known)
+    reader.choice(value, "role", &ExpectedRole::ALL, ExpectedRole::name)
 }
 
 fn vote(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Option<NodeSelector>> {
-    let words = [
-        ("none", None),
-        ("leader", Some(NodeSelector::Leader)),
-        ("follower", Some(NodeSelector::Follower)),
-    ];
-    reader.named(value, &words, |id| Some(NodeSelector::Node(id)))
+    let words = ["none", "leader", "follower"];
+    reader.named(value, &words).map(selector)
 }
 
 /// Pairs of a key in the store and its expected value.
 fn values(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Vec<(Arc<str>, Arc<str>)>> {
-    let map = match value.get_ref() {
-        DeValue::Table(map) if !map.is_empty() => map,
-        _ => {
-            let message = "expected keys and their values, such as { x = \"1\" }";
-            reader.error(value.span().start, message);
-            return None;
-        }
+    let Some(map) = value.get_ref().as_table().filter(|map| !map.is_empty()) else {
+        let message = "expected keys and their values, such as { x = \"1\" }";
+        return reader.refuse(value, message);
     };
     let mut values = Vec::new();
     for (key, byte, value) in entries(map) {
@@ -195,10 +178,7 @@ fn ops(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<OpCounts> {
     if table.is_understood && table.entries().is_empty() {
         reader.error(table.byte(), "this counts nothing; write `ok = 2`, for one");
     }
-    let mut count = |key| {
-        let value = table.get(key)?;
-        reader.integer(value, 0..=MAX_INTEGER)
-    };
+    let mut count = |key| reader.whole(table.get(key)?);
     Some(OpCounts {
         ok: count("ok"),
         failed: count("failed"),

@@ -5,6 +5,7 @@ use std::fmt::{self, Write};
 
 use toml::de::{DeTable, DeValue};
 
+use crate::joined::joined;
 use crate::raft::Time;
 use crate::scenario::script::Scenario;
 
@@ -99,10 +100,7 @@ impl LectureScript {
         let runs = reader.required(&table, "run", "[{ title = \"…\" }]");
         let tables = tables(&mut reader, runs, "[[run]] tables", MAX_LECTURE_RUNS);
         if let Some(runs) = runs.filter(|_| tables.is_empty() && reader.error_count() == 0) {
-            reader.error(
-                runs.span().start,
-                "the lecture has no runs; add a [[run]] table",
-            );
+            reader.error_at(runs, "the lecture has no runs; add a [[run]] table");
         }
         let runs = tables
             .iter()
@@ -140,8 +138,8 @@ fn tables<'v>(
         .and_then(|value| reader.array(value, what))
         .unwrap_or_default();
     if let Some(extra) = tables.get(most) {
-        reader.error(
-            extra.span().start,
+        reader.error_at(
+            extra,
             format!("there are too many {what}; the most is {most}"),
         );
     }
@@ -155,13 +153,12 @@ fn run(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<RunScript> {
     let first = super::scenario(reader, &table);
     let (mut view, mut speed) = ("", None);
     reader.set(&mut view, table.get("view"), |reader, value| {
-        reader.choice(value, "view", &VIEWS.map(|view| (view, view)))
+        reader.choice(value, "view", &VIEWS, |view| view)
     });
     reader.set(&mut speed, table.get("speed"), |reader, value| {
         let what = "simulated seconds per second, from 0.001 to 10";
-        reader
-            .number(value, what, |speed| (1e-3..=10.0).contains(&speed))
-            .map(Some)
+        let is_usual = |speed| (1e-3..=10.0).contains(&speed).then_some(Some(speed));
+        reader.number(value, what, is_usual)
     });
     let mut branches = vec![(first?, table.get("until").is_some())];
     line(reader, table.get("title")?);
@@ -220,8 +217,8 @@ fn stop(
     let (script, has_end) = &mut branches[branch];
     if *has_end && at > script.until {
         let end = script.until.since(Time::ZERO);
-        reader.error(
-            time.span().start,
+        reader.error_at(
+            time,
             format!("the run ends at {end}, before this stop; let `until` be no earlier"),
         );
     }
@@ -237,15 +234,12 @@ fn stop(
 
 /// Reads a title or a caption, and joins its lines.
 fn line(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<String> {
-    let words: Vec<_> = reader
-        .string(value, "a text in quotes")?
-        .split_whitespace()
-        .collect();
-    let line = words.join(" ");
+    let text = reader.string(value, "a text in quotes")?;
+    let line = joined(text.split_whitespace(), " ");
     let count = line.chars().count();
     if count > MAX_CAPTION_CHARS {
-        reader.error(
-            value.span().start,
+        reader.error_at(
+            value,
             format!("this text has {count} characters; the most is {MAX_CAPTION_CHARS}"),
         );
     }

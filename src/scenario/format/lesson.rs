@@ -1,6 +1,5 @@
 //! Reads the `[lesson]` table: its cards with their questions, tasks and explanations.
 
-use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 use toml::de::DeValue;
@@ -42,8 +41,7 @@ pub(super) fn lesson(
     let mut own = Phrase::plain(title.unwrap_or_default());
     reader.set(&mut own, table.get("title"), phrase);
     let chapter = phrase_of(reader, &table, "chapter");
-    let mut shuffle = false;
-    reader.set(&mut shuffle, table.get("shuffle"), FileReader::boolean);
+    let shuffle = reader.flag(&table, "shuffle");
     let cards = reader.required(&table, "card", "[{ id = \"first\", text = \"…\" }]")?;
     let cards = self::cards(reader, cards, config)?;
     let mut seeds = 1..=100;
@@ -53,7 +51,7 @@ pub(super) fn lesson(
         if let Some(value) = table.get("seeds") {
             let message = "a task without a `solution` is homework, and all students get the `seed` of the file; \
                            leave `seeds` out";
-            reader.error(value.span().start, message);
+            reader.error_at(value, message);
         }
     }
     let mut text = "[lesson]\n".to_owned();
@@ -80,8 +78,7 @@ fn name(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<String> {
         return Some(name.to_owned());
     }
     let message = "an `id` has 1 to 80 small letters from a to z, digits and hyphens, such as \"two-leaders\"";
-    reader.error(value.span().start, message);
-    None
+    reader.refuse(value, message)
 }
 
 fn seeds(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<RangeInclusive<u64>> {
@@ -97,7 +94,7 @@ fn seeds(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<RangeInclu
         let message = format!(
             "write the first and the last of at most {MAX_SEEDS} seeds, such as \"1..100\""
         );
-        reader.error(value.span().start, message);
+        reader.error_at(value, message);
     }
     seeds
 }
@@ -106,36 +103,27 @@ fn seeds(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<RangeInclu
 fn phrase(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Phrase> {
     let codes = Lang::ALL.map(Lang::code);
     let mut phrase = Phrase::default();
-    let mut put = |reader: &mut FileReader<'_>, place: usize, value: TomlValue<'_>| {
+    let one = |reader: &mut FileReader<'_>, value: TomlValue<'_>| {
         let text = reader.string(value, "a text in quotes")?.trim();
-        let wrong = if text.is_empty() {
-            "this text is empty; write something or leave it out".to_owned()
-        } else if text.len() > MAX_TEXT_BYTES {
-            format!(
-                "this text has {} bytes; it may have {MAX_TEXT_BYTES}",
-                text.len()
-            )
-        } else {
-            phrase.0[place] = Some(text.into());
-            return Some(());
-        };
-        reader.error(value.span().start, wrong);
-        None
+        match text.len() {
+            0 => reader.refuse(value, "this text is empty; write something or leave it out"),
+            1..=MAX_TEXT_BYTES => Some(Some(text.into())),
+            bytes => reader.refuse(
+                value,
+                format!("this text has {bytes} bytes; it may have {MAX_TEXT_BYTES}"),
+            ),
+        }
     };
     match value.get_ref() {
         DeValue::Table(_) => {
             let table = reader.table(value, "in a text", &codes)?;
             for (place, code) in codes.into_iter().enumerate() {
                 if let Some(value) = table.get(code) {
-                    put(reader, place, value)?;
+                    phrase.0[place] = one(reader, value)?;
                 }
             }
         }
-        _ => {
-            put(reader, 0, value)?;
-            let text = phrase.0[0].clone();
-            phrase.0.fill(text);
-        }
+        _ => phrase.0.fill(one(reader, value)?),
     }
     for text in phrase.0.iter().flatten() {
         let known = |rest: &str| {
@@ -150,8 +138,7 @@ fn phrase(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Phrase> {
                 super::words::clip(&text[at..end]),
                 Placeholders::WORDS.join(" or ")
             );
-            reader.error(value.span().start, message);
-            return None;
+            return reader.refuse(value, message);
         }
     }
     Some(phrase)
@@ -179,23 +166,22 @@ fn cards(reader: &mut FileReader<'_>, value: TomlValue<'_>, config: &Config) -> 
             "a lesson has 1 to {MAX_CARDS} cards, this one has {}",
             tables.len()
         );
-        reader.error(value.span().start, message);
-        return None;
+        return reader.refuse(value, message);
     }
-    let mut ids = BTreeSet::new();
+
     let mut previous = Time::ZERO;
-    let mut cards = Vec::new();
+    let mut cards: Vec<Card> = Vec::new();
     for value in tables {
         let Some(card) = card(reader, value, previous, config) else {
             continue;
         };
         previous = card.at;
-        if !ids.insert(card.id.clone()) {
+        if cards.iter().any(|other| other.id == card.id) {
             let message = format!(
                 "there is a card `{}` already; give each its own `id`",
                 card.id
             );
-            reader.error(value.span().start, message);
+            reader.error_at(value, message);
         }
         cards.push(card);
     }
@@ -219,10 +205,8 @@ fn card(
     let mut show = Vec::new();
     reader.set(&mut show, table.get("show"), |reader, value| {
         let views = reader.array(value, "an array of views such as [\"logs\"]")?;
-        let views = views
-            .iter()
-            .map(|view| reader.choice(view, "view", &Show::ALL));
-        views.collect()
+        let view = |view| Some(reader.choice(view, "view", &Show::ALL, |it| it.0)?.1);
+        views.iter().map(view).collect()
     });
     let task = task(reader, &table);
     // The check of the lesson reports these texts. An error here would close files and links that opened before.
@@ -232,10 +216,8 @@ fn card(
         Some(Task::Do { .. }) => &["what_if"],
         None => &[],
     };
-    let not_shown = not_shown
-        .iter()
-        .copied()
-        .filter(|key| !lacks(&table, &[key]));
+    let mut not_shown = not_shown.to_vec();
+    not_shown.retain(|key| !lacks(&table, &[key]));
     Some(Card {
         line: reader.line(table.byte()),
         id: id?,
@@ -245,7 +227,7 @@ fn card(
         select: select(reader, &table),
         text,
         task: task?,
-        not_shown: not_shown.collect(),
+        not_shown,
         why: phrase_of(reader, &table, "why"),
         what_if: (table.get("what_if")).and_then(|value| what_if(reader, value, config)),
     })
@@ -259,7 +241,7 @@ fn select(
     let entry = table.get("entry").and_then(|value| {
         if table.get("select").is_none() {
             let message = "say also in whose log: `select = \"S1\"`";
-            reader.error(value.span().start, message);
+            reader.error_at(value, message);
         }
         reader.integer(value, 1..=MAX_INTEGER).map(LogIndex)
     });
@@ -306,8 +288,7 @@ fn predict(
     value: TomlValue<'_>,
     ask: Phrase,
 ) -> Option<Task> {
-    let mut first = false;
-    reader.set(&mut first, table.get("first"), FileReader::boolean);
+    let first = reader.flag(table, "first");
     let tables = reader.array(value, "[[lesson.card.answer]] tables")?;
     let errors = reader.error_count();
     let answers = { tables.iter() }.filter_map(|value| answer(reader, value));
@@ -331,8 +312,7 @@ fn predict(
             answers,
         });
     };
-    reader.error(value.span().start, wrong);
-    None
+    reader.refuse(value, wrong)
 }
 
 fn answer(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Answer> {
@@ -364,7 +344,7 @@ fn task_to_do(reader: &mut FileReader<'_>, table: &TomlTable<'_>, ask: Phrase) -
     });
     if let Some(value) = table.get("forbid").filter(|_| !allow.is_empty()) {
         let message = "a task has either `allow` or `forbid`; leave one out";
-        reader.error(value.span().start, message);
+        reader.error_at(value, message);
     }
     let mut hints = Vec::new();
     reader.set(&mut hints, table.get("hint"), |reader, value| {
@@ -384,17 +364,13 @@ fn task_to_do(reader: &mut FileReader<'_>, table: &TomlTable<'_>, ask: Phrase) -
 }
 
 fn verbs(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Vec<&'static str>> {
-    let known = verbs::VERBS.map(|(name, _)| (name, name));
     let names = reader.array(value, "an array of verbs such as [\"crash\"]")?;
-    let names = names.iter().map(|name| reader.choice(name, "verb", &known));
-    names.collect()
+    let verb = |name| reader.choice(name, "verb", &verbs::NAMES, |name| name);
+    names.iter().map(verb).collect()
 }
 
 fn what_if(reader: &mut FileReader<'_>, value: TomlValue<'_>, config: &Config) -> Option<WhatIf> {
-    let keys: Vec<_> = ["text", "steps", "holds", "why"]
-        .into_iter()
-        .chain(TABLES)
-        .collect();
+    let keys = [&["text", "steps", "holds", "why"][..], &TABLES].concat();
     let table = reader.table(value, "in `what_if`", &keys)?;
     let mut config = config.clone();
     config::tables(reader, &table, &mut config);

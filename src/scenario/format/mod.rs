@@ -124,10 +124,8 @@ fn scenario(reader: &mut FileReader<'_>, table: &TomlTable<'_>) -> Option<Scenar
     let mut seed = 1;
     reader.set(&mut seed, table.get("seed"), self::seed);
     let config = cluster(reader, table);
-    let (steps, card_steps) = match table.get("step") {
-        Some(value) => steps::script(reader, value),
-        None => Default::default(),
-    };
+    let script = table.get("step").map(|value| steps::script(reader, value));
+    let (steps, card_steps) = script.unwrap_or_default();
     let until = until(reader, table.get("until"), &steps);
     let lesson = table.get("lesson");
     let lesson =
@@ -164,7 +162,7 @@ fn measures(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Vec<Str
             let moment = expect::condition(reader, value, "in a moment")?;
             if moment.is_awaited() {
                 let message = "a moment has neither `within` nor `for`; leave them out";
-                reader.error(value.span().start, message);
+                reader.error_at(value, message);
             }
             Some(moment)
         });
@@ -180,16 +178,15 @@ fn measures(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Vec<Str
 fn title(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<String> {
     let title = reader.string(value, "a title in quotes")?;
     let wrong = if title.trim().is_empty() {
-        "the title is empty; say what the scenario shows".to_owned()
+        "the title is empty; say what the scenario shows"
     } else if title.contains(['\n', '\r']) {
-        "the title has more than one line; write it in one".to_owned()
+        "the title has more than one line; write it in one"
     } else if title.chars().count() > MAX_TITLE_CHARS {
-        format!("the title is too long; it has at most {MAX_TITLE_CHARS} characters")
+        &format!("the title is too long; it has at most {MAX_TITLE_CHARS} characters")
     } else {
         return Some(title.to_owned());
     };
-    reader.error(value.span().start, wrong);
-    None
+    reader.refuse(value, wrong)
 }
 
 fn seed(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<u64> {
@@ -206,7 +203,7 @@ fn seed(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<u64> {
             words::found(value.get_ref()),
             u64::MAX
         );
-        reader.error(value.span().start, message);
+        reader.error_at(value, message);
     }
     seed
 }
@@ -216,10 +213,7 @@ fn cluster(reader: &mut FileReader<'_>, table: &TomlTable<'_>) -> Config {
     let mut config = Config::default();
     let nodes = table.get("nodes");
     let starts = table.get("node");
-    let mut count = None;
-    reader.set(&mut count, nodes, |reader, value| {
-        reader.integer(value, 1..=MAX_VOTERS as u64).map(Some)
-    });
+    let count = nodes.and_then(|value| reader.integer(value, 1..=MAX_VOTERS as u64));
     // While the set of nodes is unknown, steps may name any node: the author gets one error instead of many.
     let voters = match (starts, count, nodes) {
         (Some(starts), _, _) => start::voters(reader, starts, count),
@@ -233,31 +227,21 @@ fn cluster(reader: &mut FileReader<'_>, table: &TomlTable<'_>) -> Config {
     }
     if let (Some(starts), Some(voters)) = (starts, voters) {
         config.start = start::states(reader, starts, voters);
-        check_node_count(reader, nodes, count, voters);
+        let tables = voters.len() as u64;
+        if let Some((value, count)) = nodes.zip(count)
+            && count != tables
+        {
+            let message = format!(
+                "`nodes` is {count}, but there are {tables} [[node]] tables; leave `nodes` out"
+            );
+            reader.error_at(value, message);
+        }
     }
     if let Some(clients) = table.get("client") {
         config.distances = clients::distances(reader, clients);
     }
     config::tables(reader, table, &mut config);
     config
-}
-
-/// Reports a `nodes` that contradicts the `[[node]]` tables.
-fn check_node_count(
-    reader: &mut FileReader<'_>,
-    nodes: Option<TomlValue<'_>>,
-    count: Option<u64>,
-    voters: NodeSet,
-) {
-    if let (Some(value), Some(count)) = (nodes, count)
-        && count != voters.len() as u64
-    {
-        let message = format!(
-            "`nodes` is {count}, but there are {} [[node]] tables; leave `nodes` out",
-            voters.len()
-        );
-        reader.error(value.span().start, message);
-    }
 }
 
 /// Reads `until`, or derives it from the steps.
@@ -279,7 +263,7 @@ fn until(reader: &mut FileReader<'_>, value: Option<TomlValue<'_>>, steps: &[Ste
             step.line,
             step.at.since(Time::ZERO)
         );
-        reader.error(value.span().start, message);
+        reader.error_at(value, message);
     }
     let lasts = |step: &&Step| match &step.verb {
         Verb::Expect(expectation) => expectation.lasts.is_some() && outcome_known_at(step) > until,
@@ -291,7 +275,7 @@ fn until(reader: &mut FileReader<'_>, value: Option<TomlValue<'_>>, steps: &[Ste
             step.line,
             values::at(outcome_known_at(step))
         );
-        reader.error(value.span().start, message);
+        reader.error_at(value, message);
     }
     until
 }

@@ -2,55 +2,40 @@
 
 use toml::de::DeValue;
 
+use crate::joined::joined;
 use crate::raft::{NodeId, NodeSet};
 use crate::scenario::script::{ByNode, NodeSelector, NodeWord, Selector};
 
 use super::reader::{FileReader, TomlValue, entries};
-use super::words::{clip, found, guess, list};
+use super::words::{clip, guess, list};
 
-/// The roles that mean one node.
-const SINGLE_NODE_WORDS: [(&str, NodeSelector); 2] = [
-    ("leader", NodeSelector::Leader),
-    ("follower", NodeSelector::Follower),
-];
+/// The words for one node, and then those for several.
+const NODE_WORDS: [&str; 4] = ["leader", "follower", "followers", "all"];
 
-/// The roles that mean one node or several.
-const NODE_WORDS: [(&str, NodeWord); 4] = [
-    ("leader", NodeWord::One(NodeSelector::Leader)),
-    ("follower", NodeWord::One(NodeSelector::Follower)),
-    ("followers", NodeWord::Followers),
-    ("all", NodeWord::All),
-];
+/// `None` for a word that does not mean one node.
+pub(super) fn selector(text: &str) -> Option<NodeSelector> {
+    match text {
+        "leader" => Some(NodeSelector::Leader),
+        "follower" => Some(NodeSelector::Follower),
+        _ => text.parse().ok().map(NodeSelector::Node),
+    }
+}
 
 impl FileReader<'_> {
     pub(super) fn node(&mut self, value: TomlValue<'_>) -> Option<NodeId> {
-        self.named(value, &[], |id| id)
+        self.named(value, &[])?.parse().ok()
     }
 
-    /// Converts a node's name with `node`, or looks the text up in `words`.
-    pub(super) fn named<T: Copy>(
-        &mut self,
-        value: TomlValue<'_>,
-        words: &[(&'static str, T)],
-        node: fn(NodeId) -> T,
-    ) -> Option<T> {
+    /// Reads the name of a node in the cluster, or one of `words`.
+    pub(super) fn named<'v>(&mut self, value: TomlValue<'v>, words: &[&str]) -> Option<&'v str> {
         let text = self.string(value, "a node such as \"S1\"")?;
-        self.name(value.span().start, text, words, node)
+        self.name(value.span().start, text, words)
     }
 
-    fn name<T: Copy>(
-        &mut self,
-        byte: usize,
-        text: &str,
-        known: &[(&'static str, T)],
-        node: fn(NodeId) -> T,
-    ) -> Option<T> {
-        if let Some((_, meaning)) = known.iter().find(|(word, _)| *word == text) {
-            return Some(*meaning);
-        }
-        let words = || known.iter().map(|&(word, _)| word);
+    fn name<'v>(&mut self, byte: usize, text: &'v str, words: &[&str]) -> Option<&'v str> {
         let message = match text.parse::<NodeId>() {
-            Ok(id) if self.nodes.contains(id) => return Some(node(id)),
+            _ if words.contains(&text) => return Some(text),
+            Ok(id) if self.nodes.contains(id) => return Some(text),
             Ok(id) => format!(
                 "there is no node {id}; the cluster has {}",
                 ranges(self.nodes)
@@ -60,45 +45,36 @@ impl FileReader<'_> {
                 clip(text),
                 NodeId::MAX
             ),
-            Err(_) => match guess(text, words()) {
-                Some(meant) => format!(
-                    "\"{}\" is not a node; did you mean \"{meant}\"?",
-                    clip(text)
-                ),
-                None => format!(
-                    "\"{}\" is not a node; write {}",
-                    clip(text),
-                    list(std::iter::once("S1").chain(words()), '"', "or")
-                ),
-            },
+            Err(_) => {
+                let hint = match guess(text, words) {
+                    Some(meant) => format!("did you mean \"{meant}\"?"),
+                    None => format!("write {}", list(&[&["S1"], words].concat(), '"', "or")),
+                };
+                format!("\"{}\" is not a node; {hint}", clip(text))
+            }
         };
         self.error(byte, message);
         None
     }
 
     pub(super) fn one(&mut self, value: TomlValue<'_>) -> Option<NodeSelector> {
-        self.named(value, &SINGLE_NODE_WORDS, NodeSelector::Node)
+        selector(self.named(value, &NODE_WORDS[..2])?)
     }
 
     pub(super) fn several(&mut self, value: TomlValue<'_>) -> Option<Selector> {
         match value.get_ref() {
             DeValue::String(text) => self.who(value.span().start, text).map(Selector::from),
             DeValue::Array(items) => self.distinct(value, items).map(Selector),
-            other => {
-                let message = format!(
-                    "expected a node such as \"S1\", or an array of nodes, found {}",
-                    found(other)
-                );
-                self.error(value.span().start, message);
-                None
-            }
+            _ => self.expected(value, "a node such as \"S1\", or an array of nodes"),
         }
     }
 
     fn who(&mut self, byte: usize, text: &str) -> Option<NodeWord> {
-        self.name(byte, text, &NODE_WORDS, |id| {
-            NodeWord::One(NodeSelector::Node(id))
-        })
+        match self.name(byte, text, &NODE_WORDS)? {
+            "followers" => Some(NodeWord::Followers),
+            "all" => Some(NodeWord::All),
+            one => selector(one).map(NodeWord::One),
+        }
     }
 
     /// Reads an array of nodes. It has at least one, and none twice.
@@ -108,11 +84,7 @@ impl FileReader<'_> {
         items: &[toml::Spanned<DeValue<'_>>],
     ) -> Option<Vec<NodeWord>> {
         if items.is_empty() {
-            self.error(
-                array.span().start,
-                "this array is empty; name at least one node",
-            );
-            return None;
+            return self.refuse(array, "this array is empty; name at least one node");
         }
         let mut words = Vec::new();
         let mut are_right = true;
@@ -120,10 +92,7 @@ impl FileReader<'_> {
             let text = self.string(item, "a node such as \"S1\"");
             match text.and_then(|text| self.who(item.span().start, text)) {
                 Some(who) if words.contains(&who) => {
-                    self.error(
-                        item.span().start,
-                        format!("{who} is named twice; name it once"),
-                    );
+                    self.error_at(item, format!("{who} is named twice; name it once"));
                     are_right = false;
                 }
                 Some(who) => words.push(who),
@@ -138,27 +107,34 @@ impl FileReader<'_> {
         &mut self,
         value: TomlValue<'_>,
         example: &str,
-        mut read: impl FnMut(&mut Self, TomlValue<'_>) -> Option<T>,
+        read: fn(&mut Self, TomlValue<'_>) -> Option<T>,
     ) -> Option<ByNode<T>> {
+        let mut nodes = ByNode::new();
+        let mut add = |reader: &mut Self, who: Option<Selector>, value: TomlValue<'_>| {
+            nodes.extend(who.zip(read(reader, value)))
+        };
+        self.each_node(value, example, &mut add)?;
+        Some(nodes)
+    }
+
+    /// The part of [`Self::per_node`] that all types share.
+    fn each_node(
+        &mut self,
+        value: TomlValue<'_>,
+        example: &str,
+        add: &mut dyn FnMut(&mut Self, Option<Selector>, TomlValue<'_>),
+    ) -> Option<()> {
         let DeValue::Table(map) = value.get_ref() else {
-            let message = format!("expected {example}, found {}", found(value.get_ref()));
-            self.error(value.span().start, message);
-            return None;
+            return self.expected(value, example);
         };
         if map.is_empty() {
-            self.error(
-                value.span().start,
-                format!("this names no node; write {example}"),
-            );
-            return None;
+            return self.refuse(value, format!("this names no node; write {example}"));
         }
-        let mut nodes = ByNode::new();
         for (key, byte, value) in entries(map) {
             let who = self.who(byte, key).map(Selector::from);
-            let said = read(self, value);
-            nodes.extend(who.zip(said));
+            add(self, who, value);
         }
-        Some(nodes)
+        Some(())
     }
 }
 
@@ -177,12 +153,9 @@ fn ranges(nodes: NodeSet) -> String {
             _ => runs.push((id, id)),
         }
     }
-    let runs: Vec<String> = runs
-        .into_iter()
-        .map(|(first, last)| match last.number() - first.number() {
-            0 => first.to_string(),
-            _ => format!("{first} to {last}"),
-        })
-        .collect();
-    runs.join(", ")
+    let run = |(first, last)| match first == last {
+        true => format!("{first}"),
+        false => format!("{first} to {last}"),
+    };
+    joined(runs.into_iter().map(run), ", ")
 }

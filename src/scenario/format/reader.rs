@@ -13,7 +13,7 @@ use crate::sim::{ClockRate, Probability, SpanRange};
 use crate::sorted::sort_by_key;
 
 use super::error::{Error, LineIndex};
-use super::words::{clip, found, guess, list, right_place};
+use super::words::{clip, guess, instead_of, list, right_place};
 use super::{MAX_ERRORS, MAX_TEXT_BYTES, duration};
 
 pub(super) type TomlValue<'v> = &'v Spanned<DeValue<'v>>;
@@ -103,7 +103,11 @@ impl<'t> FileReader<'t> {
         self.lines.line(byte)
     }
 
-    pub(super) fn error(&mut self, byte: usize, message: impl Into<String>) {
+    pub(super) fn error(&mut self, byte: usize, message: impl AsRef<str>) {
+        self.note(byte, message.as_ref());
+    }
+
+    fn note(&mut self, byte: usize, message: &str) {
         if !self.is_full() {
             self.errors.push(self.lines.error(byte, message.into()));
         }
@@ -118,11 +122,23 @@ impl<'t> FileReader<'t> {
         self.errors.len() >= MAX_ERRORS
     }
 
-    /// Reports a value of the wrong type.
-    fn expected<T>(&mut self, value: TomlValue<'_>, expected: &str) -> Option<T> {
-        let message = format!("expected {expected}, found {}", found(value.get_ref()));
+    pub(super) fn error_at(&mut self, value: TomlValue<'_>, message: impl AsRef<str>) {
         self.error(value.span().start, message);
+    }
+
+    /// Reports a value that cannot be used.
+    pub(super) fn refuse<T>(
+        &mut self,
+        value: TomlValue<'_>,
+        message: impl AsRef<str>,
+    ) -> Option<T> {
+        self.error_at(value, message);
         None
+    }
+
+    /// Reports a value of the wrong type.
+    pub(super) fn expected<T>(&mut self, value: TomlValue<'_>, expected: &str) -> Option<T> {
+        self.refuse(value, instead_of(expected, value.get_ref()))
     }
 
     /// Sets `field` to what `read` returns, if there is a value and it is right.
@@ -146,14 +162,11 @@ impl<'t> FileReader<'t> {
     ) -> Option<TomlTable<'v>> {
         match value.get_ref() {
             DeValue::Table(map) => Some(self.root(map, value.span().start, place, keys)),
-            _ => self.expected(
-                value,
-                &format!("a table with {}", list(keys.iter().copied(), '`', "or")),
-            ),
+            _ => self.expected(value, &format!("a table with {}", list(keys, '`', "or"))),
         }
     }
 
-    /// The same as [`Reader::table`] for a value that is known to be a table.
+    /// The same as [`Self::table`] for a value that is known to be a table.
     pub(super) fn root<'v>(
         &mut self,
         map: &'v DeTable<'v>,
@@ -161,30 +174,26 @@ impl<'t> FileReader<'t> {
         place: &'v str,
         keys: &[&'static str],
     ) -> TomlTable<'v> {
-        let unknown: Vec<_> = map
-            .keys()
-            .filter(|key| !keys.contains(&&**key.get_ref()))
-            .collect();
-        for key in &unknown {
+        let mut is_understood = true;
+        for key in map.keys().filter(|key| !keys.contains(&&**key.get_ref())) {
+            is_understood = false;
             if self.is_full() {
                 break;
             }
-            let home = right_place(key.get_ref(), place);
-            let home = home.map(|home| format!("it belongs {home}"));
-            let nearly = || guess(key.get_ref(), keys.iter().copied());
-            let hint = home
-                .or_else(|| Some(format!("did you mean `{}`?", nearly()?)))
-                .unwrap_or_else(|| {
-                    format!("it may have {}", list(keys.iter().copied(), '`', "and"))
-                });
-            let message = format!("unknown key `{}` {place}; {hint}", clip(key.get_ref()));
+            let name = key.get_ref();
+            let hint = match (right_place(name, place), guess(name, keys)) {
+                (Some(home), _) => format!("it belongs {home}"),
+                (None, Some(meant)) => format!("did you mean `{meant}`?"),
+                (None, None) => format!("it may have {}", list(keys, '`', "and")),
+            };
+            let message = format!("unknown key `{}` {place}; {hint}", clip(name));
             self.error(key.span().start, message);
         }
         TomlTable {
             map,
             place,
             byte,
-            is_understood: unknown.is_empty(),
+            is_understood,
         }
     }
 
@@ -248,11 +257,7 @@ impl<'t> FileReader<'t> {
     pub(super) fn client(&mut self, value: TomlValue<'_>) -> Option<ClientId> {
         let name = self.string(value, "a client's name such as \"c1\"")?;
         if name.is_empty() {
-            self.error(
-                value.span().start,
-                "a client's name is not empty; write \"c1\"",
-            );
-            return None;
+            return self.refuse(value, "a client's name is not empty; write \"c1\"");
         }
         if !self.check_length(value.span().start, name) {
             return None;
@@ -273,14 +278,23 @@ impl<'t> FileReader<'t> {
         }
     }
 
+    /// A key that is `false` unless the table says otherwise.
+    pub(super) fn flag(&mut self, table: &TomlTable<'_>, key: &str) -> bool {
+        table.get(key).and_then(|value| self.boolean(value)) == Some(true)
+    }
+
+    /// Reads a term, an index or a count, which may be 0.
+    pub(super) fn whole(&mut self, value: TomlValue<'_>) -> Option<u64> {
+        self.integer(value, 0..=MAX_INTEGER)
+    }
+
     /// Reads `true`, the only value that `key` can have.
     pub(super) fn only_true(&mut self, value: TomlValue<'_>, key: &str) -> Option<()> {
         if self.boolean(value)? {
             return Some(());
         }
         let message = format!("`{key}` can only be `true`; leave it out otherwise");
-        self.error(value.span().start, message);
-        None
+        self.refuse(value, message)
     }
 
     pub(super) fn integer(
@@ -298,97 +312,95 @@ impl<'t> FileReader<'t> {
         self.expected(value, &expected)
     }
 
-    /// Reads a number for which `is_right` returns `true`; `what` describes it in errors.
-    pub(super) fn number(
+    /// Reads a number that `convert` accepts; `what` describes it in errors.
+    pub(super) fn number<T>(
         &mut self,
         value: TomlValue<'_>,
         what: &str,
-        is_right: impl FnOnce(f64) -> bool,
-    ) -> Option<f64> {
-        let number = match value.get_ref() {
-            DeValue::Integer(number) if number.radix() == 10 => decimal(number.as_str()),
-            DeValue::Float(number) => decimal(number.as_str()),
-            _ => None,
-        };
-        match number {
-            Some(number) if is_right(number) => Some(number),
-            _ => self.expected(value, what),
-        }
+        convert: fn(f64) -> Option<T>,
+    ) -> Option<T> {
+        let number = fraction(value).and_then(convert);
+        number.or_else(|| self.expected(value, what))
     }
 
     pub(super) fn probability(&mut self, value: TomlValue<'_>) -> Option<Probability> {
-        self.number(value, "a probability from 0 to 1", |p| {
-            (0.0..=1.0).contains(&p)
-        })
-        .and_then(Probability::new)
+        self.number(value, "a probability from 0 to 1", Probability::new)
     }
 
     pub(super) fn clock_rate(&mut self, value: TomlValue<'_>) -> Option<ClockRate> {
         let what = "the rate of a clock against true time, from 0.01 to 100, such as 1.2";
-        self.number(value, what, |rate| ClockRate::new(rate).is_some())
-            .and_then(ClockRate::new)
+        self.number(value, what, ClockRate::new)
     }
 
     pub(super) fn span(&mut self, value: TomlValue<'_>) -> Option<Span> {
         let text = self.string(value, "a duration such as \"150ms\"")?;
-        self.meant(value, duration::duration(text))
+        duration::duration(text).map_or_else(|why| self.refuse(value, why), Some)
     }
 
     pub(super) fn positive_span(&mut self, value: TomlValue<'_>) -> Option<Span> {
         let span = self.span(value)?;
-        self.not_zero(value, span).map(|()| span)
+        self.above_zero(value, span)
     }
 
     /// A single duration is a range of one value.
     pub(super) fn span_range(&mut self, value: TomlValue<'_>) -> Option<SpanRange> {
         let text = self.string(value, "a duration or a range such as \"10ms..15ms\"")?;
-        self.meant(value, duration::span_range(text))
+        duration::span_range(text).map_or_else(|why| self.refuse(value, why), Some)
     }
 
     /// Zero is an error.
     pub(super) fn positive_range(&mut self, value: TomlValue<'_>) -> Option<SpanRange> {
         let range = self.span_range(value)?;
-        self.not_zero(value, range.low()).map(|()| range)
+        self.above_zero(value, range.low()).and(Some(range))
     }
 
-    fn not_zero(&mut self, value: TomlValue<'_>, span: Span) -> Option<()> {
-        if span > Span::ZERO {
-            return Some(());
+    fn above_zero(&mut self, value: TomlValue<'_>, span: Span) -> Option<Span> {
+        match span {
+            Span::ZERO => self.refuse(value, "this must be longer than zero; the least is \"1us\""),
+            _ => Some(span),
         }
-        self.error(
-            value.span().start,
-            "this must be longer than zero; the least is \"1us\"",
-        );
-        None
     }
 
-    fn meant<T>(&mut self, value: TomlValue<'_>, read: Result<T, String>) -> Option<T> {
-        read.map_err(|message| self.error(value.span().start, message))
-            .ok()
-    }
-
-    /// Reads one of the `known` words; `what` describes them in errors.
+    /// Reads the name of one of `all`; `what` describes them in errors.
     pub(super) fn choice<T: Copy>(
         &mut self,
         value: TomlValue<'_>,
         what: &str,
-        known: &[(&'static str, T)],
+        all: &[T],
+        name: fn(T) -> &'static str,
     ) -> Option<T> {
-        let words = || known.iter().map(|&(word, _)| word);
-        let right = || list(words(), '"', "or");
+        let place = self.word(value, what, all.len(), &|place| name(all[place]))?;
+        Some(all[place])
+    }
+
+    /// The part of [`Self::choice`] that all types share.
+    fn word(
+        &mut self,
+        value: TomlValue<'_>,
+        what: &str,
+        count: usize,
+        name: &dyn Fn(usize) -> &'static str,
+    ) -> Option<usize> {
+        let words: Vec<_> = (0..count).map(name).collect();
         let DeValue::String(word) = value.get_ref() else {
-            return self.expected(value, &right());
+            return self.expected(value, &list(&words, '"', "or"));
         };
-        if let Some((_, meaning)) = known.iter().find(|(known, _)| known == word) {
-            return Some(*meaning);
-        }
-        let hint = match guess(word, words()) {
-            Some(meant) => format!("did you mean \"{meant}\"?"),
-            None => format!("write {}", right()),
-        };
-        let message = format!("there is no {what} \"{}\"; {hint}", clip(word));
-        self.error(value.span().start, message);
-        None
+        words.iter().position(|known| known == word).or_else(|| {
+            let hint = match guess(word, &words) {
+                Some(meant) => format!("did you mean \"{meant}\"?"),
+                None => format!("write {}", list(&words, '"', "or")),
+            };
+            let message = format!("there is no {what} \"{}\"; {hint}", clip(word));
+            self.refuse(value, message)
+        })
+    }
+}
+
+fn fraction(value: TomlValue<'_>) -> Option<f64> {
+    match value.get_ref() {
+        DeValue::Integer(number) if number.radix() == 10 => decimal(number.as_str()),
+        DeValue::Float(number) => decimal(number.as_str()),
+        _ => None,
     }
 }
 

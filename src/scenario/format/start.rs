@@ -27,8 +27,7 @@ pub(super) fn voters(
             "there are {} [[node]] tables; there may be 1 to {MAX_VOTERS}",
             tables.len()
         );
-        reader.error(value.span().start, message);
-        return None;
+        return reader.refuse(value, message);
     }
     let count = count.map_or(tables.len(), |count| tables.len().max(count as usize));
     let all = NodeSet::first(count);
@@ -50,7 +49,7 @@ pub(super) fn voters(
         } else {
             continue;
         };
-        reader.error(id.0.span().start, wrong);
+        reader.error_at(id.0, wrong);
     }
     Some(all)
 }
@@ -75,25 +74,18 @@ pub(super) fn states(
 fn state(reader: &mut FileReader<'_>, value: TomlValue<'_>, all: NodeSet) -> Option<StartState> {
     let keys = [KEYS.as_slice(), &node_settings::KEYS].concat();
     let table = reader.table(value, "in [[node]]", &keys)?;
-    let (mut log, mut configurations) = (Vec::new(), Vec::new());
-    if let Some((terms, changes)) = table
-        .get("log")
-        .and_then(|value| entries(reader, value, all))
-    {
-        (log, configurations) = (terms, changes);
-    }
-    let mut down = false;
-    reader.set(&mut down, table.get("down"), FileReader::boolean);
+    let log = table.get("log").and_then(|log| entries(reader, log, all));
+    let (log, configurations) = log.unwrap_or_default();
+    let down = reader.flag(&table, "down");
     let mut clock = ClockRate::TRUE;
     reader.set(&mut clock, table.get("clock"), FileReader::clock_rate);
-    let mut voted_for = None;
-    reader.set(&mut voted_for, table.get("voted_for"), |reader, value| {
-        reader.named(value, &[("none", None)], Some)
-    });
+    let vote = table.get("voted_for");
+    let voted_for = vote.and_then(|vote| reader.named(vote, &["none"])?.parse().ok());
+    let least = log.last().copied().unwrap_or_default();
     Some(StartState {
-        term: term(reader, &table, &log),
+        term: term(reader, &table, least).unwrap_or(least),
         voted_for,
-        commit: commit(reader, &table, &log),
+        commit: commit(reader, &table, &log).unwrap_or_default(),
         log,
         clock,
         down,
@@ -105,46 +97,35 @@ fn state(reader: &mut FileReader<'_>, value: TomlValue<'_>, all: NodeSet) -> Opt
 }
 
 fn id(reader: &mut FileReader<'_>, table: &TomlTable<'_>) -> Option<NodeId> {
-    match reader.required(table, "id", "\"S1\"")?.get_ref() {
-        DeValue::String(text) => text.parse().ok(),
-        _ => None,
-    }
+    let id = reader.required(table, "id", "\"S1\"")?;
+    id.get_ref().as_str()?.parse().ok()
 }
 
 /// Reads the term, which is at least that of the last entry.
-fn term(reader: &mut FileReader<'_>, table: &TomlTable<'_>, log: &[Term]) -> Term {
-    let least = log.last().copied().unwrap_or_default();
-    let Some(value) = table.get("term") else {
-        return least;
-    };
-    let Some(term) = reader.integer(value, 0..=MAX_INTEGER).map(Term) else {
-        return least;
-    };
+fn term(reader: &mut FileReader<'_>, table: &TomlTable<'_>, least: Term) -> Option<Term> {
+    let value = table.get("term")?;
+    let term = Term(reader.whole(value)?);
     if term < least {
         let message = format!(
             "the term is {term}, below that of the last entry, {least}; let it be at least {least}"
         );
-        reader.error(value.span().start, message);
+        reader.error_at(value, message);
     }
-    term
+    Some(term)
 }
 
 /// Reads the commit index, which is at most that of the last entry.
-fn commit(reader: &mut FileReader<'_>, table: &TomlTable<'_>, log: &[Term]) -> LogIndex {
-    let Some(value) = table.get("commit") else {
-        return LogIndex::ZERO;
-    };
-    let Some(commit) = reader.integer(value, 0..=MAX_INTEGER) else {
-        return LogIndex::ZERO;
-    };
+fn commit(reader: &mut FileReader<'_>, table: &TomlTable<'_>, log: &[Term]) -> Option<LogIndex> {
+    let value = table.get("commit")?;
+    let commit = reader.whole(value)?;
     if commit > log.len() as u64 {
         let message = format!(
             "the commit index is {commit}, but the log has {} entries; let it be at most that",
             log.len()
         );
-        reader.error(value.span().start, message);
+        reader.error_at(value, message);
     }
-    LogIndex(commit)
+    Some(LogIndex(commit))
 }
 
 /// Reads a log: its terms, which never decrease, and the configurations in it.
@@ -173,8 +154,7 @@ fn entries(
             log[index + 1],
             index + 2
         );
-        reader.error(value.span().start, message);
-        return None;
+        return reader.refuse(value, message);
     }
     Some((log, changes))
 }
@@ -196,8 +176,7 @@ fn configuration(
             let id = reader.node(item)?;
             if !all.contains(id) {
                 let message = format!("{id} is not there at the start; let `nodes` be larger");
-                reader.error(item.span().start, message);
-                return None;
+                return reader.refuse(item, message);
             }
             Some(id)
         });
@@ -219,12 +198,8 @@ fn configuration(
 
 pub(super) fn terms(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Vec<Term>> {
     let items = reader.array(value, "an array of terms such as [1, 1, 2]")?;
-    let mut terms = Vec::with_capacity(items.len());
-    for item in items {
-        // After the first error, the rest is skipped: it usually has the same mistake.
-        terms.push(term_of(reader, item)?);
-    }
-    Some(terms)
+    // After the first error, the rest is skipped: it usually has the same mistake.
+    items.iter().map(|item| term_of(reader, item)).collect()
 }
 
 fn term_of(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Term> {

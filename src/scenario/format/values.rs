@@ -2,6 +2,7 @@
 
 use std::fmt::{Display, Write};
 
+use crate::joined::joined;
 use crate::kv::ClientId;
 use crate::raft::{NodeId, Span, Time};
 use crate::scenario::script::{NodeSelector, Selector};
@@ -98,16 +99,19 @@ fn rounded(number: u128, by: u128) -> u128 {
 }
 
 /// An array of values that are already TOML.
-pub(super) fn array<T: Display>(items: &[T]) -> String {
-    let items: Vec<_> = items.iter().map(ToString::to_string).collect();
-    format!("[{}]", items.join(", "))
+pub(super) fn array(items: impl IntoIterator<Item: Display>) -> String {
+    format!("[{}]", joined(items, ", "))
+}
+
+pub(super) fn pair(key: &dyn Display, value: &dyn Display) -> String {
+    format!("{key} = {value}")
 }
 
 /// An inline table of pairs that are already TOML.
-pub(super) fn braces(pairs: &[String]) -> String {
-    match pairs {
-        [] => "{}".to_owned(),
-        pairs => format!("{{ {} }}", pairs.join(", ")),
+pub(super) fn braces(pairs: impl IntoIterator<Item = String>) -> String {
+    match joined(pairs, ", ").as_str() {
+        "" => "{}".to_owned(),
+        pairs => format!("{{ {pairs} }}"),
     }
 }
 
@@ -129,8 +133,7 @@ pub(super) fn several(nodes: &Selector) -> String {
 
 /// An array, even for a single word.
 pub(super) fn group(nodes: &Selector) -> String {
-    let words = nodes.0.iter().map(|who| text(&who.to_string()));
-    array(&words.collect::<Vec<_>>())
+    array(nodes.0.iter().map(|who| text(&who.to_string())))
 }
 
 /// A seed that exceeds the integers of TOML is written in quotes.
@@ -175,7 +178,7 @@ impl TomlKeys {
         key: &'static str,
         value: T,
         default: T,
-        shown: impl Fn(T) -> String,
+        shown: fn(T) -> String,
     ) {
         if value != default {
             self.put(key, shown(value));
@@ -183,7 +186,6 @@ impl TomlKeys {
     }
 
     pub(super) fn inline(&self) -> String {
-        let pairs: Vec<_> = self.0.iter().map(|(k, v)| format!("{k} = {v}")).collect();
-        braces(&pairs)
+        braces(self.0.iter().map(|(key, value)| pair(key, value)))
     }
 }

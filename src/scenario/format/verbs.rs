@@ -19,7 +19,7 @@ use super::{MAX_DURATION, MAX_LOAD_CLIENTS, MAX_LOAD_KEYS, config, expect, node_
 /// A function that reads the value of a verb. It gets the time of the step, because a load must end later.
 pub(super) type Read = fn(&mut FileReader<'_>, TomlValue<'_>, Time) -> Option<Verb>;
 
-/// Defines [`VerbKey`], [`VERBS`] and [`written`] from one entry for each verb:
+/// Defines [`VerbKey`], [`NAMES`], [`READERS`] and [`written`] from one entry for each verb:
 ///
 /// ```text
 /// Variant "key" includes [other verbs]: reader, pattern => TOML value;
@@ -33,11 +33,11 @@ macro_rules! verbs {
         impl VerbKey {
             /// The key in a file.
             pub const fn name(self) -> &'static str {
-                VERBS[self as usize].0
+                NAMES[self as usize]
             }
 
             pub fn named(name: &str) -> Option<Self> {
-                [$(Self::$name),+].into_iter().find(|key| key.name() == name)
+                [$(Self::$name),+].iter().copied().find(|key| key.name() == name)
             }
 
             /// The other verbs whose effects this verb can have. A task that forbids one of them forbids this verb, too.
@@ -46,8 +46,8 @@ macro_rules! verbs {
             }
         }
 
-        /// The key of every verb, with the function that reads its value.
-        pub(super) const VERBS: [(&str, Read); [$($key),+].len()] = [$(($key, $read)),+];
+        pub(super) const NAMES: [&str; [$($key),+].len()] = [$($key),+];
+        pub(super) const READERS: [Read; NAMES.len()] = [$($read),+];
 
         /// The key of a verb and its value as TOML.
         pub(super) fn written(verb: &Verb, $clients: &[String]) -> (&'static str, String) {
@@ -66,16 +66,16 @@ macro_rules! verbs {
 verbs! {
     clients;
     Put "put" includes []:
-        |r, v, _| operation(r, v, "in `put`", ["key", "value"], |[key, value]| Operation::Put { key, value }),
+        |r, v, _| operation(r, v, "in `put`", &["key", "value"], |key, _, value| Operation::Put { key, value }),
         Verb::Operation { client, node, operation: it @ Operation::Put { .. } } => operation_text(it, *client, *node, clients);
     Get "get" includes []:
-        |r, v, _| operation(r, v, "in `get`", ["key"], |[key]| Operation::Get { key }),
+        |r, v, _| operation(r, v, "in `get`", &["key"], |key, _, _| Operation::Get { key }),
         Verb::Operation { client, node, operation: it @ Operation::Get { .. } } => operation_text(it, *client, *node, clients);
     Delete "delete" includes []:
-        |r, v, _| operation(r, v, "in `delete`", ["key"], |[key]| Operation::Delete { key }),
+        |r, v, _| operation(r, v, "in `delete`", &["key"], |key, _, _| Operation::Delete { key }),
         Verb::Operation { client, node, operation: it @ Operation::Delete { .. } } => operation_text(it, *client, *node, clients);
     Cas "cas" includes []:
-        |r, v, _| operation(r, v, "in `cas`", ["key", "expect", "value"], |[key, expect, value]| Operation::Cas { key, expect, value }),
+        |r, v, _| operation(r, v, "in `cas`", &["key", "expect", "value"], |key, expect, value| Operation::Cas { key, expect, value }),
         Verb::Operation { client, node, operation: it @ Operation::Cas { .. } } => operation_text(it, *client, *node, clients);
     Crash "crash" includes []: |r, v, _| r.several(v).map(Verb::Crash), Verb::Crash(nodes) => several(nodes);
     Restart "restart" includes []: |r, v, _| r.several(v).map(Verb::Restart), Verb::Restart(nodes) => several(nodes);
@@ -84,7 +84,7 @@ verbs! {
     Wipe "wipe" includes []: |r, v, _| r.several(v).map(Verb::Wipe), Verb::Wipe(nodes) => several(nodes);
     Timeout "timeout" includes []: |r, v, _| r.several(v).map(Verb::Timeout), Verb::Timeout(nodes) => several(nodes);
     Partition "partition" includes []: |r, v, _| partition(r, v).map(Verb::Partition),
-        Verb::Partition(groups) => array(&groups.iter().map(group).collect::<Vec<_>>());
+        Verb::Partition(groups) => array(groups.iter().map(group));
     Cut "cut" includes []: |r, v, _| links(r, v, "in `cut`").map(Verb::Cut), Verb::Cut(cut) => link_keys(cut).inline();
     Isolate "isolate" includes []: |r, v, _| r.several(v).map(Verb::Isolate), Verb::Isolate(nodes) => several(nodes);
     Heal "heal" includes []: |r, v, _| heal(r, v).map(Verb::Heal),
@@ -130,28 +130,30 @@ fn inline<const KEYS: usize>(pairs: [(&'static str, String); KEYS]) -> String {
     TomlKeys(pairs.into()).inline()
 }
 
-/// Reads an operation of a client. `keys` are the texts that it consists of.
-fn operation<const KEYS: usize>(
+/// Reads an operation of a client, which has `keys`. `make` gets its key, expected value and value.
+fn operation(
     reader: &mut FileReader<'_>,
     value: TomlValue<'_>,
     place: &'static str,
-    keys: [&'static str; KEYS],
-    make: fn([Arc<str>; KEYS]) -> Operation,
+    keys: &[&'static str],
+    make: fn(Arc<str>, Arc<str>, Arc<str>) -> Operation,
 ) -> Option<Verb> {
-    let known = [keys.as_slice(), &["client", "node"]].concat();
+    let known = [keys, &["client", "node"]].concat();
     let table = reader.table(value, place, &known)?;
-    let texts = keys.map(|key| {
-        let example = if key == "key" { "\"x\"" } else { "\"1\"" };
-        let text = reader.required(&table, key, example)?;
-        reader.text(text)
-    });
+    let mut text = |key, example| match keys.contains(&key) {
+        true => reader
+            .required(&table, key, example)
+            .and_then(|text| reader.text(text)),
+        false => Some(Arc::default()),
+    };
+    let key = text("key", "\"x\"");
+    let (expect, value) = (text("expect", "\"1\""), text("value", "\"1\""));
     let mut client = ClientId(0);
     reader.set(&mut client, table.get("client"), FileReader::client);
     let node = table.get("node").and_then(|value| reader.one(value));
-    let is_whole = texts.iter().all(Option::is_some);
-    is_whole.then(|| Verb::Operation {
+    Some(Verb::Operation {
         client,
-        operation: make(texts.map(Option::unwrap_or_default)),
+        operation: make(key?, expect?, value?),
         node,
     })
 }
@@ -208,7 +210,7 @@ fn partition(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Vec<Se
         };
         if let Some(who) = groups.iter().find_map(|other| in_both(other, &group)) {
             let message = format!("{who} is in two groups; put it in one");
-            reader.error(item.span().start, message);
+            reader.error_at(item, message);
             are_right = false;
         }
         groups.push(group);
@@ -218,14 +220,14 @@ fn partition(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Vec<Se
 
 /// A node or role that is in both groups in any run.
 fn in_both(a: &Selector, b: &Selector) -> Option<NodeWord> {
-    let pairs = a.0.iter().flat_map(|a| b.0.iter().map(move |b| (*a, *b)));
-    let both = |(a, b)| match (a, b) {
+    let both = |a, b| match (a, b) {
         (NodeWord::All, other) | (other, NodeWord::All) => Some(other),
         (NodeWord::Followers, one @ NodeWord::One(NodeSelector::Follower))
         | (one @ NodeWord::One(NodeSelector::Follower), NodeWord::Followers) => Some(one),
         _ => (a == b).then_some(a),
     };
-    { pairs }.find_map(both)
+    a.0.iter()
+        .find_map(|&a| b.0.iter().find_map(|&b| both(a, b)))
 }
 
 const LINK_KEYS: [&str; 3] = ["from", "to", "between"];
@@ -248,8 +250,7 @@ fn links_of(reader: &mut FileReader<'_>, table: &TomlTable<'_>) -> Option<Links>
             let pair = reader.array(between, "two nodes such as [\"S1\", \"S2\"]")?;
             let [a, b] = pair else {
                 let message = format!("`between` has {} nodes; name two", pair.len());
-                reader.error(between.span().start, message);
-                return None;
+                return reader.refuse(between, message);
             };
             let (one, other) = (reader.several(a), reader.several(b));
             let (one, other) = (one?, other?);
@@ -273,7 +274,7 @@ fn link_keys(links: &Links) -> TomlKeys {
             keys.put("from", several(from));
             keys.put("to", several(to));
         }
-        Links::Between(a, b) => keys.put("between", array(&[several(a), several(b)])),
+        Links::Between(a, b) => keys.put("between", array([a, b].map(several))),
     }
     keys
 }
@@ -288,8 +289,7 @@ fn check_ends(
     let is_single = matches!(a.0.as_slice(), [NodeWord::One(_)]);
     if a == b && is_single {
         let message = format!("a node has no link to itself; name another than {b}");
-        reader.error(at.span().start, message);
-        return None;
+        return reader.refuse(at, message);
     }
     Some(())
 }
@@ -330,23 +330,19 @@ fn delay_text(filter: &InFlight, by: Span) -> String {
 }
 
 fn filter(reader: &mut FileReader<'_>, table: &TomlTable<'_>) -> InFlight {
-    let mut filter = InFlight::default();
-    reader.set(&mut filter.kind, table.get("kind"), |reader, value| {
-        let known = MessageKind::ALL.map(|kind| (kind.name(), Some(kind)));
-        reader.choice(value, "message kind", &known)
-    });
-    filter.from = table.get("from").and_then(|value| reader.several(value));
-    filter.to = table.get("to").and_then(|value| reader.several(value));
-    reader.set(&mut filter.nth, table.get("nth"), |reader, value| {
-        let nth = reader.integer(value, 1..=u32::MAX.into())?;
-        Some(u32::try_from(nth).ok().and_then(NonZeroU32::new))
-    });
-    reader.set(
-        &mut filter.optional,
-        table.get("optional"),
-        FileReader::boolean,
-    );
-    filter
+    let kind = table
+        .get("kind")
+        .and_then(|kind| reader.choice(kind, "message kind", &MessageKind::ALL, MessageKind::name));
+    let nth = table
+        .get("nth")
+        .and_then(|nth| reader.integer(nth, 1..=u32::MAX.into()));
+    InFlight {
+        kind,
+        from: table.get("from").and_then(|value| reader.several(value)),
+        to: table.get("to").and_then(|value| reader.several(value)),
+        nth: nth.and_then(|nth| NonZeroU32::new(nth as u32)),
+        optional: reader.flag(table, "optional"),
+    }
 }
 
 fn in_flight_keys(filter: &InFlight) -> TomlKeys {
@@ -418,23 +414,22 @@ pub(super) fn is_reset(
     example: &str,
 ) -> Option<bool> {
     let gives = keys.iter().any(|key| table.get(key).is_some());
-    let (byte, wrong) = match (table.get("reset"), gives) {
-        (None, true) => return Some(false),
-        (Some(reset), false) => return reader.only_true(reset, "reset").map(|()| true),
-        (None, false) if !table.is_understood => return None,
-        (Some(reset), true) => {
-            let message = "`reset` takes away what this gives; keep one of them";
-            (reset.span().start, message.to_owned())
-        }
+    match (table.get("reset"), gives) {
+        (None, true) => Some(false),
+        (Some(reset), false) => reader.only_true(reset, "reset").map(|()| true),
+        (Some(reset), true) => reader.refuse(
+            reset,
+            "`reset` takes away what this gives; keep one of them",
+        ),
+        (None, false) if !table.is_understood => None,
         (None, false) => {
             let message = format!(
                 "this changes nothing; name {example}, or `reset = true` to take back what was changed before"
             );
-            (table.byte(), message)
+            reader.error(table.byte(), message);
+            None
         }
-    };
-    reader.error(byte, wrong);
-    None
+    }
 }
 
 fn proxy(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Verb> {
@@ -492,11 +487,10 @@ fn load_text(load: &LoadConfig) -> String {
 /// Reads a rate in operations per second, and returns the mean time between two operations.
 fn interval(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Span> {
     let what = "operations a second, at most 1000000 and at least one a day";
-    let micros = |rate: f64| (1e6 / rate).round();
-    let rate = reader.number(value, what, |rate| {
-        rate > 0.0 && rate <= 1e6 && micros(rate) <= MAX_DURATION.as_micros() as f64
-    })?;
-    Some(Span(micros(rate) as u64))
+    reader.number(value, what, |rate| {
+        let interval = Span((1e6 / rate).round() as u64);
+        (rate > 0.0 && rate <= 1e6 && interval <= MAX_DURATION).then_some(interval)
+    })
 }
 
 fn chaos(reader: &mut FileReader<'_>, value: TomlValue<'_>, at: Time) -> Option<Verb> {
@@ -520,10 +514,9 @@ fn chaos_text(until: Time, seed: Option<u64>) -> String {
 }
 
 fn stop(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Verb> {
-    let known = [Activity::Load, Activity::Chaos].map(|activity| (activity.name(), activity));
-    reader
-        .choice(value, "thing to stop", &known)
-        .map(Verb::Stop)
+    let all = [Activity::Load, Activity::Chaos];
+    let activity = reader.choice(value, "thing to stop", &all, Activity::name);
+    activity.map(Verb::Stop)
 }
 
 /// The end of a load or a chaos. An end after [`MAX_DURATION`] is left out: no file runs that long.
@@ -531,16 +524,11 @@ fn end_text(until: Time) -> Option<String> {
     (until <= Time::ZERO + MAX_DURATION).then(|| at(until))
 }
 
-/// A load or a chaos without `until` continues until it is stopped.
+/// Reads the end of a load or a chaos that begins at `at`. Without `until`, it continues until it is stopped.
 fn end_or_endless(reader: &mut FileReader<'_>, table: &TomlTable<'_>, at: Time) -> Option<Time> {
-    match table.get("until") {
-        Some(value) => end(reader, value, at),
-        None => Some(ENDLESS),
-    }
-}
-
-/// Reads an end, which must be later than the beginning `at`.
-fn end(reader: &mut FileReader<'_>, value: TomlValue<'_>, at: Time) -> Option<Time> {
+    let Some(value) = table.get("until") else {
+        return Some(ENDLESS);
+    };
     let span = reader.span(value)?;
     let until = Time::ZERO + span;
     if until <= at {
@@ -548,8 +536,7 @@ fn end(reader: &mut FileReader<'_>, value: TomlValue<'_>, at: Time) -> Option<Ti
             "this ends at {span}, but begins at {}; let `until`, a time of the run, be later",
             at.since(Time::ZERO)
         );
-        reader.error(value.span().start, message);
-        return None;
+        return reader.refuse(value, message);
     }
     Some(until)
 }

@@ -2,6 +2,7 @@
 
 use toml::de::DeValue;
 
+use crate::joined::joined;
 use crate::scenario::settings::SETTINGS;
 
 use super::lookalike::is_invisible;
@@ -15,17 +16,13 @@ const MAX_GUESSED: usize = 64;
 
 /// The beginning of `text`, on one line.
 pub(super) fn clip(text: &str) -> String {
-    let mut shown: String = text
-        .chars()
-        .take(MAX_QUOTED)
-        .flat_map(|c| -> Box<dyn Iterator<Item = char>> {
-            if c.is_control() || is_invisible(c) {
-                Box::new(c.escape_default())
-            } else {
-                Box::new(std::iter::once(c))
-            }
-        })
-        .collect();
+    let mut shown = String::new();
+    for c in text.chars().take(MAX_QUOTED) {
+        match c.is_control() || is_invisible(c) {
+            true => shown.extend(c.escape_default()),
+            false => shown.push(c),
+        }
+    }
     if text.chars().nth(MAX_QUOTED).is_some() {
         shown.push('…');
     }
@@ -45,16 +42,19 @@ pub(super) fn found(value: &DeValue<'_>) -> String {
     }
 }
 
+pub(super) fn instead_of(expected: &str, value: &DeValue<'_>) -> String {
+    format!("expected {expected}, found {}", found(value))
+}
+
 /// The words as "`a`, `b` or `c`". Each stands between two `mark`s; `last` is the conjunction.
-pub(super) fn list<'w>(words: impl IntoIterator<Item = &'w str>, mark: char, last: &str) -> String {
-    let words: Vec<String> = words
-        .into_iter()
-        .map(|word| format!("{mark}{word}{mark}"))
-        .collect();
-    match words.as_slice() {
+pub(super) fn list(words: &[&str], mark: char, last: &str) -> String {
+    match words {
         [] => "nothing".to_owned(),
-        [only] => only.clone(),
-        [first @ .., end] => format!("{} {last} {end}", first.join(", ")),
+        [only] => format!("{mark}{only}{mark}"),
+        [first @ .., end] => {
+            let first = first.join(&format!("{mark}, {mark}"));
+            format!("{mark}{first}{mark} {last} {mark}{end}{mark}")
+        }
     }
 }
 
@@ -70,39 +70,26 @@ pub(super) fn right_place(key: &str, place: &str) -> Option<String> {
     if super::TOP_LEVEL_KEYS.contains(&key) {
         return Some("above the first table".to_owned());
     }
-    let mut tables = SETTINGS.iter().filter(|setting| setting.key == key);
-    if let Some(first) = tables.next() {
-        let others = tables.map(|setting| setting.table);
-        let tables: Vec<_> = std::iter::once(first.table)
-            .chain(others)
-            .map(|table| format!("[{table}]"))
-            .collect();
-        return Some(format!("under {}", tables.join(" or ")));
+    let settings = SETTINGS.iter().filter(|setting| setting.key == key);
+    let tables = joined(settings.map(|setting| setting.table), "] or [");
+    if !tables.is_empty() {
+        return Some(format!("under [{tables}]"));
     }
-    let verbs = verbs::VERBS.map(|(name, _)| name);
-    let mut of_steps = { steps::TIME_KEYS.into_iter() }
-        .chain([steps::CARDS_ONLY])
-        .chain(verbs);
-    let is_of_steps = !place.starts_with("in [") && of_steps.any(|known| known == key);
+    let is_known =
+        steps::TIME_KEYS.contains(&key) || key == steps::CARDS_ONLY || verbs::NAMES.contains(&key);
+    let is_of_steps = is_known && !place.starts_with("in [");
     is_of_steps.then(|| "in a [[step]]".to_owned())
 }
 
 /// The known word that differs least from `word`, if it is similar enough.
-pub(super) fn guess<'w>(word: &str, known: impl IntoIterator<Item = &'w str>) -> Option<&'w str> {
+pub(super) fn guess<'w>(word: &str, known: &[&'w str]) -> Option<&'w str> {
     if word.len() > MAX_GUESSED {
         return None;
     }
-    known
-        .into_iter()
-        .map(|candidate| {
-            (
-                distance(&word.to_ascii_lowercase(), &candidate.to_ascii_lowercase()),
-                candidate,
-            )
-        })
-        .filter(|&(distance, candidate)| distance <= candidate.chars().count().min(9) / 3)
-        .min_by_key(|&(distance, _)| distance)
-        .map(|(_, candidate)| candidate)
+    let word = word.to_ascii_lowercase();
+    let apart = |candidate: &&str| distance(&word, &candidate.to_ascii_lowercase());
+    let is_near = |candidate: &&str| apart(candidate) <= candidate.chars().count().min(9) / 3;
+    known.iter().copied().filter(is_near).min_by_key(apart)
 }
 
 /// The Levenshtein distance: the number of characters to insert, remove or replace.
@@ -126,7 +113,7 @@ mod tests {
 
     #[test]
     fn a_typo_is_guessed_and_another_word_is_not() {
-        let known = ["latency", "loss", "duplicate", "at", "S1"];
+        let known = &["latency", "loss", "duplicate", "at", "S1"];
         assert_eq!(guess("latncy", known), Some("latency"));
         assert_eq!(guess("Loss", known), Some("loss"));
         assert_eq!(guess("delay", known), None);

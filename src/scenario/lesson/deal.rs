@@ -29,12 +29,8 @@ pub fn deal(scenario: &Scenario, seed: u64) -> Scenario {
 /// The numbers from 1 to `count` in an order that depends on the seed. Seed 1, which most files have, keeps the order.
 fn names(count: usize, seed: u64) -> Vec<usize> {
     let mut names: Vec<_> = (1..=count).collect();
-    if seed == 1 {
-        return names;
-    }
-    let mut random = Stream::new(seed, "names", 0);
-    for last in (1..count).rev() {
-        names.swap(last, random.below(last as u64 + 1) as usize);
+    if seed != 1 {
+        Stream::new(seed, "names", 0).shuffle(&mut names);
     }
     names
 }

@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use crate::joined::joined;
 use crate::raft::Span;
 use crate::scenario::script::{Step, Verb};
 
@@ -37,7 +38,7 @@ impl fmt::Display for Likeness {
             .iter()
             .take(3)
             .map(|step| format!("{} at {}", step.verb, step.at));
-        let named = named.collect::<Vec<_>>().join(", ");
+        let named = joined(named, ", ");
         let more = if steps.len() > 3 { ", ..." } else { "" };
         write!(f, "{} steps {how} ({named}{more})", steps.len())
     }

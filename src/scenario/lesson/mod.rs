@@ -26,13 +26,13 @@ pub use grade::{Graded, grade};
 pub use likeness::{Likeness, likeness};
 pub use phrase::{Phrase, Placeholders};
 pub use play::{OpenCard, SettledQuestion, achieved, open, play_what_if, reached, settle, solve};
-pub use recap::{CardMoment, POINTS, Point, Recaps};
+pub use recap::{CardMoment, POINTS, RecapPoint, Recaps};
 pub use search::{Keywords, Query};
 
 #[doc(hidden)]
 pub use self::{
     AllowedVerbs as May, CourseLesson as Volume, OpenCard as Open, Placeholders as Names,
-    SettledQuestion as Settled,
+    RecapPoint as Point, SettledQuestion as Settled,
 };
 
 use crate::raft::{LogIndex, NodeId, Time};

@@ -44,7 +44,7 @@ impl CardMoment {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Point {
+pub struct RecapPoint {
     pub lesson: String,
     pub card: String,
     pub moment: CardMoment,
@@ -55,9 +55,9 @@ pub struct Point {
 /// The content of `course/recaps.toml`.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Recaps {
-    path: Vec<Point>,
+    path: Vec<RecapPoint>,
     /// A point belongs to the chapter of its lesson.
-    chapters: Vec<Point>,
+    chapters: Vec<RecapPoint>,
 }
 
 impl Recaps {
@@ -73,7 +73,7 @@ impl Recaps {
                     Some("what-if") => CardMoment::WhatIf,
                     Some(_) => return None,
                 };
-                Some(Point {
+                Some(RecapPoint {
                     lesson: lesson.to_owned(),
                     card: card.to_owned(),
                     moment,
@@ -89,7 +89,7 @@ impl Recaps {
 
     /// The points of a recap, each with `true` if it is about a missed question. Those come first and push others out.
     /// `missed` has the ids of a lesson and a card.
-    pub fn points(&self, part: Part, missed: &[(&str, &str)]) -> Vec<(Point, bool)> {
+    pub fn points(&self, part: Part, missed: &[(&str, &str)]) -> Vec<(RecapPoint, bool)> {
         let written = match part {
             Part::Path => &self.path,
             Part::Chapter(_) => &self.chapters,
@@ -99,7 +99,7 @@ impl Recaps {
             for &(lesson, card) in missed.iter().filter(|(id, _)| *id == lesson.id) {
                 let mut all = written.iter().chain(&self.chapters);
                 let own = all.find(|point| point.lesson == lesson && point.card == card);
-                let point = own.cloned().unwrap_or_else(|| Point {
+                let point = own.cloned().unwrap_or_else(|| RecapPoint {
                     lesson: lesson.to_owned(),
                     card: card.to_owned(),
                     moment: CardMoment::Outcome,

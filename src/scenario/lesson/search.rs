@@ -1,6 +1,7 @@
 //! Finds lessons of the course by the words that people use for their subject.
 
 use crate::catalogue::Lang;
+use crate::joined::joined;
 
 use super::guide::{entries, phrase, string};
 use super::{Lesson, Phrase};
@@ -53,7 +54,7 @@ fn fold(text: &str) -> String {
         let singular = word.strip_suffix('s').filter(|rest| rest.len() > 2);
         singular.unwrap_or(word)
     });
-    words.collect::<Vec<_>>().join(" ")
+    joined(words, " ")
 }
 
 /// The content of `course/keywords.toml`.

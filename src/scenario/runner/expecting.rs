@@ -1,5 +1,6 @@
 //! Checks the expectations of a scenario, at once or over a period.
 
+use crate::joined::joined;
 use crate::raft::Time;
 use crate::scenario::expect;
 use crate::scenario::script::{Expectation, Verb};
@@ -89,7 +90,7 @@ impl Run {
         let periods = periods
             .into_iter()
             .filter_map(|(word, span)| Some(format!("{word} {}", span?)));
-        let when = format!(" ({})", periods.collect::<Vec<_>>().join(", "));
+        let when = format!(" ({})", joined(periods, ", "));
         let before = self.failures.len();
         self.check_at(at, expectation, &when);
         if self.failures.len() == before {

@@ -41,12 +41,10 @@ impl Replayer<'_> {
     }
 
     fn previous_state(&self, id: NodeId) -> Option<PreviousState> {
-        let node = self.world.server(id)?.node()?;
+        let server = self.world.server(id)?;
+        let node = server.node()?;
         Some(PreviousState {
-            hard_state: HardState {
-                current_term: node.current_term(),
-                voted_for: node.voted_for(),
-            },
+            hard_state: server.hard_state(),
             role: node.observed_role(),
             commit: node.commit_index(),
             configuration: *node.configuration(),

@@ -1,11 +1,10 @@
-//! The initial state of a world: the servers' clocks and the content of their disks.
+//! The initial state of a world: the content of the servers' disks.
 
 use std::sync::Arc;
 
 use crate::kv::{Command, Operation, SharedCommand};
-use crate::raft::{Entry, HardState, LogIndex, NodeId, Payload, Persistent, Term, Time};
-use crate::sim::clock::{ClockRate, ServerClock};
-use crate::sim::config::Config;
+use crate::raft::{Entry, HardState, LogIndex, Payload, Persistent, Term, Time};
+use crate::sim::StartState;
 
 use super::World;
 
@@ -44,15 +43,7 @@ impl World {
     }
 }
 
-pub(super) fn starting_clock(config: &Config, id: NodeId) -> ServerClock {
-    let start = config.start_of(id);
-    ServerClock::new(start.map_or(ClockRate::TRUE, |start| start.clock))
-}
-
-pub(super) fn starting_state(config: &Config, id: NodeId) -> Persistent<SharedCommand> {
-    let Some(start) = config.start_of(id) else {
-        return Persistent::default();
-    };
+pub(super) fn starting_state(start: &StartState) -> Persistent<SharedCommand> {
     let mut changes = start.configurations.iter().copied().peekable();
     let entries = (1..).map(LogIndex).zip(&start.log).map(|(index, &term)| {
         match changes.next_if(|(at, _)| *at == index) {

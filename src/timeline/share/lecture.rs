@@ -153,10 +153,8 @@ fn shared(run: RunScript, ticks: &mut u64) -> Shared {
         }
     };
     let stops = run.stops.into_iter().map(stop).collect();
-    let first = run.branches[0].clone();
-    let title = Some(line(&first.title)).filter(|title| title != LIVE_TITLE);
+    let title = Some(line(&run.branches[0].title)).filter(|title| title != LIVE_TITLE);
     let mut shared = Shared {
-        branches: run.branches,
         speed: run.speed.unwrap_or(AUTOMATIC),
         presentation: Some(Presentation {
             is_shown: false,
@@ -164,7 +162,7 @@ fn shared(run: RunScript, ticks: &mut u64) -> Shared {
             panel: run.view,
             stops,
         }),
-        ..Shared::of(first)
+        ..Shared::of_branches(run.branches)
     };
     shared.go_to_stop(0);
     shared

@@ -74,8 +74,12 @@ pub struct Shared {
 impl Shared {
     /// A run of `scenario`, shown at its start.
     pub fn of(scenario: Scenario) -> Self {
+        Self::of_branches(vec![scenario])
+    }
+
+    fn of_branches(branches: Vec<Scenario>) -> Self {
         Self {
-            branches: vec![scenario],
+            branches,
             ends: Vec::new(),
             shown: 0,
             tick: 0,

@@ -1,6 +1,7 @@
 //! Writes and reads the view in a link: the shown moment, the speed, the selection, and marks that scenario files lack.
 //! Each line is a name, ` = `, and a number or a text.
 
+use crate::joined::joined;
 use crate::raft::{NodeId, Time};
 use crate::scenario::{Scenario, Step};
 
@@ -51,8 +52,8 @@ pub(super) fn write(shared: &Shared) -> String {
 /// words.
 pub(super) fn one_line(text: &str, max_chars: usize) -> Option<String> {
     let words = text.split(|c: char| c.is_whitespace() || c.is_control());
-    let words: Vec<_> = words.filter(|word| !word.is_empty()).collect();
-    let line: String = words.join(" ").chars().take(max_chars).collect();
+    let line = joined(words.filter(|word| !word.is_empty()), " ");
+    let line: String = line.chars().take(max_chars).collect();
     (!line.is_empty()).then_some(line)
 }
 
@@ -99,15 +100,8 @@ impl BranchMarks {
 pub(super) fn read(text: &str) -> Result<(Shared, BranchMarks), ShareError> {
     let mut marks = BranchMarks::default();
     let mut shared = Shared {
-        branches: Vec::new(),
-        ends: Vec::new(),
-        shown: 0,
-        tick: 0,
-        at: Time::ZERO,
         speed: 1.0,
-        selected: None,
-        student: None,
-        presentation: None,
+        ..Shared::of_branches(Vec::new())
     };
     for line in text.lines() {
         let (name, value) = line.split_once(" = ").ok_or(ShareError::Damaged)?;

@@ -2,34 +2,25 @@
 //! each message or leg. A leg is one hop of an operation or its answer between client, proxy and node.
 
 use crate::catalogue::Lang;
-use crate::sim::{
-    Flight, Happening, Host, Leg, LegEnd, LegLoad, MessageHead, OperationStep, Says, Server, World,
-};
+use crate::sim::{Flight, Happening, Host, Leg, LegLoad, MessageHead, Says, World};
 use crate::sorted::{SortedMap, sort_by_key};
 use crate::timeline::mark::appearance;
 use crate::why::Say;
 use crate::words;
 
-use super::{Cargo, End, Line, Point, Sign};
+use super::{Cargo, DiagramLine, End, Point, Sign};
 
 #[derive(Clone, Default, Debug)]
 pub(super) struct DiagramBuilder {
     pub(super) lang: Lang,
     pub(super) points: Vec<Point>,
-    pub(super) lines: Vec<Line>,
+    pub(super) lines: Vec<DiagramLine>,
     /// The index in `lines` of each message in flight, by its id. `legs` has the same for legs.
     messages: SortedMap<u64, usize>,
     legs: SortedMap<u64, usize>,
     /// The index in `points` of each host's latest point.
     last: SortedMap<Host, u32>,
     has_begun: bool,
-}
-
-/// The part of an event that affects one host. It becomes one point.
-struct HostEvent {
-    host: Host,
-    sign: Sign,
-    texts: Vec<String>,
 }
 
 impl DiagramBuilder {
@@ -64,13 +55,19 @@ impl DiagramBuilder {
     /// Adds the points and lines of the world's last event.
     pub(super) fn event(&mut self, world: &World) {
         let first = self.points.len();
-        for part in parts(world, self.lang) {
+        for part in words::by_host(world, self.lang) {
+            let signs = part.happenings.iter().map(|it| appearance(it).0);
+            let least = if part.has_leg {
+                Sign::Plain
+            } else {
+                Sign::Silent
+            };
             let place = self.points.len() as u32;
             self.points.push(Point {
                 event: world.events(),
                 at: world.now(),
                 host: part.host,
-                sign: part.sign,
+                sign: signs.fold(least, Sign::max),
                 text: part.texts.join("; ").into(),
                 before: self.last.insert(part.host, place),
             });
@@ -98,7 +95,7 @@ impl DiagramBuilder {
         match happening {
             Happening::Sent(head) | Happening::Duplicated(head) => {
                 self.messages.insert(head.id, self.lines.len());
-                self.lines.push(Line {
+                self.lines.push(DiagramLine {
                     departure: self.point(first, Host::Node(head.from)),
                     ..sent(head, world, self.lang)
                 });
@@ -109,7 +106,7 @@ impl DiagramBuilder {
                 let departure = first.and_then(|&line| self.lines[line].departure);
                 let told = words::tell(happening, world);
                 self.messages.insert(head.id, self.lines.len());
-                self.lines.push(Line {
+                self.lines.push(DiagramLine {
                     departure,
                     text: told.map_or_else(Box::default, |told| told.text(self.lang).into()),
                     ..sent(head, world, self.lang)
@@ -140,7 +137,7 @@ impl DiagramBuilder {
         if let Some(line) = of_leg(leg, world, self.lang) {
             self.legs.insert(leg.id, self.lines.len());
             let departure = self.point(first, line.from);
-            self.lines.push(Line { departure, ..line });
+            self.lines.push(DiagramLine { departure, ..line });
         }
     }
 
@@ -148,19 +145,19 @@ impl DiagramBuilder {
         let Some(line) = self.legs.remove(&leg.id) else {
             return;
         };
-        let point = Host::at(leg.to, leg, world).and_then(|host| self.point(first, host));
+        let point = Host::receiving(leg, world).and_then(|host| self.point(first, host));
         let line = &mut self.lines[line];
         line.due = line.due.max(world.now());
-        line.end = match point.filter(|_| has_arrived(leg, world)) {
+        line.end = match point {
             Some(point) => End::Received(point),
             None => End::Lost(world.now(), None),
         };
     }
 }
 
-fn of_message(flight: &Flight, world: &World, lang: Lang) -> Line {
+fn of_message(flight: &Flight, world: &World, lang: Lang) -> DiagramLine {
     let head = flight.head();
-    Line {
+    DiagramLine {
         sent: flight.sent(),
         due: flight.arrives(),
         ..sent(&head, world, lang)
@@ -168,9 +165,9 @@ fn of_message(flight: &Flight, world: &World, lang: Lang) -> Line {
 }
 
 /// The line of a message that leaves now.
-fn sent(head: &MessageHead, world: &World, lang: Lang) -> Line {
+fn sent(head: &MessageHead, world: &World, lang: Lang) -> DiagramLine {
     let is_heartbeat = matches!(head.says, Says::AppendEntries { entries: 0, .. });
-    Line {
+    DiagramLine {
         id: head.id,
         cargo: Cargo::Message {
             kind: head.kind(),
@@ -187,8 +184,8 @@ fn sent(head: &MessageHead, world: &World, lang: Lang) -> Line {
     }
 }
 
-fn of_leg(leg: &Leg, world: &World, lang: Lang) -> Option<Line> {
-    Some(Line {
+fn of_leg(leg: &Leg, world: &World, lang: Lang) -> Option<DiagramLine> {
+    Some(DiagramLine {
         id: leg.id,
         cargo: Cargo::Operation {
             number: leg.operation,
@@ -202,59 +199,4 @@ fn of_leg(leg: &Leg, world: &World, lang: Lang) -> Option<Line> {
         end: End::UnderWay,
         text: words::leg_words(leg, world, false, lang)?.into(),
     })
-}
-
-fn has_arrived(leg: &Leg, world: &World) -> bool {
-    match leg.to {
-        LegEnd::Node(node) => world.server(node).is_some_and(Server::is_up),
-        LegEnd::Client | LegEnd::Proxy => true,
-    }
-}
-
-/// Splits the world's last event by host.
-fn parts(world: &World, lang: Lang) -> Vec<HostEvent> {
-    let mut parts = Vec::new();
-    for leg in world.ended_legs() {
-        if has_arrived(leg, world) {
-            let host = Host::at(leg.to, leg, world);
-            let told = words::leg_words(leg, world, true, lang);
-            tell(&mut parts, host, Sign::Plain, told);
-        }
-    }
-    for happening in world.happenings() {
-        let host = Host::of(happening, world);
-        let told = match happening {
-            // The legs have these texts.
-            Happening::Operation {
-                step: OperationStep::Tried { .. } | OperationStep::Answered(_),
-                ..
-            } => None,
-            _ => words::tell(happening, world).map(|told| told.text(lang)),
-        };
-        tell(&mut parts, host, appearance(happening).0, told);
-    }
-    for leg in world.departed_legs() {
-        let host = Host::at(leg.from, leg, world);
-        let told = words::leg_words(leg, world, false, lang);
-        tell(&mut parts, host, Sign::Plain, told);
-    }
-    parts
-}
-
-fn tell(parts: &mut Vec<HostEvent>, host: Option<Host>, sign: Sign, text: Option<String>) {
-    let Some(host) = host else {
-        return;
-    };
-    let place = parts.iter().position(|part| part.host == host);
-    let place = place.unwrap_or_else(|| {
-        parts.push(HostEvent {
-            host,
-            sign,
-            texts: Vec::new(),
-        });
-        parts.len() - 1
-    });
-    let part = &mut parts[place];
-    part.sign = part.sign.max(sign);
-    part.texts.extend(text);
 }

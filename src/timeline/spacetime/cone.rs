@@ -28,10 +28,9 @@ impl SpaceTime {
     /// The cone of the line with this index. It is empty if there is no such line.
     pub fn cone_of_line(&self, line: usize) -> Cone {
         let mut cone = self.empty_cone();
-        let Some(line) = self.lines().get(line).map(|found| (line, found)) else {
+        let (index, Some(line)) = (line, self.lines().get(line)) else {
             return cone;
         };
-        let (index, line) = line;
         if let Some(departure) = line.departure {
             self.add_past(departure, &mut cone);
         }
@@ -90,7 +89,7 @@ impl SpaceTime {
         let points = self.points();
         let mut is_future = vec![false; points.len()];
         is_future[point] = true;
-        let departure_of = |&(_, line): &(usize, &super::Line)| line.departure;
+        let departure_of = |&(_, line): &(usize, &super::DiagramLine)| line.departure;
         let lines = self.lines().iter().enumerate();
         let mut lines = lines
             .filter(|line| departure_of(line) >= Some(point))

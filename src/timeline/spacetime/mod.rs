@@ -1,6 +1,6 @@
 //! Collects the data of a space-time diagram for a stretch of time on one branch, by replaying it
 //! from a checkpoint. A host is a node, a client or the proxy between them. A [`Point`] is the
-//! effect of one event on one host, and a [`Line`] is a message from one host to another.
+//! effect of one event on one host, and a [`DiagramLine`] is a message from one host to another.
 //!
 //! Causality is Lamport's happened-before relation: each point of a host follows the previous one,
 //! and receiving follows sending. Both lead forward in time, so no causal path between two points
@@ -17,6 +17,9 @@ use crate::sim::{Host, LossCause};
 use super::branch::Branch;
 
 pub use cone::Cone;
+
+#[doc(hidden)]
+pub use DiagramLine as Line;
 
 use builder::DiagramBuilder;
 
@@ -116,7 +119,7 @@ pub enum End {
 
 /// A message between nodes, or one hop of a client's operation.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Line {
+pub struct DiagramLine {
     /// Messages and hops are numbered separately.
     pub id: u64,
     pub cargo: Cargo,
@@ -214,7 +217,7 @@ impl SpaceTime {
     }
 
     /// In order of sending.
-    pub fn lines(&self) -> &[Line] {
+    pub fn lines(&self) -> &[DiagramLine] {
         &self.builder.lines
     }
 }
@@ -226,7 +229,7 @@ impl Point {
     }
 }
 
-impl Line {
+impl DiagramLine {
     /// The time at which the line was received or lost; `None` while it is under way.
     pub fn ended(&self, points: &[Point]) -> Option<Time> {
         match self.end {

@@ -256,11 +256,7 @@ impl FieldReader {
             self.wrong(field, "a list of nodes");
         }
         let (voters, outgoing) = lists?;
-        Some(PrintedMembers {
-            voters,
-            outgoing,
-            learners: learning?,
-        })
+        Some([voters, outgoing, learning?])
     }
 
     /// Returns 0 after an error.

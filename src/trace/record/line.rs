@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use crate::export::json;
-use crate::raft::{HardState, LogIndex, NodeId, NodeSet, ObservedRole, Term};
+use crate::raft::{LogIndex, NodeId, NodeSet, ObservedRole, Term};
 use crate::sim::{MessageHead, Server, World};
 
 use super::WrittenState;
@@ -60,16 +60,13 @@ pub(super) fn line(
     message: Option<&MessageHead>,
     out: &mut String,
 ) {
-    let HardState {
-        current_term,
-        voted_for,
-    } = written.hard_state;
+    let state = written.hard_state;
     let event = EventJson {
         name,
         nid: id.number().to_string(),
         state: StateJson {
-            term: current_term,
-            vote: voted_for.map_or(0, NodeId::number).to_string(),
+            term: state.current_term,
+            vote: state.voted_for.map_or(0, NodeId::number).to_string(),
             commit: written.commit,
         },
         role: match written.role {

@@ -11,6 +11,7 @@ mod texts;
 use std::fmt;
 
 use crate::catalogue::{Lang, fill};
+use crate::joined::joined;
 use crate::raft::{Configuration, NodeId, NodeSet, Rule, VoteRefusal};
 
 use super::count::{Count, Needs};
@@ -30,8 +31,8 @@ impl Why {
         if self.wrong.is_correct() {
             return said;
         }
-        let names: Vec<String> = self.wrong.iter().map(|mutant| mutant.to_string()).collect();
-        said + &fill(SharedTexts::new(lang).wrong(), &[&names.join(", ")])
+        let names = joined(self.wrong.iter(), ", ");
+        said + &fill(SharedTexts::new(lang).wrong(), &[&names])
     }
 }
 

@@ -6,19 +6,13 @@ mod until;
 mod wrong;
 
 use super::parse;
-use crate::scenario::{Scenario, Verb};
+use crate::scenario::Scenario;
 
 fn right(text: &str) -> Scenario {
     match parse(text) {
         Ok(scenario) => scenario,
         Err(errors) => panic!("{text}\n{}", shown(&errors)),
     }
-}
-
-/// The verb of a step in a cluster of five.
-fn verb(step: &str) -> Verb {
-    let mut scenario = right(&format!("title = \"t\"\n[[step]]\n{step}"));
-    scenario.steps.remove(0).verb
 }
 
 /// The errors of `text`, one in each line.

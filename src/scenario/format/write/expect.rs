@@ -1,10 +1,12 @@
 //! Writes expectations as inline tables.
 
+use std::sync::Arc;
+
 use crate::raft::{LogIndex, Term};
 use crate::scenario::script::{ByNode, Expectation, ExpectedLeader, Fact, OpCounts};
 
 use crate::scenario::format::values::{
-    TomlKeys, array, braces, client, duration, group, one, text,
+    TomlKeys, array, braces, client, duration, group, one, pair, text,
 };
 
 pub(in crate::scenario::format) fn expectation(
@@ -33,8 +35,8 @@ fn fact(fact: &Fact, clients: &[String]) -> (&'static str, String) {
         }
         Fact::Log(logs) => ("log", each(logs, |log| array(log))),
         Fact::Entry(entries) => {
-            let term = |(index, term): &(LogIndex, Term)| format!("{index} = {term}");
-            let terms = |pairs: &Vec<_>| braces(&pairs.iter().map(term).collect::<Vec<_>>());
+            let term = |(index, term): &(LogIndex, Term)| pair(index, term);
+            let terms = |pairs: &Vec<_>| braces(pairs.iter().map(term));
             ("entry", each(entries, terms))
         }
         Fact::Snapshot(indices) => ("snapshot", each(indices, ToString::to_string)),
@@ -65,16 +67,11 @@ fn leader(leader: ExpectedLeader) -> String {
 
 /// An inline table with nodes as keys.
 fn each<T>(nodes: &ByNode<T>, shown: impl Fn(&T) -> String) -> String {
-    let pairs = nodes.iter();
-    let pairs = pairs.map(|(who, what)| format!("{who} = {}", shown(what)));
-    braces(&pairs.collect::<Vec<_>>())
+    braces(nodes.iter().map(|(who, what)| pair(who, &shown(what))))
 }
 
-fn values(pairs: &[(impl AsRef<str>, impl AsRef<str>)]) -> String {
-    let pairs = pairs.iter();
-    let pairs =
-        pairs.map(|(key, value)| format!("{} = {}", text(key.as_ref()), text(value.as_ref())));
-    braces(&pairs.collect::<Vec<_>>())
+fn values(pairs: &[(Arc<str>, Arc<str>)]) -> String {
+    braces(pairs.iter().map(|it| pair(&text(&it.0), &text(&it.1))))
 }
 
 fn ops(counts: OpCounts) -> String {

@@ -117,7 +117,7 @@ fn node(start: &StartState) -> TomlKeys {
     keys.put_unless("term", start.term, least, |term| term.to_string());
     keys.put_some("voted_for", start.voted_for.map(named));
     if !start.log.is_empty() {
-        keys.put("log", array(&log(start)));
+        keys.put("log", array(log(start)));
     }
     keys.put_unless("commit", start.commit.0, 0, |commit| commit.to_string());
     keys.put_unless("clock", start.clock, ClockRate::TRUE, |rate| {
@@ -129,10 +129,10 @@ fn node(start: &StartState) -> TomlKeys {
 }
 
 /// The entries of a log: a term each, or a table for those that change the members.
-fn log(start: &StartState) -> Vec<String> {
+fn log(start: &StartState) -> impl Iterator<Item = String> {
     let mut changes = start.configurations.iter().peekable();
     let entries = (1..).map(LogIndex).zip(&start.log);
-    let entries = entries.map(|(index, term)| {
+    entries.map(move |(index, term)| {
         let Some((_, change)) = changes.next_if(|(at, _)| *at == index) else {
             return term.to_string();
         };
@@ -144,10 +144,9 @@ fn log(start: &StartState) -> Vec<String> {
             ("learners", change.learners()),
         ];
         for (key, nodes) in sets {
-            let named = nodes.iter().map(named).collect::<Vec<_>>();
-            keys.put_some(key, (!nodes.is_empty()).then(|| array(&named)));
+            let named = nodes.iter().map(named);
+            keys.put_some(key, (!nodes.is_empty()).then(|| array(named)));
         }
         keys.inline()
-    });
-    entries.collect()
+    })
 }

@@ -13,13 +13,11 @@ pub(in crate::scenario::format) fn table(
     path: &str,
     map: &DeTable<'_>,
 ) -> fmt::Result {
-    let (tables, values): (Vec<_>, Vec<_>) = entries(map)
-        .into_iter()
-        .partition(|(.., value)| is_tables(value));
-    for (name, _, value) in values {
-        writeln!(out, "{} = {}", key(name), inline(value.get_ref()))?;
+    let entries = entries(map);
+    for &entry in entries.iter().filter(|(.., value)| !is_tables(value)) {
+        writeln!(out, "{}", pair(entry))?;
     }
-    for (name, _, value) in tables {
+    for (name, _, value) in entries.iter().filter(|(.., value)| is_tables(value)) {
         let path = format!("{path}.{}", key(name));
         for item in value.get_ref().as_array().into_iter().flatten() {
             writeln!(out, "\n[[{path}]]")?;
@@ -29,6 +27,10 @@ pub(in crate::scenario::format) fn table(
         }
     }
     Ok(())
+}
+
+fn pair((name, _, value): (&str, usize, TomlValue<'_>)) -> String {
+    format!("{} = {}", key(name), inline(value.get_ref()))
 }
 
 fn is_tables(value: TomlValue<'_>) -> bool {
@@ -53,15 +55,7 @@ fn inline(value: &DeValue<'_>) -> String {
         DeValue::Float(number) => number.to_string(),
         DeValue::Boolean(truth) => truth.to_string(),
         DeValue::Datetime(time) => time.to_string(),
-        DeValue::Array(items) => {
-            let items = items.iter().map(|item| inline(item.get_ref()));
-            array(&items.collect::<Vec<_>>())
-        }
-        DeValue::Table(map) => {
-            let pairs = entries(map).into_iter();
-            let pairs = pairs
-                .map(|(name, _, value)| format!("{} = {}", key(name), inline(value.get_ref())));
-            braces(&pairs.collect::<Vec<_>>())
-        }
+        DeValue::Array(items) => array(items.iter().map(|item| inline(item.get_ref()))),
+        DeValue::Table(map) => braces(entries(map).into_iter().map(pair)),
     }
 }

@@ -19,15 +19,11 @@ fn shared_without_lines(mut shared: Shared) -> Shared {
 
 fn sharing(branches: Vec<Scenario>) -> Shared {
     Shared {
-        branches,
-        ends: Vec::new(),
-        shown: 0,
         tick: 1_234,
         at: Time(1_500_000),
         speed: 0.0125,
         selected: NodeId::new(3),
-        student: None,
-        presentation: None,
+        ..Shared::of_branches(branches)
     }
 }
 

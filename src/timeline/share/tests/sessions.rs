@@ -9,9 +9,9 @@ const SESSION_CHARS: usize = 2_000;
 const HOUR: u64 = 3_600_000_000;
 
 /// Draws the acts of a typical user.
-struct Person(Stream);
+struct TypicalUser(Stream);
 
-impl Person {
+impl TypicalUser {
     fn number(&mut self, from: u64, to: u64) -> u64 {
         from + self.0.below(to - from + 1)
     }
@@ -158,7 +158,7 @@ impl Person {
 fn an_hours_session_of_fifty_acts_on_two_branches_is_a_link_of_under_two_thousand_characters() {
     let mut lengths: Vec<_> = (0..61)
         .map(|seed| {
-            let shared = Person(Stream::new(seed, "person", 0)).session();
+            let shared = TypicalUser(Stream::new(seed, "person", 0)).session();
             encode(&shared).expect("it is small").len()
         })
         .collect();
