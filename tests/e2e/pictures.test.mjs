@@ -114,7 +114,7 @@ walk("a picture of each view is drawn alike by other programs", async (page) => 
     ["Cluster", [AMBER, VIOLET, INK], 'puts <i>&"=1 in its log'],
     ["Logs", [AMBER, VIOLET, INK], "x=1"],
     ["History", [INK], "c1"],
-    ["Space-time diagram", [AMBER, VIOLET, INK], "proxy"],
+    ["Space-time diagram", [VIOLET, INK], "proxy"],
     ["Comparison", [AMBER, VIOLET, INK], "S1"],
   ];
   for (const [name, colours, text] of views) {
@@ -137,6 +137,7 @@ walk("a picture of each view is drawn alike by other programs", async (page) => 
       return documentElement.textContent;
     }, content);
     assert(said.includes(text), `${name}: ${said}`);
+    if (name === "Space-time diagram") assert.match(said, /<i>…/, "a write has the stage's mark");
     if (name === "Cluster") assert.match(said, /Election.*Crash/, "the ribbon is in the picture");
     assert.doesNotMatch(content, /var\(|color-mix|<style|href|url\(["']?[^#]/);
     const browser = await drawn(page, svg);

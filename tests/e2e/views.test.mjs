@@ -97,13 +97,16 @@ walk("the logs follow their head at 10,000 entries, and mark what differs", asyn
   const differ = await entry(10_000).evaluateAll((all) => all.map((one) => /differs$/.test(one.title)));
   assert.deepEqual(differ, [false, false, true]);
   assert((await logs.getByRole("button").count()) < 200, "only what is in view is there");
-  await logs.getByRole("spinbutton", { name: words.goToIndex }).fill("5000");
+  await button(logs, "9998").click();
+  await hasFocus(logs.getByRole("spinbutton", { name: words.goToIndex }));
+  await page.keyboard.type("5000");
   await page.keyboard.press("Enter");
   await counts(entry(5_000), 3);
   await button(logs, "S2").click();
   await counts(logs.getByRole("img", { name: "commit", exact: true }), 1);
   await counts(entry(10_000), 0);
-  await button(page, words.jumpToHead).click();
+  await button(logs, "5000").click();
+  await button(logs.locator(":popover-open"), words.jumpToHead).click();
   await counts(entry(10_000), 3);
   // The arrows lead further than is in view, and the Tab key to one entry.
   await entry(10_000).nth(1).click();
@@ -112,6 +115,22 @@ walk("the logs follow their head at 10,000 entries, and mark what differs", asyn
     await hasFocus(entry(index).nth(1));
   }
   await counts(logs.locator(".entry[tabindex='0']"), 1);
+  await page.keyboard.press("ArrowRight");
+  await hasFocus(entry(9_970).nth(2));
+  await page.keyboard.press("Home");
+  await hasFocus(button(logs, "9970"));
+});
+
+walk("nine logs show whole writes, and a selected leader marks its beliefs in all of them", async (page) => {
+  await stand(page, 3_000_000, 'title = "T"\nnodes = 9\n[[step]]\nload = { clients = 4, rate = 100, keys = 9, writes = 1.0, until = "2s" }');
+  const logs = region(page, words.logs);
+  await reads(logs.locator(".entry").last(), /^k\d\s*=\d{3}$/);
+  const cut = await logs.locator(".entry *").evaluateAll((all) => all.filter((it) => it.scrollWidth > it.clientWidth).length);
+  assert.equal(cut, 0);
+  await button(logs, / leader$/).click();
+  for (const [name, count] of [["commit", 9], ["match", 8], ["next", 8]]) {
+    await counts(logs.getByRole("img", { name, exact: true }), count);
+  }
 });
 
 walk("Figure 2 counts what fires and goes there, and has the state of each node", async (page) => {
@@ -130,6 +149,10 @@ walk("Figure 2 counts what fires and goes there, and has the state of each node"
   await fired(commits, 1);
   await page.keyboard.press("ArrowRight");
   await fired(commits, 2);
+  await page.keyboard.press("End");
+  await hasFocus(figure.locator(".figure-text").last());
+  await hasFocus(figure.locator(".figure-text[tabindex='0']"));
+  await counts(figure.locator(".figure-text[tabindex='0']"), 1);
   await figure.getByRole("combobox").selectOption("S3");
   const { term } = await stateOf(page, "S3");
   await reads(figure.getByRole("region", { name: words.stateView, exact: true }), new RegExp(`currentTerm\\s+${term}\\s`));
@@ -141,6 +164,11 @@ walk("the network shows who can send to whom, and its links and messages are cha
   const cell = (from, to) => button(network, new RegExp(`^${from} to ${to}: `));
   const is = (from, to, pattern) => eventually(async () => assert.match(await cell(from, to).getAttribute("aria-label"), pattern));
   await cell("S1", "S2").click();
+  // The arrows pass over the diagonal, and stop at the edge.
+  for (const [key, from, to] of [["ArrowDown", "S3", "S2"], ["ArrowRight", "S3", "S4"], ["End", "S3", "S5"], ["ArrowRight", "S3", "S5"]]) {
+    await page.keyboard.press(key);
+    await hasFocus(cell(from, to).and(page.locator("[tabindex='0']")));
+  }
   const form = network.getByRole("group", { name: "S1 to S2" });
   await form.getByRole("spinbutton", { name: words.lossShare }).fill("12.5");
   await button(form, words.set).click();
@@ -208,7 +236,7 @@ walk("the history names the read that has no place, and leads from stale read to
   const lanes = history.getByRole("application", { name: words.operationsInTime });
   await eventually(async () => assert((await lanes.evaluate(look, "bad")).coloured > 30));
   await redraws(lanes, () => button(history, words.zoomIn).click());
-  const caption = history.locator(".history-caption");
+  const caption = history.locator(".chart-caption");
   // The button shows the read, although another key was chosen.
   const key = history.getByRole("combobox", { name: words.key });
   await key.fill("nothing");
@@ -223,6 +251,15 @@ walk("the history names the read that has no place, and leads from stale read to
   await reads(history, /Linearizable so far/);
 });
 
+walk("the key explains the marks of the space-time diagram", async (page) => {
+  await stand(page, 240_000, 'title = "T"\nseed = 1');
+  const key = page.locator(".picture-key");
+  await reads(key, /timer/);
+  await page.keyboard.press("d");
+  await reads(key, /vote granted[^]*vote for me/);
+  assert.doesNotMatch(await key.innerText(), /timer/);
+});
+
 walk("the space-time diagram tells of each event, shows what led to it, and goes there", async (page) => {
   const load = '[[step]]\nload = { clients = 2, rate = 30, keys = 3, writes = 0.6, until = "4s" }\n';
   await stand(page, 900_000, `title = "T"\nseed = 49\nuntil = "10m"\n${load}[[step]]\nat = "520ms"\ncrash = "leader"`);
@@ -232,7 +269,7 @@ walk("the space-time diagram tells of each event, shows what led to it, and goes
   const elected = await moment(page);
   await page.keyboard.press("d");
   const diagram = page.getByRole("application", { name: words.diagram });
-  const caption = page.locator(".spacetime-caption");
+  const caption = page.locator(".chart-caption");
   await tabTo(page, diagram);
   const { coloured } = await diagram.evaluate(look, "accent");
   // The arrows begin with the last event that happened.

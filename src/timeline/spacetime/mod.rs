@@ -12,7 +12,7 @@ mod cone;
 use crate::catalogue::Lang;
 use crate::raft::{MessageKind, Term, Time};
 use crate::scenario::{Advance, Run};
-use crate::sim::{Host, LossCause};
+use crate::sim::{Host, LossCause, World};
 
 use super::branch::Branch;
 
@@ -178,6 +178,17 @@ impl SpaceTime {
     /// Extends the stretch by at most `max_ticks` towards `until`, or towards the end of the branch
     /// if that is earlier. Returns `true` once it is there. Pass the same branch in every call.
     pub fn work(&mut self, branch: &Branch, until: Time, max_ticks: usize) -> bool {
+        self.work_observed(branch, until, max_ticks, &mut |_, _| {})
+    }
+
+    /// Like [`Self::work`]. Whenever lines may have been added, `observe` gets the world of that moment and all lines.
+    pub fn work_observed(
+        &mut self,
+        branch: &Branch,
+        until: Time,
+        max_ticks: usize,
+        observe: &mut dyn FnMut(&World, &[DiagramLine]),
+    ) -> bool {
         let end = branch.end();
         let until = until.min(end.at);
         branch.lead(&mut self.run);
@@ -187,6 +198,7 @@ impl SpaceTime {
             let next = next.filter(|&next| !is_over && next <= until);
             if next.unwrap_or(until) >= self.from {
                 self.builder.begin(self.run.world());
+                observe(self.run.world(), self.lines());
             }
             if next.is_none() {
                 self.builder.rest(self.run.world());
@@ -196,6 +208,7 @@ impl SpaceTime {
             let advance = self.run.advance(until);
             if advance == Advance::Event && self.run.world().now() >= self.from {
                 self.builder.event(self.run.world());
+                observe(self.run.world(), self.lines());
                 self.until = self.until.max(Some(self.run.world().now()));
             }
         }

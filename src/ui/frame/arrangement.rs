@@ -9,6 +9,7 @@ use crate::ui::session::Session;
 use crate::ui::session::view::View;
 use crate::ui::views::cluster::Grouping;
 use crate::ui::views::cluster::activity::ActivitySettings;
+use crate::ui::views::stage::DiagramSigns;
 use crate::ui::widgets::hooks::use_media;
 
 /// A modal dialog. Only one is open at a time.
@@ -38,6 +39,7 @@ pub(super) struct Arrangement {
     pub(super) window: WindowClass,
     /// The space-time diagram stands in place of the cluster.
     pub(super) shows_messages: bool,
+    pub(super) diagram_signs: DiagramSigns,
     pub(super) set_messages: UseStateSetter<bool>,
     /// The state machines stand in place of the logs.
     pub(super) shows_state: UseStateHandle<bool>,
@@ -72,6 +74,7 @@ pub(super) fn use_arrangement(session: &Session, view: &View, is_lesson: bool) -
         },
         // Cards and cuts need the servers.
         shows_messages: *messages && !is_lesson && groups.is_none(),
+        diagram_signs: use_mut_ref(Vec::new),
         set_messages: messages.setter(),
         shows_state: use_state_eq(|| false),
         cut: groups,

@@ -243,12 +243,13 @@ impl Page {
             false
         });
         html! {
-            if key.is_on && !self.arrangement.shows_messages && !self.arrangement.window.is_phone {
+            if key.is_on && !self.arrangement.window.is_phone {
                 <aside class="picture-key" aria-label={texts.key()}>
                     <h2>{ texts.key() }</h2>
                     <button type="button" class="quiet icon-button" aria-label={texts.hide_key()} title={texts.hide_key()}
                         {onclick}>{ "✕" }</button>
-                    <Key session={self.session.clone()} />
+                    <Key session={self.session.clone()}
+                        diagram={self.arrangement.shows_messages.then(|| self.arrangement.diagram_signs.clone())} />
                 </aside>
             }
         }

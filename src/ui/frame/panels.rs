@@ -28,7 +28,7 @@ use crate::ui::views::network::Network;
 use crate::ui::views::operations::OperationList;
 use crate::ui::views::operations::list::OperationListProps;
 use crate::ui::views::operations::texts::OperationsTexts;
-use crate::ui::views::spacetime::SpaceTime;
+use crate::ui::views::spacetime::SpaceTimeDiagram;
 use crate::ui::views::state::StateTable;
 use crate::ui::views::state::texts::StateTexts;
 use crate::ui::widgets::button::button;
@@ -170,7 +170,8 @@ impl Page {
     }
 
     pub(super) fn diagram(&self) -> Html {
-        html! { <SpaceTime looker={self.looker()} with_clients={!self.run.is_trace} /> }
+        let signs = self.arrangement.diagram_signs.clone();
+        html! { <SpaceTimeDiagram looker={self.looker()} with_clients={!self.run.is_trace} {signs} /> }
     }
 
     fn metrics(&self) -> Html {

@@ -1,6 +1,7 @@
 //! The views of a run. Each folder holds one view's drawing, gestures and texts.
 
 pub(crate) mod branches;
+pub(crate) mod chart;
 pub(crate) mod cluster;
 pub(crate) mod events;
 pub(crate) mod figure2;

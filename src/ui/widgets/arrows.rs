@@ -1,47 +1,97 @@
-//! Moves the focus through a list with the arrow keys, Home and End.
+//! The arrow keys, Home and End: their names, and how they move the focus through lists and tables.
 
-use wasm_bindgen::JsCast;
-use web_sys::Element;
+use web_sys::{Element, Node};
 use yew::prelude::*;
 
+use super::dom;
 use super::menu::focus;
 
-/// Moves the focus among the `items` within the `list` around the event's target; both are selectors. Returns the
-/// item that now has the focus.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Arrow {
+    Left,
+    Right,
+    Up,
+    Down,
+    Home,
+    End,
+}
+
+impl Arrow {
+    /// With Ctrl, Alt or Meta, the key belongs to the browser.
+    pub(crate) fn of(event: &KeyboardEvent) -> Option<Self> {
+        Some(match event.key().as_str() {
+            _ if event.ctrl_key() || event.alt_key() || event.meta_key() => return None,
+            "ArrowLeft" => Self::Left,
+            "ArrowRight" => Self::Right,
+            "ArrowUp" => Self::Up,
+            "ArrowDown" => Self::Down,
+            "Home" => Self::Home,
+            "End" => Self::End,
+            _ => return None,
+        })
+    }
+}
+
+/// Moves the focus among the `items` within the `list` around the event's target; both are selectors. The arrows go
+/// round. Returns the item that now has the focus.
 pub(crate) fn move_focus(event: &KeyboardEvent, list: &str, items: &str) -> Option<Element> {
-    let target = event.target_dyn_into::<Element>()?;
-    let items = target.closest(list).ok()??.query_selector_all(items).ok()?;
-    let count = items.length();
-    let current = (0..count).find(|&place| items.get(place).as_ref() == Some(&*target))?;
-    let next: Element = items
-        .get(place_after(current, count, &event.key())?)?
-        .unchecked_into();
+    let (arrow, target) = (Arrow::of(event)?, event.target_dyn_into::<Element>()?);
+    let mut items = dom::all(&target.closest(list).ok()??, items);
+    // The target may be a control that follows its item.
+    let is_later = |item: &Element| {
+        target.compare_document_position(item) & Node::DOCUMENT_POSITION_FOLLOWING != 0
+    };
+    let (current, count) = (items.iter().rposition(|it| !is_later(it))?, items.len());
+    let next = items.swap_remove(match arrow {
+        Arrow::Right | Arrow::Down => (current + 1) % count,
+        Arrow::Left | Arrow::Up => (current + count - 1) % count,
+        Arrow::Home => 0,
+        Arrow::End => count - 1,
+    });
     event.prevent_default();
     focus(&next);
     Some(next)
 }
 
-fn place_after(current: u32, count: u32, key: &str) -> Option<u32> {
-    match key {
-        "ArrowRight" | "ArrowDown" => Some((current + 1) % count),
-        "ArrowLeft" | "ArrowUp" => Some((current + count - 1) % count),
-        "Home" => Some(0),
-        "End" => Some(count - 1),
-        _ => None,
+/// Moves the focus to the nearest button of the same table in the arrow's direction. It passes over cells without a
+/// button, and stops at the edge. Home and End lead to the ends of the row.
+pub(crate) fn move_focus_in_table(event: KeyboardEvent) {
+    if let Some(next) = next_in_table(&event) {
+        event.prevent_default();
+        focus(&next);
     }
 }
 
-#[cfg(test)]
-mod tests {
-    use wasm_bindgen_test::wasm_bindgen_test as test;
+/// Goes by the places on the screen, because a cell may span several rows or columns.
+fn next_in_table(event: &KeyboardEvent) -> Option<Element> {
+    let (arrow, target) = (Arrow::of(event)?, event.target_dyn_into::<Element>()?);
+    let here = target.get_bounding_client_rect();
+    let distance = |button: &Element| {
+        let there = button.get_bounding_client_rect();
+        let right = (there.left() + there.right() - here.left() - here.right()) / 2.0;
+        let down = (there.top() + there.bottom() - here.top() - here.bottom()) / 2.0;
+        let (along, is_in_line) = match arrow {
+            Arrow::Left | Arrow::Home => (-right, down.abs() < here.height() / 2.0),
+            Arrow::Right | Arrow::End => (right, down.abs() < here.height() / 2.0),
+            Arrow::Up => (-down, right.abs() < here.width() / 2.0),
+            Arrow::Down => (down, right.abs() < here.width() / 2.0),
+        };
+        let wants_farthest = matches!(arrow, Arrow::Home | Arrow::End);
+        (along > 0.0 && is_in_line).then_some(if wants_farthest { -along } else { along })
+    };
+    let buttons = dom::all(&target.closest("table").ok()??, "button[tabindex]").into_iter();
+    let buttons = buttons.filter_map(|button| Some((distance(&button)?, button)));
+    let (_, next) = buttons.min_by(|one, other| one.0.total_cmp(&other.0))?;
+    Some(next)
+}
 
-    use super::*;
-
-    #[test]
-    fn the_arrows_go_round() {
-        assert_eq!(place_after(3, 4, "ArrowRight"), Some(0));
-        assert_eq!(place_after(0, 4, "ArrowUp"), Some(3));
-        assert_eq!(place_after(2, 4, "Home"), Some(0));
-        assert_eq!(place_after(2, 4, "x"), None);
+/// Makes the focused one of the `items` within `list` the only one that Tab reaches. The first item is rendered with
+/// `tabindex="0"`, and the others with `-1`.
+pub(crate) fn keep_tab_stop(event: &FocusEvent, list: &str, items: &str) -> Option<()> {
+    let target = event.target_dyn_into::<Element>()?.closest(items).ok()??;
+    for item in dom::all(&target.closest(list).ok()??, items) {
+        let index = if item == target { "0" } else { "-1" };
+        item.set_attribute("tabindex", index).ok()?;
     }
+    Some(())
 }

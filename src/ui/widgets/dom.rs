@@ -1,7 +1,7 @@
 //! Shortcuts to the browser's document.
 
 use wasm_bindgen::JsCast;
-use web_sys::{Document, Element, HtmlElement};
+use web_sys::{Document, Element, HtmlCanvasElement, HtmlElement};
 use yew::NodeRef;
 
 /// Returns `None` in a worker.
@@ -21,4 +21,18 @@ pub(crate) fn focus_within(parent: &NodeRef, selector: &str) {
         // An element that cannot take the focus leaves it where it is.
         let _ = found.unchecked_into::<HtmlElement>().focus();
     }
+}
+
+/// Returns the elements within `parent` that match `selector`.
+pub(crate) fn all(parent: &Element, selector: &str) -> Vec<Element> {
+    let Ok(found) = parent.query_selector_all(selector) else {
+        return Vec::new();
+    };
+    let found = (0..found.length()).filter_map(|place| found.get(place));
+    found.map(JsCast::unchecked_into).collect()
+}
+
+/// Creates a canvas that is not in the page.
+pub(crate) fn new_canvas() -> Option<HtmlCanvasElement> {
+    document()?.create_element("canvas").ok()?.dyn_into().ok()
 }

@@ -19,6 +19,7 @@ pub(crate) mod pen;
 pub(crate) mod picture;
 pub(crate) mod point;
 pub(crate) mod popover;
+pub(crate) mod recording;
 pub(crate) mod shared;
 pub(crate) mod tabs;
 pub(crate) mod text;

@@ -1,4 +1,5 @@
-//! A thin layer over a canvas. A shape begins a path; `fill` and `stroke` then paint it.
+//! A thin layer over a canvas. A shape begins a path; `fill` and `stroke` then paint it. For a saved picture, the pen
+//! also records what it draws.
 
 use std::cell::RefCell;
 use std::f64::consts::TAU;
@@ -8,6 +9,7 @@ use wasm_bindgen::{JsCast, JsValue, intern};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
 use super::point::Point;
+use super::recording::{Paint, PenRecording, RecordedText};
 use super::text::Decimal;
 use super::theme::Theme;
 
@@ -19,6 +21,26 @@ pub enum Font {
     Mono(f64),
 }
 
+/// The part of a text that stands at its point.
+#[derive(Clone, Copy, PartialEq, Default)]
+pub enum Anchor {
+    Start,
+    #[default]
+    Middle,
+    End,
+}
+
+impl Anchor {
+    /// Returns the value of a canvas's `textAlign`.
+    pub const fn align(self) -> &'static str {
+        match self {
+            Self::Start => "left",
+            Self::Middle => "center",
+            Self::End => "right",
+        }
+    }
+}
+
 /// The canvas's methods fail only for arguments that no caller gives, such as a negative radius.
 /// So the pen ignores their results.
 pub struct Pen<'a> {
@@ -26,11 +48,13 @@ pub struct Pen<'a> {
     pub theme: &'a Theme,
     /// Setting a style costs more than drawing with it, so the pen sets only those that change.
     styles: RefCell<Styles>,
+    recording: Option<RefCell<PenRecording>>,
 }
 
 #[derive(Clone, Default)]
 struct Styles {
     font: Option<Font>,
+    anchor: Anchor,
     fill: String,
     stroke: String,
     width: f64,
@@ -44,8 +68,19 @@ impl<'a> Pen<'a> {
         ctx.set_line_join("round");
         ctx.set_text_baseline("middle");
         ctx.set_text_align("center");
-        let styles = RefCell::default();
-        Self { ctx, theme, styles }
+        Self {
+            ctx,
+            theme,
+            styles: RefCell::default(),
+            recording: None,
+        }
+    }
+
+    /// Returns the shapes that `draw` draws. The canvas only measures texts.
+    pub(crate) fn record(mut self, draw: &dyn Fn(&Pen)) -> PenRecording {
+        self.recording = Some(RefCell::default());
+        draw(&self);
+        self.recording.unwrap_or_default().into_inner()
     }
 
     pub fn circle(&self, centre: Point, radius: f64) -> &Self {
@@ -54,36 +89,56 @@ impl<'a> Pen<'a> {
 
     /// `from` and `to` are parts of a turn, clockwise from the top.
     pub fn arc(&self, centre: Point, radius: f64, from: f64, to: f64) -> &Self {
+        self.begin();
+        self.note(|it| it.arc(centre, radius, from, to));
         let [from, to] = [from, to].map(|turn| (turn - 0.25) * TAU);
-        self.ctx.begin_path();
         let _ = self.ctx.arc(centre.x, centre.y, radius, from, to);
         self
     }
 
     pub fn rounded(&self, middle: Point, (width, height): (f64, f64), corner: f64) -> &Self {
-        let Point { x, y } = middle.moved(-width / 2.0, -height / 2.0);
-        self.ctx.begin_path();
-        let _ = self.ctx.round_rect_with_f64(x, y, width, height, corner);
+        let at = middle.moved(-width / 2.0, -height / 2.0);
+        self.begin();
+        self.note(|it| it.rounded(at, (width, height), corner));
+        let _ = (self.ctx).round_rect_with_f64(at.x, at.y, width, height, corner);
+        self
+    }
+
+    pub fn rectangle(&self, corner: Point, size: (f64, f64)) -> &Self {
+        self.begin();
+        self.add_rectangle(corner, size);
         self
     }
 
     /// Each square has a middle and the length of a side.
     pub fn squares(&self, squares: impl Iterator<Item = (Point, f64)>) -> &Self {
-        self.ctx.begin_path();
-        for (Point { x, y }, side) in squares {
-            self.ctx.rect(x - side / 2.0, y - side / 2.0, side, side);
+        self.begin();
+        for (middle, side) in squares {
+            self.add_rectangle(middle.moved(-side / 2.0, -side / 2.0), (side, side));
         }
         self
     }
 
     pub fn curve(&self, [from, control, to]: [Point; 3]) -> &Self {
         self.line(&[from]);
+        self.note(|it| it.go("Q", control));
+        self.note(|it| it.go(" ", to));
         (self.ctx).quadratic_curve_to(control.x, control.y, to.x, to.y);
         self
     }
 
     pub fn line(&self, points: &[Point]) -> &Self {
         self.shape(Point::default(), 1.0, points.iter().map(|it| (it.x, it.y)))
+    }
+
+    /// Separate straight lines, so that one `stroke` paints them all.
+    pub fn segments(&self, segments: &[[Point; 2]]) -> &Self {
+        self.begin();
+        for &[from, to] in segments {
+            self.add_point(from, false);
+            self.add_point(to, true);
+        }
+        self
     }
 
     /// An open line through `corners`, which are scaled and counted from `origin`.
@@ -93,59 +148,76 @@ impl<'a> Pen<'a> {
         scale: f64,
         corners: impl IntoIterator<Item = (f64, f64)>,
     ) -> &Self {
-        self.ctx.begin_path();
+        self.begin();
         for (place, (x, y)) in corners.into_iter().enumerate() {
-            let Point { x, y } = origin.moved(x * scale, y * scale);
-            match place {
-                0 => self.ctx.move_to(x, y),
-                _ => self.ctx.line_to(x, y),
-            }
+            self.add_point(origin.moved(x * scale, y * scale), place > 0);
         }
         self
     }
 
     pub fn close(&self) -> &Self {
+        self.note(PenRecording::close);
         self.ctx.close_path();
         self
     }
 
     pub fn fill(&self, colour: &str) -> &Self {
+        self.note(|it| it.fill(self.paint(colour)));
         self.set_fill(colour);
         self.ctx.fill();
         self
     }
 
     pub fn stroke(&self, colour: &str, width: f64) -> &Self {
-        let mut styles = self.styles.borrow_mut();
-        if styles.stroke != colour {
-            colour.clone_into(&mut styles.stroke);
-            self.ctx.set_stroke_style_str(colour);
-        }
-        if std::mem::replace(&mut styles.width, width) != width {
-            self.ctx.set_line_width(width);
-        }
-        self.ctx.stroke();
+        self.note(|it| it.stroke(self.paint(colour), width, None));
+        self.stroke_canvas(colour, width);
         self
     }
 
     /// `pattern` has the lengths of a dash and of a gap.
     pub fn dashed(&self, colour: &str, width: f64, pattern: [f64; 2]) -> &Self {
+        self.note(|it| it.stroke(self.paint(colour), width, Some(pattern)));
         let _ = (self.ctx).set_line_dash(&Array::from_iter(pattern.map(JsValue::from)));
-        self.stroke(colour, width);
+        self.stroke_canvas(colour, width);
         let _ = self.ctx.set_line_dash(&Array::new());
         self
     }
 
     /// Fills a rectangle in one call, which takes a browser half the time of a path.
     pub fn block(&self, corner: Point, (width, height): (f64, f64), colour: &str) {
-        self.set_fill(colour);
-        self.ctx.fill_rect(corner.x, corner.y, width, height);
+        if self.recording.is_some() {
+            self.rectangle(corner, (width, height)).fill(colour);
+        } else {
+            self.set_fill(colour);
+            self.ctx.fill_rect(corner.x, corner.y, width, height);
+        }
     }
 
     pub fn write(&self, text: &str, middle: Point, font: Font, colour: &str) {
+        self.write_at(Anchor::Middle, text, middle, font, colour);
+    }
+
+    /// `at` has the height of the text's middle.
+    pub fn write_at(&self, anchor: Anchor, text: &str, at: Point, font: Font, colour: &str) {
+        self.note(|it| {
+            let (weight, size, family) = self.face(font);
+            let recorded = RecordedText {
+                text: text.to_owned(),
+                at,
+                anchor,
+                paint: self.paint(colour),
+                weight,
+                size,
+                family: family.to_owned(),
+            };
+            it.write(recorded, self.measure(text, font));
+        });
+        if std::mem::replace(&mut self.styles.borrow_mut().anchor, anchor) != anchor {
+            self.ctx.set_text_align(anchor.align());
+        }
         self.set_font(font);
         self.set_fill(colour);
-        let _ = self.ctx.fill_text(text, middle.x, middle.y + 0.5);
+        let _ = self.ctx.fill_text(text, at.x, at.y + 0.5);
     }
 
     pub fn measure(&self, text: &str, font: Font) -> f64 {
@@ -167,24 +239,71 @@ impl<'a> Pen<'a> {
     /// Draws with the origin moved to `origin` and the axes turned by `angle`.
     pub fn transformed(&self, origin: Point, angle: f64, draw: &dyn Fn()) {
         let before = self.styles.borrow().clone();
+        self.note(|it| it.save(origin, angle));
         self.ctx.save();
         let _ = self.ctx.translate(origin.x, origin.y);
         let _ = self.ctx.rotate(angle);
         draw();
+        self.note(PenRecording::restore);
         self.ctx.restore();
         self.styles.replace(before);
     }
 
+    /// Enlarges the drawing, until the surrounding [`Self::transformed`] ends.
+    pub fn magnify(&self, scale: f64) {
+        self.note(|it| it.magnify(scale));
+        let _ = self.ctx.scale(scale, scale);
+    }
+
     /// Limits drawing to the path, until the surrounding [`Self::transformed`] ends.
     pub fn clip(&self) {
+        self.note(PenRecording::clip);
         self.ctx.clip();
     }
 
     /// Like [`Self::clip`], for a rectangle at the origin.
-    pub fn clip_to(&self, (width, height): (f64, f64)) {
+    pub fn clip_to(&self, size: (f64, f64)) {
+        self.rectangle(Point::default(), size).clip();
+    }
+
+    fn note(&self, change: impl FnOnce(&mut PenRecording)) {
+        if let Some(recording) = &self.recording {
+            change(&mut recording.borrow_mut());
+        }
+    }
+
+    fn paint(&self, colour: &str) -> Paint {
+        (colour.to_owned(), 1.0 - self.styles.borrow().transparency)
+    }
+
+    fn begin(&self) {
+        self.note(PenRecording::begin);
         self.ctx.begin_path();
-        self.ctx.rect(0.0, 0.0, width, height);
-        self.clip();
+    }
+
+    fn add_point(&self, to: Point, is_joined: bool) {
+        self.note(|it| it.go(if is_joined { "L" } else { "M" }, to));
+        match is_joined {
+            true => self.ctx.line_to(to.x, to.y),
+            false => self.ctx.move_to(to.x, to.y),
+        }
+    }
+
+    fn add_rectangle(&self, corner: Point, (width, height): (f64, f64)) {
+        self.note(|it| it.rounded(corner, (width, height), 0.0));
+        self.ctx.rect(corner.x, corner.y, width, height);
+    }
+
+    fn stroke_canvas(&self, colour: &str, width: f64) {
+        let mut styles = self.styles.borrow_mut();
+        if styles.stroke != colour {
+            colour.clone_into(&mut styles.stroke);
+            self.ctx.set_stroke_style_str(colour);
+        }
+        if std::mem::replace(&mut styles.width, width) != width {
+            self.ctx.set_line_width(width);
+        }
+        self.ctx.stroke();
     }
 
     fn set_alpha(&self, alpha: f64) {
@@ -200,18 +319,22 @@ impl<'a> Pen<'a> {
         }
     }
 
-    fn set_font(&self, font: Font) {
-        if self.styles.borrow_mut().font.replace(font) == Some(font) {
-            return;
-        }
+    /// Returns the weight, the size and the family.
+    fn face(&self, font: Font) -> (u16, f64, &str) {
         let (weight, size, family) = match font {
             Font::Plain(size) => (400, size, &self.theme.sans),
             Font::Bold(size) => (600, size, &self.theme.sans),
             Font::Mono(size) => (400, size, &self.theme.mono),
         };
         // Half pixels keep the number of fonts small, for the browser's cache and for `intern`.
-        let size = Decimal((size * 2.0).round() / 2.0);
-        (self.ctx).set_font(intern(&format!("{weight} {size}px {family}")));
+        (weight, (size * 2.0).round() / 2.0, family)
+    }
+
+    fn set_font(&self, font: Font) {
+        if self.styles.borrow_mut().font.replace(font) != Some(font) {
+            let (weight, size, family) = self.face(font);
+            (self.ctx).set_font(intern(&format!("{weight} {}px {family}", Decimal(size))));
+        }
     }
 }
 

@@ -1,19 +1,18 @@
-//! The facts about the page that a canvas needs: the style sheet's colours and fonts, the wish for
-//! reduced motion, and an element's size. Each is read again only after a change.
+//! The facts about the page that a canvas needs: the style sheet's colours and fonts, and the wish for
+//! reduced motion. Each is read again only after a change.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use gloo_events::EventListener;
-use js_sys::Number;
+use js_sys::{Function, Number};
+use wasm_bindgen::intern;
 use wasm_bindgen::prelude::Closure;
-use wasm_bindgen::{JsCast, intern};
-use web_sys::{Element, MutationObserver, MutationObserverInit};
+use web_sys::{MutationObserver, MutationObserverInit};
 use yew::prelude::*;
 
 use crate::raft::Term;
 use crate::ui::widgets::dom;
-use crate::ui::widgets::hooks::{Observer, media_query, use_media};
+use crate::ui::widgets::hooks::{Subscribers, media_query, use_media};
 
 /// The style sheet's tokens.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -47,19 +46,19 @@ pub const ON_TERM: &str = "#1b1f24";
 
 thread_local! {
     /// Reading the tokens forces the browser to compute styles, so all canvases share one reading.
-    static LAST: RefCell<Option<Rc<Theme>>> = const { RefCell::new(None) };
+    static CURRENT: RefCell<Option<Rc<Theme>>> = const { RefCell::new(None) };
+    static READERS: Subscribers<UseForceUpdateHandle> = const { Subscribers::new() };
 }
 
 impl Theme {
     pub(crate) fn current() -> Rc<Self> {
-        let last = LAST.with_borrow(Clone::clone);
-        last.unwrap_or_else(Self::renew)
-    }
-
-    fn renew() -> Rc<Self> {
-        let theme = Rc::new(Self::read());
-        LAST.replace(Some(theme.clone()));
-        theme
+        CURRENT.with_borrow_mut(|current| {
+            let first = || {
+                watch();
+                Rc::new(Self::read())
+            };
+            current.get_or_insert_with(first).clone()
+        })
     }
 
     fn read() -> Self {
@@ -132,31 +131,9 @@ fn mix(colour: &str, percent: u32, ground: &str) -> String {
 /// Returns the theme, and renders again when the system or the page changes it.
 #[hook]
 pub fn use_theme() -> Rc<Theme> {
-    let theme = use_state_eq(Theme::current);
-    let set = theme.clone();
-    use_effect_with((), move |()| {
-        let is_unread = set.paper.is_empty();
-        let reread = move || set.set(Theme::renew());
-        if is_unread {
-            // The style sheet may have loaded after the first reading.
-            reread();
-        }
-        let system = media_query("(prefers-color-scheme: dark)").map(|query| {
-            let reread = reread.clone();
-            EventListener::new(&query, "change", move |_| reread())
-        });
-        // In a presentation, `--unit` depends on the window's size.
-        let window = web_sys::window().map(|window| {
-            let reread = reread.clone();
-            EventListener::new(&window, "resize", move |_| reread())
-        });
-        let page = watch_root(reread);
-        move || {
-            drop((system, window));
-            drop(page);
-        }
-    });
-    (*theme).clone()
+    let render = use_force_update();
+    use_memo((), |()| READERS.with(|all| all.add(render)));
+    Theme::current()
 }
 
 #[hook]
@@ -164,49 +141,33 @@ pub fn use_reduced_motion() -> bool {
     use_media("(prefers-reduced-motion: reduce)")
 }
 
-/// Returns an element's width and height in CSS pixels, or `None` until it is visible.
-#[hook]
-pub fn use_size(node: &NodeRef) -> Option<(f64, f64)> {
-    let size = use_state_eq(|| None);
-    let set = size.clone();
-    use_effect_with(node.clone(), move |node| {
-        let observer = node.cast::<Element>().map(|element| {
-            let measured = element.clone();
-            let observer = Observer::new(move |_| {
-                let width = f64::from(measured.client_width());
-                let height = f64::from(measured.client_height());
-                set.set((width > 0.0 && height > 0.0).then_some((width, height)));
-            });
-            observer.observe(&element);
-            observer
-        });
-        move || observer.iter().for_each(Observer::disconnect)
-    });
-    *size
-}
-
-/// Watches the root element's attributes, which select the theme.
-struct RootWatch {
-    observer: MutationObserver,
-    /// Must live as long as the observer may call it.
-    _changed: Closure<dyn Fn()>,
-}
-
-impl Drop for RootWatch {
-    fn drop(&mut self) {
-        self.observer.disconnect();
-    }
-}
-
-fn watch_root(changed: impl Fn() + 'static) -> Option<RootWatch> {
-    let root = dom::root()?;
-    let changed = Closure::<dyn Fn()>::new(changed);
-    let observer = MutationObserver::new(changed.as_ref().unchecked_ref()).ok()?;
+/// Reads the theme again after each change, for as long as the page lives.
+fn watch() -> Option<()> {
+    let reread = || {
+        let theme = Rc::new(Theme::read());
+        if CURRENT.replace(Some(theme.clone())) != Some(theme) {
+            (READERS.with(Subscribers::all).iter()).for_each(|reader| reader.force_update());
+        }
+    };
+    let reread: Function = Closure::<dyn Fn()>::new(reread).into_js_value().into();
+    let (window, system) = (
+        web_sys::window()?,
+        media_query("(prefers-color-scheme: dark)")?,
+    );
+    system
+        .add_event_listener_with_callback("change", &reread)
+        .ok()?;
+    // In a presentation, `--unit` depends on the window's size.
+    window
+        .add_event_listener_with_callback("resize", &reread)
+        .ok()?;
+    // The style sheet may arrive after the first reading.
+    window
+        .add_event_listener_with_callback("load", &reread)
+        .ok()?;
+    // The root's attributes select the theme.
     let options = MutationObserverInit::new();
     options.set_attributes(true);
-    observer.observe_with_options(&root, &options).ok()?;
-    Some(RootWatch {
-        observer,
-        _changed: changed,
-    })
+    let observer = MutationObserver::new(&reread).ok()?;
+    observer.observe_with_options(&*dom::root()?, &options).ok()
 }

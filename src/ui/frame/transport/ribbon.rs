@@ -13,11 +13,11 @@ use crate::ui::frame::page::Page;
 use crate::ui::session::act::Act;
 use crate::ui::session::view::TimeView;
 use crate::ui::views::stage::ribbon::RibbonPicture;
-use crate::ui::widgets::hooks::{After, use_frames};
+use crate::ui::widgets::hooks::{After, use_frames, use_size};
 use crate::ui::widgets::pen::{Pen, canvas_context};
 use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::Decimal;
-use crate::ui::widgets::theme::{use_size, use_theme};
+use crate::ui::widgets::theme::use_theme;
 
 #[derive(Default)]
 struct Ribbon {

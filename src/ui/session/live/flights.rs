@@ -3,6 +3,7 @@
 use super::scene::{chip, label};
 use crate::raft::{AppendResult, Body, Term};
 use crate::sim::{self, LegEnd, LegLoad, OperationAnswer, World};
+use crate::timeline::spacetime::{Cargo, DiagramLine};
 use crate::ui::session::view::{Flight, FlightEnd, Freight, LostFlight};
 
 pub(super) fn all(world: &World) -> Vec<Flight> {
@@ -17,6 +18,15 @@ pub(super) fn lost(world: &World) -> impl Iterator<Item = LostFlight> {
         flight: of_message(lost, world),
         at: world.last_event(),
     })
+}
+
+/// Returns the content of a line of the space-time diagram, if the line is in flight or was just lost.
+pub(crate) fn freight_of(line: &DiagramLine, world: &World) -> Option<Freight> {
+    if let Cargo::Operation { .. } = line.cargo {
+        return Some(of_leg(world.legs().find(|leg| leg.id == line.id)?, world)?.freight);
+    }
+    let lost = world.lost().iter().find(|lost| lost.id() == line.id);
+    Some(freight(lost.or_else(|| world.message(line.id))?, world))
 }
 
 fn of_message(flight: &sim::Flight, world: &World) -> Flight {

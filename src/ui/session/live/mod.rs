@@ -45,6 +45,7 @@ use crate::ui::session::view::{
 };
 use crate::ui::widgets::hooks::wake;
 pub(crate) use deadline::Deadline;
+pub(crate) use flights::freight_of;
 use lecturing::LectureView;
 use presenting::Presenting;
 pub(crate) use state::AUTOMATIC;

@@ -4,7 +4,6 @@ pub(crate) mod rows;
 pub(crate) mod texts;
 
 use std::cell::RefCell;
-use std::rc::Rc;
 
 use web_sys::Element;
 use yew::prelude::*;
@@ -36,15 +35,6 @@ pub(crate) struct EventsProps {
     pub(crate) nodes: Vec<NodeId>,
 }
 
-/// Returns the lines that pass the filter.
-#[hook]
-fn use_passing(log: &Shared<dyn EventLog>, filter: Filter) -> Rc<RefCell<Passing>> {
-    // A new log belongs to another run, so start again.
-    let passing = use_memo(log.clone(), |_| RefCell::new(Passing::default()));
-    passing.borrow_mut().update(&**log, filter);
-    passing
-}
-
 /// Keeps the visible lines in place while the log drops older ones.
 #[hook]
 fn use_kept_place(scroll: &Scroll, dropped: usize) {
@@ -65,10 +55,14 @@ pub(crate) fn Events(props: &EventsProps) -> Html {
     let filter = use_state_eq(Filter::default);
     // Ignore a filter for a server that this run lacks.
     let node = filter.node.filter(|node| props.nodes.contains(node));
-    let passing = use_passing(&props.log, Filter { node, ..*filter });
+    // A new log belongs to another run, so start again.
+    let passing = use_memo(props.log.clone(), |_| RefCell::new(Passing::default()));
+    passing
+        .borrow_mut()
+        .update(&*props.log, Filter { node, ..*filter });
     let passing = passing.borrow();
-    let scroll = use_scroll(Axis::Down, passing.len() as f64 * ROW, true);
-    use_kept_place(&scroll, passing.dropped());
+    let scroll = use_scroll(Axis::Down, passing.numbers.len() as f64 * ROW, true);
+    use_kept_place(&scroll, passing.dropped);
     let ondownload = {
         let log = props.log.clone();
         move |_| download::text("flotilla-events.txt", &as_text(&*log, texts.lang()))
@@ -76,7 +70,7 @@ pub(crate) fn Events(props: &EventsProps) -> Html {
     let controls = html! {
         <>
             if !scroll.follows {
-                <button type="button" class="quiet" onclick={scroll.jump.clone()}>{ texts.jump() }</button>
+                <button type="button" class="quiet" onclick={scroll.go.reform(|_| None)}>{ texts.jump() }</button>
             }
             { filters(&filter, &props.nodes, texts) }
             <button type="button" class="quiet" onclick={ondownload}>{ texts.download() }</button>
@@ -87,7 +81,7 @@ pub(crate) fn Events(props: &EventsProps) -> Html {
     } else {
         texts.none_match()
     };
-    let content = match passing.len() {
+    let content = match passing.numbers.len() {
         0 => html! { <p class="empty">{ empty }</p> },
         _ => lines(&props.log, &passing, &scroll, &on_act, texts),
     };
@@ -120,38 +114,17 @@ fn filters(filter: &UseStateHandle<Filter>, nodes: &[NodeId], texts: EventsTexts
 }
 
 fn kind_switch(filter: &UseStateHandle<Filter>, kind: usize, texts: EventsTexts) -> Html {
-    let onclick = {
-        let filter = filter.clone();
-        move |_| filter.set(filter.switched(kind))
+    let (name, term) = match KINDS[kind] {
+        EventKind::Election => (texts.election(), Some("candidate")),
+        EventKind::Replication => (texts.replication(), Some("append")),
+        EventKind::Client => (texts.client(), None),
+        EventKind::Fault => (texts.fault(), None),
     };
+    let (mut switched, set) = (**filter, filter.setter());
+    switched.kinds[kind] ^= true;
     html! {
-        <button
-            type="button"
-            class="switch"
-            aria-pressed={filter.kinds[kind].to_string()}
-            data-term={kind_term(KINDS[kind])}
-            {onclick}
-        >
-            { kind_text(KINDS[kind], texts) }
-        </button>
-    }
-}
-
-fn kind_text(kind: EventKind, texts: EventsTexts) -> &'static str {
-    match kind {
-        EventKind::Election => texts.election(),
-        EventKind::Replication => texts.replication(),
-        EventKind::Client => texts.client(),
-        EventKind::Fault => texts.fault(),
-    }
-}
-
-/// Returns the kind's term in the glossary.
-const fn kind_term(kind: EventKind) -> Option<&'static str> {
-    match kind {
-        EventKind::Election => Some("candidate"),
-        EventKind::Replication => Some("append"),
-        EventKind::Client | EventKind::Fault => None,
+        <button type="button" class="switch" aria-pressed={filter.kinds[kind].to_string()} data-term={term}
+            onclick={move |_| set.set(switched)}>{ name }</button>
     }
 }
 
@@ -162,13 +135,13 @@ fn lines(
     on_act: &Callback<Act>,
     texts: EventsTexts,
 ) -> Html {
-    let shown = scroll.window(ROW, passing.len(), SPARE);
-    let height = passing.len() as f64 * ROW;
+    let shown = scroll.window(ROW, passing.numbers.len(), SPARE);
+    let height = passing.numbers.len() as f64 * ROW;
     let top = shown.start as f64 * ROW;
     let rows = shown.clone().filter_map(|place| {
         // A line that scrolls in reuses the element of one that scrolls out.
-        let key = (passing.dropped() + place) % shown.len();
-        let line = log.get(passing.number(place)?)?;
+        let key = (passing.dropped + place) % shown.len();
+        let line = log.get(*passing.numbers.get(place)?)?;
         Some(row(key, &line, on_act, texts))
     });
     html! {

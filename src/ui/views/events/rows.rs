@@ -31,24 +31,12 @@ impl Default for Filter {
 }
 
 impl Filter {
-    /// Returns `true` if every line passes.
-    fn is_open(&self) -> bool {
-        *self == Self::default()
-    }
-
     fn passes(&self, line: &EventLine) -> bool {
         let kind = KINDS
             .iter()
             .zip(self.kinds)
             .any(|(kind, shown)| shown && *kind == line.told.kind);
         kind && (self.node.is_none() || self.node == line.told.node)
-    }
-
-    pub(crate) fn switched(mut self, kind: usize) -> Self {
-        if let Some(shown) = self.kinds.get_mut(kind) {
-            *shown = !*shown;
-        }
-        self
     }
 }
 
@@ -57,70 +45,31 @@ impl Filter {
 #[derive(Default)]
 pub(crate) struct Passing {
     filter: Filter,
-    numbers: VecDeque<u64>,
+    /// The log's numbers of the lines.
+    pub(crate) numbers: VecDeque<u64>,
+    /// Number of passing lines that the log has dropped.
+    pub(crate) dropped: usize,
     looked_at: u64,
-    dropped: usize,
-    /// The log's range at the last update.
-    kept: std::ops::Range<u64>,
 }
 
 impl Passing {
     /// Catches up with the log, or starts again if the filter has changed.
     pub(crate) fn update(&mut self, log: &dyn EventLog, filter: Filter) {
         if self.filter != filter {
-            *self = Self {
-                filter,
-                kept: self.kept.clone(),
-                dropped: self.dropped,
-                ..Self::default()
-            };
+            (self.filter, self.numbers, self.looked_at) = (filter, VecDeque::new(), 0);
         }
-        let kept_before = std::mem::replace(&mut self.kept, log.first()..log.end());
-        if filter.is_open() {
-            self.dropped += (self.kept.start - kept_before.start) as usize;
-            return;
-        }
-        while self
-            .numbers
-            .front()
-            .is_some_and(|&number| number < self.kept.start)
-        {
-            self.numbers.pop_front();
-            self.dropped += 1;
-        }
-        let gone = self
-            .numbers
-            .partition_point(|&number| number < self.kept.end);
-        self.numbers.truncate(gone);
-        self.looked_at = self.looked_at.min(self.kept.end);
-        let unseen = self.looked_at.max(self.kept.start)..self.kept.end;
-        self.numbers.extend(
-            unseen.filter(|&number| log.get(number).is_some_and(|line| filter.passes(&line))),
-        );
-        self.looked_at = self.kept.end;
-    }
-
-    pub(crate) fn len(&self) -> usize {
-        if self.filter.is_open() {
-            (self.kept.end - self.kept.start) as usize
-        } else {
-            self.numbers.len()
-        }
-    }
-
-    /// Returns the number of passing lines that the log has dropped.
-    pub(crate) fn dropped(&self) -> usize {
-        self.dropped
-    }
-
-    /// Returns the log's number for the passing line at `place`.
-    pub(crate) fn number(&self, place: usize) -> Option<u64> {
-        if self.filter.is_open() {
-            let number = self.kept.start + place as u64;
-            (number < self.kept.end).then_some(number)
-        } else {
-            self.numbers.get(place).copied()
-        }
+        let (first, end) = (log.first(), log.end());
+        let dropped = self.numbers.partition_point(|&number| number < first);
+        self.numbers.drain(..dropped);
+        self.dropped += dropped;
+        self.numbers
+            .truncate(self.numbers.partition_point(|&number| number < end));
+        let unseen = std::mem::replace(&mut self.looked_at, end).max(first)..end;
+        // Reading a line clones it, which an open filter does not need.
+        let is_open = filter == Filter::default();
+        let passes =
+            |&number: &u64| is_open || log.get(number).is_some_and(|line| filter.passes(&line));
+        self.numbers.extend(unseen.filter(passes));
     }
 }
 
@@ -170,55 +119,23 @@ mod tests {
         }
     }
 
-    fn shown(passing: &Passing) -> Vec<u64> {
-        (0..passing.len())
-            .filter_map(|place| passing.number(place))
-            .collect()
-    }
-
     #[test]
-    fn an_open_filter_shows_what_the_log_keeps() {
+    fn the_lines_follow_the_log_and_the_filter() {
         let (log, mut passing) = (ShortLog::default(), Passing::default());
-        for _ in 0..6 {
-            log.add(EventKind::Election, 0);
-        }
-        passing.update(&log, Filter::default());
-        assert_eq!(shown(&passing), [2, 3, 4, 5]);
-    }
-
-    #[test]
-    fn a_filter_follows_the_log_as_it_grows_and_forgets() {
-        let (log, mut passing) = (ShortLog::default(), Passing::default());
-        let elections = Filter {
-            node: None,
-            kinds: [true, false, false, false],
+        let mut shown = |node: Option<usize>, kinds| {
+            let node = node.map(NodeId::from_index);
+            passing.update(&log, Filter { node, kinds });
+            passing.numbers.clone()
         };
-        for kind in [EventKind::Election, EventKind::Fault, EventKind::Election] {
-            log.add(kind, 0);
-            passing.update(&log, elections);
-        }
-        assert_eq!(shown(&passing), [0, 2]);
-        for _ in 0..2 {
-            log.add(EventKind::Election, 0);
-        }
-        passing.update(&log, elections);
-        assert_eq!(shown(&passing), [2, 3, 4]);
-    }
-
-    #[test]
-    fn another_filter_starts_again() {
-        let (log, mut passing) = (ShortLog::default(), Passing::default());
+        let elections = [true, false, false, false];
         log.add(EventKind::Election, 0);
         log.add(EventKind::Fault, 1);
-        let of = |node| Filter {
-            node: Some(NodeId::from_index(node)),
-            ..Filter::default()
-        };
-        passing.update(&log, of(0));
-        assert_eq!(shown(&passing), [0]);
-        passing.update(&log, of(1));
-        assert_eq!(shown(&passing), [1]);
-        passing.update(&log, Filter::default());
-        assert_eq!(shown(&passing), [0, 1]);
+        log.add(EventKind::Election, 0);
+        assert_eq!(shown(None, elections), [0, 2]);
+        log.add(EventKind::Election, 1);
+        log.add(EventKind::Election, 0);
+        assert_eq!(shown(None, elections), [2, 3, 4]);
+        assert_eq!(shown(Some(1), [true; 4]), [1, 3]);
+        assert_eq!(shown(None, [true; 4]), [1, 2, 3, 4]);
     }
 }

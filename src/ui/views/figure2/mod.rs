@@ -13,8 +13,8 @@ use crate::timeline::{EventFilter, SearchTarget};
 use crate::ui::frame::lessons::lesson_sign;
 use crate::ui::session::act::{Act, use_act};
 use crate::ui::session::view::{FigureView, FiredView};
+use crate::ui::widgets::arrows::{Arrow, keep_tab_stop, move_focus};
 use crate::ui::widgets::choice::{NodeChoiceProps, node_choice};
-use crate::ui::widgets::dom;
 use crate::ui::widgets::panel::panel;
 use crate::ui::widgets::text::count_text;
 use crate::ui::widgets::text::use_lang;
@@ -37,6 +37,10 @@ const PARTS: [Part; 11] = [
     Part::Transfer,
 ];
 
+/// Tab reaches one of the `LINES` within the `BOXES`, and the arrows reach the others.
+const BOXES: &str = ".figure-boxes";
+const LINES: &str = ".figure-text";
+
 #[derive(Properties, PartialEq)]
 pub(crate) struct FigureProps {
     pub(crate) view: FigureView,
@@ -47,41 +51,25 @@ pub(crate) struct FigureProps {
 
 #[component]
 pub(crate) fn Figure(props: &FigureProps) -> Html {
-    let on_act = use_act();
-    let lang = use_lang();
-    let texts = FigureTexts::new(lang);
-    // Tab reaches this line, and the arrows reach the others.
-    let current = use_state_eq(|| line_at(0));
-    let page = use_node_ref();
-    let view = &props.view;
-    let onkeydown = {
-        let (current, page, on_act) = (current.clone(), page.clone(), on_act.clone());
-        let node = view.node;
-        move |event: KeyboardEvent| {
-            if event.ctrl_key() || event.alt_key() || event.meta_key() {
-                return;
-            }
-            match event.key().as_str() {
-                "ArrowRight" => on_act.emit(find(*current, node, false)),
-                "ArrowLeft" => on_act.emit(find(*current, node, true)),
-                key => {
-                    let Some(line) = line_after(*current, key) else {
-                        return;
-                    };
-                    current.set(line);
-                    dom::focus_within(&page, &format!("[data-line=\"{}\"]", line as usize));
-                }
-            }
-            event.prevent_default();
-        }
+    let (texts, view) = (FigureTexts::new(use_lang()), &props.view);
+    let lines = |part: Part| Line::ALL.iter().filter(move |line| line.part() == part);
+    let first = lines(PARTS[0]).next();
+    let row = |line: &Line| {
+        let counts =
+            [Side::Fired, Side::Blocked].map(|side| view.firings.count(view.node, *line, side));
+        let now = Vec::from_iter(
+            view.fired
+                .iter()
+                .filter(|fired| fired.line == *line)
+                .cloned(),
+        );
+        html! { <FigureRow line={*line} is_first={Some(line) == first} node={view.node} {counts} {now} /> }
     };
-    let on_current = use_callback(current.setter(), |line, current| current.set(line));
     let part = |part: Part| {
-        let lines = Line::ALL.iter().filter(|line| line.part() == part);
         html! {
             <section class="figure-box" aria-label={texts.part(part)}>
                 <h3><span data-term={term(part)}>{ texts.part(part) }</span></h3>
-                <ul>{ for lines.map(|&line| row(line, props, *current == line, &on_current)) }</ul>
+                <ul>{ for lines(part).map(row) }</ul>
             </section>
         }
     };
@@ -92,7 +80,7 @@ pub(crate) fn Figure(props: &FigureProps) -> Html {
             if view.wrong {
                 <p class="hint figure-wrong">{ texts.wrong() }</p>
             }
-            <div class="figure-boxes" ref={page} {onkeydown}>
+            <div class="figure-boxes" onfocusin={|event| _ = keep_tab_stop(&event, BOXES, LINES)}>
                 { state(view.server.as_ref(), view.node, texts) }
                 { for PARTS.into_iter().map(part) }
             </div>
@@ -134,68 +122,22 @@ fn whose(props: &FigureProps, texts: FigureTexts) -> Html {
     }
 }
 
-fn line_at(place: usize) -> Line {
-    let mut lines = in_order();
-    lines.nth(place).unwrap_or(Line::ALL[0])
-}
-
-fn in_order() -> impl Iterator<Item = Line> {
-    let of = |part: Part| Line::ALL.iter().filter(move |line| line.part() == part);
-    PARTS.into_iter().flat_map(of).copied()
-}
-
-/// Returns the line to which `key` leads.
-fn line_after(line: Line, key: &str) -> Option<Line> {
-    let place = in_order().position(|other| other == line)?;
-    let place = match key {
-        "ArrowDown" => (place + 1).min(Line::COUNT - 1),
-        "ArrowUp" => place.saturating_sub(1),
-        "Home" => 0,
-        "End" => Line::COUNT - 1,
-        _ => return None,
-    };
-    Some(line_at(place))
-}
-
-fn find(line: Line, node: Option<NodeId>, back: bool) -> Act {
-    let sought = SearchTarget::Line(line);
-    let wanted = EventFilter { sought, node };
-    Act::Find { wanted, back }
-}
-
-fn row(line: Line, props: &FigureProps, is_current: bool, on_current: &Callback<Line>) -> Html {
-    let view = &props.view;
-    let count = |side| view.firings.count(view.node, line, side);
-    let fired = view.fired.iter().filter(|fired| fired.line == line);
-    html! {
-        <Row
-            {line}
-            {is_current}
-            node={view.node}
-            counts={[Side::Fired, Side::Blocked].map(count)}
-            now={fired.cloned().collect::<Vec<_>>()}
-            on_current={on_current.clone()}
-        />
-    }
-}
-
 #[derive(Properties, PartialEq)]
-struct RowProps {
+struct FigureRowProps {
     line: Line,
-    /// `true` if Tab reaches this line.
-    is_current: bool,
+    /// Tab reaches the first line until another one has had the focus.
+    is_first: bool,
     /// The server whose firings are counted, or `None` for all.
     node: Option<NodeId>,
     /// The times that it fired, and that it held back.
     counts: [u64; 2],
     /// Its firings in the last event.
     now: Vec<FiredView>,
-    on_current: Callback<Line>,
 }
 
 /// A component, so that only changed lines render again.
 #[component]
-fn Row(props: &RowProps) -> Html {
+fn FigureRow(props: &FigureRowProps) -> Html {
     let on_act = use_act();
     let texts = FigureTexts::new(use_lang());
     let (line, node) = (props.line, props.node);
@@ -205,12 +147,21 @@ fn Row(props: &RowProps) -> Html {
         _ => Some("lit held"),
     };
     let text = texts.line(line);
-    let go = |back| {
-        let on_current = props.on_current.clone();
-        on_act.reform(move |_: MouseEvent| {
-            on_current.emit(line);
-            find(line, node, back)
-        })
+    let find = move |back| {
+        let wanted = EventFilter {
+            sought: SearchTarget::Line(line),
+            node,
+        };
+        Act::Find { wanted, back }
+    };
+    let go = |back| on_act.reform(move |_: MouseEvent| find(back));
+    let act = on_act.clone();
+    let onkeydown = move |event: KeyboardEvent| match Arrow::of(&event) {
+        Some(arrow @ (Arrow::Left | Arrow::Right)) => {
+            event.prevent_default();
+            act.emit(find(arrow == Arrow::Left));
+        }
+        _ => _ = move_focus(&event, BOXES, LINES),
     };
     let step = |back: bool, name: &str, sign: &'static str| {
         html! {
@@ -221,9 +172,8 @@ fn Row(props: &RowProps) -> Html {
         }
     };
     html! {
-        <li class={classes!("figure-line", lit)}>
-            <button type="button" class="figure-text" data-line={(line as usize).to_string()}
-                tabindex={if props.is_current { "0" } else { "-1" }} onclick={go(false)}>
+        <li class={classes!("figure-line", lit)} {onkeydown}>
+            <button type="button" class="figure-text" tabindex={if props.is_first { "0" } else { "-1" }} onclick={go(false)}>
                 { text }
             </button>
             { counts(props.counts, texts) }
@@ -277,17 +227,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_line_is_on_the_page_once_and_the_arrows_lead_to_all() {
-        let mut lines = vec![line_at(0)];
-        while let Some(next) = line_after(lines[lines.len() - 1], "ArrowDown")
-            && next != lines[lines.len() - 1]
-        {
-            lines.push(next);
-        }
-        assert_eq!(lines.len(), Line::COUNT);
-        lines.sort();
-        assert_eq!(lines, Line::ALL);
-        assert_eq!(line_after(line_at(0), "ArrowUp"), Some(line_at(0)));
-        assert_eq!(line_after(line_at(0), "x"), None);
+    fn every_line_has_a_box() {
+        assert!(Line::ALL.iter().all(|line| PARTS.contains(&line.part())));
     }
 }

@@ -9,24 +9,24 @@ use crate::ui::session::view::ServerView;
 
 /// Without a server, the box describes the fields.
 pub(crate) fn state(server: Option<&ServerView>, node: Option<NodeId>, texts: FigureTexts) -> Html {
-    let field = |name: &'static str, about: &'static str, value: Option<Html>| {
+    let mut values = server
+        .map(|server| values(server, texts))
+        .into_iter()
+        .flatten();
+    let mut group = |title: &'static str, fields: &[(&'static str, &'static str)]| {
         html! {
-            <div>
-                <dt class="mono" title={about}>{ name }</dt>
-                if let Some(value) = value {
-                    <dd class="mono">{ value }</dd>
-                } else {
-                    <dd class="sub">{ about }</dd>
-                }
-            </div>
+            <>
+                <h4>{ title }</h4>
+                <dl>
+                    for &(name, about) in fields {
+                        <div>
+                            <dt class="mono" title={about}>{ name }</dt>
+                            <dd class={if server.is_some() { "mono" } else { "sub" }}>{ values.next().unwrap_or_else(|| about.to_owned()) }</dd>
+                        </div>
+                    }
+                </dl>
+            </>
         }
-    };
-    let of =
-        |value: fn(&ServerView, FigureTexts) -> Html| server.map(|server| value(server, texts));
-    let volatile = |value: fn(&ServerView) -> LogIndex| {
-        let up = server.filter(|server| !server.down);
-        let known = up.map(|server| html! { { value(server).to_string() } });
-        known.or_else(|| server.map(|_| html! { { "–" } }))
     };
     html! {
         <section class="figure-box figure-state" aria-label={texts.state()}>
@@ -40,56 +40,42 @@ pub(crate) fn state(server: Option<&ServerView>, node: Option<NodeId>, texts: Fi
             if server.is_some_and(|server| server.down) {
                 <p class="sub">{ texts.is_down() }</p>
             }
-            <h4>{ texts.persistent() }</h4>
-            <dl>
-                { field("currentTerm", texts.current_term(), of(|server, _| html! { { server.current_term.to_string() } })) }
-                { field("votedFor", texts.voted_for(), of(voted_for)) }
-                { field("log[]", texts.log(), of(log)) }
-            </dl>
-            <h4>{ texts.volatile() }</h4>
-            <dl>
-                { field("commitIndex", texts.commit_index(), volatile(|server| server.commit_index)) }
-                { field("lastApplied", texts.last_applied(), volatile(|server| server.last_applied)) }
-            </dl>
-            <h4>{ texts.of_leaders() }</h4>
-            <dl>
-                { field("nextIndex[]", texts.next_index(), of(|server, texts| indices(server, texts, |(_, next, _)| next))) }
-                { field("matchIndex[]", texts.match_index(), of(|server, texts| indices(server, texts, |(_, _, matched)| matched))) }
-            </dl>
+            { group(texts.persistent(), &[("currentTerm", texts.current_term()), ("votedFor", texts.voted_for()), ("log[]", texts.log())]) }
+            { group(texts.volatile(), &[("commitIndex", texts.commit_index()), ("lastApplied", texts.last_applied())]) }
+            { group(texts.of_leaders(), &[("nextIndex[]", texts.next_index()), ("matchIndex[]", texts.match_index())]) }
         </section>
     }
 }
 
-fn voted_for(server: &ServerView, texts: FigureTexts) -> Html {
-    match server.voted_for {
-        Some(node) => html! { { node.to_string() } },
-        None => html! { <span class="sub">{ texts.nobody() }</span> },
-    }
-}
-
-fn log(server: &ServerView, texts: FigureTexts) -> Html {
-    let text = match (server.log, server.snapshot) {
+/// In the order of the fields.
+fn values(server: &ServerView, texts: FigureTexts) -> [String; 7] {
+    let vote = server.voted_for.map(|node| node.to_string());
+    let log = match (server.log, server.snapshot) {
         (Some((first, last, term)), _) => fill(texts.entries(), &[&first, &last, &term]),
         (None, LogIndex::ZERO) => texts.entries_none().to_owned(),
         (None, snapshot) => fill(texts.entries_snapshot(), &[&snapshot]),
     };
-    html! { { text } }
-}
-
-fn indices(
-    server: &ServerView,
-    texts: FigureTexts,
-    of: fn((NodeId, LogIndex, LogIndex)) -> LogIndex,
-) -> Html {
-    if !server.leads {
-        return html! { <span class="sub">{ texts.leads_not() }</span> };
-    }
-    let each = server.progress.iter().map(|&progress| {
-        html! {
-            <span class="figure-index">
-                <span class="sub">{ progress.0.to_string() }</span>{ "\u{a0}" }{ of(progress).to_string() }{ " " }
-            </span>
+    let volatile = |index: LogIndex| match server.down {
+        true => "–".to_owned(),
+        false => index.to_string(),
+    };
+    let of_leader = |index: fn(&(NodeId, LogIndex, LogIndex)) -> LogIndex| {
+        let each = server
+            .progress
+            .iter()
+            .map(|it| format!("{}\u{a0}{}", it.0, index(it)));
+        match server.leads {
+            true => Vec::from_iter(each).join(", "),
+            false => texts.leads_not().to_owned(),
         }
-    });
-    html! { <>{ for each }</> }
+    };
+    [
+        server.current_term.to_string(),
+        vote.unwrap_or_else(|| texts.nobody().to_owned()),
+        log,
+        volatile(server.commit_index),
+        volatile(server.last_applied),
+        of_leader(|&(_, next, _)| next),
+        of_leader(|&(_, _, matched)| matched),
+    ]
 }

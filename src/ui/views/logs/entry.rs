@@ -2,23 +2,17 @@
 
 use yew::prelude::*;
 
-use super::entries::{Chosen, EntryPlace, name};
+use super::entries::{EntryPlace, name};
 use crate::kv::SharedCommand;
 use crate::raft::{Configuration, Entry, LogIndex, NodeId, NodeSet, Payload, Term};
 use crate::ui::session::view::LogView;
 use crate::ui::views::logs::texts::EntryState;
 use crate::ui::views::logs::texts::LogsTexts;
-use crate::ui::widgets::hooks::Axis;
 use crate::ui::widgets::text::command_text;
-use crate::ui::widgets::theme;
+use crate::ui::widgets::theme::term_colour;
 
-/// Term 0 has the paper's colour.
-fn term_colour(term: Term) -> String {
-    match theme::term_colour(term) {
-        None => "--entry-term: var(--paper)".to_owned(),
-        Some(colour) => format!("--entry-term: var(--term-{colour})"),
-    }
-}
+/// A longer command gets smaller letters, and may take two lines.
+const SHORT_CHARS: usize = 4;
 
 /// A chip with the entry's term.
 pub(crate) fn entry_mark(term: Term, state: EntryState) -> Html {
@@ -27,19 +21,25 @@ pub(crate) fn entry_mark(term: Term, state: EntryState) -> Html {
 
 /// An entry in the colour of its term: open while it is only stored, full once the server knows that it is committed.
 fn chip(term: Term, state: EntryState, text: String) -> Html {
-    let EntryState {
-        durable,
-        committed,
-        applied,
-    } = state;
+    let is_long = text.chars().count() > SHORT_CHARS;
     let class = classes!(
         "entry-mark",
-        (!durable).then_some("volatile"),
-        committed.then_some("committed"),
-        applied.then_some("applied"),
+        is_long.then_some("long"),
+        (!state.durable).then_some("volatile"),
+        state.committed.then_some("committed"),
+        state.applied.then_some("applied"),
     );
+    let style = term_colour(term).map(|colour| format!("--entry-term: var(--term-{colour})"));
+    // The value of a write tells entries apart, so its key gives way first.
+    let parts = text.split_once('=').filter(|_| is_long);
     html! {
-        <bdi {class} style={term_colour(term)} aria-hidden="true">{ text }</bdi>
+        <bdi {class} {style} aria-hidden="true">
+            if let Some((key, value)) = parts {
+                <span>{ key }</span><span>{ format!("={value}") }</span>
+            } else {
+                { text.clone() }
+            }
+        </bdi>
     }
 }
 
@@ -91,93 +91,50 @@ pub(crate) fn nodes_text(nodes: NodeSet) -> String {
     texts.collect::<Vec<_>>().join(", ")
 }
 
-/// The server's commit index, and the leader's beliefs about the server.
-#[derive(Clone, Copy, PartialEq, Default)]
-struct Marks {
-    /// `▲` marks the commit index.
-    commit: bool,
-    /// `●` marks the leader's match index.
-    matches: bool,
-    /// `▸` marks the leader's next index.
-    next: bool,
+/// The marks of a server's commit index, and of the leader's match and next index for it: the sign, the name, and the
+/// term in the glossary.
+pub(crate) fn index_marks(texts: LogsTexts) -> [(&'static str, &'static str, &'static str); 3] {
+    [
+        ("▲", texts.commit(), "commit-index"),
+        ("●", texts.matches(), "match-index"),
+        ("▸", texts.next(), "next-index"),
+    ]
 }
 
-impl Marks {
-    fn of(log: &LogView, index: LogIndex, are_shown: bool) -> Self {
-        if !are_shown {
-            return Self::default();
-        }
-        let (next, matches) = log.progress.unzip();
-        Self {
-            commit: !log.down && log.commit == index,
-            matches: matches == Some(index),
-            next: next == Some(index),
-        }
-    }
-
-    /// Only cells with marks are positioned, since each positioned cell is a layer for the browser.
-    fn class(self) -> Option<&'static str> {
-        (self.commit || self.matches || self.next).then_some("marked")
-    }
-
-    fn html(self, texts: LogsTexts) -> Html {
-        let mark = |here: bool, class: &'static str, sign: &str, word: &'static str| {
-            here.then(|| {
-                html! { <span {class} role="img" aria-label={word}>{ sign }</span> }
-            })
-        };
-        html! {
-            <>
-                { for mark(self.matches, "belief match", "●", texts.matches()) }
-                { for mark(self.next, "belief next", "▸", texts.next()) }
-                { for mark(self.commit, "belief commit", "▲", texts.commit()) }
-            </>
-        }
-    }
-}
-
-/// `usual` is the term that the leader has at the index, or else most servers.
-pub(crate) fn entry_cell(
-    log: &LogView,
-    (index, usual): (LogIndex, Option<Term>),
-    chosen: Chosen,
-    has_marks: bool,
-    texts: LogsTexts,
-) -> Html {
-    let entry = log.log.get(index);
-    let place = (log.id, index);
+/// Renders those of the [`index_marks`] that are `true`.
+pub(crate) fn marks_html(marks: [bool; 3], texts: LogsTexts) -> Html {
+    let marks = index_marks(texts)
+        .into_iter()
+        .zip(marks)
+        .filter(|mark| mark.1);
     html! {
-        <EntryCell key={name(place)} {place} entry={entry.cloned()} state={entry_state(log, index)}
-            marks={Marks::of(log, index, has_marks)}
-            differs={entry.zip(usual).is_some_and(|(entry, usual)| usual != entry.term)}
-            is_stop={chosen.stop == Some(place)} is_selected={chosen.selected == Some(place)} {texts} />
+        for ((sign, name, term), _) in marks {
+            <span class={classes!("belief", term)} role="img" aria-label={name}>{ sign }</span>
+        }
     }
 }
 
 /// A cell renders again only when these change.
 #[derive(Properties, PartialEq)]
-struct EntryCellProps {
-    place: EntryPlace,
-    entry: Option<Entry<SharedCommand>>,
-    state: EntryState,
-    marks: Marks,
-    differs: bool,
-    is_stop: bool,
-    is_selected: bool,
-    texts: LogsTexts,
+pub(crate) struct EntryCellProps {
+    pub place: EntryPlace,
+    pub entry: Option<Entry<SharedCommand>>,
+    pub state: EntryState,
+    pub marks: [bool; 3],
+    /// `true` if the leader, or else most servers, have another term here.
+    pub differs: bool,
+    /// `true` if Tab reaches this entry.
+    pub is_stop: bool,
+    pub is_selected: bool,
+    pub texts: LogsTexts,
 }
 
 #[component]
-fn EntryCell(props: &EntryCellProps) -> Html {
-    let &EntryCellProps {
-        place,
-        state,
-        differs,
-        texts,
-        ..
-    } = props;
-    let class = props.marks.class();
-    let marks = props.marks.html(texts);
+pub(crate) fn EntryCell(props: &EntryCellProps) -> Html {
+    let (place, state, texts) = (props.place, props.state, props.texts);
+    // Only cells with marks are positioned, since each positioned cell is a layer for the browser.
+    let class = props.marks.contains(&true).then_some("marked");
+    let marks = marks_html(props.marks, texts);
     let Some(entry) = &props.entry else {
         // A missing entry gets no placeholder.
         return html! { <td {class}>{ marks }</td> };
@@ -188,13 +145,13 @@ fn EntryCell(props: &EntryCellProps) -> Html {
         _ => &command,
     };
     let mut said = texts.entry(place.1.0, entry.term.0, what, state);
-    if differs {
+    if props.differs {
         said = format!("{said}, {}", texts.differs());
     }
     let text = match entry.payload {
         Payload::Noop | Payload::Unknown => entry.term.to_string(),
         _ if crate::sim::is_starting_entry(place.1, entry) => entry.term.to_string(),
-        _ => short(command).replacen('←', "=", 1),
+        _ => command.replacen('←', "=", 1),
     };
     // The text is too short to be read aloud: the title is the button's name.
     html! {
@@ -208,48 +165,9 @@ fn EntryCell(props: &EntryCellProps) -> Html {
     }
 }
 
-/// Shortens the key of a write, so that the value fits the column.
-fn short(mut command: String) -> String {
-    const FIT: usize = 5;
-    if let Some(arrow) = command.find('←') {
-        let [key, value] = [&command[..arrow], &command[arrow..]].map(|text| text.chars().count());
-        if key > 1 && key + value > FIT {
-            let room = FIT.saturating_sub(value + 1);
-            let cut = command.char_indices().nth(room).map_or(0, |(at, _)| at);
-            command.replace_range(cut..arrow, "…");
-        }
-    }
-    command
-}
-
 /// Stands in place of the entries that a snapshot covers.
 pub(crate) fn snapshot_mark(words: String) -> Html {
     html! { <span class="snapshot-mark">{ words }</span> }
-}
-
-/// One cell for the `covered` rendered indices of the log's snapshot.
-pub(crate) fn snapshot_cell(
-    log: &LogView,
-    covered: usize,
-    axis: Axis,
-    has_marks: bool,
-    texts: LogsTexts,
-) -> Html {
-    let (base, _) = log.log.base();
-    let range = match base.0 {
-        1 => "1".to_owned(),
-        last => format!("1–{last}"),
-    };
-    let said = format!("{range} {}", texts.snapshot());
-    let span = |along| (axis == along).then(|| covered.to_string());
-    html! {
-        <td key={format!("snapshot {}", log.id)} class="marked snapshot" colspan={span(Axis::Across)}
-            rowspan={span(Axis::Down)} title={said}>
-            { Marks::of(log, base, has_marks).html(texts) }
-            { snapshot_mark(range) }
-            <span class="visually-hidden">{ texts.snapshot() }</span>
-        </td>
-    }
 }
 
 #[cfg(test)]
@@ -257,19 +175,6 @@ mod tests {
     use wasm_bindgen_test::wasm_bindgen_test as test;
 
     use super::*;
-
-    #[test]
-    fn of_a_write_one_sees_the_value() {
-        for (command, seen) in [
-            ("pet←1", "pet←1"),
-            ("pet←42", "p…←42"),
-            ("color←blue", "…←blue"),
-            ("x←a long value", "x←a long value"),
-            ("del color", "del color"),
-        ] {
-            assert_eq!(short(command.to_owned()), seen);
-        }
-    }
 
     #[test]
     fn nodes_that_follow_each_other_are_a_range() {

@@ -13,17 +13,22 @@ use yew::prelude::*;
 use crate::raft::{LogIndex, Term};
 use crate::ui::session::selection::Selection;
 use crate::ui::session::view::LogView;
+use crate::ui::widgets::arrows::move_focus_in_table;
+use crate::ui::widgets::dom;
 use crate::ui::widgets::hooks::{Axis, Scroll, length, use_kept_focus, use_scroll};
 use crate::ui::widgets::panel::{panel, scroller};
+use crate::ui::widgets::popover::close_around;
 use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::use_lang;
-use entries::{Chosen, EntryPlace, on_click, on_focus, on_key, stop};
-use entry::{entry_cell, snapshot_cell};
+use entries::{EntryPlace, entry_of, stop};
+use entry::{EntryCell, entry_state, index_marks, marks_html};
 pub(crate) use entry::{entry_mark, snapshot_mark};
 use texts::LogsTexts;
 
 /// Indices that are rendered out of view on either side.
 const SPARE: usize = 3;
+/// The id of the popover that a press on an index opens.
+const TRAVEL: &str = "log-travel";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct LogsProps {
@@ -60,31 +65,29 @@ pub(crate) fn Logs(props: &LogsProps) -> Html {
     let extent = names + count as f64 * size;
     let scroll = use_scroll(props.axis, extent, true);
     use_kept_focus(&scroll.node, &[]);
-    let focused = use_state_eq(|| None::<EntryPlace>);
+    let (focused, travelling) = (use_state_eq(|| None::<EntryPlace>), use_node_ref());
 
     let indices = |places: Range<usize>| first + places.start as u64..first + places.end as u64;
     let rendered = scroll.window(size, count, SPARE);
     let in_sight = indices(scroll.in_sight(size, count, names));
-    let selected = props.selected.and_then(Selection::entry);
+    let wanted = [*focused, props.selected.and_then(Selection::entry)];
     let table = LogTable {
         props,
         gaps: [rendered.start, count - rendered.end].map(|count| count as f64 * size),
         first_in_sight: LogIndex(in_sight.start),
-        chosen: Chosen {
-            selected,
-            stop: stop(
-                &props.logs,
-                indices(rendered.clone()),
-                in_sight,
-                [*focused, selected],
-            ),
-        },
+        stop: stop(&props.logs, indices(rendered.clone()), in_sight, wanted),
         lines: (indices(rendered).map(LogIndex))
             .map(|index| (index, usual_term(&props.logs, index)))
             .collect(),
         texts,
     };
-    let nodes = props.logs.iter().map(|log| log.id).collect();
+    let on_select = props.on_select.clone();
+    let onclick = move |event: MouseEvent| {
+        if let Some((node, index)) = entry_of(&event) {
+            on_select.emit(Some(Selection::Entry { node, index }));
+        }
+    };
+    let onfocusin = move |event: FocusEvent| focused.set(entry_of(&event).or(*focused));
     let (class, style, body) = match props.axis {
         Axis::Down => ("logs down", None, table.down()),
         Axis::Across => (
@@ -95,10 +98,7 @@ pub(crate) fn Logs(props: &LogsProps) -> Html {
     };
     let content = html! {
         <>
-            <table {class} {style} onclick={on_click(&props.on_select)} onkeydown={on_key(nodes, props.axis)}
-                onfocusin={on_focus(focused.setter())}>
-                { body }
-            </table>
+            <table {class} {style} {onclick} {onfocusin} onkeydown={move_focus_in_table}>{ body }</table>
             if *span.end() == 1 { <p class="empty">{ texts.empty() }</p> }
         </>
     };
@@ -106,51 +106,57 @@ pub(crate) fn Logs(props: &LogsProps) -> Html {
         <>
             { scroller(&scroll, texts.title(), content) }
             <div class="logs-foot">
-                if props.selected.and_then(Selection::node).is_some() { { legend(texts) } }
-                if scroll.extent > 0.0 && extent > scroll.extent + size { { travel(&scroll, span, size, texts) } }
+                if props.selected.and_then(Selection::node).is_some() {
+                    for (sign, name, term) in index_marks(texts) {
+                        <span data-term={term} aria-hidden="true">{ sign }{ " " }{ name }</span>
+                    }
+                }
+                if !scroll.follows { { jump(&scroll, texts) } }
             </div>
+            { travel(&scroll, &travelling, span, size, texts) }
         </>
     };
     let key = html! { <small>{ texts.full() }</small> };
     panel("panel-logs", texts.title(), key, content)
 }
 
-fn legend(texts: LogsTexts) -> Html {
-    let marks = [
-        ("▲", texts.commit(), "commit-index"),
-        ("●", texts.matches(), "match-index"),
-        ("▸", texts.next(), "next-index"),
-    ];
-    html! {
-        <span class="marks" aria-hidden="true">
-            { for marks.map(|(mark, word, term)| html! { <span data-term={term}>{ mark }{ " " }{ word }</span> }) }
-        </span>
-    }
+fn jump(scroll: &Scroll, texts: LogsTexts) -> Html {
+    let onclick = scroll.go.reform(|event: MouseEvent| {
+        close_around(&event);
+        None
+    });
+    html! { <button type="button" class="quiet" {onclick}>{ texts.jump() }</button> }
 }
 
-/// The ways to an index and to the end, for logs that do not fit.
-fn travel(scroll: &Scroll, span: RangeInclusive<u64>, size: f64, texts: LogsTexts) -> Html {
+/// The ways to an index and to the end.
+fn travel(
+    scroll: &Scroll,
+    popover: &NodeRef,
+    span: RangeInclusive<u64>,
+    size: f64,
+    texts: LogsTexts,
+) -> Html {
     let (first, last) = (*span.start(), (span.end() - 1).max(*span.start()));
-    let (go, extent) = (scroll.go.clone(), scroll.extent);
-    let onchange = move |event: Event| {
+    let (go, extent, opened) = (scroll.go.clone(), scroll.extent, popover.clone());
+    let onkeydown = move |event: KeyboardEvent| {
         let input: HtmlInputElement = event.target_unchecked_into();
-        let index = input.value_as_number();
-        if index.is_finite() {
-            let place = (index.max(1.0) as u64).clamp(first, last) - first;
-            go.emit(((place + 1) as f64 * size - extent / 2.0).max(0.0));
+        if event.key() == "Enter" && input.value_as_number().is_finite() {
+            event.prevent_default();
+            let place = (input.value_as_number() as u64).clamp(first, last) - first;
+            input.set_value("");
+            close_around(&event);
+            // Near the start, the index stays in view when a card takes room from the table.
+            go.emit(Some(place as f64 * size - extent / 4.0));
         }
-        input.set_value("");
     };
     html! {
-        <>
-            <label class="go" data-term="index">
+        <div ref={popover} id={TRAVEL} class="popover" popover="auto" ontoggle={move |_| dom::focus_within(&opened, "input")}>
+            <label data-term="index">
                 { texts.index() }
-                <input type="number" min="1" max={last.to_string()} step="1" inputmode="numeric" {onchange} />
+                <input type="number" min="1" max={last.to_string()} placeholder={format!("{first}–{last}")} enterkeyhint="go" {onkeydown} />
             </label>
-            if !scroll.follows {
-                <button type="button" class="quiet" onclick={scroll.jump.clone()}>{ texts.jump() }</button>
-            }
-        </>
+            { jump(scroll, texts) }
+        </div>
     }
 }
 
@@ -175,7 +181,8 @@ struct LogTable<'a> {
     /// The room of the indices before and after `lines`, in pixels.
     gaps: [f64; 2],
     first_in_sight: LogIndex,
-    chosen: Chosen,
+    /// The entry that Tab reaches.
+    stop: Option<EntryPlace>,
     texts: LogsTexts,
 }
 
@@ -227,7 +234,7 @@ impl LogTable<'_> {
         html! { <th class="log-corner"><span class="visually-hidden">{ self.texts.node() }</span></th> }
     }
 
-    /// The place of the next entry has no number yet.
+    /// A press opens [`travel`]. The place of the next entry has no number yet.
     fn index(&self, (index, usual): IndexLine, scope: &'static str) -> Html {
         let logs = || self.props.logs.iter();
         let mut entries = logs().filter_map(|log| log.log.get(index));
@@ -235,8 +242,15 @@ impl LogTable<'_> {
         let is_unused = logs().all(|log| log.log.last_index() < index);
         html! {
             <th key={index.0} {scope} class={classes!("log-index", differs.then_some("differs"), (index.0 > 999).then_some("long"))}>
-                if differs { <span class="unequal" aria-hidden="true"></span> }
-                <span class={classes!(is_unused.then_some("visually-hidden"))}>{ index.0 }</span>
+                if is_unused {
+                    <span class="visually-hidden">{ index.0 }</span>
+                } else {
+                    <button type="button" popovertarget={TRAVEL} title={self.texts.index()}
+                        tabindex={if index == self.first_in_sight { "0" } else { "-1" }}>
+                        if differs { <span class="unequal" aria-hidden="true"></span> }
+                        { index.0 }
+                    </button>
+                }
             </th>
         }
     }
@@ -269,22 +283,45 @@ impl LogTable<'_> {
     }
 
     /// A snapshot is one cell, which the first index that it covers renders.
-    fn cell(&self, log: &LogView, line: IndexLine) -> Option<Html> {
-        let (base, _) = log.log.base();
-        let (axis, has_marks) = (self.props.axis, self.has_marks(log));
-        if line.0 > base {
-            return Some(entry_cell(log, line, self.chosen, has_marks, self.texts));
+    fn cell(&self, log: &LogView, (index, usual): IndexLine) -> Option<Html> {
+        if index <= log.log.base().0 {
+            return (index == self.lines[0].0).then(|| self.snapshot(log));
         }
-        (line == self.lines[0]).then(|| {
-            let covered = self.lines.partition_point(|&(index, _)| index <= base);
-            snapshot_cell(log, covered, axis, has_marks, self.texts)
+        let (entry, place) = (log.log.get(index), (log.id, index));
+        let differs = entry.is_some_and(|entry| Some(entry.term) != usual);
+        let is_selected = self.props.selected.and_then(Selection::entry) == Some(place);
+        Some(html! {
+            <EntryCell key={entries::name(place)} {place} entry={entry.cloned()} state={entry_state(log, index)} {differs}
+                marks={self.marks(log, index)} is_stop={self.stop == Some(place)} {is_selected} texts={self.texts} />
         })
     }
 
-    /// The selected server's log has marks. A selected leader marks its beliefs in all logs.
-    fn has_marks(&self, log: &LogView) -> bool {
+    fn snapshot(&self, log: &LogView) -> Html {
+        let (base, _) = log.log.base();
+        let covered = self.lines.partition_point(|&(index, _)| index <= base);
+        let span = |along| (self.props.axis == along).then(|| covered.to_string());
+        let range = match base.0 {
+            1 => "1".to_owned(),
+            last => format!("1–{last}"),
+        };
+        html! {
+            <td key={format!("snapshot {}", log.id)} class="marked snapshot" colspan={span(Axis::Across)}
+                rowspan={span(Axis::Down)} title={format!("{range} {}", self.texts.snapshot())}>
+                { marks_html(self.marks(log, base), self.texts) }
+                { snapshot_mark(range.clone()) }
+                <span class="visually-hidden">{ self.texts.snapshot() }</span>
+            </td>
+        }
+    }
+
+    /// Returns which of the [`index_marks`] an index has. The selected server's log has marks, and a selected leader
+    /// marks its beliefs in all logs.
+    fn marks(&self, log: &LogView, index: LogIndex) -> [bool; 3] {
         let selected = self.props.selected.and_then(Selection::node);
-        let mut logs = self.props.logs.iter();
-        logs.any(|other| Some(other.id) == selected && (other.leads || other.id == log.id))
+        let marks_it =
+            |other: &LogView| Some(other.id) == selected && (other.leads || other.id == log.id);
+        let (next, matches) = log.progress.unzip();
+        let indices = [(!log.down).then_some(log.commit), matches, next];
+        indices.map(|marked| marked == Some(index) && self.props.logs.iter().any(marks_it))
     }
 }

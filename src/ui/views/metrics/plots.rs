@@ -1,76 +1,59 @@
 //! Makes the plots from the bins, each with its reading at one bin.
 
-use std::fmt::Write;
-
+use js_sys::Math::log;
 use yew::prelude::*;
 
 use super::texts::MetricsTexts;
 use crate::catalogue::fill;
 use crate::measure::{Bin, Measure, Percentiles};
-use crate::raft::{MessageKind, NodeId, Time};
+use crate::raft::{MessageKind, NodeId, Term, Time};
 use crate::ui::session::view::MetricsView;
 use crate::ui::views::inspector::term_of;
-use crate::ui::widgets::text::{Decimal, count_text};
+use crate::ui::widgets::text::{Decimal, count_text, round_up};
+use crate::ui::widgets::theme::term_colour;
+use Scale::{Linear, Logarithmic};
 
-/// The size of a plot's view box. The style sheet stretches it.
-const WIDTH: f64 = 1_000.0;
-const HEIGHT: f64 = 40.0;
+/// The side of a plot's view box, which the style sheet stretches.
+const SIDE: f64 = 10_000.0;
 /// A band narrower than this fraction of the axis gets no label.
 const WORDS: f64 = 0.09;
+/// The classes of a plot's first and second line.
+const STYLES: [&str; 2] = ["solid", "dashed"];
 
-pub(crate) struct Plotted {
-    pub(crate) name: String,
+#[derive(Default)]
+pub(crate) struct MetricPlot {
+    name: String,
     /// A term of the glossary.
     term: Option<&'static str>,
     /// The name and value of each line. A single line has an empty name.
     reading: Vec<(&'static str, String)>,
     /// The range of the vertical axis, if the plot has one.
-    range: Option<String>,
+    range: String,
     drawn: Html,
     pub(crate) is_of_messages: bool,
 }
 
-impl Plotted {
-    fn about(self, term: &'static str) -> Self {
-        Self {
-            term: Some(term),
-            ..self
-        }
-    }
-
-    /// Returns the reading as text for a screen reader.
+impl MetricPlot {
+    /// Returns the reading as a clause for a screen reader.
     pub(crate) fn said(&self) -> String {
-        let each = self.reading.iter().map(|(key, value)| match *key {
-            "" => value.clone(),
-            key => format!("{key} {value}"),
-        });
-        each.collect::<Vec<_>>().join(", ")
+        let each = self
+            .reading
+            .iter()
+            .map(|(key, value)| format!("{key} {value}").trim().to_owned());
+        format!("; {}: {}", self.name, Vec::from_iter(each).join(", "))
     }
 
     pub(crate) fn html(self) -> Html {
-        let styles = ["solid", "dashed"].into_iter();
-        let reading = self
-            .reading
-            .into_iter()
-            .zip(styles)
-            .map(|((key, value), style)| {
-                html! {
-                    <>
-                        if !key.is_empty() {
-                            <span class={classes!("plot-key", style)}>{ key }</span>
-                        }
-                        <span class="plot-value mono">{ value }</span>
-                    </>
-                }
-            });
         html! {
             <div class="plot">
                 <p class="plot-head">
+                    <span><span data-term={self.term}>{ self.name }</span><span class="plot-range">{ self.range }</span></span>
                     <span>
-                        <span data-term={self.term}>{ self.name }</span>
-                        if let Some(range) = self.range { <span class="plot-range">{ range }</span> }
+                        for ((key, value), style) in self.reading.into_iter().zip(STYLES) {
+                            if !key.is_empty() { <span class={classes!("plot-key", style)}>{ key }</span> }
+                            <span class="plot-value mono">{ value }</span>
+                        }
                     </span>
-                    <span>{ for reading }</span>
                 </p>
                 { self.drawn }
             </div>
@@ -78,61 +61,85 @@ impl Plotted {
     }
 }
 
+/// The name of a line, and its value in each bin.
+type PlotLine = (&'static str, Vec<Option<f64>>);
+
 /// Returns all plots, read at the bin `place`.
-pub(crate) fn plots(view: &MetricsView, place: usize, texts: MetricsTexts) -> Vec<Plotted> {
-    let latency = |name: &str, of: fn(&Bin) -> Option<Percentiles>| {
-        let [half, most] = [
-            |took: Percentiles| f64::from(took.p50) / 1e3,
-            |took: Percentiles| f64::from(took.p99) / 1e3,
+pub(crate) fn plots(view: &MetricsView, place: usize, texts: MetricsTexts) -> Vec<MetricPlot> {
+    let line =
+        |name, value: &dyn Fn(&Bin) -> Option<f64>| (name, view.bins.iter().map(value).collect());
+    let count = |name, measure| line(name, &|bin| Some(bin.value(measure).into()));
+    let rates = |measure| {
+        [(
+            "",
+            (0..view.bins.len())
+                .map(|place| rate(view, place, measure))
+                .collect(),
+        )]
+    };
+    let latencies = |of: fn(&Bin) -> Option<Percentiles>| {
+        let half = line(texts.half(), &|bin| Some(f64::from(of(bin)?.p50) / 1e3));
+        [
+            half,
+            line(texts.most(), &|bin| Some(f64::from(of(bin)?.p99) / 1e3)),
         ]
-        .map(|of_both| move |place: usize| of(view.bins.get(place)?).map(of_both));
-        let values = [(texts.half(), &half as Values<'_>), (texts.most(), &most)];
-        line_plot(view, place, name, Scale::Logarithmic, &values)
     };
-    let mut plots = vec![leader(view, place, texts), standstill(view, place, texts)];
-    plots.push(latency(texts.commit(), |bin| bin.commit).about("committed"));
-    plots.push(latency(texts.operation(), |bin| bin.operation));
-    let one = |name: &str, measure: Measure| {
-        let value = |place: usize| Some(f64::from(view.bins.get(place)?.value(measure)));
-        line_plot(view, place, name, Scale::Linear, &[("", &value)])
+    let plot = |name: &str, term, scale, lines: &[PlotLine]| MetricPlot {
+        name: name.to_owned(),
+        term,
+        ..line_plot(view, place, scale, lines)
     };
-    plots.push(one(texts.waiting(), Measure::Waiting));
-    let rate = |name: &str, measure| {
-        let value = |place: usize| rate(view, place, measure);
-        line_plot(view, place, name, Scale::Linear, &[("", &value)])
-    };
-    plots.push(rate(texts.committed(), Measure::Committed).about("committed"));
-    let last = view.bins.last();
-    let has_any = |measure: Measure| last.is_some_and(|bin| bin.value(measure) > 0);
-    for kind in MessageKind::ALL {
-        if has_any(Measure::Sent(kind)) {
-            let plot = rate(&fill(texts.messages(), &[&kind]), Measure::Sent(kind));
-            plots.push(Plotted {
-                term: term_of(kind.name()),
+    let mut plots = vec![
+        leader(view, place, texts),
+        standstill(view, place, texts),
+        plot(
+            texts.commit(),
+            Some("committed"),
+            Logarithmic,
+            &latencies(|bin| bin.commit),
+        ),
+        plot(
+            texts.operation(),
+            None,
+            Logarithmic,
+            &latencies(|bin| bin.operation),
+        ),
+        plot(
+            texts.waiting(),
+            None,
+            Linear,
+            &[count("", Measure::Waiting)],
+        ),
+        plot(
+            texts.committed(),
+            Some("committed"),
+            Linear,
+            &rates(Measure::Committed),
+        ),
+    ];
+    let mut of_messages = |name: &str, term, measure| {
+        if view.bins.last().is_some_and(|bin| bin.value(measure) > 0) {
+            plots.push(MetricPlot {
                 is_of_messages: true,
-                ..plot
+                ..plot(name, term, Linear, &rates(measure))
             });
         }
+    };
+    for kind in MessageKind::ALL {
+        of_messages(
+            &fill(texts.messages(), &[&kind]),
+            term_of(kind.name()),
+            Measure::Sent(kind),
+        );
     }
-    if has_any(Measure::Lost) {
-        plots.push(Plotted {
-            is_of_messages: true,
-            ..rate(texts.lost(), Measure::Lost)
-        });
-    }
-    let [longest, shortest] = [Measure::LongestLog, Measure::ShortestLog]
-        .map(|measure| move |place: usize| Some(f64::from(view.bins.get(place)?.value(measure))));
+    of_messages(texts.lost(), None, Measure::Lost);
     let lengths = [
-        (texts.longest(), &longest as Values<'_>),
-        (texts.shortest(), &shortest),
+        count(texts.longest(), Measure::LongestLog),
+        count(texts.shortest(), Measure::ShortestLog),
     ];
-    let logs = line_plot(view, place, texts.logs(), Scale::Linear, &lengths);
-    plots.push(logs.about("log"));
+    plots.push(plot(texts.logs(), Some("log"), Linear, &lengths));
     plots
 }
-
-/// The values of a line, by bin.
-type Values<'a> = &'a dyn Fn(usize) -> Option<f64>;
 
 /// Returns a count's growth per second, or `None` for a bin that is less than half over.
 fn rate(view: &MetricsView, place: usize, measure: Measure) -> Option<f64> {
@@ -149,58 +156,48 @@ fn rate(view: &MetricsView, place: usize, measure: Measure) -> Option<f64> {
     Some(f64::from(grown) * 1e6 / lasted as f64)
 }
 
-fn line_plot(
-    view: &MetricsView,
-    place: usize,
-    name: &str,
-    scale: Scale,
-    lines: &[(&'static str, Values<'_>)],
-) -> Plotted {
-    let all = lines
+fn line_plot(view: &MetricsView, place: usize, scale: Scale, lines: &[PlotLine]) -> MetricPlot {
+    let most = lines
         .iter()
-        .flat_map(|(_, values)| (0..view.bins.len()).filter_map(values));
-    let top = scale.top(all.fold(0.0, f64::max));
-    let styles = ["solid", "dashed"].into_iter();
-    let paths = lines.iter().zip(styles).map(|((_, values), style)| {
-        html! { <path class={style} d={path(view, values, &|value| scale.part(value, top))} /> }
-    });
-    let text = |value: Option<f64>| value.map_or_else(|| "–".to_owned(), number_text);
-    let reading = lines
-        .iter()
-        .map(|(key, values)| (*key, text(values(place))));
-    Plotted {
-        name: name.to_owned(),
-        term: None,
-        is_of_messages: false,
-        reading: reading.collect(),
-        range: Some(format!("{}–{}", scale.bottom(), number_text(top))),
+        .flat_map(|line| &line.1)
+        .flatten()
+        .copied()
+        .fold(1.0, f64::max);
+    let (bottom, top) = (u8::from(scale == Logarithmic), scale.top(most) as f64);
+    let part = |value: f64| match scale {
+        Linear => value / top,
+        Logarithmic => log(value.max(1.0)) / log(top),
+    };
+    let reading = |(key, values): &PlotLine| {
+        let value = values.get(place).copied().flatten();
+        (*key, value.map_or_else(|| "–".to_owned(), number_text))
+    };
+    MetricPlot {
+        reading: lines.iter().map(reading).collect(),
+        range: format!("{bottom}–{}", number_text(top)),
         drawn: html! {
-            <div class="plot-area">
-                <svg viewBox={format!("0 0 {} {}", Decimal(WIDTH), Decimal(HEIGHT))} preserveAspectRatio="none" aria-hidden="true">
-                    { for paths }
-                </svg>
-            </div>
+            <svg class="plot-area" viewBox={format!("0 0 {SIDE} {SIDE}")} preserveAspectRatio="none" aria-hidden="true">
+                for (line, style) in lines.iter().zip(STYLES) { <path class={style} d={path(view, &line.1, &part)} /> }
+            </svg>
         },
+        ..MetricPlot::default()
     }
 }
 
-/// Returns a path with one step per bin, and gaps for missing values.
-fn path(view: &MetricsView, values: Values<'_>, part: &dyn Fn(f64) -> f64) -> String {
-    let x = |at: Time| Decimal((view.part(at) * WIDTH * 10.0).round() / 10.0);
-    let mut path = String::new();
-    let mut goes_on = false;
-    for place in 0..view.bins.len() {
-        let value = values(place);
-        if let Some(value) = value {
-            let y = Decimal(((1.0 - part(value)) * HEIGHT * 10.0).round() / 10.0);
-            // Writing to a string cannot fail.
-            let _ = match goes_on {
-                true => write!(path, "V{y}"),
-                false => write!(path, "M{} {y}", x(view.begin(place))),
-            };
-            let _ = write!(path, "H{}", x(view.until(place)));
+/// Returns a path with one step per bin, and gaps for missing values. Saved pictures read this form of path data.
+fn path(view: &MetricsView, values: &[Option<f64>], part: &dyn Fn(f64) -> f64) -> String {
+    let (mut path, mut start) = (String::new(), 'M');
+    for (place, value) in values.iter().enumerate() {
+        if let Some(value) = *value {
+            let parts = [
+                view.part(view.begin(place)),
+                view.part(view.until(place)),
+                1.0 - part(value),
+            ];
+            let [left, right, y] = parts.map(|part| (part * SIDE) as i32);
+            path += &format!("{start}{left},{y} {right},{y}");
         }
-        goes_on = value.is_some();
+        start = if value.is_some() { ' ' } else { 'M' };
     }
     path
 }
@@ -214,7 +211,7 @@ fn number_text(value: f64) -> String {
     }
 }
 
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq)]
 enum Scale {
     /// Starts at 0.
     Linear,
@@ -223,119 +220,84 @@ enum Scale {
 }
 
 impl Scale {
-    const fn bottom(self) -> u8 {
-        match self {
-            Self::Linear => 0,
-            Self::Logarithmic => 1,
-        }
-    }
-
     /// Rounds `value` up for the top of the axis.
-    fn top(self, value: f64) -> f64 {
-        let (round, mut unit): (&[f64], f64) = match self {
-            Self::Linear => (&[1.0, 2.0, 5.0], 1.0),
-            Self::Logarithmic => (&[1.0], 10.0),
-        };
-        loop {
-            let top = round.iter().map(|of| of * unit).find(|&top| top >= value);
-            if let Some(top) = top {
-                return top;
-            }
-            unit *= 10.0;
-        }
-    }
-
-    /// Returns the value's height as a fraction of the plot.
-    fn part(self, value: f64, top: f64) -> f64 {
+    fn top(self, value: f64) -> u64 {
         match self {
-            Self::Linear => value / top,
-            Self::Logarithmic => value.max(1.0).ln() / top.ln(),
+            Linear => round_up(value),
+            Logarithmic => 10_u64.pow((round_up(value) - 1).max(1).ilog10() + 1),
         }
     }
 }
 
-/// Returns the runs of equal bins: the first, the one after the last, and their value.
-fn bands<T: PartialEq + Copy>(
-    view: &MetricsView,
-    of: impl Fn(&Bin) -> T,
-) -> Vec<(usize, usize, T)> {
-    let mut bands: Vec<(usize, usize, T)> = Vec::new();
-    for (place, bin) in view.bins.iter().enumerate() {
-        let value = of(bin);
-        match bands.last_mut() {
-            Some((_, end, known)) if *known == value => *end = place + 1,
-            _ => bands.push((place, place + 1, value)),
-        }
-    }
-    bands
-}
-
-/// Returns a band's CSS position, and its width as a fraction of the axis.
-fn band_position(view: &MetricsView, from: usize, to: usize) -> (String, f64) {
-    let part = |at: Time| view.part(at).clamp(0.0, 1.0);
-    let (begin, end) = (part(view.begin(from)), part(view.until(to - 1)));
-    let style = format!(
+/// Returns the CSS position of a range of time.
+pub(crate) fn position(view: &MetricsView, begin: Time, until: Time) -> String {
+    let [left, right] = [begin, until].map(|at| 100.0 * view.part(at));
+    format!(
         "left: {}%; width: {}%",
-        Decimal(begin * 100.0),
-        Decimal((end - begin) * 100.0)
-    );
-    (style, end - begin)
+        Decimal(left),
+        Decimal(right - left)
+    )
 }
 
-/// The metrics store "no server" as 0.
-fn node_of(number: u32) -> Option<NodeId> {
-    u8::try_from(number).ok().and_then(NodeId::new)
-}
-
-fn leader(view: &MetricsView, place: usize, texts: MetricsTexts) -> Plotted {
-    let of = |bin: &Bin| {
-        let leader = node_of(bin.value(Measure::Leader));
-        leader.map(|leader| (leader, bin.value(Measure::Term)))
-    };
-    let band = |(from, to, leads): (usize, usize, Option<(NodeId, u32)>)| {
-        let (node, term) = leads?;
-        let (style, part) = band_position(view, from, to);
-        let colour = term.saturating_sub(1) % 7;
+/// Renders a band for each run of bins with the same `look`: a CSS colour and a label.
+fn bands(
+    view: &MetricsView,
+    class: &'static str,
+    look: &dyn Fn(&Bin) -> Option<(String, String)>,
+) -> Html {
+    let (looks, mut next) = (Vec::from_iter(view.bins.iter().map(look)), 0);
+    let bands = looks.chunk_by(PartialEq::eq).filter_map(|run| {
+        let begin = view.begin(next).max(view.from);
+        next += run.len();
+        let (until, (colour, label)) = (view.until(next - 1), run[0].as_ref()?);
         Some(html! {
-            <span class="plot-band" style={format!("{style}; background: var(--term-{colour})")}>
-                if part > WORDS { { format!("{node} t{term}") } }
+            <span class="plot-band" style={format!("{}; background: var({colour})", position(view, begin, until))}>
+                if view.part(until) - view.part(begin) > WORDS { { label } }
             </span>
         })
-    };
-    let bands = bands(view, of).into_iter().filter_map(band);
-    let reading = view.bins.get(place).map(|bin| match of(bin) {
-        Some((node, term)) => fill(texts.leads(), &[&node, &term]),
-        None => fill(texts.nobody(), &[&bin.value(Measure::Term)]),
     });
-    Plotted {
+    html! { <div {class}>{ for bands }</div> }
+}
+
+fn leader(view: &MetricsView, place: usize, texts: MetricsTexts) -> MetricPlot {
+    // The metrics store "no server" as 0.
+    let of = |bin: &Bin| {
+        (
+            NodeId::new(bin.value(Measure::Leader) as u8),
+            Term(bin.value(Measure::Term).into()),
+        )
+    };
+    let reading = view.bins.get(place).map(|bin| match of(bin) {
+        (Some(node), term) => fill(texts.leads(), &[&node, &term]),
+        (None, term) => fill(texts.nobody(), &[&term]),
+    });
+    MetricPlot {
         name: texts.leader().to_owned(),
         term: Some("leader"),
         reading: vec![("", reading.unwrap_or_default())],
-        range: None,
-        is_of_messages: false,
-        drawn: html! { <div class="plot-bands">{ for bands }</div> },
+        drawn: bands(view, "plot-bands", &|bin| {
+            let (node, term) = of(bin);
+            Some((
+                format!("--term-{}", term_colour(term)?),
+                format!("{} t{term}", node?),
+            ))
+        }),
+        ..MetricPlot::default()
     }
 }
 
-fn standstill(view: &MetricsView, place: usize, texts: MetricsTexts) -> Plotted {
-    let band = |(from, to, stood_still): (usize, usize, bool)| {
-        let (style, _) = band_position(view, from, to);
-        stood_still.then(|| html! { <span class="plot-band bad" {style}></span> })
-    };
-    let bands = bands(view, |bin| bin.stood_still)
-        .into_iter()
-        .filter_map(band);
+fn standstill(view: &MetricsView, place: usize, texts: MetricsTexts) -> MetricPlot {
     let reading = match view.bins.get(place).is_some_and(|bin| bin.stood_still) {
         true => texts.stood_still(),
         false => texts.went(),
     };
-    Plotted {
+    let look = |bin: &Bin| bin.stood_still.then(|| ("--bad".to_owned(), String::new()));
+    MetricPlot {
         name: texts.standstill().to_owned(),
         term: Some("majority"),
         reading: vec![("", reading.to_owned())],
-        range: None,
-        is_of_messages: false,
-        drawn: html! { <div class="plot-bands thin">{ for bands }</div> },
+        drawn: bands(view, "plot-bands thin", &look),
+        ..MetricPlot::default()
     }
 }
 
@@ -347,21 +309,12 @@ mod tests {
 
     #[test]
     fn the_top_of_a_plot_is_a_round_number_that_is_not_exceeded() {
-        for (value, linear, logarithmic) in [
-            (0.0, 1.0, 10.0),
-            (1.0, 1.0, 10.0),
-            (1.5, 2.0, 10.0),
-            (19.0, 20.0, 100.0),
-            (501.0, 1_000.0, 1_000.0),
-        ] {
-            assert_eq!(Scale::Linear.top(value).to_bits(), f64::to_bits(linear));
-            assert_eq!(
-                Scale::Logarithmic.top(value).to_bits(),
-                f64::to_bits(logarithmic)
-            );
-        }
-        let part = |value| Scale::Logarithmic.part(value, 10.0).to_bits();
-        assert_eq!([part(0.5), part(10.0)], [0.0, 1.0].map(f64::to_bits));
+        let values = [0.0, 1.0, 1.5, 19.0, 501.0];
+        assert_eq!(values.map(|it| Linear.top(it)), [1, 1, 2, 20, 1_000]);
+        assert_eq!(
+            values.map(|it| Logarithmic.top(it)),
+            [10, 10, 10, 100, 1_000]
+        );
     }
 
     #[test]

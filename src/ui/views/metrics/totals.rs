@@ -9,20 +9,14 @@ use crate::measure::{Total, Traffic};
 use crate::ui::session::view::MetricsView;
 use crate::ui::views::inspector::term_of;
 use crate::ui::widgets::clipboard::copy;
-use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::count_text;
-use crate::ui::widgets::text::use_lang;
 
-#[derive(Properties, PartialEq)]
-pub(crate) struct TotalsProps {
-    pub(crate) view: Shared<MetricsView>,
-}
-
-#[component]
-pub(crate) fn Totals(props: &TotalsProps) -> Html {
-    let texts = MetricsTexts::new(use_lang());
-    let copied = use_state_eq(|| None::<bool>);
-    let view = &props.view;
+/// `copied` has the outcome of the last press on the button.
+pub(crate) fn totals(
+    view: &MetricsView,
+    copied: &UseStateHandle<Option<bool>>,
+    texts: MetricsTexts,
+) -> Html {
     let onclick = {
         let (copied, csv) = (copied.setter(), view.csv.clone());
         move |_: MouseEvent| {
@@ -31,7 +25,7 @@ pub(crate) fn Totals(props: &TotalsProps) -> Html {
         }
     };
     let title = fill(texts.totals(), &[&seconds(view.now)]);
-    let total = |(total, count): (Total, &u64)| row(texts.total(total), count_text(*count));
+    let total = |(total, count): (Total, &u64)| row(texts.total(total), &[count_text(*count)]);
     html! {
         <section class="metrics-totals" aria-label={title.clone()}>
             <header>
@@ -44,7 +38,7 @@ pub(crate) fn Totals(props: &TotalsProps) -> Html {
             <table>
                 <tbody>
                     { for Total::ALL.into_iter().zip(&view.totals).map(total) }
-                    { row(texts.without(), view.stood_still.to_string()) }
+                    { row(texts.without(), &[view.stood_still.to_string()]) }
                 </tbody>
             </table>
             <table>
@@ -67,21 +61,18 @@ fn column(name: &'static str) -> Html {
     html! { <th scope="col" class="number">{ name }</th> }
 }
 
-fn row(name: &'static str, value: String) -> Html {
+fn row(name: &'static str, values: &[String]) -> Html {
     html! {
         <tr>
-            <th scope="row">{ name }</th>
-            <td class="number">{ value }</td>
+            <th scope="row"><span data-term={term_of(name)}>{ name }</span></th>
+            for value in values { <td class="number">{ value }</td> }
         </tr>
     }
 }
 
 fn traffic_row(name: &'static str, traffic: &Traffic) -> Html {
-    let cell = |count| html! { <td class="number">{ count_text(count) }</td> };
-    html! {
-        <tr>
-            <th scope="row"><span data-term={term_of(name)}>{ name }</span></th>
-            { for [traffic.sent, traffic.delivered, traffic.lost].map(cell) }
-        </tr>
-    }
+    row(
+        name,
+        &[traffic.sent, traffic.delivered, traffic.lost].map(count_text),
+    )
 }

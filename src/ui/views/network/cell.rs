@@ -4,7 +4,7 @@
 use yew::prelude::*;
 
 use super::texts::NetworkTexts;
-use super::{ChosenCell, direction, toggled};
+use super::{direction, toggled};
 use crate::catalogue::fill;
 use crate::raft::NodeId;
 use crate::sim::{NetworkChange, SpanRange};
@@ -15,8 +15,6 @@ use crate::ui::widgets::text::use_lang;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct LinkCellProps {
-    /// The row and the column.
-    pub(crate) place: (usize, usize),
     /// The sender and the receiver.
     pub(crate) link: (NodeId, NodeId),
     pub(crate) cut: bool,
@@ -24,18 +22,18 @@ pub(crate) struct LinkCellProps {
     pub(crate) own: Option<NetworkChange>,
     /// Number of messages in flight.
     pub(crate) messages: usize,
-    /// `true` if Tab reaches this cell.
-    pub(crate) is_current: bool,
+    /// Tab reaches the first cell until another one has had the focus.
+    pub(crate) is_first: bool,
     pub(crate) is_chosen: bool,
-    pub(crate) on_choose: Callback<ChosenCell>,
+    pub(crate) choose: UseStateSetter<Option<(NodeId, NodeId)>>,
 }
 
 #[component]
 pub(crate) fn LinkCell(props: &LinkCellProps) -> Html {
     let on_act = use_act();
     let name = name(props, NetworkTexts::new(use_lang()));
-    let (place, link) = (props.place, props.link);
-    let onclick = props.on_choose.reform(move |_: MouseEvent| (place, link));
+    let (link, choose) = (props.link, props.choose.clone());
+    let onclick = move |_| choose.set(Some(link));
     let toggle = toggled(direction(link.0, link.1), props.cut);
     let ondblclick = on_act.reform(move |_: MouseEvent| toggle.clone());
     let shown = match (props.cut, props.messages) {
@@ -46,8 +44,8 @@ pub(crate) fn LinkCell(props: &LinkCellProps) -> Html {
     html! {
         <td>
             <button type="button" class={classes!(props.cut.then_some("cut"))} aria-label={name.clone()}
-                title={name} aria-pressed={props.is_chosen.to_string()} data-cell={format!("{}-{}", place.0, place.1)}
-                tabindex={if props.is_current { "0" } else { "-1" }} {onclick} {ondblclick}>
+                title={name} aria-pressed={props.is_chosen.to_string()}
+                tabindex={if props.is_first { "0" } else { "-1" }} {onclick} {ondblclick}>
                 <span>{ shown }</span>
                 { for props.own.into_iter().flat_map(figures).map(|figure| html! { <small>{ figure }</small> }) }
             </button>

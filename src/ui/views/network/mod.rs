@@ -6,7 +6,6 @@ mod link;
 mod messages;
 pub(crate) mod texts;
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use yew::prelude::*;
@@ -19,13 +18,13 @@ use crate::ui::session::Session;
 use crate::ui::session::act::Act;
 use crate::ui::session::selection::Selection;
 use crate::ui::session::view::NodeView;
-use crate::ui::widgets::dom;
+use crate::ui::widgets::arrows::{keep_tab_stop, move_focus_in_table};
 use crate::ui::widgets::hooks::use_kept_focus;
 use crate::ui::widgets::panel::panel;
 use crate::ui::widgets::text::use_lang;
 use cell::LinkCell;
 use link::LinkForm;
-use messages::{UnderWay, between_nodes};
+use messages::{ListedMessage, UnderWay, between_nodes};
 use texts::NetworkTexts;
 
 #[derive(Properties, PartialEq)]
@@ -59,50 +58,16 @@ impl NetworkProps {
 pub(crate) fn Network(props: &NetworkProps) -> Html {
     let texts = NetworkTexts::new(use_lang());
     let messages = between_nodes(&props.session);
-    // Tab reaches this cell, and the arrows reach the others.
-    let current = use_state_eq(|| (0, 1));
     let chosen = use_state_eq(|| None::<(NodeId, NodeId)>);
-    let table = use_node_ref();
     // A focused row disappears when its message arrives.
     let scroller = use_node_ref();
     use_kept_focus(&scroller, &[]);
-    let onkeydown = {
-        let (current, table, count) = (current.clone(), table.clone(), props.nodes.len());
-        move |event: KeyboardEvent| {
-            if let Some(next) = cell_after(*current, count, &event.key()) {
-                event.prevent_default();
-                current.set(next);
-                dom::focus_within(&table, &format!("[data-cell=\"{}-{}\"]", next.0, next.1));
-            }
-        }
-    };
-    let on_choose = use_callback(
-        (current.setter(), chosen.setter()),
-        |(place, link), (current, chosen)| {
-            current.set(place);
-            chosen.set(Some(link));
-        },
-    );
-    let mut counts = BTreeMap::new();
-    for message in &messages {
-        *counts.entry(message.link()).or_default() += 1;
-    }
-    let matrix = Matrix {
-        props,
-        messages: counts,
-        current: &current,
-        chosen: &chosen,
-        on_choose,
-    };
     let can_act = !props.session.run().is_trace;
     let content = html! {
         <div ref={scroller} class="scroller network" tabindex="0" role="group" aria-label={texts.title()}>
             if can_act {
                 <p class="hint">{ texts.hint() }</p>
-                <table class="matrix" ref={table} aria-label={texts.matrix()} {onkeydown}>
-                    { head(props, texts) }
-                    { for (0..props.nodes.len()).map(|from| matrix.row(from)) }
-                </table>
+                { matrix(props, &messages, &chosen, texts) }
                 { link(props, &chosen) }
             }
             <UnderWay {messages} {can_act} playing={props.playing} selected={props.selected}
@@ -126,54 +91,38 @@ fn link(props: &NetworkProps, chosen: &UseStateHandle<Option<(NodeId, NodeId)>>)
     html! { <LinkForm {key} {from} {to} {own} {network} {cut} /> }
 }
 
-fn head(props: &NetworkProps, texts: NetworkTexts) -> Html {
+fn matrix(
+    props: &NetworkProps,
+    messages: &[ListedMessage],
+    chosen: &UseStateHandle<Option<(NodeId, NodeId)>>,
+    texts: NetworkTexts,
+) -> Html {
+    let mut counts = [[0; NodeId::MAX as usize]; NodeId::MAX as usize];
+    for (from, to) in messages.iter().map(ListedMessage::link) {
+        counts[from.index()][to.index()] += 1;
+    }
+    let nodes = Vec::from_iter(props.nodes.iter().map(|node| node.id));
+    let cell = |from: NodeId, to: NodeId| match from == to {
+        true => html! { <td></td> },
+        false => html! {
+            <LinkCell link={(from, to)} cut={props.is_cut(from, to)} own={props.own(from, to)}
+                messages={counts[from.index()][to.index()]} is_first={nodes.starts_with(&[from, to])}
+                is_chosen={**chosen == Some((from, to))} choose={chosen.setter()} />
+        },
+    };
+    let row = |&from: &NodeId| {
+        html! { <tr><th scope="row">{ from.to_string() }</th>{ for nodes.iter().map(|&to| cell(from, to)) }</tr> }
+    };
+    let onfocusin = |event| _ = keep_tab_stop(&event, "table", "button");
+    // The key renews the stop of the Tab key, whose server may be gone.
     html! {
-        <tr>
-            <td class="sub">{ texts.ends() }</td>
-            { for props.nodes.iter().map(|node| html! { <th scope="col">{ node.id.to_string() }</th> }) }
-        </tr>
-    }
-}
-
-struct Matrix<'a> {
-    props: &'a NetworkProps,
-    messages: BTreeMap<(NodeId, NodeId), usize>,
-    current: &'a UseStateHandle<(usize, usize)>,
-    chosen: &'a UseStateHandle<Option<(NodeId, NodeId)>>,
-    on_choose: Callback<ChosenCell>,
-}
-
-/// A cell's position and its link.
-type ChosenCell = ((usize, usize), (NodeId, NodeId));
-
-impl Matrix<'_> {
-    fn row(&self, from: usize) -> Html {
-        let nodes = &self.props.nodes;
-        html! {
+        <table key={nodes.len()} class="matrix" aria-label={texts.matrix()} onkeydown={move_focus_in_table} {onfocusin}>
             <tr>
-                <th scope="row">{ nodes[from].id.to_string() }</th>
-                { for (0..nodes.len()).map(|to| self.cell((from, to))) }
+                <td class="sub">{ texts.ends() }</td>
+                { for nodes.iter().map(|node| html! { <th scope="col">{ node.to_string() }</th> }) }
             </tr>
-        }
-    }
-
-    fn cell(&self, place: (usize, usize)) -> Html {
-        if place.0 == place.1 {
-            return html! { <td></td> };
-        }
-        let link = (self.props.nodes[place.0].id, self.props.nodes[place.1].id);
-        html! {
-            <LinkCell
-                {place}
-                {link}
-                cut={self.props.is_cut(link.0, link.1)}
-                own={self.props.own(link.0, link.1)}
-                messages={self.messages.get(&link).copied().unwrap_or_default()}
-                is_current={**self.current == place}
-                is_chosen={**self.chosen == Some(link)}
-                on_choose={self.on_choose.clone()}
-            />
-        }
+            { for nodes.iter().map(row) }
+        </table>
     }
 }
 
@@ -188,38 +137,5 @@ fn toggled(links: Links, is_cut: bool) -> Act {
     match is_cut {
         true => Act::Do(Verb::Heal(Some(links))),
         false => Act::Do(Verb::Cut(links)),
-    }
-}
-
-/// Returns the cell to which an arrow leads. It skips the diagonal and stops at the edge.
-fn cell_after((row, column): (usize, usize), count: usize, key: &str) -> Option<(usize, usize)> {
-    let last = count.checked_sub(1)?;
-    let step = |(row, column): (usize, usize)| match key {
-        "ArrowRight" => (row, (column + 1).min(last)),
-        "ArrowLeft" => (row, column.saturating_sub(1)),
-        "ArrowDown" => ((row + 1).min(last), column),
-        "ArrowUp" => (row.saturating_sub(1), column),
-        _ => (row, column),
-    };
-    let next = step((row, column));
-    let next = if next.0 == next.1 { step(next) } else { next };
-    (next.0 != next.1 && next != (row, column)).then_some(next)
-}
-
-#[cfg(test)]
-mod tests {
-    use wasm_bindgen_test::wasm_bindgen_test as test;
-
-    use super::*;
-
-    #[test]
-    fn the_arrows_go_over_the_diagonal_and_stop_at_the_edge() {
-        assert_eq!(cell_after((1, 0), 3, "ArrowRight"), Some((1, 2)));
-        assert_eq!(cell_after((0, 1), 3, "ArrowLeft"), None);
-        assert_eq!(cell_after((0, 1), 3, "ArrowDown"), Some((2, 1)));
-        assert_eq!(cell_after((2, 1), 3, "ArrowUp"), Some((0, 1)));
-        assert_eq!(cell_after((0, 2), 3, "ArrowRight"), None);
-        assert_eq!(cell_after((0, 2), 3, "x"), None);
-        assert_eq!(cell_after((0, 1), 0, "ArrowUp"), None);
     }
 }

@@ -1,13 +1,14 @@
 //! The texts of the space-time diagram.
 
 use crate::catalogue::catalogue;
+use crate::raft::Term;
 
 catalogue! {
     pub(crate) SpaceTimeTexts {
         diagram: "Space-time diagram", "Diagrama espacio-tiempo", "Diagrama espaço-tempo";
         clients: "clients", "clientes", "clientes";
         proxy: "proxy", "proxy", "proxy";
-        follow: "Follow", "Seguir", "Seguir";
+        term(term: Term): "term {0}", "mandato {0}", "mandato {0}";
         hint:
             "Point at an event for its causes and effects; press it to go there. The wheel or + and − zoom, a drag moves, the arrows step.",
             "Señala un evento para ver sus causas y efectos; púlsalo para ir allí. La rueda o + y − acercan, arrastrar desplaza, las flechas avanzan.",
@@ -26,20 +27,23 @@ catalogue! {
             "{0}; enviada aos {1}, perdida aos {2}";
         under_way: "{0}; sent at {1}, under way", "{0}; enviado a los {1}, en camino",
             "{0}; enviada aos {1}, a caminho";
-        timer: "timer", "temporizador", "temporizador";
-        election: "election", "elección", "eleição";
-        vote: "vote", "voto", "voto";
-        leader: "leader", "líder", "líder";
-        commit: "commits", "confirma", "confirma";
-        learned: "learns of it", "lo sabe", "fica sabendo";
-        answer: "answered", "respondido", "respondido";
-        crash: "crash", "caída", "queda";
-        asked: "asked", "pedido", "pedido";
+        lanes:
+            "A lane has the colour of its server's term. It is solid while the server leads, and empty while it is down. A line is a message with its mark; heartbeats are thin lines.",
+            "Cada carril tiene el color del mandato de su servidor. Es sólido mientras el servidor lidera, y está vacío mientras está caído. Una línea es un mensaje con su marca; los latidos son líneas finas.",
+            "Cada faixa tem a cor do mandato do seu servidor. É sólida enquanto o servidor lidera, e fica vazia enquanto ele está caído. Uma linha é uma mensagem com a sua marca; os batimentos são linhas finas.";
+        timer: "a timer runs out", "vence un temporizador", "um temporizador vence";
+        election: "begins an election", "empieza una elección", "começa uma eleição";
+        vote: "votes", "vota", "vota";
+        leader: "becomes leader", "pasa a liderar", "passa a liderar";
         step_down: "steps down", "deja de liderar", "deixa de liderar";
-        changed: "paused, clock, disk", "pausa, reloj, disco", "pausa, relógio, disco";
-        restart: "restart", "reinicio", "reinício";
-        acted: "act", "acción", "ação";
-        network: "network", "red", "rede";
-        violation: "violation", "violación", "violação";
+        commit: "commits", "confirma", "confirma";
+        learned: "learns of a commit", "sabe de una confirmación", "fica sabendo de uma confirmação";
+        changed: "its pause, clock or disk changes", "cambia su pausa, reloj o disco", "muda a sua pausa, relógio ou disco";
+        crash: "crashes", "se cae", "cai";
+        restart: "restarts", "se reinicia", "reinicia";
+        lost_message: "a message is lost", "se pierde un mensaje", "uma mensagem se perde";
+        acted: "an act", "una acción", "uma ação";
+        network: "the network changes", "cambia la red", "a rede muda";
+        violation: "a violation", "una violación", "uma violação";
     }
 }

@@ -1,8 +1,11 @@
 //! The small drawings of the stage. Squares carry data, diamonds carry votes, and circles say
 //! "I am here" or "I have it". The colour is always the term.
 
+use std::f64::consts::TAU;
+
 use super::sizes::Sizes;
 use crate::raft::{AppendResult, InstallResult, Term};
+use crate::timeline::spacetime::Sign;
 use crate::ui::session::view::{Chip, Freight, Label};
 use crate::ui::widgets::pen::{Font, Pen};
 use crate::ui::widgets::point::Point;
@@ -25,14 +28,14 @@ const DIAMOND: [(f64, f64); 4] = [(0.0, -1.0), (1.0, 0.0), (0.0, 1.0), (-1.0, 0.
 const MONO_WIDTH: f64 = 0.6;
 
 #[derive(Clone, Copy)]
-pub(super) struct Brush<'a> {
+pub(crate) struct Brush<'a> {
     pub pen: &'a Pen<'a>,
     pub sizes: Sizes,
 }
 
 /// The outline of a mark that is counted or answers a question.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Token {
+pub(crate) enum Token {
     Vote,
     Copy,
 }
@@ -132,6 +135,23 @@ impl Brush<'_> {
             true => star.stroke(&theme.ink, 2.0 * scale).fill(&theme.panel),
             false => star.stroke(&theme.paper, 3.0 * scale).fill(&theme.ink),
         };
+    }
+
+    /// Draws the outline of a server that is down.
+    pub fn broken_ring(&self, centre: Point, radius: f64) -> &Pen<'_> {
+        let dashes = [0.2, 0.133].map(|part| part * TAU * radius);
+        let ring = self.pen.circle(centre, radius);
+        ring.dashed(&self.pen.theme.muted, 2.0, dashes)
+    }
+
+    pub fn pause(&self, at: Point, size: f64) {
+        let (pen, theme) = (self.pen, self.pen.theme);
+        let disc = pen.circle(at, 0.85 * size);
+        disc.fill(&theme.panel).stroke(&theme.ink, 1.25);
+        for x in [-0.25, 0.25] {
+            let bar = pen.shape(at, size, [(x, -0.35), (x, 0.35)]);
+            bar.stroke(&theme.ink, 0.22 * size);
+        }
     }
 
     fn outline(&self, token: Token, at: Point, radius: f64) -> &Pen<'_> {
@@ -323,5 +343,38 @@ impl Brush<'_> {
             .rounded(middle, (width.max(1.6 * size), 1.6 * size), 0.8 * size);
         capsule.fill(&self.pen.theme.panel).stroke(colour, 1.25);
         self.pen.write(text, middle, Font::Bold(size), colour);
+    }
+}
+
+/// Draws an event on a lane of the space-time diagram. `term` is the server's term after the event.
+pub(crate) fn event_mark(pen: &Pen, sign: Sign, at: Point, term: Term) {
+    let sizes = Sizes::without_text(if sign == Sign::Commit { 0.7 } else { 0.45 }, 1);
+    let (brush, theme) = (Brush { pen, sizes }, pen.theme);
+    match sign {
+        Sign::Silent | Sign::Plain => {}
+        Sign::Timer => pen.block(at.moved(-0.5, -12.0), (1.0, 12.0), &theme.muted),
+        Sign::Asked | Sign::Answer => _ = pen.circle(at, 3.0).fill(&theme.ink),
+        Sign::Commit | Sign::Learned => brush.chip(
+            at,
+            &Chip {
+                term,
+                ..Chip::default()
+            },
+            1.0,
+        ),
+        Sign::Vote => brush.full_token(Token::Vote, at, 5.5, term),
+        Sign::Election => brush.hollow_token(Token::Vote, at, 5.0, term),
+        Sign::Leader | Sign::StepDown => brush.star(at, 1.0, sign == Sign::StepDown),
+        Sign::Changed => brush.pause(at, 9.0),
+        Sign::Restart => {
+            _ = pen
+                .circle(at, 7.0)
+                .fill(theme.tint(term))
+                .stroke(brush.colour(term), 2.5)
+        }
+        Sign::Crash => {
+            pen.circle(at, 8.0).fill(&theme.paper);
+            brush.broken_ring(at, 8.0);
+        }
     }
 }

@@ -33,16 +33,19 @@ use crate::ui::session::selection::Selection;
 use crate::ui::session::view::RoleView;
 use crate::ui::views::cluster::node_name;
 use crate::ui::widgets::dom;
-use crate::ui::widgets::hooks::{After, use_frames, wake};
+use crate::ui::widgets::hooks::{After, use_frames, use_size, wake};
+use crate::ui::widgets::pen::Pen;
 use crate::ui::widgets::picture::use_drawn_again;
 use crate::ui::widgets::point::Point;
 use crate::ui::widgets::text::{Decimal, Lang, use_lang};
-use crate::ui::widgets::theme::{use_reduced_motion, use_size, use_theme};
+use crate::ui::widgets::theme::{use_reduced_motion, use_theme};
 use frame::Attention;
 use gestures::{Gestures, Held, server_of};
 pub(crate) use headline::{entry_chip, headline};
+pub(crate) use marks::{Brush, event_mark};
 use player::{Overlay, Player, PlayerInputs, ServerButton};
-pub(crate) use signs::{Key, legend};
+pub(crate) use signs::{DiagramSigns, Key, LegendSign, legend};
+pub(crate) use sizes::Sizes;
 pub(crate) use still::{StillPicture, StillSubject};
 use texts::SceneTexts;
 
@@ -102,11 +105,8 @@ pub(crate) fn StageCanvas(props: &StageCanvasProps) -> Html {
         on_press: props.on_press.clone(),
     };
     let overlay = use_drawing(&gestures, &canvas, setting.clone());
-    use_drawn_again(&canvas, 1.0, move |ctx| {
-        setting
-            .iter()
-            .for_each(|setting| poster::draw(ctx, setting))
-    });
+    let poster = move |pen: &Pen| setting.iter().for_each(|it| poster::draw(pen, it));
+    use_drawn_again(&canvas, Box::new(poster));
 
     // The servers are one stop of the Tab key: the one that had the focus last.
     let focused = use_state_eq(|| 0);

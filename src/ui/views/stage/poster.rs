@@ -1,8 +1,6 @@
 //! The stage for a saved picture or a printout: with the sentence above it and the ribbon below it, so
 //! that it explains itself.
 
-use web_sys::CanvasRenderingContext2d;
-
 use super::frame::draw_at_rest;
 use super::layout::Layout;
 use super::marks::Brush;
@@ -11,7 +9,7 @@ use super::ribbon::{self, RibbonPicture};
 use super::sizes::Sizes;
 use crate::catalogue::Lang;
 use crate::ui::session::view::{Chip, Label};
-use crate::ui::widgets::pen::{Font, Pen};
+use crate::ui::widgets::pen::{Anchor, Font, Pen};
 use crate::ui::widgets::point::Point;
 use crate::words::narration::{EntryFate, Narration};
 
@@ -19,15 +17,13 @@ const RIBBON_HEIGHT: f64 = 84.0;
 const GAP: f64 = 12.0;
 
 /// The stage's corner is the origin, so the sentence has negative coordinates.
-pub(super) fn draw(ctx: &CanvasRenderingContext2d, setting: &PlayerInputs) {
+pub(super) fn draw(pen: &Pen, setting: &PlayerInputs) {
     let (session, lang) = (&setting.session, setting.lang);
     let mut scene = session.scene(None);
     scene.lost.clear();
     let layout = &Layout::fit(scene.servers.len(), setting.size, &scene.groups);
     let (width, height) = layout.size;
-    // It does not fail for finite numbers.
-    let _ = ctx.scale(layout.scale, layout.scale);
-    let pen = &Pen::new(ctx, &setting.theme);
+    pen.magnify(layout.scale);
     sentence(pen, &session.view().narration, width, lang);
     pen.transformed(Point::default(), 0.0, &|| {
         pen.clip_to(layout.size);
@@ -84,12 +80,7 @@ fn sentence(pen: &Pen, narration: &Narration, width: f64, lang: Lang) {
     for (start, run) in runs {
         let start = start.moved(0.0, -at.y - size / 2.0 - GAP);
         match (run, entry) {
-            (Some(run), _) => pen.write(
-                &run,
-                start.moved(pen.measure(&run, font) / 2.0, 0.0),
-                font,
-                &pen.theme.ink,
-            ),
+            (Some(run), _) => pen.write_at(Anchor::Start, &run, start, font, &pen.theme.ink),
             (None, Some((text, fate))) => {
                 let chip = Chip {
                     term: narration.term,

@@ -1,7 +1,5 @@
 //! Draws one server: a disc that stands on the tray of its log.
 
-use std::f64::consts::TAU;
-
 use js_sys::Math::atan2;
 
 use super::layout::FEW_SERVERS;
@@ -184,11 +182,7 @@ impl ServerBrush<'_> {
         });
         match self.role() {
             RoleView::Leader => disc.stroke(&theme.ink, 2.5),
-            RoleView::Down => disc.dashed(
-                &theme.muted,
-                2.0,
-                [0.2 * TAU * radius, 0.133 * TAU * radius],
-            ),
+            RoleView::Down => self.brush.broken_ring(centre, radius),
             RoleView::Outside => disc.dashed(&theme.muted, 1.25, [1.0, 5.0]),
             RoleView::Learner => disc.stroke(&theme.muted, 1.25),
             _ => {
@@ -426,13 +420,7 @@ impl ServerBrush<'_> {
         }
         if node.role == RoleView::Paused {
             let at = sizes.crown(self.seat, 0.0).moved(0.0, -sizes.ring() / 2.0);
-            pen.circle(at, 0.85 * size)
-                .fill(&theme.panel)
-                .stroke(&theme.ink, 1.25);
-            for x in [-0.25, 0.25] {
-                pen.shape(at, size, [(x, -0.35), (x, 0.35)])
-                    .stroke(&theme.ink, 0.22 * size);
-            }
+            self.brush.pause(at, size);
         }
     }
 }

@@ -1,6 +1,9 @@
 //! The meaning of each mark on the stage: for the legend, the key beside the stage, and the sentence at
 //! the pointer. The samples are drawn by the stage's own brushes.
 
+use std::cell::RefCell;
+use std::rc::Rc;
+
 use yew::prelude::*;
 
 use super::marks::{Brush, Token};
@@ -115,7 +118,7 @@ impl LegendSign {
         }
     }
 
-    pub(super) const fn of_freight(freight: &Freight) -> Self {
+    pub(crate) const fn of_freight(freight: &Freight) -> Self {
         use crate::raft::InstallResult;
         match freight {
             Freight::RequestVote { pre: true } => Self::PreVote,
@@ -344,9 +347,14 @@ fn list(signs: &[LegendSign], term: Term, lang: Lang) -> Html {
     html! { <dl class="signs">{ for signs.iter().map(row) }</dl> }
 }
 
+/// The signs in the last drawing of the space-time diagram.
+pub(crate) type DiagramSigns = Rc<RefCell<Vec<LegendSign>>>;
+
 #[derive(Properties, PartialEq)]
 pub(crate) struct KeyProps {
     pub session: Session,
+    /// `Some` while the diagram stands in place of the stage.
+    pub diagram: Option<DiagramSigns>,
 }
 
 /// Explains up to four marks that are in the picture now, in the colour of the newest term.
@@ -355,15 +363,19 @@ pub(crate) fn Key(props: &KeyProps) -> Html {
     let shown = use_state_eq(|| (Vec::new(), Term(1)));
     let age = use_mut_ref(|| KEY_SECONDS);
     let frame = use_callback(
-        (props.session.clone(), shown.setter()),
-        move |seconds: f64, (session, shown)| {
+        (props.session.clone(), props.diagram.clone(), shown.setter()),
+        move |seconds: f64, (session, diagram, shown)| {
             let mut age = age.borrow_mut();
             *age += seconds;
             if *age >= KEY_SECONDS || !session.is_playing() {
                 *age = 0.0;
                 let scene = session.scene(None);
                 let terms = scene.servers.iter().map(|server| server.node.term);
-                let signs = LegendSign::in_scene(&scene).take(KEY_SIGNS_MAX).collect();
+                let mut signs = match diagram {
+                    Some(signs) => signs.borrow().clone(),
+                    None => LegendSign::in_scene(&scene).collect(),
+                };
+                signs.truncate(KEY_SIGNS_MAX);
                 shown.set((signs, terms.fold(Term(1), Term::max)));
             }
             After::Rest

@@ -6,7 +6,7 @@ use crate::ui::widgets::point::Point;
 const LEGIBLE: f64 = 0.875;
 
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub(super) struct Sizes {
+pub(crate) struct Sizes {
     pub unit: f64,
     /// Number of entries in a tray.
     pub slots: u64,

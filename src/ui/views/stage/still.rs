@@ -4,10 +4,13 @@ use yew::prelude::*;
 
 use super::frame::draw_at_rest;
 use super::layout::Layout;
+use super::marks::event_mark;
 use super::signs::{LegendSign, SAMPLE};
 use crate::raft::Term;
+use crate::timeline::spacetime::Sign;
 use crate::ui::session::view::Scene;
 use crate::ui::widgets::pen::{Pen, canvas_context};
+use crate::ui::widgets::point::Point;
 use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::use_lang;
 use crate::ui::widgets::theme::use_theme;
@@ -21,6 +24,7 @@ const OVERSAMPLING: f64 = 1.2;
 pub(crate) enum StillSubject {
     Scene(Shared<Scene>),
     Sign(LegendSign, Term),
+    Event(Sign),
 }
 
 #[derive(Properties, PartialEq)]
@@ -35,7 +39,7 @@ pub(crate) fn StillPicture(props: &StillPictureProps) -> Html {
     use_effect_with(inputs, |(canvas, of, theme, lang)| {
         let ((width, height), scale) = match of {
             StillSubject::Scene(_) => (SCENE, OVERSAMPLING),
-            StillSubject::Sign(..) => (SAMPLE, 1.0),
+            StillSubject::Sign(..) | StillSubject::Event(_) => (SAMPLE, 1.0),
         };
         let Some(ctx) = canvas
             .cast()
@@ -53,6 +57,9 @@ pub(crate) fn StillPicture(props: &StillPictureProps) -> Html {
                 draw_at_rest(pen, scene, &layout, *lang);
             }
             StillSubject::Sign(sign, term) => sign.draw(pen, *term),
+            StillSubject::Event(sign) => {
+                event_mark(pen, *sign, Point::new(width, height).times(0.5), Term(2))
+            }
         }
     });
     html! { <canvas ref={canvas} aria-hidden="true" /> }

@@ -13,7 +13,7 @@ use crate::ui::views::state::texts::StateTexts;
 use crate::ui::widgets::hooks::{Axis, CLUSTER, Scroll, focus, use_scroll};
 use crate::ui::widgets::panel::{panel, scroller, spacer};
 use crate::ui::widgets::shared::Shared;
-use crate::ui::widgets::text::use_lang;
+use crate::ui::widgets::text::{cut, use_lang};
 use rows::{KeyValue, Standing, key_values, keys};
 
 /// The height of a row in pixels; `--row` in the style sheet.
@@ -38,12 +38,6 @@ pub(crate) fn StateTable(props: &StateTableProps) -> Html {
     let texts = StateTexts::new(use_lang());
     let keys = use_memo(props.states.clone(), |states| keys(states));
     let open = use_state_eq(|| None::<Rc<str>>);
-    let toggle = {
-        let open = open.clone();
-        Callback::from(move |key: Rc<str>| {
-            open.set((open.as_ref() != Some(&key)).then_some(key));
-        })
-    };
     let scroll = use_scroll(Axis::Down, keys.len() as f64 * ROW, false);
     let shown_open = open.as_ref().filter(|key| keys.contains(key));
     let content = match keys.as_slice() {
@@ -52,13 +46,20 @@ pub(crate) fn StateTable(props: &StateTableProps) -> Html {
         }
         [] if props.is_trace => html! { <p class="empty">{ texts.of_trace() }</p> },
         [] => html! { <p class="empty">{ texts.empty() }</p> },
-        keys => table(&props.states, keys, &scroll, shown_open, &toggle, texts),
+        keys => table(
+            &props.states,
+            keys,
+            &scroll,
+            shown_open,
+            &open.setter(),
+            texts,
+        ),
     };
     let content = html! {
         <>
             { scroller(&scroll, texts.title(), content) }
             if let Some(key) = shown_open {
-                { in_full(&props.states, key, &toggle, texts) }
+                { in_full(&props.states, key, &open.setter(), texts) }
             }
         </>
     };
@@ -70,7 +71,7 @@ fn table(
     keys: &[Rc<str>],
     scroll: &Scroll,
     open: Option<&Rc<str>>,
-    toggle: &Callback<Rc<str>>,
+    set_open: &UseStateSetter<Option<Rc<str>>>,
     texts: StateTexts,
 ) -> Html {
     let shown = scroll.window(ROW, keys.len(), SPARE);
@@ -89,7 +90,7 @@ fn table(
             </thead>
             <tbody>
                 { spacer(shown.start, ROW) }
-                { for keys[shown.clone()].iter().map(|key| row(states, key, open == Some(key), toggle, texts)) }
+                { for keys[shown.clone()].iter().map(|key| row(states, key, open == Some(key), set_open, texts)) }
                 { spacer(keys.len() - shown.end, ROW) }
             </tbody>
         </table>
@@ -120,24 +121,16 @@ fn row(
     states: &[StateView],
     key: &Rc<str>,
     open: bool,
-    toggle: &Callback<Rc<str>>,
+    set_open: &UseStateSetter<Option<Rc<str>>>,
     texts: StateTexts,
 ) -> Html {
-    let onclick = {
-        let (toggle, key) = (toggle.clone(), Rc::clone(key));
-        move |_| toggle.emit(Rc::clone(&key))
-    };
+    let (set_open, then) = (set_open.clone(), (!open).then(|| key.clone()));
+    let onclick = move |_| set_open.set(then.clone());
     html! {
         <tr key={key.to_string()}>
             <th scope="row">
-                <button
-                    type="button"
-                    class="key"
-                    id={open.then_some(OPEN_KEY)}
-                    {onclick}
-                    aria-expanded={open.to_string()}
-                    title={texts.expand(key)}
-                >
+                <button type="button" class="key" id={open.then_some(OPEN_KEY)} aria-expanded={open.to_string()}
+                    title={texts.expand(key)} {onclick}>
                     <bdi>{ &**key }</bdi>
                 </button>
             </th>
@@ -178,10 +171,7 @@ fn value(value: Option<&str>, texts: StateTexts) -> Html {
             </>
         },
         Some("") => html! { <span class="nothing">{ "\"\"" }</span> },
-        Some(text) => match text.char_indices().nth(CELL_CHARS) {
-            Some((end, _)) => html! { <bdi>{ &text[..end] }{ "…" }</bdi> },
-            None => html! { <bdi>{ text }</bdi> },
-        },
+        Some(text) => html! { <bdi>{ cut(text, CELL_CHARS) }</bdi> },
     }
 }
 
@@ -189,16 +179,14 @@ fn value(value: Option<&str>, texts: StateTexts) -> Html {
 fn in_full(
     states: &[StateView],
     key: &Rc<str>,
-    toggle: &Callback<Rc<str>>,
+    set_open: &UseStateSetter<Option<Rc<str>>>,
     texts: StateTexts,
 ) -> Html {
-    let close = {
-        let (toggle, key) = (toggle.clone(), Rc::clone(key));
-        move |_| {
-            // The focused button is about to disappear.
-            focus(&[OPEN_KEY, CLUSTER]);
-            toggle.emit(Rc::clone(&key));
-        }
+    let set_open = set_open.clone();
+    let close = move |_| {
+        // The focused button is about to disappear.
+        focus(&[OPEN_KEY, CLUSTER]);
+        set_open.set(None);
     };
     let rows = states
         .iter()

@@ -1,146 +1,193 @@
-//! Turns pointer and wheel events into drags, zooms and presses on a [`Surface`].
+//! Turns the events of pointers, wheel and keys into gestures.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use gloo_events::{EventListener, EventListenerOptions};
+use js_sys::Math::exp;
+use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::surface::Surface;
+use crate::ui::widgets::arrows::Arrow;
+use crate::ui::widgets::point::Point;
 
+/// The zoom factor of one press, and the fraction of the window that one press pans.
+pub(super) const ZOOM: f64 = 0.6;
+pub(super) const PAN: f64 = 0.5;
 /// Pixels that a pointer must move before it drags.
 const SLACK: f64 = 5.0;
 /// The zoom per pixel of the wheel, and the pixels in a wheel's line and page.
 const WHEEL: f64 = 0.0016;
 const LINE: f64 = 16.0;
 const PAGE: f64 = 320.0;
+const EVENTS: [&str; 7] = [
+    "pointerdown",
+    "pointermove",
+    "pointerup",
+    "pointercancel",
+    "pointerleave",
+    "wheel",
+    "keydown",
+];
 
-#[derive(Clone)]
-pub(crate) struct AxisGestures {
-    held: Rc<RefCell<Pointers>>,
-    area: NodeRef,
-    surface: Rc<dyn Surface>,
-    /// Page pixels per pixel of the drawing.
-    scale: f64,
+/// Positions are in page pixels from the corner of the area.
+#[derive(Clone, Copy)]
+pub(crate) enum Gesture {
+    /// Moves the content by so many pixels.
+    Drag(Point),
+    /// Moves by this fraction of the visible time; negative moves back.
+    Pan(f64),
+    /// Page Up or Page Down, with the fraction that it pans.
+    Page(f64),
+    /// Shows so many times as much time. The moment at the x stays in place.
+    Zoom(f64, Option<f64>),
+    ShowAll,
+    /// The mouse's position, or `None` when it leaves.
+    Hover(Option<Point>),
+    Press {
+        at: Point,
+        is_mouse: bool,
+    },
+    Arrow {
+        arrow: Arrow,
+        with_shift: bool,
+    },
+    Enter,
+    Escape,
+}
+
+/// The effect of turning the wheel without a key.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Wheel {
+    Zooms,
+    Scrolls,
+}
+
+/// Reports the gestures on `area`. `on_gesture` returns `false` for a key that it leaves to the page.
+#[hook]
+pub(crate) fn use_gestures(area: &NodeRef, wheel: Wheel, on_gesture: Callback<Gesture, bool>) {
+    let latest = use_mut_ref(|| on_gesture.clone());
+    latest.replace(on_gesture);
+    use_effect_with(area.clone(), move |area| {
+        let pointers = Rc::new(RefCell::new(Pointers::default()));
+        let listen = |name: &'static str| {
+            let (area, latest, pointers) =
+                (area.cast::<Element>()?, latest.clone(), pointers.clone());
+            let options = EventListenerOptions::enable_prevent_default();
+            Some(EventListener::new_with_options(
+                &area.clone(),
+                name,
+                options,
+                move |event| {
+                    let gestures = match name {
+                        "keydown" => Vec::from_iter(of_key(event.unchecked_ref())),
+                        "wheel" => Vec::from_iter(of_wheel(event.unchecked_ref(), &area, wheel)),
+                        _ => pointers
+                            .borrow_mut()
+                            .track(name, event.unchecked_ref(), &area),
+                    };
+                    let on_gesture = latest.borrow().clone();
+                    for gesture in gestures {
+                        if on_gesture.emit(gesture) && !name.starts_with("pointer") {
+                            event.prevent_default();
+                        }
+                    }
+                },
+            ))
+        };
+        let listeners = EVENTS.map(listen);
+        move || drop(listeners)
+    });
+}
+
+fn position(event: &MouseEvent, area: &Element) -> Point {
+    let area = area.get_bounding_client_rect();
+    Point::new(event.client_x().into(), event.client_y().into()).moved(-area.left(), -area.top())
+}
+
+fn of_key(event: &KeyboardEvent) -> Option<Gesture> {
+    let with_shift = event.shift_key();
+    match event.key().as_str() {
+        _ if event.ctrl_key() || event.alt_key() || event.meta_key() => None,
+        "PageUp" => Some(Gesture::Page(-PAN)),
+        "PageDown" => Some(Gesture::Page(PAN)),
+        "+" | "=" => Some(Gesture::Zoom(ZOOM, None)),
+        "-" | "_" => Some(Gesture::Zoom(1.0 / ZOOM, None)),
+        "Enter" => Some(Gesture::Enter),
+        "Escape" => Some(Gesture::Escape),
+        _ => Arrow::of(event).map(|arrow| Gesture::Arrow { arrow, with_shift }),
+    }
+}
+
+/// Horizontal scrolling drags, and vertical scrolling zooms.
+fn of_wheel(event: &WheelEvent, area: &Element, wheel: Wheel) -> Option<Gesture> {
+    let unit = match event.delta_mode() {
+        WheelEvent::DOM_DELTA_LINE => LINE,
+        WheelEvent::DOM_DELTA_PAGE => PAGE,
+        _ => 1.0,
+    };
+    let (right, down) = (event.delta_x() * unit, event.delta_y() * unit);
+    if event.shift_key() && right == 0.0 {
+        Some(Gesture::Drag(Point::new(-down, 0.0)))
+    } else if right.abs() > down.abs() {
+        Some(Gesture::Drag(Point::new(-right, 0.0)))
+    } else {
+        let zoom = Gesture::Zoom(exp(down * WHEEL), Some(position(event, area).x));
+        (wheel == Wheel::Zooms || event.ctrl_key()).then_some(zoom)
+    }
 }
 
 #[derive(Default)]
-pub(crate) struct Pointers {
-    down: Vec<(i32, (f64, f64))>,
-    /// The point where the only pointer went down, until it drags.
-    pressed: Option<(f64, f64)>,
+struct Pointers {
+    /// The id and the last position of each pointer that is down.
+    down: Vec<(i32, Point)>,
+    /// `true` while the only pointer has not dragged.
+    may_press: bool,
 }
 
-impl AxisGestures {
-    pub(crate) const fn new(
-        held: Rc<RefCell<Pointers>>,
-        area: NodeRef,
-        surface: Rc<dyn Surface>,
-        scale: f64,
-    ) -> Self {
-        Self {
-            held,
-            area,
-            surface,
-            scale,
-        }
-    }
-
-    /// Returns the pointer's position in pixels of the drawing.
-    fn place(&self, event: &MouseEvent) -> Option<(f64, f64)> {
-        let area = self.area.cast::<Element>()?.get_bounding_client_rect();
-        let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
-        let place = |away: f64| away / self.scale;
-        Some((place(x - area.left()), place(y - area.top())))
-    }
-
-    pub(crate) fn pointer_down(&self, event: &PointerEvent) {
-        let area = self.area.cast::<Element>();
-        let Some((area, at)) = area.zip(self.place(event)) else {
-            return;
-        };
-        if event.button() != 0 || area.set_pointer_capture(event.pointer_id()).is_err() {
-            return;
-        }
-        let mut held = self.held.borrow_mut();
-        held.down.retain(|&(id, _)| id != event.pointer_id());
-        held.down.push((event.pointer_id(), at));
-        held.pressed = (held.down.len() == 1).then_some(at);
-    }
-
-    pub(crate) fn pointer_move(&self, event: &PointerEvent) {
-        let Some(at) = self.place(event) else {
-            return;
-        };
-        let mut held = self.held.borrow_mut();
-        let Pointers { down, pressed } = &mut *held;
-        let Some(place) = down.iter().position(|&(id, _)| id == event.pointer_id()) else {
-            drop(held);
-            if event.pointer_type() == "mouse" {
-                self.surface.point(Some(at));
+impl Pointers {
+    fn track(&mut self, name: &str, event: &PointerEvent, area: &Element) -> Vec<Gesture> {
+        let (id, at, is_mouse) = (
+            event.pointer_id(),
+            position(event, area),
+            event.pointer_type() == "mouse",
+        );
+        let known = self.down.iter().position(|pointer| pointer.0 == id);
+        match (name, known) {
+            ("pointerdown", _) if event.button() == 0 && area.set_pointer_capture(id).is_ok() => {
+                self.down.retain(|pointer| pointer.0 != id);
+                self.down.push((id, at));
+                self.may_press = self.down.len() == 1;
             }
-            return;
-        };
-        if let Some(began) = *pressed {
-            if (at.0 - began.0).hypot(at.1 - began.1) < SLACK {
-                return;
+            ("pointermove", Some(place)) => return self.moved(place, at),
+            ("pointermove", None) if is_mouse => return vec![Gesture::Hover(Some(at))],
+            ("pointerleave", _) => return vec![Gesture::Hover(None)],
+            ("pointerup" | "pointercancel", Some(place)) => {
+                let (_, at) = self.down.remove(place);
+                if std::mem::take(&mut self.may_press) && name == "pointerup" {
+                    return vec![Gesture::Press { at, is_mouse }];
+                }
             }
-            *pressed = None;
+            _ => {}
         }
-        let before = std::mem::replace(&mut down[place].1, at);
-        let other = down[..].iter().find(|&&(id, _)| id != event.pointer_id());
-        let other = other.map(|&(_, at)| at).filter(|_| down.len() == 2);
-        drop(held);
-        match other {
-            Some(other) => self.pinch(before, at, other),
-            None => self.surface.drag(at.0 - before.0, at.1 - before.1),
+        Vec::new()
+    }
+
+    /// One pointer drags, and two pinch.
+    fn moved(&mut self, place: usize, at: Point) -> Vec<Gesture> {
+        let before = self.down[place].1;
+        if self.may_press && at.distance(before) < SLACK {
+            return Vec::new();
         }
-    }
-
-    fn pinch(&self, before: (f64, f64), at: (f64, f64), other: (f64, f64)) {
-        let apart = |one: (f64, f64)| (one.0 - other.0).hypot(one.1 - other.1).max(1.0);
-        let middle = (at.0 + other.0) / 2.0;
-        self.surface.zoom(apart(before) / apart(at), Some(middle));
-        self.surface.drag((at.0 - before.0) / 2.0, 0.0);
-    }
-
-    /// A pointer that has not dragged presses the surface.
-    pub(crate) fn pointer_up(&self, event: &PointerEvent) {
-        if let Some(at) = self.release(event) {
-            self.surface.press(at, event.pointer_type() == "mouse");
+        (self.down[place].1, self.may_press) = (at, false);
+        let by = at.moved(-before.x, -before.y);
+        if self.down.len() != 2 {
+            return vec![Gesture::Drag(by)];
         }
-    }
-
-    pub(crate) fn pointer_cancel(&self, event: &PointerEvent) {
-        self.release(event);
-    }
-
-    fn release(&self, event: &PointerEvent) -> Option<(f64, f64)> {
-        let mut held = self.held.borrow_mut();
-        held.down.retain(|&(id, _)| id != event.pointer_id());
-        held.pressed.take()
-    }
-
-    pub(crate) fn pointer_leave(&self, _: &PointerEvent) {
-        self.surface.point(None);
-    }
-
-    /// Vertical scrolling zooms, and horizontal scrolling pans.
-    pub(crate) fn wheel(&self, event: &WheelEvent) {
-        event.prevent_default();
-        let unit = match event.delta_mode() {
-            WheelEvent::DOM_DELTA_LINE => LINE,
-            WheelEvent::DOM_DELTA_PAGE => PAGE,
-            _ => 1.0,
-        } / self.scale;
-        let (right, down) = (event.delta_x() * unit, event.delta_y() * unit);
-        if event.shift_key() && right == 0.0 {
-            self.surface.drag(-down, 0.0);
-        } else if right.abs() > down.abs() {
-            self.surface.drag(-right, 0.0);
-        } else {
-            let x = self.place(event).map(|(x, _)| x);
-            self.surface.zoom((down * self.scale * WHEEL).exp(), x);
-        }
+        let other = self.down[1 - place].1;
+        let times = before.distance(other).max(1.0) / at.distance(other).max(1.0);
+        let zoom = Gesture::Zoom(times, Some(at.x.midpoint(other.x)));
+        vec![zoom, Gesture::Drag(Point::new(by.x / 2.0, 0.0))]
     }
 }

@@ -1,20 +1,58 @@
-//! The common parts of views in which time runs to the right: the visible range, the labels of the
-//! axis, the canvas and the gestures.
+//! The common parts of views in which time runs to the right: the visible range, the gestures that change it, and
+//! the buttons for them.
 
 mod gestures;
-mod sheet;
-mod surface;
-mod texts;
-mod times;
 mod window;
 
-pub(crate) use sheet::{context, set_caption, use_sheet};
-pub(crate) use surface::{Surface, tools, use_surface};
+use yew::prelude::*;
 
+use super::text::Lang;
+use crate::catalogue::catalogue;
+pub(crate) use gestures::{Gesture, Wheel, use_gestures};
+use gestures::{PAN, ZOOM};
 pub(crate) use window::Window;
 
-/// The pixels that a time label and its tick need.
-pub(crate) const TIME: f64 = 52.0;
-/// The hit radius in pixels, for a mouse and for a finger.
-pub(crate) const REACH: f64 = 9.0;
-pub(crate) const FINGER: f64 = 22.0;
+catalogue! {
+    AxisTexts {
+        tools: "What is in view", "Qué se ve", "O que se vê";
+        zoom_in: "Zoom in", "Acercar", "Aproximar";
+        zoom_out: "Zoom out", "Alejar", "Afastar";
+        earlier: "Earlier", "Antes", "Antes";
+        later: "Later", "Después", "Depois";
+        whole: "All", "Todo", "Tudo";
+    }
+}
+
+/// Renders the buttons that zoom and pan, followed by `after`.
+pub(crate) fn tools(
+    on_gesture: &Callback<Gesture, bool>,
+    shows_all: bool,
+    after: Html,
+    lang: Lang,
+) -> Html {
+    let texts = AxisTexts::new(lang);
+    let on = |gesture: Gesture| {
+        let on_gesture = on_gesture.clone();
+        Callback::from(move |_| _ = on_gesture.emit(gesture))
+    };
+    html! {
+        <div class="axis-tools" role="group" aria-label={texts.tools()}>
+            { sign_button(texts.zoom_out(), "−", on(Gesture::Zoom(1.0 / ZOOM, None))) }
+            { sign_button(texts.zoom_in(), "+", on(Gesture::Zoom(ZOOM, None))) }
+            { sign_button(texts.earlier(), "‹", on(Gesture::Pan(-PAN))) }
+            { sign_button(texts.later(), "›", on(Gesture::Pan(PAN))) }
+            <button type="button" aria-pressed={shows_all.to_string()} onclick={on(Gesture::ShowAll)}>
+                { texts.whole() }
+            </button>
+            { after }
+        </div>
+    }
+}
+
+pub(crate) fn sign_button(
+    name: &'static str,
+    sign: &'static str,
+    onclick: Callback<MouseEvent>,
+) -> Html {
+    html! { <button type="button" class="icon-button" aria-label={name} title={name} {onclick}>{ sign }</button> }
+}

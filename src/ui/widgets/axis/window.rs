@@ -1,7 +1,7 @@
 //! The visible range of time.
 
-use super::times::{round, seconds};
-use crate::ui::widgets::text::within;
+use crate::raft::Time;
+use crate::ui::widgets::text::{round_up, within};
 
 /// The least distance between two ticks in pixels.
 const TICKS_APART: f64 = 92.0;
@@ -37,7 +37,7 @@ impl Window {
 
     /// Returns the time in µs and the label of each tick on an axis of `width` pixels.
     pub(crate) fn ticks(self, width: f64) -> impl Iterator<Item = (f64, String)> {
-        let step = round(self.span * TICKS_APART / width);
+        let step = round_up(self.span * TICKS_APART / width);
         let first = (self.from / step as f64).ceil() as u64;
         let times = (first..).map(move |count| count * step);
         let visible = times.take_while(move |&at| at as f64 <= self.until());
@@ -94,11 +94,32 @@ impl Window {
     }
 }
 
+/// Formats `at` with just enough decimals to tell it from `at + step`.
+fn seconds(at: u64, step: u64) -> String {
+    let whole = Time(at).to_string();
+    // A formatted time has six decimals and a unit.
+    let (number, unit) = whole.split_once(' ').unwrap_or((&whole, ""));
+    let cut = match step.ilog10() as usize {
+        zeros @ ..6 => zeros,
+        // Cut the decimal point, too.
+        _ => 7,
+    };
+    format!("{} {unit}", &number[..number.len() - cut])
+}
+
 #[cfg(test)]
 mod tests {
     use wasm_bindgen_test::wasm_bindgen_test as test;
 
     use super::*;
+
+    #[test]
+    fn ticks_are_round_and_as_exact_as_they_need_be() {
+        let first = |from, span| Window { from, span }.ticks(920.0).next().unwrap().1;
+        assert_eq!(first(1_240_000.0, 450_000.0), "1.25 s");
+        assert_eq!(first(1_250_000.0, 4.0), "1.250000 s");
+        assert_eq!(first(11_000_000.0, 12_000_000.0), "12 s");
+    }
 
     #[test]
     fn what_is_under_the_pointer_stays_there_when_it_is_zoomed() {

@@ -1,12 +1,13 @@
 //! Calls components before each of the browser's frames. Frames stop while the tab is hidden, and
 //! while the page rests until [`wake`] is called.
 
-use std::cell::RefCell;
-use std::rc::Rc;
+use std::cell::Cell;
 
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use yew::prelude::*;
+
+use super::Subscribers;
 
 /// The longest time that a frame reports. Time does not catch up after a hidden tab or a slow
 /// frame.
@@ -40,111 +41,58 @@ pub(crate) fn use_frames(each: Callback<f64, After>) {
 /// Like [`use_frames`], but only while `wanted`.
 #[hook]
 pub(crate) fn use_frames_while(wanted: bool, each: Callback<f64, After>) {
-    use_effect_with((wanted, each), |(wanted, each)| {
-        let number = wanted.then(|| Frames::join(each.clone()));
-        move || {
-            if let Some(number) = number {
-                Frames::leave(number);
-            }
+    use_effect_with(wanted.then_some(each), |each| {
+        let subscriber = (each.clone()).map(|each| CALLBACKS.with(|all| all.add(each)));
+        if subscriber.is_some() {
+            wake();
         }
+        move || drop(subscriber)
     });
 }
 
-/// Requests a frame.
-pub(crate) fn wake() {
-    FRAMES.with_borrow_mut(Frames::request);
-}
-
-thread_local! {
-    static FRAMES: RefCell<Frames> = RefCell::default();
-}
-
-/// The callbacks in order of joining. They share one `requestAnimationFrame`.
-#[derive(Default)]
-struct Frames {
-    members: Vec<Rc<Member>>,
-    /// Number of members so far.
-    joined: u64,
-    /// Created at the first request.
-    frame: Option<Closure<dyn FnMut(f64)>>,
-    next: NextFrame,
-    /// The time of the last frame, unless the page has rested since.
-    last_millis: Option<f64>,
-}
-
-struct Member {
-    number: u64,
-    each: Callback<f64, After>,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, Default)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 enum NextFrame {
-    #[default]
     Idle,
     Requested,
     /// A frame is running. The next request waits for its end, so that a panic stops the frames.
     Running(After),
 }
 
-impl Frames {
-    fn join(each: Callback<f64, After>) -> u64 {
-        FRAMES.with_borrow_mut(|frames| {
-            frames.joined += 1;
-            let number = frames.joined;
-            frames.members.push(Rc::new(Member { number, each }));
-            frames.request();
-            number
-        })
-    }
+thread_local! {
+    /// They share one `requestAnimationFrame`.
+    static CALLBACKS: Subscribers<Callback<f64, After>> = const { Subscribers::new() };
+    static FRAME: Closure<dyn FnMut(f64)> = Closure::new(frame);
+    static NEXT: Cell<NextFrame> = const { Cell::new(NextFrame::Idle) };
+    /// The time of the last frame in ms, unless the page has rested since.
+    static LAST: Cell<Option<f64>> = const { Cell::new(None) };
+}
 
-    fn leave(number: u64) {
-        FRAMES.with_borrow_mut(|frames| frames.members.retain(|member| member.number != number));
-    }
-
-    fn has(&self, number: u64) -> bool {
-        self.members.iter().any(|member| member.number == number)
-    }
-
-    fn request(&mut self) {
-        match self.next {
-            NextFrame::Requested => {}
-            NextFrame::Running(_) => self.next = NextFrame::Running(After::Frame),
-            NextFrame::Idle if self.members.is_empty() => {}
-            NextFrame::Idle => {
-                let frame = (self.frame).get_or_insert_with(|| Closure::new(Self::frame));
-                if let Some(window) = web_sys::window()
-                    && window
-                        .request_animation_frame(frame.as_ref().unchecked_ref())
-                        .is_ok()
-                {
-                    self.next = NextFrame::Requested;
-                }
+/// Requests a frame.
+pub(crate) fn wake() {
+    match NEXT.get() {
+        NextFrame::Requested => {}
+        NextFrame::Running(_) => NEXT.set(NextFrame::Running(After::Frame)),
+        NextFrame::Idle => FRAME.with(|frame| {
+            let frame = frame.as_ref().unchecked_ref();
+            if web_sys::window().is_some_and(|it| it.request_animation_frame(frame).is_ok()) {
+                NEXT.set(NextFrame::Requested);
             }
+        }),
+    }
+}
+
+fn frame(now_millis: f64) {
+    NEXT.set(NextFrame::Running(After::Rest));
+    let millis = now_millis - LAST.replace(Some(now_millis)).unwrap_or(now_millis);
+    let seconds = (millis / 1_000.0).clamp(0.0, FRAME_SECONDS_MAX);
+    for each in CALLBACKS.with(Subscribers::all) {
+        if each.emit(seconds) == After::Frame {
+            NEXT.set(NextFrame::Running(After::Frame));
         }
     }
-
-    fn frame(now_millis: f64) {
-        let (members, last_millis) = FRAMES.with_borrow_mut(|frames| {
-            frames.next = NextFrame::Running(After::Rest);
-            let last_millis = frames.last_millis.replace(now_millis);
-            (frames.members.clone(), last_millis)
-        });
-        let seconds = last_millis.map_or(0.0, |last| (now_millis - last) / 1_000.0);
-        let seconds = seconds.clamp(0.0, FRAME_SECONDS_MAX);
-        for member in members {
-            // An earlier callback may have removed this one.
-            if FRAMES.with_borrow(|frames| frames.has(member.number))
-                && member.each.emit(seconds) == After::Frame
-            {
-                wake();
-            }
-        }
-        FRAMES.with_borrow_mut(|frames| {
-            match std::mem::replace(&mut frames.next, NextFrame::Idle) {
-                NextFrame::Running(After::Frame) => frames.request(),
-                // The next frame must not count the time of the rest.
-                _ => frames.last_millis = None,
-            }
-        });
+    match NEXT.replace(NextFrame::Idle) {
+        NextFrame::Running(After::Frame) => wake(),
+        // The next frame must not count the time of the rest.
+        _ => LAST.set(None),
     }
 }

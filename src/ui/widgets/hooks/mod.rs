@@ -6,9 +6,10 @@ mod first;
 mod focus;
 mod frames;
 mod media;
-mod observer;
 mod scroll;
+mod size;
 mod stored;
+mod subscribers;
 
 pub(crate) use event::use_document_event;
 pub(crate) use first::{first_painted, use_tasks};
@@ -17,6 +18,7 @@ pub(crate) use focus::{
 };
 pub(crate) use frames::{After, use_frames, use_frames_while, wake};
 pub(crate) use media::{media_query, use_media};
-pub(crate) use observer::Observer;
 pub(crate) use scroll::{Axis, Scroll, length, use_scroll};
+pub(crate) use size::use_size;
 pub(crate) use stored::{Store, use_stored};
+pub(crate) use subscribers::{Subscribers, use_subscription};

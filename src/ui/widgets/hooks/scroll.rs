@@ -1,13 +1,12 @@
 //! Scrolling for long tables that render only their visible part.
 
-use std::cell::RefCell;
 use std::ops::Range;
-use std::rc::Rc;
 
-use web_sys::{Element, HtmlElement};
+use web_sys::Element;
 use yew::prelude::*;
 
-use super::observer::Observer;
+use super::size::{SizeObserver, use_size};
+use crate::ui::widgets::menu::focus;
 use crate::ui::widgets::text::Decimal;
 use crate::ui::widgets::theme::use_theme;
 
@@ -33,17 +32,11 @@ impl Axis {
         }
     }
 
-    fn extent(self, element: &Element) -> f64 {
-        f64::from(match self {
-            Self::Across => element.client_width(),
-            Self::Down => element.client_height(),
-        })
-    }
-
-    fn length(self, element: &Element) -> i32 {
+    /// Returns the length of the content, and its visible length.
+    fn lengths(self, element: &Element) -> (i32, i32) {
         match self {
-            Self::Across => element.scroll_width(),
-            Self::Down => element.scroll_height(),
+            Self::Across => (element.scroll_width(), element.client_width()),
+            Self::Down => (element.scroll_height(), element.client_height()),
         }
     }
 }
@@ -64,10 +57,8 @@ pub(crate) struct Scroll {
     pub(crate) extent: f64,
     /// `true` while the table stays at its end as it grows.
     pub(crate) follows: bool,
-    /// Scrolls to the end and follows it.
-    pub(crate) jump: Callback<MouseEvent>,
-    /// Scrolls to this many pixels from the start.
-    pub(crate) go: Callback<f64>,
+    /// Scrolls to this many pixels from the start. `None` scrolls to the end and follows it.
+    pub(crate) go: Callback<Option<f64>>,
 }
 
 impl Scroll {
@@ -89,49 +80,6 @@ impl Scroll {
     }
 }
 
-/// While `follows` is set, the offset is implicitly the end, so following causes no extra render.
-#[derive(Clone, Copy, PartialEq)]
-struct ScrollPosition {
-    offset: f64,
-    extent: f64,
-    follows: bool,
-}
-
-enum ScrollChange {
-    Scrolled {
-        offset: f64,
-        at_end: bool,
-        /// `true` if no change of size can have caused the scroll.
-        by_user: bool,
-    },
-    Resized {
-        extent: f64,
-    },
-    Jump,
-}
-
-impl Reducible for ScrollPosition {
-    type Action = ScrollChange;
-
-    fn reduce(self: Rc<Self>, change: ScrollChange) -> Rc<Self> {
-        Rc::new(match change {
-            ScrollChange::Scrolled { at_end: true, .. } | ScrollChange::Jump => Self {
-                offset: 0.0,
-                follows: true,
-                ..*self
-            },
-            // The content has just changed its size, and will be scrolled to its end.
-            ScrollChange::Scrolled { by_user: false, .. } if self.follows => *self,
-            ScrollChange::Scrolled { offset, .. } => Self {
-                offset,
-                follows: false,
-                ..*self
-            },
-            ScrollChange::Resized { extent } => Self { extent, ..*self },
-        })
-    }
-}
-
 /// Returns a CSS length for `pixels` of a table.
 pub(crate) fn length(pixels: f64) -> String {
     format!("calc({} * var(--unit))", Decimal(pixels))
@@ -141,124 +89,68 @@ pub(crate) fn length(pixels: f64) -> String {
 /// as the content grows, until the user scrolls back.
 #[hook]
 pub(crate) fn use_scroll(axis: Axis, content: f64, may_follow: bool) -> Scroll {
-    let node = use_node_ref();
-    let unit = use_theme().figure;
-    let place = use_reducer_eq(|| ScrollPosition {
-        offset: 0.0,
-        extent: 0.0,
-        follows: may_follow,
-    });
-    use_resize(node.clone(), axis, place.dispatcher());
-
-    let extent = place.extent / unit;
+    let (node, unit) = (use_node_ref(), use_theme().figure);
+    let (width, height) = use_size(&node).unwrap_or_default();
+    let extent = if axis == Axis::Down { height } else { width } / unit;
     let end = (content - extent).max(0.0);
-    let settled = use_mut_ref(|| (0, 0.0));
-    let settler = use_settler(node.clone(), axis, settled.clone());
-    {
-        let node = node.clone();
-        use_effect_with((end, place.follows), move |&(_, follows)| {
-            if let Some(element) = node.cast::<Element>().filter(|_| follows) {
-                settler.observe(&element);
-            }
-        });
-    }
-    let onscroll = {
-        let (node, dispatcher) = (node.clone(), place.dispatcher());
-        use_callback((), move |_: Event, ()| {
-            let Some(element) = node.cast::<Element>() else {
-                return;
-            };
-            let offset = axis.offset(&element);
-            let (length, extent) = (axis.length(&element), axis.extent(&element));
-            dispatcher.dispatch(ScrollChange::Scrolled {
-                offset,
-                at_end: may_follow && f64::from(length) - extent - offset <= END_SLACK,
-                by_user: *settled.borrow() == (length, extent),
+    // In page pixels. `None` follows the end, which so causes no extra render.
+    let offset = use_state_eq(|| (!may_follow).then_some(0.0));
+    let follows = offset.is_none();
+    // The lengths at the last automatic scroll to the end. The listeners read `is_following` instead of `offset`,
+    // because a slow rendering lags behind their events.
+    let (settled, is_following) = (use_mut_ref(|| (0, 0)), use_mut_ref(|| may_follow));
+    let (following, setter) = (is_following.clone(), offset.setter());
+    let set_offset = Callback::from(move |offset: Option<f64>| {
+        following.replace(offset.is_none());
+        setter.set(offset);
+    });
+    use_effect_with((node.clone(), follows.then_some(end)), {
+        let (settled, is_following) = (settled.clone(), is_following.clone());
+        move |(node, end)| {
+            let scroll_to_end = Box::new(move |element: &Element| {
+                if *is_following.borrow() {
+                    let lengths = axis.lengths(element);
+                    // The browser clamps the offset.
+                    axis.set_offset(element, lengths.0);
+                    settled.replace(lengths);
+                }
             });
-        })
-    };
-    let jump = {
-        let (node, dispatcher) = (node.clone(), place.dispatcher());
-        use_callback((), move |_: MouseEvent, ()| {
-            if let Some(element) = node.cast::<HtmlElement>() {
-                // The focused button disappears, so the table takes the focus.
-                let _ = element.focus();
-            }
-            dispatcher.dispatch(ScrollChange::Jump)
-        })
-    };
-    let go = {
-        let (node, dispatcher) = (node.clone(), place.dispatcher());
-        use_callback(unit, move |pixels: f64, unit| {
-            if let Some(element) = node.cast::<Element>() {
-                axis.set_offset(&element, (pixels * unit) as i32);
-                dispatcher.dispatch(ScrollChange::Scrolled {
-                    offset: axis.offset(&element),
-                    at_end: false,
-                    by_user: true,
-                });
-            }
-        })
-    };
+            let observer = end.and_then(|_| SizeObserver::new(node, scroll_to_end));
+            move || drop(observer)
+        }
+    });
+    let (scrolled, set) = (node.clone(), set_offset.clone());
+    let onscroll = Callback::from(move |_| {
+        let Some(element) = scrolled.cast::<Element>() else {
+            return;
+        };
+        let (offset, (length, extent)) = (axis.offset(&element), axis.lengths(&element));
+        let is_at_end = may_follow && f64::from(length - extent) - offset <= END_SLACK;
+        // A change of size also scrolls, before the table is back at its end.
+        let is_by_user = *settled.borrow() == (length, extent);
+        if is_at_end || is_by_user || !*is_following.borrow() {
+            set.emit((!is_at_end).then_some(offset));
+        }
+    });
+    let (scrolled, set) = (node.clone(), set_offset.clone());
+    let go = Callback::from(move |pixels: Option<f64>| {
+        let Some(element) = scrolled.cast::<Element>() else {
+            return;
+        };
+        // The control that leads there disappears, so the table takes the focus.
+        focus(&element);
+        set.emit(pixels.map(|pixels| {
+            axis.set_offset(&element, (pixels * unit) as i32);
+            axis.offset(&element)
+        }));
+    });
     Scroll {
         node,
         onscroll,
         unit,
-        offset: if place.follows {
-            end
-        } else {
-            place.offset / unit
-        },
+        offset: offset.map_or(end, |offset| offset / unit),
         extent,
-        follows: place.follows,
-        jump,
+        follows,
         go,
     }
-}
-
-/// The length of the content and the visible extent at the last automatic scroll to the end.
-type Settled = Rc<RefCell<(i32, f64)>>;
-
-/// Returns an observer that scrolls the element to its end once after each `observe`.
-#[hook]
-fn use_settler(node: NodeRef, axis: Axis, settled: Settled) -> Rc<Observer> {
-    let settler = use_memo((), move |()| {
-        Observer::new(move |observer| {
-            observer.disconnect();
-            let Some(element) = node.cast::<Element>() else {
-                return;
-            };
-            let length = axis.length(&element);
-            // The browser clamps the offset.
-            axis.set_offset(&element, length);
-            settled.replace((length, axis.extent(&element)));
-        })
-    });
-    let observer = settler.clone();
-    use_effect_with((), move |()| move || observer.disconnect());
-    settler
-}
-
-/// Tracks the element's extent, which is 0 while it is hidden.
-#[hook]
-fn use_resize(node: NodeRef, axis: Axis, place: UseReducerDispatcher<ScrollPosition>) {
-    use_effect_with(node, move |node| {
-        let element = node.cast::<Element>();
-        let measure = {
-            let element = element.clone();
-            move || {
-                if let Some(element) = &element {
-                    place.dispatch(ScrollChange::Resized {
-                        extent: axis.extent(element),
-                    });
-                }
-            }
-        };
-        measure();
-        let observer = Observer::new(move |_| measure());
-        if let Some(element) = &element {
-            observer.observe(element);
-        }
-        move || observer.disconnect()
-    });
 }

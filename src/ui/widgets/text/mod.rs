@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 pub use crate::catalogue::Lang;
 
-pub(crate) use number::{Decimal, command_text, count_text, latency_text, within};
+pub(crate) use number::{Decimal, command_text, count_text, cut, latency_text, round_up, within};
 
 /// Returns the language of the enclosing context, or English.
 #[hook]

@@ -21,6 +21,14 @@ pub(crate) const fn within(number: f64, low: f64, high: f64) -> f64 {
     number.min(high).max(low)
 }
 
+/// Rounds up to 1, 2 or 5 times a power of ten, and at least to 1.
+pub(crate) fn round_up(number: f64) -> u64 {
+    let mut round = (0..19).flat_map(|power| [1, 2, 5].map(|times| times * 10_u64.pow(power)));
+    round
+        .find(|&round| round as f64 >= number)
+        .unwrap_or(u64::MAX)
+}
+
 /// Groups the digits in threes with a narrow no-break space.
 pub(crate) fn count_text(number: u64) -> String {
     let digits = number.to_string();
@@ -44,6 +52,7 @@ pub(crate) fn latency_text(span: Span) -> String {
 
 /// Formats a command for a log entry, such as `x←1`.
 pub(crate) fn command_text(operation: &Operation) -> String {
+    let clip = |text: &str| cut(text, CLIP_CHARS);
     match operation {
         Operation::Put { key, value } => format!("{}←{}", clip(key), clip(value)),
         Operation::Get { key } => format!("get {}", clip(key)),
@@ -57,9 +66,10 @@ pub(crate) fn command_text(operation: &Operation) -> String {
 /// An entry shows at most this much of a key or value. The view of the state shows all of it.
 const CLIP_CHARS: usize = 80;
 
-fn clip(text: &str) -> String {
-    match text.char_indices().nth(CLIP_CHARS) {
-        Some((end, _)) => format!("{}…", &text[..end]),
+/// Shortens a text to `most` characters, the last of which is an ellipsis.
+pub(crate) fn cut(text: &str, most: usize) -> String {
+    match text.chars().nth(most) {
+        Some(_) => String::from_iter(text.chars().take(most.saturating_sub(1)).chain(['…'])),
         None => text.to_owned(),
     }
 }
@@ -102,9 +112,6 @@ mod tests {
             key: "ключ".into(),
             value: "é".repeat(200).into(),
         });
-        assert_eq!(
-            text.chars().count(),
-            "ключ←".chars().count() + CLIP_CHARS + 1
-        );
+        assert_eq!(text.chars().count(), "ключ←".chars().count() + CLIP_CHARS);
     }
 }

@@ -1,0 +1,357 @@
+//! A canvas with lanes in which time runs to the right, such as the history and the space-time diagram.
+//!
+//! A [`Chart`] draws its items and says what they mean. This module does the rest: it moves the window, follows the
+//! playhead, keeps the cursor, and renders the buttons and the caption.
+
+mod viewport;
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use web_sys::{Element, HtmlCanvasElement};
+use yew::prelude::*;
+
+use crate::catalogue::catalogue;
+use crate::sim::Host;
+use crate::timeline::Timeline;
+use crate::ui::session::act::Act;
+use crate::ui::session::looker::Looker;
+use crate::ui::session::selection::Selection;
+use crate::ui::widgets::arrows::Arrow;
+use crate::ui::widgets::axis::{Gesture, Wheel, tools, use_gestures};
+use crate::ui::widgets::hooks::{After, length, use_frames, use_size, wake};
+use crate::ui::widgets::pen::Pen;
+use crate::ui::widgets::picture::use_drawn_again;
+use crate::ui::widgets::point::Point;
+use crate::ui::widgets::text::{use_lang, within};
+use crate::ui::widgets::theme::use_theme;
+pub(crate) use viewport::{AXIS, NAMES, Viewport, cross, wedge};
+
+/// The hit radius in pixels, for a mouse and for a finger.
+const MOUSE_REACH: f64 = 9.0;
+const FINGER_REACH: f64 = 22.0;
+/// The room above and below the cursor when the lanes scroll to it.
+const CURSOR_ROOM: f64 = 16.0;
+
+catalogue! {
+    ChartTexts {
+        follow: "Follow", "Seguir", "Seguir";
+    }
+}
+
+/// Identifies an item from one drawing to the next.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum ChartItem {
+    /// The effect of an event on a host.
+    Event(u64, Host),
+    Message(u64),
+    /// An operation or its answer on one hop.
+    Leg(u64),
+    Operation(u64),
+}
+
+/// The selection and the move in time that a press causes.
+pub(crate) type ChartChoice = (Option<Selection>, Option<Act>);
+
+pub(crate) trait Chart {
+    /// Returns the last time that the chart shows, in µs.
+    fn end(&self, timeline: &Timeline, now: f64) -> f64;
+    /// Redraws the canvas if it is out of date.
+    fn update(&mut self, view: &Viewport, timeline: &Timeline, canvas: &HtmlCanvasElement)
+    -> After;
+    /// Draws everything at once, for a saved picture.
+    fn draw(&self, view: &Viewport, timeline: &Timeline, pen: &Pen);
+    /// Describes the pointed item, or gives a hint.
+    fn caption(&self, view: &Viewport, timeline: &Timeline) -> String;
+    /// Returns the nearest item within `reach` of a point.
+    fn item_at(&self, view: &Viewport, at: Point, reach: f64) -> Option<ChartItem>;
+    /// Returns the item to which an arrow leads from the cursor.
+    fn step(
+        &self,
+        view: &Viewport,
+        timeline: &Timeline,
+        arrow: Arrow,
+        with_shift: bool,
+    ) -> Option<ChartItem>;
+    /// Returns an item's place, which may be out of view.
+    fn place(&self, view: &Viewport, timeline: &Timeline, item: ChartItem) -> Option<Point>;
+    /// Answers a press on the cursor, or on nothing if there is no cursor. Enter has no point.
+    fn choose(&self, view: &Viewport, timeline: &Timeline, at: Option<Point>) -> ChartChoice;
+}
+
+/// The rule by which the window moves.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Framing {
+    Whole,
+    FollowsPlayhead,
+    /// The user looks elsewhere while time runs.
+    Free,
+}
+
+pub(crate) struct ChartHandle {
+    chart: Rc<RefCell<dyn Chart>>,
+    view: Rc<RefCell<Viewport>>,
+    framing: UseStateHandle<Framing>,
+    looker: Looker,
+    area: NodeRef,
+    canvas: NodeRef,
+    caption: NodeRef,
+}
+
+/// Keeps `chart` drawn and passes gestures to it. [`ChartHandle::html`] renders it.
+#[hook]
+pub(crate) fn use_chart(
+    chart: Rc<RefCell<dyn Chart>>,
+    looker: &Looker,
+    first: Framing,
+) -> Rc<ChartHandle> {
+    let handle = Rc::new(ChartHandle {
+        chart,
+        view: use_mut_ref(Viewport::default),
+        framing: use_state_eq(|| first),
+        looker: looker.clone(),
+        area: use_node_ref(),
+        canvas: use_node_ref(),
+        caption: use_node_ref(),
+    });
+    let (size, theme, lang) = (
+        use_size(&handle.area).unwrap_or_default(),
+        use_theme(),
+        use_lang(),
+    );
+    let mut view = handle.view.borrow_mut();
+    if looker.playing && !view.playing && *handle.framing == Framing::Free {
+        handle.framing.set(Framing::FollowsPlayhead);
+    }
+    view.size = (size.0 / theme.figure, size.1 / theme.figure);
+    (view.theme, view.lang) = (theme, lang);
+    view.shows_all = *handle.framing == Framing::Whole;
+    (view.playing, view.selected) = (looker.playing, looker.selected);
+    drop(view);
+    let (framed, pictured) = (handle.clone(), handle.clone());
+    use_frames(Callback::from(move |_| {
+        framed.frame().unwrap_or(After::Rest)
+    }));
+    use_gestures(&handle.area, Wheel::Zooms, handle.on_gesture());
+    use_drawn_again(&handle.canvas, Box::new(move |pen| pictured.picture(pen)));
+    handle
+}
+
+impl ChartHandle {
+    /// `id` names the caption. The lanes scroll if they need more than the area's height.
+    pub(crate) fn html(
+        self: &Rc<Self>,
+        id: &'static str,
+        name: &'static str,
+        height: f64,
+        controls: Html,
+    ) -> Html {
+        let (lang, framing) = (self.view.borrow().lang, self.framing.clone());
+        let follows = *framing == Framing::FollowsPlayhead;
+        let onclick = move |_| {
+            framing.set(if follows {
+                Framing::Free
+            } else {
+                Framing::FollowsPlayhead
+            })
+        };
+        let controls = html! {
+            <>
+                <button type="button" aria-pressed={follows.to_string()} {onclick}>{ ChartTexts::new(lang).follow() }</button>
+                { controls }
+            </>
+        };
+        let view = self.view.clone();
+        // Reading the offset in each frame would force a layout.
+        let onscroll = move |event: Event| {
+            let mut view = view.borrow_mut();
+            view.scrolled = f64::from(event.target_unchecked_into::<Element>().scroll_top())
+                / view.theme.figure;
+            wake();
+        };
+        html! {
+            <>
+                { tools(&self.on_gesture(), *self.framing == Framing::Whole, controls, lang) }
+                <div ref={&self.area} class="chart-area" role="application" tabindex="0" aria-label={name}
+                    aria-describedby={id} {onscroll}>
+                    <canvas ref={&self.canvas} aria-hidden="true"></canvas>
+                    <div style={format!("height: {}", length(height))}></div>
+                </div>
+                <p ref={&self.caption} {id} class="chart-caption" aria-live="polite"></p>
+            </>
+        }
+    }
+
+    pub(crate) fn cursor(&self) -> Option<ChartItem> {
+        self.view.borrow().cursor
+    }
+
+    /// Puts the cursor on an item and brings the item into view.
+    pub(crate) fn show(&self, item: ChartItem) {
+        let place = self.ask(|chart, view, timeline| chart.place(view, timeline, item));
+        let mut view = self.view.borrow_mut();
+        (view.cursor, view.hovered) = (Some(item), None);
+        if let Some(Point { x, y }) = place {
+            let (at, end) = (view.time(x).0 as f64, view.end);
+            view.window.reveal(at, end);
+            self.scroll(
+                &view,
+                y - within(y, AXIS + CURSOR_ROOM, view.size.1 - CURSOR_ROOM),
+            );
+        }
+        if *self.framing != Framing::Whole {
+            self.stray();
+        }
+        wake();
+    }
+
+    fn ask<R>(&self, ask: impl FnOnce(&dyn Chart, &Viewport, &Timeline) -> R) -> R {
+        let session = &self.looker.session;
+        session.timeline(|timeline| ask(&*self.chart.borrow(), &self.view.borrow(), timeline))
+    }
+
+    fn picture(&self, pen: &Pen) {
+        pen.magnify(pen.theme.figure);
+        self.ask(|chart, view, timeline| chart.draw(view, timeline, pen));
+    }
+
+    /// Returns `None` while the chart is hidden.
+    fn frame(&self) -> Option<After> {
+        let (mut chart, mut view) = (self.chart.borrow_mut(), self.view.borrow_mut());
+        let canvas = self.canvas.cast().filter(|_| view.size.0 > 0.0)?;
+        let (session, caption) = (&self.looker.session, self.caption.get()?);
+        let (run, now) = (session.run_identity(), session.now());
+        session.timeline(|timeline| {
+            let (branch, end) = (
+                Some((run, timeline.branch().id())),
+                chart.end(timeline, now),
+            );
+            let is_new = view.branch != branch;
+            if is_new {
+                (view.branch, view.hovered, view.cursor) = (branch, None, None);
+            }
+            // While time stands, the window moves only if the playhead has left it.
+            let follows = match view.playing {
+                true => *self.framing == Framing::FollowsPlayhead,
+                false => !view.window.contains(now),
+            };
+            if *self.framing == Framing::Whole {
+                view.window.show_all(end);
+            } else if is_new || follows && view.now != now {
+                view.window.follow(now);
+            }
+            (view.now, view.end) = (now, end);
+            view.ticks = [timeline.run().ticks(), timeline.branch().end().tick];
+            let after = chart.update(&view, timeline, &canvas);
+            // Screen readers announce each change of the caption.
+            let text = Some(chart.caption(&view, timeline));
+            if caption.text_content() != text {
+                caption.set_text_content(text.as_deref());
+            }
+            Some(after)
+        })
+    }
+
+    fn on_gesture(self: &Rc<Self>) -> Callback<Gesture, bool> {
+        let handle = self.clone();
+        Callback::from(move |gesture| {
+            wake();
+            handle.apply(gesture)
+        })
+    }
+
+    fn apply(&self, gesture: Gesture) -> bool {
+        let mut view = self.view.borrow_mut();
+        let (end, shrink) = (view.end, 1.0 / view.theme.figure);
+        match gesture {
+            Gesture::Drag(by) => {
+                let part = -by.x * shrink / view.width();
+                view.window.pan(part, end);
+                self.scroll(&view, -by.y * shrink);
+                self.stray();
+            }
+            Gesture::Pan(part) | Gesture::Page(part) => {
+                view.window.pan(part, end);
+                self.stray();
+            }
+            Gesture::Zoom(times, x) => self.zoom(&mut view, times, x.map(|x| x * shrink)),
+            Gesture::ShowAll => self.framing.set(Framing::Whole),
+            Gesture::Hover(at) => {
+                let chart = self.chart.borrow();
+                view.hovered =
+                    at.and_then(|at| chart.item_at(&view, at.times(shrink), MOUSE_REACH));
+            }
+            Gesture::Press { at, is_mouse } => {
+                let (at, reach) = (
+                    at.times(shrink),
+                    if is_mouse { MOUSE_REACH } else { FINGER_REACH },
+                );
+                view.cursor = self.chart.borrow().item_at(&view, at, reach);
+                drop(view);
+                self.choose(Some(at));
+            }
+            Gesture::Arrow {
+                arrow: Arrow::Home | Arrow::End,
+                ..
+            } => return false,
+            Gesture::Arrow { arrow, with_shift } => {
+                drop(view);
+                if let Some(next) =
+                    self.ask(|chart, view, timeline| chart.step(view, timeline, arrow, with_shift))
+                {
+                    self.show(next);
+                }
+            }
+            Gesture::Enter | Gesture::Escape if view.cursor.is_none() => return false,
+            Gesture::Enter => {
+                drop(view);
+                self.choose(None);
+            }
+            Gesture::Escape => {
+                view.cursor = None;
+                self.looker.on_select.emit(None);
+            }
+        }
+        true
+    }
+
+    /// The moment at `x` stays in place. The playhead does instead without `x`, or while the window follows it.
+    fn zoom(&self, view: &mut Viewport, times: f64, x: Option<f64>) {
+        let follows = view.playing && *self.framing == Framing::FollowsPlayhead;
+        let about = x
+            .filter(|_| !follows)
+            .map_or(view.now, |x| view.time(x).0 as f64);
+        let about = within(about, view.window.from, view.window.until());
+        view.window.zoom(times, about, view.end);
+        match (*self.framing, x) {
+            (Framing::Whole, Some(_)) => self.stray(),
+            (Framing::Whole, None) => self.framing.set(Framing::FollowsPlayhead),
+            _ => {}
+        }
+    }
+
+    fn choose(&self, at: Option<Point>) {
+        let (selection, act) = self.ask(|chart, view, timeline| chart.choose(view, timeline, at));
+        if selection.is_some() {
+            self.looker.on_select.emit(selection);
+        }
+        if let Some(act) = act {
+            self.looker.go(act);
+        }
+    }
+
+    /// Leaves the window where the user has put it.
+    fn stray(&self) {
+        if self.looker.playing {
+            self.framing.set(Framing::Free);
+        } else if *self.framing == Framing::Whole {
+            self.framing.set(Framing::FollowsPlayhead);
+        }
+    }
+
+    fn scroll(&self, view: &Viewport, down: f64) {
+        if let Some(area) = self.area.cast::<Element>().filter(|_| down != 0.0) {
+            area.set_scroll_top(area.scroll_top() + (down * view.theme.figure) as i32);
+        }
+    }
+}

@@ -1,0 +1,239 @@
+//! The history as a chart: when it is drawn, and what its pointer and keys reach.
+
+use std::rc::Rc;
+
+use web_sys::HtmlCanvasElement;
+
+use super::paint::{HistoryDrawing, LANE, OperationPlace, lane};
+use super::texts::HistoryTexts;
+use super::{label, misfit};
+use crate::catalogue::fill;
+use crate::raft::Time;
+use crate::scenario::Run;
+use crate::sim::{OperationRecord, Outcome};
+use crate::timeline::Timeline;
+use crate::ui::session::act::Act;
+use crate::ui::session::selection::Selection;
+use crate::ui::views::chart::{AXIS, Chart, ChartChoice, ChartItem, Viewport};
+use crate::ui::widgets::arrows::Arrow;
+use crate::ui::widgets::dom;
+use crate::ui::widgets::hooks::After;
+use crate::ui::widgets::pen::{Pen, canvas_context};
+use crate::ui::widgets::point::Point;
+
+/// While playing, a history with more operations than `MANY` hardly changes between frames. It is redrawn only every
+/// `SHOWN_MS`, out of sight and `PER_FRAME` operations at a time.
+const MANY: usize = 500;
+const SHOWN_MS: f64 = 150.0;
+const PER_FRAME: usize = 250;
+
+#[derive(Default)]
+pub(super) struct Intervals {
+    /// Only operations on this key are shown; empty shows all.
+    key: Rc<str>,
+    shown: Option<HistoryDrawing>,
+    /// The wall time of the last drawing in ms.
+    shown_at: f64,
+    /// A drawing that takes several frames, and its canvas.
+    next: Option<HistoryDrawing>,
+    off_screen: Option<HtmlCanvasElement>,
+}
+
+impl Intervals {
+    pub fn filter(&mut self, key: &Rc<str>) {
+        if self.key != *key {
+            (self.key, self.shown) = (key.clone(), None);
+        }
+    }
+
+    fn places(&self) -> &[OperationPlace] {
+        self.shown.as_ref().map_or(&[], |shown| &shown.places)
+    }
+
+    fn drawing(&self, view: &Viewport, run: &Run, pen: &Pen) -> HistoryDrawing {
+        let mut drawing = HistoryDrawing::begin(view, run, &self.key, pen);
+        drawing.go_on(run, usize::MAX, pen);
+        drawing
+    }
+
+    /// Returns `true` for a long history in which only time has advanced since the last drawing.
+    fn can_wait(&self, view: &Viewport) -> bool {
+        let is_but_later = |drawing: &HistoryDrawing| {
+            let (before, mut later) = (&drawing.view, view.clone());
+            (later.now, later.end, later.ticks) = (before.now, before.end, before.ticks);
+            if view.shows_all {
+                later.window = before.window;
+            }
+            *before == later
+        };
+        view.playing && self.places().len() > MANY && self.shown.as_ref().is_some_and(is_but_later)
+    }
+
+    /// Starts or continues a drawing out of sight. Copies it to `canvas` once it is complete.
+    fn draw_gradually(
+        &mut self,
+        view: &Viewport,
+        run: &Run,
+        canvas: &HtmlCanvasElement,
+    ) -> Option<()> {
+        if self.next.is_none() && js_sys::Date::now() - self.shown_at < SHOWN_MS {
+            return None;
+        }
+        self.off_screen = self.off_screen.take().or_else(dom::new_canvas);
+        let (off_screen, next) = (self.off_screen.as_ref()?, &mut self.next);
+        view.draw_on(off_screen, next.is_none(), &mut |pen| {
+            let next = next.get_or_insert_with(|| HistoryDrawing::begin(view, run, &self.key, pen));
+            next.go_on(run, PER_FRAME, pen);
+        });
+        self.shown = Some(self.next.take_if(|next| next.is_complete())?);
+        self.shown_at = js_sys::Date::now();
+        let (width, height) = (
+            view.size.0 * view.theme.figure,
+            view.size.1 * view.theme.figure,
+        );
+        let ctx = canvas_context(canvas, width, height)?;
+        ctx.clear_rect(0.0, 0.0, width, height);
+        (ctx.draw_image_with_html_canvas_element_and_dw_and_dh(off_screen, 0.0, 0.0, width, height))
+            .ok()
+    }
+}
+
+impl Chart for Intervals {
+    fn end(&self, _: &Timeline, now: f64) -> f64 {
+        now
+    }
+
+    fn update(
+        &mut self,
+        view: &Viewport,
+        timeline: &Timeline,
+        canvas: &HtmlCanvasElement,
+    ) -> After {
+        if self.can_wait(view) {
+            self.draw_gradually(view, timeline.run(), canvas);
+        } else if self.shown.as_ref().is_none_or(|shown| shown.view != *view) {
+            view.draw_on(canvas, true, &mut |pen| {
+                self.shown = Some(self.drawing(view, timeline.run(), pen))
+            });
+            (self.next, self.shown_at) = (None, js_sys::Date::now());
+        }
+        After::Rest
+    }
+
+    fn draw(&self, view: &Viewport, timeline: &Timeline, pen: &Pen) {
+        self.drawing(view, timeline.run(), pen);
+    }
+
+    fn caption(&self, view: &Viewport, timeline: &Timeline) -> String {
+        let texts = HistoryTexts::new(view.lang);
+        match record(timeline, view.pointed()) {
+            Some(record) => tell(record, timeline.run(), texts),
+            None if self.shown.as_ref().is_some_and(|shown| shown.is_dense) => {
+                texts.dense().to_owned()
+            }
+            None => texts.hint().to_owned(),
+        }
+    }
+
+    fn item_at(&self, _: &Viewport, Point { x, y }: Point, reach: f64) -> Option<ChartItem> {
+        let away = |place: &OperationPlace| (place.x.0 - x).max(x - place.x.1).max(0.0);
+        let places = self.places().iter();
+        let near = places
+            .filter(|place| y >= AXIS && (place.y - y).abs() <= LANE / 2.0 && away(place) <= reach);
+        let nearest = near.min_by(|one, other| away(one).total_cmp(&away(other)))?;
+        Some(ChartItem::Operation(nearest.number))
+    }
+
+    /// The cursor starts at the latest visible operation.
+    fn step(
+        &self,
+        view: &Viewport,
+        timeline: &Timeline,
+        arrow: Arrow,
+        _: bool,
+    ) -> Option<ChartItem> {
+        let (world, drawn) = (
+            timeline.run().world(),
+            self.places().iter().map(|place| place.number),
+        );
+        let Some(cursor) = record(timeline, view.cursor) else {
+            return drawn.max().map(ChartItem::Operation);
+        };
+        let next = if let Arrow::Left | Arrow::Right = arrow {
+            let by = if arrow == Arrow::Left { -1 } else { 1 };
+            let after =
+                |record: &&OperationRecord| world.operation(record.number.checked_add_signed(by)?);
+            std::iter::successors(after(&cursor), after).find(|record| {
+                record.client == cursor.client
+                    && (self.key.is_empty() || **record.operation.key() == *self.key)
+            })
+        } else {
+            let is_beyond = |record: &&OperationRecord| match arrow {
+                Arrow::Up => record.client < cursor.client,
+                _ => record.client > cursor.client,
+            };
+            // Prefer the nearest lane, then the nearest time.
+            drawn
+                .filter_map(|number| world.operation(number))
+                .filter(is_beyond)
+                .min_by_key(|record| {
+                    let lanes = record.client.0.abs_diff(cursor.client.0);
+                    (lanes, record.asked.0.abs_diff(cursor.asked.0))
+                })
+        };
+        Some(ChartItem::Operation(next?.number))
+    }
+
+    fn place(&self, view: &Viewport, timeline: &Timeline, item: ChartItem) -> Option<Point> {
+        let record = record(timeline, Some(item))?;
+        Some(Point::new(
+            view.x_of(last_moment(record)),
+            lane(view, record.client),
+        ))
+    }
+
+    fn choose(&self, view: &Viewport, timeline: &Timeline, _: Option<Point>) -> ChartChoice {
+        let record = record(timeline, view.cursor);
+        record
+            .map(|it| (Selection::Operation(it.number), Act::Seek(last_moment(it))))
+            .unzip()
+    }
+}
+
+fn record(timeline: &Timeline, item: Option<ChartItem>) -> Option<&OperationRecord> {
+    match item? {
+        ChartItem::Operation(number) => timeline.run().world().operation(number),
+        _ => None,
+    }
+}
+
+fn last_moment(record: &OperationRecord) -> Time {
+    record.ended.or(record.began).unwrap_or(record.asked)
+}
+
+fn tell(record: &OperationRecord, run: &Run, texts: HistoryTexts) -> String {
+    let client = run.world().client(record.client);
+    let client: &str = client.map_or("?", |client| client.name());
+    let mut outcome = vec![match &record.outcome {
+        Outcome::Pending if record.began.is_none() => texts.queued(),
+        Outcome::Pending => texts.waiting(),
+        Outcome::Ok(_) => texts.done(),
+        Outcome::Failed(_) => texts.failed(),
+        Outcome::Unknown => texts.unknown(),
+    }];
+    if run.monitor().stale_reads().contains(&record.number) {
+        outcome.push(texts.stale());
+    }
+    if misfit(run).is_some_and(|misfit| misfit.operation == record.number) {
+        outcome.push(texts.does_not_fit());
+    }
+    let (what, outcome, began) = (
+        label(record),
+        outcome.join(", "),
+        record.began.unwrap_or(record.asked),
+    );
+    match record.ended {
+        Some(ended) => fill(texts.told(), &[&what, &client, &outcome, &began, &ended]),
+        None => fill(texts.told_open(), &[&what, &client, &outcome, &began]),
+    }
+}

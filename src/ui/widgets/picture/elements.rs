@@ -1,0 +1,268 @@
+//! Draws a part of the page as the browser has laid it out: boxes, texts, plots and canvases.
+
+use js_sys::parse_float;
+use wasm_bindgen::JsCast;
+use web_sys::{CssStyleDeclaration, DomRect, Element, Node, SvgGraphicsElement};
+
+use super::draw_canvas;
+use crate::ui::widgets::pen::{Anchor, Font, Pen};
+use crate::ui::widgets::point::Point;
+use crate::ui::widgets::recording::Rectangle;
+use crate::ui::widgets::text::cut;
+
+/// Controls and aids that have no use in a picture.
+const NOT_DRAWN: &str = ".stage-sheet > :not(canvas), .quiet, .spacer, input, select, progress";
+/// Such a cell is drawn only if it is fully visible.
+const CELL: &str = "td:not([colspan])";
+const TRANSPARENT: &str = "rgba(0, 0, 0, 0)";
+
+/// Returns an element's box in pixels of the window.
+pub(super) fn box_of(element: &Element) -> Rectangle {
+    rectangle(&element.get_bounding_client_rect())
+}
+
+fn rectangle(place: &DomRect) -> Rectangle {
+    Rectangle {
+        min: Point::new(place.left(), place.top()),
+        max: Point::new(place.right(), place.bottom()),
+    }
+}
+
+/// Returns the background colour behind an element.
+pub(super) fn ground_of(element: &Element) -> String {
+    let around = std::iter::successors(Some(element.clone()), |it| it.parent_element());
+    let mut colours = around.map(|it| ComputedStyle::of(&it, "").get("background-color"));
+    let colour = colours.find(|colour| colour != TRANSPARENT);
+    colour.unwrap_or_else(|| "white".to_owned())
+}
+
+struct ComputedStyle(Option<CssStyleDeclaration>);
+
+impl ComputedStyle {
+    /// `pseudo` names a pseudo-element, or is empty.
+    fn of(element: &Element, pseudo: &str) -> Self {
+        let style =
+            web_sys::window().map(|it| it.get_computed_style_with_pseudo_elt(element, pseudo));
+        Self(style.and_then(|style| style.ok()?))
+    }
+
+    fn get(&self, name: &str) -> String {
+        let value = self.0.as_ref().map(|style| style.get_property_value(name));
+        value.and_then(Result::ok).unwrap_or_default()
+    }
+
+    fn is(&self, name: &str, value: &str) -> bool {
+        self.get(name) == value
+    }
+
+    fn number(&self, name: &str) -> f64 {
+        // Rust's own parser of floats would enlarge the download.
+        let number = parse_float(&self.get(name));
+        if number.is_finite() { number } else { 0.0 }
+    }
+
+    fn font(&self) -> Font {
+        let size = self.number("font-size");
+        match self.get("font-family").contains("mono") {
+            true => Font::Mono(size),
+            false if self.number("font-weight") > 400.0 => Font::Bold(size),
+            false => Font::Plain(size),
+        }
+    }
+}
+
+pub(super) struct ElementPainter<'a> {
+    pub(super) pen: &'a Pen<'a>,
+    /// The background colour, which the picture paints itself.
+    pub(super) ground: &'a str,
+}
+
+impl ElementPainter<'_> {
+    /// Draws the part of an element that lies in `visible`.
+    pub(super) fn element(&self, element: &Element, visible: Rectangle) {
+        let (style, place) = (ComputedStyle::of(element, ""), box_of(element));
+        let is = |selector| element.matches(selector) == Ok(true);
+        let is_cut = is(CELL) && visible.intersection(place).size().0 < place.size().0 - 1.0;
+        if is_cut
+            || is(NOT_DRAWN)
+            || style.is("display", "none")
+            || style.is("visibility", "hidden")
+        {
+            return;
+        }
+        self.pen
+            .faint(style.number("opacity"), &|| match &*element.local_name() {
+                "canvas" => {
+                    (self.pen).transformed(place.min, 0.0, &|| draw_canvas(element, self.pen))
+                }
+                "path" => _ = self.plot(element, &style, visible),
+                _ => {
+                    self.decoration(&style, visible.intersection(place));
+                    match style.is("overflow-x", "visible") {
+                        true => self.content(element, &style, visible),
+                        false => self.content(element, &style, visible.intersection(place)),
+                    }
+                    for pseudo in ["::before", "::after"] {
+                        self.pseudo_element(&ComputedStyle::of(element, pseudo), place);
+                    }
+                }
+            });
+    }
+
+    fn content(&self, element: &Element, style: &ComputedStyle, mut visible: Rectangle) {
+        for child in std::iter::successors(element.first_child(), Node::next_sibling) {
+            let Some(child) = child.dyn_ref::<Element>() else {
+                self.text(&child, style, visible);
+                continue;
+            };
+            self.element(child, visible);
+            // The rest of a table scrolls under its sticky headings.
+            let is_sticky = |side| ComputedStyle::of(child, "").is(side, "0px");
+            match &*child.local_name() {
+                "thead" => {
+                    let heading = child.query_selector("th").ok().flatten();
+                    let bottom = heading.map_or(f64::MIN, |heading| box_of(&heading).max.y);
+                    visible.min.y = visible.min.y.max(bottom);
+                }
+                "th" if is_sticky("left") => visible.min.x = visible.min.x.max(box_of(child).max.x),
+                _ => {}
+            }
+        }
+    }
+
+    /// Draws the line of a plot. Its path data are points such as `3,4`, and an `M` before one begins a new line.
+    fn plot(&self, path: &Element, style: &ComputedStyle, visible: Rectangle) -> Option<()> {
+        let matrix = path.dyn_ref::<SvgGraphicsElement>()?.get_screen_ctm()?;
+        let [across, down, left, top] =
+            [matrix.a(), matrix.d(), matrix.e(), matrix.f()].map(f64::from);
+        let point = |text: &str| {
+            let (x, y) = text.split_once(',')?;
+            let x = left + across * parse_float(x);
+            Some(Point::new(
+                x.max(visible.min.x).min(visible.max.x),
+                top + down * parse_float(y),
+            ))
+        };
+        let (colour, width) = (style.get("stroke"), style.number("stroke-width"));
+        for line in path.get_attribute("d")?.split('M') {
+            let line = self
+                .pen
+                .line(&Vec::from_iter(line.split(' ').filter_map(point)));
+            match style.is("stroke-dasharray", "none") {
+                true => line.stroke(&colour, width),
+                false => line.dashed(&colour, width, [2.0, 3.0]),
+            };
+        }
+        Some(())
+    }
+
+    /// Draws an element's background, inset shadows and border.
+    fn decoration(&self, style: &ComputedStyle, place: Rectangle) {
+        if place.is_empty() {
+            return;
+        }
+        let (pen, (width, height)) = (self.pen, place.size());
+        let sides = ["top", "right", "bottom", "left"];
+        let borders = sides.map(|side| style.number(&format!("border-{side}-width")));
+        let is_framed = borders.iter().all(|&border| border > 0.0);
+        let outline = |inset: f64| {
+            let radius = style.number("border-top-left-radius") - inset;
+            pen.rounded(place.middle(), place.grown(-inset).size(), radius.max(0.0))
+        };
+        let colour = style.get("background-color");
+        if colour != TRANSPARENT && (is_framed || colour != self.ground) {
+            outline(0.0).fill(&colour);
+        }
+        // For example `rgb(1, 2, 3) 0px 0px 0px 2px inset`. The first shadow lies on top.
+        for shadow in style.get("box-shadow").rsplit(" inset").skip(1) {
+            let (colour, lengths) = shadow.rsplit_once(')').unwrap_or_default();
+            let spread = parse_float(lengths.rsplit(' ').next().unwrap_or_default());
+            let colour = format!("{})", colour.trim_start_matches([',', ' ']));
+            if spread > 0.0 {
+                outline(borders[0] + spread / 2.0).stroke(&colour, spread);
+            }
+        }
+        if is_framed {
+            let (frame, colour) = (outline(borders[0] / 2.0), style.get("border-top-color"));
+            match style.is("border-top-style", "dashed") {
+                true => frame.dashed(&colour, borders[0], [2.0, 3.0]),
+                false => frame.stroke(&colour, borders[0]),
+            };
+            return;
+        }
+        for (side, border) in sides.into_iter().zip(borders).filter(|side| side.1 > 0.0) {
+            let (corner, size) = match side {
+                "top" => (place.min, (width, border)),
+                "bottom" => (place.min.moved(0.0, height - border), (width, border)),
+                "left" => (place.min, (border, height)),
+                _ => (place.min.moved(width - border, 0.0), (border, height)),
+            };
+            pen.block(corner, size, &style.get(&format!("border-{side}-color")));
+        }
+    }
+
+    /// Draws a centred text, or the corner of an applied entry.
+    fn pseudo_element(&self, style: &ComputedStyle, place: Rectangle) {
+        match style.get("content").split('"').nth(1) {
+            None => {}
+            Some("") => {
+                let size = 2.0 * style.number("border-right-width");
+                let corner = [(0.0, -1.0), (0.0, 0.0), (-1.0, 0.0)];
+                let corner = self.pen.shape(place.max.moved(-1.0, -1.0), size, corner);
+                corner.close().fill(&style.get("border-right-color"));
+            }
+            Some(text) => (self.pen).write(text, place.middle(), style.font(), &style.get("color")),
+        }
+    }
+
+    /// Draws a text with the browser's line breaks, and cuts its lines to the visible width.
+    fn text(&self, node: &Node, style: &ComputedStyle, visible: Rectangle) {
+        for (mut line, place) in lines(node).unwrap_or_default() {
+            let (start, middle) = (place.min.x, place.middle());
+            if start < visible.min.x - 1.0
+                || start > visible.max.x
+                || !(visible.min.y..=visible.max.y).contains(&middle.y)
+            {
+                continue;
+            }
+            let (anchor, x) = match &*style.get("text-align") {
+                _ if place.max.x > visible.max.x + 1.0 => {
+                    let fit =
+                        line.chars().count() as f64 * (visible.max.x - start) / place.size().0;
+                    line = cut(&line, fit as usize);
+                    (Anchor::Start, start)
+                }
+                "center" => (Anchor::Middle, middle.x),
+                "end" | "right" => (Anchor::End, place.max.x),
+                _ => (Anchor::Start, start),
+            };
+            let at = Point::new(x, middle.y);
+            (self.pen).write_at(anchor, &line, at, style.font(), &style.get("color"));
+        }
+    }
+}
+
+/// Returns the lines of a text node with their boxes.
+fn lines(node: &Node) -> Option<Vec<(String, Rectangle)>> {
+    let range = node.owner_document()?.create_range().ok()?;
+    let length = |text: &str| text.encode_utf16().count() as u32;
+    let mut lines: Vec<(String, Rectangle)> = Vec::new();
+    let (text, mut offset, mut gap) = (node.text_content()?, 0, "");
+    for word in text.split_inclusive(char::is_whitespace) {
+        let bare = word.trim_end();
+        range.set_start(node, offset).ok()?;
+        range.set_end(node, offset + length(bare)).ok()?;
+        offset += length(word);
+        let place = rectangle(&range.get_bounding_client_rect());
+        match lines.last_mut() {
+            _ if place.is_empty() => {}
+            Some((line, known)) if (known.min.y - place.min.y).abs() < 2.0 => {
+                line.extend([gap, bare]);
+                *known = known.union(place);
+            }
+            _ => lines.push((bare.to_owned(), place)),
+        }
+        gap = &word[bare.len()..];
+    }
+    Some(lines)
+}
