@@ -8,12 +8,12 @@ use crate::timeline::mark::appearance;
 use crate::why::Say;
 use crate::words;
 
-use super::{Cargo, DiagramLine, End, Point, Sign};
+use super::{Cargo, DiagramLine, DiagramPoint, End, Sign};
 
 #[derive(Clone, Default, Debug)]
 pub(super) struct DiagramBuilder {
     pub(super) lang: Lang,
-    pub(super) points: Vec<Point>,
+    pub(super) points: Vec<DiagramPoint>,
     pub(super) lines: Vec<DiagramLine>,
     /// The index in `lines` of each message in flight, by its id. `legs` has the same for legs.
     messages: SortedMap<u64, usize>,
@@ -63,7 +63,7 @@ impl DiagramBuilder {
                 Sign::Silent
             };
             let place = self.points.len() as u32;
-            self.points.push(Point {
+            self.points.push(DiagramPoint {
                 event: world.events(),
                 at: world.now(),
                 host: part.host,

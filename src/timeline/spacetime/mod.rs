@@ -1,5 +1,5 @@
 //! Collects the data of a space-time diagram for a stretch of time on one branch, by replaying it
-//! from a checkpoint. A host is a node, a client or the proxy between them. A [`Point`] is the
+//! from a checkpoint. A host is a node, a client or the proxy between them. A [`DiagramPoint`] is the
 //! effect of one event on one host, and a [`DiagramLine`] is a message from one host to another.
 //!
 //! Causality is Lamport's happened-before relation: each point of a host follows the previous one,
@@ -20,6 +20,8 @@ pub use cone::Cone;
 
 #[doc(hidden)]
 pub use DiagramLine as Line;
+#[doc(hidden)]
+pub use DiagramPoint as Point;
 
 use builder::DiagramBuilder;
 
@@ -76,7 +78,7 @@ impl Sign {
 
 /// The effect of one event on one host.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Point {
+pub struct DiagramPoint {
     /// The number of the event.
     pub event: u64,
     pub at: Time,
@@ -225,7 +227,7 @@ impl SpaceTime {
     }
 
     /// In order of events.
-    pub fn points(&self) -> &[Point] {
+    pub fn points(&self) -> &[DiagramPoint] {
         &self.builder.points
     }
 
@@ -235,7 +237,7 @@ impl SpaceTime {
     }
 }
 
-impl Point {
+impl DiagramPoint {
     /// The index of the same host's previous point, if that is in the stretch.
     pub fn before(&self) -> Option<usize> {
         self.before.map(|before| before as usize)
@@ -244,7 +246,7 @@ impl Point {
 
 impl DiagramLine {
     /// The time at which the line was received or lost; `None` while it is under way.
-    pub fn ended(&self, points: &[Point]) -> Option<Time> {
+    pub fn ended(&self, points: &[DiagramPoint]) -> Option<Time> {
         match self.end {
             End::UnderWay => None,
             End::Received(point) => Some(points[point].at),

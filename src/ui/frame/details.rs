@@ -8,7 +8,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::texts::ShellTexts;
-use crate::ui::widgets::hooks::{RUN, Store, focus, focus_new};
+use crate::ui::widgets::hooks::{RUN, StorageArea, focus, focus_new};
 use crate::ui::widgets::tabs::{Tab, Tabs};
 use crate::ui::widgets::text::use_lang;
 
@@ -46,16 +46,17 @@ pub(super) struct DetailsState {
 
 #[hook]
 pub(super) fn use_details() -> DetailsState {
-    let is_open = use_state_eq(|| Store::Browser.recall(OPEN_KEY).as_deref() == Some("open"));
+    let is_open = use_state_eq(|| StorageArea::Browser.recall(OPEN_KEY).as_deref() == Some("open"));
     // Setting the same tab again must render, because `asked` may have changed.
-    let tab = use_state(|| AttrValue::from(Store::Browser.recall(TAB_KEY).unwrap_or_default()));
+    let tab =
+        use_state(|| AttrValue::from(StorageArea::Browser.recall(TAB_KEY).unwrap_or_default()));
     let asked = use_mut_ref(Vec::new);
     let on_open = use_callback(is_open.setter(), |is_open, set| {
-        Store::Browser.remember(OPEN_KEY, if is_open { "open" } else { "closed" });
+        StorageArea::Browser.remember(OPEN_KEY, if is_open { "open" } else { "closed" });
         set.set(is_open);
     });
     let on_choose = use_callback(tab.setter(), |tab: &'static str, set| {
-        Store::Browser.remember(TAB_KEY, tab);
+        StorageArea::Browser.remember(TAB_KEY, tab);
         set.set(tab.into());
     });
     let on_tab = use_callback((), {
@@ -105,13 +106,13 @@ pub(super) struct DetailsProps {
 pub(super) fn Details(props: &DetailsProps) -> Html {
     let texts = ShellTexts::new(use_lang());
     let node = use_node_ref();
-    let width = use_state_eq(|| Store::Browser.recall(WIDTH_KEY)?.parse::<i32>().ok());
+    let width = use_state_eq(|| StorageArea::Browser.recall(WIDTH_KEY)?.parse::<i32>().ok());
     let widen = {
         let (node, width) = (node.clone(), width.setter());
         move |pixels: i32| {
             let now = node.cast::<Element>().map_or(0, |node| node.client_width());
             let then = (now + pixels).clamp(WIDTH_MIN, WIDTH_MAX);
-            Store::Browser.remember(WIDTH_KEY, &then.to_string());
+            StorageArea::Browser.remember(WIDTH_KEY, &then.to_string());
             width.set(Some(then));
         }
     };

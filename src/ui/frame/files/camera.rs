@@ -12,7 +12,7 @@ use crate::ui::frame::setup::SetupTexts;
 use crate::ui::frame::transport::jump;
 use crate::ui::session::act::Act;
 use crate::ui::widgets::download;
-use crate::ui::widgets::picture::{Ground, Part, Picture, Shot, frame};
+use crate::ui::widgets::picture::{Ground, PagePart, Picture, Shot, frame};
 use crate::ui::widgets::theme::Theme;
 
 /// The time that the page needs to draw a new moment.
@@ -65,13 +65,13 @@ impl Default for PictureSettings {
 }
 
 impl RunFiles {
-    fn shoot(&self, part: &Part) -> Result<Shot, JsValue> {
+    fn shoot(&self, part: &PagePart) -> Result<Shot, JsValue> {
         let seed = SetupTexts::new(self.lang.get()).seed().to_lowercase();
         let (run, at) = (self.session.run().seed, self.session.time().now);
         part.take(format!("Flotilla · {seed} {run} · {at}"))
     }
 
-    pub(super) fn picture(&self, part: &Part, ground: Ground) -> Result<Picture, JsValue> {
+    pub(super) fn picture(&self, part: &PagePart, ground: Ground) -> Result<Picture, JsValue> {
         let shots = [self.shoot(part)?];
         Picture::new(&shots, frame(&shots), ground, &Theme::current())
     }
@@ -114,7 +114,7 @@ impl RunFiles {
         let (mut shots, mut times, mut last) = (Vec::new(), Vec::new(), (event, began));
         loop {
             // Another moment may render another element.
-            let part = Part::all()
+            let part = PagePart::all()
                 .into_iter()
                 .find(|part| part.name == settings.part);
             shots.push(self.shoot(&part.ok_or(JsValue::NULL)?)?);

@@ -16,7 +16,7 @@ use crate::sim::Config;
 use crate::ui::frame::details::EDITOR;
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::dom;
-use crate::ui::widgets::hooks::{Store, focus, focus_new};
+use crate::ui::widgets::hooks::{StorageArea, focus, focus_new};
 use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::use_lang;
 
@@ -42,7 +42,7 @@ pub(super) struct ScenarioDraft {
 
 /// Returns the draft from before the page was reloaded.
 pub(super) fn kept_draft() -> Option<Rc<ScenarioDraft>> {
-    let text = Store::Tab.recall(DRAFT)?;
+    let text = StorageArea::Tab.recall(DRAFT)?;
     Some(Rc::new(ScenarioDraft {
         errors: errors_in(&text),
         text,
@@ -63,8 +63,8 @@ impl RunFiles {
     /// Also cancels the check of the previous draft. A typed draft is stored, so that it survives a reload.
     fn set_draft(&self, draft: Option<ScenarioDraft>) {
         match draft.as_ref().filter(|draft| draft.is_typed) {
-            Some(draft) => drop(Store::Tab.remember(DRAFT, &draft.text)),
-            None => Store::Tab.forget(DRAFT),
+            Some(draft) => drop(StorageArea::Tab.remember(DRAFT, &draft.text)),
+            None => StorageArea::Tab.forget(DRAFT),
         }
         self.change(|state| (state.draft, state.draft_timer) = (draft.map(Rc::new), None));
     }

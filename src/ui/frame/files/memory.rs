@@ -15,7 +15,7 @@ use crate::scenario::Scenario;
 use crate::sim::Config;
 use crate::timeline::share::{Lecture, Shared, decode, encode};
 use crate::ui::session::{Session, is_bare};
-use crate::ui::widgets::hooks::Store;
+use crate::ui::widgets::hooks::StorageArea;
 
 /// The least time between two writes.
 const EVERY_MILLIS: u32 = 2_000;
@@ -40,10 +40,10 @@ pub(crate) struct RememberedRun {
 /// Returns the remembered run, unless the address names another. A reload continues where the user
 /// was, even if the address still holds the link that began the run.
 pub(crate) fn left() -> Option<RememberedRun> {
-    let panicked = Store::Tab.recall(PANICKED).is_some();
-    Store::Tab.forget(PANICKED);
+    let panicked = StorageArea::Tab.recall(PANICKED).is_some();
+    StorageArea::Tab.forget(PANICKED);
     let is_return = links::is_return();
-    let is_guest = Store::Tab.recall(GUEST).is_some();
+    let is_guest = StorageArea::Tab.recall(GUEST).is_some();
     let fragment = links::see();
     if fragment.starts_with(links::LESSON) {
         return None;
@@ -56,61 +56,63 @@ pub(crate) fn left() -> Option<RememberedRun> {
             return None;
         }
     }
-    let goes_on = is_return && Store::Tab.recall(ADDRESS).as_ref() == Some(&fragment);
+    let goes_on = is_return && StorageArea::Tab.recall(ADDRESS).as_ref() == Some(&fragment);
     // A damaged link counts as forgotten.
-    let run = |store: Store, is_guest| {
+    let run = |store: StorageArea, is_guest| {
         // Another tab may have changed the entry since the page checked for a run.
         let shared = decode(&store.recall(RUN)?).ok()?;
         Some(RememberedRun { shared, is_guest })
     };
     match fragment.is_empty() {
-        true => run(Store::Tab, is_guest).or_else(|| run(Store::Browser, false)),
-        false if goes_on => run(Store::Tab, is_guest),
+        true => run(StorageArea::Tab, is_guest).or_else(|| run(StorageArea::Browser, false)),
+        false if goes_on => run(StorageArea::Tab, is_guest),
         false => None,
     }
 }
 
 /// Forgets the run that panicked. The browser's storage keeps a run from another tab.
 fn forget_panicked(is_guest: bool) {
-    let run = Store::Tab.recall(RUN);
-    Store::Tab.forget(RUN);
-    let is_same = |run: &String| Store::Browser.recall(RUN).as_ref() == Some(run);
+    let run = StorageArea::Tab.recall(RUN);
+    StorageArea::Tab.forget(RUN);
+    let is_same = |run: &String| StorageArea::Browser.recall(RUN).as_ref() == Some(run);
     if !is_guest && run.as_ref().is_none_or(is_same) {
-        Store::Browser.forget(RUN);
+        StorageArea::Browser.forget(RUN);
     }
 }
 
 /// Records a panic. The next navigation, unlike a reload, then starts another run.
 pub(crate) fn note_panic() {
-    Store::Tab.remember(PANICKED, "1");
+    StorageArea::Tab.remember(PANICKED, "1");
 }
 
 /// Returns `true` if there is a run to continue: in the address, from the last visit, or in the
 /// editor.
 pub(crate) fn is_told_of_a_run() -> bool {
     let left = [
-        (Store::Tab, RUN),
-        (Store::Tab, DRAFT),
-        (Store::Browser, RUN),
+        (StorageArea::Tab, RUN),
+        (StorageArea::Tab, DRAFT),
+        (StorageArea::Browser, RUN),
     ];
-    let is_left = |(store, name): (Store, &str)| store.recall(name).is_some();
+    let is_left = |(store, name): (StorageArea, &str)| store.recall(name).is_some();
     !links::fragment().is_empty() || left.into_iter().any(is_left)
 }
 
 /// Returns the speed that the user chose last.
 pub(crate) fn speed() -> Option<f64> {
-    let speed = f64::from_bits(Store::Browser.recall(SPEED)?.parse().ok()?);
+    let speed = f64::from_bits(StorageArea::Browser.recall(SPEED)?.parse().ok()?);
     (1e-3..=10.0).contains(&speed).then_some(speed)
 }
 
 pub(crate) fn remember_speed(speed: f64) {
-    Store::Browser.remember(SPEED, &speed.to_bits().to_string());
+    StorageArea::Browser.remember(SPEED, &speed.to_bits().to_string());
 }
 
 /// The lecture of this tab, or else the last one that the user changed in this browser.
 pub(crate) fn lecture() -> Option<Lecture> {
-    let text = Store::Tab.recall(LECTURE).filter(|text| !text.is_empty());
-    Lecture::parse(&text.or_else(|| Store::Browser.recall(LECTURE))?).ok()
+    let text = StorageArea::Tab
+        .recall(LECTURE)
+        .filter(|text| !text.is_empty());
+    Lecture::parse(&text.or_else(|| StorageArea::Browser.recall(LECTURE))?).ok()
 }
 
 pub(super) struct RunMemory {
@@ -161,7 +163,7 @@ impl RunMemory {
     /// Only the tab remembers a lecture that was merely opened: it must not replace an unfinished one in the browser.
     pub(super) fn opened_lecture(&mut self, session: &Session) {
         self.lecture = session.lecture().write_with_ticks();
-        Store::Tab.remember(LECTURE, &self.lecture);
+        StorageArea::Tab.remember(LECTURE, &self.lecture);
     }
 
     pub(super) fn changed_lecture(&mut self) {
@@ -181,7 +183,7 @@ impl RunMemory {
         }
         // A new tab gets its own copy of the browser's run.
         if let Ok(link) = encode(&left.shared) {
-            Store::Tab.remember(RUN, &link);
+            StorageArea::Tab.remember(RUN, &link);
         }
         self.written = Some(left.shared.clone());
     }
@@ -192,9 +194,9 @@ impl RunMemory {
         self.is_used |= !Rc::ptr_eq(&self.first, &session.run().config);
         let lecture = session.lecture().write_with_ticks();
         if lecture != self.lecture {
-            Store::Tab.remember(LECTURE, &lecture);
-            let was_kept = Store::Browser.recall(LECTURE).is_some();
-            let is_kept = Store::Browser.remember(LECTURE, &lecture);
+            StorageArea::Tab.remember(LECTURE, &lecture);
+            let was_kept = StorageArea::Browser.recall(LECTURE).is_some();
+            let is_kept = StorageArea::Browser.remember(LECTURE, &lecture);
             self.lecture = lecture;
             if was_kept && !is_kept {
                 return true;
@@ -207,7 +209,7 @@ impl RunMemory {
         // A link cannot hold a trace. The empty entry keeps a reload from opening the browser's
         // run.
         if session.run().is_trace {
-            Store::Tab.remember(RUN, "");
+            StorageArea::Tab.remember(RUN, "");
             self.written = None;
             return false;
         }
@@ -215,7 +217,7 @@ impl RunMemory {
         let written = self.written.as_ref();
         if written == Some(&shared) {
             // The user may have copied a link since the last write.
-            Store::Tab.remember(ADDRESS, &links::seen());
+            StorageArea::Tab.remember(ADDRESS, &links::seen());
             return false;
         }
         // During a move, the playhead is not final. Write only if the branches have changed.
@@ -224,16 +226,16 @@ impl RunMemory {
             return false;
         }
         let link = encode(&shared).ok();
-        let write = |store: Store| match &link {
+        let write = |store: StorageArea| match &link {
             Some(link) => store.remember(RUN, link),
             None => {
                 store.forget(RUN);
                 false
             }
         };
-        let was_kept = Store::Tab.recall(RUN).is_some();
-        let is_kept = write(Store::Tab);
-        Store::Tab.remember(ADDRESS, &links::seen());
+        let was_kept = StorageArea::Tab.recall(RUN).is_some();
+        let is_kept = write(StorageArea::Tab);
+        StorageArea::Tab.remember(ADDRESS, &links::seen());
         let mut guests = self.guests.iter();
         // An untouched lesson still belongs to its author.
         let is_lesson = shared.branches[0].lesson.is_some() && !session.has_acted();
@@ -242,11 +244,11 @@ impl RunMemory {
                 guest.stops() == shared.stops() && are_same(&guest.branches, &shared.branches)
             });
         if is_guest {
-            Store::Tab.remember(GUEST, "1");
+            StorageArea::Tab.remember(GUEST, "1");
         } else {
-            Store::Tab.forget(GUEST);
+            StorageArea::Tab.forget(GUEST);
             if !is_bare(&shared.branches) || !shared.stops().is_empty() {
-                write(Store::Browser);
+                write(StorageArea::Browser);
             }
         }
         self.written = Some(shared);

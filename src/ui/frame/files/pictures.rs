@@ -16,7 +16,7 @@ use crate::ui::session::act::Act;
 use crate::ui::widgets::dialog::Dialog;
 use crate::ui::widgets::form::{FilledForm, FormField, FormValue, field, form, rows};
 use crate::ui::widgets::hooks::{RUN, focus};
-use crate::ui::widgets::picture::{Ground, Part};
+use crate::ui::widgets::picture::{Ground, PagePart};
 use crate::ui::widgets::text::use_lang;
 
 /// The most pictures in a series.
@@ -24,7 +24,7 @@ const COUNT_MAX: u32 = 24;
 
 impl PictureSettings {
     fn fields(&mut self, texts: PicturesTexts) -> Vec<FormField<'_>> {
-        let parts = Part::all();
+        let parts = PagePart::all();
         let parts: Vec<_> = parts
             .iter()
             .map(|part| (part.name.clone(), &*part.name))
@@ -128,7 +128,7 @@ pub(super) fn Pictures(PicturesProps { files, settings }: &PicturesProps) -> Htm
         move |(name, ground, is_busy)| {
             let (name, ground) = (name.clone(), *ground);
             let draw = move || {
-                let parts = Part::all();
+                let parts = PagePart::all();
                 let part = parts
                     .iter()
                     .find(|part| part.name == name)

@@ -4,7 +4,7 @@ use wasm_bindgen::JsValue;
 
 use super::RunFiles;
 use crate::ui::widgets::dom;
-use crate::ui::widgets::picture::{Ground, Part};
+use crate::ui::widgets::picture::{Ground, PagePart};
 
 /// The root's attribute that selects the theme.
 const THEME: &str = "data-theme";
@@ -71,7 +71,7 @@ impl RunFiles {
         for text in (0..texts.length()).filter_map(|place| texts.get(place)) {
             sheet.append_child(&text.clone_node_with_deep(true)?)?;
         }
-        for part in Part::all() {
+        for part in PagePart::all() {
             let picture = self.picture(&part, Ground::Transparent)?.svg()?;
             let section = format!("<section><h2>{}</h2>{picture}</section>", part.name);
             sheet.insert_adjacent_html("beforeend", &section)?;

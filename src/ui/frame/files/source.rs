@@ -7,7 +7,7 @@ use super::opening::RunFile;
 use crate::scenario::lesson::deal;
 use crate::scenario::{self, Scenario, Step};
 use crate::timeline::share::Lecture;
-use crate::ui::widgets::hooks::Store;
+use crate::ui::widgets::hooks::StorageArea;
 
 /// The storage key of the last opened file's text.
 const TEXT: &str = "flotilla-text";
@@ -27,7 +27,7 @@ pub(super) struct SourceText {
 
 impl RunFiles {
     pub(super) fn keep_source(&self, text: String, file: &RunFile) {
-        Store::Tab.remember(TEXT, &text);
+        StorageArea::Tab.remember(TEXT, &text);
         if let RunFile::Scenario(scenario) = file {
             let (sources, scenario) = (&mut self.state.borrow_mut().sources, scenario.clone());
             sources.insert(0, SourceText { text, scenario });
@@ -37,7 +37,7 @@ impl RunFiles {
 
     /// Takes the text from before a reload. [`Self::text`] checks whether it belongs to the run.
     pub(super) fn recall_source(&self) {
-        if let Some(text) = Store::Tab.recall(TEXT)
+        if let Some(text) = StorageArea::Tab.recall(TEXT)
             && let Ok(scenario) = scenario::parse(&text)
         {
             self.keep_source(text, &RunFile::Scenario(Rc::new(scenario)));
@@ -76,7 +76,10 @@ impl RunFiles {
 pub(super) fn lecture_text(lecture: &Lecture) -> String {
     let text = lecture.write();
     let is_same = |own: &String| Lecture::parse(own).is_ok_and(|own| own.write() == text);
-    Store::Tab.recall(TEXT).filter(is_same).unwrap_or(text)
+    StorageArea::Tab
+        .recall(TEXT)
+        .filter(is_same)
+        .unwrap_or(text)
 }
 
 /// Finds the original of a lesson on which the user has not acted. The run itself differs: its seed

@@ -15,7 +15,7 @@ use crate::ui::frame::files::texts::RunTexts;
 use crate::ui::frame::files::{LINK_FIELD, address, link_field};
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::clipboard;
-use crate::ui::widgets::hooks::{Store, focus_new};
+use crate::ui::widgets::hooks::{StorageArea, focus_new};
 use crate::ui::widgets::text::Lang;
 
 /// The storage key, before a lesson's id, for [`last_student`].
@@ -71,7 +71,7 @@ fn first_unsolved(reading: &Reading, student: &Student) -> usize {
 
 /// The id of the student who last worked on this homework. A remembered run is theirs.
 fn last_student(reading: &Reading) -> Option<u64> {
-    let id = Store::Browser.recall(&format!("{LAST_STUDENT}{}", reading.lesson.id))?;
+    let id = StorageArea::Browser.recall(&format!("{LAST_STUDENT}{}", reading.lesson.id))?;
     id.parse().ok()
 }
 
@@ -98,7 +98,7 @@ impl Lessons {
     fn set_student(&self, reading: &Reading, student: Student) {
         if reading.lesson.has_homework() {
             let key = format!("{LAST_STUDENT}{}", reading.lesson.id);
-            Store::Browser.remember(&key, &student.id.to_string());
+            StorageArea::Browser.remember(&key, &student.id.to_string());
         }
         let homework = &mut self.change().homework;
         (homework.student, homework.earlier_students) = (student, Vec::new());

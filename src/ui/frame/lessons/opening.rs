@@ -19,7 +19,7 @@ use crate::ui::frame::files::{
 };
 use crate::ui::session::act::Act;
 use crate::ui::session::is_bare;
-use crate::ui::widgets::hooks::Store;
+use crate::ui::widgets::hooks::StorageArea;
 
 /// The storage key, before a lesson's id, of its last open card. For a custom lesson, its text follows the card's id on
 /// the next line.
@@ -30,7 +30,8 @@ const TOUR: &str = "flotilla-tour";
 impl Lessons {
     /// Opens the first lesson on a first visit, unless the reader or a script uses the page before it has loaded.
     pub(super) fn welcome(&self) {
-        let has_visited = ReaderProgress::load().is_some() || Store::Browser.recall(TOUR).is_some();
+        let has_visited =
+            ReaderProgress::load().is_some() || StorageArea::Browser.recall(TOUR).is_some();
         // A browser that stores nothing would be welcomed on every visit.
         if !has_visited && !is_told_of_a_run() && ReaderProgress::default().store() {
             self.open(shelf::first_id(), "");
@@ -90,7 +91,7 @@ impl Lessons {
             if !(lessons.session.lesson()).is_some_and(|shown| Arc::ptr_eq(&shown, &run)) {
                 return;
             }
-            let stored = Store::Browser
+            let stored = StorageArea::Browser
                 .recall(&format!("{LAST_CARD}{id}"))
                 .unwrap_or_default();
             let (card, text) = stored.split_once('\n').unwrap_or((&stored, ""));
@@ -156,7 +157,7 @@ impl Lessons {
         if card.is_custom {
             last = format!("{last}\n{}", write(&card.written));
         }
-        Store::Browser.remember(&format!("{LAST_CARD}{}", card.lesson.id), &last);
+        StorageArea::Browser.remember(&format!("{LAST_CARD}{}", card.lesson.id), &last);
         shelf::remember_seed(&card.lesson, card.run.seed);
         let mut state = self.change();
         (state.answered).retain(|other| Arc::ptr_eq(&other.written, &card.written));

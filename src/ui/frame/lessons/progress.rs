@@ -3,7 +3,7 @@
 use super::shelf;
 use crate::scenario::lesson::{CourseLesson, Part};
 use crate::sorted::SortedMap;
-use crate::ui::widgets::hooks::Store;
+use crate::ui::widgets::hooks::StorageArea;
 
 const STORAGE_KEY: &str = "flotilla-lessons";
 /// Days until a missed question returns, by the number of right answers since.
@@ -35,12 +35,12 @@ fn today() -> u32 {
 impl ReaderProgress {
     /// `None` if the browser has stored none.
     pub(super) fn load() -> Option<Self> {
-        Self::read(&Store::Browser.recall(STORAGE_KEY)?)
+        Self::read(&StorageArea::Browser.recall(STORAGE_KEY)?)
     }
 
     /// Returns `false` if the browser refuses.
     pub(super) fn store(&self) -> bool {
-        Store::Browser.remember(STORAGE_KEY, &self.write())
+        StorageArea::Browser.remember(STORAGE_KEY, &self.write())
     }
 
     /// Records an answer. A right one before the due day does not count.

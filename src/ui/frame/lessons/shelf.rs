@@ -6,7 +6,7 @@ use std::sync::Arc;
 use crate::scenario::lesson::{COURSE, CourseLesson, Lesson};
 use crate::scenario::{Scenario, parse};
 use crate::ui::widgets::fetch;
-use crate::ui::widgets::hooks::Store;
+use crate::ui::widgets::hooks::StorageArea;
 
 /// The storage key, before a lesson's id, of the seed that it had last.
 const LAST_SEED: &str = "flotilla-seed-";
@@ -29,12 +29,12 @@ pub(super) fn find(id: &str) -> Option<&'static CourseLesson> {
 }
 
 pub(super) fn remember_seed(lesson: &Lesson, seed: u64) {
-    Store::Browser.remember(&format!("{LAST_SEED}{}", lesson.id), &seed.to_string());
+    StorageArea::Browser.remember(&format!("{LAST_SEED}{}", lesson.id), &seed.to_string());
 }
 
 /// The seed with which the reader last saw the lesson, or else its first.
 pub(super) fn last_seed(lesson: &Lesson) -> u64 {
-    let stored = Store::Browser.recall(&format!("{LAST_SEED}{}", lesson.id));
+    let stored = StorageArea::Browser.recall(&format!("{LAST_SEED}{}", lesson.id));
     let seed = stored.and_then(|seed| seed.parse().ok());
     seed.filter(|seed| lesson.seeds.contains(seed))
         .unwrap_or(*lesson.seeds.start())

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 
 use crate::timeline::share::{Shared, decode, encode};
-use crate::ui::widgets::hooks::Store;
+use crate::ui::widgets::hooks::StorageArea;
 
 /// The storage key of the tasks. Each line has the card's key, the link, the student's id and the name.
 const TASKS: &str = "flotilla-homework";
@@ -68,7 +68,7 @@ impl SolvedTask {
 
 /// All solved tasks, the oldest first.
 pub(super) fn all() -> Vec<SolvedTask> {
-    let text = Store::Browser.recall(TASKS);
+    let text = StorageArea::Browser.recall(TASKS);
     let text = text.unwrap_or_else(|| VISIT.with_borrow(String::clone));
     text.lines().filter_map(SolvedTask::parse).collect()
 }
@@ -79,7 +79,7 @@ fn store(tasks: &[SolvedTask]) {
         format!("{key} {link} {} {}\n", student.id, student.name)
     };
     let text: String = newest.iter().map(line).collect();
-    Store::Browser.remember(TASKS, &text);
+    StorageArea::Browser.remember(TASKS, &text);
     VISIT.set(text);
 }
 
@@ -101,9 +101,9 @@ pub(super) fn sign(student: &Student, keys: &[String]) {
         }
     }
     store(&tasks);
-    Store::Browser.remember(LAST_NAME, &student.name);
+    StorageArea::Browser.remember(LAST_NAME, &student.name);
 }
 
 pub(super) fn last_name() -> String {
-    Store::Browser.recall(LAST_NAME).unwrap_or_default()
+    StorageArea::Browser.recall(LAST_NAME).unwrap_or_default()
 }

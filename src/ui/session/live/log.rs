@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::collections::VecDeque;
 
 use crate::sim::World;
-use crate::ui::session::view::{EventLine, EventLog};
+use crate::ui::session::view::{EventLog, LoggedEvent};
 use crate::words;
 
 /// Beyond this number, new lines push out the oldest.
@@ -13,7 +13,7 @@ pub(super) const LINES_MAX: usize = if cfg!(test) { 400 } else { 20_000 };
 /// The lines of consecutive events of one branch.
 #[derive(Clone, Default)]
 pub(super) struct LogLines {
-    kept: VecDeque<EventLine>,
+    kept: VecDeque<LoggedEvent>,
     dropped: u64,
     /// The last event before the covered ones, or 0.
     pub(super) begin: u64,
@@ -51,7 +51,7 @@ impl LogLines {
         let lines = lines.filter_map(|happening| words::tell(happening, world));
         for told in lines.filter(|told| !told.routine) {
             let (event, at) = (self.last, world.now());
-            self.kept.push_back(EventLine { event, at, told });
+            self.kept.push_back(LoggedEvent { event, at, told });
         }
         self.forget_oldest();
     }
@@ -88,7 +88,7 @@ impl EventLog for RefCell<LogLines> {
         self.first() + self.borrow().shown as u64
     }
 
-    fn get(&self, number: u64) -> Option<EventLine> {
+    fn get(&self, number: u64) -> Option<LoggedEvent> {
         let lines = self.borrow();
         let place = number.checked_sub(lines.dropped)?;
         lines.kept.get(usize::try_from(place).ok()?).cloned()

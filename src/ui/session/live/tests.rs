@@ -9,7 +9,7 @@ use crate::scenario::{InFlight, Verb};
 use crate::sim::World;
 use crate::timeline::{EventFilter, Kind, SearchTarget};
 use crate::ui::session::act::{Act, CardRun};
-use crate::ui::session::view::{EventLine, Remark};
+use crate::ui::session::view::{LoggedEvent, Remark};
 
 /// Loses many messages and makes more lines than the log keeps in tests.
 const BUSY: &str = r#"
@@ -85,7 +85,7 @@ fn under_way() -> Session {
 }
 
 /// Returns the lines before the playhead.
-fn lines(session: &Session) -> Vec<EventLine> {
+fn lines(session: &Session) -> Vec<LoggedEvent> {
     let log = session.events();
     let numbers = log.first()..log.end();
     numbers.map(|number| log.get(number).unwrap()).collect()
@@ -195,7 +195,7 @@ fn play_to(session: &Session, seconds: u64) {
 }
 
 /// Compares as many of the last lines as a refill guarantees.
-fn assert_ends_alike(one: &[EventLine], other: &[EventLine]) {
+fn assert_ends_alike(one: &[LoggedEvent], other: &[LoggedEvent]) {
     let wanted = watch::REFILL_LINES.min(other.len());
     assert!(one.len() >= wanted, "only {} lines", one.len());
     assert!(one[one.len() - wanted..] == other[other.len() - wanted..]);

@@ -4,7 +4,7 @@ use crate::raft::Time;
 use crate::words;
 
 #[derive(Clone, PartialEq, Debug)]
-pub struct EventLine {
+pub struct LoggedEvent {
     pub event: u64,
     pub at: Time,
     /// The page puts this into words when it shows the line, in the current language.
@@ -20,5 +20,5 @@ pub trait EventLog {
     fn first(&self) -> u64;
     /// Returns the number after the newest line.
     fn end(&self) -> u64;
-    fn get(&self, number: u64) -> Option<EventLine>;
+    fn get(&self, number: u64) -> Option<LoggedEvent>;
 }

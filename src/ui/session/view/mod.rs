@@ -22,7 +22,7 @@ use crate::why::{Waiting, Why};
 use crate::words::narration::Narration;
 
 pub use crate::words::EventKind;
-pub use events::{EventLine, EventLog};
+pub use events::{EventLog, LoggedEvent};
 pub use figure2::{FigureView, FiredView, ServerView};
 pub use flight::{Flight, FlightEnd, Freight, LostFlight};
 pub use metrics::MetricsView;

@@ -11,7 +11,7 @@ use yew::prelude::*;
 use crate::catalogue::Lang;
 use crate::raft::NodeId;
 use crate::ui::session::act::{Act, use_act};
-use crate::ui::session::view::{EventKind, EventLine, EventLog};
+use crate::ui::session::view::{EventKind, EventLog, LoggedEvent};
 use crate::ui::views::events::texts::EventsTexts;
 use crate::ui::widgets::choice::{NodeChoiceProps, node_choice};
 use crate::ui::widgets::download;
@@ -153,7 +153,7 @@ fn lines(
 
 /// A press on a line goes to its moment. Tab skips the lines, because the keys for time reach the
 /// same moments.
-fn row(key: usize, line: &EventLine, on_act: &Callback<Act>, texts: EventsTexts) -> Html {
+fn row(key: usize, line: &LoggedEvent, on_act: &Callback<Act>, texts: EventsTexts) -> Html {
     let text = AttrValue::from(line.told.text(texts.lang()));
     let event = line.event;
     let onclick = on_act.reform(move |_: MouseEvent| Act::SeekEvent(event));

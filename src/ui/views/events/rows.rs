@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 
 use crate::raft::NodeId;
-use crate::ui::session::view::{EventKind, EventLine, EventLog};
+use crate::ui::session::view::{EventKind, EventLog, LoggedEvent};
 
 /// In the order of their switches.
 pub(crate) const KINDS: [EventKind; 4] = [
@@ -31,7 +31,7 @@ impl Default for Filter {
 }
 
 impl Filter {
-    fn passes(&self, line: &EventLine) -> bool {
+    fn passes(&self, line: &LoggedEvent) -> bool {
         let kind = KINDS
             .iter()
             .zip(self.kinds)
@@ -86,7 +86,7 @@ mod tests {
 
     /// A log that keeps its last four lines.
     #[derive(Default)]
-    struct ShortLog(RefCell<Vec<EventLine>>);
+    struct ShortLog(RefCell<Vec<LoggedEvent>>);
 
     impl ShortLog {
         fn add(&self, kind: EventKind, node: usize) {
@@ -97,7 +97,7 @@ mod tests {
             };
             let told = words::tell(&happening, &World::new(Config::default(), 1)).unwrap();
             assert_eq!(told.kind, kind);
-            self.0.borrow_mut().push(EventLine {
+            self.0.borrow_mut().push(LoggedEvent {
                 event,
                 at: Time::ZERO,
                 told,
@@ -114,7 +114,7 @@ mod tests {
             self.0.borrow().len() as u64
         }
 
-        fn get(&self, number: u64) -> Option<EventLine> {
+        fn get(&self, number: u64) -> Option<LoggedEvent> {
             (number >= self.first()).then(|| self.0.borrow().get(number as usize).cloned())?
         }
     }

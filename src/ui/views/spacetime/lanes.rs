@@ -2,7 +2,7 @@
 
 use crate::raft::{NodeId, NodeSet};
 use crate::sim::Host;
-use crate::timeline::spacetime::{self, DiagramLine, End, SpaceTime};
+use crate::timeline::spacetime::{DiagramLine, DiagramPoint, End, SpaceTime};
 use crate::ui::views::chart::{AXIS, Viewport};
 use crate::ui::widgets::point::Point;
 
@@ -57,7 +57,7 @@ impl<'a> LaneGeometry<'a> {
         self.nodes.iter().nth(row as usize).filter(|_| row >= 0.0)
     }
 
-    pub fn of_point(&self, point: &spacetime::Point) -> Point {
+    pub fn of_point(&self, point: &DiagramPoint) -> Point {
         Point::new(self.view.x_of(point.at), self.y(self.row(point.host)))
     }
 

@@ -20,5 +20,5 @@ pub(crate) use frames::{After, use_frames, use_frames_while, wake};
 pub(crate) use media::{media_query, use_media};
 pub(crate) use scroll::{Axis, Scroll, length, use_scroll};
 pub(crate) use size::use_size;
-pub(crate) use stored::{Store, use_stored};
+pub(crate) use stored::{StorageArea, use_stored};
 pub(crate) use subscribers::{Subscribers, use_subscription};

@@ -7,23 +7,24 @@ use yew::prelude::*;
 /// State that the browser remembers between visits. It is empty until it is first set.
 #[hook]
 pub(crate) fn use_stored(name: &'static str) -> (AttrValue, Callback<AttrValue>) {
-    let state = use_state_eq(|| AttrValue::from(Store::Browser.recall(name).unwrap_or_default()));
+    let state =
+        use_state_eq(|| AttrValue::from(StorageArea::Browser.recall(name).unwrap_or_default()));
     let set = use_callback(state.setter(), move |value: AttrValue, state| {
-        Store::Browser.remember(name, &value);
+        StorageArea::Browser.remember(name, &value);
         state.set(value);
     });
     ((*state).clone(), set)
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Store {
+pub(crate) enum StorageArea {
     /// Lasts between visits and is shared by all tabs.
     Browser,
     /// Lasts as long as the tab, across reloads.
     Tab,
 }
 
-impl Store {
+impl StorageArea {
     fn storage(self) -> Option<Storage> {
         let window = web_sys::window()?;
         // Only an embedded page has a parent other than itself.

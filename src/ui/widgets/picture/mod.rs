@@ -58,12 +58,12 @@ fn draw_canvas(canvas: &Element, pen: &Pen) {
 
 /// A part of the page that offers a picture.
 #[derive(Clone, PartialEq)]
-pub(crate) struct Part {
+pub(crate) struct PagePart {
     pub(crate) name: String,
     element: Element,
 }
 
-impl Part {
+impl PagePart {
     /// Returns the parts that are visible now.
     pub(crate) fn all() -> Vec<Self> {
         let parts = dom::root().map(|root| dom::all(&root, PARTS));
