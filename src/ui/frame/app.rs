@@ -122,6 +122,8 @@ fn use_session(session: &Session) -> (Callback<Act>, u32, UseStateHandle<Option<
             if let Act::Speed(speed) = act {
                 remember_speed(speed);
             }
+            // A drag of the playhead is many acts, and changes no step.
+            *acts.borrow_mut() += u32::from(!matches!(act, Act::Seek(_)));
             let is_link = matches!(act, Act::OpenLink(_) | Act::Lecture(LectureAct::Open(..)));
             let before = session.run().config;
             failure.set(session.act(act).err());
@@ -129,7 +131,6 @@ fn use_session(session: &Session) -> (Callback<Act>, u32, UseStateHandle<Option<
                 // The address still names the previous run.
                 show_in_address("");
             }
-            *acts.borrow_mut() += 1;
             update.force_update();
         })
     };

@@ -8,42 +8,29 @@ use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url};
 
 use crate::ui::widgets::dom;
 
-const PLAIN: &str = "text/plain;charset=utf-8";
+pub(crate) const PLAIN: &str = "text/plain;charset=utf-8";
 
 /// The time that the browser has to read a saved file.
 const KEPT_MILLIS: u32 = 60_000;
 
-/// Saves a plain text. The browser itself reports a refusal.
+/// Saves a plain text.
 pub(crate) fn text(name: &str, content: &str) {
-    file(name, PLAIN, content);
-}
-
-/// Saves a text with the MIME type `kind`.
-pub(crate) fn file(name: &str, kind: &str, content: &str) {
-    // This fails only if the browser forbids downloads, and then the browser tells the user.
-    let _ = blob(kind, content).and_then(|blob| save(name, &blob));
+    file(name, PLAIN, &Array::of1(&content.into()));
 }
 
 /// Hands a piece of a long text to the browser, which frees the page's memory.
 pub(crate) fn piece(content: &str) -> JsValue {
-    let blob = blob(PLAIN, content).map(JsValue::from);
-    blob.unwrap_or_else(|_| content.into())
+    let piece = JsValue::from(content);
+    Blob::new_with_str_sequence(&Array::of1(&piece)).map_or(piece, JsValue::from)
 }
 
-/// Saves a plain text that consists of [pieces](piece).
-pub(crate) fn pieces(name: &str, content: &Array) {
-    let _ = joined(PLAIN, content).and_then(|blob| save(name, &blob));
-}
-
-/// `kind` is a MIME type.
-pub(crate) fn blob(kind: &str, content: &str) -> Result<Blob, JsValue> {
-    joined(kind, &Array::of1(&JsValue::from_str(content)))
-}
-
-fn joined(kind: &str, pieces: &Array) -> Result<Blob, JsValue> {
+/// Saves strings or [pieces](piece) as one file with the MIME type `kind`.
+pub(crate) fn file(name: &str, kind: &str, pieces: &Array) {
     let properties = BlobPropertyBag::new();
     properties.set_type(kind);
-    Blob::new_with_str_sequence_and_options(pieces, &properties)
+    let blob = Blob::new_with_str_sequence_and_options(pieces, &properties);
+    // This fails only if the browser forbids downloads, and then the browser tells the user.
+    let _ = blob.and_then(|blob| save(name, &blob));
 }
 
 pub(crate) fn save(name: &str, blob: &Blob) -> Result<(), JsValue> {

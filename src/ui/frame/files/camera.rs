@@ -1,7 +1,7 @@
 //! Takes and saves pictures of a part of the page, at one moment or at several.
 
 use gloo_timers::future::TimeoutFuture;
-use js_sys::Promise;
+use js_sys::{Array, Promise};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, HtmlCanvasElement};
@@ -97,7 +97,11 @@ impl RunFiles {
             let script = self.session.script();
             let name = |ending| name::of_picture(&script, &settings.part, times[0], ending);
             match settings.format {
-                ImageFormat::Svg => download::file(&name("svg"), "image/svg+xml", &picture.svg()?),
+                ImageFormat::Svg => download::file(
+                    &name("svg"),
+                    "image/svg+xml",
+                    &Array::of1(&picture.svg()?.into()),
+                ),
                 ImageFormat::Png => save_bitmap(&picture.bitmap()?, &name("png")).await?,
             }
         }

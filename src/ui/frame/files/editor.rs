@@ -11,7 +11,7 @@ use super::RunFiles;
 use super::note::FileNote;
 use super::opening::{RunFile, lesson_errors};
 use super::texts::{EditorTexts, RunTexts};
-use crate::scenario::Error;
+use crate::scenario::{self, Error};
 use crate::sim::Config;
 use crate::ui::frame::details::EDITOR;
 use crate::ui::widgets::button::button;
@@ -51,8 +51,13 @@ pub(super) fn kept_draft() -> Option<Rc<ScenarioDraft>> {
     }))
 }
 
+/// Quicker than [`RunFile::parse`], which simulates the runs of a lecture.
 fn errors_in(text: &str) -> Vec<Error> {
-    RunFile::parse(text).err().unwrap_or_default()
+    let errors = match scenario::is_lecture(text) {
+        true => scenario::LectureScript::parse(text).err(),
+        false => scenario::parse(text).err(),
+    };
+    errors.unwrap_or_default()
 }
 
 impl RunFiles {

@@ -45,7 +45,7 @@ impl RunFiles {
                 }
             }
             pieces.push(&download::piece(&text));
-            download::pieces(&name, &pieces);
+            download::file(&name, download::PLAIN, &pieces);
             files.end_job(JobKind::Export);
         });
     }
