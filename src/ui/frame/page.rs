@@ -133,7 +133,7 @@ impl Page {
                 } else if !self.is_lesson || self.is_task() {
                     { self.actions() }
                 }
-                <TermTooltip />
+                if is_ready { <TermTooltip /> }
             </main>
         }
     }
@@ -222,7 +222,8 @@ impl Page {
     /// The views that the card names. The selection has no card here: it would tell the answer.
     fn lesson_side(&self) -> Html {
         // On a phone, a long table would leave no room for the answers. The logs under the servers stand in.
-        let is_crowded = self.arrangement.window.is_phone && self.view.nodes.len() > 5;
+        let is_crowded =
+            self.arrangement.window.is_phone && self.view.nodes.len() > 5 && !self.is_task();
         let shows = |show| self.lessons.shows(show) && !(is_crowded && show == Show::Logs);
         html! {
             <div class="side">

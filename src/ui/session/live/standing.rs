@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use crate::kv::Response;
 use crate::raft::{Configuration, NodeId, NodeSet, Role};
 use crate::scenario::Run;
-use crate::sim::{NetworkChange, OperationRecord, Outcome, Server, World};
+use crate::sim::{NetworkChange, Outcome, Server, World};
 
-use crate::ui::session::view::{DiskView, NodeView, OperationView, OutcomeView, RoleView};
+use crate::timeline::OPERATIONS_MAX;
+use crate::ui::session::view::{DiskView, NodeView, OperationView, RoleView};
 use crate::why::waiting;
 
 /// Returns the servers in order of their numbers.
@@ -80,59 +80,19 @@ pub(crate) fn own_conditions(
     links(world).filter_map(|(from, to)| Some((from, to, world.own_conditions(from, to)?)))
 }
 
-/// Returns the operations, newest first. Finished ones are copied from `shown`, the previous view
-/// of the same run, because only `is_stale` can still change.
-pub(crate) fn operations<'a>(
-    run: &'a Run,
-    shown: &'a [OperationView],
-) -> impl Iterator<Item = OperationView> + 'a {
-    let newest = run.world().operations().iter().rev();
+/// Returns the latest operations, newest first.
+pub(crate) fn operations(run: &Run) -> impl Iterator<Item = OperationView> {
+    let world = run.world();
+    let newest = world.operations().iter().rev().take(OPERATIONS_MAX);
     newest.map(move |record| {
-        let place = shown
-            .first()
-            .and_then(|first| first.number.checked_sub(record.number));
-        let before = place.and_then(|place| shown.get(place as usize));
-        match before.filter(|before| !matches!(before.outcome, OutcomeView::Waiting(_))) {
-            Some(before) => OperationView {
-                is_stale: is_stale(record, run),
-                ..before.clone()
-            },
-            None => operation(record, run),
+        let is_pending = record.outcome == Outcome::Pending;
+        let why = is_pending.then(|| waiting(world, run.witness(), record.number));
+        OperationView {
+            client: (world.client(record.client))
+                .map_or_else(|| "?".into(), |it| it.name().clone()),
+            waiting: why.flatten().map(Rc::new),
+            is_stale: run.monitor().stale_reads().contains(&record.number),
+            record: record.clone(),
         }
     })
-}
-
-fn is_stale(record: &OperationRecord, run: &Run) -> bool {
-    run.monitor().stale_reads().contains(&record.number)
-}
-
-fn operation(record: &OperationRecord, run: &Run) -> OperationView {
-    let world = run.world();
-    let client = world.client(record.client);
-    OperationView {
-        number: record.number,
-        client: client.map_or("?", |client| client.name()).into(),
-        what: record.operation.to_string().into(),
-        outcome: outcome(record, run),
-        answered_by: record.answered_by,
-        asked: record.asked,
-        latency: record.latency(),
-        tries: record.tries,
-        is_stale: is_stale(record, run),
-    }
-}
-
-fn outcome(record: &OperationRecord, run: &Run) -> OutcomeView {
-    match &record.outcome {
-        Outcome::Pending => {
-            let why = waiting(run.world(), run.witness(), record.number);
-            OutcomeView::Waiting(why.map(Rc::new))
-        }
-        Outcome::Ok(Response::Value(value)) => {
-            OutcomeView::Ok(Some(value.as_deref().map(Rc::from)))
-        }
-        Outcome::Ok(_) => OutcomeView::Ok(None),
-        Outcome::Failed(why) => OutcomeView::Failed(why.clone()),
-        Outcome::Unknown => OutcomeView::Unknown,
-    }
 }

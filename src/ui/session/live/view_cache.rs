@@ -6,7 +6,6 @@ use super::standing::{cuts, nodes, operations, own_conditions};
 use crate::check::Violation;
 use crate::scenario::Run;
 use crate::sim::{Happening, Server, World};
-use crate::timeline::OPERATIONS_MAX;
 use crate::ui::session::view::{LogView, SafetyView, StateView, View};
 
 /// The logs, the states, the operations and the event log. They are slow to render.
@@ -25,8 +24,7 @@ pub(super) struct ViewCache {
 impl ViewCache {
     /// Invalidates everything. On another branch, the same index and term may hold another entry.
     pub(super) fn renew(&mut self) {
-        let view = &mut self.view;
-        (view.logs, view.states, view.operations) = Default::default();
+        (self.view.logs, self.view.states) = Default::default();
         (self.turn, self.turns_due, self.has_operations) = (None, TABLES, false);
     }
 
@@ -57,9 +55,7 @@ impl ViewCache {
             renew_states(&mut view.states, world);
         }
         if is_due(2) && !std::mem::replace(&mut self.has_operations, true) {
-            let shown = view.operations.clone();
-            let newest = operations(run, &shown).take(OPERATIONS_MAX);
-            replace(&mut view.operations, newest);
+            replace(&mut view.operations, operations(run));
         }
         if is_due(3) {
             view.lines = lines;

@@ -12,12 +12,13 @@ mod scene;
 mod time;
 
 use std::rc::Rc;
+use std::sync::Arc;
 
 use crate::check::{Linearizability, Violation};
 use crate::inspect::{self, Fate, Inspection, Milestones, Stop};
 use crate::kv::SharedCommand;
 use crate::raft::{Configuration, Log, LogIndex, NodeId, NodeSet, Span, Term, Time};
-use crate::sim::{ClockRate, NetworkChange, OperationFailure, SpanRange};
+use crate::sim::{ClockRate, NetworkChange, OperationRecord, SpanRange};
 use crate::why::{Waiting, Why};
 use crate::words::narration::Narration;
 
@@ -161,29 +162,12 @@ pub struct StateView {
 }
 
 #[derive(Clone, PartialEq, Debug)]
-pub enum OutcomeView {
-    Waiting(Option<Rc<Waiting>>),
-    /// `Some` for a read; inside, `None` if the key is absent.
-    Ok(Option<Option<Rc<str>>>),
-    /// The operation certainly had no effect.
-    Failed(OperationFailure),
-    /// The operation may have taken effect.
-    Unknown,
-}
-
-#[derive(Clone, PartialEq, Debug)]
 pub struct OperationView {
-    /// Increases with each operation of the run.
-    pub number: u64,
-    pub client: Rc<str>,
-    /// For example `put x=1`.
-    pub what: Rc<str>,
-    pub outcome: OutcomeView,
-    pub asked: Time,
-    pub answered_by: Option<NodeId>,
-    pub latency: Option<Span>,
-    /// Number of tries by the proxy.
-    pub tries: u32,
+    pub record: OperationRecord,
+    /// The client's name.
+    pub client: Arc<str>,
+    /// The reason why it is pending, if that is known.
+    pub waiting: Option<Rc<Waiting>>,
     /// `true` for a read of a value that was overwritten before the read began.
     pub is_stale: bool,
 }

@@ -231,11 +231,19 @@ impl<'a> ComparisonTable<'a> {
 
     fn operations(&self) -> Vec<Html> {
         let cell = |side: &SideView, number: u64| {
-            let operation = side.view.operations.iter().find(|it| it.number == number);
+            let operation = side
+                .view
+                .operations
+                .iter()
+                .find(|it| it.record.number == number);
             let texts = OperationsTexts::new(self.lang);
-            self.differing(
-                operation.map(|it| Html::from_iter([mono(&it.what), " ".into(), chip(it, texts)])),
-            )
+            self.differing(operation.map(|it| {
+                Html::from_iter([
+                    mono(&it.record.operation.to_string()),
+                    " ".into(),
+                    chip(it, texts),
+                ])
+            }))
         };
         let numbers = self.view.differences.operations.iter();
         numbers

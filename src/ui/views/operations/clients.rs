@@ -5,8 +5,9 @@ use yew::prelude::*;
 use super::list::{OperationListProps, chip, value_read};
 use super::texts::OperationsTexts;
 use crate::raft::{Span, Time};
+use crate::sim::Outcome;
 use crate::ui::session::selection::Selection;
-use crate::ui::session::view::{OperationView, OutcomeView};
+use crate::ui::session::view::OperationView;
 use crate::ui::widgets::text::{Lang, latency_text};
 
 /// Further clients are only counted.
@@ -21,18 +22,18 @@ pub(crate) fn clients(props: &OperationListProps, now: Time, lang: Lang) -> Html
         return Html::default();
     }
     let line = |operation: &&OperationView| {
-        let selection = Selection::Operation(operation.number);
-        let more = match &operation.outcome {
-            OutcomeView::Waiting(Some(waiting)) => waiting.proxy_next(texts.lang()),
-            _ => operation.answered_by.map(|node| texts.by(node)),
+        let selection = Selection::Operation(operation.record.number);
+        let more = match &operation.waiting {
+            Some(waiting) => waiting.proxy_next(texts.lang()),
+            None => operation.record.answered_by.map(|node| texts.by(node)),
         };
         html! {
             <li key={&*operation.client}>
                 <button type="button" onclick={props.on_select.reform(move |_| Some(selection))}>
                     <b><bdi>{ &*operation.client }</bdi></b>{ " " }
-                    <span class="mono"><bdi>{ &*operation.what }</bdi>{ value_read(&operation.outcome, texts) }</span>
-                    if matches!(operation.outcome, OutcomeView::Waiting(_)) {
-                        { " " }{ texts.waits(&latency_text(Span(now.0.saturating_sub(operation.asked.0)))) }
+                    <span class="mono"><bdi>{ operation.record.operation.to_string() }</bdi>{ value_read(&operation.record.outcome, texts) }</span>
+                    if operation.record.outcome == Outcome::Pending {
+                        { " " }{ texts.waits(&latency_text(Span(now.0.saturating_sub(operation.record.asked.0)))) }
                     }
                     <small>{ chip(operation, texts) }{ for more.map(|more| format!(" · {more}")) }</small>
                 </button>
@@ -52,7 +53,7 @@ pub(crate) fn clients(props: &OperationListProps, now: Time, lang: Lang) -> Html
 
 /// Each client's newest waiting operation, or else its newest. Waiting clients come first.
 fn current_operations(newest_first: &[OperationView]) -> Vec<&OperationView> {
-    let waits = |operation: &OperationView| matches!(operation.outcome, OutcomeView::Waiting(_));
+    let waits = |operation: &OperationView| operation.record.outcome == Outcome::Pending;
     let waiting = newest_first.iter().filter(|operation| waits(operation));
     let mut current: Vec<&OperationView> = Vec::new();
     for operation in waiting.take(RECENT).chain(newest_first.iter().take(RECENT)) {

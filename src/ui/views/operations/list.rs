@@ -2,8 +2,10 @@
 
 use yew::prelude::*;
 
+use crate::kv::Response;
+use crate::sim::Outcome;
 use crate::ui::session::selection::Selection;
-use crate::ui::session::view::{OperationView, OutcomeView};
+use crate::ui::session::view::OperationView;
 use crate::ui::views::operations::texts::OperationsTexts;
 use crate::ui::widgets::arrows::move_focus;
 use crate::ui::widgets::hooks::{Axis, Scroll, use_kept_focus, use_media, use_scroll};
@@ -49,9 +51,9 @@ fn table(props: &OperationListProps, scroll: &Scroll, high: f64, texts: Operatio
     let selected = props.selected;
     // Tab reaches this row, and the arrows reach the others.
     let in_view = &operations[shown.clone()];
-    let is_selected = |of: &&OperationView| Some(of.number) == selected;
+    let is_selected = |of: &&OperationView| Some(of.record.number) == selected;
     let stop = in_view.iter().find(is_selected).or(in_view.first());
-    let stop = stop.map(|of| of.number);
+    let stop = stop.map(|of| of.record.number);
     let onkeydown = |event: KeyboardEvent| drop(move_focus(&event, "table", "button"));
     html! {
         <table class="operations" aria-rowcount={(operations.len() + 1).to_string()} {onkeydown}>
@@ -80,31 +82,33 @@ fn row(
     stop: Option<u64>,
     texts: OperationsTexts,
 ) -> Html {
-    let number = operation.number;
+    let number = operation.record.number;
     let is_selected = props.selected == Some(number);
     let onclick = (props.on_select).reform(move |_| Some(Selection::Operation(number)));
     let tabindex = if stop == Some(number) { "0" } else { "-1" };
     html! {
         <tr key={number} class={classes!(is_selected.then_some("selected"))} {onclick}>
             <td class="client mono" title={operation.client.to_string()}><bdi>{ &*operation.client }</bdi></td>
-            <td class="what mono" title={operation.what.to_string()}>
+            <td class="what mono" title={operation.record.operation.to_string()}>
                 <button type="button" {tabindex} aria-pressed={is_selected.to_string()}>
-                    <bdi>{ &*operation.what }</bdi>
+                    <bdi>{ operation.record.operation.to_string() }</bdi>
                 </button>
-                { value_read(&operation.outcome, texts) }
+                { value_read(&operation.record.outcome, texts) }
             </td>
             <td class="outcome">{ chip(operation, texts) }</td>
-            <td class="by">{ for operation.answered_by.map(|node| node.to_string()) }</td>
-            <td class="tries">{ operation.tries }</td>
+            <td class="by">{ for operation.record.answered_by.map(|node| node.to_string()) }</td>
+            <td class="tries">{ operation.record.tries }</td>
         </tr>
     }
 }
 
 /// The result of a read, such as ` → 1`.
-pub(super) fn value_read(outcome: &OutcomeView, texts: OperationsTexts) -> Html {
+pub(super) fn value_read(outcome: &Outcome, texts: OperationsTexts) -> Html {
     match outcome {
-        OutcomeView::Ok(Some(Some(value))) => html! { <>{ " → " }<bdi>{ &**value }</bdi></> },
-        OutcomeView::Ok(Some(None)) => {
+        Outcome::Ok(Response::Value(Some(value))) => {
+            html! { <>{ " → " }<bdi>{ &**value }</bdi></> }
+        }
+        Outcome::Ok(Response::Value(None)) => {
             html! { <>{ " → " }<span class="nothing">{ texts.absent() }</span></> }
         }
         _ => Html::default(),
@@ -113,15 +117,19 @@ pub(super) fn value_read(outcome: &OutcomeView, texts: OperationsTexts) -> Html 
 
 /// The outcome as a word, a sign and a colour.
 pub(crate) fn chip(operation: &OperationView, texts: OperationsTexts) -> Html {
-    let (class, sign, text) = match &operation.outcome {
-        OutcomeView::Waiting(None) => ("waiting", "…", texts.waiting().to_owned()),
-        OutcomeView::Waiting(Some(why)) => ("waiting", "…", why.reason(texts.lang())),
-        OutcomeView::Ok(_) if operation.is_stale => {
-            ("stale", "!", texts.stale(&texts.ok(operation.latency)))
-        }
-        OutcomeView::Ok(_) => ("ok", "✓", texts.ok(operation.latency)),
-        OutcomeView::Failed(why) => ("failed", "✕", texts.failed(why)),
-        OutcomeView::Unknown => ("unknown", "?", texts.unknown().to_owned()),
+    let (class, sign, text) = match &operation.record.outcome {
+        Outcome::Pending => match &operation.waiting {
+            None => ("waiting", "…", texts.waiting().to_owned()),
+            Some(why) => ("waiting", "…", why.reason(texts.lang())),
+        },
+        Outcome::Ok(_) if operation.is_stale => (
+            "stale",
+            "!",
+            texts.stale(&texts.ok(operation.record.latency())),
+        ),
+        Outcome::Ok(_) => ("ok", "✓", texts.ok(operation.record.latency())),
+        Outcome::Failed(why) => ("failed", "✕", texts.failed(why)),
+        Outcome::Unknown => ("unknown", "?", texts.unknown().to_owned()),
     };
     html! {
         <span class={classes!("chip", class)} title={text.clone()}>

@@ -77,7 +77,7 @@ impl RibbonPicture {
         // Low lanes share a name.
         let step = (NAME_HEIGHT / pitch).ceil().max(1.0) as usize;
         for node in branch.nodes().iter().step_by(step) {
-            let y = (top(node) + height / 2.0).min(self.size.1 - 5.0);
+            let y = (top(node) + height / 2.0).min(self.size.1 - 4.0);
             let at = Point::new(NAMES / 2.0 - 2.0, y);
             pen.write(&node.to_string(), at, Font::Plain(10.0), &theme.muted);
         }
