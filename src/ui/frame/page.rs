@@ -26,7 +26,7 @@ use crate::timeline::share::Presentation;
 use crate::ui::session::act::Act;
 use crate::ui::session::recorded::RecordedRun;
 use crate::ui::session::selection::Selection;
-use crate::ui::session::view::{RoleView, Still, TimeView, UndoTarget, View};
+use crate::ui::session::view::{MomentKey, RoleView, TimeView, UndoTarget, View};
 use crate::ui::session::{RunView, Session};
 use crate::ui::views::cluster::activity::activity_form;
 use crate::ui::views::cluster::conditions::conditions;
@@ -47,7 +47,7 @@ pub(super) struct Page {
     pub(super) view: View,
     pub(super) run: RunView,
     pub(super) time: TimeView,
-    pub(super) still: Still,
+    pub(super) still: MomentKey,
     pub(super) lang: Lang,
     /// From 1 on the stage is rendered, from 2 on the rest.
     pub(super) parts_ready: u8,

@@ -12,10 +12,10 @@ use super::page::Page;
 use super::presentation::texts::PresentationTexts;
 use crate::raft::NodeId;
 use crate::ui::session::act::Act;
-use crate::ui::session::looker::Looker;
 use crate::ui::session::selection::Selection;
 use crate::ui::views::branches::texts::BranchesTexts;
 use crate::ui::views::branches::{Branches, comparison};
+use crate::ui::views::chart::ChartInputs;
 use crate::ui::views::events::Events;
 use crate::ui::views::events::texts::EventsTexts;
 use crate::ui::views::figure2::Figure;
@@ -154,32 +154,32 @@ impl Page {
 
     fn figure(&self) -> Html {
         html! {
-            <Figure view={self.session.figure(self.selecting.node())} nodes={self.node_ids()}
+            <Figure session={self.session.clone()} at={(self.session.run_identity(), self.still.0, self.view.events)}
+                node={self.selecting.node()} nodes={self.node_ids()}
                 on_select={&self.selecting.on_node} />
         }
     }
 
-    fn looker(&self) -> Looker {
-        Looker {
+    fn chart_inputs(&self) -> ChartInputs {
+        ChartInputs {
             session: self.session.clone(),
             playing: self.run.playing,
             selected: self.selecting.selected,
             on_select: self.selecting.on_select.clone(),
-            on_act: self.on_act.clone(),
         }
     }
 
     pub(super) fn diagram(&self) -> Html {
         let signs = self.arrangement.diagram_signs.clone();
-        html! { <SpaceTimeDiagram looker={self.looker()} with_clients={!self.run.is_trace} {signs} /> }
+        html! { <SpaceTimeDiagram inputs={self.chart_inputs()} with_clients={!self.run.is_trace} {signs} /> }
     }
 
     fn metrics(&self) -> Html {
-        html! { <Metrics view={Shared::new(&self.session.metrics())} looker={self.looker()} /> }
+        html! { <Metrics view={Shared::new(&self.session.metrics())} session={self.session.clone()} /> }
     }
 
     fn history(&self) -> Html {
-        html! { <History looker={self.looker()} still={self.still} /> }
+        html! { <History inputs={self.chart_inputs()} still={self.still} /> }
     }
 
     fn network(&self) -> Html {

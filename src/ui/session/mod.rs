@@ -3,7 +3,6 @@
 pub(crate) mod act;
 pub(crate) mod api;
 pub(crate) mod live;
-pub(crate) mod looker;
 pub(crate) mod recorded;
 pub(crate) mod selection;
 pub(crate) mod view;

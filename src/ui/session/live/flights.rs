@@ -1,12 +1,12 @@
-//! Makes the [`Flight`]s of the page from the messages and operations of the world.
+//! Makes the [`FlightView`]s of the page from the messages and operations of the world.
 
 use super::scene::{chip, label};
 use crate::raft::{AppendResult, Body, Term};
 use crate::sim::{self, LegEnd, LegLoad, OperationAnswer, World};
 use crate::timeline::spacetime::{Cargo, DiagramLine};
-use crate::ui::session::view::{Flight, FlightEnd, Freight, LostFlight};
+use crate::ui::session::view::{FlightView, Freight, LostFlight};
 
-pub(super) fn all(world: &World) -> Vec<Flight> {
+pub(super) fn all(world: &World) -> Vec<FlightView> {
     let messages = world.flights().map(|flight| of_message(flight, world));
     let legs = world.legs().filter_map(|leg| of_leg(leg, world));
     messages.chain(legs).collect()
@@ -29,12 +29,12 @@ pub(crate) fn freight_of(line: &DiagramLine, world: &World) -> Option<Freight> {
     Some(freight(lost.or_else(|| world.message(line.id))?, world))
 }
 
-fn of_message(flight: &sim::Flight, world: &World) -> Flight {
+fn of_message(flight: &sim::Flight, world: &World) -> FlightView {
     let message = flight.message();
-    Flight {
+    FlightView {
         id: flight.id(),
-        from: FlightEnd::Node(message.from),
-        to: FlightEnd::Node(message.to),
+        from: LegEnd::Node(message.from),
+        to: LegEnd::Node(message.to),
         kind: Some(message.kind()),
         term: message.term,
         freight: freight(flight, world),
@@ -90,16 +90,16 @@ fn freight(flight: &sim::Flight, world: &World) -> Freight {
     }
 }
 
-fn of_leg(leg: &sim::Leg, world: &World) -> Option<Flight> {
+fn of_leg(leg: &sim::Leg, world: &World) -> Option<FlightView> {
     let record = world.operation(leg.operation)?;
     let answer = match &leg.load {
         LegLoad::Request => None,
         LegLoad::Answer { answer, .. } => Some(matches!(answer, OperationAnswer::Response(_))),
     };
-    Some(Flight {
+    Some(FlightView {
         id: leg.id,
-        from: place(leg.from),
-        to: place(leg.to),
+        from: leg.from,
+        to: leg.to,
         kind: None,
         term: Term::ZERO,
         freight: Freight::Operation {
@@ -110,12 +110,4 @@ fn of_leg(leg: &sim::Leg, world: &World) -> Option<Flight> {
         sent: leg.sent,
         arrives: leg.arrives,
     })
-}
-
-const fn place(end: LegEnd) -> FlightEnd {
-    match end {
-        LegEnd::Client => FlightEnd::Client,
-        LegEnd::Proxy => FlightEnd::Proxy,
-        LegEnd::Node(id) => FlightEnd::Node(id),
-    }
 }

@@ -6,7 +6,6 @@
 mod acting;
 mod comparing;
 mod deadline;
-pub(crate) mod figure2;
 mod flights;
 mod inspecting;
 mod journey;
@@ -41,7 +40,7 @@ use crate::why::{Subject, Why};
 use crate::ui::session::RunView;
 use crate::ui::session::act::{Act, LectureAct};
 use crate::ui::session::view::{
-    ComparisonView, EventLog, FigureView, Flight, Inspected, MetricsView, Scene, TimeView, View,
+    ComparisonView, EventLog, FlightView, Inspected, MetricsView, Scene, TimeView, View,
 };
 use crate::ui::widgets::hooks::wake;
 pub(crate) use deadline::Deadline;
@@ -263,7 +262,7 @@ impl Session {
         self.state.borrow().playing
     }
 
-    pub fn flights(&self) -> Vec<Flight> {
+    pub fn flights(&self) -> Vec<FlightView> {
         flights::all(self.state.borrow().timeline.run().world())
     }
 
@@ -275,11 +274,6 @@ impl Session {
     /// Returns the reason why the verb is impossible now, if there is one.
     pub fn obstacle(&self, verb: &Verb) -> Option<Obstacle> {
         self.state.borrow().timeline.run().check(verb).err()
-    }
-
-    /// Returns Figure 2 for one server, or for all with `None`.
-    pub fn figure(&self, node: Option<NodeId>) -> FigureView {
-        figure2::view(self.state.borrow().timeline.run(), node)
     }
 
     pub fn metrics(&self) -> Rc<MetricsView> {

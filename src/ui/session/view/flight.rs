@@ -1,15 +1,9 @@
 //! Messages and operations on their way.
 
 use super::scene::{Chip, Label};
-use crate::raft::{AppendResult, InstallResult, LogIndex, MessageKind, NodeId, Term, Time};
+use crate::raft::{AppendResult, InstallResult, LogIndex, MessageKind, Term, Time};
+use crate::sim::LegEnd;
 use crate::ui::session::selection::Selection;
-
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum FlightEnd {
-    Node(NodeId),
-    Client,
-    Proxy,
-}
 
 /// The content of a flight, as far as the stage shows it.
 #[derive(Clone, PartialEq, Debug)]
@@ -49,11 +43,11 @@ pub enum Freight {
 }
 
 #[derive(Clone, PartialEq, Debug)]
-pub struct Flight {
+pub struct FlightView {
     /// Messages and operations are numbered separately.
     pub id: u64,
-    pub from: FlightEnd,
-    pub to: FlightEnd,
+    pub from: LegEnd,
+    pub to: LegEnd,
     /// `None` for an operation or its answer.
     pub kind: Option<MessageKind>,
     /// The sender's term; 0 for an operation.
@@ -64,7 +58,7 @@ pub struct Flight {
     pub arrives: Time,
 }
 
-impl Flight {
+impl FlightView {
     /// The message, or the operation that a request or an answer belongs to.
     pub(crate) const fn selection(&self) -> Selection {
         match self.freight {
@@ -82,6 +76,6 @@ impl Flight {
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct LostFlight {
-    pub flight: Flight,
+    pub flight: FlightView,
     pub at: Time,
 }

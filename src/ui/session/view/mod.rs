@@ -5,7 +5,6 @@
 //! renders only then. The stage draws a new [`Scene`] in every frame.
 
 mod events;
-pub(crate) mod figure2;
 mod flight;
 mod metrics;
 mod scene;
@@ -24,8 +23,7 @@ use crate::words::narration::Narration;
 
 pub use crate::words::EventKind;
 pub use events::{EventLog, LoggedEvent};
-pub use figure2::{FigureView, FiredView, ServerView};
-pub use flight::{Flight, FlightEnd, Freight, LostFlight};
+pub use flight::{FlightView, Freight, LostFlight};
 pub use metrics::MetricsView;
 pub use scene::{
     CHIPS_MAX, Chip, Label, Lid, NewestOperation, Quorums, Scene, SceneClient, SceneServer,
@@ -33,7 +31,7 @@ pub use scene::{
 pub use time::{BranchView, ComparisonView, Remark, SideView, TimeView, UndoTarget};
 
 /// Identifies the moment while time stands: the branch, the time, and the number of events.
-pub type Still = (Option<crate::timeline::BranchId>, Time, u64);
+pub type MomentKey = (Option<crate::timeline::BranchId>, Time, u64);
 
 /// One moment of the run.
 #[derive(Clone, PartialEq, Default)]

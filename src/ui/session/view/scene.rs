@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::{Flight, LostFlight, NodeView};
+use super::{FlightView, LostFlight, NodeView};
 use crate::raft::{NodeId, NodeSet, Term};
 use crate::sim::SpanRange;
 use crate::ui::widgets::shared::Shared;
@@ -28,7 +28,7 @@ pub struct Scene {
     pub cuts: Vec<(NodeId, NodeId)>,
     /// Links with a latency of their own, each pair once.
     pub latencies: Vec<(NodeId, NodeId, SpanRange)>,
-    pub flights: Vec<Flight>,
+    pub flights: Vec<FlightView>,
     pub lost: Vec<LostFlight>,
     /// `None` in a recorded run, which has no clients.
     pub client: Option<SceneClient>,

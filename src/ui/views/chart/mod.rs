@@ -14,8 +14,8 @@ use yew::prelude::*;
 use crate::catalogue::catalogue;
 use crate::sim::Host;
 use crate::timeline::Timeline;
-use crate::ui::session::act::Act;
-use crate::ui::session::looker::Looker;
+use crate::ui::session::Session;
+use crate::ui::session::act::{Act, use_act};
 use crate::ui::session::selection::Selection;
 use crate::ui::widgets::arrows::Arrow;
 use crate::ui::widgets::axis::{Gesture, Wheel, tools, use_gestures};
@@ -88,11 +88,20 @@ pub(crate) enum Framing {
     Free,
 }
 
+#[derive(Clone, PartialEq)]
+pub(crate) struct ChartInputs {
+    pub(crate) session: Session,
+    pub(crate) playing: bool,
+    pub(crate) selected: Option<Selection>,
+    pub(crate) on_select: Callback<Option<Selection>>,
+}
+
 pub(crate) struct ChartHandle {
     chart: Rc<RefCell<dyn Chart>>,
     view: Rc<RefCell<Viewport>>,
     framing: UseStateHandle<Framing>,
-    looker: Looker,
+    inputs: ChartInputs,
+    on_act: Callback<Act>,
     area: NodeRef,
     canvas: NodeRef,
     caption: NodeRef,
@@ -102,14 +111,15 @@ pub(crate) struct ChartHandle {
 #[hook]
 pub(crate) fn use_chart(
     chart: Rc<RefCell<dyn Chart>>,
-    looker: &Looker,
+    inputs: &ChartInputs,
     first: Framing,
 ) -> Rc<ChartHandle> {
     let handle = Rc::new(ChartHandle {
         chart,
         view: use_mut_ref(Viewport::default),
         framing: use_state_eq(|| first),
-        looker: looker.clone(),
+        inputs: inputs.clone(),
+        on_act: use_act(),
         area: use_node_ref(),
         canvas: use_node_ref(),
         caption: use_node_ref(),
@@ -120,13 +130,13 @@ pub(crate) fn use_chart(
         use_lang(),
     );
     let mut view = handle.view.borrow_mut();
-    if looker.playing && !view.playing && *handle.framing == Framing::Free {
+    if inputs.playing && !view.playing && *handle.framing == Framing::Free {
         handle.framing.set(Framing::FollowsPlayhead);
     }
     view.size = (size.0 / theme.figure, size.1 / theme.figure);
     (view.theme, view.lang) = (theme, lang);
     view.shows_all = *handle.framing == Framing::Whole;
-    (view.playing, view.selected) = (looker.playing, looker.selected);
+    (view.playing, view.selected) = (inputs.playing, inputs.selected);
     drop(view);
     let (framed, pictured) = (handle.clone(), handle.clone());
     use_frames(Callback::from(move |_| {
@@ -206,7 +216,7 @@ impl ChartHandle {
     }
 
     fn ask<R>(&self, ask: impl FnOnce(&dyn Chart, &Viewport, &Timeline) -> R) -> R {
-        let session = &self.looker.session;
+        let session = &self.inputs.session;
         session.timeline(|timeline| ask(&*self.chart.borrow(), &self.view.borrow(), timeline))
     }
 
@@ -219,7 +229,7 @@ impl ChartHandle {
     fn frame(&self) -> Option<After> {
         let (mut chart, mut view) = (self.chart.borrow_mut(), self.view.borrow_mut());
         let canvas = self.canvas.cast().filter(|_| view.size.0 > 0.0)?;
-        let (session, caption) = (&self.looker.session, self.caption.get()?);
+        let (session, caption) = (&self.inputs.session, self.caption.get()?);
         let (run, now) = (session.run_identity(), session.now());
         session.timeline(|timeline| {
             let (branch, end) = (
@@ -309,7 +319,7 @@ impl ChartHandle {
             }
             Gesture::Escape => {
                 view.cursor = None;
-                self.looker.on_select.emit(None);
+                self.inputs.on_select.emit(None);
             }
         }
         true
@@ -333,16 +343,22 @@ impl ChartHandle {
     fn choose(&self, at: Option<Point>) {
         let (selection, act) = self.ask(|chart, view, timeline| chart.choose(view, timeline, at));
         if selection.is_some() {
-            self.looker.on_select.emit(selection);
+            self.inputs.on_select.emit(selection);
         }
         if let Some(act) = act {
-            self.looker.go(act);
+            self.go(act);
         }
+    }
+
+    /// Pauses, then moves in time.
+    pub(crate) fn go(&self, act: Act) {
+        self.on_act.emit(Act::Halt);
+        self.on_act.emit(act);
     }
 
     /// Leaves the window where the user has put it.
     fn stray(&self) {
-        if self.looker.playing {
+        if self.inputs.playing {
             self.framing.set(Framing::Free);
         } else if *self.framing == Framing::Whole {
             self.framing.set(Framing::FollowsPlayhead);

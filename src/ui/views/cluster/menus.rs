@@ -12,7 +12,7 @@ use crate::sim::{ClockRate, NodeChange, SpanRange};
 use crate::ui::session::Session;
 use crate::ui::session::act::Act;
 use crate::ui::session::selection::Selection;
-use crate::ui::session::view::{Flight, NodeView, RoleView};
+use crate::ui::session::view::{FlightView, NodeView, RoleView};
 use crate::ui::views::network::texts::NetworkTexts;
 use crate::ui::widgets::menu::Item;
 use crate::ui::widgets::text::{Lang, sentence};
@@ -208,7 +208,7 @@ impl Menus {
             return Vec::new();
         }
         let (texts, it) = (NetworkTexts::new(self.lang), InFlight::default);
-        let is_it = |flight: &Flight| flight.selection() == Selection::Message(id);
+        let is_it = |flight: &FlightView| flight.selection() == Selection::Message(id);
         let is_gone = !self.session.flights().iter().any(is_it);
         let verbs = [
             (texts.drop().to_owned(), Verb::Drop(it())),

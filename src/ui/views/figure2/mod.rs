@@ -8,14 +8,17 @@ use yew::prelude::*;
 
 use crate::catalogue::fill;
 use crate::measure::{Line, Part, Side};
-use crate::raft::NodeId;
-use crate::timeline::{EventFilter, SearchTarget};
+use crate::raft::{LogIndex, NodeId, Policy, Rule};
+use crate::scenario::Run;
+use crate::sim::{Config, Happening};
+use crate::timeline::{BranchId, EventFilter, SearchTarget};
 use crate::ui::frame::lessons::lesson_sign;
+use crate::ui::session::Session;
 use crate::ui::session::act::{Act, use_act};
-use crate::ui::session::view::{FigureView, FiredView};
 use crate::ui::widgets::arrows::{Arrow, keep_tab_stop, move_focus};
 use crate::ui::widgets::choice::{NodeChoiceProps, node_choice};
 use crate::ui::widgets::panel::panel;
+use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::count_text;
 use crate::ui::widgets::text::use_lang;
 use crate::why::rule_sentence;
@@ -43,7 +46,11 @@ const LINES: &str = ".figure-text";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct FigureProps {
-    pub(crate) view: FigureView,
+    pub(crate) session: Session,
+    /// The run, the branch and the last event. The figure renders again when they change.
+    pub(crate) at: (Shared<Config>, Option<BranchId>, u64),
+    /// `None` stands for all servers.
+    pub(crate) node: Option<NodeId>,
     pub(crate) nodes: Vec<NodeId>,
     /// Selects a server, or all with `None`.
     pub(crate) on_select: Callback<Option<NodeId>>,
@@ -51,19 +58,49 @@ pub(crate) struct FigureProps {
 
 #[component]
 pub(crate) fn Figure(props: &FigureProps) -> Html {
-    let (texts, view) = (FigureTexts::new(use_lang()), &props.view);
+    let texts = FigureTexts::new(use_lang());
+    (props.session).timeline(|timeline| figure(props, timeline.run(), texts))
+}
+
+/// A rule that fired or held back in the last event.
+#[derive(Clone, PartialEq)]
+struct Firing {
+    node: NodeId,
+    side: Side,
+    /// `None` if the line is not a rule of the core.
+    rule: Option<Rule>,
+    /// The applied entry, if the line applies one.
+    applied: Option<LogIndex>,
+}
+
+fn last_firings(run: &Run, line: Line, of: Option<NodeId>) -> Vec<Firing> {
+    let (happenings, campaigned) = (run.world().happenings(), run.tallies().campaigned());
+    let firings = happenings.iter().filter_map(|happening| {
+        let (node, fired, side) = Line::of_happening(happening, happenings, campaigned)?;
+        let (rule, applied) = match *happening {
+            Happening::Rule(_, rule) => (Some(rule), None),
+            Happening::Applied { index, .. } => (None, Some(index)),
+            _ => (None, None),
+        };
+        let is_wanted = fired == line && of.is_none_or(|of| of == node);
+        is_wanted.then_some(Firing {
+            node,
+            side,
+            rule,
+            applied,
+        })
+    });
+    firings.collect()
+}
+
+fn figure(props: &FigureProps, run: &Run, texts: FigureTexts) -> Html {
+    let (node, firings) = (props.node, run.tallies().firings());
     let lines = |part: Part| Line::ALL.iter().filter(move |line| line.part() == part);
     let first = lines(PARTS[0]).next();
     let row = |line: &Line| {
-        let counts =
-            [Side::Fired, Side::Blocked].map(|side| view.firings.count(view.node, *line, side));
-        let now = Vec::from_iter(
-            view.fired
-                .iter()
-                .filter(|fired| fired.line == *line)
-                .cloned(),
-        );
-        html! { <FigureRow line={*line} is_first={Some(line) == first} node={view.node} {counts} {now} /> }
+        let counts = [Side::Fired, Side::Blocked].map(|side| firings.count(node, *line, side));
+        let now = last_firings(run, *line, node);
+        html! { <FigureRow line={*line} is_first={Some(line) == first} {node} {counts} {now} /> }
     };
     let part = |part: Part| {
         html! {
@@ -77,11 +114,11 @@ pub(crate) fn Figure(props: &FigureProps) -> Html {
         <div class="scroller figure-page" role="group" aria-label={texts.title()} tabindex="0">
             <p class="hint">{ texts.hint() }</p>
             { whose(props, texts) }
-            if view.wrong {
+            if run.world().config().raft.policy != Policy::CORRECT {
                 <p class="hint figure-wrong">{ texts.wrong() }</p>
             }
             <div class="figure-boxes" onfocusin={|event| _ = keep_tab_stop(&event, BOXES, LINES)}>
-                { state(view.server.as_ref(), view.node, texts) }
+                { state(run.world(), node, texts) }
                 { for PARTS.into_iter().map(part) }
             </div>
         </div>
@@ -111,7 +148,7 @@ fn whose(props: &FigureProps, texts: FigureTexts) -> Html {
         label: None,
         nodes: props.nodes.clone(),
         all: texts.all_nodes().into(),
-        chosen: props.view.node,
+        chosen: props.node,
         on_choose: props.on_select.clone(),
     };
     html! {
@@ -132,7 +169,7 @@ struct FigureRowProps {
     /// The times that it fired, and that it held back.
     counts: [u64; 2],
     /// Its firings in the last event.
-    now: Vec<FiredView>,
+    now: Vec<Firing>,
 }
 
 /// A component, so that only changed lines render again.
@@ -183,7 +220,7 @@ fn FigureRow(props: &FigureRowProps) -> Html {
                 { step(false, texts.next(), "▸") }
             </span>
             if !props.now.is_empty() {
-                <ul class="figure-now">{ for props.now.iter().map(|fired| now(fired, texts)) }</ul>
+                <ul class="figure-now">{ for props.now.iter().map(|fired| now(line, fired, texts)) }</ul>
             }
         </li>
     }
@@ -203,8 +240,8 @@ fn counts([fired, blocked]: [u64; 2], texts: FigureTexts) -> Html {
 }
 
 /// Describes a firing of the last event with its numbers.
-fn now(fired: &FiredView, texts: FigureTexts) -> Html {
-    let what = match (&fired.rule, fired.applied, fired.line) {
+fn now(line: Line, fired: &Firing, texts: FigureTexts) -> Html {
+    let what = match (&fired.rule, fired.applied, line) {
         (Some(rule), ..) => rule_sentence(rule, texts.lang()),
         (None, Some(index), _) => fill(texts.applied(), &[&index]),
         (None, None, Line::Heartbeat) => texts.beats().to_owned(),

@@ -4,13 +4,14 @@ use yew::prelude::*;
 
 use super::texts::FigureTexts;
 use crate::catalogue::fill;
-use crate::raft::{LogIndex, NodeId};
-use crate::ui::session::view::ServerView;
+use crate::raft::{LogIndex, NodeId, Progress};
+use crate::sim::{Server, World};
 
 /// Without a server, the box describes the fields.
-pub(crate) fn state(server: Option<&ServerView>, node: Option<NodeId>, texts: FigureTexts) -> Html {
+pub(crate) fn state(world: &World, node: Option<NodeId>, texts: FigureTexts) -> Html {
+    let server = node.and_then(|node| world.server(node));
     let mut values = server
-        .map(|server| values(server, texts))
+        .map(|server| values(server, world, texts))
         .into_iter()
         .flatten();
     let mut group = |title: &'static str, fields: &[(&'static str, &'static str)]| {
@@ -37,7 +38,7 @@ pub(crate) fn state(server: Option<&ServerView>, node: Option<NodeId>, texts: Fi
             if server.is_none() {
                 <p class="sub">{ texts.state_empty() }</p>
             }
-            if server.is_some_and(|server| server.down) {
+            if server.is_some_and(|server| !server.is_up()) {
                 <p class="sub">{ texts.is_down() }</p>
             }
             { group(texts.persistent(), &[("currentTerm", texts.current_term()), ("votedFor", texts.voted_for()), ("log[]", texts.log())]) }
@@ -48,34 +49,33 @@ pub(crate) fn state(server: Option<&ServerView>, node: Option<NodeId>, texts: Fi
 }
 
 /// In the order of the fields.
-fn values(server: &ServerView, texts: FigureTexts) -> [String; 7] {
-    let vote = server.voted_for.map(|node| node.to_string());
-    let log = match (server.log, server.snapshot) {
-        (Some((first, last, term)), _) => fill(texts.entries(), &[&first, &last, &term]),
-        (None, LogIndex::ZERO) => texts.entries_none().to_owned(),
-        (None, snapshot) => fill(texts.entries_snapshot(), &[&snapshot]),
+fn values(server: &Server, world: &World, texts: FigureTexts) -> [String; 7] {
+    let (stored, log) = (server.hard_state(), server.log());
+    let vote = stored.voted_for.map(|node| node.to_string());
+    let (first, last, term) = (log.first_index(), log.last_index(), log.last_term());
+    let log = match server.snapshot_index() {
+        _ if !log.is_empty() => fill(texts.entries(), &[&first, &last, &term]),
+        LogIndex::ZERO => texts.entries_none().to_owned(),
+        snapshot => fill(texts.entries_snapshot(), &[&snapshot]),
     };
-    let volatile = |index: LogIndex| match server.down {
-        true => "–".to_owned(),
-        false => index.to_string(),
+    let volatile = |index: LogIndex| match server.is_up() {
+        true => index.to_string(),
+        false => "–".to_owned(),
     };
-    let of_leader = |index: fn(&(NodeId, LogIndex, LogIndex)) -> LogIndex| {
-        let each = server
-            .progress
-            .iter()
-            .map(|it| format!("{}\u{a0}{}", it.0, index(it)));
-        match server.leads {
-            true => Vec::from_iter(each).join(", "),
-            false => texts.leads_not().to_owned(),
-        }
+    let of_leader = |index: fn(&Progress) -> LogIndex| {
+        let Some(leader) = server.node().filter(|node| node.is_leader()) else {
+            return texts.leads_not().to_owned();
+        };
+        let of = |id| Some(format!("{id}\u{a0}{}", index(leader.progress(id)?)));
+        Vec::from_iter(world.servers().iter().map(Server::id).filter_map(of)).join(", ")
     };
     [
-        server.current_term.to_string(),
+        stored.current_term.to_string(),
         vote.unwrap_or_else(|| texts.nobody().to_owned()),
         log,
-        volatile(server.commit_index),
-        volatile(server.last_applied),
-        of_leader(|&(_, next, _)| next),
-        of_leader(|&(_, _, matched)| matched),
+        volatile(server.commit_index()),
+        volatile(server.last_applied()),
+        of_leader(Progress::next_index),
+        of_leader(Progress::match_index),
     ]
 }

@@ -10,16 +10,15 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::chart::{AXIS, ChartHandle, ChartItem, Framing, use_chart};
+use super::chart::{AXIS, ChartHandle, ChartInputs, ChartItem, Framing, use_chart};
 use crate::catalogue::fill;
 use crate::check::{Linearizability, NotLinearizable};
 use crate::kv::Response;
 use crate::scenario::Run;
 use crate::sim::{OperationFailure, OperationRecord, Outcome, World};
 use crate::ui::session::act::Act;
-use crate::ui::session::looker::Looker;
 use crate::ui::session::selection::Selection;
-use crate::ui::session::view::Still;
+use crate::ui::session::view::MomentKey;
 use crate::ui::widgets::axis::sign_button;
 use crate::ui::widgets::panel::panel;
 use crate::ui::widgets::text::use_lang;
@@ -33,9 +32,9 @@ const KEYS_MAX: usize = 100;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct HistoryProps {
-    pub(crate) looker: Looker,
+    pub(crate) inputs: ChartInputs,
     /// Renders the verdict again at each new moment.
-    pub(crate) still: Still,
+    pub(crate) still: MomentKey,
 }
 
 #[component]
@@ -44,10 +43,10 @@ pub(crate) fn History(props: &HistoryProps) -> Html {
     let intervals = use_mut_ref(Intervals::default);
     let key = use_state_eq(|| Rc::<str>::from(""));
     intervals.borrow_mut().filter(&key);
-    let chart = use_chart(intervals, &props.looker, Framing::Whole);
-    let looker = props.looker.clone();
-    let controls = Rc::new(HistoryControls { chart, key, looker });
-    let content = props.looker.session.timeline(|timeline| {
+    let chart = use_chart(intervals, &props.inputs, Framing::Whole);
+    let inputs = props.inputs.clone();
+    let controls = Rc::new(HistoryControls { chart, key, inputs });
+    let content = props.inputs.session.timeline(|timeline| {
         let (run, world) = (timeline.run(), timeline.run().world());
         let is_empty = world.operations().is_empty();
         let height = AXIS + clients(world).count() as f64 * LANE;
@@ -73,7 +72,7 @@ struct HistoryControls {
     chart: Rc<ChartHandle>,
     /// Only operations on this key are shown; empty shows all.
     key: UseStateHandle<Rc<str>>,
-    looker: Looker,
+    inputs: ChartInputs,
 }
 
 impl HistoryControls {
@@ -99,7 +98,7 @@ impl HistoryControls {
             let (controls, operation, event) = (self.clone(), misfit.operation, misfit.event);
             move |_| {
                 controls.select(operation);
-                controls.looker.go(Act::SeekEvent(event));
+                controls.chart.go(Act::SeekEvent(event));
             }
         });
         html! {
@@ -154,7 +153,7 @@ impl HistoryControls {
             Some(ChartItem::Operation(number)) => number,
             _ => 0,
         };
-        let found = self.looker.session.timeline(|timeline| {
+        let found = self.inputs.session.timeline(|timeline| {
             let all = timeline.run().monitor().stale_reads();
             let next = match back {
                 true => all
@@ -174,7 +173,7 @@ impl HistoryControls {
     /// Selects and reveals an operation. Clears the filter if that hides it.
     fn select(&self, number: u64) {
         let has_key = |record: &OperationRecord| **record.operation.key() == **self.key;
-        let session = &self.looker.session;
+        let session = &self.inputs.session;
         if !session.timeline(|timeline| {
             timeline
                 .run()
@@ -184,7 +183,7 @@ impl HistoryControls {
         }) {
             self.key.set("".into());
         }
-        self.looker
+        self.inputs
             .on_select
             .emit(Some(Selection::Operation(number)));
         self.chart.show(ChartItem::Operation(number));

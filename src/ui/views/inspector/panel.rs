@@ -10,7 +10,7 @@ use super::value::ValueRenderer;
 use crate::ui::session::Session;
 use crate::ui::session::act::use_act;
 use crate::ui::session::selection::Selection;
-use crate::ui::session::view::Still;
+use crate::ui::session::view::MomentKey;
 use crate::ui::widgets::hooks::{CLUSTER, focus, use_kept_focus};
 use crate::ui::widgets::panel::panel;
 use crate::ui::widgets::text::{sentence, use_lang};
@@ -22,7 +22,7 @@ const TAB: &str = "tab-inspector";
 pub(crate) struct InspectorProps {
     pub(crate) session: Session,
     /// Renders the inspector again at another moment.
-    pub(crate) still: Still,
+    pub(crate) still: MomentKey,
     /// Changes are shown only while paused.
     pub(crate) running: bool,
     /// Renders the inspector again when a replay has found more.

@@ -11,8 +11,8 @@ use yew::prelude::*;
 use crate::catalogue::fill;
 use crate::measure::CELL;
 use crate::raft::Time;
-use crate::ui::session::act::Act;
-use crate::ui::session::looker::Looker;
+use crate::ui::session::Session;
+use crate::ui::session::act::{Act, use_act};
 use crate::ui::session::view::MetricsView;
 use crate::ui::widgets::arrows::Arrow;
 use crate::ui::widgets::axis::{Gesture, Wheel, Window, tools, use_gestures};
@@ -32,7 +32,7 @@ const SHORTEST: f64 = 10.0 * CELL.as_micros() as f64;
 #[derive(Properties, PartialEq)]
 pub(crate) struct MetricsProps {
     pub(crate) view: Shared<MetricsView>,
-    pub(crate) looker: Looker,
+    pub(crate) session: Session,
 }
 
 /// The plots act as a slider whose value is the time being read.
@@ -45,7 +45,8 @@ pub(crate) fn Metrics(props: &MetricsProps) -> Html {
     let place = view.place(read.unwrap_or(view.now));
     let gestures = PlotGestures {
         view: view.clone(),
-        looker: props.looker.clone(),
+        session: props.session.clone(),
+        on_act: use_act(),
         area: area.clone(),
         read: read.setter(),
         place,
@@ -93,7 +94,8 @@ pub(crate) fn Metrics(props: &MetricsProps) -> Html {
 
 struct PlotGestures {
     view: Shared<MetricsView>,
-    looker: Looker,
+    session: Session,
+    on_act: Callback<Act>,
     area: NodeRef,
     read: UseStateSetter<Option<Time>>,
     /// The bin being read.
@@ -101,8 +103,13 @@ struct PlotGestures {
 }
 
 impl PlotGestures {
+    fn pause_at(&self, at: Time) {
+        self.on_act.emit(Act::Halt);
+        self.on_act.emit(Act::Seek(at));
+    }
+
     fn apply(&self, gesture: Gesture) -> bool {
-        let (view, session, end) = (&self.view, &self.looker.session, self.view.end.0 as f64);
+        let (view, session, end) = (&self.view, &self.session, self.view.end.0 as f64);
         // Ask the session, because gestures come faster than new views.
         let zoomed = session.metrics_in_view();
         let (from, until) = zoomed.unwrap_or((view.from, view.axis));
@@ -136,8 +143,8 @@ impl PlotGestures {
             }
             Gesture::ShowAll => session.look_at_metrics(None),
             Gesture::Hover(at) => self.read.set(at.map(|at| time(at.x))),
-            Gesture::Press { at, .. } => self.looker.go(Act::Seek(time(at.x))),
-            Gesture::Enter => self.looker.go(Act::Seek(view.until(self.place))),
+            Gesture::Press { at, .. } => self.pause_at(time(at.x)),
+            Gesture::Enter => self.pause_at(view.until(self.place)),
             Gesture::Escape => return false,
             // As on any slider, Page Up increases the value.
             Gesture::Page(part) => self.step(if part < 0.0 { LEAP } else { -LEAP }),

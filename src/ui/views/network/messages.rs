@@ -7,10 +7,11 @@ use super::texts::NetworkTexts;
 use crate::catalogue::fill;
 use crate::raft::{MessageKind, NodeId, Span, Time};
 use crate::scenario::{InFlight, Verb};
+use crate::sim::LegEnd;
 use crate::ui::session::Session;
 use crate::ui::session::act::{Act, use_act};
 use crate::ui::session::selection::Selection;
-use crate::ui::session::view::{Flight, FlightEnd};
+use crate::ui::session::view::FlightView;
 use crate::ui::views::inspector::term_of;
 use crate::ui::widgets::form::{FilledForm, FormField, FormValue, field, form, rows};
 use crate::ui::widgets::menu::focus;
@@ -33,9 +34,9 @@ pub(crate) struct ListedMessage {
 }
 
 impl ListedMessage {
-    fn of(flight: &Flight) -> Option<Self> {
+    fn of(flight: &FlightView) -> Option<Self> {
         match (flight.kind, flight.from, flight.to) {
-            (Some(kind), FlightEnd::Node(from), FlightEnd::Node(to)) => Some(Self {
+            (Some(kind), LegEnd::Node(from), LegEnd::Node(to)) => Some(Self {
                 id: flight.id,
                 kind,
                 from,

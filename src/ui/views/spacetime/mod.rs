@@ -13,9 +13,8 @@ mod texture;
 
 use yew::prelude::*;
 
-use super::chart::{Framing, use_chart};
+use super::chart::{ChartInputs, Framing, use_chart};
 use super::stage::DiagramSigns;
-use crate::ui::session::looker::Looker;
 use crate::ui::widgets::text::use_lang;
 use diagram::Diagram;
 pub(crate) use legend::legend as signs;
@@ -23,7 +22,7 @@ use texts::SpaceTimeTexts;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct SpaceTimeDiagramProps {
-    pub(crate) looker: Looker,
+    pub(crate) inputs: ChartInputs,
     /// `false` in a recorded run.
     pub(crate) with_clients: bool,
     /// Receives the signs of each drawing, for *In the picture now*.
@@ -36,7 +35,7 @@ pub(crate) fn SpaceTimeDiagram(props: &SpaceTimeDiagramProps) -> Html {
     let diagram = use_mut_ref(Diagram::default);
     diagram.borrow_mut().with_clients = props.with_clients;
     diagram.borrow_mut().signs = props.signs.clone();
-    let chart = use_chart(diagram, &props.looker, Framing::FollowsPlayhead);
+    let chart = use_chart(diagram, &props.inputs, Framing::FollowsPlayhead);
     html! {
         <section class="spacetime chart" aria-label={name}>
             { chart.html("spacetime-caption", name, 0.0, Html::default()) }

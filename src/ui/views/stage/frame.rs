@@ -8,9 +8,9 @@ use super::server::ServerBrush;
 use super::texts::client_lines;
 use crate::catalogue::Lang;
 use crate::raft::{NodeId, NodeSet};
-use crate::sim::Outcome;
+use crate::sim::{LegEnd, Outcome};
 use crate::ui::session::selection::Selection;
-use crate::ui::session::view::{Flight, FlightEnd, Freight, LostFlight, Scene, SceneServer};
+use crate::ui::session::view::{FlightView, Freight, LostFlight, Scene, SceneServer};
 use crate::ui::widgets::pen::{Font, Pen};
 use crate::ui::widgets::point::Point;
 
@@ -62,11 +62,8 @@ impl Frame<'_> {
             sizes: self.layout.sizes,
         };
         let arrival = |to, from: Option<NodeId>| {
-            self.way(
-                from.map_or(FlightEnd::Proxy, FlightEnd::Node),
-                FlightEnd::Node(to),
-            )
-            .at(1.0)
+            self.way(from.map_or(LegEnd::Proxy, LegEnd::Node), LegEnd::Node(to))
+                .at(1.0)
         };
         let server = |(server, &seat)| ServerBrush {
             brush,
@@ -105,17 +102,17 @@ impl Frame<'_> {
         self.client(pen);
     }
 
-    fn size(&self, place: FlightEnd) -> f64 {
+    fn size(&self, place: LegEnd) -> f64 {
         let server = self.scene.servers.get(self.layout.position(place));
         server.map_or(0.0, |server| self.motions.size(server))
     }
 
-    fn way(&self, from: FlightEnd, to: FlightEnd) -> Curve {
+    fn way(&self, from: LegEnd, to: LegEnd) -> Curve {
         let layout = self.layout;
         let straight = |from: Point, to| Curve([from, from.towards(to, 0.5), to]);
         match (from, to) {
-            (FlightEnd::Client, FlightEnd::Proxy) => straight(layout.client, layout.proxy()),
-            (FlightEnd::Proxy, FlightEnd::Client) => straight(layout.proxy(), layout.client),
+            (LegEnd::Client, LegEnd::Proxy) => straight(layout.client, layout.proxy()),
+            (LegEnd::Proxy, LegEnd::Client) => straight(layout.proxy(), layout.client),
             _ => layout.way(
                 layout.position(from),
                 layout.position(to),
@@ -124,7 +121,7 @@ impl Frame<'_> {
         }
     }
 
-    pub fn link(&self, from: FlightEnd, to: FlightEnd) -> Curve {
+    pub fn link(&self, from: LegEnd, to: LegEnd) -> Curve {
         let layout = self.layout;
         layout.link(
             layout.position(from),
@@ -134,7 +131,7 @@ impl Frame<'_> {
     }
 
     /// Returns the place of a flight at a part of its way. Answers keep to the right of requests.
-    pub fn spot(&self, flight: &Flight, progress: f64) -> Point {
+    pub fn spot(&self, flight: &FlightView, progress: f64) -> Point {
         let way = self.way(flight.from, flight.to);
         let is_answer = matches!(
             flight.freight,
@@ -152,7 +149,7 @@ impl Frame<'_> {
     /// link, or where the network lost it.
     pub fn end_of(&self, LostFlight { flight, at }: &LostFlight) -> f64 {
         let is_cut = |&(from, to): &(NodeId, NodeId)| {
-            (flight.from, flight.to) == (FlightEnd::Node(from), FlightEnd::Node(to))
+            (flight.from, flight.to) == (LegEnd::Node(from), LegEnd::Node(to))
         };
         let group = |place| group_of(self.layout.position(place), &self.scene.groups);
         let barrier = match group(flight.from) == group(flight.to) {
@@ -188,7 +185,7 @@ impl Frame<'_> {
 
     fn links(&self, brush: Brush) {
         let (pen, scene, theme) = (brush.pen, self.scene, brush.pen.theme);
-        let link = |from, to| self.link(FlightEnd::Node(from), FlightEnd::Node(to));
+        let link = |from, to| self.link(LegEnd::Node(from), LegEnd::Node(to));
         let is_cut = |from, to| scene.cuts.contains(&(from, to));
         let group = |id: NodeId| {
             self.attention
@@ -249,7 +246,7 @@ impl Frame<'_> {
             .as_ref()
             .filter(|it| it.record.outcome == Outcome::Pending);
         if let Some(asked) = waiting.and_then(|newest| newest.record.asked_of) {
-            pen.curve(self.link(FlightEnd::Proxy, FlightEnd::Node(asked)).0)
+            pen.curve(self.link(LegEnd::Proxy, LegEnd::Node(asked)).0)
                 .dashed(&theme.muted, 2.0, [0.1, 6.0]);
         }
     }
@@ -304,9 +301,9 @@ impl Frame<'_> {
 
     /// Entries are large squares and everything else is small. Squares of one term share a path, and all
     /// ways end as at a leader, because both save time in every frame.
-    fn dots(&self, brush: Brush, flights: &[(&Flight, f64)]) {
+    fn dots(&self, brush: Brush, flights: &[(&FlightView, f64)]) {
         let (layout, theme) = (self.layout, brush.pen.theme);
-        let dot = |&(flight, progress): &(&Flight, f64)| {
+        let dot = |&(flight, progress): &(&FlightView, f64)| {
             let (from, to) = (layout.position(flight.from), layout.position(flight.to));
             let has_entries = matches!(flight.freight, Freight::Entries { .. });
             let side = if has_entries { 10.0 } else { 5.0 };
@@ -321,7 +318,7 @@ impl Frame<'_> {
     }
 
     /// Draws a wedge behind a flight, so that a still picture shows its direction.
-    fn wake(&self, brush: Brush, flight: &Flight, progress: f64) {
+    fn wake(&self, brush: Brush, flight: &FlightView, progress: f64) {
         let (unit, way) = (brush.sizes.unit, self.way(flight.from, flight.to));
         let tail = progress - 56.0 * unit / way.at(0.0).distance(way.at(1.0)).max(1.0);
         let (tail, head) = (

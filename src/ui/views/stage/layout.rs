@@ -9,7 +9,7 @@ use js_sys::Math::{cos, sin};
 use super::river::{self, Rivers};
 use super::sizes::Sizes;
 use crate::raft::NodeSet;
-use crate::ui::session::view::FlightEnd;
+use crate::sim::LegEnd;
 use crate::ui::widgets::point::Point;
 
 /// A larger stage is drawn at this size and magnified, so that lines and text grow with it.
@@ -160,10 +160,10 @@ impl Layout {
         self.client.moved(0.0, -above)
     }
 
-    pub fn position(&self, place: FlightEnd) -> usize {
+    pub fn position(&self, place: LegEnd) -> usize {
         match place {
-            FlightEnd::Node(id) => id.index().min(self.seats.len()),
-            FlightEnd::Client | FlightEnd::Proxy => self.seats.len(),
+            LegEnd::Node(id) => id.index().min(self.seats.len()),
+            LegEnd::Client | LegEnd::Proxy => self.seats.len(),
         }
     }
 

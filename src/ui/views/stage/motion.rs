@@ -4,7 +4,8 @@
 
 use super::layout::Layout;
 use crate::raft::{NodeId, Term};
-use crate::ui::session::view::{Chip, Flight, FlightEnd, Quorums, RoleView, Scene, SceneServer};
+use crate::sim::LegEnd;
+use crate::ui::session::view::{Chip, FlightView, Quorums, RoleView, Scene, SceneServer};
 use crate::ui::widgets::point::Point;
 
 // Durations in seconds.
@@ -61,7 +62,7 @@ pub(super) enum MotionOrigin {
     Chip(Chip),
     Layout(Layout),
     /// A message, and the part of its way that it covered.
-    Flight(Flight, f64),
+    Flight(FlightView, f64),
 }
 
 struct Motion {
@@ -244,7 +245,7 @@ impl Motions {
         }
     }
 
-    fn follow_count(&mut self, before: &SceneServer, server: &SceneServer, answers: &[Flight]) {
+    fn follow_count(&mut self, before: &SceneServer, server: &SceneServer, answers: &[FlightView]) {
         let id = server.node.id;
         let Some(old) = before
             .count
@@ -259,9 +260,9 @@ impl Motions {
         let counted = old.counted.len();
         if has_won || has_committed {
             // The new scene no longer counts. The last voter's answer has just left the flights.
-            let arrived = answers.iter().filter(|it| it.to == FlightEnd::Node(id));
+            let arrived = answers.iter().filter(|it| it.to == LegEnd::Node(id));
             let last = match arrived.min_by_key(|it| it.arrives).map(|it| it.from) {
-                Some(FlightEnd::Node(voter)) => voter,
+                Some(LegEnd::Node(voter)) => voter,
                 _ => id,
             };
             self.start(

@@ -4,7 +4,8 @@ use super::frame::Frame;
 use super::signs::LegendSign;
 use super::texts::SceneTexts;
 use crate::raft::NodeId;
-use crate::ui::session::view::{Chip, Flight, FlightEnd, Freight, RoleView};
+use crate::sim::LegEnd;
+use crate::ui::session::view::{Chip, FlightView, Freight, RoleView};
 use crate::ui::widgets::point::Point;
 
 #[derive(Clone, PartialEq, Debug)]
@@ -14,7 +15,7 @@ pub(super) enum HitTarget {
     /// A tray beside its entries.
     Log(NodeId),
     /// A flight and its place.
-    Flight(Flight, Point),
+    Flight(FlightView, Point),
     /// The server with the lower number comes first.
     Link(NodeId, NodeId),
     /// A mark that only explains itself.
@@ -24,7 +25,7 @@ pub(super) enum HitTarget {
 impl Frame<'_> {
     /// `reach` is the greatest distance at which a pointer still hits a message or a link.
     pub fn target(&self, point: Point, reach: f64) -> Option<HitTarget> {
-        let distance = |flight: &Flight| {
+        let distance = |flight: &FlightView| {
             self.spot(flight, flight.progress(self.scene.now))
                 .distance(point)
         };
@@ -99,7 +100,7 @@ impl Frame<'_> {
         let links = pairs
             .filter(|(one, other)| one < other)
             .map(|(one, other)| {
-                let link = self.link(FlightEnd::Node(one), FlightEnd::Node(other));
+                let link = self.link(LegEnd::Node(one), LegEnd::Node(other));
                 // A link bends little, so a few steps along its tangent find its nearest point.
                 let length = link.at(0.0).distance(link.at(1.0)).max(1.0);
                 let t = (0..5).fold(0.5, |t: f64, _| {
@@ -116,8 +117,8 @@ impl Frame<'_> {
         let (lang, texts) = (self.lang, SceneTexts::new(self.lang));
         let server = |id: NodeId| self.scene.servers.get(id.index());
         let name = |place| match place {
-            FlightEnd::Node(id) => server(id).map(|server| &*server.name),
-            FlightEnd::Client | FlightEnd::Proxy => Some(texts.client()),
+            LegEnd::Node(id) => server(id).map(|server| &*server.name),
+            LegEnd::Client | LegEnd::Proxy => Some(texts.client()),
         };
         Some(match target {
             &HitTarget::Server(id) => match (server(id)?.node.role, &*server(id)?.name) {
