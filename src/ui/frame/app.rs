@@ -20,7 +20,7 @@ use crate::ui::session::Session;
 use crate::ui::session::act::{Act, LectureAct};
 use crate::ui::views::operations::form::use_operation_form;
 use crate::ui::widgets::dom;
-use crate::ui::widgets::hooks::{After, use_frames, use_tasks};
+use crate::ui::widgets::hooks::{After, use_frames, use_parts_ready};
 use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::Lang;
 
@@ -48,8 +48,7 @@ pub fn App(props: &AppProps) -> Html {
     let page = Rc::new(Page {
         session: session.clone(),
         still: (branch, view.now, view.events),
-        // The frame comes first, then the stage, then the logs, so that no task is long.
-        parts_ready: use_tasks(2),
+        parts_ready: use_parts_ready(),
         operation: use_operation_form(&on_act, lang),
         on_act: on_page_act,
         view,

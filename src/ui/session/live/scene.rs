@@ -25,6 +25,7 @@ impl SessionState {
         let take = Shared::new(&self.watch.take);
         let before = before.filter(|before| before.take == take);
         let mut scene = Scene::of(self.timeline.run(), self.drawn, take, before);
+        scene.is_playing = self.playing;
         scene.is_lab = self.recorded.is_none() && !matches!(self.card, CardMode::Open(..));
         scene.lost.extend(self.watch.lost.iter().cloned());
         scene.client.take_if(|_| self.recorded.is_some());
@@ -76,6 +77,7 @@ impl Scene {
         Self {
             now,
             servers: servers.collect(),
+            is_playing: false,
             is_lab: false,
             last_index,
             cuts: standing::cuts(world).filter(is_within).collect(),

@@ -14,6 +14,8 @@ pub const CHIPS_MAX: u64 = 6;
 pub struct Scene {
     /// Simulated time in µs. It advances smoothly between events.
     pub now: f64,
+    /// `true` while time runs.
+    pub is_playing: bool,
     /// Changes with every jump in time. Motions only connect scenes of the same take.
     pub take: Shared<()>,
     /// `true` if a press on a server crashes it: not in a lesson's card, nor in a recorded run.
@@ -32,6 +34,17 @@ pub struct Scene {
     pub lost: Vec<LostFlight>,
     /// `None` in a recorded run, which has no clients.
     pub client: Option<SceneClient>,
+}
+
+impl Scene {
+    /// Returns the part of its way at which a flight is drawn. While time stands, messages that have just left keep a
+    /// distance from their sender: otherwise four requests for votes would look like one.
+    pub fn progress(&self, flight: &FlightView) -> f64 {
+        let is_spread = !self.is_playing && flight.kind.is_some();
+        flight
+            .progress(self.now)
+            .max(if is_spread { 0.2 } else { 0.0 })
+    }
 }
 
 #[derive(Clone, PartialEq, Debug)]

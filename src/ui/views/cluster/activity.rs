@@ -55,7 +55,8 @@ impl ActivitySettings {
             keys: 5,
             writes: Probability::from_percent(50),
             seconds: 10.0,
-            is_endless: false,
+            // The menu calls a load *Write all the time*.
+            is_endless: activity == Activity::Load,
             seed: None,
         }
     }

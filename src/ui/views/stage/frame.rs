@@ -258,13 +258,9 @@ impl Frame<'_> {
             .iter()
             .map(|lost| &lost.flight)
             .filter(|it| !self.motions.has_broken(it.id));
-        let flights = Vec::from_iter(
-            scene
-                .flights
-                .iter()
-                .chain(doomed)
-                .map(|it| (it, it.progress(scene.now))),
-        );
+        let doomed = doomed.map(|it| (it, it.progress(scene.now)));
+        let flights = scene.flights.iter().map(|it| (it, scene.progress(it)));
+        let flights = Vec::from_iter(flights.chain(doomed));
         if flights.len() > DETAILED_FLIGHTS_MAX {
             self.dots(brush, &flights);
         } else {

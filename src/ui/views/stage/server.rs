@@ -210,16 +210,15 @@ impl ServerBrush<'_> {
             SceneTexts::new(self.lang),
         );
         let radius = sizes.radius(f64::from(self.role() == RoleView::Leader));
-        let fits = |text: &String| {
-            text.chars().count() as f64 * LETTER_WIDTH * sizes.small_text() < 1.85 * radius
-        };
-        let role = Some(texts.role(self.role()).to_owned()).filter(fits);
+        let width = |text: &String| text.chars().count() as f64 * LETTER_WIDTH * sizes.small_text();
+        let role = Some(texts.role(self.role()).to_owned()).filter(|it| width(it) < 1.85 * radius);
         if radius < 14.0 || matches!(node.role, RoleView::Down | RoleView::Outside) {
             return Vec::from_iter(role.filter(|_| radius >= 14.0));
         }
+        // The term stands lower, where the disc is narrower.
         let term = [texts.term(node.term), texts.short_term(node.term)]
             .into_iter()
-            .find(fits);
+            .find(|it| width(it) < 1.75 * radius);
         role.filter(|_| radius >= 26.0)
             .into_iter()
             .chain(term)

@@ -26,7 +26,7 @@ impl Frame<'_> {
     /// `reach` is the greatest distance at which a pointer still hits a message or a link.
     pub fn target(&self, point: Point, reach: f64) -> Option<HitTarget> {
         let distance = |flight: &FlightView| {
-            self.spot(flight, flight.progress(self.scene.now))
+            self.spot(flight, self.scene.progress(flight))
                 .distance(point)
         };
         let flights = self
@@ -35,8 +35,8 @@ impl Frame<'_> {
             .iter()
             .map(|flight| (distance(flight), flight));
         let flight = nearest(flights, reach.max(self.layout.sizes.chip.0 / 2.0));
-        let flight = flight
-            .map(|it| HitTarget::Flight(it.clone(), self.spot(it, it.progress(self.scene.now))));
+        let flight =
+            flight.map(|it| HitTarget::Flight(it.clone(), self.spot(it, self.scene.progress(it))));
         let mut water = self.layout.rivers.courses.iter().flatten();
         let is_river = water.any(|it| it.distance(point) < self.layout.rivers.width / 2.0 + 4.0);
         let on_client = self.layout.distance(self.layout.seats.len(), point, 0.0) == 0.0;

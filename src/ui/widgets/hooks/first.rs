@@ -1,9 +1,10 @@
 //! Orders the work of starting the page, so that it appears and responds early.
 
-use gloo_timers::callback::Timeout;
 use gloo_timers::future::TimeoutFuture;
 use js_sys::Promise;
 use wasm_bindgen_futures::JsFuture;
+use web_sys::Window;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 /// Without a frame for this long, the page counts as invisible.
@@ -19,9 +20,12 @@ pub(crate) async fn first_painted() {
     let is_hidden = window.document().is_none_or(|document| document.hidden());
     let is_painted = (window.performance())
         .is_some_and(|performance| performance.get_entries_by_type("paint").length() > 0);
-    if is_hidden || is_painted {
-        return;
+    if !is_hidden && !is_painted {
+        next_paint(&window).await;
     }
+}
+
+async fn next_paint(window: &Window) {
     // The frame's callback runs before the paint; a task queued in it runs after.
     let frame = Promise::new(&mut |resolve, _| {
         let _ = window.request_animation_frame(&resolve);
@@ -32,15 +36,23 @@ pub(crate) async fn first_painted() {
     TimeoutFuture::new(0).await;
 }
 
-/// Counts the browser's tasks since mounting, up to `last`. Components render their less urgent
-/// parts in later tasks, so that no single task blocks input for long.
+/// Returns 0 for the frame of the page, then 1 for the stage, then 2 for everything else. Each part renders in a task
+/// of its own, so that none blocks input for long.
 #[hook]
-pub(crate) fn use_tasks(last: u8) -> u8 {
-    let passed = use_state_eq(|| 0);
-    let (count, set) = (*passed, passed.setter());
-    use_effect_with(count, move |&count| {
-        let timeout = (count < last).then(|| Timeout::new(0, move || set.set(count + 1)));
-        move || drop(timeout)
+pub(crate) fn use_parts_ready() -> u8 {
+    let ready = use_state_eq(|| 0);
+    use_effect_with(ready.setter(), |ready| {
+        let ready = ready.clone();
+        spawn_local(async move {
+            TimeoutFuture::new(0).await;
+            ready.set(1);
+            if let Some(window) = web_sys::window() {
+                // The stage learns its size in one frame, and takes presses from the next on.
+                next_paint(&window).await;
+                next_paint(&window).await;
+            }
+            ready.set(2);
+        });
     });
-    count
+    *ready
 }
