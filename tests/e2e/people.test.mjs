@@ -6,8 +6,8 @@ import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import { isInSight } from "./layout.mjs";
 import {
-  allAgree, becomes, button, clock, dropFiles, everywhere, fromMenu, goes, hasFocus, moment, newLeader, node,
-  openTab, pressUntil, region, stand, state, tabTo, words,
+  allAgree, becomes, button, clock, dropFiles, everywhere, fromMenu, goes, hasFocus, inClock, moment, newLeader, node,
+  openTab, pressUntil, region, seek, stand, state, tabTo, words,
 } from "./user.mjs";
 
 const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
@@ -87,6 +87,11 @@ walk("on a phone one taps, presses long and drags, and every control has room fo
   await finger("touchEnd");
   await pause.tap();
   await becomes(page, "S2", "paused");
+
+  // The ribbon has no room for the names of moments, so the clock's menu has them.
+  await inClock(page, (menu) => button(menu, /^Election · /).first().click());
+  await eventually(async () => assert((await state(page)).simulated_us < 1_000_000));
+  await seek(page, 1_900_000);
 
   // A tab that is chosen brings its panel into view.
   for (const name of [words.operations, words.networkPanel, words.history]) {

@@ -19,9 +19,9 @@ use crate::timeline::Kind;
 use crate::ui::session::Session;
 use crate::ui::session::act::{Act, LectureAct};
 use crate::ui::views::operations::form::use_operation_form;
+use crate::ui::widgets::by_address::ByAddress;
 use crate::ui::widgets::dom;
 use crate::ui::widgets::hooks::{After, use_frames, use_parts_ready};
-use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::Lang;
 
 #[derive(Properties, PartialEq)]
@@ -87,7 +87,7 @@ pub fn App(props: &AppProps) -> Html {
                 { page.header() }
                 { notice(&failure, &page.run, &on_act, page.texts()) }
                 { page.main() }
-                <TransportBar page={Shared::new(&page)} />
+                <TransportBar page={ByAddress::new(&page)} />
                 { page.sheet() }
                 { page.lessons.sheet(lang) }
             </ContextProvider<Callback<Act>>>

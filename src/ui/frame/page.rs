@@ -37,8 +37,8 @@ use crate::ui::views::operations::clients;
 use crate::ui::views::operations::form::OperationForm;
 use crate::ui::views::stage::{Key, headline};
 use crate::ui::views::state::texts::StateTexts;
+use crate::ui::widgets::by_address::ByAddress;
 use crate::ui::widgets::hooks::{CLUSTER, focus};
-use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::{self, Lang};
 
 /// Everything that one rendering of the page reads.
@@ -191,7 +191,7 @@ impl Page {
 
     pub(super) fn cluster(&self) -> Html {
         html! {
-            <Stage menus={self.menus()} run={(Shared::new(&self.run.config), self.still.0)}
+            <Stage menus={self.menus()} run={(ByAddress::new(&self.run.config), self.still.0)}
                 selected={self.selecting.selected} on_select={&self.selecting.on_select}
                 has_card={!self.is_lesson && self.presented.is_none()}
                 draft={self.arrangement.cut.clone()} on_draft={&self.arrangement.on_cut} />
@@ -300,7 +300,7 @@ impl Page {
                 <Help shortcuts={self.preferences.shortcuts.clone()} picture_key={self.preferences.key.clone()} {on_close} />
             },
             Some(sheet @ (Sheet::NewRun | Sheet::BreakRule)) => html! {
-                <Setup config={Shared::new(&self.run.config)} seed={self.run.seed}
+                <Setup config={ByAddress::new(&self.run.config)} seed={self.run.seed}
                     shows_rules={sheet == Sheet::BreakRule} {on_close} />
             },
             Some(Sheet::Course(course)) => activity_form(

@@ -32,10 +32,10 @@ use crate::ui::views::spacetime::SpaceTimeDiagram;
 use crate::ui::views::state::StateTable;
 use crate::ui::views::state::texts::StateTexts;
 use crate::ui::widgets::button::button;
+use crate::ui::widgets::by_address::ByAddress;
 use crate::ui::widgets::dialog::DialogTexts;
 use crate::ui::widgets::hooks::Axis;
 use crate::ui::widgets::panel::panel;
-use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::tabs::Tab;
 
 impl Page {
@@ -121,18 +121,18 @@ impl Page {
         };
         // The key discards the scroll position when the axis changes.
         html! {
-            <Logs {key} logs={Shared::new(&self.view.logs)} {axis} selected={self.selecting.selected}
+            <Logs {key} logs={ByAddress::new(&self.view.logs)} {axis} selected={self.selecting.selected}
                 on_select={&self.selecting.on_select} />
         }
     }
 
     pub(super) fn state(&self) -> Html {
-        html! { <StateTable states={Shared::new(&self.view.states)} is_trace={self.run.is_trace} /> }
+        html! { <StateTable states={ByAddress::new(&self.view.states)} is_trace={self.run.is_trace} /> }
     }
 
     pub(super) fn operation_list(&self) -> OperationListProps {
         OperationListProps {
-            operations: Shared::new(&self.view.operations),
+            operations: ByAddress::new(&self.view.operations),
             selected: self.selecting.selected.and_then(Selection::operation),
             on_select: self.selecting.on_select.clone(),
         }
@@ -148,7 +148,7 @@ impl Page {
 
     pub(super) fn events(&self) -> Html {
         html! {
-            <Events log={Shared::new(&self.session.events())} end={self.view.lines} nodes={self.node_ids()} />
+            <Events log={ByAddress::new(&self.session.events())} end={self.view.lines} nodes={self.node_ids()} />
         }
     }
 
@@ -175,7 +175,7 @@ impl Page {
     }
 
     fn metrics(&self) -> Html {
-        html! { <Metrics view={Shared::new(&self.session.metrics())} session={self.session.clone()} /> }
+        html! { <Metrics view={ByAddress::new(&self.session.metrics())} session={self.session.clone()} /> }
     }
 
     fn history(&self) -> Html {

@@ -6,7 +6,7 @@ use crate::raft::NodeId;
 use crate::timeline::BranchId;
 use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
-use crate::ui::widgets::shared::Shared;
+use crate::ui::widgets::by_address::ByAddress;
 
 pub(crate) struct Selecting {
     pub(crate) selected: Option<Selection>,
@@ -47,9 +47,9 @@ fn use_of_run(
     on_select: &Callback<Option<Selection>>,
 ) {
     let config = session.run().config;
-    let before = use_mut_ref(|| Shared::new(&config));
+    let before = use_mut_ref(|| ByAddress::new(&config));
     let (session, on_select) = (session.clone(), on_select.clone());
-    let of = (Shared::new(&config), branch);
+    let of = (ByAddress::new(&config), branch);
     use_effect_with(of, move |(config, _)| {
         let is_other = before.replace(config.clone()) != *config;
         // A card selects only things that exist.

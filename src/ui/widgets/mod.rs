@@ -3,6 +3,7 @@
 pub(crate) mod arrows;
 pub(crate) mod axis;
 pub(crate) mod button;
+pub(crate) mod by_address;
 pub(crate) mod choice;
 pub(crate) mod clipboard;
 pub(crate) mod dialog;
@@ -20,7 +21,6 @@ pub(crate) mod picture;
 pub(crate) mod point;
 pub(crate) mod popover;
 pub(crate) mod recording;
-pub(crate) mod shared;
 pub(crate) mod tabs;
 pub(crate) mod text;
 pub(crate) mod theme;

@@ -15,9 +15,9 @@ use crate::scenario::{self, Error};
 use crate::sim::Config;
 use crate::ui::frame::details::EDITOR;
 use crate::ui::widgets::button::button;
+use crate::ui::widgets::by_address::ByAddress;
 use crate::ui::widgets::dom;
 use crate::ui::widgets::hooks::{StorageArea, focus, focus_new};
-use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::use_lang;
 
 /// The storage key of the tab's draft.
@@ -170,7 +170,7 @@ impl RunFiles {
         };
         html! {
             <div class="editor" {onkeydown}>
-                <Editor files={self.clone()} {draft} version={(acts, Shared::new(&config))} />
+                <Editor files={self.clone()} {draft} version={(acts, ByAddress::new(&config))} />
             </div>
         }
     }
@@ -180,7 +180,7 @@ impl RunFiles {
 struct EditorProps {
     files: Rc<RunFiles>,
     draft: Option<Rc<ScenarioDraft>>,
-    version: (u32, Shared<Config>),
+    version: (u32, ByAddress<Config>),
 }
 
 /// A component, so that the run's text is not written anew in each frame.

@@ -17,7 +17,7 @@ use crate::ui::frame::details::SEEDS_TAB;
 use crate::ui::repeating::SEEDS;
 use crate::ui::session::act::{Act, use_act};
 use crate::ui::widgets::button::button;
-use crate::ui::widgets::shared::Shared;
+use crate::ui::widgets::by_address::ByAddress;
 use crate::ui::widgets::text::{Decimal, use_lang};
 use crate::ui::widgets::{dom, fetch};
 
@@ -35,7 +35,7 @@ impl RunFiles {
     pub(crate) fn seeds(self: &Rc<Self>, is_trace: bool) -> Html {
         html! {
             <div class="seeds">
-                if let Some(scenario) = &self.state.borrow().repeated { <SeedsTable scenario={Shared::new(scenario)} /> }
+                if let Some(scenario) = &self.state.borrow().repeated { <SeedsTable scenario={ByAddress::new(scenario)} /> }
                 if !is_trace { { button("", SeedsTexts::new(self.lang.get()).again(), self.callback(Self::repeat)) } }
             </div>
         }
@@ -93,7 +93,7 @@ impl SeedsWorker {
 
 #[derive(Properties, PartialEq)]
 struct SeedsTableProps {
-    scenario: Shared<Scenario>,
+    scenario: ByAddress<Scenario>,
 }
 
 #[component]

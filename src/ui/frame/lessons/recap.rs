@@ -16,9 +16,9 @@ use crate::scenario::lesson::{CardMoment, Part, Point, Recaps};
 use crate::ui::session::view::Scene;
 use crate::ui::views::stage::{StillPicture, StillSubject};
 use crate::ui::widgets::button::{button, button_with};
+use crate::ui::widgets::by_address::ByAddress;
 use crate::ui::widgets::dialog::Dialog;
 use crate::ui::widgets::fetch;
-use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::Lang;
 
 /// A point of the recap with its picture.
@@ -122,7 +122,7 @@ impl Lessons {
         };
         html! {
             <li class={classes!(tile.is_missed.then_some("missed"))}>
-                <StillPicture of={StillSubject::Scene(Shared::new(&tile.scene))} />
+                <StillPicture of={StillSubject::Scene(ByAddress::new(&tile.scene))} />
                 <p>if tile.is_missed { <strong>{ texts.you_missed() }{ " " }</strong> }{ sentence }</p>
                 { button_with("link", title, self.press(move |lessons| lessons.play_to(card.clone(), moment))) }
             </li>

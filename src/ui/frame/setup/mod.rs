@@ -15,16 +15,16 @@ use crate::sim::Config;
 use crate::ui::session::act::{Act, use_act};
 use crate::ui::session::view::NODES_MAX;
 use crate::ui::widgets::button::button;
+use crate::ui::widgets::by_address::ByAddress;
 use crate::ui::widgets::dialog::Dialog;
 use crate::ui::widgets::form::{FilledForm, FormField, FormValue, checkbox, field, form, rows};
-use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::use_lang;
 pub(super) use texts::SetupTexts;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct SetupProps {
     /// The sheet opens with the settings and the seed of the run that is shown.
-    pub(crate) config: Shared<Config>,
+    pub(crate) config: ByAddress<Config>,
     pub(crate) seed: u64,
     /// Opens the list of wrong rules.
     pub(crate) shows_rules: bool,

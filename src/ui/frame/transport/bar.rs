@@ -9,24 +9,26 @@ use super::speed::{pace, speed};
 use super::texts::TransportTexts;
 use super::until::{jump, until_list};
 use crate::raft::Time;
+use crate::timeline::Episode;
 use crate::ui::frame::details::BRANCH_TREE;
 use crate::ui::frame::page::Page;
 use crate::ui::frame::presentation::texts::PresentationTexts;
 use crate::ui::session::act::Act;
 use crate::ui::views::branches::texts::BranchesTexts;
 use crate::ui::widgets::button::button;
+use crate::ui::widgets::by_address::ByAddress;
 use crate::ui::widgets::hooks::BRANCHES;
 use crate::ui::widgets::icon::{self, icon};
 use crate::ui::widgets::popover::{Dropdown, close_around};
-use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::Decimal;
 
 /// A shorter journey shows no progress.
 const SHORT_MS: u32 = 150;
+const MOMENTS_MAX: usize = 4;
 
 #[derive(Properties, PartialEq)]
 pub(in crate::ui::frame) struct TransportBarProps {
-    pub page: Shared<Page>,
+    pub page: ByAddress<Page>,
 }
 
 /// A question has only Play and the ribbon. An audience also gets steps, a task the clock, and the lab the branches
@@ -125,9 +127,39 @@ impl Page {
                     { self.step(false, texts.end(), "End", icon::END, Act::SeekEnd) }
                     <span class="events-count">{ texts.events(self.view.events) }</span>
                 </div>
+                if is_phone { { self.moments() } }
                 { until_list(self, texts) }
                 if is_phone && self.is_lab() { { self.diagram_button("") } }
             </div>
+        }
+    }
+
+    /// The last moments that have a name. A phone's ribbon has no room for the names.
+    fn moments(&self) -> Html {
+        let title = TransportTexts::new(self.lang).moments();
+        let moment = |episode: &Episode| {
+            let name = format!("{} · {}", episode.topic.get(self.lang), episode.at);
+            let onclick = self
+                .acts(Act::Seek(episode.at))
+                .reform(|event: MouseEvent| {
+                    close_around(&event);
+                    event
+                });
+            button("", &name, onclick)
+        };
+        let moments: Vec<Html> = self.session.timeline(|timeline| {
+            timeline
+                .branch()
+                .episodes()
+                .iter()
+                .rev()
+                .take(MOMENTS_MAX)
+                .rev()
+                .map(moment)
+                .collect()
+        });
+        html! {
+            if !moments.is_empty() { <div class="until" role="group" aria-label={title}><h2>{ title }</h2>{ for moments }</div> }
         }
     }
 

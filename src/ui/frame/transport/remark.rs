@@ -7,8 +7,8 @@ use super::texts::TransportTexts;
 use crate::ui::session::act::{Act, use_act};
 use crate::ui::session::view::Remark;
 use crate::ui::widgets::button::button;
+use crate::ui::widgets::by_address::ByAddress;
 use crate::ui::widgets::hooks::{BRANCHES, CLUSTER, focus, is_attended};
-use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::use_lang;
 
 /// A remark goes after this time, unless the pointer or the focus is on it.
@@ -16,7 +16,7 @@ const SHOWN_MS: u32 = 8_000;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct RemarkLineProps {
-    pub(crate) remark: Option<Shared<Remark>>,
+    pub(crate) remark: Option<ByAddress<Remark>>,
     pub(crate) playing: bool,
 }
 

@@ -13,9 +13,9 @@ use crate::ui::frame::page::Page;
 use crate::ui::session::act::Act;
 use crate::ui::session::view::TimeView;
 use crate::ui::views::stage::ribbon::RibbonPicture;
+use crate::ui::widgets::by_address::ByAddress;
 use crate::ui::widgets::hooks::{After, use_frames, use_size};
 use crate::ui::widgets::pen::{Pen, canvas_context};
-use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::Decimal;
 use crate::ui::widgets::theme::use_theme;
 
@@ -34,7 +34,7 @@ struct Ribbon {
 }
 
 #[hook]
-pub(super) fn use_ribbon(page: &Shared<Page>) -> Html {
+pub(super) fn use_ribbon(page: &ByAddress<Page>) -> Html {
     let (ribbon, time) = (use_memo((), |()| Ribbon::default()), &page.time);
     let axis = ribbon.drag.get().map_or(time.axis(), |(axis, _)| axis);
     use_picture(page, &ribbon.canvas, axis);
@@ -149,7 +149,7 @@ fn use_picture(page: &Page, canvas: &NodeRef, axis: Time) {
 /// Moves the playhead in each frame.
 #[hook]
 fn use_playhead(page: &Page, ribbon: &Rc<Ribbon>, axis: Time) {
-    let inputs = (Shared::new(ribbon), page.session.clone(), axis);
+    let inputs = (ByAddress::new(ribbon), page.session.clone(), axis);
     let draw = use_callback(inputs, |_, (ribbon, session, axis)| {
         if ribbon.drag.get().is_none() && !session.timeline(|timeline| timeline.is_under_way()) {
             ribbon.sought.set(None);

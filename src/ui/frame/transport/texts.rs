@@ -32,6 +32,7 @@ catalogue! {
         until_network: "the network changes", "cambia la red", "a rede muda";
         until_violation: "a property is violated", "se viola una propiedad", "uma propriedade é violada";
         until_message: "a message is sent…", "se envía un mensaje…", "uma mensagem é enviada…";
+        moments: "Go to a moment", "Ir a un momento", "Ir para um momento";
         undo_nothing: "Undo", "Deshacer", "Desfazer";
         undo_act(act: &str): "Undo {0}", "Deshacer {0}", "Desfazer {0}";
         undo_run: "Undo: go back to the last run",

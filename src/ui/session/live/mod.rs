@@ -234,8 +234,8 @@ impl Session {
     }
 
     /// Equal for all moments and branches of one run, and for no other run.
-    pub fn run_identity(&self) -> crate::ui::widgets::shared::Shared<Config> {
-        crate::ui::widgets::shared::Shared::new(&self.state.borrow().started_with)
+    pub fn run_identity(&self) -> crate::ui::widgets::by_address::ByAddress<Config> {
+        crate::ui::widgets::by_address::ByAddress::new(&self.state.borrow().started_with)
     }
 
     /// Each run has an event log of its own.

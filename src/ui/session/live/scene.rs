@@ -12,7 +12,7 @@ use crate::ui::session::view::{
     CHIPS_MAX, Chip, Label, Lid, NewestOperation, NodeView, Quorums, Scene, SceneClient,
     SceneServer,
 };
-use crate::ui::widgets::shared::Shared;
+use crate::ui::widgets::by_address::ByAddress;
 use crate::why::waiting;
 
 /// The client names the reason for waiting after this time. A usual write is done before.
@@ -22,7 +22,7 @@ const LID_PAIRS_MAX: usize = 8;
 impl SessionState {
     /// `before` is the scene of the last frame, if any: it saves decoding the same snapshots again.
     pub(super) fn scene(&self, before: Option<&Scene>) -> Scene {
-        let take = Shared::new(&self.watch.take);
+        let take = ByAddress::new(&self.watch.take);
         let before = before.filter(|before| before.take == take);
         let mut scene = Scene::of(self.timeline.run(), self.drawn, take, before);
         scene.is_playing = self.playing;
@@ -39,7 +39,7 @@ impl SessionState {
 impl Scene {
     /// The present moment of a run that the session does not show.
     pub(crate) fn still(run: &Run) -> Self {
-        let (now, take) = (run.world().now().0 as f64, Shared::new(&Rc::new(())));
+        let (now, take) = (run.world().now().0 as f64, ByAddress::new(&Rc::new(())));
         Self::of(run, now, take, None).without_rigging()
     }
 
@@ -52,7 +52,7 @@ impl Scene {
         self
     }
 
-    fn of(run: &Run, now: f64, take: Shared<()>, before: Option<&Self>) -> Self {
+    fn of(run: &Run, now: f64, take: ByAddress<()>, before: Option<&Self>) -> Self {
         let world = run.world();
         let last_indices = world.servers().iter().map(|it| it.log().last_index().0);
         let last_index = last_indices.max().unwrap_or_default();

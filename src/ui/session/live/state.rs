@@ -23,7 +23,7 @@ use crate::timeline::{Branch, BranchId, Moment, Played, Tempo, Timeline};
 use crate::ui::session::act::CardRun;
 use crate::ui::session::recorded::RecordedRun;
 use crate::ui::session::view::Remark;
-use crate::ui::widgets::shared;
+use crate::ui::widgets::by_address::ByAddress;
 
 pub(crate) use crate::timeline::share::AUTOMATIC;
 
@@ -73,7 +73,7 @@ pub(super) struct SessionState {
     pub(super) speed_meter: SpeedMeter,
     /// Wall seconds since playing last caused a render.
     pub(super) unrendered: f64,
-    pub(super) remark: Option<shared::Shared<Remark>>,
+    pub(super) remark: Option<ByAddress<Remark>>,
     /// `true` if anything but time has changed since the last frame.
     pub(super) touched: bool,
     pub(super) inspecting: Inspecting,
@@ -327,6 +327,6 @@ impl SessionState {
     }
 
     pub(super) fn say(&mut self, remark: Remark) {
-        self.remark = Some(shared::Shared::new(&Rc::new(remark)));
+        self.remark = Some(ByAddress::new(&Rc::new(remark)));
     }
 }

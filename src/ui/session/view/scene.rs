@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::{FlightView, LostFlight, NodeView};
 use crate::raft::{NodeId, NodeSet, Term};
 use crate::sim::SpanRange;
-use crate::ui::widgets::shared::Shared;
+use crate::ui::widgets::by_address::ByAddress;
 
 /// A tray shows at most five entries, and a sixth while it slides out.
 pub const CHIPS_MAX: u64 = 6;
@@ -17,7 +17,7 @@ pub struct Scene {
     /// `true` while time runs.
     pub is_playing: bool,
     /// Changes with every jump in time. Motions only connect scenes of the same take.
-    pub take: Shared<()>,
+    pub take: ByAddress<()>,
     /// `true` if a press on a server crashes it: not in a lesson's card, nor in a recorded run.
     pub is_lab: bool,
     /// In order of their numbers.

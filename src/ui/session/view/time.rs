@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::View;
 use crate::raft::Time;
 use crate::timeline::{BranchId, Differences, PartingStatus};
-use crate::ui::widgets::shared::Shared;
+use crate::ui::widgets::by_address::ByAddress;
 use crate::words::EventLine;
 
 #[derive(Clone, PartialEq, Debug)]
@@ -22,7 +22,7 @@ pub struct TimeView {
     pub undo: Option<UndoTarget>,
     pub redo: Option<UndoTarget>,
     /// The answer to the last act.
-    pub remark: Option<Shared<Remark>>,
+    pub remark: Option<ByAddress<Remark>>,
 }
 
 impl TimeView {

@@ -11,9 +11,9 @@ use crate::sim::Config;
 use crate::timeline::BranchId;
 use crate::ui::session::selection::Selection;
 use crate::ui::widgets::axis::Window;
+use crate::ui::widgets::by_address::ByAddress;
 use crate::ui::widgets::pen::{Anchor, Font, Pen, canvas_context};
 use crate::ui::widgets::point::Point;
-use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::theme::Theme;
 
 /// The width of the lanes' names, and the height of the row of times.
@@ -34,7 +34,7 @@ pub(crate) struct Viewport {
     pub window: Window,
     /// `true` while the window grows with the run.
     pub shows_all: bool,
-    pub branch: Option<(Shared<Config>, BranchId)>,
+    pub branch: Option<(ByAddress<Config>, BranchId)>,
     /// The ticks of the playhead and of the branch's end. An act changes them while time stands.
     pub ticks: [u64; 2],
     pub now: f64,

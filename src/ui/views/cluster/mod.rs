@@ -16,10 +16,10 @@ use crate::timeline::BranchId;
 use crate::ui::session::act::Act;
 use crate::ui::session::selection::Selection;
 use crate::ui::views::stage::{Press, StageCanvas};
+use crate::ui::widgets::by_address::ByAddress;
 use crate::ui::widgets::hooks::{After, use_frames_while};
 use crate::ui::widgets::point::Point;
 use crate::ui::widgets::popover::ContextMenu;
-use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::sentence;
 use crate::why::{Explanation, MessageWhy, Say, Subject};
 pub(crate) use grouping::Grouping;
@@ -32,7 +32,7 @@ pub(crate) use text::{StageText, node_name, terms};
 pub(crate) struct StageProps {
     pub menus: Menus,
     /// Identifies the run and its branch.
-    pub run: (Shared<Config>, Option<BranchId>),
+    pub run: (ByAddress<Config>, Option<BranchId>),
     pub selected: Option<Selection>,
     pub on_select: Callback<Option<Selection>>,
     /// `false` in a lesson and in a presentation. A message then has a menu in place of its card.

@@ -13,11 +13,11 @@ use crate::raft::NodeId;
 use crate::ui::session::act::{Act, use_act};
 use crate::ui::session::view::{EventKind, EventLog, LoggedEvent};
 use crate::ui::views::events::texts::EventsTexts;
+use crate::ui::widgets::by_address::ByAddress;
 use crate::ui::widgets::choice::{NodeChoiceProps, node_choice};
 use crate::ui::widgets::download;
 use crate::ui::widgets::hooks::{Axis, Scroll, length, use_scroll};
 use crate::ui::widgets::panel::{panel, scroller};
-use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::use_lang;
 use rows::{Filter, KINDS, Passing};
 
@@ -29,7 +29,7 @@ const SPARE: usize = 8;
 #[derive(Properties, PartialEq)]
 pub(crate) struct EventsProps {
     /// The log grows in place, so `end` triggers the render.
-    pub(crate) log: Shared<dyn EventLog>,
+    pub(crate) log: ByAddress<dyn EventLog>,
     /// The number after the newest line.
     pub(crate) end: u64,
     pub(crate) nodes: Vec<NodeId>,
@@ -129,7 +129,7 @@ fn kind_switch(filter: &UseStateHandle<Filter>, kind: usize, texts: EventsTexts)
 }
 
 fn lines(
-    log: &Shared<dyn EventLog>,
+    log: &ByAddress<dyn EventLog>,
     passing: &Passing,
     scroll: &Scroll,
     on_act: &Callback<Act>,

@@ -16,9 +16,9 @@ use crate::ui::frame::lessons::lesson_sign;
 use crate::ui::session::Session;
 use crate::ui::session::act::{Act, use_act};
 use crate::ui::widgets::arrows::{Arrow, keep_tab_stop, move_focus};
+use crate::ui::widgets::by_address::ByAddress;
 use crate::ui::widgets::choice::{NodeChoiceProps, node_choice};
 use crate::ui::widgets::panel::panel;
-use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::count_text;
 use crate::ui::widgets::text::use_lang;
 use crate::why::rule_sentence;
@@ -48,7 +48,7 @@ const LINES: &str = ".figure-text";
 pub(crate) struct FigureProps {
     pub(crate) session: Session,
     /// The run, the branch and the last event. The figure renders again when they change.
-    pub(crate) at: (Shared<Config>, Option<BranchId>, u64),
+    pub(crate) at: (ByAddress<Config>, Option<BranchId>, u64),
     /// `None` stands for all servers.
     pub(crate) node: Option<NodeId>,
     pub(crate) nodes: Vec<NodeId>,

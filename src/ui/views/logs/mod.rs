@@ -14,11 +14,11 @@ use crate::raft::{LogIndex, Term};
 use crate::ui::session::selection::Selection;
 use crate::ui::session::view::LogView;
 use crate::ui::widgets::arrows::move_focus_in_table;
+use crate::ui::widgets::by_address::ByAddress;
 use crate::ui::widgets::dom;
 use crate::ui::widgets::hooks::{Axis, Scroll, length, use_kept_focus, use_scroll};
 use crate::ui::widgets::panel::{panel, scroller};
 use crate::ui::widgets::popover::close_around;
-use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::use_lang;
 use entries::{EntryPlace, entry_of, stop};
 use entry::{EntryCell, entry_state, index_marks, marks_html};
@@ -32,7 +32,7 @@ const TRAVEL: &str = "log-travel";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct LogsProps {
-    pub(crate) logs: Shared<[LogView]>,
+    pub(crate) logs: ByAddress<[LogView]>,
     /// The direction in which the indices grow.
     pub(crate) axis: Axis,
     pub(crate) selected: Option<Selection>,

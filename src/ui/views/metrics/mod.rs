@@ -16,8 +16,8 @@ use crate::ui::session::act::{Act, use_act};
 use crate::ui::session::view::MetricsView;
 use crate::ui::widgets::arrows::Arrow;
 use crate::ui::widgets::axis::{Gesture, Wheel, Window, tools, use_gestures};
+use crate::ui::widgets::by_address::ByAddress;
 use crate::ui::widgets::panel::panel;
-use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::Decimal;
 use crate::ui::widgets::text::use_lang;
 use plots::{MetricPlot, plots, position};
@@ -31,7 +31,7 @@ const SHORTEST: f64 = 10.0 * CELL.as_micros() as f64;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct MetricsProps {
-    pub(crate) view: Shared<MetricsView>,
+    pub(crate) view: ByAddress<MetricsView>,
     pub(crate) session: Session,
 }
 
@@ -93,7 +93,7 @@ pub(crate) fn Metrics(props: &MetricsProps) -> Html {
 }
 
 struct PlotGestures {
-    view: Shared<MetricsView>,
+    view: ByAddress<MetricsView>,
     session: Session,
     on_act: Callback<Act>,
     area: NodeRef,

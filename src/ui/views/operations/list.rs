@@ -8,9 +8,9 @@ use crate::ui::session::selection::Selection;
 use crate::ui::session::view::OperationView;
 use crate::ui::views::operations::texts::OperationsTexts;
 use crate::ui::widgets::arrows::move_focus;
+use crate::ui::widgets::by_address::ByAddress;
 use crate::ui::widgets::hooks::{Axis, Scroll, use_kept_focus, use_media, use_scroll};
 use crate::ui::widgets::panel::{panel, scroller, spacer};
-use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::use_lang;
 
 /// The height of a row in pixels, for a mouse and for fingers; `--row` in the style sheet.
@@ -22,7 +22,7 @@ const SPARE: usize = 4;
 #[derive(Properties, PartialEq)]
 pub(crate) struct OperationListProps {
     /// The operations, the newest first.
-    pub(crate) operations: Shared<[OperationView]>,
+    pub(crate) operations: ByAddress<[OperationView]>,
     pub(crate) selected: Option<u64>,
     pub(crate) on_select: Callback<Option<Selection>>,
 }

@@ -9,9 +9,9 @@ use super::signs::{LegendSign, SAMPLE};
 use crate::raft::Term;
 use crate::timeline::spacetime::Sign;
 use crate::ui::session::view::Scene;
+use crate::ui::widgets::by_address::ByAddress;
 use crate::ui::widgets::pen::{Pen, canvas_context};
 use crate::ui::widgets::point::Point;
-use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::use_lang;
 use crate::ui::widgets::theme::use_theme;
 
@@ -22,7 +22,7 @@ const OVERSAMPLING: f64 = 1.2;
 
 #[derive(Clone, PartialEq)]
 pub(crate) enum StillSubject {
-    Scene(Shared<Scene>),
+    Scene(ByAddress<Scene>),
     Sign(LegendSign, Term),
     Event(Sign),
 }

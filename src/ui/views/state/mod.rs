@@ -10,9 +10,9 @@ use yew::prelude::*;
 use crate::ui::session::view::StateView;
 use crate::ui::views::logs::entry::members_text;
 use crate::ui::views::state::texts::StateTexts;
+use crate::ui::widgets::by_address::ByAddress;
 use crate::ui::widgets::hooks::{Axis, CLUSTER, Scroll, focus, use_scroll};
 use crate::ui::widgets::panel::{panel, scroller, spacer};
-use crate::ui::widgets::shared::Shared;
 use crate::ui::widgets::text::{cut, use_lang};
 use rows::{KeyValue, Standing, key_values, keys};
 
@@ -29,7 +29,7 @@ const OPEN_KEY: &str = "open-key";
 #[derive(Properties, PartialEq)]
 pub(crate) struct StateTableProps {
     /// In order of the servers.
-    pub(crate) states: Shared<[StateView]>,
+    pub(crate) states: ByAddress<[StateView]>,
     pub(crate) is_trace: bool,
 }
 
