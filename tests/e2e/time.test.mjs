@@ -5,7 +5,7 @@ import { createHash } from "node:crypto";
 import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import {
-  button, choose, counts, drawn, fromMenu, goes, hurry, isMoment, moment, newLeader, node, openTab, reads, region, runUntil, said,
+  button, choose, counts, drawn, fromMenu, goes, hurry, isMoment, moment, newLeader, node, reads, region, runUntil, said,
   seek, stand, state, stateOf, tab, words, write,
 } from "./user.mjs";
 

@@ -195,7 +195,7 @@ impl ServerBrush<'_> {
                     let arc = pen
                         .arc(centre, radius, 0.0, rest)
                         .stroke(ON_TERM, ring + 1.0);
-                    arc.stroke(self.brush.colour(node.term), (ring - 1.0).max(1.0));
+                    arc.stroke(self.brush.colour(node.term), (ring - 1.0).max(2.0));
                 }
                 pen
             }
