@@ -39,7 +39,7 @@ impl Stream {
             && self.0.random_range(0..Probability::ONE) < probability.numerator()
     }
 
-    /// The Fisher–Yates shuffle.
+    /// Uses the Fisher–Yates method, so every order is equally likely.
     pub(crate) fn shuffle<T>(&mut self, items: &mut [T]) {
         for last in (1..items.len()).rev() {
             items.swap(last, self.below(last as u64 + 1) as usize);

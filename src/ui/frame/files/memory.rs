@@ -125,7 +125,7 @@ pub(super) struct RunMemory {
     written: Option<Shared>,
     /// The text of the lecture when it was last opened or written.
     lecture: String,
-    /// The next write.
+    /// Starts the next write to the storage. Dropping the timer cancels that write.
     timer: Option<Timeout>,
 }
 

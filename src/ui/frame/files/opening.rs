@@ -203,7 +203,7 @@ impl RunFiles {
         }
     }
 
-    /// Runs the file from its start, and keeps its text. `is_typed` tells that it comes from the editor.
+    /// Runs the file from its start, and keeps its text. `is_typed` is `true` for a text from the editor.
     pub(super) fn open_file(self: &Rc<Self>, text: String, file: RunFile, is_typed: bool) {
         self.keep_source(text, &file);
         match file {

@@ -21,7 +21,7 @@ use crate::ui::widgets::by_address::ByAddress;
 use crate::ui::widgets::text::{Decimal, use_lang};
 use crate::ui::widgets::{dom, fetch};
 
-/// In thousandths.
+/// The columns p50, p90 and p99, in thousandths.
 const QUANTILES: [u64; 3] = [500, 900, 990];
 
 impl RunFiles {

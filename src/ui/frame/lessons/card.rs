@@ -186,8 +186,8 @@ impl CardView<'_> {
         ]
     }
 
-    /// The answers in words. A server on the stage is the answer that has only its name. After the answer they keep
-    /// their room, unseen.
+    /// Renders a button for each answer in words. An answer that only names a server gets none, because the reader
+    /// presses that server. The buttons keep their room when they are hidden.
     fn answers(&self) -> Html {
         let answers = self.reading.answers();
         let is_server = |it: &Answer| {

@@ -46,9 +46,9 @@ pub(super) struct LessonState {
 /// A lesson that stands in the card's place without being open.
 #[derive(PartialEq)]
 pub(super) enum PendingLesson {
-    /// Has the lesson's id.
+    /// The id of the lesson that the page fetches.
     Loading(String),
-    /// Has the reason.
+    /// The error message for the reader.
     Failed(String),
 }
 

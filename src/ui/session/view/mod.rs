@@ -162,7 +162,6 @@ pub struct StateView {
 #[derive(Clone, PartialEq, Debug)]
 pub struct OperationView {
     pub record: OperationRecord,
-    /// The client's name.
     pub client: Arc<str>,
     /// The reason why it is pending, if that is known.
     pub waiting: Option<Rc<Waiting>>,

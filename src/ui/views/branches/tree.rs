@@ -14,7 +14,7 @@ use crate::ui::widgets::text::{Decimal, use_lang};
 #[derive(Properties, PartialEq)]
 pub(crate) struct BranchesProps {
     pub(crate) time: TimeView,
-    /// Shows the comparison.
+    /// Opens the tab *Comparison*.
     pub(crate) on_compare: Callback<()>,
 }
 

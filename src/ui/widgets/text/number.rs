@@ -66,7 +66,7 @@ pub(crate) fn command_text(operation: &Operation) -> String {
 /// An entry shows at most this much of a key or value. The view of the state shows all of it.
 const CLIP_CHARS: usize = 80;
 
-/// Shortens a text to `most` characters, the last of which is an ellipsis.
+/// Cuts a longer text to `most` characters, including a final ellipsis.
 pub(crate) fn cut(text: &str, most: usize) -> String {
     match text.chars().nth(most) {
         Some(_) => String::from_iter(text.chars().take(most.saturating_sub(1)).chain(['…'])),
