@@ -142,6 +142,11 @@ walk("a trace is opened, and events are saved", async (page) => {
   // A long export tells how far it is, goes on in a hidden tab, and can be stopped.
   await stand(page, 0, 'title = "Long"\nuntil = "50m"');
   await page.evaluate(() => window.flotilla.run_until(3e9));
+  await page.evaluate(() => {
+    // The export now pauses at each look at the clock, thousands of times. So it lasts on a quick machine, too.
+    let now = Date.now();
+    Date.now = () => (now += 1_000);
+  });
   await fromMenu(page, words.exportEvents);
   const progress = page.getByRole("progressbar");
   await progress.waitFor();
