@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { PATIENCE_MS } from "./eventually.mjs";
 import { start } from "./site.mjs";
+import { loaded } from "./user.mjs";
 
 const WALK_TIMEOUT_MS = 180_000;
 
@@ -21,7 +22,7 @@ export function walk(name, body, { mayComplain = false, init, ...options } = {})
     const { page, problems, close } = await site.open(options, init);
     try {
       page.context().setDefaultTimeout(PATIENCE_MS);
-      await page.locator("[data-node]").first().waitFor();
+      await loaded(page);
       await body(page);
       if (!mayComplain) assert.deepEqual(problems, [], "the page complained");
     } catch (error) {

@@ -216,6 +216,9 @@ export async function between(page, one, other, part = 0.5) {
   });
 }
 
+/** Waits until all parts of the page have appeared. The stage comes first. */
+export const loaded = (page) => page.locator("main:not([aria-busy]) [data-node]").first().waitFor();
+
 /** The card that is open. */
 export const card = (page) => page.locator("article.card");
 

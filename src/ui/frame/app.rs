@@ -13,15 +13,13 @@ use super::page::Page;
 use super::preference::use_preferences;
 use super::presentation::use_presented;
 use super::selecting::use_selecting;
-use super::transport::TransportBar;
 use crate::obstacle::Obstacle;
 use crate::timeline::Kind;
 use crate::ui::session::Session;
 use crate::ui::session::act::{Act, LectureAct};
 use crate::ui::views::operations::form::use_operation_form;
-use crate::ui::widgets::by_address::ByAddress;
 use crate::ui::widgets::dom;
-use crate::ui::widgets::hooks::{After, use_frames, use_parts_ready};
+use crate::ui::widgets::hooks::{After, use_frames, use_loaded};
 use crate::ui::widgets::text::Lang;
 
 #[derive(Properties, PartialEq)]
@@ -48,7 +46,7 @@ pub fn App(props: &AppProps) -> Html {
     let page = Rc::new(Page {
         session: session.clone(),
         still: (branch, view.now, view.events),
-        parts_ready: use_parts_ready(),
+        loaded: use_loaded(),
         operation: use_operation_form(&on_act, lang),
         on_act: on_page_act,
         view,
@@ -87,7 +85,7 @@ pub fn App(props: &AppProps) -> Html {
                 { page.header() }
                 { notice(&failure, &page.run, &on_act, page.texts()) }
                 { page.main() }
-                <TransportBar page={ByAddress::new(&page)} />
+                { page.transport() }
                 { page.sheet() }
                 { page.lessons.sheet(lang) }
             </ContextProvider<Callback<Act>>>

@@ -11,11 +11,15 @@ use super::preference::Preferences;
 use super::presentation::fill_screen;
 use super::presentation::texts::PresentationTexts;
 use super::texts::ShellTexts;
-use crate::ui::widgets::hooks::{CLUSTER, focus};
+use crate::ui::widgets::hooks::{CLUSTER, Loaded, focus};
 use crate::ui::widgets::menu::Item;
 
 impl Page {
     pub(super) fn header(&self) -> Html {
+        let class = classes!("page-head", self.presented.is_some().then_some("away"));
+        if self.loaded == Loaded::Stage {
+            return html! { <header {class}><h1>{ "Flotilla" }</h1></header> };
+        }
         let (texts, arrangement) = (self.texts(), &self.arrangement);
         let (details, is_phone) = (&arrangement.details, arrangement.window.is_phone);
         let is_open = details.is_open;
@@ -25,7 +29,7 @@ impl Page {
             focus(&[CLUSTER]);
         };
         html! {
-            <header class={classes!("page-head", self.presented.is_some().then_some("away"))}>
+            <header {class}>
                 <a class="skip" href={format!("#{CLUSTER}")} onclick={skip}>{ texts.skip() }</a>
                 <h1>{ "Flotilla" }</h1>
                 if self.is_lesson {

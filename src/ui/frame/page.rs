@@ -38,7 +38,7 @@ use crate::ui::views::operations::form::OperationForm;
 use crate::ui::views::stage::{Key, headline};
 use crate::ui::views::state::texts::StateTexts;
 use crate::ui::widgets::by_address::ByAddress;
-use crate::ui::widgets::hooks::{CLUSTER, focus};
+use crate::ui::widgets::hooks::{CLUSTER, Loaded, focus};
 use crate::ui::widgets::text::{self, Lang};
 
 /// Everything that one rendering of the page reads.
@@ -49,8 +49,7 @@ pub(super) struct Page {
     pub(super) time: TimeView,
     pub(super) still: MomentKey,
     pub(super) lang: Lang,
-    /// From 1 on the stage is rendered, from 2 on the rest.
-    pub(super) parts_ready: u8,
+    pub(super) loaded: Loaded,
     /// In a lesson, it turns a click on a server into an answer.
     pub(super) on_act: Callback<Act>,
     /// The last choice of *Run until…*.
@@ -96,7 +95,7 @@ impl Page {
             details, window, ..
         } = &self.arrangement;
         let has_details = details.is_open && !self.is_lesson;
-        let is_ready = self.parts_ready >= 2;
+        let is_ready = self.loaded == Loaded::Views;
         let class = classes!(
             "lab",
             self.is_lesson.then_some("lesson"),
@@ -105,7 +104,7 @@ impl Page {
             has_details.then_some("has-details"),
         );
         html! {
-            <main {class} style={format!("--servers: {}", self.view.nodes.len())}>
+            <main {class} aria-busy={(!is_ready).then_some("true")} style={format!("--servers: {}", self.view.nodes.len())}>
                 if self.is_lesson {
                     { self.lessons.card(self.headline(), window.is_phone, self.lang) }
                 } else {
@@ -118,9 +117,7 @@ impl Page {
                 }
                 <RemarkLine remark={self.time.remark.clone()} playing={self.run.playing} />
                 <div class="stage-slot" id={CLUSTER} tabindex="-1">
-                    if self.parts_ready >= 1 {
-                        { if self.arrangement.shows_messages { self.diagram() } else { self.cluster() } }
-                    }
+                    { if self.arrangement.shows_messages { self.diagram() } else { self.cluster() } }
                 </div>
                 if has_details && is_ready { <Details state={details.clone()} tabs={self.tabs()} /> }
                 if self.is_lesson {
@@ -280,7 +277,7 @@ impl Page {
             <div class="act">
                 if let Some(groups) = &arrangement.cut {
                     { self.cutting(groups) }
-                } else {
+                } else if self.loaded >= Loaded::Controls {
                     <Actions menus={self.menus()} groups={Rc::clone(&self.view.groups)}
                         arrangement={arrangement.clone()} operation={self.operation.clone()}
                         is_lesson={self.is_lesson} may={may.unwrap_or(May::Not(Vec::new()))}

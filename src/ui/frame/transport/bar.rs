@@ -1,5 +1,7 @@
 //! The bar at the foot of the page: Play, the steps, the ribbon and the clock.
 
+use std::rc::Rc;
+
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
@@ -17,7 +19,7 @@ use crate::ui::session::act::Act;
 use crate::ui::views::branches::texts::BranchesTexts;
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::by_address::ByAddress;
-use crate::ui::widgets::hooks::BRANCHES;
+use crate::ui::widgets::hooks::{BRANCHES, Loaded};
 use crate::ui::widgets::icon::{self, icon};
 use crate::ui::widgets::popover::{Dropdown, close_around};
 use crate::ui::widgets::text::Decimal;
@@ -27,14 +29,14 @@ const SHORT_MS: u32 = 150;
 const MOMENTS_MAX: usize = 4;
 
 #[derive(Properties, PartialEq)]
-pub(in crate::ui::frame) struct TransportBarProps {
-    pub page: ByAddress<Page>,
+struct TransportBarProps {
+    page: ByAddress<Page>,
 }
 
 /// A question has only Play and the ribbon. An audience also gets steps, a task the clock, and the lab the branches
 /// and the diagram. Details add single events and microseconds.
 #[component]
-pub(in crate::ui::frame) fn TransportBar(TransportBarProps { page }: &TransportBarProps) -> Html {
+fn TransportBar(TransportBarProps { page }: &TransportBarProps) -> Html {
     let (texts, is_phone) = (
         TransportTexts::new(page.lang),
         page.arrangement.window.is_phone,
@@ -56,7 +58,7 @@ pub(in crate::ui::frame) fn TransportBar(TransportBarProps { page }: &TransportB
     };
     let shown = page.clone();
     html! {
-        <section class={classes!("transport", page.is_lab().then_some("full"))} aria-label={texts.title()}>
+        <section class={page.transport_class()} aria-label={texts.title()}>
             if let Some(part) = journey {
                 <progress aria-label={texts.under_way()} value={part.map(|part| Decimal(part.into()).to_string())}></progress>
             }
@@ -100,6 +102,18 @@ fn use_long(goes_on: bool) -> bool {
 }
 
 impl Page {
+    /// The bar, or the room for it while the page loads.
+    pub(in crate::ui::frame) fn transport(self: &Rc<Self>) -> Html {
+        match self.loaded {
+            Loaded::Stage => html! { <div class={self.transport_class()} /> },
+            _ => html! { <TransportBar page={ByAddress::new(self)} /> },
+        }
+    }
+
+    fn transport_class(&self) -> Classes {
+        classes!("transport", self.is_lab().then_some("full"))
+    }
+
     fn is_lab(&self) -> bool {
         self.presented.is_none() && !self.is_lesson
     }

@@ -8,6 +8,5 @@ mod speed;
 pub(crate) mod texts;
 mod until;
 
-pub(super) use bar::TransportBar;
 pub(super) use remark::RemarkLine;
 pub(super) use until::{jump, run_until};

@@ -124,8 +124,6 @@ impl Ribbon {
 #[hook]
 fn use_picture(page: &Page, canvas: &NodeRef, axis: Time) {
     let (theme, size) = (use_theme(), use_size(canvas));
-    // After loading, the stage comes first.
-    let size = size.filter(|_| page.parts_ready >= 2);
     let (lang, session) = (page.lang, page.session.clone());
     let content = session.timeline(|timeline| {
         let branch = timeline.branch();

@@ -36,23 +36,30 @@ async fn next_paint(window: &Window) {
     TimeoutFuture::new(0).await;
 }
 
-/// Returns 0 for the frame of the page, then 1 for the stage, then 2 for everything else. Each part renders in a task
-/// of its own, so that none blocks input for long.
+/// The parts of the page, in the order in which they appear after loading.
+#[derive(Clone, Copy, PartialEq, PartialOrd)]
+pub(crate) enum Loaded {
+    Stage,
+    Controls,
+    Views,
+}
+
+/// Returns the last part that has appeared. Each renders in a task of its own, so that none blocks input for long.
 #[hook]
-pub(crate) fn use_parts_ready() -> u8 {
-    let ready = use_state_eq(|| 0);
-    use_effect_with(ready.setter(), |ready| {
-        let ready = ready.clone();
+pub(crate) fn use_loaded() -> Loaded {
+    let loaded = use_state_eq(|| Loaded::Stage);
+    use_effect_with(loaded.setter(), |loaded| {
+        let (loaded, window) = (loaded.clone(), web_sys::window());
         spawn_local(async move {
-            TimeoutFuture::new(0).await;
-            ready.set(1);
-            if let Some(window) = web_sys::window() {
+            if let Some(window) = window {
                 // The stage learns its size in one frame, and takes presses from the next on.
                 next_paint(&window).await;
                 next_paint(&window).await;
             }
-            ready.set(2);
+            loaded.set(Loaded::Controls);
+            TimeoutFuture::new(0).await;
+            loaded.set(Loaded::Views);
         });
     });
-    *ready
+    *loaded
 }

@@ -12,7 +12,7 @@ mod stored;
 mod subscribers;
 
 pub(crate) use event::use_document_event;
-pub(crate) use first::{first_painted, use_parts_ready};
+pub(crate) use first::{Loaded, first_painted, use_loaded};
 pub(crate) use focus::{
     BRANCHES, CLUSTER, RUN, focus, focus_from, focus_new, is_attended, use_kept_focus,
 };
