@@ -1,0 +1,140 @@
+// The page around the stage: every control is near, nothing moves by itself, and nothing covers what is needed.
+
+import assert from "node:assert/strict";
+import { eventually } from "./eventually.mjs";
+import { walk } from "./harness.mjs";
+import { isInSight } from "./layout.mjs";
+import {
+  button, card, clock, fromMenu, fromMore, hurry, newLeader, node, openCard, reads, region, stand, state, words,
+} from "./user.mjs";
+
+const DESKTOP = { viewport: { width: 1440, height: 900 } };
+const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+const SERVERS = ["S1", "S2", "S3", "S4", "S5"];
+
+const WRITE = `title = "A write"
+until = "10s"
+[[step]]
+at = "1s"
+put = { key = "x", value = "1" }`;
+
+const CLOCK = /^Simulated time/;
+const TABS = ["Inspector", "Figure 2", "History", "Metrics", "Network", "Events", "Operations"];
+const SETTINGS = ["Seed", "Another", "Start", "Usual settings", "Open a run or a Raft log…"];
+const OTHER_WRITES = ["Write to S1", "Delete"];
+const OTHER_READS = ["Read from S1", "from followers"];
+
+/** Each row has the presses that lead somewhere, and the controls that are shown there. */
+const ANYWHERE = [
+  [[], ["Key", "Value", "Write", "Read", /^Crash (the )?leader/, "Cut the network", "Heal", "Undo the cut", "Play", "Playhead"]],
+  [["Lessons"], ["Find a lesson", "Add from a file"]],
+  [["Menu"], [
+    "Present full screen", "Prepare a presentation", "Copy link", "Branches", "Comparison", "Go back to the last run",
+    "Open a file…", "Save as a scenario", "Edit the scenario", "Repeat with 200 seeds", "Export events (JSON lines)",
+    "Export for ShiViz", "Save a picture…", "Dark", "Español",
+  ]],
+  [["More"], ["Add a server", "Write all the time", "Random faults", "Break a rule…", "Who leads, and why?", "Redo"]],
+  [["More", "Set up the clients…"], ["Operations a second"]],
+  [["More", "Set up the faults…"], ["Begin"]],
+  [["More", "Slow or lossy network…"], [/^Loss/]],
+  [["More", "Break a rule…"], [/^forget-vote/]],
+  [[CLOCK], ["Speed", "Automatic", "To the start", "To the end", "Step", "Step back", "a leader is elected"]],
+  [[CLOCK, "a message is sent…"], ["RequestVote"]],
+  [["Cut the network"], [/^Cut off /, "Three parts", "One link only…"]],
+  [[/^S4$/], ["Inspect", "Crash: S4", "More: S4"]],
+  [[/^S4$/, "More: S4"], ["Time out now", "Take a snapshot", "Clock at half speed", "Remove from the cluster"]],
+];
+const ON_A_DESKTOP = [
+  [[], ["Next event that matters", "Previous event that matters", "Show every message", "State", "Help"]],
+  [["Other ways to write"], OTHER_WRITES],
+  [["Other ways to read"], OTHER_READS],
+  [["Details"], TABS],
+  [["New run…"], SETTINGS],
+  [["New run…", /^Elections/], [/^PreVote/]],
+  [[/^1$/], ["Go to index"]],
+];
+const ON_A_PHONE = [
+  [[CLOCK], ["Next event that matters", "Previous event that matters", "Show every message"]],
+  [["More"], [...OTHER_WRITES, ...OTHER_READS]],
+  [["Menu", "Help"], ["Keys", "Legend", "Glossary"]],
+  [["Menu", "Details"], [...TABS, "Logs", "State"]],
+  [["Menu", "New run…"], SETTINGS],
+  [["Menu", "New run…", /^Elections/], [/^PreVote/]],
+];
+
+const ROLES = ["button", "menuitem", "menuitemradio", "tab", "slider", "textbox", "searchbox", "spinbutton", "checkbox"];
+
+function control(page, name) {
+  const all = ROLES.map((role) => page.getByRole(role, { name, exact: true }));
+  return all.reduce((one, other) => one.or(other), page.locator("summary:visible", { hasText: name })).last();
+}
+
+async function reachAll(page, rows, pressesMax) {
+  await stand(page, 1_500_000, WRITE);
+  await node(page, "S2").click({ button: "right" });
+  await control(page, words.isolate).click();
+  for (const [presses, shown] of rows) {
+    assert(presses.length <= pressesMax, `${presses}`);
+    for (const name of presses) await control(page, name).click();
+    for (const name of shown) await control(page, name).waitFor();
+    await page.keyboard.press("Escape");
+    for (const name of ["Close the details", "End the selection"]) {
+      if (await button(page, name).isVisible()) await button(page, name).click();
+    }
+  }
+}
+
+walk("every control is shown after two presses", (page) => reachAll(page, [...ANYWHERE, ...ON_A_DESKTOP], 2), DESKTOP);
+
+walk("on a phone, every control is shown after three", (page) => reachAll(page, [...ANYWHERE, ...ON_A_PHONE], 3), PHONE);
+
+walk("servers are dragged between groups, and the speed moves nothing", async (page) => {
+  await stand(page, 1_000_000);
+  const parts = [region(page, words.cluster), node(page, "S1"), page.locator(".ribbon"), clock(page)];
+  const places = () => Promise.all(parts.map((part) => part.boundingBox()));
+  const before = await places();
+  await hurry(page);
+  await button(page, words.play).click();
+  await eventually(async () => assert((await state(page)).simulated_us > 10_000_000));
+  assert.deepEqual(await places(), before);
+
+  await button(page, words.pause).click();
+  await button(page, words.partition).click();
+  await button(page, "Cut off S3 and S4").waitFor();
+  await node(page, "S4").dragTo(node(page, "S1"));
+  await button(page, "Cut off S3").waitFor();
+}, { ...DESKTOP, reducedMotion: "reduce" });
+
+walk("each client has a line, and neither a client nor a hint covers anything", async (page) => {
+  const isFree = (part) => eventually(async () => assert(await part.evaluate(isInSight), `${part} is covered`));
+  await stand(page, 1_000_000);
+  await fromMore(page, words.beginLoad);
+  await stand(page, 2_000_000);
+  await region(page, words.clients).getByRole("listitem").nth(2).waitFor();
+
+  await stand(page, 1_000_000, WRITE);
+  await node(page, await newLeader(page)).click();
+  await stand(page, 1_010_000);
+  await page.evaluate(() => (document.documentElement.requestFullscreen = () => {}));
+  await fromMenu(page, words.fullScreen);
+  await page.locator(".presentation").getByRole("img", { name: /^client .*x=1.*asks S\d next/ }).waitFor();
+  for (const id of SERVERS) await isFree(node(page, id));
+  await page.keyboard.press("Escape");
+
+  await openCard(page, "lose-a-write");
+  await button(page, "Hint").click();
+  await reads(card(page).locator("em"), /\w/);
+  for (const part of await page.locator(".act button, [data-node]").all()) await isFree(part);
+}, { viewport: { width: 1280, height: 720 } });
+
+walk("the last line of a server's menu is whole in Spanish", async (page) => {
+  for (const size of [{ width: 1024, height: 768 }, PHONE.viewport]) {
+    await page.setViewportSize(size);
+    for (const id of ["S1", "S3"]) {
+      await node(page, id).click({ button: "right" });
+      const last = page.getByRole("menuitem", { name: "Quitar del clúster" });
+      await eventually(async () => assert(await last.evaluate(isInSight), `${id} at ${size.width}`));
+      await page.keyboard.press("Escape");
+    }
+  }
+}, { locale: "es-ES" });
