@@ -116,6 +116,9 @@ walk("a lecturer sets stops, and shows them on a projector and in slides", async
   await audience.keyboard.press("PageDown");
   await isAtStop(audience, 2);
   await becomes(audience, "S1", "follower");
+  // After the last stop, the page tells what happens.
+  await button(audience, words.play).click();
+  await eventually(async () => assert.notEqual(await caption(audience).textContent(), STOPS[2][1]));
 
   const { address, close } = await slides(link);
   try {

@@ -106,14 +106,6 @@ impl Page {
         let views = self.presentable();
         let beside = views.iter().find(|view| view.id == of.panel);
         let beside = beside.or(views.first()).filter(|_| of.panel != NOTHING);
-        // After an act that the lecturer did not prepare, the stop's caption may be untrue.
-        let stop = self
-            .session
-            .presenting()
-            .reached
-            .and_then(|reached| of.stops.get(reached));
-        let stop =
-            stop.filter(|stop| Some(stop.branch) == self.still.0 && !stop.caption.is_empty());
         let is_long = of
             .stops
             .iter()
@@ -126,8 +118,8 @@ impl Page {
                     <h1>{ of.title.clone() }</h1>
                 }
                 <div class={classes!("words", is_long.then_some("long"))}>
-                    if let Some(stop) = stop {
-                        <p class="narration" role="status">{ stop.caption.clone() }</p>
+                    if let Some(caption) = self.session.caption() {
+                        <p class="narration" role="status">{ caption }</p>
                     } else {
                         { self.headline() }
                     }

@@ -152,6 +152,10 @@ impl Session {
         self.state.borrow().time()
     }
 
+    pub(crate) fn caption(&self) -> Option<String> {
+        self.state.borrow().caption().map(str::to_owned)
+    }
+
     pub(crate) fn presenting(&self) -> Presenting {
         self.state.borrow().presenting.clone()
     }

@@ -70,6 +70,17 @@ impl SessionState {
             && near.is_some_and(|(branch, _)| branch == self.timeline.branch().id())
     }
 
+    /// The caption of the stop that was reached last. It may be untrue on another branch and after a branch's last
+    /// stop, where the lecturer has prepared nothing.
+    pub(super) fn caption(&self) -> Option<&str> {
+        let (branch, now) = (self.timeline.branch().id(), self.timeline.moment());
+        let stops = &self.presenting.of.as_ref()?.stops;
+        let reached = stops.get(self.presenting.reached?)?;
+        let is_prepared = stops.iter().any(|it| it.branch == branch && now <= it.at);
+        (is_prepared && reached.branch == branch && !reached.caption.is_empty())
+            .then_some(&reached.caption)
+    }
+
     pub(super) fn arrive_at_stop(&mut self) {
         let Some(next) = self.presenting.next.take() else {
             return;
