@@ -31,7 +31,6 @@ use yew::prelude::*;
 
 use super::selecting::Selecting;
 use crate::raft::NodeId;
-use crate::scenario::Scenario;
 use crate::ui::session::Session;
 use crate::ui::session::act::Act;
 use crate::ui::widgets::text::Lang;
@@ -69,8 +68,8 @@ struct FilesState {
     draft: Option<Rc<editor::ScenarioDraft>>,
     /// Checks the draft after a pause in typing.
     draft_timer: Option<Timeout>,
-    /// The scenario that the tab *200 seeds* repeats.
-    repeated: Option<Rc<Scenario>>,
+    /// The content of the tab *200 seeds*.
+    repetition: Option<Rc<seeds::Repetition>>,
     shows_pictures: bool,
     pictures: camera::PictureSettings,
     printing: Option<printing::LightTheme>,

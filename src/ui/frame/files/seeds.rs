@@ -1,5 +1,6 @@
 //! The tab that repeats the scenario with many seeds in a worker.
 
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 use gloo_events::EventListener;
@@ -24,10 +25,19 @@ use crate::ui::widgets::{dom, fetch};
 /// The columns p50, p90 and p99, in thousandths.
 const QUANTILES: [u64; 3] = [500, 900, 990];
 
+pub(super) struct Repetition {
+    scenario: Scenario,
+    /// The results of all seeds outlive the tab.
+    finished: OnceCell<Experiment>,
+}
+
 impl RunFiles {
     pub(super) fn repeat(self: &Rc<Self>) {
-        let scenario = Rc::new(for_any_seed(&self.session.script()));
-        self.change(|state| state.repeated = Some(scenario));
+        let repetition = Rc::new(Repetition {
+            scenario: for_any_seed(&self.session.script()),
+            finished: OnceCell::new(),
+        });
+        self.change(|state| state.repetition = Some(repetition));
         self.on_tab.emit(SEEDS_TAB);
     }
 
@@ -35,7 +45,7 @@ impl RunFiles {
     pub(crate) fn seeds(self: &Rc<Self>, is_trace: bool) -> Html {
         html! {
             <div class="seeds">
-                if let Some(scenario) = &self.state.borrow().repeated { <SeedsTable scenario={ByAddress::new(scenario)} /> }
+                if let Some(of) = &self.state.borrow().repetition { <SeedsTable of={ByAddress::new(of)} /> }
                 if !is_trace { { button("", SeedsTexts::new(self.lang.get()).again(), self.callback(Self::repeat)) } }
             </div>
         }
@@ -58,17 +68,23 @@ impl Drop for SeedsWorker {
 type SeedsResults = Result<Option<Experiment>, ()>;
 
 impl SeedsWorker {
-    fn start(scenario: &Scenario, results: UseStateSetter<SeedsResults>) -> Option<Self> {
+    fn start(of: ByAddress<Repetition>, results: UseStateSetter<SeedsResults>) -> Option<Self> {
         let options = WorkerOptions::new();
         options.set_type(WorkerType::Module);
         let worker = Worker::new_with_options(&fetch::versioned("repeat.js"), &options).ok()?;
-        let (text, port, failed) = (write(scenario), worker.clone(), results.clone());
+        let (text, port, failed) = (write(&of.scenario), worker.clone(), results.clone());
         let on_message = EventListener::new(&worker, "message", move |event| {
             let message = event.unchecked_ref::<MessageEvent>().data().as_string();
             match message.as_deref().unwrap_or_default() {
                 // An empty message means that the worker is ready.
                 "" => drop(port.post_message(&text.as_str().into())),
-                report => results.set(serde_json::from_str(report).map(Some).map_err(drop)),
+                report => {
+                    let read = serde_json::from_str::<Experiment>(report).map_err(drop);
+                    if let Ok(all @ Experiment { runs: SEEDS, .. }) = &read {
+                        of.finished.get_or_init(|| all.clone());
+                    }
+                    results.set(read.map(Some));
+                }
             }
         });
         let on_error = EventListener::new(&worker, "error", move |_| failed.set(Err(())));
@@ -93,24 +109,29 @@ impl SeedsWorker {
 
 #[derive(Properties, PartialEq)]
 struct SeedsTableProps {
-    scenario: ByAddress<Scenario>,
+    of: ByAddress<Repetition>,
 }
 
 #[component]
-fn SeedsTable(SeedsTableProps { scenario }: &SeedsTableProps) -> Html {
+fn SeedsTable(SeedsTableProps { of }: &SeedsTableProps) -> Html {
     let (texts, results) = (SeedsTexts::new(use_lang()), use_state(|| Ok(None)));
-    use_effect_with(scenario.clone(), {
+    let scenario = &of.scenario;
+    use_effect_with(of.clone(), {
         let results = results.setter();
-        move |scenario| {
-            let worker = SeedsWorker::start(scenario, results.clone());
-            results.set(worker.as_ref().map(|_| None).ok_or(()));
+        move |of| {
+            let is_open = of.finished.get().is_none();
+            let worker = is_open.then(|| SeedsWorker::start(of.clone(), results.clone()));
+            results.set(match worker {
+                Some(None) => Err(()),
+                _ => Ok(of.finished.get().cloned()),
+            });
             move || drop(worker)
         }
     });
     // Show the run instead of the lesson's card.
     let run = Scenario {
         lesson: None,
-        ..(**scenario).clone()
+        ..scenario.clone()
     };
     let on_seed = use_act().reform(move |seed| {
         Act::Open(Rc::new(Scenario {
