@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { walk } from "./harness.mjs";
-import { becomes, button, counts, dropFiles, fromHeader, node, reads, words } from "./user.mjs";
+import { becomes, button, counts, dropFiles, fromHeader, fromMenu, newRun, node, reads, words } from "./user.mjs";
 
 const example = await readFile(new URL("../traces/example.log", import.meta.url), "utf8");
 /** The example's lines, with servers that count from 0. Its first 14 lines have no mistake. */
@@ -17,6 +17,11 @@ walk("a student goes from the function to the line that caused the violation", a
   await reads(page.locator("pre"), /^\/\/.*\nfunc \(rf \*Raft\) trace/);
   await page.getByRole("link", { name: "Try an example" }).click();
   await reads(findings, /line 16\s+leader-completeness: S3, leader of term 2.*lost write: x=1/);
+  // The server of the finding is selected, also when one comes back to the log.
+  await button(page.locator(".caption"), "End the selection").click();
+  await newRun(page);
+  await fromMenu(page, words.lastRun);
+  await reads(page.locator(".caption"), /^Server S3/);
 
   const log = ["=== RUN   TestAgree", ...fine, "--- PASS: TestAgree", "=== RUN   TestRejoin", ...lines];
   await dropFiles(page, ["run.log", log.join("\n")]);

@@ -126,7 +126,7 @@ impl Page {
                     <div class="side">if is_ready { { self.side() } }</div>
                 }
                 if let Some(run) = self.run.recorded.clone() {
-                    <RecordedBar {run} files={self.files.clone()} />
+                    <RecordedBar {run} />
                 } else if !self.is_lesson || self.is_task() {
                     { self.actions() }
                 }

@@ -30,6 +30,10 @@ pub(crate) fn use_selecting(session: &Session, branch: Option<BranchId>) -> Sele
         on_select.emit(node.map(Selection::Node));
     });
     use_of_run(session, branch, *selected, &on_select);
+    use_effect_with(
+        (session.run().recorded, on_node.clone()),
+        |(run, on_node)| run.iter().for_each(|run| on_node.emit(run.first_suspect())),
+    );
     Selecting {
         selected: *selected,
         on_select,

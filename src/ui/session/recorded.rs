@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use yew::Callback;
 
+use crate::raft::NodeId;
 use crate::trace::{Trace, TraceRemark, Verdict};
 
 pub struct CheckedLog {
@@ -53,6 +54,13 @@ impl RecordedRun {
         } = self.verdict();
         let violation = breaches.first().map(|breach| breach.violation.event);
         violation.or(warnings.first().map(|clue| clue.event))
+    }
+
+    /// The server of the first finding.
+    pub fn first_suspect(&self) -> Option<NodeId> {
+        let verdict = self.verdict();
+        let warned = verdict.warnings.first().map(|clue| clue.node);
+        verdict.breaches.first().map_or(warned, |it| it.node)
     }
 }
 

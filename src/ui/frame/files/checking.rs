@@ -96,19 +96,9 @@ impl RunFiles {
                 files.say(FileNote::opened(name).among(chosen));
             }
             let place = checked.worst_first().next().unwrap_or_default();
-            files.open_recorded(Rc::new(checked), place);
+            let log = Rc::new(checked);
+            (files.on_act).emit(Act::OpenTrace(RecordedRun { log, place }));
         });
-    }
-
-    /// Shows a run of the log, and selects the server of its first finding.
-    pub(crate) fn open_recorded(&self, log: Rc<CheckedLog>, place: usize) {
-        let Verdict {
-            breaches, warnings, ..
-        } = &log.runs[place].1;
-        let warned = warnings.first().map(|clue| clue.node);
-        let node = breaches.first().map_or(warned, |breach| breach.node);
-        self.on_act.emit(Act::OpenTrace(RecordedRun { log, place }));
-        self.on_select.emit(node);
     }
 
     pub(super) async fn check_example(self: Rc<Self>) {

@@ -4,11 +4,9 @@
 mod own_raft;
 mod texts;
 
-use std::rc::Rc;
-
 use yew::prelude::*;
 
-use super::files::{RunFiles, choose_files};
+use super::files::choose_files;
 use super::lessons::to_lesson;
 use super::page::Page;
 use super::texts::ShellTexts;
@@ -16,7 +14,7 @@ use crate::check::Property;
 use crate::raft::NodeId;
 use crate::sim::Coverage;
 use crate::trace::{Breach, Clue, SourceLine, TraceRemark, WantedData};
-use crate::ui::session::act::Act;
+use crate::ui::session::act::{Act, use_act};
 use crate::ui::session::recorded::RecordedRun;
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::choice::choice;
@@ -56,12 +54,11 @@ impl Page {
 #[derive(Properties, PartialEq)]
 pub(super) struct RecordedBarProps {
     pub(super) run: RecordedRun,
-    pub(super) files: Rc<RunFiles>,
 }
 
 /// The file, the choice of its runs, and the names of the servers. A component, because the list can be long.
 #[component]
-pub(super) fn RecordedBar(RecordedBarProps { run, files }: &RecordedBarProps) -> Html {
+pub(super) fn RecordedBar(RecordedBarProps { run }: &RecordedBarProps) -> Html {
     let (texts, runs) = (RecordedTexts::new(use_lang()), &run.log.runs);
     let option = |&place: &usize| {
         let (trace, verdict) = &runs[place];
@@ -76,8 +73,11 @@ pub(super) fn RecordedBar(RecordedBarProps { run, files }: &RecordedBarProps) ->
     let listed: Vec<usize> = run.log.worst_first().take(LISTED_RUNS).collect();
     let options = listed.iter().map(option).collect();
     let chosen = listed.iter().position(|&place| place == run.place);
-    let (files, log) = (files.clone(), run.log.clone());
-    let on_choose = Callback::from(move |row: usize| files.open_recorded(log.clone(), listed[row]));
+    let log = run.log.clone();
+    let on_choose = use_act().reform(move |row: usize| {
+        let (log, place) = (log.clone(), listed[row]);
+        Act::OpenTrace(RecordedRun { log, place })
+    });
     let failed = runs
         .iter()
         .filter(|(_, verdict)| !verdict.breaches.is_empty());
