@@ -251,9 +251,9 @@ walk("a load and chaos run until they are stopped, the network is as its form sa
   await stand(page, 6_000_000);
   assert.equal(await operations(), asked);
   assert.equal((await state(page)).ops.pending, 0);
-  await button(page, /^Undo stop the load/).click();
+  await button(page, "Undo “stop the load”").click();
   await button(faults, words.stopLoad).waitFor();
-  await button(page, /^Undo load/).click();
+  await button(page, "Undo “load”").click();
   await goes(button(faults, words.stopLoad));
   assert.equal(await operations(), 0);
 
@@ -261,7 +261,7 @@ walk("a load and chaos run until they are stopped, the network is as its form sa
   await fromMore(page, words.beginLoad);
   await stand(page, 3_000_000);
   assert((await operations()) > 150, "100 operations a second");
-  await button(page, /^Undo load/).click();
+  await button(page, "Undo “load”").click();
 
   await fromMore(page, words.setUpChaos);
   const chaos = page.getByRole("dialog", { name: words.chaos });

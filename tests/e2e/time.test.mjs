@@ -9,11 +9,12 @@ import {
   seek, stand, state, stateOf, tab, words, write,
 } from "./user.mjs";
 
+/** No machine reaches its end before the test has pressed Stop. */
 const LONG = `title = "A long load"
-until = "3000s"
+until = "30000s"
 [[step]]
 at = "500ms"
-load = { clients = 4, rate = 50, keys = 5, writes = 0.6, until = "2900s" }
+load = { clients = 4, rate = 50, keys = 5, writes = 0.6, until = "29000s" }
 `;
 
 const CHAOS = `title = "Chaos"
@@ -117,7 +118,7 @@ walk("a long way tells how far it has come and can be stopped, and the ribbon is
   await eventually(async () => assert(Number(await progress.getAttribute("value")) > 0));
   await button(page, words.stop).click();
   await goes(progress);
-  assert((await now(page)) < 2_700_000_000);
+  assert((await now(page)) < 27_000_000_000);
   await page.mouse.click(...at(0.95));
   await progress.waitFor();
   await page.keyboard.press("Escape");
@@ -156,7 +157,7 @@ walk("an act in the past begins a branch, which is compared with the old future 
   await isMoment(page, before);
   await page.keyboard.press("Control+y");
   await eventually(async () => assert.equal((await stateOf(page, leader)).role, "down"));
-  await button(page, `Undo crash ${leader}`).click();
+  await button(page, "Undo the crash").click();
   await isMoment(page, before);
 
   await write(page, "x", "2");

@@ -175,7 +175,7 @@ walk("the network shows who can send to whom, and its links and messages are cha
   await is("S1", "S2", /loses 12.5 %$/);
   await button(form, words.asNetwork).click();
   await is("S1", "S2", /S2: (?!.*loses)/);
-  await button(page, "Undo S1 → S2 as the network").click();
+  await button(page, "Undo “S1 → S2 as the network”").click();
   await is("S1", "S2", /loses 12.5 %$/);
   await cell("S2", "S1").dblclick();
   await is("S2", "S1", / cut/);

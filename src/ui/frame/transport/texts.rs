@@ -1,7 +1,9 @@
 //! The texts of the transport bar and of the remarks under the headline.
 
 use crate::catalogue::catalogue;
+use crate::kv::Operation;
 use crate::raft::Time;
+use crate::scenario::Verb;
 use crate::ui::session::view::{Remark, UndoTarget};
 use crate::ui::views::cluster::menu_text::item;
 use crate::ui::widgets::text::count_text;
@@ -33,6 +35,13 @@ catalogue! {
         until_violation: "a property is violated", "se viola una propiedad", "uma propriedade é violada";
         until_message: "a message is sent…", "se envía un mensaje…", "uma mensagem é enviada…";
         moments: "Go to a moment", "Ir a un momento", "Ir para um momento";
+        the_write: "the write", "la escritura", "a escrita";
+        the_read: "the read", "la lectura", "a leitura";
+        the_crash: "the crash", "la caída", "a queda";
+        the_restart: "the restart", "el reinicio", "o reinício";
+        the_cut: "the cut", "el corte", "o corte";
+        the_healing: "the healing", "la reparación", "o reparo";
+        quoted(act: &str): "“{0}”", "«{0}»", "“{0}”";
         undo_nothing: "Undo", "Deshacer", "Desfazer";
         undo_act(act: &str): "Undo {0}", "Deshacer {0}", "Desfazer {0}";
         undo_run: "Undo: go back to the last run",
@@ -127,9 +136,26 @@ catalogue! {
 }
 
 impl TransportTexts {
+    /// The acts of the row of actions have a noun. The others are quoted as the list of events has them.
+    fn noun(self, act: &Verb) -> String {
+        let noun = match act {
+            Verb::Operation {
+                operation: Operation::Get { .. },
+                ..
+            } => self.the_read(),
+            Verb::Operation { .. } => self.the_write(),
+            Verb::Crash(_) => self.the_crash(),
+            Verb::Restart(_) => self.the_restart(),
+            Verb::Partition(_) | Verb::Cut(_) | Verb::Isolate(_) => self.the_cut(),
+            Verb::Heal(_) => self.the_healing(),
+            _ => return self.quoted(&act.text(self.lang())),
+        };
+        noun.to_owned()
+    }
+
     pub(crate) fn undo(self, what: Option<&UndoTarget>) -> String {
         match what {
-            Some(UndoTarget::Act(act)) => self.undo_act(&act.text(self.lang())),
+            Some(UndoTarget::Act(act)) => self.undo_act(&self.noun(act)),
             Some(UndoTarget::Run) => self.undo_run().to_owned(),
             None => self.undo_nothing().to_owned(),
         }
@@ -137,7 +163,7 @@ impl TransportTexts {
 
     pub(crate) fn redo(self, what: Option<&UndoTarget>) -> String {
         match what {
-            Some(UndoTarget::Act(act)) => self.redo_act(&act.text(self.lang())),
+            Some(UndoTarget::Act(act)) => self.redo_act(&self.noun(act)),
             Some(UndoTarget::Run) => self.redo_run().to_owned(),
             None => self.redo_nothing().to_owned(),
         }

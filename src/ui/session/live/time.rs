@@ -10,7 +10,7 @@ impl SessionState {
     pub(super) fn time(&self) -> TimeView {
         let (timeline, run) = (&self.timeline, self.timeline.run());
         let target = |step: Option<&Step>, again| match step {
-            Some(step) => Some(UndoTarget::Act(EventLine::of_act(&step.verb))),
+            Some(step) => Some(UndoTarget::Act(step.verb.clone())),
             None => self.swaps_runs(again).then_some(UndoTarget::Run),
         };
         let branches = timeline.branches().iter().map(|branch| BranchView {

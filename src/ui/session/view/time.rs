@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use super::View;
 use crate::raft::Time;
+use crate::scenario::Verb;
 use crate::timeline::{BranchId, Differences, PartingStatus};
 use crate::ui::widgets::by_address::ByAddress;
 use crate::words::EventLine;
@@ -45,7 +46,7 @@ fn round_up(end: Time) -> Time {
 /// The target of undo or redo.
 #[derive(Clone, PartialEq, Debug)]
 pub enum UndoTarget {
-    Act(EventLine),
+    Act(Verb),
     /// The replacement of the previous run.
     Run,
 }
