@@ -8,6 +8,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::texts::ShellTexts;
+use crate::ui::widgets::arrows::Arrow;
 use crate::ui::widgets::hooks::{RUN, StorageArea, focus, focus_new};
 use crate::ui::widgets::tabs::{Tab, Tabs};
 use crate::ui::widgets::text::use_lang;
@@ -129,9 +130,9 @@ pub(super) fn Details(props: &DetailsProps) -> Html {
             }
         }
     };
-    let onkeydown = move |event: KeyboardEvent| match event.key().as_str() {
-        "ArrowLeft" => widen(WIDTH_STEP),
-        "ArrowRight" => widen(-WIDTH_STEP),
+    let onkeydown = move |event: KeyboardEvent| match Arrow::of(&event) {
+        Some(Arrow::Left) => widen(WIDTH_STEP),
+        Some(Arrow::Right) => widen(-WIDTH_STEP),
         _ => {}
     };
     let onclick = props.state.on_open.reform(|_| {

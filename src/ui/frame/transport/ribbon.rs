@@ -13,6 +13,7 @@ use crate::ui::frame::page::Page;
 use crate::ui::session::act::Act;
 use crate::ui::session::view::TimeView;
 use crate::ui::views::stage::ribbon::RibbonPicture;
+use crate::ui::widgets::arrows::Arrow;
 use crate::ui::widgets::by_address::ByAddress;
 use crate::ui::widgets::hooks::{After, use_frames, use_size};
 use crate::ui::widgets::pen::{Pen, canvas_context};
@@ -70,15 +71,15 @@ fn key(event: &KeyboardEvent, time: &TimeView) -> Option<Act> {
         return None;
     }
     let (now, end) = (time.now.0, time.until.unwrap_or_default().max(time.end).0);
-    Some(match (event.key().as_str(), event.shift_key()) {
-        ("ArrowLeft" | "ArrowDown", true) => jump(true),
-        ("ArrowRight" | "ArrowUp", true) => jump(false),
-        ("ArrowLeft" | "ArrowDown", false) => Act::StepBack,
-        ("ArrowRight" | "ArrowUp", false) => Act::Step,
-        ("PageDown", _) => Act::Seek(Time(now.saturating_sub(end / 10))),
-        ("PageUp", _) => Act::Seek(Time((now + end / 10).min(end.max(now)))),
-        ("Home", _) => Act::Seek(Time::ZERO),
-        ("End", _) => Act::SeekEnd,
+    Some(match (Arrow::of(event), event.shift_key()) {
+        (Some(Arrow::Left | Arrow::Down), true) => jump(true),
+        (Some(Arrow::Right | Arrow::Up), true) => jump(false),
+        (Some(Arrow::Left | Arrow::Down), false) => Act::StepBack,
+        (Some(Arrow::Right | Arrow::Up), false) => Act::Step,
+        (Some(Arrow::Home), _) => Act::Seek(Time::ZERO),
+        (Some(Arrow::End), _) => Act::SeekEnd,
+        _ if event.key() == "PageDown" => Act::Seek(Time(now.saturating_sub(end / 10))),
+        _ if event.key() == "PageUp" => Act::Seek(Time((now + end / 10).min(end.max(now)))),
         _ => return None,
     })
 }
