@@ -355,7 +355,7 @@ impl Resolver {
             (self.messages).brings(line, message, &received, sender.entries, position)?;
         if let Some(delivery) = delivery {
             let receiver = &mut self.tracks[ends.1.index()];
-            // What the leader of an earlier term sends is refused.
+            // The receiver refuses entries from the leader of an earlier term.
             let is_old = (1..receiver.hard_state.current_term.0).contains(&message.term);
             receiver.entries.bring(delivery, is_old);
         }

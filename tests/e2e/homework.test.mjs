@@ -70,7 +70,7 @@ walk("three students stop the commits, and the program grades them with 77 other
   await page.reload();
   await button(page, words.backToCard).click();
   await choose(page, "S4", words.pauseNode);
-  await reads(card(page), /The goal has held for [\d.]+ s of 5 s/);
+  await reads(card(page), /The goal must hold for 5 s\. So far: [\d.]+ s/);
   await reads(card(page), /Done!/);
   const links = [];
   for (const [student, item] of Object.entries(WAYS)) links.push(await handIn(page, student, item));

@@ -43,8 +43,8 @@ catalogue! {
         Open: "stored, not yet known to be committed",
             "guardada, aún no se sabe confirmada", "guardada, ainda não se sabe confirmada";
         Committed: "committed: it stays", "confirmada: se queda", "confirmada: fica";
-        OpensTerm: "a term begins (its leader's empty entry)",
-            "empieza un mandato (entrada vacía de su líder)", "começa um mandato (entrada vazia do seu líder)";
+        OpensTerm: "a term begins: each election starts a new one",
+            "empieza un mandato: cada elección abre uno", "começa um mandato: cada eleição abre um";
         Differs: "differs from the leader's entry", "difiere de la entrada del líder", "difere da entrada do líder";
         Replaces: "a committed entry was here, and is lost", "aquí había una entrada confirmada, y se perdió",
             "aqui havia uma entrada confirmada, e ela se perdeu";
