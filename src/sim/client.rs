@@ -96,6 +96,11 @@ impl Client {
         self.last_read.as_ref()
     }
 
+    /// `false` until its first operation.
+    pub const fn has_asked(&self) -> bool {
+        self.operations > 0
+    }
+
     /// Returns the number of the operation that waits for its answer.
     pub const fn current(&self) -> Option<u64> {
         self.current

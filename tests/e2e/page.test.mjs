@@ -111,6 +111,7 @@ walk("each client has a line, and neither a client nor a hint covers anything", 
   await fromMore(page, words.beginLoad);
   await stand(page, 2_000_000);
   await region(page, words.clients).getByRole("listitem").nth(2).waitFor();
+  await page.getByRole("img", { name: /^3 clients/ }).waitFor();
 
   await stand(page, 1_000_000, WRITE);
   await node(page, await newLeader(page)).click();

@@ -289,8 +289,9 @@ fn client(run: &Run) -> SceneClient {
             wait: explains.then(wait).flatten(),
         })
     });
+    let clients = (0..).map_while(|id| world.client(ClientId(id)));
     SceneClient {
-        clients: (0..).map_while(|id| world.client(ClientId(id))).count(),
+        clients: clients.filter(|client| client.has_asked()).count(),
         pending: world.tally().pending,
         newest,
     }

@@ -155,6 +155,7 @@ pub struct Lid {
 /// The clients, which share one seat.
 #[derive(Clone, PartialEq, Debug)]
 pub struct SceneClient {
+    /// Number of clients that have asked for something.
     pub clients: usize,
     /// Number of operations without an answer.
     pub pending: u64,
