@@ -301,6 +301,8 @@ impl CardView<'_> {
 
     fn buttons(&self) -> Html {
         let (reading, card, texts) = (&self.reading, self.reading.card(), self.texts);
+        let is_last = reading.place + 1 == reading.lesson.cards.len();
+        let hands_in_next = card.task.is_homework() && self.is_over() && is_last;
         let next = match self.lessons.state().next_stop(reading) {
             NextStop::DueQuestion | NextStop::Card(_) => texts.next(),
             NextStop::Lesson(..) => texts.next_lesson(),
@@ -311,8 +313,8 @@ impl CardView<'_> {
             Onward::Show => (texts.show_me(), "quiet"),
             Onward::Skip if matches!(card.task, Task::Look(_)) => (texts.skip_on(), ""),
             Onward::Skip => (texts.skip(), ""),
-            Onward::Next => (next, "primary"),
-            Onward::Leave => (next, ""),
+            Onward::Next if !hands_in_next => (next, "primary"),
+            Onward::Next | Onward::Leave => (next, ""),
         };
         let add = |is_shown: bool, class, name: &str, action| match is_shown {
             true => button(class, name, self.press(action)),
@@ -360,7 +362,7 @@ impl CardView<'_> {
                 texts.ask_in_lab(),
                 Lessons::ask_in_lab,
             ),
-            self.lessons.hand_in_form(reading, texts),
+            self.lessons.hand_in_form(reading, hands_in_next, texts),
         ])
     }
 }

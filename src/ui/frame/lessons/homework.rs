@@ -210,7 +210,12 @@ impl Lessons {
     }
 
     /// The form that hands the homework in, and its result. Empty for other cards.
-    pub(super) fn hand_in_form(&self, reading: &Reading, texts: LessonTexts) -> Html {
+    pub(super) fn hand_in_form(
+        &self,
+        reading: &Reading,
+        is_next: bool,
+        texts: LessonTexts,
+    ) -> Html {
         if !reading.card().task.is_homework() {
             return Html::default();
         }
@@ -240,7 +245,7 @@ impl Lessons {
                     <input name="student" required=true maxlength="100" autocomplete="name"
                         ~defaultValue={solved::last_name()} />
                 </label>
-                <button type="submit">{ texts.hand_in() }</button>
+                <button type="submit" class={classes!(is_next.then_some("primary"))}>{ texts.hand_in() }</button>
                 <div role="status">{ for status }if let Some(link) = link { { link_field(&link, texts.lang()) } }</div>
             </form>
         }
