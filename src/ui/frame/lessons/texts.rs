@@ -43,8 +43,8 @@ catalogue! {
         met: "Met:", "Cumplido:", "Cumprido:";
         unmet: "Not yet:", "Todavía no:", "Ainda não:";
         so_far(seconds: Decimal, whole: Span):
-            "The goal must hold for {1}. So far: {0} s", "El objetivo debe cumplirse durante {1}. Hasta ahora: {0} s",
-            "O objetivo tem de se cumprir por {1}. Até agora: {0} s";
+            "The goal must hold for {1}. So far: {0} s", "El objetivo debe durar {1}. Hasta ahora: {0} s",
+            "O objetivo tem de durar {1}. Até agora: {0} s";
         without(verbs: &str): "Without: {0}", "Sin: {0}", "Sem: {0}";
         only(verbs: &str): "Only with: {0}", "Solo con: {0}", "Só com: {0}";
         who_goes_on: "Somebody has already solved tasks of this homework in this browser. Who are you?",

@@ -87,8 +87,8 @@ catalogue! {
             "Esta tarefa não permite: {0}.";
         time_waits:
             "Time waits for you: act on the cluster, or press Play.",
-            "El tiempo te espera: actúa sobre el clúster o pulsa Reproducir.",
-            "O tempo espera por você: aja sobre o cluster ou pressione Reproduzir.";
+            "El tiempo espera: actúa o pulsa Reproducir.",
+            "O tempo espera: aja ou pressione Reproduzir.";
         lesson_goes_on:
             "The lesson's script goes on here: a server may crash by itself.",
             "El guion de la lección sigue aquí: un servidor puede caerse solo.",

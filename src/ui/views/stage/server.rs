@@ -218,7 +218,7 @@ impl ServerBrush<'_> {
         // The term stands lower, where the disc is narrower.
         let term = [texts.term(node.term), texts.short_term(node.term)]
             .into_iter()
-            .find(|it| width(it) < 1.75 * radius);
+            .find(|it| width(it) < 1.6 * radius);
         role.filter(|_| radius >= 26.0)
             .into_iter()
             .chain(term)
