@@ -158,8 +158,8 @@ walk("a run is repeated with 200 seeds, and the longest outage is watched", asyn
   const wanted = Number((await seed.getAttribute("title")).match(/\d+/)[0]);
   await seed.click();
   await eventually(async () => assert.equal((await state(page)).seed, wanted));
-  // The table is not measured again after a look at another tab.
-  await openTab(page, words.metrics);
+  // The table is not measured again when Details open again.
+  await button(page, "Close the details").click();
   await page.evaluate(() => (window.Worker = undefined));
   await openTab(page, words.seeds);
   await reads(row, new RegExp(longest.trim()));
