@@ -44,7 +44,7 @@ pub(crate) fn clients(props: &OperationListProps, now: Time, lang: Lang) -> Html
         <section class="clients" aria-label={texts.clients()}>
             <h2>
                 { texts.clients() }
-                if current.len() > LINES_MAX { <small>{ texts.more_clients(current.len() - LINES_MAX) }</small> }
+                if current.len() > LINES_MAX { <small>{ texts.active_clients(current.len()) }</small> }
             </h2>
             <ul>{ for current.iter().take(LINES_MAX).map(line) }</ul>
         </section>

@@ -18,7 +18,7 @@ catalogue! {
         read_leader: "from the leader", "del líder", "do líder";
         read_followers: "from followers", "de seguidores", "de seguidores";
         clients: "Clients", "Clientes", "Clientes";
-        more_clients(count: usize): "and {0} more", "y {0} más", "e mais {0}";
+        active_clients(count: usize): "{0} active", "{0} activos", "{0} ativos";
         waits(time: &str): "waits {0}", "espera {0}", "espera {0}";
         by(node: NodeId): "by {0}", "por {0}", "por {0}";
         client: "Client", "Cliente", "Cliente";
