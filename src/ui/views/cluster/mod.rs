@@ -77,7 +77,9 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         let (label, about, items) = match *subject {
             MenuSubject::Server(id) => {
                 let is_selected = props.selected == Some(Selection::Node(id));
-                (id.to_string(), None, menus.of_server(id, is_selected, &props.on_select))
+                let items = menus.of_server(id, is_selected, &props.on_select);
+                // The menu may cover the server's name.
+                (id.to_string(), (!items.is_empty()).then(|| id.to_string().into()), items)
             }
             MenuSubject::Link(one, other) => {
                 let label = format!("{} {one} – {other}", MenuText::Link.get(lang));
