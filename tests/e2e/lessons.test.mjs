@@ -72,6 +72,14 @@ walk("a first visit is a question: it is answered by clicking a server, and come
   await card(page).getByText(/^The server whose timer runs out first asks for votes/).waitFor();
 }, { init: watchWelcome, isFirstVisit: true });
 
+walk("only the servers that answer a question have a ring", async (page) => {
+  const rings = page.locator("[data-node].is-answer");
+  await openCard(page, "longest-log");
+  await counts(rings, 3);
+  await rings.first().click();
+  await counts(rings, 0);
+});
+
 walk("the address names the card for as long as it is shown", async (page) => {
   const names = (hash) => eventually(async () => assert.equal(new URL(page.url()).hash, hash));
   const address = "#lesson/first-election/votes-needed";

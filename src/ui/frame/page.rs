@@ -190,7 +190,7 @@ impl Page {
         html! {
             <Stage menus={self.menus()} run={(ByAddress::new(&self.run.config), self.still.0)}
                 selected={self.selecting.selected} on_select={&self.selecting.on_select}
-                has_card={!self.is_lesson && self.presented.is_none()}
+                has_card={!self.is_lesson && self.presented.is_none()} answers={self.lessons.answer_servers()}
                 draft={self.arrangement.cut.clone()} on_draft={&self.arrangement.on_cut} />
         }
     }

@@ -116,7 +116,6 @@ impl CardView<'_> {
         let class = classes!(
             "card",
             self.is_asking().then_some("asks"),
-            (self.is_asking() && !self.press_server().is_empty()).then_some("asks-for-server"),
             is_welcome.then_some("welcome")
         );
         html! {

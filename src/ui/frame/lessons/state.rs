@@ -13,6 +13,7 @@ use super::homework::HomeworkState;
 use super::progress::ReaderProgress;
 use super::reading::{Choice, Reading};
 use super::recap::Tile;
+use crate::raft::NodeSet;
 use crate::scenario::lesson::{AllowedVerbs, Part, Show};
 use crate::ui::session::Session;
 use crate::ui::session::act::Act;
@@ -163,6 +164,13 @@ impl Lessons {
         let is_covered = state.pending.is_some() || !state.homework.earlier_students.is_empty();
         let is_shown = self.session.is_card() && !is_covered;
         is_shown.then(|| state.reading.clone())?
+    }
+
+    /// The servers that answer the open question.
+    pub(crate) fn answer_servers(&self) -> NodeSet {
+        let card = self.shown_card().filter(|card| card.choice.is_none());
+        let answers = card.iter().flat_map(Reading::answers);
+        answers.filter_map(|answer| answer.node).collect()
     }
 
     fn answer_or_act(&self, act: Act) {

@@ -10,7 +10,7 @@ mod text;
 
 use yew::prelude::*;
 
-use crate::raft::NodeId;
+use crate::raft::{NodeId, NodeSet};
 use crate::sim::Config;
 use crate::timeline::BranchId;
 use crate::ui::session::act::Act;
@@ -37,6 +37,8 @@ pub(crate) struct StageProps {
     pub on_select: Callback<Option<Selection>>,
     /// `false` in a lesson and in a presentation. A message then has a menu in place of its card.
     pub has_card: bool,
+    /// The servers that answer a lesson's question.
+    pub answers: NodeSet,
     /// The groups of a cut while they are chosen.
     pub draft: Option<Grouping>,
     pub on_draft: Callback<Grouping>,
@@ -93,7 +95,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     });
     html! {
         <section class="stage" tabindex="-1" aria-label={StageText::Cluster.get(lang)}>
-            <StageCanvas session={menus.session.clone()} selected={props.selected}
+            <StageCanvas session={menus.session.clone()} selected={props.selected} answers={props.answers}
                 draft={props.draft.as_ref().map(Grouping::groups)} {on_press} />
             if let Some(menu) = menu { { menu } }
         </section>

@@ -75,6 +75,8 @@ pub(crate) enum Press {
 pub(crate) struct StageCanvasProps {
     pub session: Session,
     pub selected: Option<Selection>,
+    /// These servers get a ring.
+    pub answers: NodeSet,
     /// The groups of a partition while the reader chooses them. Servers can then be dragged.
     pub draft: Option<Vec<NodeSet>>,
     pub on_press: Callback<Press>,
@@ -201,8 +203,10 @@ fn button(button: &ServerButton, is_stop: bool, props: &StageCanvasProps, lang: 
         RoleView::Learner => Some("learner"),
         RoleView::Down | RoleView::Paused | RoleView::Outside => None,
     };
+    let is_answer = props.answers.contains(node.id);
+    let class = classes!("stage-server", is_answer.then_some("is-answer"));
     html! {
-        <button type="button" class="stage-server" data-node={node.id.number().to_string()} tabindex={if is_stop { "0" } else { "-1" }}
+        <button type="button" {class} data-node={node.id.number().to_string()} tabindex={if is_stop { "0" } else { "-1" }}
             aria-label={node_name(node, lang)} aria-description={format!("{} {keys}", button.details)}
             style={place(button.centre, 2.0 * button.radius, 2.0 * button.radius)}>
             <span data-term={glossary_term} />
