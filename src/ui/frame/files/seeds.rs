@@ -119,8 +119,8 @@ fn SeedsTable(SeedsTableProps { of }: &SeedsTableProps) -> Html {
     use_effect_with(of.clone(), {
         let results = results.setter();
         move |of| {
-            let is_open = of.finished.get().is_none();
-            let worker = is_open.then(|| SeedsWorker::start(of.clone(), results.clone()));
+            let must_run = of.finished.get().is_none();
+            let worker = must_run.then(|| SeedsWorker::start(of.clone(), results.clone()));
             results.set(match worker {
                 Some(None) => Err(()),
                 _ => Ok(of.finished.get().cloned()),

@@ -136,7 +136,7 @@ catalogue! {
 }
 
 impl TransportTexts {
-    /// The acts of the row of actions have a noun. The others are quoted as the list of events has them.
+    /// Names a common act with a noun, and quotes any other.
     fn noun(self, act: &Verb) -> String {
         let noun = match act {
             Verb::Operation {

@@ -70,8 +70,8 @@ impl SessionState {
             && near.is_some_and(|(branch, _)| branch == self.timeline.branch().id())
     }
 
-    /// The caption of the stop that was reached last. It may be untrue on another branch and after a branch's last
-    /// stop, where the lecturer has prepared nothing.
+    /// The caption of the stop that was reached last. Returns `None` on another branch and after the branch's last
+    /// stop, because the caption may be untrue there.
     pub(super) fn caption(&self) -> Option<&str> {
         let (branch, now) = (self.timeline.branch().id(), self.timeline.moment());
         let stops = &self.presenting.of.as_ref()?.stops;
