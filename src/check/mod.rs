@@ -17,6 +17,7 @@ mod mutants;
 mod node_map;
 mod property;
 mod snapshots;
+mod suspects;
 mod terms;
 mod unhealthy;
 
@@ -25,4 +26,5 @@ pub use linearizability::{ClientHistory, Linearizability, Misfit, NotLinearizabl
 pub use monitor::Monitor;
 pub use mutants::{Falls, falls};
 pub use property::{Property, Violation};
+pub use suspects::Suspects;
 pub use unhealthy::Unhealthy;

@@ -17,6 +17,7 @@ use crate::obstacle::Obstacle;
 use crate::timeline::Kind;
 use crate::ui::session::Session;
 use crate::ui::session::act::{Act, LectureAct};
+use crate::ui::session::names::ServerNames;
 use crate::ui::views::operations::form::use_operation_form;
 use crate::ui::widgets::dom;
 use crate::ui::widgets::hooks::{After, use_frames, use_loaded};
@@ -82,12 +83,14 @@ pub fn App(props: &AppProps) -> Html {
     html! {
         <ContextProvider<Lang> context={lang}>
             <ContextProvider<Callback<Act>> context={page.on_act.clone()}>
-                { page.header() }
-                { notice(&failure, &page.run, &on_act, page.texts()) }
-                { page.main() }
-                { page.transport() }
-                { page.sheet() }
-                { page.lessons.sheet(lang) }
+                <ContextProvider<ServerNames> context={session.names()}>
+                    { page.header() }
+                    { notice(&failure, &page.run, &on_act, page.texts()) }
+                    { page.main() }
+                    { page.transport() }
+                    { page.sheet() }
+                    { page.lessons.sheet(lang) }
+                </ContextProvider<ServerNames>>
             </ContextProvider<Callback<Act>>>
         </ContextProvider<Lang>>
     }

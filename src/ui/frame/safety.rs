@@ -11,16 +11,14 @@ use super::page::Page;
 use super::texts::ShellTexts;
 use super::wrong_rules::WrongRulesTexts;
 use crate::check::{Linearizability, Property, falls};
-use crate::raft::{Mutant, Policy, Span, Time};
+use crate::raft::{Mutant, Policy, Time};
 use crate::scenario::{Step, Verb};
 use crate::ui::session::Session;
 use crate::ui::session::act::Act;
+use crate::ui::session::live::HEADLINE_SPAN;
 use crate::ui::session::view::SafetyView;
 use crate::ui::widgets::hooks::{CLUSTER, focus};
 use crate::ui::widgets::popover::Dropdown;
-
-/// A violation is the headline for this long, and after that until the next event that matters.
-const HEADLINE_SPAN: Span = Span::from_millis(500);
 
 impl Page {
     /// A press lists the properties and the wrong rules.

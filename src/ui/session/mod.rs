@@ -3,6 +3,7 @@
 pub(crate) mod act;
 pub(crate) mod api;
 pub(crate) mod live;
+pub(crate) mod names;
 pub(crate) mod recorded;
 pub(crate) mod selection;
 pub(crate) mod view;

@@ -18,6 +18,7 @@ mod scene;
 mod speed_meter;
 mod standing;
 mod state;
+mod suspects;
 #[cfg(test)]
 mod tests;
 mod time;
@@ -29,6 +30,7 @@ use std::cell::{RefCell, RefMut};
 use std::rc::Rc;
 use std::sync::Arc;
 
+use crate::check::Suspects;
 use crate::obstacle::Obstacle;
 use crate::raft::{NodeId, Time};
 use crate::scenario::{self, Report, Run, Scenario, Verb};
@@ -39,6 +41,7 @@ use crate::why::{Subject, Why};
 
 use crate::ui::session::RunView;
 use crate::ui::session::act::{Act, LectureAct};
+use crate::ui::session::names::ServerNames;
 use crate::ui::session::view::{
     ComparisonView, EventLog, FlightView, Inspected, MetricsView, Scene, TimeView, View,
 };
@@ -49,6 +52,7 @@ use lecturing::LectureView;
 use presenting::Presenting;
 pub(crate) use state::AUTOMATIC;
 use state::{CardMode, SessionState};
+pub(crate) use suspects::HEADLINE_SPAN;
 
 /// A handle to the shown run. Clones share one session.
 #[derive(Clone)]
@@ -137,6 +141,14 @@ impl Session {
             has_last: state.last.is_some(),
             is_card: self.is_card(),
         }
+    }
+
+    pub(crate) fn names(&self) -> ServerNames {
+        ServerNames(self.state.borrow().recorded.clone())
+    }
+
+    pub(crate) fn suspects(&self) -> Suspects {
+        self.state.borrow().suspects()
     }
 
     /// Returns `true` while the run belongs to a lesson's card.

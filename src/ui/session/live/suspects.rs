@@ -1,0 +1,20 @@
+//! The servers and the entry that the stage and the table of logs mark as the place of a violation.
+
+use super::state::SessionState;
+use crate::check::Suspects;
+use crate::raft::Span;
+
+/// A violation is the headline for this long, and after that until the next event that matters.
+pub(crate) const HEADLINE_SPAN: Span = Span::from_millis(500);
+
+impl SessionState {
+    /// The marks last as long as the headline that explains them.
+    pub(super) fn suspects(&self) -> Suspects {
+        let run = self.timeline.run();
+        let first = run.monitor().violations().first();
+        let is_told = self.open_card().is_none();
+        first
+            .filter(|first| is_told && run.narration().at <= first.at + HEADLINE_SPAN)
+            .map_or_else(Suspects::default, |first| first.detail.suspects())
+    }
+}
