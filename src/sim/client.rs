@@ -62,6 +62,12 @@ impl OperationRecord {
     pub fn latency(&self) -> Option<Span> {
         Some(self.ended?.since(self.began?))
     }
+
+    /// Returns the time between request and answer, which includes the wait for the client's
+    /// earlier operations.
+    pub fn waited(&self) -> Option<Span> {
+        Some(self.ended?.since(self.asked))
+    }
 }
 
 /// Numbers of operations by outcome.

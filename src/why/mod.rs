@@ -7,6 +7,7 @@
 mod count;
 mod elections;
 mod entries;
+pub mod marks;
 mod messages;
 mod operations;
 mod relevant;
@@ -27,7 +28,7 @@ pub use operations::{
     NotTaken, OperationState, OperationWait, OperationWhy, TrueOutcome, Unknown, waiting,
 };
 pub(crate) use say::Say;
-pub use say::rule_sentence;
+pub use say::{Group, Rounded, rule_sentence};
 pub use trial::VoteForecast;
 pub use witness::{
     Campaign, Commit, Election, Late, Loss, OperationHistory, Outdated, Removal, RemovedBy,

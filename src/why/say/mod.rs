@@ -4,6 +4,7 @@
 mod elections;
 mod entries;
 mod messages;
+mod numbers;
 mod operations;
 mod rules;
 mod texts;
@@ -17,6 +18,7 @@ use crate::raft::{Configuration, NodeId, NodeSet, Rule, VoteRefusal};
 use super::count::{Count, Needs};
 use super::{Explanation, Why};
 
+pub use numbers::{Group, Rounded};
 use texts::SharedTexts;
 
 /// Says a value in a language.
