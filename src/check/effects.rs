@@ -139,6 +139,7 @@ mod tests {
                 session: Some((ClientId(0), sequence)),
                 opened: Time::ZERO,
                 stamp: Time::ZERO,
+                retry_of: None,
                 operation: Operation::Get { key: "x".into() },
             };
             let entry = Entry {

@@ -23,7 +23,8 @@ const TRIES: usize = 8;
 /// Runs the schedule of a seed to its end or its first violation.
 pub(super) fn run(hunt: &Hunt, seed: u64) -> Run {
     let mut random = Stream::new(seed, "hunt", 0);
-    let config = setting::config(&mut random, hunt);
+    let mut config = setting::config(&mut random, hunt);
+    config.raft.append_once = seed.is_multiple_of(2);
     let bias = Bias::new(&mut random);
     let calm = bias::end_of_faults(&mut random);
     let verbs = VerbSource::new(config.network);

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::raft::Time;
+use crate::raft::{LogIndex, Time};
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct ClientId(pub u32);
@@ -69,7 +69,16 @@ pub struct Command {
     pub opened: Time,
     /// The clock of the leader that appended the command.
     pub stamp: Time,
+    /// The index at which that leader already had the same request.
+    pub retry_of: Option<LogIndex>,
     pub operation: Operation,
+}
+
+impl Command {
+    /// `true` if both are the same operation of the same session.
+    pub fn is_same_request(&self, other: &Self) -> bool {
+        self.session.is_some() && (self.session, self.opened) == (other.session, other.opened)
+    }
 }
 
 /// Logs, messages and disks share one copy of each command.

@@ -98,25 +98,15 @@ impl Store {
                 duplicate: false,
             };
         };
-        let known = self.sessions.get(&client).filter(|it| self.is_open(it));
-        let is_open = match known {
-            Some(session) if session.opened >= command.opened => session.opened == command.opened,
-            _ => self.time <= command.opened + self.session_timeout,
-        };
-        if !is_open {
-            return Applied {
-                response: Err(SessionExpired { time: self.time }),
-                duplicate: true,
-            };
-        }
-        let seen = known.filter(|session| {
-            session.opened == command.opened
-                && sequence <= session.sequence
-                && !self.policy.has(Mutant::NoClientDedup)
-        });
-        let (duplicate, sequence, response) = match seen {
-            Some(session) => (true, session.sequence, session.response.clone()),
-            None => (false, sequence, self.execute(&command.operation)),
+        let (duplicate, sequence, response) = match self.session_that_saw(command) {
+            Ok(Some(session)) => (true, session.sequence, session.response.clone()),
+            Ok(None) => (false, sequence, self.execute(&command.operation)),
+            Err(expired) => {
+                return Applied {
+                    response: Err(expired),
+                    duplicate: true,
+                };
+            }
         };
         let session = ClientSession {
             opened: command.opened,
@@ -132,6 +122,35 @@ impl Store {
             response: Ok(response),
             duplicate,
         }
+    }
+
+    /// The answer to a retry, without applying it. `None` if the command would take effect.
+    pub fn recall(&self, command: &Command) -> Option<Result<Response, SessionExpired>> {
+        let session = self.session_that_saw(command).transpose()?;
+        Some(session.map(|session| session.response.clone()))
+    }
+
+    /// Returns `Ok(None)` for a new command.
+    fn session_that_saw(
+        &self,
+        command: &Command,
+    ) -> Result<Option<&ClientSession>, SessionExpired> {
+        let Some((client, sequence)) = command.session else {
+            return Ok(None);
+        };
+        let known = self.sessions.get(&client).filter(|it| self.is_open(it));
+        let is_open = match known {
+            Some(session) if session.opened >= command.opened => session.opened == command.opened,
+            _ => self.time <= command.opened + self.session_timeout,
+        };
+        if !is_open {
+            return Err(SessionExpired { time: self.time });
+        }
+        Ok(known.filter(|session| {
+            session.opened == command.opened
+                && sequence <= session.sequence
+                && !self.policy.has(Mutant::NoClientDedup)
+        }))
     }
 
     fn is_open(&self, session: &ClientSession) -> bool {
@@ -224,6 +243,7 @@ mod tests {
             session: Some((ClientId(0), sequence)),
             opened: Time::ZERO,
             stamp: Time::ZERO,
+            retry_of: None,
             operation: Operation::Put {
                 key: key.into(),
                 value: value.into(),
@@ -267,6 +287,7 @@ mod tests {
                     session: Some((ClientId(1), sequence)),
                     opened: Time::ZERO,
                     stamp: Time::ZERO,
+                    retry_of: None,
                     operation: Operation::Cas {
                         key: "x".into(),
                         expect: expect.into(),
@@ -288,6 +309,7 @@ mod tests {
             session: None,
             opened: Time::ZERO,
             stamp: Time::ZERO,
+            retry_of: None,
             operation: Operation::Delete { key: "x".into() },
         });
         assert_eq!(store.get("x"), None);

@@ -69,7 +69,7 @@ const INTEGER_MAX: u64 = i64::MAX as u64;
 
 /// The order here is the order in written files and in the form.
 #[rustfmt::skip]
-pub const SETTINGS: [Setting; 25] = [
+pub const SETTINGS: [Setting; 26] = [
     file("network", "latency", SettingKind::Range(|c| &mut c.network.latency)),
     file("network", "loss", SettingKind::Probability(|c| &mut c.network.loss)),
     file("network", "duplicate", SettingKind::Probability(|c| &mut c.network.duplicate)),
@@ -146,6 +146,11 @@ pub const SETTINGS: [Setting; 25] = [
         "A leader sends entries only when its own disk has them",
         "Un líder envía entradas solo cuando su propio disco las tiene",
         "Um líder envia entradas só quando o seu próprio disco as tem",
+    ]),
+    file("raft", "append_once", SettingKind::Switch(|c| &mut c.raft.append_once)).form(Group::Clients, [
+        "A leader does not append a request that its log already has",
+        "Un líder no añade una petición que su registro ya tiene",
+        "Um líder não acrescenta um pedido que o seu registro já tem",
     ]),
     file("raft", "mutant", SettingKind::Policy(|c| &mut c.raft.policy)),
     file("proxy", "reads", SettingKind::ReadFrom(|c| &mut c.proxy.reads)),

@@ -185,6 +185,9 @@ pub struct RaftConfig {
     pub snapshot_keeps: u64,
     /// `true` if a leader stores an entry before it sends it.
     pub write_before_send: bool,
+    /// `true` if a leader does not append a request that its log already has. The retry waits for
+    /// that entry instead.
+    pub append_once: bool,
     /// The rules of Raft that the nodes break on purpose.
     pub policy: Policy,
 }
@@ -217,6 +220,7 @@ impl Default for RaftConfig {
             snapshot_after: 0,
             snapshot_keeps: 0,
             write_before_send: false,
+            append_once: false,
             policy: Policy::CORRECT,
         }
     }

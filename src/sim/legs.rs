@@ -1,6 +1,6 @@
 //! Operations and answers on their way between clients, proxy and nodes.
 
-use crate::kv::Response;
+use crate::kv::{Response, SessionExpired};
 use crate::raft::{NodeId, Refusal, Time};
 
 use super::config::SpanRange;
@@ -39,6 +39,15 @@ pub enum OperationAnswer {
     ConnectionRefused,
     /// The node's process crashed and broke the connection.
     ConnectionReset,
+}
+
+impl From<Result<Response, SessionExpired>> for OperationAnswer {
+    fn from(result: Result<Response, SessionExpired>) -> Self {
+        match result {
+            Ok(response) => Self::Response(response),
+            Err(SessionExpired { time }) => Self::SessionExpired(time),
+        }
+    }
 }
 
 /// One hop of an operation or an answer. No leg is lost by chance.

@@ -26,6 +26,7 @@ mod queue;
 mod random;
 mod recording;
 mod replay;
+mod retries;
 mod server;
 mod servers;
 mod service;

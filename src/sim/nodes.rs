@@ -1,7 +1,7 @@
 //! The world around the nodes: it feeds inputs to each node and carries out the effects that the
 //! node returns.
 
-use crate::kv::{Applied, Operation, Response, SessionExpired, SharedCommand, Store};
+use crate::kv::{Applied, Operation, Response, SharedCommand, Store};
 use crate::raft::{
     Effect, Input, LogIndex, Message, NodeId, Output, Payload, Persistent, RequestId, Rule,
     Snapshot, Span, Time, Write, WriteSeq,
@@ -15,6 +15,7 @@ use super::event::{Happening, LossCause, MessageHead, SnapshotHead};
 use super::legs::OperationAnswer;
 use super::network::Flight;
 use super::queue::{QueuedEvent, Trigger};
+use super::retries::WaitingRetries;
 use super::server::{ArmedTimer, Power};
 use super::world::World;
 
@@ -102,6 +103,7 @@ impl World {
         };
         server.power = Power::Down(server.disk.crash(node.into_persistent(), disk_config));
         server.store = Store::default();
+        server.retries = WaitingRetries::default();
         server.paused = false;
         server.election_timer.disarm();
         server.heartbeat_timer.disarm();
@@ -261,7 +263,11 @@ impl World {
             Effect::ArmElectionTimer => self.arm_election_timer(id),
             Effect::DisarmElectionTimer => self.servers[id].election_timer.disarm(),
             Effect::ArmHeartbeatTimer => self.arm_heartbeat_timer(id),
-            Effect::DisarmHeartbeatTimer => self.servers[id].heartbeat_timer.disarm(),
+            Effect::DisarmHeartbeatTimer => {
+                self.servers[id].heartbeat_timer.disarm();
+                // Only a leader that steps down stops its heartbeats.
+                self.refuse_retries(id);
+            }
             Effect::Persist(_) | Effect::SaveState { .. } => {
                 unreachable!("the node hears of these")
             }
@@ -339,7 +345,7 @@ impl World {
         self.happenings().iter().all(taken)
     }
 
-    fn apply(&mut self, id: NodeId, index: LogIndex, request: Option<RequestId>) {
+    fn apply(&mut self, id: NodeId, index: LogIndex, mut request: Option<RequestId>) {
         let server = &mut self.servers[id];
         let Some(entry) = server.node().and_then(|node| node.log().get(index)) else {
             return;
@@ -348,6 +354,8 @@ impl World {
         let applied = match &entry.payload {
             Payload::Command(command) => {
                 let command = command.clone();
+                // Only the latest try gets the answer.
+                request = request.max(server.take_retry(&command));
                 Some(server.store.apply(&command))
             }
             Payload::Noop | Payload::Configuration(_) | Payload::Unknown | Payload::Recorded(_) => {
@@ -367,11 +375,7 @@ impl World {
             self.emit(Happening::SessionExpired { node: id, index });
         }
         if let Some(request) = request {
-            let answer = match response {
-                Ok(response) => OperationAnswer::Response(response),
-                Err(SessionExpired { time }) => OperationAnswer::SessionExpired(time),
-            };
-            self.answer(id, request, answer);
+            self.answer(id, request, response.into());
         }
     }
 

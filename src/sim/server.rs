@@ -14,6 +14,7 @@ use super::disk::Disk;
 use super::event::EventId;
 use super::queue::{QueuedEvent, Trigger};
 use super::random::Stream;
+use super::retries::WaitingRetries;
 
 /// Bytes of a snapshot in one message. The state of a handwritten scenario fits into one message; a
 /// load leaves enough for several, so that users see the transfer.
@@ -122,6 +123,7 @@ pub struct Server {
     pub(super) id: NodeId,
     pub(super) power: Power,
     pub(super) store: Store,
+    pub(super) retries: WaitingRetries,
     pub(super) paused: bool,
     /// Events kept until the server resumes. Some lie in the future, because the queue looks ahead.
     pub(super) held_events: Vec<QueuedEvent>,
@@ -149,6 +151,7 @@ impl Server {
         Self {
             id,
             store: Store::default(),
+            retries: WaitingRetries::default(),
             paused: false,
             held_events: Vec::new(),
             held_writes: Vec::new(),

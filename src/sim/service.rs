@@ -1,7 +1,6 @@
 //! The way of a client's operation: from the client through the proxy to a node, and back.
 
 use std::hash::Hash;
-use std::sync::Arc;
 
 use crate::kv::{ClientId, Command, Operation, Response};
 use crate::raft::{Input, NodeId, NodeSet, Refusal, RequestId, Time};
@@ -248,13 +247,14 @@ impl World {
             _ => {
                 let (client, sequence) = (record.client, record.sequence);
                 let operation = record.operation.clone();
-                let command = Arc::new(Command {
+                let command = Command {
                     session: Some((client, sequence)),
                     opened: self.clients.session_opened(client, self.now),
                     stamp: self.servers[node].clock.shows(self.now),
+                    retry_of: None,
                     operation,
-                });
-                self.input(node, Input::Propose { request, command });
+                };
+                self.propose(node, client, request, command);
             }
         }
     }

@@ -27,6 +27,7 @@ use super::network::{Flight, Network};
 use super::proxy::Proxy;
 use super::queue::{Queue, QueuedEvent, Trigger};
 use super::replay::Replay;
+use super::retries::Appends;
 use super::server::{Server, TimerDue};
 use super::servers::Servers;
 
@@ -51,6 +52,7 @@ pub struct World {
     pub(super) network: Network,
     pub(super) groups: Vec<NodeSet>,
     pub(super) clients: Clients,
+    pub(super) appends: Appends,
     pub(super) legs: Legs,
     pub(super) proxy: Proxy,
     pub(super) loads: Vec<Load>,
@@ -97,6 +99,7 @@ impl World {
             servers,
             groups: Vec::new(),
             clients: Clients::default(),
+            appends: Appends::default(),
             legs: Legs::new(seed),
             loads: Vec::new(),
             chaos: None,

@@ -13,6 +13,8 @@ use flotilla::sim::{
 };
 use proptest::prelude::*;
 
+mod retries;
+
 use super::given::{at_millis, file, run, s, watch};
 
 fn server(run: &Run, number: u8) -> &Server {
@@ -586,13 +588,14 @@ proptest! {
         seed in any::<u64>(),
         sync in 0..20u64,
         snapshots in (0..8u64, 0..8u64),
-        rules in 0..8u8,
+        rules in 0..16u8,
         script in proptest::collection::vec((0..300u64, actions()), 1..60),
     ) {
         let mut config = Config::default();
         config.disk.sync = SpanRange::from_millis(0, sync);
         (config.raft.snapshot_after, config.raft.snapshot_keeps) = snapshots;
         config.raft.write_before_send = rules & 4 > 0;
+        config.raft.append_once = rules & 8 > 0;
         (config.raft.pre_vote, config.raft.check_quorum) = (rules & 1 > 0, rules & 2 > 0);
         let mut run = Run::live(config, seed);
         let mut at = 0;

@@ -74,6 +74,7 @@ fn starting_entry(index: LogIndex, term: Term) -> Entry<SharedCommand> {
             session: None,
             opened: Time::ZERO,
             stamp: Time::ZERO,
+            retry_of: None,
             operation,
         })),
     }

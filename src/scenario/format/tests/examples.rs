@@ -60,6 +60,7 @@ fn every_key_of_the_tables_is_taken() {
         snapshot_after   = 100
         snapshot_keeps   = 20
         write_before_send = true
+        append_once      = true
         mutant           = ["forget-vote", "forget-term"]
         [disk]
         sync          = "1ms..2ms"
@@ -96,6 +97,7 @@ fn every_key_of_the_tables_is_taken() {
             snapshot_after: 100,
             snapshot_keeps: 20,
             write_before_send: true,
+            append_once: true,
             policy: Policy::from_iter([Mutant::ForgetVote, Mutant::ForgetTerm]),
         },
         disk: DiskConfig {
@@ -142,6 +144,7 @@ fn the_examples_of_the_tables_are_the_defaults() {
         snapshot_after   = 0
         snapshot_keeps   = 0
         write_before_send = false
+        append_once      = false
         [disk]
         sync          = "0ms"
         lose_unsynced = true
