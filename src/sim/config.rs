@@ -421,10 +421,14 @@ impl Config {
         own.map_or(self.proxy.latency, |distance| distance.latency)
     }
 
-    /// The default for new runs in the page. Its proxy is attentive; [`Config::default`] keeps the
-    /// simpler proxy of older scenarios.
+    /// The default for new runs in the page. Its proxy is attentive, and its leaders append each
+    /// request once; [`Config::default`] keeps the behaviour of older scenarios.
     pub fn fresh() -> Self {
         Self {
+            raft: RaftConfig {
+                append_once: true,
+                ..RaftConfig::default()
+            },
             proxy: ProxyConfig::default().attentive(),
             ..Self::default()
         }
