@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { inflateSync } from "node:zlib";
+import pngjs from "pngjs";
 import { walk } from "./harness.mjs";
 import {
   button, choose, counts, fromMenu, isMoment, moment, openTab, region, seek, stand, words, write,
@@ -20,15 +21,6 @@ until = "9s"
 at = "1s"
 crash = "leader"
 `;
-
-/** Whether ImageMagick is here, and reads SVG. */
-function hasMagick() {
-  try {
-    return /^\s*SVG /m.test(execFileSync("convert", ["-list", "format"], { encoding: "utf8" }));
-  } catch {
-    return false;
-  }
-}
 
 const form = (page) => page.getByRole("dialog", { name: words.pictures });
 
@@ -90,11 +82,11 @@ function count({ data }, colour) {
 /** Whether something shines through. */
 const isClear = ({ data }) => data.some((part, place) => place % 4 === 3 && part < 255);
 
-/** ImageMagick draws about as much in each colour as the browser does, which has other fonts and thinner lines. */
+/** librsvg draws about as much in each colour as the browser does, which has other fonts and thinner lines. */
 function isDrawnAlike({ content }, browser, colours) {
-  // It has no fonts of the page's.
-  const args = ["-font", "DejaVu-Sans", "svg:-", "-depth", "8", "rgba:-"];
-  const data = execFileSync("convert", args, { input: content, maxBuffer: 1 << 28, stdio: ["pipe", "pipe", "inherit"] });
+  const program = process.env.RSVG_CONVERT ?? "rsvg-convert";
+  const size = [`--width=${browser.width}`, `--height=${browser.height}`];
+  const { data } = pngjs.PNG.sync.read(execFileSync(program, size, { input: content, maxBuffer: 1 << 28 }));
   assert.equal(data.length, browser.data.length);
   for (const colour of colours) {
     const [here, there] = [count(browser, colour), count({ data }, colour)];
@@ -103,7 +95,6 @@ function isDrawnAlike({ content }, browser, colours) {
 }
 
 walk("a picture of each view is drawn alike by other programs", async (page) => {
-  const magick = hasMagick();
   await stand(page, 2_000_000, SCENARIO);
   await write(page, "x", "1");
   await stand(page, 2_300_000);
@@ -142,7 +133,7 @@ walk("a picture of each view is drawn alike by other programs", async (page) => 
     assert.doesNotMatch(content, /var\(|color-mix|<style|href|url\(["']?[^#]/);
     const browser = await drawn(page, svg);
     for (const colour of colours) assert(count(browser, colour) > 20, `${name} has nothing in rgb(${colour})`);
-    if (magick) isDrawnAlike(svg, browser, colours);
+    isDrawnAlike(svg, browser, colours);
     const [png] = await save(page, name, { ...PNG, ground: 1 });
     assert(!isClear(await drawn(page, png)), `${name} has holes in its white ground`);
   }

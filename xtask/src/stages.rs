@@ -31,7 +31,7 @@ impl Stage {
         match self {
             Self::Format => format(),
             Self::Lint => lint(),
-            Self::Native => run(command("cargo").args(["test", "--workspace"])),
+            Self::Native => native(),
             Self::Wasm => wasm(),
             Self::Build => crate::build(),
             Self::E2e => in_browsers(),
@@ -126,6 +126,14 @@ fn lint() -> Result<()> {
     ]))
 }
 
+fn native() -> Result<()> {
+    tools::other_languages()?;
+    run(command("cargo")
+        .args(["test", "--workspace"])
+        // A test that lacks a language fails, where plain `cargo test` would skip it.
+        .env("FLOTILLA_ALL_TESTS", "1"))
+}
+
 fn wasm() -> Result<()> {
     tools::wasm_target()?;
     tools::wasm_bindgen()?;
@@ -146,5 +154,6 @@ fn in_browsers() -> Result<()> {
         .current_dir(e2e())
         .env("CHROMIUM", tools::chromium()?)
         .env("FIREFOX", tools::firefox()?)
+        .env("RSVG_CONVERT", tools::rsvg_convert()?)
         .env("FLOTILLA", target_dir().join("debug/flotilla")))
 }

@@ -146,6 +146,19 @@ pub fn firefox() -> Result<PathBuf> {
     debian_program(&["firefox-esr", "firefox"], "firefox-esr")
 }
 
+/// A renderer of SVG that shares no code with the browsers.
+pub fn rsvg_convert() -> Result<PathBuf> {
+    debian_program(&["rsvg-convert"], "librsvg2-bin")
+}
+
+/// Installs the languages in which the manual offers its function for other people's Rafts.
+pub fn other_languages() -> Result<()> {
+    debian_program(&["go"], "golang-go")?;
+    debian_program(&["python3"], "python3")?;
+    debian_program(&["javac"], "default-jdk-headless")?;
+    Ok(())
+}
+
 /// The first of `names` that is installed. For root on Debian, installs `package` if there is none.
 fn debian_program(names: &[&str], package: &str) -> Result<PathBuf> {
     let look = || names.iter().find_map(|name| find(name));
