@@ -15,6 +15,7 @@ use crate::ui::widgets::text::Lang;
 
 /// The form's operations come from the run's first client, `c1`.
 const FORM_CLIENT: ClientId = ClientId(0);
+const VALUE_CHARS_MAX: usize = 4_096;
 
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum OperationKind {
@@ -46,8 +47,24 @@ fn fields([key, value]: &mut [String; 2], lang: Lang) -> Vec<FormField<'_>> {
     let texts = OperationsTexts::new(lang);
     vec![
         field("key", texts.key(), FormValue::Text(key, (1, 256))),
-        field("value", texts.value(), FormValue::Text(value, (0, 4_096))),
+        field(
+            "value",
+            texts.value(),
+            FormValue::Text(value, (0, VALUE_CHARS_MAX)),
+        ),
     ]
+}
+
+/// Counts up the number at the end of a value, so that two writes in a row differ: `1`, `2` and `red`, `red2`.
+fn next_value(value: &str) -> String {
+    let stem = value.trim_end_matches(|letter: char| letter.is_ascii_digit());
+    let digits = &value[stem.len()..];
+    let number = digits.parse::<u64>().map_or(2, |last| last.wrapping_add(1));
+    let next = format!("{stem}{number:0width$}", width = digits.len().min(20));
+    if next.chars().count() > VALUE_CHARS_MAX {
+        return number.to_string();
+    }
+    next
 }
 
 impl OperationForm {
@@ -65,10 +82,12 @@ impl OperationForm {
         let mut typed = self.typed.borrow().clone();
         let mut needed = fields(&mut typed, self.lang);
         needed.truncate(if kind == OperationKind::Write { 2 } else { 1 });
-        if FilledForm::find(".operation-form", self.lang)
-            .is_some_and(|form| !form.submitted().read(needed))
-        {
+        let form = FilledForm::find(".operation-form", self.lang).map(FilledForm::submitted);
+        if form.as_ref().is_some_and(|form| !form.read(needed)) {
             return;
+        }
+        if kind == OperationKind::Write {
+            self.offer(next_value(&typed[1]), form);
         }
         let [key, value] = typed.map(Into::into);
         let operation = match kind {
@@ -82,6 +101,17 @@ impl OperationForm {
             operation,
             node,
         }));
+    }
+
+    fn offer(&self, value: String, form: Option<FilledForm>) {
+        if let Some(input) = form.and_then(|form| form.input("value")) {
+            input.set_value(&value);
+            // After Enter in the field, typing replaces the offer.
+            if input.matches(":focus") == Ok(true) {
+                input.select();
+            }
+        }
+        self.typed.borrow_mut()[1] = value;
     }
 
     /// Renders the fields and the buttons. Submitting writes.
@@ -98,5 +128,21 @@ impl OperationForm {
             [rows].into_iter().chain(buttons).collect(),
             lang,
         )
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    use super::*;
+
+    #[test]
+    fn next_value_counts_up() {
+        let values = ["1", "99", "red", "v007", "", &"x".repeat(VALUE_CHARS_MAX)];
+        assert_eq!(
+            values.map(next_value),
+            ["2", "100", "red2", "v008", "2", "2"]
+        );
     }
 }
