@@ -1,4 +1,4 @@
-//! The selection, which ends when its subject leaves the run.
+//! The selection, which ends with its run, and on a branch that lacks its subject.
 
 use yew::prelude::*;
 
@@ -6,7 +6,6 @@ use crate::raft::NodeId;
 use crate::timeline::BranchId;
 use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
-use crate::ui::widgets::by_address::ByAddress;
 
 pub(crate) struct Selecting {
     pub(crate) selected: Option<Selection>,
@@ -23,13 +22,28 @@ impl Selecting {
 #[hook]
 pub(crate) fn use_selecting(session: &Session, branch: Option<BranchId>) -> Selecting {
     let selected = use_state_eq(|| None);
-    let on_select = use_callback(selected.setter(), |selection, selected| {
-        selected.set(selection)
+    let of_run = use_mut_ref(|| session.run_identity());
+    let on_select = use_callback((selected.setter(), session.clone()), {
+        let of_run = of_run.clone();
+        move |selection, (selected, session)| {
+            of_run.replace(session.run_identity());
+            selected.set(selection);
+        }
     });
     let on_node = use_callback(on_select.clone(), |node: Option<NodeId>, on_select| {
         on_select.emit(node.map(Selection::Node));
     });
-    use_of_run(session, branch, *selected, &on_select);
+    use_effect_with((session.run_identity(), branch), {
+        let (session, on_select, selected) = (session.clone(), on_select.clone(), *selected);
+        move |(run, _)| {
+            let is_other_run = of_run.replace(run.clone()) != *run;
+            // A card keeps its selection when it plays its run again.
+            let has_ended = |selection| is_other_run || is_missing(&session, selection);
+            if !session.is_card() && selected.is_some_and(has_ended) {
+                on_select.emit(None);
+            }
+        }
+    });
     use_effect_with(
         (session.run().recorded, on_node.clone()),
         |(run, on_node)| run.iter().for_each(|run| on_node.emit(run.first_suspect())),
@@ -41,35 +55,8 @@ pub(crate) fn use_selecting(session: &Session, branch: Option<BranchId>) -> Sele
     }
 }
 
-/// In another run, the same number means something else, so only a server stays selected. In another branch, a
-/// selection stays if its subject exists there.
-#[hook]
-fn use_of_run(
-    session: &Session,
-    branch: Option<BranchId>,
-    selected: Option<Selection>,
-    on_select: &Callback<Option<Selection>>,
-) {
-    let config = session.run().config;
-    let before = use_mut_ref(|| ByAddress::new(&config));
-    let (session, on_select) = (session.clone(), on_select.clone());
-    let of = (ByAddress::new(&config), branch);
-    use_effect_with(of, move |(config, _)| {
-        let is_other = before.replace(config.clone()) != *config;
-        // A card selects only things that exist.
-        if session.run().is_card {
-            return;
-        }
-        let is_gone = |selection: Selection| match selection.node() {
-            // A link's run may not yet have reached the moment at which the server joins.
-            Some(node) => {
-                let is_there = session.view().nodes.iter().any(|there| there.id == node);
-                is_other && session.time().under_way.is_none() && !is_there
-            }
-            None => is_other || session.why(selection.into()).is_none(),
-        };
-        if selected.is_some_and(is_gone) {
-            on_select.emit(None);
-        }
-    });
+/// `true` if the shown branch lacks the subject. A link's run may not yet have reached the moment at which its server
+/// joins.
+fn is_missing(session: &Session, selection: Selection) -> bool {
+    selection.node().is_none() && session.why(selection.into()).is_none()
 }

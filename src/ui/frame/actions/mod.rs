@@ -130,11 +130,8 @@ impl ActionsProps {
     fn crash_button(&self) -> Html {
         let texts = self.texts();
         let onclick = self.leader().map(|leader| {
-            let (id, on_select) = (leader.id, self.on_select.clone());
-            self.menus.on_act.reform(move |_| {
-                on_select.emit(Some(Selection::Node(id)));
-                Act::Do(Verb::Crash(id.into()))
-            })
+            let crash = Act::Do(Verb::Crash(leader.id.into()));
+            self.menus.on_act.reform(move |_| crash.clone())
         });
         let reason = onclick.is_none().then(|| texts.nobody_leads());
         let button = html! {

@@ -140,9 +140,11 @@ impl RunFiles {
     }
 
     fn go_to(&self, shared: Shared) {
-        self.on_select.emit(shared.selected);
+        let selected = shared.selected;
         self.leave_run();
         self.on_act.emit(Act::OpenLink(Rc::new(shared)));
+        // A selection belongs to the run in which it is made.
+        self.on_select.emit(selected);
     }
 
     /// Opens the link in the address bar, unless it is already open.

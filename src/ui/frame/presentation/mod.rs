@@ -11,12 +11,13 @@ use yew::prelude::*;
 
 pub(super) use prepare::DeletedStop;
 
-use super::details::OPERATIONS;
+use super::details::{INSPECTOR, OPERATIONS};
 use super::page::Page;
 use crate::scenario::LIVE_TITLE;
 use crate::timeline::share::Presentation;
 use crate::ui::session::Session;
 use crate::ui::session::act::Act;
+use crate::ui::session::selection::Selection;
 use crate::ui::widgets::dom;
 use crate::ui::widgets::hooks::{CLUSTER, focus};
 use texts::PresentationTexts;
@@ -57,6 +58,7 @@ pub(crate) fn fill_screen() {
 pub(crate) fn use_presented(
     session: &Session,
     on_act: &Callback<Act>,
+    on_select: &Callback<Option<Selection>>,
     is_lesson: bool,
 ) -> (Option<Rc<Presentation>>, Callback<bool>) {
     let presented = session
@@ -80,8 +82,12 @@ pub(crate) fn use_presented(
         }
     });
     let on_presented = use_callback(
-        (session.clone(), on_act.clone()),
-        |is_shown, (session, on_act)| {
+        (session.clone(), on_act.clone(), on_select.clone()),
+        |is_shown, (session, on_act, on_select)| {
+            // Only the inspector would tell an audience why something is marked.
+            if is_shown && of_run(session).panel != INSPECTOR {
+                on_select.emit(None);
+            }
             on_act.emit(show(session, is_shown));
         },
     );
