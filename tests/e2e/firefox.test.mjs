@@ -85,9 +85,6 @@ function everywhere(key, value) {
 
 test("in Firefox one writes, crashes the leader and restarts it, and nothing is lost", { timeout: TEST_TIMEOUT_MS }, async () => {
   await page.goto(site.url);
-  // The first visit begins with a lesson.
-  await found(words.notSure);
-  await press(words.justPlay);
   await press(/^Simulated time/);
   await (await field(words.speed)).focus();
   await page.keyboard.press("End");

@@ -6,7 +6,7 @@ import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import { isInSight } from "./layout.mjs";
 import {
-  alert, button, card, counts, drawn, dropFiles, focused, fromMenu, goes, hasFocus, isMoment, moment, newLeader,
+  alert, becomes, button, card, counts, drawn, dropFiles, focused, fromMenu, goes, hasFocus, isMoment, moment, newLeader,
   node, openCard, pick, reads, region, state, stateOf, words,
 } from "./user.mjs";
 
@@ -24,17 +24,28 @@ async function rightAnswer(page) {
   return right.innerText();
 }
 
-/** In the page: notes the first sentence, which a busy machine shows too briefly for a test to look at it. */
-function watchWelcome() {
-  const look = () => (window.wasWelcomed ||= document.body?.textContent.includes("Five servers. No leader yet."));
-  new MutationObserver(look).observe(document, { childList: true, subtree: true, characterData: true });
-}
+walk("a first visit shows the running lab, and an invitation that stays away once it is dismissed", async (page) => {
+  const invitation = page.locator(".invitation");
+  const leader = await newLeader(page);
+  await counts(card(page), 0);
+  for (const part of [invitation, button(page, words.write), region(page, words.logs)]) assert(await part.evaluate(isInSight));
+  const [above, stage] = [await invitation.boundingBox(), await region(page, words.cluster).boundingBox()];
+  assert(above.y + above.height <= stage.y, "the invitation covers nothing");
+  await node(page, leader).click();
+  await becomes(page, leader, "down");
+  await page.reload();
+  await button(page, words.dismiss).click();
+  await goes(invitation);
+  await page.reload();
+  await button(page, words.lessons).waitFor();
+  await counts(invitation, 0);
+}, { isFirstVisit: true, viewport: { width: 1366, height: 650 } });
 
-walk("a first visit is a question: it is answered by clicking a server, and comes back when it was missed", async (page) => {
+walk("the invitation leads to a question: it is answered by clicking a server, and comes back when it was missed", async (page) => {
   const begin = await page.evaluate(() => performance.timeOrigin);
+  await button(page, words.firstLesson).click();
   const ask = card(page).getByText(/^The server whose timer runs out first asks for votes/);
   await ask.waitFor();
-  assert(await page.evaluate(() => window.wasWelcomed), "the timers ran before the question");
   // Also at 200 % zoom.
   const usual = page.viewportSize();
   await page.setViewportSize({ width: 720, height: 450 });
@@ -54,6 +65,7 @@ walk("a first visit is a question: it is answered by clicking a server, and come
   // The lab goes on with the same run, and leads back. The question stays answered, also after a look at the next one.
   await button(page, words.openLab).click();
   await button(page, words.pause).waitFor();
+  await counts(page.locator(".invitation"), 0);
   await button(page, words.backToLesson).click();
   await reads(told(page), right === "S1" ? /^Right\./ : /^Not quite\./);
   await button(page, words.nextCard).click();
@@ -70,7 +82,7 @@ walk("a first visit is a question: it is answered by clicking a server, and come
   await button(page, /^Lessons/).click();
   await button(page, words.repeat).click();
   await card(page).getByText(/^The server whose timer runs out first asks for votes/).waitFor();
-}, { init: watchWelcome, isFirstVisit: true });
+}, { isFirstVisit: true });
 
 walk("only the servers that answer a question have a ring", async (page) => {
   const rings = page.locator("[data-node].is-answer");

@@ -76,7 +76,6 @@ async function walk() {
   const { page } = await open({ viewport: { width: 1200, height: 750 }, colorScheme: "light", isFirstVisit: true });
   await button(page, words.notSure).waitFor();
   await photograph(page, "walk-1-open");
-  await button(page, words.justPlay).click();
   await page.evaluate(() => window.flotilla.pause());
   await seek(page, 165_000);
   await photograph(page, "walk-2-votes");

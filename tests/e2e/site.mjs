@@ -60,7 +60,7 @@ export function launch() {
   return chromium.launch({ executablePath, args: CHROMIUM_FLAGS });
 }
 
-/** What the browser keeps of somebody who has been here before: they are not welcomed with a lesson. */
+/** What the browser keeps of somebody who has been here before: they are not invited to a lesson. */
 const visited = (url) => ({
   cookies: [],
   origins: [{ origin: new URL(url).origin, localStorage: [{ name: "flotilla-lessons", value: "" }] }],

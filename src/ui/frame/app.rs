@@ -20,7 +20,7 @@ use crate::ui::session::act::{Act, LectureAct};
 use crate::ui::session::names::ServerNames;
 use crate::ui::views::operations::form::use_operation_form;
 use crate::ui::widgets::dom;
-use crate::ui::widgets::hooks::{After, use_frames, use_loaded};
+use crate::ui::widgets::hooks::{After, use_document_event, use_frames, use_loaded};
 use crate::ui::widgets::text::Lang;
 
 #[derive(Properties, PartialEq)]
@@ -41,7 +41,8 @@ pub fn App(props: &AppProps) -> Html {
     let preferences = use_preferences();
     let lang = preferences.lang;
     let arrangement = use_arrangement(session, &view, is_lesson);
-    let (presented, on_presented) = use_presented(session, &on_act, is_lesson);
+    let (presented, on_presented) =
+        use_presented(session, &on_act, &selecting.on_select, is_lesson);
     let on_tab = &arrangement.details.on_tab;
     let files = use_files(session, &on_act, &selecting, on_tab, lang);
     let page = Rc::new(Page {
@@ -114,6 +115,10 @@ fn use_session(session: &Session) -> (Callback<Act>, u32, UseStateHandle<Option<
         }
     });
     use_frames(tick);
+    let attend = use_callback(session.clone(), |_, session| session.attend());
+    use_document_event("pointermove", attend.clone());
+    use_document_event("pointerdown", attend.clone());
+    use_document_event("keydown", attend);
     let acts = use_mut_ref(|| 0);
     let count = *acts.borrow();
     let on_act = {

@@ -39,6 +39,7 @@ impl Page {
                 } else {
                     { self.safety_badge() }
                 }
+                if !self.is_lesson && !self.run.is_trace { { self.lessons.invitation(self.lang) } }
                 <nav>
                     if is_phone && !self.is_lesson {
                         { undo_button(self.time.undo.as_ref(), self.time.redo.is_some(), &self.on_act, self.lang) }

@@ -51,5 +51,6 @@ fn call(session: &Session, name: &str, argument: &JsValue) -> Result<JsValue, Js
         _ => panic!("a fire drill: nothing is wrong"),
     };
     done.map_err(|why| Error::new(&why))?;
+    session.leave_to_script();
     Ok(JsValue::UNDEFINED)
 }

@@ -24,7 +24,7 @@ pub struct RunView {
     pub speed: Option<f64>,
     /// `true` while the automatic pace fast-forwards.
     pub hurries: bool,
-    /// The real speed, if the machine cannot reach `speed`.
+    /// The real speed, if the machine cannot reach the chosen `speed`.
     pub reached: Option<f64>,
     /// The current conditions, which may differ from `config`.
     pub network: NetworkConfig,

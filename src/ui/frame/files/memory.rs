@@ -87,7 +87,7 @@ pub(crate) fn note_panic() {
 
 /// Returns `true` if there is a run to continue: in the address, from the last visit, or in the
 /// editor.
-pub(crate) fn is_told_of_a_run() -> bool {
+fn is_told_of_a_run() -> bool {
     let left = [
         (StorageArea::Tab, RUN),
         (StorageArea::Tab, DRAFT),

@@ -37,7 +37,7 @@ use crate::ui::widgets::text::Lang;
 pub(crate) use links::{
     EXAMPLE_LOG, LESSON, RULE, address, fragment, is_return, show as show_in_address,
 };
-pub(crate) use memory::{is_told_of_a_run, note_panic, remember_speed};
+pub(crate) use memory::{note_panic, remember_speed};
 pub(crate) use note::{LINK_FIELD, link_field};
 pub(crate) use opening::choose_files;
 pub(crate) use source::is_same;

@@ -96,11 +96,7 @@ impl CardView<'_> {
 
     fn card(&self, headline: Html) -> Html {
         let (reading, card) = (&self.reading, self.reading.card());
-        let is_early = self.run.world().now() < reading.run.at.at;
-        let is_welcome =
-            self.lessons.state().is_welcome && is_early && self.lessons.session.is_playing();
         let (heading, mut sentences) = match &card.task {
-            _ if is_welcome => (heading("", self.texts.welcome().into()), Vec::new()),
             Task::Look(_) => (headline, vec![self.draw(&card.text)]),
             Task::Predict { ask, .. } if self.is_asking() => {
                 (heading("ask", self.draw(ask)), self.question())
@@ -113,11 +109,7 @@ impl CardView<'_> {
             sentences.pop_if(|_| self.is_phone && self.is_over() && reading.choice.is_some());
         let text = sentences.into_iter().flat_map(|it| [it, " ".into()]);
         let (room_above, room_below) = self.room();
-        let class = classes!(
-            "card",
-            self.is_asking().then_some("asks"),
-            is_welcome.then_some("welcome")
-        );
+        let class = classes!("card", self.is_asking().then_some("asks"));
         html! {
             <article {class} aria-label={reading.lesson.title.get(self.texts.lang()).to_owned()}>
                 <div class="words">
@@ -287,7 +279,8 @@ impl CardView<'_> {
         }
         if let Some((held, whole)) = self.run.goal_so_far().filter(|_| !self.is_over()) {
             let seconds = Decimal((held.0 / 100_000) as f64 / 10.0);
-            lines.push(line(false, "", texts.so_far(seconds, whole)));
+            // The counter changes too often to be read aloud.
+            lines.push(html! { <li aria-live="off">{ texts.so_far(seconds, whole) }</li> });
         }
         let names = |verbs: &[&'static str]| goal::list(verbs.iter().map(|verb| item(verb, lang)));
         match &reading.run.may {
@@ -351,9 +344,6 @@ impl CardView<'_> {
             ),
             add(is_task, "quiet", texts.restart(), |it, card| {
                 it.go(&card, card.place)
-            }),
-            add(reading.place > 0, "quiet", texts.back(), |it, card| {
-                it.go(&card, card.place - 1)
             }),
             add(
                 has_watched && !self.is_phone,

@@ -10,7 +10,7 @@ use crate::ui::widgets::button::button;
 use crate::ui::widgets::text::Lang;
 
 impl Lessons {
-    /// The lesson's title, and a dot for each of its cards.
+    /// The lesson's title, a dot for each of its cards, and the way back to the previous card.
     pub(crate) fn position(&self, lang: Lang) -> Html {
         let Some(card) = self.reading().filter(|_| self.state().pending.is_none()) else {
             return Html::default();
@@ -18,11 +18,18 @@ impl Lessons {
         let count = card.lesson.cards.len();
         let dot =
             |place| html! { <i class={classes!((place <= card.place).then_some("reached"))}></i> };
+        let (texts, from) = (LessonTexts::new(lang), card.clone());
+        let back = self.press(move |lessons| lessons.go(&from, from.place - 1));
         html! {
             <p class="lesson-position">
                 <strong>{ card.lesson.title.get(lang) }</strong>
                 <span class="dots" aria-hidden="true">{ for (0..count).map(dot) }</span>
-                <span class="card-place">{ LessonTexts::new(lang).place(card.place + 1, count) }</span>
+                <span class="card-place">{ texts.place(card.place + 1, count) }</span>
+                if card.place > 0 {
+                    <button type="button" class="quiet" aria-label={texts.back()} onclick={back}>
+                        { "‹" }<span class="if-wide">{ texts.back() }</span>
+                    </button>
+                }
             </p>
         }
     }
@@ -35,7 +42,7 @@ impl Lessons {
         let is_guided =
             is_open && open.is_none_or(|id| Part::Path.has(id) || shelf::find(id).is_none());
         let (done, next) = state.progress.in_part(Part::Path);
-        let to_path = next.filter(|&next| !is_guided && Some(next) != open).map(|next| {
+        let to_path = next.filter(|&next| !is_guided && !state.invites && Some(next) != open).map(|next| {
             let count = format!("{done}/{}", PATH.len());
             let name = format!("{} {count}: {}", texts.path(), texts.next_lesson());
             html! {
@@ -45,14 +52,6 @@ impl Lessons {
                 </button>
             }
         });
-        // Before the very first answer, the lab has a fresh cluster. Later it continues the card's run.
-        let (class, name, to_lab): (_, _, fn(&Self)) = match card {
-            None => ("", texts.play(), Self::open_lab),
-            Some(card) if (open, card.place, card.until) == (Some(shelf::first_id()), 0, None) => {
-                ("", texts.play(), Self::play_freely)
-            }
-            Some(_) => ("quiet", texts.lab(), Self::open_lab),
-        };
         let due = state.progress.due().count();
         html! {
             <>
@@ -67,7 +66,7 @@ impl Lessons {
                     { texts.lessons() }
                     if due > 0 { <span class="due">{ due }</span> }
                 </button>
-                if is_open { { button(class, name, self.press(to_lab)) } }
+                if is_open { { button("quiet", texts.lab(), self.press(Self::open_lab)) } }
             </>
         }
     }

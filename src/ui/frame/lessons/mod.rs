@@ -13,7 +13,7 @@
 //! | `card`, `chips`, `goal` | draw a card, the entries in its texts, and a goal in words |
 //! | `contents`, `search`, `recap` | draw the list of lessons, the results of a search, and a recap |
 //! | `header` | draws the lesson's place and buttons in the header |
-//! | `link` | links from the lab to a lesson |
+//! | `invitation`, `link` | lead from the lab to a lesson |
 
 mod card;
 mod chips;
@@ -21,6 +21,7 @@ mod contents;
 mod goal;
 mod header;
 mod homework;
+mod invitation;
 mod link;
 mod navigation;
 mod opening;

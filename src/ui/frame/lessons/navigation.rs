@@ -6,7 +6,6 @@ use super::progress::key;
 use super::reading::{Choice, Onward, Reading};
 use super::state::{LessonState, Lessons};
 use crate::scenario::lesson::{Card, Part};
-use crate::sim::Config;
 use crate::timeline::Timeline;
 use crate::ui::frame::files::show_in_address;
 use crate::ui::session::act::Act;
@@ -182,13 +181,13 @@ impl Lessons {
     /// Continues the run of the card in the lab.
     pub(super) fn open_lab(&self) {
         self.on_act.emit(Act::Play);
-        self.leave_card(Act::Free);
+        self.leave_card();
     }
 
     /// Opens the lab at the shown moment, and selects the card's subject, the last operation, or who leads.
     pub(super) fn ask_in_lab(&self, card: Reading) {
         self.on_act.emit(Act::Halt);
-        self.leave_card(Act::Free);
+        self.leave_card();
         let right = card.right.and_then(|right| card.answers()[right].node);
         let subject = right.map(Selection::Node).or(card.selection());
         let last = |timeline: &Timeline| Some(timeline.run().world().operations().last()?.number);
@@ -196,17 +195,12 @@ impl Lessons {
         (self.on_select).emit(subject.or(operation).or(Some(Selection::Leader)));
     }
 
-    pub(super) fn play_freely(&self) {
-        let config = Box::new(Config::fresh());
-        self.leave_card(Act::NewRun { config, seed: 1 });
-    }
-
-    fn leave_card(&self, act: Act) {
+    fn leave_card(&self) {
         self.stop_loading();
         // The pressed button disappears with the card.
         focus_from(".card, .page-head", &[CLUSTER]);
         show_in_address("");
-        self.on_act.emit(act);
+        self.on_act.emit(Act::Free);
     }
 
     /// Returns from the lab. Homework keeps the reader's steps, and an answered question stays answered.

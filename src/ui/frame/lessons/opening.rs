@@ -7,44 +7,27 @@ use std::sync::Arc;
 
 use yew::platform::spawn_local;
 
-use super::progress::{ReaderProgress, key};
+use super::progress::key;
 use super::reading::Reading;
 use super::shelf;
 use super::state::{Lessons, PendingLesson};
-use crate::raft::Time;
 use crate::scenario::lesson::{Task, deal};
 use crate::scenario::{Scenario, parse, write};
-use crate::ui::frame::files::{
-    LESSON, fragment, is_return, is_same, is_told_of_a_run, show_in_address,
-};
+use crate::ui::frame::files::{LESSON, fragment, is_return, is_same, show_in_address};
 use crate::ui::session::act::Act;
-use crate::ui::session::is_bare;
 use crate::ui::widgets::hooks::StorageArea;
 
 /// The storage key, before a lesson's id, of its last open card. For a custom lesson, its text follows the card's id on
 /// the next line.
 const LAST_CARD: &str = "flotilla-card-";
-/// The storage key with which pages without lessons marked a visit.
-const TOUR: &str = "flotilla-tour";
 
 impl Lessons {
-    /// Opens the first lesson on a first visit, unless the reader or a script uses the page before it has loaded.
-    pub(super) fn welcome(&self) {
-        let has_visited =
-            ReaderProgress::load().is_some() || StorageArea::Browser.recall(TOUR).is_some();
-        // A browser that stores nothing would be welcomed on every visit.
-        if !has_visited && !is_told_of_a_run() && ReaderProgress::default().store() {
-            self.open(shelf::first_id(), "");
-            self.change().is_welcome = true;
-        }
-    }
-
     /// Opens a lesson of the course at the card with this id. Without one, it opens the first card not yet seen.
     pub(super) fn open(&self, id: &str, card: &str) {
         let (lessons, id, card) = (self.clone(), id.to_owned(), card.to_owned());
         let mut state = self.change();
         (state.pending, state.sheet) = (Some(PendingLesson::Loading(id.clone())), None);
-        (state.is_repeating, state.is_welcome) = (false, false);
+        state.is_repeating = false;
         spawn_local(async move {
             let written = shelf::lesson(&id).await;
             if lessons.state().pending == Some(PendingLesson::Loading(id)) {
@@ -54,22 +37,12 @@ impl Lessons {
     }
 
     fn open_fetched(&self, written: Result<Arc<Scenario>, String>, card: &str) {
-        let is_welcome = self.state().is_welcome;
-        if is_welcome && !is_bare(&self.session.shared(None).branches) {
-            return self.open_lab();
-        }
         let card = match written.and_then(|written| self.read(written, card, None, false)) {
             Ok(card) => card,
             Err(why) => return self.fail(why),
         };
-        let opens_at = card.run.at.at;
         self.ask_for_student(&card, false);
         self.show_card(card);
-        if is_welcome {
-            self.change().is_welcome = true;
-            self.on_act.emit(Act::Seek(Time::ZERO));
-            self.on_act.emit(Act::PlayUntil(opens_at));
-        }
     }
 
     /// Opens the lesson of the shown run, which came from a file, a link or the last visit. If somebody has acted on the
@@ -153,6 +126,7 @@ impl Lessons {
 
     /// Makes this the open card, without touching the run.
     fn set_card(&self, card: &Reading) {
+        self.end_invitation();
         let mut last = card.card().id.clone();
         if card.is_custom {
             last = format!("{last}\n{}", write(&card.written));
@@ -163,7 +137,6 @@ impl Lessons {
         (state.answered).retain(|other| Arc::ptr_eq(&other.written, &card.written));
         state.reading = Some(card.clone());
         (state.pending, state.sheet, state.homework.hand_in) = (None, None, None);
-        state.is_welcome = false;
     }
 
     /// Abandons the lesson that is being fetched, or the error of one that failed.
@@ -196,15 +169,15 @@ impl Lessons {
         }
     }
 
-    /// Opens the card that the address names. Returns `false` if it names none.
-    pub(super) fn follow_address(&self) -> bool {
+    /// Opens the card that the address names, if it names one.
+    pub(super) fn follow_address(&self) {
         let (fragment, is_card) = (fragment(), self.session.is_card());
         if let Some(key) = fragment.strip_prefix(LESSON) {
             if !is_card || self.card_fragment() != fragment {
                 let (lesson, card) = key.split_once('/').unwrap_or((key, ""));
                 self.open(lesson, card);
             }
-            return true;
+            return;
         }
         // The browser's *Back* has left the lesson: the run from before it returns.
         if fragment.is_empty() {
@@ -215,7 +188,6 @@ impl Lessons {
                 (true, false) => self.open_lab(),
             }
         }
-        false
     }
 }
 

@@ -10,6 +10,7 @@ use yew::prelude::*;
 use super::card::{ONWARD, WORDS};
 use super::contents::ContentsState;
 use super::homework::HomeworkState;
+use super::invitation::is_newcomer;
 use super::progress::ReaderProgress;
 use super::reading::{Choice, Reading};
 use super::recap::Tile;
@@ -32,8 +33,8 @@ pub(super) struct LessonState {
     pub(super) follows_chapter: bool,
     /// *Next* leads to the next due question instead of the next card.
     pub(super) is_repeating: bool,
-    /// The first card of a first visit is open, and its timers run from the start.
-    pub(super) is_welcome: bool,
+    /// The lab invites the reader to the first lesson.
+    pub(super) invites: bool,
     pub(super) progress: ReaderProgress,
     pub(super) homework: HomeworkState,
     pub(super) sheet: Option<LessonSheet>,
@@ -75,7 +76,7 @@ impl PartialEq for Lessons {
     }
 }
 
-/// Opens the lesson that the address names, the first lesson on a first visit, and any lesson in a file or a link.
+/// Opens the lesson that the address names, and any lesson in a file or a link.
 /// Also returns the callback for the page's acts, which turns a click on a server into an answer.
 #[hook]
 pub(crate) fn use_lessons(
@@ -88,6 +89,7 @@ pub(crate) fn use_lessons(
         on_act: on_act.clone(),
         on_select: on_select.clone(),
         state: use_mut_ref(|| LessonState {
+            invites: is_newcomer(),
             progress: ReaderProgress::load().unwrap_or_default(),
             ..LessonState::default()
         }),
@@ -99,11 +101,9 @@ pub(crate) fn use_lessons(
         lessons.drop_stale_address();
     });
     use_effect_with(lessons.clone(), |lessons| {
-        if !lessons.follow_address() {
-            lessons.welcome();
-        }
+        lessons.follow_address();
         let lessons = lessons.clone();
-        let follow = move |_: &Event| _ = lessons.follow_address();
+        let follow = move |_: &Event| lessons.follow_address();
         let window = web_sys::window();
         let listener = window.map(|window| EventListener::new(&window, "hashchange", follow));
         move || drop(listener)

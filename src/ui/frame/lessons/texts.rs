@@ -10,7 +10,9 @@ catalogue! {
         lessons: "Lessons", "Lecciones", "Lições";
         lesson: "Lesson", "Lección", "Lição";
         due(count: usize): "{0} to repeat", "{0} por repetir", "{0} para repetir";
-        play: "Just let me play", "Solo quiero jugar", "Só quero brincar";
+        new_to_raft: "New to Raft?", "¿No conoces Raft?", "Não conhece o Raft?";
+        first_lesson: "Take the first lesson", "Haz la primera lección", "Faça a primeira lição";
+        dismiss: "No, thank you", "No, gracias", "Não, obrigado";
         lab: "Open the lab", "Abrir el laboratorio", "Abrir o laboratório";
         back_to_card: "Back to the lesson", "Volver a la lección", "Voltar à lição";
         place(place: usize, count: usize): "{0} of {1}", "{0} de {1}", "{0} de {1}";
@@ -18,7 +20,6 @@ catalogue! {
         failed: "This lesson could not be opened.", "No se pudo abrir esta lección.",
             "Não foi possível abrir esta lição.";
         press_server: "Press a server.", "Pulsa un servidor.", "Pressione um servidor.";
-        welcome: "Five servers. No leader yet.", "Cinco servidores. Aún no hay líder.", "Cinco servidores. Ainda sem líder.";
         yours: "Your answer:", "Tu respuesta:", "A sua resposta:";
         not_sure: "Not sure", "No lo sé", "Não sei";
         watch: "Now watch what happens.", "Ahora mira lo que pasa.", "Agora veja o que acontece.";

@@ -26,7 +26,11 @@ pub(crate) fn RemarkLine(props: &RemarkLineProps) -> Html {
     let expired = use_state_eq(|| None);
     let remark = props.remark.clone().filter(|_| *expired != props.remark);
     use_effect_with(remark.clone(), move |remark| {
-        let interval = remark.clone().map(|remark| {
+        // Nobody is there to read this remark when it appears.
+        let passing = remark
+            .clone()
+            .filter(|remark| **remark != Remark::LeftAlone);
+        let interval = passing.map(|remark| {
             Interval::new(SHOWN_MS, move || {
                 if !is_attended(".said") {
                     expired.set(Some(remark.clone()));
@@ -51,6 +55,7 @@ pub(crate) fn RemarkLine(props: &RemarkLineProps) -> Html {
                 { link(texts.old_future(), Act::Show(parent)) }
             </>
         },
+        Some(Remark::LeftAlone) => link(texts.go_on(), Act::Play),
         Some(Remark::NewRun | Remark::NewRunOfEquals) => link(texts.last_run(), Act::LastRun),
         _ => Html::default(),
     };

@@ -47,7 +47,7 @@ fn factor_text(speed: f64) -> String {
 /// The speed in a word or a number.
 pub(super) fn pace(run: &RunView, texts: TransportTexts) -> String {
     match (run.reached, run.speed) {
-        (Some(speed), _) => texts.only(&factor_text(speed)),
+        (Some(speed), _) => texts.only(&factor_text(speed_at(stop_of(speed)))),
         (None, Some(speed)) => format!("{} ×", factor_text(speed)),
         (None, None) if run.hurries => texts.fast().to_owned(),
         (None, None) => texts.slow().to_owned(),

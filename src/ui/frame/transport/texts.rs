@@ -93,6 +93,10 @@ catalogue! {
             "The lesson's script goes on here: a server may crash by itself.",
             "El guion de la lección sigue aquí: un servidor puede caerse solo.",
             "O roteiro da lição continua aqui: um servidor pode cair sozinho.";
+        left_alone:
+            "Paused after two minutes with nothing but heartbeats.",
+            "En pausa tras dos minutos con solo latidos.",
+            "Em pausa após dois minutos só com batimentos.";
         too_large:
             "This run has grown too large to go on: go back, or begin a new one.",
             "Esta ejecución es ya demasiado grande para seguir: vuelve atrás o empieza otra.",
@@ -187,6 +191,7 @@ impl TransportTexts {
             Remark::Forbidden(verb) => self.forbidden(item(verb, self.lang())),
             Remark::TimeWaits => self.time_waits().to_owned(),
             Remark::LessonGoesOn => self.lesson_goes_on().to_owned(),
+            Remark::LeftAlone => self.left_alone().to_owned(),
             Remark::TooLarge => self.too_large().to_owned(),
             Remark::Discarded(act) => self.discarded(&act.text(self.lang())),
             Remark::NewRun => self.new_run().to_owned(),

@@ -19,12 +19,16 @@ use crate::words::EventLine;
 
 impl SessionState {
     pub(crate) fn act(&mut self, act: Act) -> Result<(), Obstacle> {
-        self.remark = None;
+        let was_left_alone = self.remark.take().as_deref() == Some(&Remark::LeftAlone);
+        if was_left_alone && matches!(act, Act::Do(_) | Act::Click(_) | Act::AddServer) {
+            // The user never paused, and expects to see the effect.
+            self.play_on();
+        }
         self.tempo.forget();
         match act {
             Act::Play if self.is_before_a_stop() => self.turn_to_stop(false),
             Act::Play => self.play_on(),
-            Act::Halt => (self.playing, self.speed_meter) = (false, SpeedMeter::default()),
+            Act::Halt => self.halt(),
             Act::Speed(speed) => (self.speed, self.speed_meter) = (speed, SpeedMeter::default()),
             Act::NewRun { mut config, seed } => {
                 let clients = std::mem::take(&mut config.distances);

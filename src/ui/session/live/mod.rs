@@ -7,6 +7,7 @@ mod acting;
 mod comparing;
 mod deadline;
 mod flights;
+mod idle;
 mod inspecting;
 mod journey;
 mod last;
@@ -129,7 +130,8 @@ impl Session {
             playing: state.playing,
             speed: Some(state.speed).filter(|&speed| speed != AUTOMATIC),
             hurries: state.hurries && state.playing,
-            reached: state.speed_meter.short.filter(|_| state.playing),
+            reached: (state.speed_meter.short)
+                .filter(|_| state.playing && state.speed != AUTOMATIC),
             network: world.network(),
             under_load: world.under_load(),
             in_chaos: world.in_chaos(),
@@ -317,6 +319,16 @@ impl Session {
     /// A refused act leaves the run unchanged.
     pub fn act(&self, act: Act) -> Result<(), Obstacle> {
         self.touch().act(act)
+    }
+
+    /// Notes a sign of the user, such as a move of the pointer. Without any, an idle run stops.
+    pub(crate) fn attend(&self) {
+        self.state.borrow_mut().idle.seconds = 0.0;
+    }
+
+    /// Notes that a script plays the run, which then does not stop when it is idle.
+    pub(crate) fn leave_to_script(&self) {
+        self.state.borrow_mut().idle.is_scripted = true;
     }
 
     /// Lets `wall` seconds pass, at most 0.1. The page calls this in every frame, also while

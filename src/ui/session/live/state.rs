@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use super::comparing::Comparing;
 use super::deadline::Deadline;
+use super::idle::IdleWatch;
 use super::inspecting::Inspecting;
 use super::journey::{FRAME_MILLIS, PlayheadMove};
 use super::last::OtherRun;
@@ -37,8 +38,6 @@ const NEWS_SECONDS: f64 = 0.025;
 const QUIET_SECONDS: f64 = 0.1;
 /// The longest wall time that the user waits for a goal that must hold for a while.
 const GOAL_SECONDS: f64 = 6.0;
-/// The timers of a first visit run this many times more slowly, for about two seconds before the question.
-const WELCOME_SLOWDOWN: f64 = 5.0;
 /// Ticks between two looks at the clock.
 const PLAY_SLICE: usize = 32;
 
@@ -71,6 +70,7 @@ pub(super) struct SessionState {
     /// The branch and the end time of the last forward search that found nothing.
     pub(super) failed_search: Option<(BranchId, Time)>,
     pub(super) speed_meter: SpeedMeter,
+    pub(super) idle: IdleWatch,
     /// Wall seconds since playing last caused a render.
     pub(super) unrendered: f64,
     pub(super) remark: Option<ByAddress<Remark>>,
@@ -109,6 +109,7 @@ impl SessionState {
             journey: PlayheadMove::default(),
             failed_search: None,
             speed_meter: SpeedMeter::default(),
+            idle: IdleWatch::default(),
             unrendered: 0.0,
             remark: None,
             touched: true,
@@ -206,9 +207,11 @@ impl SessionState {
         }
         let refilled = self.watch.refill(&self.timeline);
         if !self.playing {
+            self.idle = IdleWatch::default();
             return touched || refilled;
         }
         self.play(wall);
+        self.stop_if_idle(wall);
         self.unrendered += wall;
         let wait = match self.watch.views.turns_due {
             0 => QUIET_SECONDS,
@@ -270,12 +273,11 @@ impl SessionState {
 
     /// The factor by which the automatic pace is slower while a card plays its answer.
     fn slowdown(&mut self) -> f64 {
-        let (run, moment) = (self.timeline.run(), self.timeline.moment());
-        match self.open_card().zip(self.stop) {
-            None => 1.0,
-            Some((card, _)) if moment < card.at => WELCOME_SLOWDOWN,
-            Some((_, stop)) => *(self.slowdown).get_or_insert_with(|| Tempo::slowdown(run, stop)),
-        }
+        let Some(stop) = self.stop.filter(|_| self.open_card().is_some()) else {
+            return 1.0;
+        };
+        let run = self.timeline.run();
+        *(self.slowdown).get_or_insert_with(|| Tempo::slowdown(run, stop))
     }
 
     /// Returns the minimum speed in simulated seconds per second. It shortens the wait while a goal
@@ -313,6 +315,11 @@ impl SessionState {
         if played == Played::TooLarge {
             self.stop_too_large();
         }
+    }
+
+    pub(super) fn halt(&mut self) {
+        self.playing = false;
+        self.speed_meter = SpeedMeter::default();
     }
 
     pub(super) fn stop_too_large(&mut self) {

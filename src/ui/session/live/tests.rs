@@ -385,3 +385,42 @@ fn the_lab_continues_with_the_authors_steps_after_a_task() {
     let steps = session.script().steps;
     assert_eq!((steps.len(), &steps[1]), (2, &scenario.steps[0]));
 }
+
+fn pass(session: &Session, seconds: u32) {
+    for _ in 0..seconds * 10 {
+        session.tick(0.1);
+    }
+}
+
+#[test]
+fn idle_run_stops_until_the_next_act() {
+    let session = Session::default();
+    session.run_until(Time(SECOND));
+    pass(&session, 100);
+    session.attend();
+    pass(&session, 119);
+    assert!(session.is_playing());
+    pass(&session, 2);
+    assert!(!session.is_playing());
+    assert_eq!(session.time().remark.as_deref(), Some(&Remark::LeftAlone));
+    session.act(Act::Click(NodeId::from_index(0))).unwrap();
+    assert!(session.is_playing());
+}
+
+#[test]
+fn scripted_presented_and_busy_runs_go_on() {
+    let [scripted, presented] = [(); 2].map(|()| Session::default());
+    scripted.leave_to_script();
+    let shown = crate::timeline::share::Presentation {
+        is_shown: true,
+        ..Default::default()
+    };
+    presented.act(Act::Present(Some(Rc::new(shown)))).unwrap();
+    let busy = at(1);
+    for session in [scripted, presented, busy] {
+        session.run_until(Time(SECOND));
+        session.act(Act::Play).unwrap();
+        pass(&session, 125);
+        assert!(session.is_playing());
+    }
+}

@@ -108,6 +108,8 @@ pub enum Remark {
     TimeWaits,
     /// The lab continues a lesson's run, whose script has steps left.
     LessonGoesOn,
+    /// Time has stopped, because nothing happened and nobody used the page.
+    LeftAlone,
     /// The run is too large to continue.
     TooLarge,
     /// The user discarded the branch that began with this act.

@@ -37,6 +37,10 @@ impl StorageArea {
         }
     }
 
+    pub(crate) fn is_available(self) -> bool {
+        self.storage().is_some()
+    }
+
     pub(crate) fn recall(self, name: &str) -> Option<String> {
         self.storage()?.get_item(name).ok()?
     }
