@@ -123,9 +123,9 @@ catalogue! {
             "tras {patience} más sin intervención, el clúster no atendió una lectura nueva, y nadie escribió",
             "após mais {patience} sem intervenção, o cluster não atendeu uma leitura nova, e ninguém escreveu";
         NotServedWithout(patience: Span, node: NodeId):
-            "left alone for {patience} more with only {node} down, the cluster did not serve a new write",
-            "tras {patience} más sin intervención y con solo {node} caído, el clúster no atendió una escritura nueva",
-            "após mais {patience} sem intervenção e com só {node} caído, o cluster não atendeu uma escrita nova";
+            "left alone for {patience} more after {node} crashed, the cluster did not serve a new write",
+            "tras {patience} más sin intervención desde la caída de {node}, el clúster no atendió una escritura nueva",
+            "após mais {patience} sem intervenção desde a queda de {node}, o cluster não atendeu uma escrita nova";
         SeveralLead(patience: Span, leaders: NodeSet):
             "left alone for {patience} more, several nodes led: {leaders}",
             "tras {patience} más sin intervención, lideraban varios nodos: {leaders}",
@@ -134,6 +134,10 @@ catalogue! {
             "left alone for {patience} more, {node} still goes by a joint configuration: a change of the members does not end",
             "tras {patience} más sin intervención, {node} aún sigue una configuración conjunta: un cambio de miembros no termina",
             "após mais {patience} sem intervenção, {node} ainda segue uma configuração conjunta: uma mudança de membros não termina";
+        ChangeWaits(patience: Span, leader: NodeId):
+            "left alone for {patience} more, a membership change that could go on still waits at {leader}",
+            "tras {patience} más sin intervención, un cambio de miembros que podría avanzar aún espera en {leader}",
+            "após mais {patience} sem intervenção, uma mudança de membros que poderia avançar ainda espera em {leader}";
         NotApplied(patience: Span, node: NodeId):
             "left alone for {patience} more, {node} has not applied a new write",
             "tras {patience} más sin intervención, {node} no ha aplicado una escritura nueva",
