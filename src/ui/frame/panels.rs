@@ -121,8 +121,8 @@ impl Page {
         };
         // The key discards the scroll position when the axis changes.
         html! {
-            <Logs {key} logs={ByAddress::new(&self.view.logs)} {axis} selected={self.selecting.selected}
-                on_select={&self.selecting.on_select} />
+            <Logs {key} logs={ByAddress::new(&self.view.logs)} {axis} suspects={self.session.suspects()}
+                selected={self.selecting.selected} on_select={&self.selecting.on_select} />
         }
     }
 

@@ -47,8 +47,11 @@ pub struct RunView {
 /// Returns `true` if the branches hold nothing of the user's, like the page's first run. Such a run
 /// never replaces a kept one.
 pub(crate) fn is_bare(branches: &[Scenario]) -> bool {
-    // Older versions of the page began with the default, whose proxy is not attentive.
-    let is_first = |config: &Config| [Config::fresh(), Config::default()].contains(config);
+    // Remembered runs began with an older proxy, or with leaders that append every retry.
+    let mut retrying = Config::fresh();
+    retrying.raft.append_once = false;
+    let firsts = [Config::fresh(), retrying, Config::default()];
+    let is_first = |config: &Config| firsts.contains(config);
     let bare =
         |branch: &Scenario| branch.is_live() && branch.steps.is_empty() && is_first(&branch.config);
     branches.iter().all(bare)

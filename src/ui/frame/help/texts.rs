@@ -60,21 +60,21 @@ catalogue! {
             "descartadas: um instantâneo guarda o estado até ali";
         leads: "the node leads", "el nodo es líder", "o nó lidera";
         is_down: "the node is down", "el nodo está caído", "o nó está caído";
-        log_ends:
-            "its log ends left of what is shown, at that index",
-            "su registro termina a la izquierda de lo que se ve, en ese índice",
-            "o seu registro termina à esquerda do que se vê, nesse índice";
-        commit: "commit index: up to here the node knows that it is committed",
-            "índice confirmado: hasta aquí el nodo sabe que está confirmado",
-            "índice confirmado: até aqui o nó sabe que está confirmado";
-        differs: "its term differs from the leader's, or from that of most nodes",
-            "su mandato difiere del que tiene el líder, o la mayoría de los nodos",
-            "o seu mandato difere do que tem o líder, ou a maioria dos nós";
-        next: "next index: what the leader sends it next", "siguiente índice: lo próximo que el líder le envía",
-            "próximo índice: o que o líder lhe envia a seguir";
-        matches: "match index: up to here the leader knows that it agrees",
-            "índice coincidente: hasta aquí el líder sabe que coinciden",
-            "índice coincidente: até aqui o líder sabe que coincidem";
+        log_ends: "its log ends at that index, before those in view",
+            "su registro termina en ese índice, antes de los que se ven",
+            "o seu registro termina nesse índice, antes dos que se veem";
+        commit: "commitIndex: the server knows that the entries up to here are committed",
+            "commitIndex: el servidor sabe que las entradas hasta aquí están confirmadas",
+            "commitIndex: o servidor sabe que as entradas até aqui estão confirmadas";
+        differs: "the logs have different terms at this index",
+            "los registros tienen mandatos distintos en este índice",
+            "os registros têm mandatos diferentes neste índice";
+        next: "nextIndex: the selected leader sends the server this entry next",
+            "nextIndex: el líder seleccionado envía esta entrada al servidor a continuación",
+            "nextIndex: o líder selecionado envia esta entrada ao servidor a seguir";
+        matches: "matchIndex: the selected leader knows that the logs agree up to here",
+            "matchIndex: el líder seleccionado sabe que los registros coinciden hasta aquí",
+            "matchIndex: o líder selecionado sabe que os registros coincidem até aqui";
         ribbon: "The ribbon", "La cinta", "A faixa";
         ribbon_hint:
             "Each server has a lane in the colour of its term: solid while it leads, thin while it asks for votes, empty while it is down. A blue wedge marks an act, a grey one a change of a server or the network, and a red line a violated property.",

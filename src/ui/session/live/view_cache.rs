@@ -6,7 +6,8 @@ use super::standing::{cuts, nodes, operations, own_conditions};
 use crate::check::Violation;
 use crate::scenario::Run;
 use crate::sim::{Happening, Server, World};
-use crate::ui::session::view::{LogView, SafetyView, StateView, View};
+use crate::ui::session::view::{LogView, ProgressView, SafetyView, StateView, View};
+use crate::why::marks;
 
 /// The logs, the states, the operations and the event log. They are slow to render.
 const TABLES: u8 = 4;
@@ -87,34 +88,43 @@ fn renew_safety(shown: &mut Rc<SafetyView>, run: &Run) {
 }
 
 fn renew_logs(shown: &mut Rc<[LogView]>, run: &Run) {
-    let world = run.world();
-    let leader = world.leader().and_then(|id| world.server(id)?.node());
-    let progress = |id| {
-        leader?
-            .progress(id)
-            .map(|it| (it.next_index(), it.match_index()))
-    };
+    let (world, witness) = (run.world(), run.witness());
     let logs = Vec::from_iter(world.servers().iter().map(|server| LogView {
         id: server.id(),
         down: !server.is_up(),
         leads: server.is_leader(),
         log: server.log().clone(),
         commit: server.commit_index(),
-        filled: super::scene::filled_index(server, run),
+        filled: marks::filled_index(world, witness, server),
         applied: server.last_applied(),
         durable: server.durable_index(),
-        progress: progress(server.id()),
+        differing: marks::differing(world, witness, server),
+        is_stranded: marks::is_stranded(world, server),
+        progress: progress(world, server),
     }));
     // By Log Matching, logs that end alike are equal. So no entries are compared.
     let outline = |of: &LogView| {
         let log = &of.log;
         let ends = (log.first_index(), log.last_index(), log.last_term());
         let marks = [of.commit, of.filled, of.applied, of.durable];
-        (of.id, of.down, of.leads, ends, marks, of.progress)
+        let role = (of.down, of.leads, of.is_stranded, of.progress.clone());
+        (of.id, role, ends, marks, of.differing.clone())
     };
     if !logs.iter().map(outline).eq(shown.iter().map(outline)) {
         *shown = logs.into();
     }
+}
+
+fn progress(world: &World, leader: &Server) -> Vec<ProgressView> {
+    let of = |other: &Server| {
+        let progress = leader.node()?.progress(other.id())?;
+        Some(ProgressView {
+            of: other.id(),
+            match_index: progress.match_index(),
+            next_index: progress.next_index(),
+        })
+    };
+    world.servers().iter().filter_map(of).collect()
 }
 
 fn renew_states(shown: &mut Rc<[StateView]>, world: &World) {

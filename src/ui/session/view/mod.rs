@@ -10,6 +10,7 @@ mod metrics;
 mod scene;
 mod time;
 
+use std::ops::Range;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -143,8 +144,20 @@ pub struct LogView {
     pub applied: LogIndex,
     /// The last index on the disk.
     pub durable: LogIndex,
-    /// The current leader's next and match index for this server.
-    pub progress: Option<(LogIndex, LogIndex)>,
+    /// The indices whose entries are neither the committed ones nor the leader's.
+    pub differing: Range<u64>,
+    /// `true` for a leader that cannot exchange messages with a majority.
+    pub is_stranded: bool,
+    /// Empty unless the server leads.
+    pub progress: Vec<ProgressView>,
+}
+
+/// A leader's beliefs about another server's log.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct ProgressView {
+    pub of: NodeId,
+    pub match_index: LogIndex,
+    pub next_index: LogIndex,
 }
 
 #[derive(Clone, PartialEq, Debug)]

@@ -11,36 +11,53 @@ use crate::ui::views::logs::texts::LogsTexts;
 use crate::ui::widgets::text::command_text;
 use crate::ui::widgets::theme::term_colour;
 
-/// A longer command gets smaller letters, and may take two lines.
+/// A longer command gets smaller letters, and takes two lines.
 const SHORT_CHARS: usize = 4;
 
-/// A chip with the entry's term.
+/// A chip with the term and `x=1`, for the legend.
 pub(crate) fn entry_mark(term: Term, state: EntryState) -> Html {
-    chip(term, state, term.to_string())
+    chip(term, state, ChipBody::Command("x=1".to_owned()))
 }
 
-/// An entry in the colour of its term: open while it is only stored, full once the server knows that it is committed.
-fn chip(term: Term, state: EntryState, text: String) -> Html {
-    let is_long = text.chars().count() > SHORT_CHARS;
+/// The part of a chip beside its term.
+enum ChipBody {
+    /// The no-op with which a leader opens its term. Its chip is pointed.
+    Noop,
+    /// An entry whose command is not known.
+    Nothing,
+    Command(String),
+}
+
+/// An entry as the stage draws it: open while it is only stored, full once the server knows that it is committed.
+fn chip(term: Term, state: EntryState, body: ChipBody) -> Html {
+    let (shape, command) = match body {
+        ChipBody::Noop => ("noop", Html::default()),
+        ChipBody::Nothing => ("bare", Html::default()),
+        ChipBody::Command(text) if text.chars().count() <= SHORT_CHARS => {
+            ("short", html! { <bdi>{ text }</bdi> })
+        }
+        ChipBody::Command(text) => ("long", two_lines(&text)),
+    };
     let class = classes!(
         "entry-mark",
-        is_long.then_some("long"),
+        shape,
         (!state.durable).then_some("volatile"),
         state.committed.then_some("committed"),
         state.applied.then_some("applied"),
     );
-    let style = term_colour(term).map(|colour| format!("--entry-term: var(--term-{colour})"));
-    // The value of a write tells entries apart, so its key gives way first.
-    let parts = text.split_once('=').filter(|_| is_long);
-    html! {
-        <bdi {class} {style} aria-hidden="true">
-            if let Some((key, value)) = parts {
-                <span>{ key }</span><span>{ format!("={value}") }</span>
-            } else {
-                { text.clone() }
-            }
-        </bdi>
-    }
+    let style = term_style(term);
+    html! { <span {class} {style} aria-hidden="true"><b>{ term.0 }</b>{ command }</span> }
+}
+
+fn term_style(term: Term) -> Option<String> {
+    term_colour(term).map(|colour| format!("--entry-term: var(--term-{colour})"))
+}
+
+/// The key stands above the value, so that neither pushes the other out.
+fn two_lines(command: &str) -> Html {
+    let key_end = command.find(['=', ' ']).map_or(command.len(), |at| at + 1);
+    let (key, value) = command.split_at(key_end);
+    html! { <bdi><span>{ key }</span><span>{ value }</span></bdi> }
 }
 
 pub(crate) fn entry_state(log: &LogView, index: LogIndex) -> EntryState {
@@ -91,38 +108,16 @@ pub(crate) fn nodes_text(nodes: NodeSet) -> String {
     texts.collect::<Vec<_>>().join(", ")
 }
 
-/// The marks of a server's commit index, and of the leader's match and next index for it: the sign, the name, and the
-/// term in the glossary.
-pub(crate) fn index_marks(texts: LogsTexts) -> [(&'static str, &'static str, &'static str); 3] {
-    [
-        ("▲", texts.commit(), "commit-index"),
-        ("●", texts.matches(), "match-index"),
-        ("▸", texts.next(), "next-index"),
-    ]
-}
-
-/// Renders those of the [`index_marks`] that are `true`.
-pub(crate) fn marks_html(marks: [bool; 3], texts: LogsTexts) -> Html {
-    let marks = index_marks(texts)
-        .into_iter()
-        .zip(marks)
-        .filter(|mark| mark.1);
-    html! {
-        for ((sign, name, term), _) in marks {
-            <span class={classes!("belief", term)} role="img" aria-label={name}>{ sign }</span>
-        }
-    }
-}
-
 /// A cell renders again only when these change.
 #[derive(Properties, PartialEq)]
 pub(crate) struct EntryCellProps {
     pub place: EntryPlace,
     pub entry: Option<Entry<SharedCommand>>,
     pub state: EntryState,
-    pub marks: [bool; 3],
-    /// `true` if the leader, or else most servers, have another term here.
+    /// `true` if the committed entry, or else the leader's, has another term.
     pub differs: bool,
+    /// `true` if a violation or another finding is about this entry.
+    pub is_suspect: bool,
     /// `true` if Tab reaches this entry.
     pub is_stop: bool,
     pub is_selected: bool,
@@ -132,12 +127,8 @@ pub(crate) struct EntryCellProps {
 #[component]
 pub(crate) fn EntryCell(props: &EntryCellProps) -> Html {
     let (place, state, texts) = (props.place, props.state, props.texts);
-    // Only cells with marks are positioned, since each positioned cell is a layer for the browser.
-    let class = props.marks.contains(&true).then_some("marked");
-    let marks = marks_html(props.marks, texts);
     let Some(entry) = &props.entry else {
-        // A missing entry gets no placeholder.
-        return html! { <td {class}>{ marks }</td> };
+        return html! { <td class={classes!(props.is_suspect.then_some("lacks"))}></td> };
     };
     let command = payload_text(entry);
     let what = match entry.payload {
@@ -148,26 +139,35 @@ pub(crate) fn EntryCell(props: &EntryCellProps) -> Html {
     if props.differs {
         said = format!("{said}, {}", texts.differs());
     }
-    let text = match entry.payload {
-        Payload::Noop | Payload::Unknown => entry.term.to_string(),
-        _ if crate::sim::is_starting_entry(place.1, entry) => entry.term.to_string(),
-        _ => command.replacen('←', "=", 1),
+    if props.is_suspect {
+        said = format!("{said}, {}", texts.suspect());
+    }
+    let body = match entry.payload {
+        Payload::Noop => ChipBody::Noop,
+        Payload::Unknown => ChipBody::Nothing,
+        _ if crate::sim::is_starting_entry(place.1, entry) => ChipBody::Nothing,
+        _ => ChipBody::Command(command.replacen('←', "=", 1)),
     };
+    let class = classes!(
+        "entry",
+        props.differs.then_some("differs"),
+        props.is_suspect.then_some("suspect"),
+    );
     // The text is too short to be read aloud: the title is the button's name.
     html! {
-        <td {class}>
-            { marks }
-            <button type="button" class="entry" title={said} tabindex={if props.is_stop { "0" } else { "-1" }}
+        <td>
+            <button type="button" {class} title={said} tabindex={if props.is_stop { "0" } else { "-1" }}
                 data-entry={name(place)} aria-pressed={props.is_selected.to_string()}>
-                { chip(entry.term, state, text) }
+                { chip(entry.term, state, body) }
             </button>
         </td>
     }
 }
 
-/// Stands in place of the entries that a snapshot covers.
-pub(crate) fn snapshot_mark(words: String) -> Html {
-    html! { <span class="snapshot-mark">{ words }</span> }
+/// The stage's lid, in the colour of the term of the snapshot's last entry.
+pub(crate) fn snapshot_mark(term: Term, words: String) -> Html {
+    let style = term_style(term);
+    html! { <span class="snapshot-mark" {style}>{ words }</span> }
 }
 
 #[cfg(test)]

@@ -1,7 +1,6 @@
 //! The texts of the table of logs.
 
 use crate::catalogue::catalogue;
-use crate::raft::NodeId;
 
 /// An entry's progress on one server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -14,9 +13,9 @@ pub(crate) struct EntryState {
 catalogue! {
     pub(crate) LogsTexts {
         title: "Logs", "Registros", "Registros";
-        node: "Node", "Nodo", "Nó";
-        full: "full: committed", "llena: confirmada", "cheia: confirmada";
-        about(node: NodeId): "Show the card of {0}", "Mostrar la ficha de {0}", "Mostrar o cartão de {0}";
+        node: "Server", "Servidor", "Servidor";
+        full: "filled = committed", "llena = confirmada", "cheia = confirmada";
+        about(name: &str): "Show the card of {0}", "Mostrar la ficha de {0}", "Mostrar o cartão de {0}";
         jump: "Jump to head", "Ir al final", "Ir para o fim";
         empty:
             "No entries yet. A new leader appends the first; each write appends one more.",
@@ -31,9 +30,8 @@ catalogue! {
         not_durable: ", not yet durable", ", aún no duradera", ", ainda não durável";
         committed: ", committed", ", confirmada", ", confirmada";
         applied: ", applied", ", aplicada", ", aplicada";
-        matches: "match", "coincide", "coincide";
-        next: "next", "siguiente", "próximo";
-        commit: "commit", "confirmado", "confirmado";
+        suspect: "part of the violation", "parte de la violación", "parte da violação";
+        stranded: "leader without a majority", "líder sin mayoría", "líder sem maioria";
         differs: "differs", "difiere", "difere";
         ends(index: u64): "its log ends at index {0}", "su registro termina en el índice {0}",
             "o seu registro termina no índice {0}";

@@ -7,6 +7,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::ui::session::names::{ServerNames, use_server_names};
 use crate::ui::session::view::StateView;
 use crate::ui::views::logs::entry::members_text;
 use crate::ui::views::state::texts::StateTexts;
@@ -20,6 +21,8 @@ use rows::{KeyValue, Standing, key_values, keys};
 const ROW: f64 = 28.0;
 /// Rows rendered beyond each end of the visible part.
 const SPARE: usize = 4;
+/// A value of this length fits the column of one server.
+const COLUMN_CHARS: usize = 6;
 /// A cell cuts longer values. A click shows them in full.
 const CELL_CHARS: usize = 64;
 
@@ -36,6 +39,7 @@ pub(crate) struct StateTableProps {
 #[component]
 pub(crate) fn StateTable(props: &StateTableProps) -> Html {
     let texts = StateTexts::new(use_lang());
+    let names = use_server_names();
     let keys = use_memo(props.states.clone(), |states| keys(states));
     let open = use_state_eq(|| None::<Rc<str>>);
     let scroll = use_scroll(Axis::Down, keys.len() as f64 * ROW, false);
@@ -52,6 +56,7 @@ pub(crate) fn StateTable(props: &StateTableProps) -> Html {
             &scroll,
             shown_open,
             &open.setter(),
+            &names,
             texts,
         ),
     };
@@ -72,6 +77,7 @@ fn table(
     scroll: &Scroll,
     open: Option<&Rc<str>>,
     set_open: &UseStateSetter<Option<Rc<str>>>,
+    names: &ServerNames,
     texts: StateTexts,
 ) -> Html {
     let shown = scroll.window(ROW, keys.len(), SPARE);
@@ -85,7 +91,7 @@ fn table(
             <thead>
                 <tr>
                     <th scope="col">{ texts.key() }</th>
-                    { for states.iter().map(|state| head(state, with_members, texts)) }
+                    { for states.iter().map(|state| head(state, names.of(state.id), with_members, texts)) }
                 </tr>
             </thead>
             <tbody>
@@ -98,7 +104,7 @@ fn table(
 }
 
 /// Renders a column's heading. `with_members` adds the server's configuration.
-fn head(state: &StateView, with_members: bool, texts: StateTexts) -> Html {
+fn head(state: &StateView, name: String, with_members: bool, texts: StateTexts) -> Html {
     let how = if state.down {
         texts.down().to_owned()
     } else {
@@ -106,7 +112,7 @@ fn head(state: &StateView, with_members: bool, texts: StateTexts) -> Html {
     };
     html! {
         <th scope="col" key={state.id.number()} class={classes!(state.down.then_some("down"))}>
-            { state.id.to_string() }{ " " }<br /><span class="sub" data-term="applied">{ how }</span>
+            { name }{ " " }<br /><span class="sub" data-term="applied">{ how }</span>
             if with_members {
                 <br /><span class="sub" data-term="configuration">
                     <span class="visually-hidden">{ texts.members() }{ " " }</span>
@@ -126,6 +132,7 @@ fn row(
 ) -> Html {
     let (set_open, then) = (set_open.clone(), (!open).then(|| key.clone()));
     let onclick = move |_| set_open.set(then.clone());
+    let values = key_values(states, key);
     html! {
         <tr key={key.to_string()}>
             <th scope="row">
@@ -134,12 +141,18 @@ fn row(
                     <bdi>{ &**key }</bdi>
                 </button>
             </th>
-            { for key_values(states, key).iter().map(|held| cell(held.as_ref(), texts)) }
+            { for values.chunk_by(share_a_cell).map(|equal| cell(equal[0].as_ref(), equal.len(), texts)) }
         </tr>
     }
 }
 
-fn cell(held: Option<&KeyValue>, texts: StateTexts) -> Html {
+/// Neighbours with the same long value show it once, across their columns.
+fn share_a_cell(one: &Option<KeyValue>, next: &Option<KeyValue>) -> bool {
+    let value = one.as_ref().and_then(|held| held.value.as_deref());
+    one == next && value.is_some_and(|value| value.chars().count() > COLUMN_CHARS)
+}
+
+fn cell(held: Option<&KeyValue>, columns: usize, texts: StateTexts) -> Html {
     let Some(held) = held else {
         return html! { <td class="down"></td> };
     };
@@ -149,7 +162,7 @@ fn cell(held: Option<&KeyValue>, texts: StateTexts) -> Html {
         Standing::Differs => (Some("differs"), texts.differs()),
     };
     html! {
-        <td class={classes!(class)} title={held.value.as_ref().map(ToString::to_string)}>
+        <td class={classes!(class)} colspan={(columns > 1).then(|| columns.to_string())} title={held.value.as_ref().map(ToString::to_string)}>
             if held.standing == Standing::Differs {
                 <span class="sign unequal" aria-hidden="true"></span>
             }

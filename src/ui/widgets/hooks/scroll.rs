@@ -58,6 +58,8 @@ pub(crate) struct Scroll {
     /// `true` while the table stays at its end as it grows.
     pub(crate) follows: bool,
     /// Scrolls to this many pixels from the start. `None` scrolls to the end and follows it.
+    pub(crate) show: Callback<Option<f64>>,
+    /// Like `show`, for a control that then disappears: the table takes the focus.
     pub(crate) go: Callback<Option<f64>>,
 }
 
@@ -133,16 +135,19 @@ pub(crate) fn use_scroll(axis: Axis, content: f64, may_follow: bool) -> Scroll {
         }
     });
     let (scrolled, set) = (node.clone(), set_offset.clone());
-    let go = Callback::from(move |pixels: Option<f64>| {
+    let show = Callback::from(move |pixels: Option<f64>| {
         let Some(element) = scrolled.cast::<Element>() else {
             return;
         };
-        // The control that leads there disappears, so the table takes the focus.
-        focus(&element);
         set.emit(pixels.map(|pixels| {
             axis.set_offset(&element, (pixels * unit) as i32);
             axis.offset(&element)
         }));
+    });
+    let scrolled = node.clone();
+    let go = show.reform(move |pixels| {
+        scrolled.cast::<Element>().inspect(focus);
+        pixels
     });
     Scroll {
         node,
@@ -151,6 +156,7 @@ pub(crate) fn use_scroll(axis: Axis, content: f64, may_follow: bool) -> Scroll {
         offset: offset.map_or(end, |offset| offset / unit),
         extent,
         follows,
+        show,
         go,
     }
 }
