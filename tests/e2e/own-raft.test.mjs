@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { walk } from "./harness.mjs";
-import { becomes, button, counts, dropFiles, fromHeader, fromMenu, newRun, node, reads, words } from "./user.mjs";
+import { button, counts, dropFiles, fromHeader, reads, words } from "./user.mjs";
 
 const example = await readFile(new URL("../traces/example.log", import.meta.url), "utf8");
 /** The example's lines, with servers that count from 0. Its first 14 lines have no mistake. */
@@ -16,26 +16,16 @@ walk("a student goes from the function to the line that caused the violation", a
   await page.getByText("The function that prints the log").click();
   await reads(page.locator("pre"), /^\/\/.*\nfunc \(rf \*Raft\) trace/);
   await page.getByRole("link", { name: "Try an example" }).click();
-  await reads(findings, /line 16\s+leader-completeness: S3, leader of term 2.*lost write: x=1/);
-  // The server of the finding is selected, also when one comes back to the log.
-  await button(page.locator(".caption"), "End the selection").click();
-  await newRun(page);
-  await fromMenu(page, words.lastRun);
-  await reads(page.locator(".caption"), /^Server S3/);
+  await reads(page.locator(".narration"), /^S3, leader of term 2/);
+  await reads(findings, /line 16\s+leader-completeness: Lost write: x=1/);
 
   const log = ["=== RUN   TestAgree", ...fine, "--- PASS: TestAgree", "=== RUN   TestRejoin", ...lines];
   await dropFiles(page, ["run.log", log.join("\n")]);
-  await reads(findings, /line 33\s+leader-completeness: S3 \(server 2\)/);
-  await becomes(page, "S3", "leader");
-  await reads(page.locator(".narration"), /S3 \(server 2\) becomes leader of term 2/);
+  await reads(page.locator(".narration"), /^Server 2, leader of term 2/);
   await button(page, "line 32").click();
-  await reads(findings, /First cause: S2 \(server 1\) votes for S3 \(server 2\), whose log is less up to date/);
-  await becomes(page, "S3", "candidate");
+  await reads(page.locator(".narration"), /^Server 1 votes for server 2, whose log is less up to date/);
 
   // Nothing offers to change the run.
-  await node(page, "S3").click();
-  await reads(page.locator(".caption"), /S3/);
-  await becomes(page, "S3", "candidate");
   await counts(page.getByRole("button", { name: /^(Write|Crash)/ }), 0);
   await counts(page.getByRole("alert").filter({ hasText: /./ }), 0);
 

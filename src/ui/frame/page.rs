@@ -24,7 +24,6 @@ use crate::scenario::lesson::{May, Show};
 use crate::timeline::Kinds;
 use crate::timeline::share::Presentation;
 use crate::ui::session::act::Act;
-use crate::ui::session::recorded::RecordedRun;
 use crate::ui::session::selection::Selection;
 use crate::ui::session::view::{MomentKey, RoleView, TimeView, UndoTarget, View};
 use crate::ui::session::{RunView, Session};
@@ -120,6 +119,7 @@ impl Page {
                     { if self.arrangement.shows_messages { self.diagram() } else { self.cluster() } }
                 </div>
                 if has_details && is_ready { <Details state={details.clone()} tabs={self.tabs()} /> }
+                if !has_details && !window.is_tight && is_ready { { self.log_lines() } }
                 if self.is_lesson {
                     { self.lesson_side() }
                 } else if !(has_details && window.is_tight) {
@@ -144,6 +144,9 @@ impl Page {
         if self.arrangement.cut.is_some() {
             return html! { <p class="narration" role="status">{ ActionTexts::new(self.lang).where_to_cut() }</p> };
         }
+        if let Some(finding) = self.verdict().and_then(|verdict| verdict.headline()) {
+            return finding;
+        }
         let (narration, violation) = (&self.view.narration, self.fresh_violation());
         let class = classes!("narration", violation.is_some().then_some("bad"));
         let act = match (&violation, narration.event) {
@@ -152,7 +155,7 @@ impl Page {
             (None, event) => Act::SeekEvent(event),
         };
         let sentence = narration.line.say(self.lang);
-        let with_names = |run: &RecordedRun| run.trace().with_ids_and_names(&sentence, self.lang);
+        let with_names = |_| self.session.names().in_sentence(&sentence, self.lang);
         let plain = violation
             .map(|harm| text::sentence(harm.detail))
             .or_else(|| self.run.recorded.as_ref().map(with_names));

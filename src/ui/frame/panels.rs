@@ -10,6 +10,7 @@ use super::details::{
 use super::files::texts::{EditorTexts, SeedsTexts};
 use super::page::Page;
 use super::presentation::texts::PresentationTexts;
+use super::recorded::RecordedTexts;
 use crate::raft::NodeId;
 use crate::ui::session::act::Act;
 use crate::ui::session::selection::Selection;
@@ -52,6 +53,9 @@ impl Page {
         let mut tabs: Vec<Tab> = asked.into_iter().flatten().collect();
         if self.session.comparison().is_some() {
             tabs.push(self.tab(COMPARISON, branches.comparison(), Self::comparison));
+        }
+        if self.run.is_trace {
+            tabs.push(self.tab("lines", RecordedTexts::new(lang).lines(), Self::log_lines));
         }
         if self.arrangement.window.is_tight {
             tabs.extend(self.table_tabs());

@@ -44,10 +44,6 @@ pub(crate) fn use_selecting(session: &Session, branch: Option<BranchId>) -> Sele
             }
         }
     });
-    use_effect_with(
-        (session.run().recorded, on_node.clone()),
-        |(run, on_node)| run.iter().for_each(|run| on_node.emit(run.first_suspect())),
-    );
     Selecting {
         selected: *selected,
         on_select,

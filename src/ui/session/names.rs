@@ -19,12 +19,33 @@ impl ServerNames {
         own.map_or_else(|| id.to_string(), |(_, name)| name.to_owned())
     }
 
-    /// Replaces each id in a sentence, such as `S3` by `server 2`.
-    pub(crate) fn in_sentence(&self, sentence: &str, lang: Lang) -> String {
-        match &self.0 {
-            Some(run) => run.trace().with_names(sentence, lang),
-            None => sentence.to_owned(),
+    /// Replaces each id in a sentence, such as `S3` by `server 2`. Commands between backticks stay as they are.
+    pub(crate) fn in_sentence(&self, text: &str, lang: Lang) -> String {
+        let Some(run) = &self.0 else {
+            return text.to_owned();
+        };
+        // A phrase without a full stop may stand within a sentence, so it gets no capital.
+        let mut begins_sentence = text.ends_with('.');
+        let (mut renamed, mut is_command) = (String::new(), false);
+        for word in text.split_inclusive([' ', '`']) {
+            let new = if is_command {
+                word.to_owned()
+            } else {
+                run.trace().with_names(word, lang)
+            };
+            // A name keeps its case. Only the word for "server" is followed by a space.
+            let is_numbered = new.trim_end().contains(' ') && word.starts_with('S');
+            match new
+                .strip_prefix('s')
+                .filter(|_| begins_sentence && is_numbered)
+            {
+                Some(rest) => renamed.extend(["S", rest]),
+                None => renamed += &new,
+            }
+            is_command ^= word.ends_with('`');
+            begins_sentence = word.ends_with(". ");
         }
+        renamed
     }
 }
 

@@ -12,28 +12,21 @@ use super::note::FileNote;
 use crate::scenario::{Advance, Run};
 use crate::trace::{self, FileError, Split, Trace, Verdict};
 use crate::ui::session::act::Act;
-use crate::ui::session::recorded::{CheckedLog, RecordedRun};
+use crate::ui::session::recorded::{CheckedLog, CheckedRun, LogFile, RecordedRun, file_names};
 use crate::ui::widgets::fetch;
 
 /// The share of the progress bar for reading; the rest is for the checks.
 const READING: f64 = 0.75;
 const EXAMPLE: &str = "example.log";
 
-/// The names and texts of the files of one cluster.
-#[derive(Default)]
-pub(super) struct LogFiles {
-    pub(super) names: Vec<String>,
-    pub(super) texts: Vec<String>,
-}
-
 impl RunFiles {
     async fn check(
         &self,
-        log: &LogFiles,
+        log: &Rc<[LogFile]>,
         split: Split,
         job: &Rc<Job>,
     ) -> Result<CheckedLog, Vec<FileError>> {
-        let texts: Vec<&str> = log.texts.iter().map(String::as_str).collect();
+        let texts: Vec<&str> = log.iter().map(|file| file.text.as_str()).collect();
         let file = trace::read_with_pauses(&texts, split, async |done| {
             self.pause(job, READING * done).await
         })
@@ -51,10 +44,10 @@ impl RunFiles {
                 }
             }
             let verdict = Verdict::of(&trace, &run);
-            runs.push((trace, verdict));
+            runs.push(CheckedRun::new(trace, verdict));
         }
         Ok(CheckedLog {
-            files: log.names.clone(),
+            files: log.clone(),
             runs,
             remarks: file.remarks,
             on_same_cluster: Callback::noop(),
@@ -64,11 +57,11 @@ impl RunFiles {
     /// Opens the worst run in the files. `chosen` is the number of chosen files, if these are not all.
     pub(super) fn check_log(
         self: &Rc<Self>,
-        log: Rc<LogFiles>,
+        log: Rc<[LogFile]>,
         split: Split,
         chosen: Option<usize>,
     ) {
-        let name = log.names.join(", ");
+        let name = file_names(&log);
         let (files, job) = (self.clone(), self.start_job(JobKind::Check, name.clone()));
         spawn_local(async move {
             let checked = files.check(&log, split, &job).await;
@@ -77,27 +70,23 @@ impl RunFiles {
                 Ok(checked) => checked,
                 Err(errors) => {
                     let named = errors.into_iter().map(|(file, mut error)| {
-                        if log.names.len() > 1 {
-                            error.message = format!("{}: {}", log.names[file], error.message);
+                        if log.len() > 1 {
+                            error.message = format!("{}: {}", log[file].name, error.message);
                         }
                         error
                     });
                     return files.say(FileNote::errors(named.collect()).among(chosen));
                 }
             };
-            // The texts are large, so they stay only if the page can ask for them.
-            if checked.runs.iter().any(|(trace, _)| trace.starts_anew()) {
-                let files = files.clone();
-                checked.on_same_cluster =
-                    Callback::from(move |()| files.check_log(log.clone(), Split::AtTests, None));
-            }
+            let again = files.clone();
+            checked.on_same_cluster =
+                Callback::from(move |()| again.check_log(log.clone(), Split::AtTests, None));
             files.leave_run();
             if chosen.is_some() {
                 files.say(FileNote::opened(name).among(chosen));
             }
-            let place = checked.worst_first().next().unwrap_or_default();
-            let log = Rc::new(checked);
-            (files.on_act).emit(Act::OpenTrace(RecordedRun { log, place }));
+            let worst = checked.worst_first()[0];
+            (files.on_act).emit(Act::OpenTrace(RecordedRun::new(Rc::new(checked), worst)));
         });
     }
 
@@ -107,8 +96,8 @@ impl RunFiles {
         show("");
         match text {
             Ok(text) => {
-                let (names, texts) = (vec![EXAMPLE.to_owned()], vec![text]);
-                self.check_log(Rc::new(LogFiles { names, texts }), Split::AtTests, None);
+                let file = LogFile::new(EXAMPLE.to_owned(), text);
+                self.check_log(Rc::new([file]), Split::AtTests, None);
             }
             Err(why) => self.say(FileNote::unfetched(why)),
         }

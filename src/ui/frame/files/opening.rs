@@ -9,7 +9,6 @@ use web_sys::{DragEvent, File, FileList, HtmlElement, HtmlInputElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use super::checking::LogFiles;
 use super::job::JobKind;
 use super::note::{FileNote, NoteKind};
 use super::texts::RunTexts;
@@ -19,6 +18,7 @@ use crate::timeline::share::Lecture;
 use crate::trace::{self, MAX_TRACE_BYTES, Split};
 use crate::ui::frame::details::PRESENTATION;
 use crate::ui::session::act::Act;
+use crate::ui::session::recorded::LogFile;
 use crate::ui::widgets::dom;
 
 const FILE_INPUT: &str = "open-files";
@@ -136,7 +136,7 @@ impl RunFiles {
     async fn read(self: &Rc<Self>, chosen: &[File]) -> Result<(), FileNote> {
         let unless_all = |read: usize| (read < chosen.len()).then_some(chosen.len());
         let too_large = FileNote::new(NoteKind::Problem, RunTexts::too_large);
-        let (mut log, mut size) = (LogFiles::default(), 0.0);
+        let (mut log, mut size) = (Vec::new(), 0.0);
         for file in chosen {
             let name = file.name();
             size += file.size();
@@ -145,7 +145,7 @@ impl RunFiles {
             }
             let Ok(bytes) = JsFuture::from(file.array_buffer()).await else {
                 return Err(FileNote::new(NoteKind::Problem, RunTexts::unreadable)
-                    .among(unless_all(log.texts.len() + 1)));
+                    .among(unless_all(log.len() + 1)));
             };
             let bytes = Uint8Array::new(&bytes).to_vec();
             let start = bytes[..bytes.len().min(MAX_FILE_BYTES)].to_vec();
@@ -158,9 +158,8 @@ impl RunFiles {
                 }])
             })?;
             if is_trace(&name, &text) {
-                log.names.push(name);
-                log.texts.push(text);
-            } else if !log.texts.is_empty() {
+                log.push(LogFile::new(name, text));
+            } else if !log.is_empty() {
                 break;
             } else if text.len() > MAX_FILE_BYTES {
                 return Err(too_large.among(unless_all(1)));
@@ -169,8 +168,8 @@ impl RunFiles {
                 return Ok(());
             }
         }
-        let chosen = unless_all(log.texts.len());
-        self.check_log(Rc::new(log), Split::AtTestsAndNewStarts, chosen);
+        let chosen = unless_all(log.len());
+        self.check_log(log.into(), Split::AtTestsAndNewStarts, chosen);
         Ok(())
     }
 

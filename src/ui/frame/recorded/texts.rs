@@ -6,6 +6,7 @@ catalogue! {
     pub(crate) RecordedTexts {
         violated(property: &str): "{0} is violated", "se viola {0}", "viola-se {0}";
         no_violation: "no violation", "ninguna violación", "nenhuma violação";
+        only_warnings: "no violation, but warnings", "ninguna violación, pero avisos", "nenhuma violação, mas avisos";
         judged(judged: usize, all: usize):
             "{0} of {1} properties judged", "{0} de {1} propiedades juzgadas", "{0} de {1} propriedades julgadas";
         judged_title: "Judged in this run", "Juzgado en esta ejecución", "Julgado nesta execução";
@@ -30,7 +31,24 @@ catalogue! {
         run_name(number: usize): "run {0}", "ejecución {0}", "execução {0}";
         failed_runs(failed: usize, all: usize):
             "{0} of {1} runs failed", "fallaron {0} de {1} ejecuciones", "falharam {0} de {1} execuções";
-        names: "Names in the log", "Nombres en el registro", "Nomes no registro";
+        lines: "Your log", "Tu registro", "O seu registro";
+        earlier_lines: "Earlier lines", "Líneas anteriores", "Linhas anteriores";
+        later_lines: "Later lines", "Líneas siguientes", "Linhas seguintes";
+        verbatim: "As printed", "Tal cual", "Como impresso";
+        verbatim_hint:
+            "Show the JSON of every line, not its state in words",
+            "Mostrar el JSON de cada línea, no su estado en palabras",
+            "Mostrar o JSON de cada linha, não o seu estado em palavras";
+        more_bytes(count: usize): "({0} more bytes)", "({0} bytes más)", "(mais {0} bytes)";
+        follower: "follower", "seguidor", "seguidor";
+        pre_candidate: "pre-candidate", "precandidato", "pré-candidato";
+        candidate: "candidate", "candidato", "candidato";
+        leader: "leader", "líder", "líder";
+        restarts: "restarts", "se reinicia", "reinicia";
+        state(term: u64, vote: &str, last: u64, commit: u64):
+            "term {0}, vote {1}, last index {2}, commit {3}",
+            "mandato {0}, voto {1}, último índice {2}, confirmado {3}",
+            "mandato {0}, voto {1}, último índice {2}, confirmado {3}";
         open_another: "Open another log…", "Abrir otro registro…", "Abrir outro registro…";
         entrance: "Check your own Raft", "Comprueba tu propio Raft", "Verifique o seu próprio Raft";
         promise:

@@ -13,7 +13,7 @@ use crate::scenario::{Run, Scenario, Verb, verb_name};
 use crate::sim::World;
 use crate::timeline::{BranchId, Timeline};
 use crate::ui::session::act::{Act, CardRun};
-use crate::ui::session::recorded::RecordedRun;
+use crate::ui::session::recorded::{RecordedRun, file_names};
 use crate::ui::session::view::Remark;
 use crate::words::EventLine;
 
@@ -106,16 +106,27 @@ impl SessionState {
         self.put(new);
     }
 
+    /// Goes to the chosen finding. A new run is first played to its end, so that the ribbon shows all of it.
     fn open_trace(&mut self, recorded: RecordedRun) {
+        let (event, end) = (recorded.chosen_event(), recorded.trace().end());
+        if (self.recorded.iter()).any(|old| old.is_same_run(&recorded)) {
+            self.recorded = Some(recorded);
+            return self.pause_and_go(|timeline| timeline.seek_event(event));
+        }
         // Going back leads out of the log, however many of its runs the user has chosen.
-        let is_same_log = (self.recorded.iter()).any(|old| old.log.files == recorded.log.files);
+        let names = |run: &RecordedRun| file_names(&run.log.files);
+        let is_same_log = (self.recorded.iter()).any(|old| names(old) == names(&recorded));
         let last = is_same_log.then(|| self.last.take());
         self.replace(Run::of_trace(recorded.trace()));
         if let Some(last) = last {
             (self.last, self.remark) = (last, None);
         }
-        if let Some(event) = self.recorded.insert(recorded).first_finding() {
-            self.pause_and_go(|timeline| timeline.seek_event(event));
+        self.recorded = Some(recorded);
+        self.pause_and_go(|timeline| timeline.seek(end));
+        if self.timeline.is_under_way() {
+            self.journey.next.push(Act::SeekEvent(event));
+        } else {
+            self.go(|timeline| timeline.seek_event(event));
         }
     }
 

@@ -11,6 +11,10 @@ impl SessionState {
     /// The marks last as long as the headline that explains them.
     pub(super) fn suspects(&self) -> Suspects {
         let run = self.timeline.run();
+        if let Some(recorded) = &self.recorded {
+            let finding = recorded.finding_at(run.world().events());
+            return finding.map_or_else(Suspects::default, |finding| finding.suspects);
+        }
         let first = run.monitor().violations().first();
         let is_told = self.open_card().is_none();
         first
