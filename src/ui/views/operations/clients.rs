@@ -11,7 +11,7 @@ use crate::ui::session::view::OperationView;
 use crate::ui::widgets::text::{Lang, latency_text};
 
 /// Further clients are only counted.
-const LINES_MAX: usize = 2;
+const LINES_MAX: usize = 4;
 /// A client that has done nothing within this many operations has no line.
 const RECENT: usize = 128;
 

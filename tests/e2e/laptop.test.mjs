@@ -1,0 +1,109 @@
+// The lab in the window that we design for first, and in small ones.
+
+import assert from "node:assert/strict";
+import { eventually } from "./eventually.mjs";
+import { walk } from "./harness.mjs";
+import { isInSight } from "./layout.mjs";
+import {
+  button, card, counts, everywhere, fromHeader, fromMenu, newLeader, newRun, node, openCard, reads, region, stand, state,
+  stateOf, words, write,
+} from "./user.mjs";
+
+const LAPTOP = { viewport: { width: 1366, height: 650 } };
+
+const isSeen = (part) => eventually(async () => assert(await part.evaluate(isInSight), `${part} is out of sight`));
+
+/** Lets simulated time pass at once. */
+async function pass(page, micros) {
+  await stand(page, (await state(page)).simulated_us + micros);
+}
+
+/** In the page: the texts that are shown in less than 12 px. */
+function smallTexts() {
+  const hasText = (element) => [...element.childNodes].some((node) => node.nodeType === 3 && node.data.trim());
+  const isSmall = (element) => parseFloat(getComputedStyle(element).fontSize) < 12;
+  const shown = [...document.body.querySelectorAll("*")].filter((element) => element.checkVisibility());
+  return shown.filter(hasText).filter(isSmall).map((element) => element.textContent);
+}
+
+walk("a laptop shows four rows of logs whatever is selected, and a crash opens no card", async (page) => {
+  const logs = region(page, words.logs);
+  await stand(page, 400_000);
+  for (let written = 1; written <= 5; written++) {
+    await button(page, words.write).click();
+    await pass(page, 100_000);
+    await everywhere(page, "x", `${written}`);
+  }
+  await button(page, words.crashLeader).click();
+  await pass(page, 1_000_000);
+  await node(page, await newLeader(page)).click();
+  await pass(page, 1_000_000);
+  await counts(page.locator(".caption"), 0);
+
+  const last = (await stateOf(page, await newLeader(page))).log.length;
+  const subjects = [/ leader$/, / down$/].map((name) => button(logs, name).first());
+  for (const subject of [region(page, words.clients).getByRole("button"), ...subjects, logs.locator(".entry").last()]) {
+    await subject.click();
+    await isSeen(page.locator(".caption"));
+    for (let index = last - 3; index <= last; index++) await isSeen(button(logs, `${index}`));
+    assert.deepEqual(await page.evaluate(smallTexts), []);
+  }
+}, LAPTOP);
+
+walk("one write is one entry, also without a majority", async (page) => {
+  await stand(page, 400_000);
+  const leader = await newLeader(page);
+  for (const id of ["S1", "S2", "S3", "S4"].filter((id) => id !== leader).slice(0, 3)) await node(page, id).click();
+  await button(page, words.write).click();
+  await pass(page, 5_000_000);
+  assert.equal((await stateOf(page, leader)).log.length, 2, "the no-op and the write");
+}, LAPTOP);
+
+walk("the tables tell long values apart, and keep every server in sight", async (page) => {
+  await stand(page, 400_000);
+  for (const value of ["alice", "bob", "Buenos Aires"]) {
+    await write(page, "name", value);
+    await pass(page, 200_000);
+  }
+  const logs = region(page, words.logs);
+  for (const value of ["alice", "bob"]) {
+    const text = logs.getByText(value, { exact: true }).first();
+    assert(await text.evaluate((it) => it.scrollWidth <= it.clientWidth), `${value} is cut`);
+  }
+  await reads(logs.locator(".entry").last(), /^1\s+name=/);
+  await button(page, words.stateView).click();
+  await isSeen(region(page, words.stateView).getByRole("columnheader", { name: /^S5/ }));
+  await isSeen(region(page, words.stateView).getByText("Buenos Aires"));
+}, LAPTOP);
+
+walk("a selection stays out of a new run and of a presentation", async (page) => {
+  const select = async () => {
+    await button(region(page, words.logs), "S1").click();
+    await page.locator(".caption").waitFor();
+  };
+  await stand(page, 400_000);
+  await select();
+  await newRun(page);
+  await counts(page.locator(".caption"), 0);
+  await select();
+  await page.evaluate(() => (document.documentElement.requestFullscreen = () => {}));
+  await fromMenu(page, words.fullScreen);
+  await page.locator(".presentation .logs").waitFor();
+  await counts(page.locator(".logs [aria-pressed=true]"), 0);
+}, LAPTOP);
+
+walk("Lessons, Back and Play are within reach in small windows", async (page) => {
+  await openCard(page, "first-election/stop-the-cluster");
+  await button(page.getByRole("banner"), "Back").click();
+  await reads(page.getByRole("banner"), /4 of 5/);
+  await button(page, words.openLab).click();
+  await counts(card(page), 0);
+  await stand(page, 3_000_000);
+  await page.setViewportSize({ width: 820, height: 1100 });
+  await isSeen(button(page, words.lessons));
+  await fromHeader(page, words.details);
+  for (const size of [{ width: 844, height: 390 }, { width: 390, height: 664 }]) {
+    await page.setViewportSize(size);
+    await isSeen(button(page, words.play));
+  }
+}, LAPTOP);
