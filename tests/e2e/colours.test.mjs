@@ -110,6 +110,14 @@ for (const [vision, sees] of Object.entries(VISIONS)) {
   });
 }
 
+test("no colour of a term is orange but the first", () => {
+  const hue = (fill) => {
+    const [, a, b] = lab(linear(fill));
+    return (Math.atan2(b, a) * 180) / Math.PI;
+  };
+  assert.deepEqual(fills.filter((fill) => hue(fill) > 30 && hue(fill) < 85), [fills[0]]);
+});
+
 test("what is written on the colour of a term can be read", () => {
   for (const fill of fills) {
     const ratio = contrast(fill, token("on-term"));

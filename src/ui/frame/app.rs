@@ -20,7 +20,7 @@ use crate::ui::session::act::{Act, LectureAct};
 use crate::ui::session::names::ServerNames;
 use crate::ui::views::operations::form::use_operation_form;
 use crate::ui::widgets::dom;
-use crate::ui::widgets::hooks::{After, use_document_event, use_frames, use_loaded};
+use crate::ui::widgets::hooks::{use_document_event, use_frames, use_loaded};
 use crate::ui::widgets::text::Lang;
 
 #[derive(Properties, PartialEq)]
@@ -110,8 +110,7 @@ fn use_session(session: &Session) -> (Callback<Act>, u32, UseStateHandle<Option<
             if has_changed {
                 update.force_update();
             }
-            // Some views show a change only in the next frame.
-            After::frame_if(has_changed || !session.rests())
+            session.next_frame(has_changed)
         }
     });
     use_frames(tick);

@@ -1,12 +1,13 @@
-//! The facts about the page that a canvas needs: the style sheet's colours and fonts, and the wish for
-//! reduced motion. Each is read again only after a change.
+//! The facts about the page that a canvas needs: the style sheet's colours and fonts, the screen's
+//! resolution, and the wish for reduced motion. Each is read again only after a change.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use js_sys::{Function, Number};
+use gloo_events::EventListener;
+use js_sys::{Function, Number, Promise};
 use wasm_bindgen::intern;
-use wasm_bindgen::prelude::Closure;
+use wasm_bindgen::prelude::{Closure, JsValue, wasm_bindgen};
 use web_sys::{MutationObserver, MutationObserverInit};
 use yew::prelude::*;
 
@@ -14,7 +15,7 @@ use crate::raft::Term;
 use crate::ui::widgets::dom;
 use crate::ui::widgets::hooks::{Subscribers, media_query, use_media};
 
-/// The style sheet's tokens.
+/// The style sheet's tokens. Every canvas is drawn again when the theme changes.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Theme {
     pub paper: String,
@@ -38,6 +39,10 @@ pub struct Theme {
     pub mono: String,
     /// Page pixels per pixel of a drawing.
     pub figure: f64,
+    /// Screen pixels per page pixel.
+    pixel_ratio: f64,
+    /// Text on a canvas does not change by itself when its font arrives.
+    loaded_fonts: u8,
 }
 
 /// The text colour on a term's fill in both themes. It is spelled like the light theme's ink, so
@@ -48,14 +53,24 @@ thread_local! {
     /// Reading the tokens forces the browser to compute styles, so all canvases share one reading.
     static CURRENT: RefCell<Option<Rc<Theme>>> = const { RefCell::new(None) };
     static READERS: Subscribers<UseForceUpdateHandle> = const { Subscribers::new() };
+    static LOADED_FONTS: Cell<u8> = const { Cell::new(0) };
+}
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(js_namespace = ["document", "fonts"], js_name = load)]
+    fn load_font(font: &str) -> Promise;
 }
 
 impl Theme {
     pub(crate) fn current() -> Rc<Self> {
         CURRENT.with_borrow_mut(|current| {
             let first = || {
+                let theme = Self::read();
                 watch();
-                Rc::new(Self::read())
+                watch_pixel_ratio();
+                watch_fonts(&theme);
+                Rc::new(theme)
             };
             current.get_or_insert_with(first).clone()
         })
@@ -90,6 +105,8 @@ impl Theme {
             sans: token("--font-sans"),
             mono: token("--font-mono"),
             figure: if figure > 0.0 { figure } else { 1.0 },
+            pixel_ratio: web_sys::window().map_or(1.0, |it| it.device_pixel_ratio()),
+            loaded_fonts: LOADED_FONTS.get(),
             paper,
             panel,
             accent,
@@ -141,14 +158,46 @@ pub fn use_reduced_motion() -> bool {
     use_media("(prefers-reduced-motion: reduce)")
 }
 
+fn reread() {
+    let theme = Rc::new(Theme::read());
+    let before = CURRENT.replace(Some(theme.clone()));
+    // The style sheet may arrive after the first reading.
+    if before.as_ref().is_some_and(|it| it.sans != theme.sans) {
+        watch_fonts(&theme);
+    }
+    if before != Some(theme) {
+        (READERS.with(Subscribers::all).iter()).for_each(|reader| reader.force_update());
+    }
+}
+
+/// Safari does not fire `loadingdone`, so each font is asked for.
+fn watch_fonts(theme: &Theme) {
+    let settled = Closure::<dyn FnMut(JsValue)>::new(|_| {
+        LOADED_FONTS.set(LOADED_FONTS.get().wrapping_add(1));
+        reread();
+    });
+    for family in [&theme.sans, &theme.mono] {
+        // A font that fails leaves the fallback in place.
+        let _ = load_font(&format!("12px {family}")).then2(&settled, &settled);
+    }
+    settled.forget();
+}
+
+/// The ratio changes without a `resize` when the window moves to another screen.
+fn watch_pixel_ratio() -> Option<()> {
+    let ratio = Number::from(web_sys::window()?.device_pixel_ratio());
+    let ratio = String::from(ratio.to_string_with_radix(10).ok()?);
+    let query = media_query(&format!("(resolution: {ratio}dppx)"))?;
+    let changed = |_: &Event| {
+        reread();
+        watch_pixel_ratio();
+    };
+    EventListener::once(&query, "change", changed).forget();
+    Some(())
+}
+
 /// Reads the theme again after each change, for as long as the page lives.
 fn watch() -> Option<()> {
-    let reread = || {
-        let theme = Rc::new(Theme::read());
-        if CURRENT.replace(Some(theme.clone())) != Some(theme) {
-            (READERS.with(Subscribers::all).iter()).for_each(|reader| reader.force_update());
-        }
-    };
     let reread: Function = Closure::<dyn Fn()>::new(reread).into_js_value().into();
     let (window, system) = (
         web_sys::window()?,

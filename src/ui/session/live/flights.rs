@@ -1,15 +1,22 @@
 //! Makes the [`FlightView`]s of the page from the messages and operations of the world.
 
-use super::scene::{chip, label};
+use super::scene::chip;
 use crate::raft::{AppendResult, Body, Term};
 use crate::sim::{self, LegEnd, LegLoad, OperationAnswer, World};
 use crate::timeline::spacetime::{Cargo, DiagramLine};
-use crate::ui::session::view::{FlightView, Freight, LostFlight};
+use crate::ui::session::view::{FlightView, Freight, Label, LostFlight};
 
 pub(super) fn all(world: &World) -> Vec<FlightView> {
     let messages = world.flights().map(|flight| of_message(flight, world));
     let legs = world.legs().filter_map(|leg| of_leg(leg, world));
     messages.chain(legs).collect()
+}
+
+/// Returns `true` if a server leads, no client waits, and only routine messages travel.
+pub(super) fn are_routine(world: &World) -> bool {
+    let is_busy = world.under_load() || world.in_chaos() || world.tally().pending > 0;
+    let mut flights = world.flights().map(|flight| of_message(flight, world));
+    !is_busy && world.leader().is_some() && flights.all(|flight| flight.is_routine)
 }
 
 /// Returns the messages that were lost in the last event.
@@ -30,14 +37,22 @@ pub(crate) fn freight_of(line: &DiagramLine, world: &World) -> Option<Freight> {
 }
 
 fn of_message(flight: &sim::Flight, world: &World) -> FlightView {
-    let message = flight.message();
+    let (message, freight) = (flight.message(), freight(flight, world));
+    let is_routine = match freight {
+        Freight::Heartbeat | Freight::Appended { is_news: false, .. } => true,
+        Freight::Entries { .. } | Freight::Snapshot { .. } => {
+            world.server(message.to).is_none_or(|to| !to.is_up())
+        }
+        _ => false,
+    };
     FlightView {
         id: flight.id(),
         from: LegEnd::Node(message.from),
         to: LegEnd::Node(message.to),
         kind: Some(message.kind()),
         term: message.term,
-        freight: freight(flight, world),
+        freight,
+        is_routine,
         sent: flight.sent(),
         arrives: flight.arrives(),
     }
@@ -74,10 +89,8 @@ fn freight(flight: &sim::Flight, world: &World) -> Freight {
                 let progress = leader.node().and_then(|node| node.progress(message.from));
                 progress.map_or(leader.log().last_index(), |it| it.match_index())
             });
-            let is_news = match result {
-                AppendResult::Matched { match_index } => Some(match_index) > known,
-                AppendResult::Conflict { .. } => true,
-            };
+            let is_known = matches!(result, AppendResult::Matched { match_index } if Some(match_index) <= known);
+            let is_news = !is_known;
             Freight::Appended { result, is_news }
         }
         Body::ReadIndex { .. } => Freight::ReadIndex { reply: false },
@@ -104,9 +117,10 @@ fn of_leg(leg: &sim::Leg, world: &World) -> Option<FlightView> {
         term: Term::ZERO,
         freight: Freight::Operation {
             number: record.number,
-            label: label(&record.operation),
+            label: Label::of_operation(&record.operation),
             answer,
         },
+        is_routine: false,
         sent: leg.sent,
         arrives: leg.arrives,
     })

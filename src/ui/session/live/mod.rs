@@ -46,7 +46,7 @@ use crate::ui::session::names::ServerNames;
 use crate::ui::session::view::{
     ComparisonView, EventLog, FlightView, Inspected, MetricsView, Scene, TimeView, View,
 };
-use crate::ui::widgets::hooks::wake;
+use crate::ui::widgets::hooks::{After, wake};
 pub(crate) use deadline::Deadline;
 pub(crate) use flights::freight_of;
 use lecturing::LectureView;
@@ -120,7 +120,8 @@ impl Session {
     pub fn view(&self) -> View {
         let state = &mut *self.state.borrow_mut();
         let (run, lines) = (state.timeline.run(), state.watch.log.end());
-        state.watch.views.view(run, lines, state.playing)
+        let in_turns = state.playing && !state.is_calm();
+        state.watch.views.view(run, lines, in_turns)
     }
 
     pub fn run(&self) -> RunView {
@@ -339,9 +340,25 @@ impl Session {
 
     /// Returns `true` if the page needs no frames until an act or a query wakes it.
     pub fn rests(&self) -> bool {
+        self.next_frame(false) == After::Rest
+    }
+
+    /// Returns the need for frames after a tick. A calm cluster gets few, to spare the processor.
+    pub(crate) fn next_frame(&self, has_changed: bool) -> After {
         let state = self.state.borrow();
-        let moves = state.playing || state.touched || state.timeline.is_under_way();
+        let moves = state.touched || state.timeline.is_under_way();
         let replays = state.watch.lacks.is_some() || state.inspecting.asked;
-        !moves && !replays && !state.comparing.is_busy
+        if moves || replays || state.comparing.is_busy {
+            After::Frame
+        } else if !state.playing {
+            // Some views show a change only in the next frame.
+            After::frame_if(has_changed)
+        } else if !state.is_calm() {
+            After::Frame
+        } else if state.timeline.run().world().flights().next().is_some() {
+            After::HEARTBEATS
+        } else {
+            After::TIMERS
+        }
     }
 }

@@ -4,7 +4,8 @@ use std::rc::Rc;
 
 use super::state::{CardMode, SessionState};
 use super::{flights, standing};
-use crate::kv::{ClientId, Operation, SharedCommand};
+use crate::check::Suspects;
+use crate::kv::{ClientId, SharedCommand};
 use crate::raft::{Configuration, Entry, LogIndex, NodeId, NodeSet, Payload, Span};
 use crate::scenario::Run;
 use crate::sim::{ClockRate, Outcome, Server, World, is_starting_entry};
@@ -13,7 +14,7 @@ use crate::ui::session::view::{
     SceneServer,
 };
 use crate::ui::widgets::by_address::ByAddress;
-use crate::why::waiting;
+use crate::why::{marks, waiting};
 
 /// The client names the reason for waiting after this time. A usual write is done before.
 const LATE: Span = Span::from_millis(100);
@@ -24,7 +25,13 @@ impl SessionState {
     pub(super) fn scene(&self, before: Option<&Scene>) -> Scene {
         let take = ByAddress::new(&self.watch.take);
         let before = before.filter(|before| before.take == take);
-        let mut scene = Scene::of(self.timeline.run(), self.drawn, take, before);
+        let mut scene = Scene::of(
+            self.timeline.run(),
+            self.drawn,
+            self.suspects(),
+            take,
+            before,
+        );
         scene.is_playing = self.playing;
         scene.is_lab = self.recorded.is_none() && !matches!(self.card, CardMode::Open(..));
         scene.lost.extend(self.watch.lost.iter().cloned());
@@ -40,7 +47,7 @@ impl Scene {
     /// The present moment of a run that the session does not show.
     pub(crate) fn still(run: &Run) -> Self {
         let (now, take) = (run.world().now().0 as f64, ByAddress::new(&Rc::new(())));
-        Self::of(run, now, take, None).without_rigging()
+        Self::of(run, now, Suspects::default(), take, None).without_rigging()
     }
 
     /// Lessons arrange their runs with slow links and fast clocks. Their texts name those that matter.
@@ -52,17 +59,26 @@ impl Scene {
         self
     }
 
-    fn of(run: &Run, now: f64, take: ByAddress<()>, before: Option<&Self>) -> Self {
+    fn of(
+        run: &Run,
+        now: f64,
+        suspects: Suspects,
+        take: ByAddress<()>,
+        before: Option<&Self>,
+    ) -> Self {
         let world = run.world();
         let last_indices = world.servers().iter().map(|it| it.log().last_index().0);
-        let last_index = last_indices.max().unwrap_or_default();
+        let highest = last_indices.max().unwrap_or_default();
+        // The entry of a violation stays in view, also in the shortest tray.
+        let last_index = (suspects.index).map_or(highest, |index| highest.min(index.0.max(2) + 1));
         let nodes = standing::nodes(world).zip(world.servers());
         let servers = nodes.map(|(node, server)| {
             let before = before.and_then(|scene| scene.servers.get(node.id.index()));
             SceneServer {
-                chips: chips(server, last_index, run),
+                is_suspect: suspects.servers.contains(node.id),
+                chips: chips(server, last_index, suspects, run),
                 lid: lid(server, before.and_then(|before| before.lid.as_ref())),
-                ..without_log(node, server, world, now)
+                ..without_log(node, server, world)
             }
         });
         let groups = groups(world);
@@ -78,8 +94,10 @@ impl Scene {
             now,
             servers: servers.collect(),
             is_playing: false,
+            is_under_load: world.under_load(),
             is_lab: false,
             last_index,
+            members: world.configuration(),
             cuts: standing::cuts(world).filter(is_within).collect(),
             latencies: latencies.collect(),
             flights: flights::all(world),
@@ -91,39 +109,23 @@ impl Scene {
     }
 }
 
-fn without_log(node: NodeView, server: &Server, world: &World, now: f64) -> SceneServer {
+fn without_log(node: NodeView, server: &Server, world: &World) -> SceneServer {
     let id = node.id;
     // A leader's election timer only measures the time in which it must hear from a majority.
     let timer = server.election_timer().filter(|_| !server.is_leader());
-    let timer = timer.map(|timer| {
-        let timeout = timer.fires.since(timer.since).0.max(1) as f64;
-        let rest = (timer.fires.0 as f64 - now) / timeout;
-        (rest.clamp(0.0, 1.0), timer.since.0)
-    });
-    let (mut followers, mut answering) = (NodeSet::EMPTY, NodeSet::from(id));
-    for other in world.servers().iter().filter(|_| server.is_leader()) {
-        let hears = other.id() != id && other.is_up() && world.carries(id, other.id());
-        if hears && other.hard_state().current_term == node.term {
-            followers.insert(other.id());
-        }
-        if hears && !other.is_paused() && world.carries(other.id(), id) {
-            answering.insert(other.id());
-        }
-    }
-    let configuration = world.configuration_of(server);
     let bare = SceneServer::bare(node);
     SceneServer {
         name: world
             .recorded_name(id)
             .map_or(bare.name.clone(), Into::into),
-        timer,
+        timer: timer.map(|timer| (timer.since, timer.fires)),
         leader: server.node().and_then(|node| node.leader()),
-        followers,
-        is_stranded: server.is_leader() && !configuration.is_quorum(answering),
-        count: counted(server).map(|counted| Quorums {
-            counted: counted.intersection(configuration.electorate()),
-            voters: configuration.voters(),
-            outgoing: configuration.outgoing(),
+        followers: marks::followers(world, server),
+        is_stranded: marks::is_stranded(world, server),
+        count: marks::counted(server).map(|count| Quorums {
+            counted: count.nodes(),
+            voters: count.of().voters(),
+            outgoing: count.of().outgoing(),
         }),
         last_index: server.log().last_index().0,
         commit_index: server.commit_index().0,
@@ -131,59 +133,24 @@ fn without_log(node: NodeView, server: &Server, world: &World, now: f64) -> Scen
     }
 }
 
-/// Returns the voters of a candidate, or the servers that a leader knows to have its newest entry.
-fn counted(server: &Server) -> Option<NodeSet> {
-    let node = server.node()?;
-    if !node.is_leader() {
-        return node.votes();
-    }
-    let last = node.log().last_index();
-    // A leader never counts copies of an entry from an earlier term (§5.4.2).
-    if last <= node.commit_index() || node.log().last_term() != node.current_term() {
-        return None;
-    }
-    let has_it = |&id: &NodeId| match id == node.id() {
-        true => node.durable_index() >= last,
-        false => node.progress(id).is_some_and(|it| it.match_index() >= last),
-    };
-    let voters = node.configuration().electorate();
-    Some(voters.iter().filter(has_it).collect())
-}
-
-/// Returns the last entry that is drawn as committed. A crash erases the commit index, but it makes no
-/// entry less safe, so a server that is down shows what the cluster has committed.
-pub(super) fn filled_index(server: &Server, run: &Run) -> LogIndex {
-    if server.is_up() {
-        return server.commit_index();
-    }
-    let log = server.log();
-    let (mut low, mut high) = (log.base().0.0, log.last_index().0);
-    while low < high {
-        let middle = LogIndex(low.midpoint(high) + 1);
-        match run.witness().committed_term(middle) == log.term_at(middle) {
-            true => low = middle.0,
-            false => high = middle.0 - 1,
-        }
-    }
-    LogIndex(low)
-}
-
-fn chips(server: &Server, last_index: u64, run: &Run) -> Vec<Chip> {
+fn chips(server: &Server, last_index: u64, suspects: Suspects, run: &Run) -> Vec<Chip> {
     let world = run.world();
-    let leader = world.leader().and_then(|id| world.server(id));
-    let filled = filled_index(server, run);
+    let differing = marks::differing(world, run.witness(), server);
+    let filled = marks::filled_index(world, run.witness(), server);
     let first = LogIndex(last_index.saturating_sub(CHIPS_MAX) + 1);
     let entries = server
         .log()
-        .iter_from(first.max(server.log().first_index()));
+        .iter_from(first.max(server.log().first_index()))
+        .take_while(|(index, _)| index.0 <= last_index);
     let chips = entries.map(|(index, entry)| {
         let is_committed = index <= filled;
-        let leaders_term = leader.and_then(|leader| leader.log().term_at(index));
         Chip {
+            is_suspect: suspects.has_entry(server.id(), index),
             is_pending: index > server.durable_index(),
             replaces_committed: (run.narration().erased)
                 .is_some_and(|(at, term)| at == index && term != entry.term),
-            differs: leaders_term.is_some_and(|term| term != entry.term),
+            differs: differing.contains(&index.0),
+            is_retry: server.retry_of(index).is_some(),
             ..chip(index.0, entry, is_committed, server, world)
         }
     });
@@ -199,16 +166,13 @@ pub(super) fn chip(
     world: &World,
 ) -> Chip {
     let label = match &entry.payload {
-        _ if is_starting_entry(LogIndex(index), entry) => Label::new(&[&entry.term.to_string()]),
-        Payload::Command(command) => label(&command.operation),
+        _ if is_starting_entry(LogIndex(index), entry) => Label::default(),
+        Payload::Command(command) => Label::of_operation(&command.operation),
         Payload::Recorded(command) => Label::new(&[command]),
-        Payload::Noop | Payload::Unknown => Label::new(&[&entry.term.to_string()]),
+        Payload::Noop | Payload::Unknown => Label::default(),
         Payload::Configuration(after) => {
-            let in_log = owner.log().configuration_at(LogIndex(index - 1));
-            let before = { in_log.map(|(_, before)| before) }
-                .or(owner.snapshot().map(|snapshot| snapshot.configuration))
-                .unwrap_or(Configuration::new(world.config().nodes));
-            change_label(&before, after)
+            let start = members_at_start(owner, world);
+            Label::of_configuration(owner.log(), LogIndex(index), after, start)
         }
     };
     Chip {
@@ -217,34 +181,14 @@ pub(super) fn chip(
         label,
         opens_term: entry.payload == Payload::Noop,
         is_committed,
-        is_pending: false,
-        differs: false,
-        replaces_committed: false,
+        ..Chip::default()
     }
 }
 
-pub(super) fn label(operation: &Operation) -> Label {
-    match operation {
-        Operation::Put { key, value } => Label::new(&[key, "=", value]),
-        Operation::Get { key } => Label::new(&[key, "?"]),
-        Operation::Delete { key } => Label::new(&["−", key]),
-        Operation::Cas { key, value, .. } => Label::new(&[key, "→", value]),
-    }
-}
-
-/// Returns `+S6` or `−S6` if one server joins, gets a vote or leaves; otherwise the paper's `C`.
-fn change_label(before: &Configuration, after: &Configuration) -> Label {
-    let gained = |before: &Configuration, after: &Configuration| {
-        let members = after.members().difference(before.members());
-        members.union(after.voters().difference(before.voters()))
-    };
-    let (added, removed) = (gained(before, after), gained(after, before));
-    match (added.len(), removed.len()) {
-        (1, 0) => Label::new(&["+", &added.to_string()]),
-        (0, 1) => Label::new(&["−", &removed.to_string()]),
-        _ if after.is_joint() => Label::new(&["C+C"]),
-        _ => Label::new(&["C"]),
-    }
+/// Returns the configuration that is in force before the first entry of a server's log.
+pub(super) fn members_at_start(server: &Server, world: &World) -> Configuration {
+    let first = Configuration::new(world.config().nodes);
+    server.snapshot().map_or(first, |it| it.configuration)
 }
 
 fn lid(server: &Server, before: Option<&Lid>) -> Option<Lid> {

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use super::comparing::Comparing;
 use super::deadline::Deadline;
+use super::flights;
 use super::idle::IdleWatch;
 use super::inspecting::Inspecting;
 use super::journey::{FRAME_MILLIS, PlayheadMove};
@@ -36,6 +37,8 @@ const PLAY_MILLIS: f64 = 8.0;
 /// every frame.
 const NEWS_SECONDS: f64 = 0.025;
 const QUIET_SECONDS: f64 = 0.1;
+/// The same in a calm cluster, whose heartbeats are no news.
+const CALM_SECONDS: f64 = 0.3;
 /// The longest wall time that the user waits for a goal that must hold for a while.
 const GOAL_SECONDS: f64 = 6.0;
 /// Ticks between two looks at the clock.
@@ -73,6 +76,8 @@ pub(super) struct SessionState {
     pub(super) idle: IdleWatch,
     /// Wall seconds since playing last caused a render.
     pub(super) unrendered: f64,
+    /// The event that the headline told in that render.
+    rendered_news: u64,
     pub(super) remark: Option<ByAddress<Remark>>,
     /// `true` if anything but time has changed since the last frame.
     pub(super) touched: bool,
@@ -111,6 +116,7 @@ impl SessionState {
             speed_meter: SpeedMeter::default(),
             idle: IdleWatch::default(),
             unrendered: 0.0,
+            rendered_news: 0,
             remark: None,
             touched: true,
             inspecting: Inspecting::default(),
@@ -191,6 +197,11 @@ impl SessionState {
         }
     }
 
+    /// Returns `true` while nothing but heartbeats happens.
+    pub(super) fn is_calm(&self) -> bool {
+        self.recorded.is_none() && flights::are_routine(self.timeline.run().world())
+    }
+
     /// Lets `wall` seconds pass. Returns `true` if a view has changed.
     pub(super) fn tick(&mut self, wall: f64) -> bool {
         let changed = self.pass(wall);
@@ -213,13 +224,16 @@ impl SessionState {
         self.play(wall);
         self.stop_if_idle(wall);
         self.unrendered += wall;
+        let news = self.timeline.run().narration().event;
         let wait = match self.watch.views.turns_due {
+            _ if news == self.rendered_news && self.is_calm() => CALM_SECONDS,
             0 => QUIET_SECONDS,
             _ => NEWS_SECONDS,
         };
         let renders = !self.playing || self.unrendered >= wait;
         if renders {
             self.unrendered = 0.0;
+            self.rendered_news = news;
         }
         touched || refilled || renders
     }

@@ -42,6 +42,19 @@ pub enum Freight {
     },
 }
 
+impl Freight {
+    /// `true` for a server's reply to another server.
+    pub const fn is_reply(&self) -> bool {
+        matches!(
+            self,
+            Self::Vote { .. }
+                | Self::Appended { .. }
+                | Self::ReadIndex { reply: true }
+                | Self::SnapshotReply(_)
+        )
+    }
+}
+
 #[derive(Clone, PartialEq, Debug)]
 pub struct FlightView {
     /// Messages and operations are numbered separately.
@@ -53,6 +66,8 @@ pub struct FlightView {
     /// The sender's term; 0 for an operation.
     pub term: Term,
     pub freight: Freight,
+    /// `true` for a heartbeat, its reply, and entries that are sent again and again to a server that is down.
+    pub is_routine: bool,
     pub sent: Time,
     /// For a lost message, the time when it would have arrived.
     pub arrives: Time,

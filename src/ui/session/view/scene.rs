@@ -1,11 +1,14 @@
 //! Everything that the stage draws of one moment. The session makes a new [`Scene`] for each frame.
 
+mod label;
+
 use std::rc::Rc;
 
 use super::{FlightView, LostFlight, NodeView};
-use crate::raft::{NodeId, NodeSet, Term};
+use crate::raft::{Configuration, NodeId, NodeSet, Term, Time};
 use crate::sim::SpanRange;
 use crate::ui::widgets::by_address::ByAddress;
+pub use label::Label;
 
 /// A tray shows at most five entries, and a sixth while it slides out.
 pub const CHIPS_MAX: u64 = 6;
@@ -16,14 +19,18 @@ pub struct Scene {
     pub now: f64,
     /// `true` while time runs.
     pub is_playing: bool,
+    /// `true` while clients write or read all the time.
+    pub is_under_load: bool,
     /// Changes with every jump in time. Motions only connect scenes of the same take.
     pub take: ByAddress<()>,
     /// `true` if a press on a server crashes it: not in a lesson's card, nor in a recorded run.
     pub is_lab: bool,
     /// In order of their numbers.
     pub servers: Vec<SceneServer>,
-    /// The highest index of any log.
+    /// The index at which the trays end: the highest of any log, unless a violation concerns an earlier entry.
     pub last_index: u64,
+    /// The configuration of the leader, or else the newest in any log.
+    pub members: Configuration,
     /// The groups that no message can leave; one group if the network is connected.
     pub groups: Vec<NodeSet>,
     /// Directed links that are cut within a group.
@@ -37,6 +44,12 @@ pub struct Scene {
 }
 
 impl Scene {
+    /// Returns the letters of the longest chip in any tray.
+    pub fn letters(&self) -> usize {
+        let chips = self.servers.iter().flat_map(|server| &server.chips);
+        chips.map(Chip::letters).max().unwrap_or_default()
+    }
+
     /// Returns the part of its way at which a flight is drawn. While time stands, messages that have just left keep a
     /// distance from their sender: otherwise four requests for votes would look like one.
     pub fn progress(&self, flight: &FlightView) -> f64 {
@@ -51,19 +64,21 @@ impl Scene {
 pub struct SceneServer {
     pub node: NodeView,
     pub name: Rc<str>,
-    /// The rest of the election timeout from 1 to 0, and the start of the timer in µs.
-    pub timer: Option<(f64, u64)>,
+    /// The start and the end of its election timeout.
+    pub timer: Option<(Time, Time)>,
     /// The server that sent the newest entries, as far as this server knows.
     pub leader: Option<NodeId>,
     /// For a leader, the running servers of its term that it can send to.
     pub followers: NodeSet,
     /// `true` for a leader that cannot exchange messages with a majority.
     pub is_stranded: bool,
+    /// `true` if the violation that is shown concerns this server.
+    pub is_suspect: bool,
     /// A candidate's votes, or the copies of a leader's newest entry while it is not committed.
     pub count: Option<Quorums>,
     pub last_index: u64,
     pub commit_index: u64,
-    /// Its entries among the last [`CHIPS_MAX`] indices of the cluster.
+    /// Its entries among the [`CHIPS_MAX`] indices up to [`Scene::last_index`].
     pub chips: Vec<Chip>,
     pub lid: Option<Lid>,
 }
@@ -78,12 +93,20 @@ impl SceneServer {
             leader: None,
             followers: NodeSet::EMPTY,
             is_stranded: false,
+            is_suspect: false,
             count: None,
             last_index: 0,
             commit_index: 0,
             chips: Vec::new(),
             lid: None,
         }
+    }
+
+    /// Returns the rest of the election timeout at `now` µs, from 1 to 0.
+    pub fn timer_rest(&self, now: f64) -> Option<f64> {
+        let (since, fires) = self.timer?;
+        let timeout = fires.since(since).0.max(1) as f64;
+        Some(((fires.0 as f64 - now) / timeout).clamp(0.0, 1.0))
     }
 }
 
@@ -97,9 +120,9 @@ pub struct Quorums {
 }
 
 impl Quorums {
-    /// Returns the counted and the needed servers of each majority.
+    /// Returns the counted and the needed servers of each majority, the old one first.
     pub fn each(self) -> impl Iterator<Item = (usize, usize)> {
-        let sets = [self.voters, self.outgoing].into_iter();
+        let sets = [self.outgoing, self.voters].into_iter();
         sets.filter(|set| !set.is_empty())
             .map(move |set| (self.counted.intersection(set).len(), set.len() / 2 + 1))
     }
@@ -110,36 +133,31 @@ impl Quorums {
 pub struct Chip {
     pub index: u64,
     pub term: Term,
+    /// Empty for an entry without a command.
     pub label: Label,
     /// `true` for the no-op with which a leader opens its term.
     pub opens_term: bool,
     pub is_committed: bool,
     /// `true` until the disk has the entry.
     pub is_pending: bool,
-    /// `true` if the leader has an entry of another term at this index.
+    /// `true` if the committed entry at this index, or else the leader's, has another term.
     pub differs: bool,
     /// `true` if a wrong rule has erased a committed entry of another term at this index.
     pub replaces_committed: bool,
+    /// `true` if the violation that is shown concerns this entry.
+    pub is_suspect: bool,
+    /// `true` if an earlier entry of the same log has the same request.
+    pub is_retry: bool,
 }
 
-/// Up to four characters; a longer text keeps three and gets an ellipsis. A frame makes hundreds of
-/// labels, so they do not allocate.
-#[derive(Clone, Copy, PartialEq, Debug, Default)]
-pub struct Label([Option<char>; 4]);
-
-impl Label {
-    pub fn new(parts: &[&str]) -> Self {
-        let characters = parts.iter().flat_map(|part| part.chars());
-        let mut characters = characters.map(|c| if c.is_control() { ' ' } else { c });
-        let mut label = std::array::from_fn(|_| characters.next());
-        if characters.next().is_some() {
-            label[3] = Some('…');
-        }
-        Self(label)
+impl Chip {
+    /// The digits of its term. A client's request has no term yet.
+    pub fn digits(&self) -> usize {
+        self.term.0.checked_ilog10().map_or(0, |it| it as usize + 1)
     }
 
-    pub fn text(self) -> String {
-        self.0.into_iter().flatten().collect()
+    pub fn letters(&self) -> usize {
+        self.digits() + self.label.letters()
     }
 }
 

@@ -42,7 +42,6 @@ catalogue! {
             "As mensagens de um enlace podem se ultrapassar.";
         Drop: "Drop", "Descartar", "Descartar";
         Message: "Message", "Mensaje", "Mensagem";
-        Gone: "It has arrived or was lost.", "Ha llegado o se ha perdido.", "Chegou ou se perdeu.";
         LeadNow: "Hand leadership over to it", "Cederle el liderazgo", "Ceder-lhe a liderança";
         WipeDisk: "Wipe its disk", "Borrar su disco", "Apagar o seu disco";
         Disk: "Disk", "Disco", "Disco";

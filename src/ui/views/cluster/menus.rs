@@ -202,14 +202,13 @@ impl Menus {
         items
     }
 
-    /// The actions on a message between servers. They stay in their places, barred, when it is gone.
+    /// The actions on a message between servers. Empty once it is gone.
     pub fn of_message(&self, id: u64) -> Vec<Item> {
-        if self.session.run().is_trace {
+        let is_it = |flight: &FlightView| flight.selection() == Selection::Message(id);
+        if self.session.run().is_trace || !self.session.flights().iter().any(is_it) {
             return Vec::new();
         }
         let (texts, it) = (NetworkTexts::new(self.lang), InFlight::default);
-        let is_it = |flight: &FlightView| flight.selection() == Selection::Message(id);
-        let is_gone = !self.session.flights().iter().any(is_it);
         let verbs = [
             (texts.drop().to_owned(), Verb::Drop(it())),
             (texts.duplicate().to_owned(), Verb::Duplicate(it())),
@@ -225,7 +224,6 @@ impl Menus {
                 self.on_act
                     .reform(move |()| Act::DoToMessage(id, verb.clone())),
             )
-            .barred(is_gone.then(|| MenuText::Gone.get(self.lang)))
         };
         let allowed = verbs
             .into_iter()

@@ -117,16 +117,17 @@ fn press(props: &StageProps, press: Press) -> Option<(MenuSubject, Point)> {
             props.on_draft.emit(draft.joined(server, beside))
         }
         (_, Some(_)) | (Press::Dropped { .. } | Press::Ground, None) => {}
-        (Press::Server(id), None) => {
-            select(Selection::Node(id));
-            props.menus.on_act.emit(Act::Click(id));
-        }
+        (Press::Server(id), None) => props.menus.on_act.emit(Act::Click(id)),
         (Press::Log(id), None) => select(Selection::Node(id)),
         (Press::Entry(node, index), None) => select(Selection::Entry { node, index }),
         (Press::Menu(id, at), None) => return Some((MenuSubject::Server(id), at)),
         (Press::Link(one, other, at), None) => return Some((MenuSubject::Link(one, other), at)),
         (Press::Flight(selection, at), None) => {
             select(selection);
+            if props.has_card && props.menus.session.is_playing() {
+                // Otherwise the message would be gone before its card is read.
+                props.menus.on_act.emit(Act::Halt);
+            }
             let id = selection.message().filter(|_| !props.has_card)?;
             return Some((
                 MenuSubject::Message(id, purpose(id, &props.menus)?.into()),

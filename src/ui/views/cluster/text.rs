@@ -60,10 +60,9 @@ pub fn role(role: RoleView, lang: Lang) -> &'static str {
 }
 
 /// Returns a server's accessible name, such as `S1, leader, term 2`.
-pub(crate) fn node_name(node: &NodeView, lang: Lang) -> String {
-    let NodeView { id, term, .. } = node;
-    let word = StageText::Term.get(lang);
-    let name = format!("{id}, {}, {word} {term}", role(node.role, lang));
+pub(crate) fn node_name(node: &NodeView, name: &str, lang: Lang) -> String {
+    let (word, term) = (StageText::Term.get(lang), node.term);
+    let name = format!("{name}, {}, {word} {term}", role(node.role, lang));
     match node.disk.hangs {
         true => format!("{name}, {}", StageText::DiskHangs.get(lang)),
         false => name,

@@ -12,6 +12,7 @@ use crate::sim::Host;
 use crate::timeline::Timeline;
 use crate::timeline::spacetime::{Cargo, Cone, DiagramLine, End, SpaceTime};
 use crate::ui::session::act::Act;
+use crate::ui::session::names::ServerNames;
 use crate::ui::session::selection::Selection;
 use crate::ui::views::chart::{Chart, ChartChoice, ChartItem, NAMES, Viewport};
 use crate::ui::views::stage::DiagramSigns;
@@ -24,6 +25,7 @@ use crate::ui::widgets::point::Point;
 pub(super) struct Diagram {
     pub with_clients: bool,
     pub signs: DiagramSigns,
+    pub names: ServerNames,
     nodes: NodeSet,
     store: StretchCache,
     /// The viewport and the store's version in the last drawing.
@@ -124,7 +126,7 @@ impl Chart for Diagram {
 
     fn draw(&self, view: &Viewport, timeline: &Timeline, pen: &Pen) {
         let painter = DiagramPainter::new(pen, self.lanes(view), timeline.branch());
-        let signs = painter.draw(self.store.drawn(view), self.cone.as_ref());
+        let signs = painter.draw(self.store.drawn(view), self.cone.as_ref(), &self.names);
         if self.signs.replace(signs) != *self.signs.borrow() {
             // The key reads them in its next frame.
             wake();
@@ -136,7 +138,8 @@ impl Chart for Diagram {
         match self.find(view, view.pointed()) {
             Some((stretch, StretchItem::Point(place))) => {
                 let point = &stretch.points()[place];
-                format!("{}: {}", point.at, point.text)
+                let text = self.names.in_sentence(&point.text, view.lang);
+                format!("{}: {text}", point.at)
             }
             Some((stretch, StretchItem::Line(place))) => {
                 let line = &stretch.lines()[place];
@@ -146,7 +149,8 @@ impl Chart for Diagram {
                     End::UnderWay => texts.under_way(),
                 };
                 let ended = line.ended(stretch.points()).unwrap_or_default();
-                fill(template, &[&line.text, &line.sent, &ended])
+                let text = self.names.in_sentence(&line.text, view.lang);
+                fill(template, &[&text, &line.sent, &ended])
             }
             None if self.store.is_dense(view) => texts.dense().to_owned(),
             None if view.end > 0.0 => texts.hint().to_owned(),

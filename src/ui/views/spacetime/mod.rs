@@ -15,6 +15,7 @@ use yew::prelude::*;
 
 use super::chart::{ChartInputs, Framing, use_chart};
 use super::stage::DiagramSigns;
+use crate::ui::session::names::use_server_names;
 use crate::ui::widgets::text::use_lang;
 use diagram::Diagram;
 pub(crate) use legend::legend as signs;
@@ -32,9 +33,10 @@ pub(crate) struct SpaceTimeDiagramProps {
 #[component]
 pub(crate) fn SpaceTimeDiagram(props: &SpaceTimeDiagramProps) -> Html {
     let name = SpaceTimeTexts::new(use_lang()).diagram();
-    let diagram = use_mut_ref(Diagram::default);
+    let (diagram, names) = (use_mut_ref(Diagram::default), use_server_names());
     diagram.borrow_mut().with_clients = props.with_clients;
     diagram.borrow_mut().signs = props.signs.clone();
+    diagram.borrow_mut().names = names;
     let chart = use_chart(diagram, &props.inputs, Framing::FollowsPlayhead);
     html! {
         <section class="spacetime chart" aria-label={name}>

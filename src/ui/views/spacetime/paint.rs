@@ -11,8 +11,10 @@ use crate::raft::{Term, Time};
 use crate::sim::Host;
 use crate::timeline::spacetime::{Cargo, Cone, DiagramLine, End, Sign, SpaceTime};
 use crate::timeline::{Branch, Kind, LaneChange, LaneState, Mark};
+use crate::ui::session::names::ServerNames;
 use crate::ui::session::selection::Selection;
 use crate::ui::session::view::Freight;
+use crate::ui::session::view::Label;
 use crate::ui::views::chart::{AXIS, NAMES, Viewport, cross, wedge};
 use crate::ui::views::stage::{Brush, LegendSign, Sizes, event_mark};
 use crate::ui::widgets::pen::{Anchor, Font, Pen};
@@ -24,9 +26,12 @@ const LINES_QUIET: f64 = 400.0;
 /// Beyond this number of notable lines, they are thin and have no marks.
 const MARKED_MAX: usize = 100;
 /// The least distances in pixels between the marks of lines, the signs on a lane, and the wedges above the lanes.
-const MARKS_APART: f64 = 24.0;
+const MARKS_APART: f64 = 36.0;
 const SIGNS_APART: f64 = 14.0;
 const WEDGES_APART: f64 = 4.0;
+
+/// The letters of a name that fit beside its lane.
+const NAME_LETTERS: usize = 7;
 
 /// A sign with its time and the server's term.
 type LaneSign = (Sign, Time, Term);
@@ -73,6 +78,7 @@ impl<'a> DiagramPainter<'a> {
         &self,
         stretch: Option<&ReplayedStretch>,
         cone: Option<&(StretchItem, Cone)>,
+        names: &ServerNames,
     ) -> Vec<LegendSign> {
         let (pen, view, bottom) = (self.pen, self.view, self.lanes.bottom());
         view.axis(pen, bottom);
@@ -94,7 +100,7 @@ impl<'a> DiagramPainter<'a> {
                 });
             }
         });
-        self.names();
+        self.names(names);
         view.playhead(pen, bottom);
         self.drawn.take()
     }
@@ -106,12 +112,12 @@ impl<'a> DiagramPainter<'a> {
         }
     }
 
-    fn names(&self) {
+    fn names(&self, names: &ServerNames) {
         let (theme, texts) = (self.pen.theme, SpaceTimeTexts::new(self.view.lang));
         let servers = self.lanes.nodes.iter().map(|node| {
             let is_selected = self.view.selected.and_then(Selection::node) == Some(node);
             (
-                node.to_string(),
+                Label::new(&[&names.of(node)]).fitted(NAME_LETTERS),
                 if is_selected {
                     &theme.accent
                 } else {
@@ -287,7 +293,10 @@ impl<'a> DiagramPainter<'a> {
         let notable = lines.iter().filter_map(|it| Some((it, it.freight?)));
         let brush = Brush {
             pen: self.pen,
-            sizes: Sizes::with_text(0.8, 1),
+            sizes: Sizes {
+                chip: (0.0, 20.0),
+                ..Sizes::with_text(0.8)
+            },
         };
         let mut taken: Vec<Point> = Vec::new();
         for (placed, freight) in notable {

@@ -15,7 +15,7 @@ use crate::ui::widgets::pen::{Font, Pen};
 use crate::ui::widgets::point::Point;
 
 /// With more flights, each is a plain dot: nobody could read them, and the frame stays cheap.
-const DETAILED_FLIGHTS_MAX: usize = 48;
+pub(super) const DETAILED_FLIGHTS_MAX: usize = 48;
 /// With more links that have their own latency, only the hovered link names it.
 const LATENCIES_MAX: usize = 3;
 /// The bar of a cut link stands at this part of the link, from the server that cannot send.
@@ -39,6 +39,11 @@ pub(super) struct Frame<'a> {
     pub motions: &'a Motions,
     pub attention: &'a Attention,
     pub lang: Lang,
+}
+
+/// Names a server's group while the reader chooses the groups.
+pub(super) fn side_letter(server: usize, groups: &[NodeSet]) -> char {
+    char::from(b'A' + group_of(server, groups) as u8)
 }
 
 /// Draws a scene at rest, without anything that the reader points at.
@@ -69,6 +74,7 @@ impl Frame<'_> {
             brush,
             server,
             seat,
+            now: scene.now,
             motions: self.motions,
             arrival: &arrival,
             lang: self.lang,
@@ -78,7 +84,9 @@ impl Frame<'_> {
         self.rivers(pen);
         self.links(brush);
         for server in &servers {
-            if attention.selected == Some(Selection::Node(server.server.node.id)) {
+            if server.server.is_suspect {
+                server.outline(&theme.bad, 2.5);
+            } else if attention.selected == Some(Selection::Node(server.server.node.id)) {
                 server.outline(&theme.accent, 2.5);
             } else if attention.hovered == Some(server.server.node.id) {
                 server.outline(&theme.muted, 1.0);
@@ -90,9 +98,8 @@ impl Frame<'_> {
         servers.iter().for_each(|server| server.words(true));
         servers.iter().for_each(|server| server.words(false));
         for (position, server) in servers.iter().enumerate() {
-            let letter =
-                |groups: &Vec<NodeSet>| char::from(b'A' + group_of(position, groups) as u8);
-            server.insignia(servers.len(), attention.draft.as_ref().map(letter));
+            let group = attention.draft.as_ref().map(|it| side_letter(position, it));
+            server.insignia(servers.len(), scene.members, group);
         }
         if attention.offers_restart && attention.draft.is_none() && servers.len() <= FEW_SERVERS {
             servers.iter().for_each(ServerBrush::restart_hint);
@@ -103,11 +110,15 @@ impl Frame<'_> {
     }
 
     fn size(&self, place: LegEnd) -> f64 {
-        let server = self.scene.servers.get(self.layout.position(place));
+        self.size_at(self.layout.position(place))
+    }
+
+    pub fn size_at(&self, position: usize) -> f64 {
+        let server = self.scene.servers.get(position);
         server.map_or(0.0, |server| self.motions.size(server))
     }
 
-    fn way(&self, from: LegEnd, to: LegEnd) -> Curve {
+    pub fn way(&self, from: LegEnd, to: LegEnd) -> Curve {
         let layout = self.layout;
         let straight = |from: Point, to| Curve([from, from.towards(to, 0.5), to]);
         match (from, to) {
@@ -133,11 +144,7 @@ impl Frame<'_> {
     /// Returns the place of a flight at a part of its way. Answers keep to the right of requests.
     pub fn spot(&self, flight: &FlightView, progress: f64) -> Point {
         let way = self.way(flight.from, flight.to);
-        let is_answer = matches!(
-            flight.freight,
-            Freight::Vote { .. } | Freight::Appended { .. } | Freight::SnapshotReply(_)
-        );
-        let aside = if is_answer {
+        let aside = if flight.freight.is_reply() {
             7.0 * self.layout.sizes.unit
         } else {
             0.0
@@ -272,16 +279,16 @@ impl Frame<'_> {
             for &(flight, progress) in &flights {
                 brush.freight(self.spot(flight, progress), &flight.freight, flight.term);
             }
+            for name in self.burst_names() {
+                name.draw(pen, brush.sizes.text);
+            }
         }
         if let Some(&(flight, progress)) = flights
             .iter()
             .find(|it| Some(it.0.selection()) == self.attention.selected)
         {
-            pen.circle(
-                self.spot(flight, progress),
-                0.6 * brush.sizes.chip.0 + 5.0 * unit,
-            )
-            .stroke(&pen.theme.accent, 2.5);
+            pen.circle(self.spot(flight, progress), brush.sizes.chip.1 + 3.0 * unit)
+                .stroke(&pen.theme.accent, 2.5);
         }
         for (_, origin, progress) in self.motions.iter() {
             if let MotionOrigin::Flight(flight, end) = origin {
@@ -341,7 +348,7 @@ impl Frame<'_> {
             return;
         };
         let (layout, theme) = (self.layout, pen.theme);
-        let ((narrow, height), small) = (layout.sizes.pill(), layout.sizes.small_text());
+        let ((narrow, height), small) = (layout.sizes.pill(), layout.sizes.text);
         let is_free = |half: &f64| {
             let corner = layout.client.moved(*half, -height / 3.0);
             corner.x < layout.size.0 - 4.0

@@ -33,10 +33,12 @@ pub(super) struct Gestures {
     pub on_press: Callback<Press>,
 }
 
-/// A pointer that went down on a server.
+/// A pointer that went down on a server or a message.
 #[derive(Default)]
 pub(super) struct Held {
     start: Option<(NodeId, Point)>,
+    /// A message moves on before the click ends.
+    flight: Option<HitTarget>,
     /// Dropping the timer cancels the long press.
     long_press: Option<Timeout>,
     /// `true` if the next click only ends a long press or a drag.
@@ -79,8 +81,10 @@ impl Gestures {
                 gestures.on_press.emit(Press::Menu(id, at));
             })
         });
+        let target = self.player.borrow().target(at, reach(event));
         self.held.replace(Held {
             start,
+            flight: target.filter(|it| matches!(it, HitTarget::Flight(..))),
             long_press,
             swallows_click: false,
         });
@@ -138,15 +142,9 @@ impl Gestures {
         if let Some((id, _)) = server_of(event) {
             return self.on_press.emit(Press::Server(id));
         }
-        let is_finger = event
-            .dyn_ref::<PointerEvent>()
-            .is_some_and(|it| it.pointer_type() == "touch");
-        let at = self.point(event);
-        let target = self
-            .player
-            .borrow()
-            .target(at, if is_finger { FINGER_REACH } else { MOUSE_REACH });
-        if is_finger && matches!(target, Some(HitTarget::Sign(_))) {
+        let (at, flight) = (self.point(event), self.held.borrow_mut().flight.take());
+        let target = flight.or_else(|| self.player.borrow().target(at, reach(event)));
+        if is_finger(event) && matches!(target, Some(HitTarget::Sign(_))) {
             // A finger cannot hover, so the sentence of a mark stays until the next touch.
             self.player.borrow_mut().mouse = Some(at);
             wake();
@@ -190,6 +188,19 @@ impl Gestures {
             // In a presentation the arrows turn the stops.
             move_focus(event, "[role=group]", "[data-node]");
         }
+    }
+}
+
+fn is_finger(event: &MouseEvent) -> bool {
+    let pointer = event.dyn_ref::<PointerEvent>();
+    pointer.is_some_and(|it| it.pointer_type() == "touch")
+}
+
+fn reach(event: &MouseEvent) -> f64 {
+    if is_finger(event) {
+        FINGER_REACH
+    } else {
+        MOUSE_REACH
     }
 }
 

@@ -4,18 +4,38 @@
 use std::cell::OnceCell;
 use std::f64::consts::{PI, TAU};
 
-use js_sys::Math::{cos, sin};
+use js_sys::Math::{cos, pow, sin};
 
 use super::river::{self, Rivers};
 use super::sizes::Sizes;
 use crate::raft::NodeSet;
 use crate::sim::LegEnd;
+use crate::ui::session::view::Scene;
 use crate::ui::widgets::point::Point;
 
 /// A larger stage is drawn at this size and magnified, so that lines and text grow with it.
 const LARGEST: (f64, f64) = (1500.0, 830.0);
 /// With more servers, numbers replace the marks of votes and copies, and ways may pass over logs.
 pub(super) const FEW_SERVERS: usize = 9;
+/// Only smaller servers leave the ring for a flatter shape.
+const FLAT_UNIT_MAX: f64 = 1.11;
+/// A curve's control point lies at such a part of the way to the centre. The first that avoids the servers wins.
+const BENDS: [f64; 4] = [0.5, 0.75, 1.0, 1.25];
+
+#[derive(Clone, Copy)]
+enum Shape {
+    Ring,
+    /// For a low stage: the lowest servers sit beside the client. A greater exponent lifts the others more.
+    Flat(f64),
+}
+
+/// The curve between two seats.
+#[derive(Clone, Copy, Debug)]
+struct Route {
+    curve: Curve,
+    /// For a link and for a way, the parameters at which it leaves a follower and a leader.
+    exits: [[f64; 2]; 2],
+}
 
 /// Servers are known by their position in the scene; the position after the last is the client's.
 #[derive(Clone, Debug)]
@@ -29,22 +49,20 @@ pub(super) struct Layout {
     /// The middle of the client's pill.
     pub client: Point,
     pub rivers: Rivers,
-    /// For each ordered pair, computed on first use: see [`Self::exits`].
-    exits: Vec<OnceCell<[[f64; 2]; 2]>>,
+    /// For each ordered pair, computed on first use.
+    routes: Vec<OnceCell<Route>>,
 }
 
 impl Layout {
+    pub fn of(scene: &Scene, size: (f64, f64)) -> Self {
+        Self::fit(scene.servers.len(), size, &scene.groups).holding(scene.letters())
+    }
+
     /// Takes the largest sizes at which nothing touches. The groups do not change the sizes.
     pub fn fit(count: usize, (width, height): (f64, f64), groups: &[NodeSet]) -> Self {
         let scale = (width / LARGEST.0).min(height / LARGEST.1).max(1.0);
         let size = (width / scale, height / scale);
-        let mut layouts = Sizes::candidates().map(|sizes| Self::ring(count, size, sizes));
-        let mut layout = layouts.next().expect("there are sizes");
-        while layout.is_crowded()
-            && let Some(smaller) = layouts.next()
-        {
-            layout = smaller;
-        }
+        let layout = Self::largest(count, size);
         let order = seating(count, groups);
         let mut seats = layout.seats.clone();
         for (&server, &seat) in order.iter().zip(&layout.seats) {
@@ -58,13 +76,47 @@ impl Layout {
         layout
     }
 
-    /// Puts the seats on the ring, clockwise from the client.
-    fn ring(count: usize, size: (f64, f64), sizes: Sizes) -> Self {
+    fn largest(count: usize, size: (f64, f64)) -> Self {
+        let shapes = |sizes: Sizes| {
+            let may_flatten = (3..=FEW_SERVERS).contains(&count) && sizes.unit < FLAT_UNIT_MAX;
+            let flat = [1.0, 1.3, 1.6].map(Shape::Flat).into_iter();
+            let shapes = std::iter::once(Shape::Ring).chain(flat.filter(move |_| may_flatten));
+            shapes.map(move |shape| Self::seated(count, size, sizes, shape))
+        };
+        let mut layouts = Sizes::candidates().flat_map(shapes);
+        let mut layout = layouts.next().expect("there are sizes");
+        while layout.is_crowded()
+            && let Some(smaller) = layouts.next()
+        {
+            layout = smaller;
+        }
+        // The trays get the room that is left, for long commands.
+        let rooms = [7.0, 6.0].into_iter();
+        let mut wider = rooms
+            .filter(|_| layout.sizes.has_commands())
+            .flat_map(|room| shapes(layout.sizes.with_room(room)));
+        wider.find(|it| !it.is_crowded()).unwrap_or(layout)
+    }
+
+    /// Returns this layout with chips of so many letters. Seats and rivers stay where they are.
+    pub fn holding(self, letters: usize) -> Self {
+        let sizes = self.sizes.holding(letters);
+        if sizes == self.sizes {
+            return self;
+        }
+        Self {
+            sizes,
+            ..self.reseated(self.seats.clone())
+        }
+    }
+
+    /// Places the seats clockwise from the client.
+    fn seated(count: usize, size: (f64, f64), sizes: Sizes, shape: Shape) -> Self {
         let top = 2.0 * sizes.radius(1.0) + 16.0 * sizes.unit + 2.0;
         let client = Point::new(size.0 / 2.0, size.1 - 10.0 - sizes.pill().1 / 2.0);
         // The dots for older entries stand beside the tray, and a leader's copies beside its disc.
         let half = (sizes.tray().0 / 2.0 + 8.0 * sizes.unit).max(62.0 * sizes.unit);
-        let room = size.0 / 2.0 - half - (size.0 * 0.02).clamp(6.0, 48.0);
+        let room = size.0 / 2.0 - half - (size.0 * 0.015).clamp(6.0, 48.0);
         let angles = match count <= FEW_SERVERS {
             true => Vec::from_iter((1..=count).map(|k| PI + TAU * k as f64 / (count + 1) as f64)),
             false => spread(
@@ -75,9 +127,15 @@ impl Layout {
         };
         let most = |of: fn(f64) -> f64| angles.iter().map(|&it| of(it)).fold(0.1, f64::max);
         let high = (client.y - top) / (1.0 + most(cos));
-        let wide = (room / most(sin)).min(2.5 * high);
+        let wide = (room / most(sin)).min(4.0 * high);
         let centre = client.moved(0.0, -high);
-        let seat = |&angle: &f64| centre.moved(wide * sin(angle), -high * cos(angle));
+        let lowest = size.1 - sizes.tray().1 - 6.0;
+        let depth = |angle: f64| (most(cos) - cos(angle)).max(0.0);
+        let y = |angle: f64| match shape {
+            Shape::Ring => centre.y - high * cos(angle),
+            Shape::Flat(lift) => top + (lowest - top) * pow(depth(angle) / depth(angles[0]), lift),
+        };
+        let seat = |&angle: &f64| Point::new(centre.x + wide * sin(angle), y(angle));
         Self {
             scale: 1.0,
             size,
@@ -86,26 +144,29 @@ impl Layout {
             seats: angles.iter().map(seat).collect(),
             client,
             rivers: Rivers::default(),
-            exits: vec![OnceCell::new(); (count + 1) * (count + 1)],
+            routes: vec![OnceCell::new(); (count + 1) * (count + 1)],
         }
     }
 
     pub fn reseated(&self, seats: Vec<Point>) -> Self {
-        let (rivers, exits) = (self.rivers.clone(), vec![OnceCell::new(); self.exits.len()]);
+        let (rivers, routes) = (
+            self.rivers.clone(),
+            vec![OnceCell::new(); self.routes.len()],
+        );
         Self {
             seats,
             rivers,
-            exits,
+            routes,
             ..*self
         }
     }
 
-    /// Drawings keep 11 units apart, and 33 below a log, where a river may pass.
+    /// Drawings keep 11 units apart, and 21 below a log, where a river may pass.
     fn is_crowded(&self) -> bool {
         let (unit, count, (width, height)) = (self.sizes.unit, self.seats.len(), self.sizes.tray());
         let is_few = count <= FEW_SERVERS;
         let (apart, below) = if is_few {
-            (11.0 * unit, 14.0 * unit)
+            (11.0 * unit, 10.0 * unit)
         } else {
             (4.0 * unit, 0.0)
         };
@@ -116,17 +177,7 @@ impl Layout {
             let mut outline = edges.chain([self.sizes.disc(seat, 0.0)]);
             outline.any(|point| self.distance(other, point, 1.0) < apart)
         };
-        let passes_over = |from: usize, to: usize| {
-            let way = self.way(from, to, (0.0, 0.0));
-            let others = (0..=count).filter(|&other| other != from && other != to);
-            let points = (0..=24).map(|step| way.at(f64::from(step) / 24.0));
-            let near = self.sizes.chip.1 / 2.0 + 4.0 * unit;
-            { points }.any(|it| {
-                others
-                    .clone()
-                    .any(|other| self.distance(other, it, 0.0) < near)
-            })
-        };
+        let passes_over = |from, to| self.passes_over(self.curve(from, to), from, to);
         let mut pairs = (0..count).flat_map(|one| (0..=count).map(move |other| (one, other)));
         let is_outside = |seat: &Point| seat.x < width / 2.0 || seat.y + height + 2.0 > self.size.1;
         self.seats.iter().any(is_outside)
@@ -135,6 +186,16 @@ impl Layout {
                 .clone()
                 .any(|(one, other)| one != other && touches(one, other))
             || is_few && pairs.any(|(from, to)| from < to && passes_over(from, to))
+    }
+
+    /// Returns `true` if a message on the curve between two seats would touch a third.
+    fn passes_over(&self, curve: Curve, from: usize, to: usize) -> bool {
+        let near = self.sizes.chip.1 / 2.0 + 4.0 * self.sizes.unit;
+        let mut others = (0..=self.seats.len()).filter(|&other| other != from && other != to);
+        others.any(|other| {
+            let mut points = (1..32).map(|step| curve.at(f64::from(step) / 32.0));
+            points.any(|point| self.distance(other, point, 0.0) < near)
+        })
     }
 
     /// Returns the distance to the client's pill, or to a server's tray, disc and star; 0 inside.
@@ -167,7 +228,7 @@ impl Layout {
         }
     }
 
-    /// Returns the way of a message, which keeps half a chip away from the drawings at both ends.
+    /// Returns the way of a message, which keeps its mark off the drawings at both ends.
     pub fn way(&self, from: usize, to: usize, sizes: (f64, f64)) -> Curve {
         self.trimmed(from, to, sizes, 1)
     }
@@ -179,40 +240,48 @@ impl Layout {
 
     fn trimmed(&self, from: usize, to: usize, sizes: (f64, f64), margin: usize) -> Curve {
         let exit = |from, to, size: f64| {
-            let [follower, leader] = self.exits(from, to)[margin];
+            let [follower, leader] = self.route(from, to).exits[margin];
             follower + (leader - follower) * size
         };
         let whole = self.curve(from, to);
-        whole.part(exit(from, to, sizes.0), 1.0 - exit(to, from, sizes.1))
+        let start = exit(from, to, sizes.0);
+        whole.part(start, (1.0 - exit(to, from, sizes.1)).max(start))
     }
 
-    /// Bends half-way to the centre of the ring, and so keeps clear of the servers in between.
     fn curve(&self, from: usize, to: usize) -> Curve {
-        let end = |of| {
-            self.seats
-                .get(of)
-                .map_or(self.proxy(), |&seat| self.sizes.disc(seat, 0.0))
-        };
-        let (from, to) = (end(from), end(to));
-        Curve([from, from.towards(to, 0.5).towards(self.centre, 0.5), to])
+        self.route(from, to).curve
     }
 
-    /// Returns the parameters at which a link and a way leave a follower and a leader at `from`.
-    fn exits(&self, from: usize, to: usize) -> [[f64; 2]; 2] {
+    fn route(&self, from: usize, to: usize) -> &Route {
         let count = self.seats.len();
-        *self.exits[from * (count + 1) + to].get_or_init(|| {
-            let curve = self.curve(from, to);
+        self.routes[from * (count + 1) + to].get_or_init(|| {
+            let curve = self.bent(from, to);
             let exit = |margin: f64, size: f64| {
                 let is_near = |t: &f64| self.distance(from, curve.at(*t), size) < margin;
-                // From the middle backwards, because a curve may leave the disc and then meet the tray.
-                let mut steps = (0..=46).rev().map(|step| f64::from(step) / 100.0);
+                // From far away backwards, because a curve may leave the disc and then meet the tray.
+                let mut steps = (0..=75).rev().map(|step| f64::from(step) / 100.0);
                 steps
                     .find(is_near)
                     .filter(|_| from < count)
                     .map_or(0.0, |t| t + 0.01)
             };
-            [3.0, self.sizes.chip.0 * 0.5].map(|margin| [exit(margin, 0.0), exit(margin, 1.0)])
+            let margins = [3.0, 0.7 * self.sizes.chip.1];
+            let exits = margins.map(|margin| [exit(margin, 0.0), exit(margin, 1.0)]);
+            Route { curve, exits }
         })
+    }
+
+    /// Bends towards the centre of the ring, to keep clear of the servers in between.
+    fn bent(&self, from: usize, to: usize) -> Curve {
+        let [start, end] = [from, to].map(|of| {
+            let seat = self.seats.get(of);
+            seat.map_or(self.proxy(), |&seat| self.sizes.disc(seat, 0.0))
+        });
+        let control = |bend| start.towards(end, 0.5).towards(self.centre, bend);
+        let curves = BENDS.map(|bend| Curve([start, control(bend), end]));
+        let is_clear =
+            |it: &Curve| self.seats.len() > FEW_SERVERS || !self.passes_over(*it, from, to);
+        curves.into_iter().find(is_clear).unwrap_or(curves[0])
     }
 }
 
@@ -291,13 +360,16 @@ mod tests {
     use super::*;
     use crate::raft::NodeId;
 
-    /// Stages of a small phone, a phone, a frame in slides, a laptop and a 4K screen.
-    const STAGES: [(f64, f64); 5] = [
+    /// Stages of a small phone, a phone, a frame in slides, a desktop, a 4K screen, and a laptop without and with
+    /// Details.
+    const STAGES: [(f64, f64); 7] = [
         (320.0, 320.0),
         (390.0, 417.0),
         (700.0, 420.0),
         (1135.0, 625.0),
         (3400.0, 1800.0),
+        (1000.0, 380.0),
+        (520.0, 380.0),
     ];
 
     #[test]
@@ -314,13 +386,21 @@ mod tests {
             }
         }
         assert!(!Layout::fit(64, STAGES[3], &[]).is_crowded());
-        assert!(Layout::fit(5, STAGES[1], &[]).sizes.chip_text.is_some());
-        assert!(Layout::fit(9, STAGES[3], &[]).sizes.chip_text.is_some());
+        assert!(Layout::fit(5, STAGES[1], &[]).sizes.has_commands());
+        assert!(Layout::fit(9, STAGES[3], &[]).sizes.has_commands());
+    }
+
+    #[test]
+    fn five_servers_are_legible_on_a_laptop() {
+        for stage in [STAGES[5], STAGES[6]] {
+            let sizes = Layout::fit(5, stage, &[]).sizes;
+            assert!(sizes.text >= 12.0 && sizes.unit > 0.84, "{sizes:?}");
+        }
     }
 
     #[test]
     fn rivers_part_the_groups_and_touch_no_server() {
-        for (seed, stage) in (0..40_usize).zip(STAGES.into_iter().cycle()) {
+        for (seed, stage) in (0..56_usize).zip(STAGES.into_iter().cycle()) {
             let (count, parts) = (2 + seed % 8, 2 + seed / 8 % 3);
             let group = |server: usize| (server * (seed + 3) / 2 + server / 3) % parts;
             let members = |part| (0..count).filter(move |&server| group(server) == part);

@@ -3,7 +3,7 @@
 
 use std::f64::consts::TAU;
 
-use super::sizes::Sizes;
+use super::sizes::{ChipText, MONO_WIDTH, Sizes};
 use crate::raft::{AppendResult, InstallResult, Term};
 use crate::timeline::spacetime::Sign;
 use crate::ui::session::view::{Chip, Freight, Label};
@@ -24,8 +24,10 @@ const STAR: [(f64, f64); 10] = [
     (-2.9, -3.6),
 ];
 const DIAMOND: [(f64, f64); 4] = [(0.0, -1.0), (1.0, 0.0), (0.0, 1.0), (-1.0, 0.0)];
-/// The width of a character of the mono font at size 1.
-const MONO_WIDTH: f64 = 0.6;
+/// Parts the term from the command on a committed chip.
+const TAB_LINE: &str = "rgba(27,31,36,0.4)";
+/// A chip in flight grows to so many letters, even if those in the trays have fewer.
+const FLYING_LETTERS: usize = 8;
 
 #[derive(Clone, Copy)]
 pub(crate) struct Brush<'a> {
@@ -49,51 +51,98 @@ impl Brush<'_> {
         }
     }
 
-    /// Draws an entry. `filled` is 0 while it is only stored, and 1 when it is committed.
+    /// Draws an entry: its term on a tab, and its command. `filled` is 0 while it is only stored, and 1 when it is
+    /// committed.
     pub fn chip(&self, at: Point, chip: &Chip, filled: f64) {
         let Self { pen, sizes } = self;
-        let (theme, text, height) = (pen.theme, chip.label.text(), sizes.chip.1);
-        let characters = text.chars().count() as f64;
-        // A term's first entry is a narrow tab that points to the entries after it.
-        let (width, tip) = match (chip.opens_term, sizes.chip_text) {
-            (true, Some(size)) => (
-                sizes.chip.0.min((1.2 + MONO_WIDTH * characters) * size),
-                0.22 * height,
-            ),
-            (true, None) => (0.65 * sizes.chip.0, 0.22 * height),
-            (false, _) => (sizes.chip.0, 0.0),
+        let (theme, height) = (pen.theme, sizes.chip.1);
+        // A term's first entry is narrow, and points to the entries after it.
+        let (width, tip) = if chip.opens_term {
+            let narrow = match sizes.chip_text {
+                ChipText::Nothing => 0.65 * sizes.chip.0,
+                _ => (1.3 + MONO_WIDTH * chip.digits() as f64) * sizes.text,
+            };
+            (narrow.min(sizes.chip.0), 0.22 * height)
+        } else {
+            (sizes.chip.0, 0.0)
         };
-        let at = at.moved((sizes.chip.0 - width) / 2.0, 0.0);
-        let plate = |inset: f64| {
+        let plate = |inset: f64, tab: f64| {
             let (x, y) = (width / 2.0 - inset, height / 2.0 - inset);
-            match chip.opens_term {
-                true => pen
-                    .shape(
-                        at,
-                        1.0,
-                        [(-x, -y), (x - tip, -y), (x, 0.0), (x - tip, y), (-x, y)],
-                    )
-                    .close(),
-                false => pen.rounded(at, (2.0 * x, 2.0 * y), (height / 7.0 - inset).max(1.0)),
+            if chip.opens_term {
+                let corners = [(-x, -y), (x - tip, -y), (x, 0.0), (x - tip, y), (-x, y)];
+                pen.shape(at, 1.0, corners).close()
+            } else {
+                let corner = (height / 7.0 - inset).max(1.0);
+                pen.rounded(at.moved(tab / 2.0, 0.0), (2.0 * x - tab, 2.0 * y), corner)
             }
         };
-        let rim = height / 8.0;
+        let (rim, tab) = (height / 8.0, self.tab(chip));
         if chip.term == Term::ZERO {
-            plate(0.0).fill(&theme.panel).stroke(&theme.ink, 1.0);
+            plate(0.0, 0.0).fill(&theme.panel).stroke(&theme.ink, 1.0);
         } else {
-            plate(0.0).fill(theme.term(chip.term)).stroke(ON_TERM, 1.0);
-            pen.faint(1.0 - filled, &|| _ = plate(rim).fill(&theme.panel));
+            let outer = plate(0.0, 0.0).fill(theme.term(chip.term));
+            outer.stroke(ON_TERM, 1.0);
+            pen.faint(1.0 - filled, &|| {
+                plate(rim, (tab - rim).max(0.0)).fill(&theme.panel);
+            });
         }
-        if chip.replaces_committed {
-            plate(-rim).stroke(&theme.bad, 3.0);
+        if chip.replaces_committed || chip.is_suspect {
+            plate(-0.8 * rim, 0.0).stroke(&theme.bad, 3.0);
         } else if chip.differs {
-            plate(-0.8 * rim).dashed(&theme.bad, 1.5, [3.0, 3.0]);
+            plate(-0.8 * rim, 0.0).dashed(&theme.bad, 1.5, [3.0, 3.0]);
         }
-        if let Some(size) = sizes.chip_text.filter(|_| characters > 0.0) {
-            let size = size.min((width - 1.6 * rim) / MONO_WIDTH / characters);
-            let ink = if filled > 0.5 { ON_TERM } else { &theme.ink };
-            pen.write(&text, at.moved(-tip / 3.0, 0.0), Font::Mono(size), ink);
+        self.chip_words(at.moved(-tip / 3.0, 0.0), chip, filled > 0.5);
+        if chip.is_retry && sizes.chip_text != ChipText::Nothing {
+            self.retry(at.moved(width / 2.0 - 0.3 * sizes.text, -0.55 * height));
         }
+    }
+
+    /// Returns the width of the tab for the term; 0 if the chip shows only its term, or only its command.
+    fn tab(&self, chip: &Chip) -> f64 {
+        let has_both = self.sizes.has_commands() && chip.digits() > 0 && chip.label.letters() > 0;
+        f64::from(has_both) * (0.5 + MONO_WIDTH * chip.digits() as f64) * self.sizes.text
+    }
+
+    fn chip_words(&self, at: Point, chip: &Chip, is_filled: bool) {
+        let Self { pen, sizes } = self;
+        if sizes.chip_text == ChipText::Nothing {
+            return;
+        }
+        let (font, tab) = (Font::Mono(sizes.text), self.tab(chip));
+        let ink = if is_filled { ON_TERM } else { &pen.theme.ink };
+        if tab > 0.0 {
+            let left = at.moved(-sizes.chip.0 / 2.0, 0.0);
+            let middle = left.moved(tab / 2.0 + 0.5, 0.0);
+            pen.write(&chip.term.to_string(), middle, font, ON_TERM);
+            if is_filled {
+                let top = left.moved(tab, -sizes.chip.1 / 2.0);
+                pen.block(top, (1.0, sizes.chip.1), TAB_LINE);
+            }
+        } else if chip.term != Term::ZERO {
+            return pen.write(&chip.term.to_string(), at, font, ink);
+        }
+        if sizes.has_commands() {
+            let room = sizes.letters().saturating_sub(chip.digits());
+            let middle = at.moved(0.42 * tab, 0.0);
+            pen.write(&chip.label.fitted(room), middle, font, ink);
+        }
+    }
+
+    /// Draws ↻, which the fonts of the page lack.
+    pub fn retry(&self, at: Point) {
+        let (pen, theme, radius) = (self.pen, self.pen.theme, 0.33 * self.sizes.text);
+        pen.circle(at, 1.75 * radius).fill(&theme.ink);
+        pen.arc(at, radius, 0.22, 1.0)
+            .stroke(&theme.paper, 0.36 * radius);
+        let head = [(-0.1, -1.6), (0.85, -0.95), (-0.1, -0.3)];
+        pen.shape(at, radius, head).close().fill(&theme.paper);
+    }
+
+    /// Returns the brush for a chip in flight.
+    fn around(&self, letters: usize) -> Self {
+        let most = self.sizes.letters().max(FLYING_LETTERS);
+        let sizes = self.sizes.around(letters.min(most));
+        Self { sizes, ..*self }
     }
 
     /// Draws the given part of the line through a removed entry.
@@ -118,7 +167,10 @@ impl Brush<'_> {
             pen.shape(middle, 1.0, [(-x, y), (x, y)])
                 .stroke(self.colour(term), height / 12.0);
         }
-        let Some(size) = sizes.chip_text else { return };
+        if sizes.chip_text == ChipText::Nothing {
+            return;
+        }
+        let size = sizes.text;
         let says = |count: usize| {
             let more = (count < pairs.len()).then_some("…");
             Vec::from_iter(pairs[..count].iter().map(String::as_str).chain(more)).join(" ")
@@ -226,8 +278,9 @@ impl Brush<'_> {
         let (theme, unit) = (pen.theme, sizes.unit.max(0.7));
         let ask = |token, radius: f64| {
             self.hollow_token(token, at, radius, term);
-            if sizes.chip_text.is_some() {
-                pen.write("?", at, Font::Bold(1.4 * radius), &theme.ink);
+            if sizes.chip_text != ChipText::Nothing {
+                let font = Font::Bold(sizes.text.max(1.4 * radius));
+                pen.write("?", at, font, &theme.ink);
             }
         };
         let stored = |is_yes| self.answer(Token::Copy, at, 8.0 * unit, term, [is_yes, false]);
@@ -255,7 +308,9 @@ impl Brush<'_> {
             }
             Freight::TimeoutNow => self.star(at, 1.1 * unit, true),
             Freight::Snapshot { last_index, .. } => {
-                self.lid(at, 1.5 * sizes.chip.0, term, &[format!("1–{last_index}")])
+                let text = format!("1–{last_index}");
+                let width = sizes.around(text.len()).chip.0.max(1.5 * sizes.chip.1);
+                self.lid(at, width, term, &[text])
             }
             Freight::SnapshotReply(result) => stored(result != InstallResult::Refused),
             Freight::Operation {
@@ -272,7 +327,7 @@ impl Brush<'_> {
             } => {
                 self.answer(Token::Copy, at, 8.0 * unit, Term::ZERO, [false, false]);
             }
-            Freight::Operation { label, .. } => self.chip(
+            Freight::Operation { label, .. } => self.around(label.letters()).chip(
                 at,
                 &Chip {
                     label,
@@ -283,27 +338,21 @@ impl Brush<'_> {
         }
     }
 
-    /// Only the front chip has text. For more than three entries it gives their number.
+    /// The chips behind the front one show their tabs. For more than three entries, the front one gives their number.
     fn stack(&self, at: Point, chips: &[Option<Chip>; 3], count: usize) {
-        let shown = count.min(3);
-        for (place, chip) in chips.iter().flatten().enumerate() {
-            let label = match place + 1 == shown {
-                true if count > 3 => Label::new(&["×", &count.to_string()]),
-                true => chip.label,
-                false => Label::default(),
-            };
-            let opens_term = chip.opens_term && count == 1;
-            let right = (place as f64 - (shown - 1) as f64 / 2.0) * 0.25 * self.sizes.chip.0;
-            let right = right - f64::from(opens_term) * 0.18 * self.sizes.chip.0;
-            self.chip(
-                at.moved(right, 0.0),
-                &Chip {
-                    label,
-                    opens_term,
-                    ..*chip
-                },
-                chip.is_committed.into(),
-            );
+        let mut chips = Vec::from_iter(chips.iter().flatten().copied());
+        let Some(front) = chips.last_mut() else {
+            return;
+        };
+        if count > 3 {
+            front.label = Label::new(&["×", &count.to_string()]);
+            front.opens_term = false;
+        }
+        let brush = self.around(front.letters().max(2));
+        let step = 0.55 * self.sizes.chip.1;
+        for (place, chip) in chips.iter().enumerate() {
+            let right = (place as f64 - (chips.len() - 1) as f64 / 2.0) * step;
+            brush.chip(at.moved(right, 0.0), chip, chip.is_committed.into());
         }
     }
 
@@ -311,7 +360,8 @@ impl Brush<'_> {
     /// take a broken `y=7` for `y=-7`.
     pub fn broken(&self, at: Point, freight: &Freight, term: Term, progress: f64) {
         let sizes = Sizes {
-            chip_text: None,
+            chip_text: ChipText::Nothing,
+            chip: (1.5 * self.sizes.chip.1, self.sizes.chip.1),
             ..self.sizes
         };
         let crack = [
@@ -336,7 +386,7 @@ impl Brush<'_> {
 
     /// Draws a short text in a capsule.
     pub fn badge(&self, middle: Point, text: &str, colour: &str) {
-        let size = self.sizes.small_text();
+        let size = self.sizes.text;
         let width = self.pen.measure(text, Font::Bold(size)) + 0.9 * size;
         let capsule = self
             .pen

@@ -11,6 +11,7 @@ mod headline;
 mod layout;
 mod marks;
 mod motion;
+mod names;
 mod player;
 mod poster;
 pub(crate) mod ribbon;
@@ -22,24 +23,21 @@ mod still;
 mod target;
 mod texts;
 
-use gloo_events::EventListener;
-use wasm_bindgen::JsCast;
-use web_sys::EventTarget;
 use yew::prelude::*;
 
 use crate::raft::{LogIndex, NodeId, NodeSet};
+use crate::scenario::Verb;
 use crate::ui::session::Session;
 use crate::ui::session::selection::Selection;
 use crate::ui::session::view::RoleView;
 use crate::ui::views::cluster::node_name;
-use crate::ui::widgets::dom;
-use crate::ui::widgets::hooks::{After, use_frames, use_size, wake};
+use crate::ui::widgets::hooks::{After, use_frames, use_size};
 use crate::ui::widgets::pen::Pen;
 use crate::ui::widgets::picture::use_drawn_again;
 use crate::ui::widgets::point::Point;
 use crate::ui::widgets::text::{Decimal, Lang, use_lang};
 use crate::ui::widgets::theme::{use_reduced_motion, use_theme};
-use frame::Attention;
+use frame::{Attention, side_letter};
 use gestures::{Gestures, Held, server_of};
 pub(crate) use headline::{entry_chip, headline};
 pub(crate) use marks::{Brush, event_mark};
@@ -169,32 +167,33 @@ fn use_drawing(
                     .into_iter()
                     .for_each(|drawn| overlay.set(drawn));
             }
-            After::frame_if(player.is_moving())
+            player.next_frame()
         },
     );
     use_frames(frame.clone());
     use_effect_with(frame, |frame| _ = frame.emit(0.0));
-    // Text on a canvas does not change by itself when its font arrives.
-    use_effect_with((), |()| {
-        let fonts = dom::document()
-            .and_then(|document| js_sys::Reflect::get(&document, &"fonts".into()).ok());
-        let listener = fonts.map(|fonts| {
-            EventListener::new(fonts.unchecked_ref::<EventTarget>(), "loadingdone", |_| {
-                wake()
-            })
-        });
-        move || drop(listener)
-    });
     overlay
 }
 
 fn button(button: &ServerButton, is_stop: bool, props: &StageCanvasProps, lang: Lang) -> Html {
     let (node, texts) = (&button.node, SceneTexts::new(lang));
-    let keys = if props.draft.is_some() {
-        texts.draft_keys()
+    let is_answer = props.answers.contains(node.id);
+    let enter = if props.draft.is_some() {
+        texts.enter_regroups()
+    } else if is_answer {
+        texts.enter_answers()
+    } else if props.session.run().is_trace {
+        texts.enter_selects()
+    } else if props.session.allows(&Verb::Crash(node.id.into())) {
+        texts.enter_crashes()
     } else {
-        texts.keys()
+        ""
     };
+    let description = [&button.details, enter, texts.arrows()].join(" ");
+    let mut name = node_name(node, &button.name, lang);
+    if let Some(groups) = &props.draft {
+        name = texts.on_side(&name, side_letter(node.id.index(), groups));
+    }
     let glossary_term = match node.role {
         RoleView::Follower => Some("follower"),
         RoleView::PreCandidate { .. } => Some("pre-candidate"),
@@ -203,11 +202,10 @@ fn button(button: &ServerButton, is_stop: bool, props: &StageCanvasProps, lang: 
         RoleView::Learner => Some("learner"),
         RoleView::Down | RoleView::Paused | RoleView::Outside => None,
     };
-    let is_answer = props.answers.contains(node.id);
     let class = classes!("stage-server", is_answer.then_some("is-answer"));
     html! {
         <button type="button" {class} data-node={node.id.number().to_string()} tabindex={if is_stop { "0" } else { "-1" }}
-            aria-label={node_name(node, lang)} aria-description={format!("{} {keys}", button.details)}
+            aria-label={name} aria-description={description.trim().to_owned()}
             style={place(button.centre, 2.0 * button.radius, 2.0 * button.radius)}>
             <span data-term={glossary_term} />
         </button>

@@ -6,6 +6,7 @@ use super::layout::Layout;
 use crate::raft::{NodeId, Term};
 use crate::sim::LegEnd;
 use crate::ui::session::view::{Chip, FlightView, Quorums, RoleView, Scene, SceneServer};
+use crate::ui::widgets::hooks::After;
 use crate::ui::widgets::point::Point;
 
 // Durations in seconds.
@@ -87,8 +88,14 @@ pub(super) fn ease(progress: f64) -> f64 {
 }
 
 impl Motions {
-    pub fn is_empty(&self) -> bool {
-        self.all.is_empty()
+    /// Heartbeats refill timers and break in rivers all the time, so these motions get no more frames than they.
+    pub fn next_frame(&self) -> After {
+        let wish = |motion: &Motion| match &motion.origin {
+            _ if matches!(motion.mover, Mover::Timer(_)) => After::HEARTBEATS,
+            MotionOrigin::Flight(flight, _) if flight.is_routine => After::HEARTBEATS,
+            _ => After::Frame,
+        };
+        self.all.iter().map(wish).fold(After::Rest, After::min)
     }
 
     pub fn finish(&mut self) {
@@ -213,6 +220,15 @@ impl Motions {
             );
         }
         for (old, server) in before.servers.iter().zip(&scene.servers) {
+            if let Some(rest) = old.timer_rest(before.now)
+                && server
+                    .timer
+                    .is_some_and(|(since, _)| Some(since) != old.timer.map(|it| it.0))
+            {
+                let timer = Mover::Timer(server.node.id);
+                let from = self.towards(timer, rest);
+                self.start(timer, MotionOrigin::Number(from), REFILL);
+            }
             self.follow_role(old, server);
             self.follow_count(old, server, &before.flights);
             self.follow_log(old, server);
@@ -221,12 +237,6 @@ impl Motions {
 
     fn follow_role(&mut self, before: &SceneServer, server: &SceneServer) {
         let (id, was, is) = (server.node.id, before.node.role, server.node.role);
-        if let (Some((rest, old)), Some((_, new))) = (before.timer, server.timer)
-            && old != new
-        {
-            let from = self.towards(Mover::Timer(id), rest);
-            self.start(Mover::Timer(id), MotionOrigin::Number(from), REFILL);
-        }
         let is_same = std::mem::discriminant(&was) == std::mem::discriminant(&is);
         if is_same && before.node.term == server.node.term {
             return;
@@ -326,6 +336,10 @@ impl Motions {
                 None => {
                     // A new entry waits until the entry that it replaces has dropped.
                     let removal = self.get(Mover::Removal(id, chip.index));
+                    if removal.is_none() && chip.index <= before.last_index {
+                        // An older entry has only come into view.
+                        continue;
+                    }
                     let delay =
                         removal.map_or(0.0, |(_, progress)| (0.85 - progress).max(0.0) * REMOVE);
                     let sender = server

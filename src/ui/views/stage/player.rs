@@ -14,6 +14,7 @@ use crate::catalogue::Lang;
 use crate::raft::{NodeId, NodeSet};
 use crate::ui::session::Session;
 use crate::ui::session::view::{NodeView, Scene};
+use crate::ui::widgets::hooks::After;
 use crate::ui::widgets::pen::{Pen, canvas_context};
 use crate::ui::widgets::point::Point;
 use crate::ui::widgets::theme::Theme;
@@ -46,6 +47,7 @@ pub(super) struct Overlay {
 #[derive(Clone, PartialEq)]
 pub(super) struct ServerButton {
     pub node: NodeView,
+    pub name: Rc<str>,
     pub centre: Point,
     pub radius: f64,
     /// Empty while time runs: a screen reader would repeat it at every change.
@@ -70,8 +72,8 @@ struct Shown {
 }
 
 impl Player {
-    pub fn is_moving(&self) -> bool {
-        !self.motions.is_empty()
+    pub fn next_frame(&self) -> After {
+        self.motions.next_frame()
     }
 
     /// Goes on to the session's moment, `seconds` after the last frame.
@@ -109,9 +111,9 @@ impl Player {
         let layout = layout.unwrap_or_else(|| Layout::fit(count, setting.size, &groups));
         let shown = Shown {
             setting: setting.clone(),
+            layout: layout.holding(scene.letters()),
             scene,
             groups,
-            layout,
         };
         let frame = shown.frame(&shown.layout, &self.motions, &setting.attention);
         let ends = Vec::from_iter(shown.scene.lost.iter().map(|lost| frame.end_of(lost)));
@@ -256,6 +258,7 @@ impl Shown {
                 let size = at_rest.size(server);
                 ServerButton {
                     node: server.node.clone(),
+                    name: server.name.clone(),
                     centre: layout.sizes.disc(seat, size).times(layout.scale),
                     radius: layout.sizes.outer_radius(size) * layout.scale,
                     details: if is_playing {

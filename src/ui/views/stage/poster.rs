@@ -21,7 +21,7 @@ pub(super) fn draw(pen: &Pen, setting: &PlayerInputs) {
     let (session, lang) = (&setting.session, setting.lang);
     let mut scene = session.scene(None);
     scene.lost.clear();
-    let layout = &Layout::fit(scene.servers.len(), setting.size, &scene.groups);
+    let layout = &Layout::of(&scene, setting.size);
     let (width, height) = layout.size;
     pen.magnify(layout.scale);
     sentence(pen, &session.view().narration, width, lang);
@@ -50,15 +50,20 @@ pub(super) fn draw(pen: &Pen, setting: &PlayerInputs) {
 fn sentence(pen: &Pen, narration: &Narration, width: f64, lang: Lang) {
     let size = (width / 42.0).clamp(16.0, 26.0);
     let (font, text) = (Font::Bold(size), narration.line.say(lang));
-    let brush = Brush {
-        pen,
-        sizes: Sizes::with_text(size / 22.0, 1),
-    };
-    // A chip has room for four characters; a longer command stays text.
+    // A command that is too long for a chip stays text.
     let entry = narration
         .line
         .entry()
         .filter(|(text, _)| Label::new(&[text]).text() == *text);
+    let chip = Chip {
+        term: narration.term,
+        label: Label::new(&[entry.map_or("", |(text, _)| text)]),
+        ..Chip::default()
+    };
+    let brush = Brush {
+        pen,
+        sizes: Sizes::with_text(size / 22.0).around(chip.letters()),
+    };
     let (before, after) = entry
         .and_then(|(entry, _)| text.split_once(entry))
         .unwrap_or((&text, ""));
@@ -81,12 +86,7 @@ fn sentence(pen: &Pen, narration: &Narration, width: f64, lang: Lang) {
         let start = start.moved(0.0, -at.y - size / 2.0 - GAP);
         match (run, entry) {
             (Some(run), _) => pen.write_at(Anchor::Start, &run, start, font, &pen.theme.ink),
-            (None, Some((text, fate))) => {
-                let chip = Chip {
-                    term: narration.term,
-                    label: Label::new(&[text]),
-                    ..Chip::default()
-                };
+            (None, Some((_, fate))) => {
                 let middle = start.moved(brush.sizes.pitch() / 2.0, 0.0);
                 brush.chip(middle, &chip, (fate == EntryFate::Committed).into());
                 brush.strike(middle, (fate == EntryFate::Removed).into());

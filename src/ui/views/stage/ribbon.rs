@@ -4,6 +4,7 @@
 use crate::catalogue::Lang;
 use crate::raft::{NodeId, Term, Time};
 use crate::timeline::{Branch, Kind, LaneChange, LaneState, Timeline};
+use crate::ui::session::view::Label;
 use crate::ui::widgets::pen::{Font, Pen};
 use crate::ui::widgets::point::Point;
 
@@ -15,6 +16,8 @@ pub(super) const EPISODES: f64 = 20.0;
 const MARKS: f64 = 8.0;
 /// The least distance between two names of servers above each other.
 const NAME_HEIGHT: f64 = 10.0;
+/// The letters of a name that fit in its column.
+const NAME_LETTERS: usize = 3;
 /// A lower ribbon leaves out the episodes.
 const LOW: f64 = 60.0;
 
@@ -30,7 +33,7 @@ impl RibbonPicture {
         let branch = timeline.branch();
         let has_episodes = self.size.1 >= LOW;
         let bottom = self.size.1 - if has_episodes { EPISODES } else { 0.0 };
-        self.lanes(pen, branch, bottom);
+        self.lanes(pen, timeline, bottom);
         self.marks(pen, branch, bottom);
         if branch.parent().is_some() {
             pen.block(
@@ -65,7 +68,8 @@ impl RibbonPicture {
         NAMES + (at.0 as f64 / self.axis.0 as f64 * (self.size.0 - NAMES)).floor()
     }
 
-    fn lanes(&self, pen: &Pen, branch: &Branch, bottom: f64) {
+    fn lanes(&self, pen: &Pen, timeline: &Timeline, bottom: f64) {
+        let (branch, world) = (timeline.branch(), timeline.run().world());
         let (theme, count) = (pen.theme, branch.nodes().len().max(1));
         let pitch = ((bottom - MARKS) / count as f64).min(16.0);
         let height = if pitch >= 5.0 {
@@ -79,7 +83,11 @@ impl RibbonPicture {
         for node in branch.nodes().iter().step_by(step) {
             let y = (top(node) + height / 2.0).min(self.size.1 - 4.0);
             let at = Point::new(NAMES / 2.0 - 2.0, y);
-            pen.write(&node.to_string(), at, Font::Plain(10.0), &theme.muted);
+            let own = world.recorded_name(node);
+            let name = own.map_or(node.to_string(), |it| {
+                Label::new(&[it]).fitted(NAME_LETTERS)
+            });
+            pen.write(&name, at, Font::Plain(12.0), &theme.muted);
         }
         let stretch = |lane: &LaneChange, until: Time| {
             let (from, to, y) = (self.x(lane.at), self.x(until), top(lane.node));

@@ -1,14 +1,18 @@
 //! The rivers of a partition. Each group sits in an unbroken run of seats. Between two runs a river
 //! comes from outside the stage and ends at the client, because clients reach every server.
 
+use std::f64::consts::TAU;
+
 use js_sys::Math::sin;
 
-use super::layout::{Curve, Layout, group_of};
+use super::layout::{Curve, FEW_SERVERS, Layout, group_of};
 use crate::raft::NodeSet;
 use crate::ui::widgets::point::Point;
 
 /// The distance between two points of a course, in pixels.
 const STEP: f64 = 9.0;
+/// Far more points than any course has.
+const STEPS_MAX: usize = 1_000;
 
 #[derive(Clone, Default, Debug)]
 pub(super) struct Rivers {
@@ -39,7 +43,11 @@ impl Rivers {
 pub(super) fn between(layout: &Layout, order: &[usize], groups: &[NodeSet]) -> Rivers {
     let group = |seat: usize| group_of(order[seat], groups);
     let borders = (1..order.len()).filter(|&seat| group(seat - 1) != group(seat));
-    let courses = Vec::from_iter(borders.map(|seat| course(layout, order.split_at(seat))));
+    let courses = Vec::from_iter(borders.map(|seat| {
+        let (before, after) = order.split_at(seat);
+        let [before, after] = [before, after].map(|it| Shore::new(layout, it, groups));
+        course(layout, &before, &after)
+    }));
     let clearances = courses
         .iter()
         .flatten()
@@ -54,12 +62,39 @@ fn nearest(layout: &Layout, servers: &[usize], point: Point) -> f64 {
     distances.fold(f64::MAX, f64::min)
 }
 
-/// Lays a smooth line through the gap between two seats, then lets the servers push it away like a
-/// rubber band.
-fn course(layout: &Layout, (before, after): (&[usize], &[usize])) -> Vec<Point> {
-    let mut points = first_course(layout, before[before.len() - 1], after[0]);
+/// The things on one side of a river.
+struct Shore<'a> {
+    layout: &'a Layout,
+    servers: &'a [usize],
+    /// Points on the ways within its groups. Their messages must not seem to cross the river.
+    ways: Vec<Point>,
+}
+
+impl<'a> Shore<'a> {
+    fn new(layout: &'a Layout, servers: &'a [usize], groups: &[NodeSet]) -> Self {
+        let runs = servers.chunk_by(|&one, &next| group_of(one, groups) == group_of(next, groups));
+        // The way between the ends of a run is the outermost one.
+        let ends = runs.filter(|run| run.len() > 1 && layout.seats.len() <= FEW_SERVERS);
+        let ways = ends.map(|run| layout.link(run[0], run[run.len() - 1], (0.0, 0.0)));
+        let ways = ways.flat_map(|way| (1..32).map(move |step| way.at(f64::from(step) / 32.0)));
+        Self {
+            layout,
+            servers,
+            ways: ways.collect(),
+        }
+    }
+
+    fn distance(&self, point: Point) -> f64 {
+        let distances = self.ways.iter().map(|it| it.distance(point));
+        distances.fold(nearest(self.layout, self.servers, point), f64::min)
+    }
+}
+
+/// Smooths the border between two runs of seats like a rubber band, which the servers push away.
+fn course(layout: &Layout, before: &Shore, after: &Shore) -> Vec<Point> {
+    let mut points = border(layout, before, after);
     let wanted = 26.0 * layout.sizes.unit;
-    let push = |servers, point| (wanted - nearest(layout, servers, point)).max(0.0);
+    let push = |shore: &Shore, point| (wanted - shore.distance(point)).max(0.0);
     let inner = 1..points.len() - 1;
     for _ in 0..40 {
         for place in inner.clone() {
@@ -77,29 +112,27 @@ fn course(layout: &Layout, (before, after): (&[usize], &[usize])) -> Vec<Point> 
     waves.chain([layout.client]).collect()
 }
 
-fn first_course(layout: &Layout, one: usize, other: usize) -> Vec<Point> {
-    let [from, to] = [one, other].map(|it| layout.sizes.disc(layout.seats[it], 0.0));
-    let chord = (0..=64).map(|step| from.towards(to, f64::from(step) / 64.0));
-    let is_past = |&it: &Point| layout.distance(one, it, 1.0) > layout.distance(other, it, 1.0);
-    let gap = { chord }.find(is_past).unwrap_or(to);
-    let clockwise = from.direction(to);
-    let outside = (1..).map(|step| gap.along(clockwise, 0.0, -STEP * f64::from(step)));
+/// Returns the line that is equally far from both runs, from outside the stage to the client. It is traced upstream,
+/// with the earlier seats on the left.
+fn border(layout: &Layout, before: &Shore, after: &Shore) -> Vec<Point> {
+    let bias = |point| before.distance(point) - after.distance(point);
+    let upstream = |&(point, heading): &(Point, f64)| {
+        let around = (-12..=12).map(|turn| heading + TAU * f64::from(turn) / 24.0);
+        let around = Vec::from_iter(around.map(|it| (it, bias(point.polar(it, STEP)))));
+        let crossing = around.windows(2).find(|it| it[0].1 < 0.0 && it[1].1 >= 0.0);
+        // The client may sit beside the line, which then is still to be reached.
+        let sideways = || -(TAU / 4.0).copysign(bias(point));
+        let heading = crossing.map_or_else(sideways, |it| {
+            it[0].0 + (it[1].0 - it[0].0) * it[0].1 / (it[0].1 - it[1].1)
+        });
+        Some((point.polar(heading, STEP), heading))
+    };
     let is_near = |it: &Point| {
         let is_within = |at: f64, length: f64| (-40.0..length + 40.0).contains(&at);
         is_within(it.x, layout.size.0) && is_within(it.y, layout.size.1)
     };
-    let mut points: Vec<Point> = outside.take_while(is_near).collect();
+    let points = std::iter::successors(Some((layout.client, 0.0)), upstream).map(|step| step.0);
+    let mut points = Vec::from_iter(points.take_while(is_near).take(STEPS_MAX));
     points.reverse();
-    // A cubic curve leaves the gap inwards and meets the client from above.
-    let length = gap.distance(layout.client);
-    let inwards = gap.along(clockwise, 0.0, 0.45 * length);
-    let above = layout.client.towards(gap.towards(layout.centre, 0.7), 0.5);
-    let halves = [
-        Curve([gap, inwards, above]),
-        Curve([inwards, above, layout.client]),
-    ];
-    let steps = (1.2 * length / STEP) as u32 + 4;
-    let parameters = (0..=steps).map(|step| f64::from(step) / f64::from(steps));
-    points.extend(parameters.map(|t| halves[0].at(t).towards(halves[1].at(t), t)));
     points
 }

@@ -5,11 +5,12 @@ use js_sys::Math::atan2;
 use super::layout::FEW_SERVERS;
 use super::marks::{Brush, Token};
 use super::motion::{MotionOrigin, Motions, Mover, ease};
+use super::sizes::{ChipText, MONO_WIDTH};
 use super::texts::SceneTexts;
 use crate::catalogue::Lang;
-use crate::raft::NodeId;
+use crate::raft::{Configuration, NodeId, NodeSet};
 use crate::sim::ClockRate;
-use crate::ui::session::view::{Quorums, RoleView, SceneServer};
+use crate::ui::session::view::{Label, Quorums, RoleView, SceneServer};
 use crate::ui::widgets::pen::Font;
 use crate::ui::widgets::point::Point;
 use crate::ui::widgets::text::Decimal;
@@ -22,6 +23,8 @@ pub(super) struct ServerBrush<'a> {
     pub brush: Brush<'a>,
     pub server: &'a SceneServer,
     pub seat: Point,
+    /// Simulated time in µs.
+    pub now: f64,
     pub motions: &'a Motions,
     /// Returns the end of the way from another server, or from the client, to this server.
     pub arrival: &'a dyn Fn(NodeId, Option<NodeId>) -> Point,
@@ -54,13 +57,16 @@ impl ServerBrush<'_> {
         }
     }
 
-    /// Draws an outline around disc and tray; their fills cover its inner part.
+    /// Draws an outline around disc and tray; their fills cover its inner part. A ring would make a server that is
+    /// down look alive, so only its tray gets one.
     pub fn outline(&self, colour: &str, width: f64) {
         let Brush { pen, sizes } = self.brush;
         let radius = sizes.outer_radius(self.motions.size(self.server));
         let (tray, middle) = (sizes.tray(), self.seat.moved(0.0, sizes.tray().1 / 2.0));
         for (colour, width) in [(colour, 2.0 * (width + 2.5)), (&pen.theme.paper, 5.0)] {
-            pen.circle(self.centre(), radius).stroke(colour, width);
+            if self.server.node.role != RoleView::Down {
+                pen.circle(self.centre(), radius).stroke(colour, width);
+            }
             pen.rounded(middle, tray, 7.0 * sizes.unit)
                 .stroke(colour, width);
         }
@@ -136,31 +142,56 @@ impl ServerBrush<'_> {
                 slot(end.min(last)).x + sizes.chip.0 / 2.0,
             );
             self.brush.lid(
-                Point::new(left.midpoint(right), middle.y),
+                Point::new(left.midpoint(right), slot(first).y),
                 right - left,
                 lid.term,
                 &lid.pairs,
             );
         } else if first > 1.5 && server.last_index > 0 {
-            self.older_entries(middle, first);
+            self.more_entries(-1.0);
+        }
+        if server.last_index as f64 > last + 1.5 {
+            self.more_entries(1.0);
+        }
+        if sizes.chip_text != ChipText::Nothing {
+            self.indices(first);
         }
     }
 
-    /// Draws three dots beside the tray. A log that ends before the tray also gets its last index.
-    fn older_entries(&self, middle: Point, first: f64) {
-        let (Brush { pen, sizes }, last) = (self.brush, self.server.last_index);
-        let dot = (4.0 * sizes.unit).min(4.5);
-        let edge = middle.moved(-sizes.tray().0 / 2.0 - dot, 0.0);
-        for place in [0.0, 1.0, 2.0] {
-            pen.block(
-                edge.moved(-place * dot - 1.0, -1.0),
-                (2.0, 2.0),
-                &pen.theme.muted,
-            );
+    /// Draws three dots on the left of the tray (-1) or on its right (1).
+    fn more_entries(&self, side: f64) {
+        let Brush { pen, sizes } = self.brush;
+        let (dot, y) = ((4.0 * sizes.unit).min(4.5), sizes.slot(self.seat, 0.0).y);
+        for place in [1.0, 2.0, 3.0] {
+            let x = self.seat.x + side * (sizes.tray().0 / 2.0 + place * dot);
+            pen.block(Point::new(x - 1.0, y - 1.0), (2.0, 2.0), &pen.theme.muted);
         }
-        if let Some(size) = sizes.chip_text.filter(|_| (last as f64) < first - 0.5) {
-            let text = SceneTexts::new(self.lang).ends_at(last);
-            pen.write(&text, middle, Font::Plain(0.9 * size), &pen.theme.muted);
+    }
+
+    /// Writes the index under each entry; under a lid, and where numbers would touch, only the last one. `first` is
+    /// the index of the leftmost slot.
+    fn indices(&self, first: f64) {
+        let (Brush { pen, sizes }, server) = (self.brush, self.server);
+        let (leftmost, muted) = (first.round() as u64, &pen.theme.muted);
+        let last = server.last_index.min(leftmost + sizes.slots - 1);
+        if last < leftmost {
+            if last > 0 && sizes.has_commands() {
+                let middle = self.seat.moved(0.0, sizes.tray().1 / 2.0);
+                let text = SceneTexts::new(self.lang).ends_at(last);
+                pen.write(&text, middle, Font::Plain(sizes.text), muted);
+            }
+            return;
+        }
+        let covered = server.lid.as_ref().map_or(0, |lid| lid.last_index);
+        let width = f64::from(last.ilog10() + 1) * MONO_WIDTH * sizes.text;
+        let from = if width + 4.0 < sizes.pitch() {
+            covered.clamp(leftmost, last)
+        } else {
+            last
+        };
+        for index in from..=last {
+            let at = sizes.index(sizes.slot(self.seat, index as f64 - first));
+            pen.write(&index.to_string(), at, Font::Mono(sizes.text), muted);
         }
     }
 
@@ -188,7 +219,7 @@ impl ServerBrush<'_> {
             _ => {
                 let (ring, radius) = (sizes.ring(), radius + sizes.ring() / 2.0);
                 pen.circle(centre, radius).stroke(&theme.hairline, ring);
-                let rest = self.server.timer.map_or(0.0, |(rest, _)| {
+                let rest = self.server.timer_rest(self.now).map_or(0.0, |rest| {
                     self.motions.towards(Mover::Timer(node.id), rest)
                 });
                 if rest > 0.004 {
@@ -210,7 +241,7 @@ impl ServerBrush<'_> {
             SceneTexts::new(self.lang),
         );
         let radius = sizes.radius(f64::from(self.role() == RoleView::Leader));
-        let width = |text: &String| text.chars().count() as f64 * LETTER_WIDTH * sizes.small_text();
+        let width = |text: &String| text.chars().count() as f64 * LETTER_WIDTH * sizes.text;
         let role = Some(texts.role(self.role()).to_owned()).filter(|it| width(it) < 1.85 * radius);
         if radius < 14.0 || matches!(node.role, RoleView::Down | RoleView::Outside) {
             return Vec::from_iter(role.filter(|_| radius >= 14.0));
@@ -219,7 +250,7 @@ impl ServerBrush<'_> {
         let term = [texts.term(node.term), texts.short_term(node.term)]
             .into_iter()
             .find(|it| width(it) < 1.6 * radius);
-        role.filter(|_| radius >= 26.0)
+        role.filter(|_| radius >= 2.3 * sizes.text)
             .into_iter()
             .chain(term)
             .collect()
@@ -236,22 +267,22 @@ impl ServerBrush<'_> {
         };
         let widest = 1.9 * sizes.radius(size) / (0.62 * server.name.chars().count() as f64);
         let name_size = ((17.0 + 6.0 * size) * sizes.unit).max(12.0).min(widest);
-        let step = 1.12 * sizes.small_text();
+        let step = 1.1 * sizes.text;
         let name = self.centre().moved(0.0, -step * lines.len() as f64 / 2.0);
         if is_name {
             return pen.write(&server.name, name, Font::Bold(name_size), ink);
         }
         for (place, line) in lines.iter().enumerate() {
             let at = name.moved(0.0, name_size / 2.0 + step * (place as f64 + 0.45));
-            pen.write(line, at, Font::Plain(sizes.small_text()), ink);
+            pen.write(line, at, Font::Plain(sizes.text), ink);
         }
     }
 
     /// It stands above the disc, because the disc has no room for it.
     pub fn restart_hint(&self) {
         let Brush { pen, sizes } = self.brush;
-        if self.server.node.role == RoleView::Down && sizes.chip_text.is_some() {
-            let (at, size) = (sizes.crown(self.seat, 0.0), sizes.small_text());
+        if self.server.node.role == RoleView::Down && sizes.has_commands() {
+            let (at, size) = (sizes.crown(self.seat, 0.0), sizes.text);
             let text = SceneTexts::new(self.lang).press_to_restart();
             pen.write(
                 text,
@@ -263,7 +294,7 @@ impl ServerBrush<'_> {
     }
 
     /// Draws everything around the disc. `group` is the server's letter while groups are chosen.
-    pub fn insignia(&self, servers: usize, group: Option<char>) {
+    pub fn insignia(&self, servers: usize, members: Configuration, group: Option<char>) {
         let (Brush { pen, sizes }, server, id) = (self.brush, self.server, self.id());
         let (size, leads) = (
             self.motions.size(server),
@@ -318,7 +349,7 @@ impl ServerBrush<'_> {
                 .polar(1.5 * fall, sizes.radius(size) + 12.0 * sizes.unit * fall);
             pen.faint(1.0 - fall * fall, &|| self.brush.star(at, star, true));
         }
-        self.badges(group);
+        self.badges(members, group);
     }
 
     /// Draws a place for each vote or copy that is needed. `vanished` goes from 0 to 1 once the row is full.
@@ -332,15 +363,9 @@ impl ServerBrush<'_> {
             .each()
             .map(|(counted, needed)| (if vanished.is_some() { needed } else { counted }, needed));
         if servers > FEW_SERVERS || !count.outgoing.is_empty() {
-            let text =
-                Vec::from_iter(quorums.map(|(counted, needed)| format!("{counted}/{needed}")))
-                    .join(" + ");
-            let at = match token {
-                Token::Vote => above,
-                Token::Copy => self.seat.moved(0.0, sizes.tray().1 + sizes.small_text()),
-            };
+            let quorums = Vec::from_iter(quorums);
             return pen.faint(1.0 - vanished.unwrap_or(0.0), &|| {
-                self.brush.badge(at, &text, &pen.theme.ink)
+                self.numbers(&quorums, token, above)
             });
         }
         let ((counted, needed), vanished) =
@@ -382,6 +407,24 @@ impl ServerBrush<'_> {
         }
     }
 
+    /// Writes the counted and the needed servers in place of a row. Two majorities stand beside the disc.
+    fn numbers(&self, quorums: &[(usize, usize)], token: Token, above: Point) {
+        let Brush { pen, sizes } = self.brush;
+        if let [(counted, needed)] = quorums {
+            let at = match token {
+                Token::Vote => above,
+                Token::Copy => self.seat.moved(0.0, sizes.tray().1 + sizes.text),
+            };
+            let text = format!("{counted}/{needed}");
+            return self.brush.badge(at, &text, &pen.theme.ink);
+        }
+        let groups = [Label::OLD, Label::NEW].into_iter().zip(quorums);
+        for (place, (group, (counted, needed))) in groups.enumerate() {
+            let text = format!("{group} {counted}/{needed}");
+            self.badge(1.0, place, &text, &pen.theme.ink);
+        }
+    }
+
     /// Returns a point of a way over the top of the disc, which leaves the disc's words free.
     fn around(&self, from: Point, to: Point, part: f64) -> Point {
         let centre = self.centre();
@@ -395,10 +438,17 @@ impl ServerBrush<'_> {
     }
 
     /// Badges stand on the left, because a leader counts its copies on the right.
-    fn badges(&self, group: Option<char>) {
+    fn badges(&self, members: Configuration, group: Option<char>) {
         let (Brush { pen, sizes }, node) = (self.brush, &self.server.node);
         let (theme, texts) = (pen.theme, SceneTexts::new(self.lang));
+        let votes_in = |voters: NodeSet, name: &str| {
+            let is_in = members.is_joint() && voters.contains(node.id);
+            is_in.then(|| (name.to_owned(), &theme.ink))
+        };
         let badges = [
+            self.server.is_suspect.then(|| ("!".to_owned(), &theme.bad)),
+            votes_in(members.outgoing(), Label::OLD),
+            votes_in(members.voters(), Label::NEW),
             group.map(|letter| (letter.to_string(), &theme.accent)),
             node.disk
                 .hangs
@@ -406,20 +456,25 @@ impl ServerBrush<'_> {
             (node.clock != ClockRate::TRUE)
                 .then(|| (texts.clock(Decimal(node.clock.as_f64())), &theme.ink)),
         ];
-        let size = sizes.small_text();
-        let radius = sizes.radius(self.motions.size(self.server));
         for (place, (text, colour)) in badges.into_iter().flatten().enumerate() {
-            let half = text.chars().count() as f64 * LETTER_WIDTH * size / 2.0;
-            let at = self.centre().moved(
-                -0.95 * radius - half - 2.0,
-                1.8 * size * place as f64 - 0.7 * radius,
-            );
-            self.brush
-                .badge(Point::new(at.x.max(half + size), at.y), &text, colour);
+            self.badge(-1.0, place, &text, colour);
         }
         if node.role == RoleView::Paused {
             let at = sizes.crown(self.seat, 0.0).moved(0.0, -sizes.ring() / 2.0);
-            self.brush.pause(at, size);
+            self.brush.pause(at, sizes.text);
         }
+    }
+
+    /// Draws a badge on the left of the disc (-1) or on its right (1); place 0 is the highest.
+    fn badge(&self, side: f64, place: usize, text: &str, colour: &str) {
+        let (sizes, size) = (self.brush.sizes, self.brush.sizes.text);
+        let radius = sizes.outer_radius(self.motions.size(self.server));
+        let half = text.chars().count() as f64 * LETTER_WIDTH * size / 2.0;
+        let at = self.centre().moved(
+            side * (radius + half + 0.6 * size),
+            1.8 * size * place as f64 - 0.6 * radius,
+        );
+        self.brush
+            .badge(Point::new(at.x.max(half + size), at.y), text, colour);
     }
 }

@@ -12,16 +12,17 @@ use super::server::ServerBrush;
 use super::sizes::Sizes;
 use super::still::{StillPicture, StillSubject};
 use crate::catalogue::{Lang, catalogue};
-use crate::raft::{AppendResult, LogIndex, NodeId, Term};
+use crate::raft::{AppendResult, LogIndex, NodeId, Term, Time};
 use crate::sim::ClockRate;
 use crate::ui::session::Session;
 use crate::ui::session::view::{
     Chip, DiskView, Freight, Label, NodeView, RoleView, Scene, SceneServer,
 };
 use crate::ui::widgets::hooks::{After, use_frames};
-use crate::ui::widgets::pen::Pen;
+use crate::ui::widgets::pen::{Font, Pen};
 use crate::ui::widgets::point::Point;
 use crate::ui::widgets::text::use_lang;
+use crate::ui::widgets::theme::term_colour;
 
 /// The size of a sample in pixels.
 pub(super) const SAMPLE: (f64, f64) = (52.0, 28.0);
@@ -40,12 +41,22 @@ catalogue! {
         Copies: "copies of the newest entry: stored, and still needed",
             "copias de la última entrada: guardadas, y las que faltan",
             "cópias da última entrada: guardadas, e as que faltam";
+        Joint: "a decision needs a majority of the old and of the new members",
+            "una decisión necesita una mayoría de los miembros antiguos (old) y de los nuevos (new)",
+            "uma decisão precisa de uma maioria dos membros antigos (old) e dos novos (new)";
+        Suspect: "the place of the violation", "el lugar de la violación", "o lugar da violação";
+        Numbers: "an entry: its term, its command, and below them its index",
+            "una entrada: su mandato, su comando y, debajo, su índice",
+            "uma entrada: o seu mandato, o seu comando e, abaixo, o seu índice";
+        Retry: "a retry: the request takes effect only once",
+            "un reintento: la petición surte efecto una sola vez", "uma repetição: o pedido só tem efeito uma vez";
         Open: "stored, not yet known to be committed",
             "guardada, aún no se sabe confirmada", "guardada, ainda não se sabe confirmada";
         Committed: "committed: it stays", "confirmada: se queda", "confirmada: fica";
         OpensTerm: "a term begins: each election starts a new one",
             "empieza un mandato: cada elección abre uno", "começa um mandato: cada eleição abre um";
-        Differs: "differs from the leader's entry", "difiere de la entrada del líder", "difere da entrada do líder";
+        Differs: "differs from the committed entry or the leader's",
+            "difiere de la entrada confirmada o de la del líder", "difere da entrada confirmada ou da do líder";
         Replaces: "a committed entry was here, and is lost", "aquí había una entrada confirmada, y se perdió",
             "aqui havia uma entrada confirmada, e ela se perdeu";
         Lid: "a snapshot replaces old entries",
@@ -59,7 +70,9 @@ catalogue! {
         RequestVote: "vote for me (RequestVote)", "vótame (RequestVote)", "vote em mim (RequestVote)";
         Granted: "vote granted", "voto concedido", "voto concedido";
         Refused: "vote refused", "voto denegado", "voto recusado";
-        Heartbeat: "I still lead (heartbeat)", "sigo liderando (latido)", "continuo liderando (batimento)";
+        Heartbeat: "I still lead (a heartbeat: AppendEntries without entries)",
+            "sigo liderando (un latido: AppendEntries sin entradas)",
+            "continuo liderando (um batimento: AppendEntries sem entradas)";
         Echo: "I heard you", "te he oído", "eu ouvi você";
         Entries: "store these entries (AppendEntries)",
             "guarda estas entradas (AppendEntries)", "guarde estas entradas (AppendEntries)";
@@ -83,18 +96,22 @@ catalogue! {
 }
 
 impl LegendSign {
-    const SERVERS: [Self; 6] = [
+    const SERVERS: [Self; 8] = [
         Self::Leader,
         Self::Stranded,
         Self::Timer,
         Self::Down,
         Self::Votes,
         Self::Copies,
+        Self::Joint,
+        Self::Suspect,
     ];
-    const LOGS: [Self; 6] = [
+    const LOGS: [Self; 8] = [
+        Self::Numbers,
         Self::Open,
         Self::Committed,
         Self::OpensTerm,
+        Self::Retry,
         Self::Differs,
         Self::Replaces,
         Self::Lid,
@@ -107,7 +124,11 @@ impl LegendSign {
                 replaces_committed: true,
                 ..
             } => Self::Replaces,
+            Chip {
+                is_suspect: true, ..
+            } => Self::Suspect,
             Chip { differs: true, .. } => Self::Differs,
+            Chip { is_retry: true, .. } => Self::Retry,
             Chip {
                 opens_term: true, ..
             } => Self::OpensTerm,
@@ -130,11 +151,13 @@ impl LegendSign {
             Freight::Entries { .. } => Self::Entries,
             Freight::Appended { is_news: false, .. } => Self::Echo,
             Freight::Appended {
-                result: AppendResult::Conflict { .. },
+                result: AppendResult::Matched { .. },
                 ..
+            } => Self::Stored,
+            Freight::Appended { .. } | Freight::SnapshotReply(InstallResult::Refused) => {
+                Self::Mismatch
             }
-            | Freight::SnapshotReply(InstallResult::Refused) => Self::Mismatch,
-            Freight::Appended { .. } | Freight::SnapshotReply(_) => Self::Stored,
+            Freight::SnapshotReply(_) => Self::Stored,
             Freight::ReadIndex { reply: false } => Self::ReadIndex,
             Freight::ReadIndex { reply: true } => Self::ReadAt,
             Freight::TimeoutNow => Self::TimeoutNow,
@@ -156,22 +179,28 @@ impl LegendSign {
         let has_chip = |sign| {
             { scene.servers.iter().flat_map(|it| &it.chips) }.any(|it| Self::of_chip(it) == sign)
         };
+        let has_row = !scene.members.is_joint();
+        let has_command = any(|it| it.chips.iter().any(|chip| chip.label.letters() > 0));
         let states = [
+            (Self::Suspect, any(|it| it.is_suspect)),
             (Self::Replaces, has_chip(Self::Replaces)),
+            (Self::Joint, scene.members.is_joint()),
             (Self::River, scene.groups.len() > 1),
             (Self::Stranded, any(|it| it.is_stranded)),
             (Self::Differs, has_chip(Self::Differs)),
+            (Self::Retry, has_chip(Self::Retry)),
             (Self::Cut, !scene.cuts.is_empty()),
             (
                 Self::Votes,
-                any(|it| it.count.is_some() && it.node.role != RoleView::Leader),
+                has_row && any(|it| it.count.is_some() && it.node.role != RoleView::Leader),
             ),
             (
                 Self::Copies,
-                any(|it| it.count.is_some() && it.node.role == RoleView::Leader),
+                has_row && any(|it| it.count.is_some() && it.node.role == RoleView::Leader),
             ),
             (Self::Open, has_chip(Self::Open)),
             (Self::Committed, has_chip(Self::Committed)),
+            (Self::Numbers, has_command),
             (Self::Lid, any(|it| it.lid.is_some())),
             (Self::Leader, any(|it| it.node.role == RoleView::Leader)),
             (Self::Timer, any(|it| it.timer.is_some())),
@@ -193,8 +222,13 @@ impl LegendSign {
         let (at, theme) = (Point::new(SAMPLE.0 / 2.0, SAMPLE.1 / 2.0), pen.theme);
         let brush = Brush {
             pen,
-            sizes: Sizes::with_text(0.9, 1),
+            sizes: Sizes {
+                chip: (43.0, 20.0),
+                ..Sizes::with_text(0.9)
+            },
         };
+        // A sample has room for one digit. This term has the same colour.
+        let term = Term(term_colour(term).map_or(1, |colour| colour as u64 + 1));
         let chip = sample_chip(term);
         let row = |token| {
             brush.full_token(token, at.moved(-9.0, 0.0), 6.5, term);
@@ -209,7 +243,7 @@ impl LegendSign {
                 disk: DiskView::FAST,
             };
             let server = &SceneServer {
-                timer: Some((0.7, 0)),
+                timer: Some((Time::ZERO, Time(10))),
                 ..SceneServer::bare(node)
             };
             let brush = Brush {
@@ -221,6 +255,7 @@ impl LegendSign {
                 brush,
                 server,
                 seat: at.moved(0.0, 14.0),
+                now: 3.0,
                 motions,
                 arrival,
                 lang: Lang::English,
@@ -244,17 +279,24 @@ impl LegendSign {
                 0.0,
             ),
             Self::OpensTerm => {
-                let label = Label::new(&[&term.to_string()]);
-                brush.chip(
-                    at.moved(-5.0, 0.0),
-                    &Chip {
-                        label,
-                        opens_term: true,
-                        ..chip
-                    },
-                    1.0,
-                );
+                let no_op = Chip {
+                    term,
+                    opens_term: true,
+                    ..Chip::default()
+                };
+                brush.chip(at, &no_op, 1.0);
             }
+            Self::Numbers => {
+                let sizes = Sizes {
+                    chip: (43.0, 15.0),
+                    ..brush.sizes
+                };
+                Brush { pen, sizes }.chip(at.moved(0.0, -6.0), &chip, 1.0);
+                pen.write("7", at.moved(0.0, 8.5), Font::Mono(12.0), &theme.muted);
+            }
+            Self::Retry => brush.retry(at),
+            Self::Joint => brush.badge(at, Label::OLD, &theme.ink),
+            Self::Suspect => brush.badge(at, "!", &theme.bad),
             Self::Lid => brush.lid(at, SAMPLE.0 - 4.0, term, &["x=3".into(), "y=7".into()]),
             Self::River => {
                 let river = pen.curve([
@@ -319,8 +361,8 @@ fn sample_freights(term: Term) -> impl Iterator<Item = Freight> {
         Freight::Heartbeat,
         stored(false),
         Freight::Entries {
-            chips: [Some(chip), Some(chip), None],
-            count: 2,
+            chips: [Some(chip), None, None],
+            count: 1,
         },
         stored(true),
         Freight::SnapshotReply(crate::raft::InstallResult::Refused),

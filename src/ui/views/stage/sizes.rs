@@ -1,54 +1,137 @@
-//! The sizes of everything on the stage, in pixels. They all follow from one unit.
+//! The sizes of everything on the stage, in pixels. They follow from one unit and the size of the text.
 
 use crate::ui::widgets::point::Point;
 
-/// At a smaller unit the text of a chip would be below 10.5 px.
-const LEGIBLE: f64 = 0.875;
+/// The smallest text, unless the stage has no room for it.
+const TEXT: f64 = 12.0;
+/// The text on a phone, or with many servers.
+const TIGHT_TEXT: f64 = 10.5;
+/// The width of a character of the mono font at size 1.
+pub(super) const MONO_WIDTH: f64 = 0.6;
+/// The width of a chip without its letters, at text size 1.
+const CHIP_PADDING: f64 = 1.15;
+/// The letters of a usual chip: its term and `x=1`.
+const USUAL_LETTERS: usize = 4;
+const SLOTS_MIN: u64 = 3;
+const SLOTS_MAX: u64 = 5;
+
+/// The text that chips have room for.
+#[derive(Clone, Copy, PartialEq, PartialOrd, Debug)]
+pub(crate) enum ChipText {
+    Nothing,
+    Term,
+    TermAndCommand,
+}
 
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct Sizes {
     pub unit: f64,
+    /// The font size of everything but the servers' names.
+    pub text: f64,
     /// Number of entries in a tray.
     pub slots: u64,
     /// Width and height of an entry.
     pub chip: (f64, f64),
-    /// The font size in a chip; `None` if chips have no room for text.
-    pub chip_text: Option<f64>,
+    pub chip_text: ChipText,
+    /// The width that a tray may take for long commands, in usual chips.
+    pub room: f64,
 }
 
 impl Sizes {
     /// Chips stay legible when the discs shrink, because readers follow the command.
-    pub fn with_text(unit: f64, slots: u64) -> Self {
-        let scale = unit.max(LEGIBLE);
-        let (chip, chip_text) = ((32.0 * scale, 24.0 * scale), Some(12.0 * scale));
+    pub fn with_text(unit: f64) -> Self {
+        Self::with_commands(unit, TEXT, SLOTS_MAX as f64)
+    }
+
+    fn with_commands(unit: f64, text_min: f64, room: f64) -> Self {
+        let text = (TEXT * unit).max(text_min);
+        let sizes = Self {
+            text,
+            chip: (0.0, 2.0 * text),
+            chip_text: ChipText::TermAndCommand,
+            ..Self::without_text(unit, 0)
+        };
+        sizes.with_room(room)
+    }
+
+    fn with_terms(unit: f64, slots: u64) -> Self {
         Self {
-            unit,
-            slots,
-            chip,
-            chip_text,
+            chip: (17.0, 15.0),
+            chip_text: ChipText::Term,
+            ..Self::without_text(unit, slots)
         }
     }
 
     pub fn without_text(unit: f64, slots: u64) -> Self {
-        let chip = (20.0 * unit, 18.0 * unit);
         Self {
             unit,
+            text: 10.0,
             slots,
-            chip,
-            chip_text: None,
+            chip: (20.0 * unit, 18.0 * unit),
+            chip_text: ChipText::Nothing,
+            room: 0.0,
         }
     }
 
-    /// Returns all sizes that the stage may have, the best first.
+    /// Returns all sizes that the stage may have, the best first. Their trays take all their room.
     pub fn candidates() -> impl Iterator<Item = Self> {
         let units = |from: u32, to: u32| (to..=from).rev().map(|steps| f64::from(steps) * 0.05);
-        let large = units(32, 19).map(|unit| Self::with_text(unit, 5));
-        let small =
-            units(18, 13).flat_map(|unit| [5, 4, 3].map(|slots| Self::with_text(unit, slots)));
-        let mute = units(17, 10).map(|unit| Self::without_text(unit, 4));
-        let tiny =
-            units(9, 2).map(|unit| Self::without_text(unit, if unit > 0.33 { 3 } else { 2 }));
-        large.chain(small).chain(mute).chain(tiny)
+        let narrowing =
+            |text| move |unit| [5.0, 4.0, 3.5].map(|room| Self::with_commands(unit, text, room));
+        let large = units(32, 21).map(Self::with_text);
+        let small = units(20, 15).flat_map(narrowing(TEXT));
+        let tight = units(16, 13).flat_map(narrowing(TIGHT_TEXT));
+        let narrow = units(15, 12).map(|unit| Self::with_commands(unit, TIGHT_TEXT, 3.0));
+        let terms = units(17, 10).flat_map(|unit| [4, 3].map(|it| Self::with_terms(unit, it)));
+        let mute = units(11, 2).map(|it| Self::without_text(it, if it > 0.33 { 3 } else { 2 }));
+        let with_commands = large.chain(small).chain(tight).chain(narrow);
+        with_commands.chain(terms).chain(mute)
+    }
+
+    /// Returns these sizes with a tray that takes all of `room`.
+    pub fn with_room(self, room: f64) -> Self {
+        Self { room, ..self }.holding(usize::MAX)
+    }
+
+    /// Returns these sizes for chips of so many letters. A tray first grows, then shows fewer entries.
+    pub fn holding(self, letters: usize) -> Self {
+        if !self.has_commands() {
+            return self;
+        }
+        let pitch = |letters| self.chip_width(letters) + self.gap();
+        let (room, wanted) = (
+            self.room * pitch(USUAL_LETTERS),
+            pitch(letters.max(USUAL_LETTERS)),
+        );
+        let slots = ((room / wanted + 1e-6) as u64).clamp(SLOTS_MIN, SLOTS_MAX);
+        let width = wanted.min(room / slots as f64) - self.gap();
+        Self {
+            slots,
+            chip: (width, self.chip.1),
+            ..self
+        }
+    }
+
+    /// Returns these sizes for a chip outside a tray, which is as wide as its letters.
+    pub fn around(self, letters: usize) -> Self {
+        if !self.has_commands() {
+            return self;
+        }
+        let chip = (self.chip_width(letters), self.chip.1);
+        Self { chip, ..self }
+    }
+
+    pub fn has_commands(&self) -> bool {
+        self.chip_text == ChipText::TermAndCommand
+    }
+
+    fn chip_width(&self, letters: usize) -> f64 {
+        (CHIP_PADDING + MONO_WIDTH * letters as f64) * self.text
+    }
+
+    /// Number of letters that a chip has room for.
+    pub fn letters(&self) -> usize {
+        ((self.chip.0 / self.text - CHIP_PADDING) / MONO_WIDTH + 1e-6) as usize
     }
 
     /// `size` is 0 for a follower and 1 for a leader, here and below.
@@ -75,28 +158,38 @@ impl Sizes {
         self.disc(seat, size).moved(0.0, -self.radius(size))
     }
 
+    fn gap(&self) -> f64 {
+        3.0 * self.unit
+    }
+
     /// The distance from one chip to the next.
     pub fn pitch(&self) -> f64 {
-        self.chip.0 + 3.0 * self.unit
+        self.chip.0 + self.gap()
     }
 
+    /// A tray has a row of chips, and their indices below them.
     pub fn tray(&self) -> (f64, f64) {
         let width = self.slots as f64 * self.pitch() + 5.0 * self.unit;
-        (width, self.chip.1 + 8.0 * self.unit)
+        let below = match self.chip_text {
+            ChipText::Nothing => 4.0 * self.unit,
+            ChipText::Term | ChipText::TermAndCommand => 1.4 * self.text,
+        };
+        (width, 4.0 * self.unit + self.chip.1 + below)
     }
 
-    /// Returns the middle of a slot; slot 0 is the leftmost.
+    /// Returns the middle of a slot's chip; slot 0 is the leftmost.
     pub fn slot(&self, seat: Point, slot: f64) -> Point {
         let from_middle = slot - (self.slots - 1) as f64 / 2.0;
-        seat.moved(from_middle * self.pitch(), self.tray().1 / 2.0)
+        let down = 4.0 * self.unit + self.chip.1 / 2.0;
+        seat.moved(from_middle * self.pitch(), down)
+    }
+
+    /// Returns the middle of the index under a chip.
+    pub fn index(&self, chip: Point) -> Point {
+        chip.moved(0.0, self.chip.1 / 2.0 + 0.75 * self.text)
     }
 
     pub fn pill(&self) -> (f64, f64) {
-        ((160.0 * self.unit).max(108.0), (50.0 * self.unit).max(40.0))
-    }
-
-    /// The font size of roles, terms and the client's line.
-    pub fn small_text(&self) -> f64 {
-        (11.2 * self.unit).max(10.0)
+        ((150.0 * self.unit).max(108.0), (3.8 * self.text).max(40.0))
     }
 }

@@ -6,11 +6,14 @@ use super::frame::draw_at_rest;
 use super::layout::Layout;
 use super::marks::event_mark;
 use super::signs::{LegendSign, SAMPLE};
+use crate::catalogue::Lang;
 use crate::raft::Term;
 use crate::timeline::spacetime::Sign;
 use crate::ui::session::view::Scene;
 use crate::ui::widgets::by_address::ByAddress;
+use crate::ui::widgets::hooks::use_size;
 use crate::ui::widgets::pen::{Pen, canvas_context};
+use crate::ui::widgets::picture::use_drawn_again;
 use crate::ui::widgets::point::Point;
 use crate::ui::widgets::text::use_lang;
 use crate::ui::widgets::theme::use_theme;
@@ -23,8 +26,29 @@ const OVERSAMPLING: f64 = 1.2;
 #[derive(Clone, PartialEq)]
 pub(crate) enum StillSubject {
     Scene(ByAddress<Scene>),
+    /// A scene that is laid out at the size which the style sheet gives to the canvas.
+    Fitted(ByAddress<Scene>),
     Sign(LegendSign, Term),
     Event(Sign),
+}
+
+impl StillSubject {
+    fn draw(&self, pen: &Pen, size: (f64, f64), lang: Lang) {
+        match self {
+            Self::Scene(scene) | Self::Fitted(scene) => {
+                let layout = Layout::of(scene, size);
+                pen.transformed(Point::default(), 0.0, &|| {
+                    pen.clip_to(size);
+                    pen.magnify(layout.scale);
+                    draw_at_rest(pen, scene, &layout, lang);
+                });
+            }
+            Self::Sign(sign, term) => sign.draw(pen, *term),
+            Self::Event(sign) => {
+                event_mark(pen, *sign, Point::new(size.0, size.1).times(0.5), Term(2))
+            }
+        }
+    }
 }
 
 #[derive(Properties, PartialEq)]
@@ -34,33 +58,29 @@ pub(crate) struct StillPictureProps {
 
 #[component]
 pub(crate) fn StillPicture(props: &StillPictureProps) -> Html {
-    let canvas = use_node_ref();
-    let inputs = (canvas.clone(), props.of.clone(), use_theme(), use_lang());
-    use_effect_with(inputs, |(canvas, of, theme, lang)| {
-        let ((width, height), scale) = match of {
-            StillSubject::Scene(_) => (SCENE, OVERSAMPLING),
-            StillSubject::Sign(..) | StillSubject::Event(_) => (SAMPLE, 1.0),
-        };
-        let Some(ctx) = canvas
-            .cast()
-            .and_then(|it| canvas_context(&it, width * scale, height * scale))
-        else {
-            return;
-        };
-        // It does not fail for finite numbers.
-        let _ = ctx.scale(scale, scale);
-        ctx.clear_rect(0.0, 0.0, width, height);
-        let pen = &Pen::new(&ctx, theme);
-        match of {
-            StillSubject::Scene(scene) => {
-                let layout = Layout::fit(scene.servers.len(), SCENE, &scene.groups);
-                draw_at_rest(pen, scene, &layout, *lang);
-            }
-            StillSubject::Sign(sign, term) => sign.draw(pen, *term),
-            StillSubject::Event(sign) => {
-                event_mark(pen, *sign, Point::new(width, height).times(0.5), Term(2))
-            }
+    let (canvas, lang, of) = (use_node_ref(), use_lang(), props.of.clone());
+    let own_size = use_size(&canvas);
+    let (size, scale) = match of {
+        StillSubject::Scene(_) => (Some(SCENE), OVERSAMPLING),
+        StillSubject::Fitted(_) => (own_size, 1.0),
+        StillSubject::Sign(..) | StillSubject::Event(_) => (Some(SAMPLE), 1.0),
+    };
+    let inputs = (canvas.clone(), of.clone(), size, use_theme(), lang);
+    use_effect_with(inputs, move |(canvas, of, _, theme, _)| {
+        if let Some((canvas, size)) = canvas.cast().zip(size)
+            && let Some(ctx) = canvas_context(&canvas, size.0 * scale, size.1 * scale)
+        {
+            // It does not fail for finite numbers.
+            let _ = ctx.scale(scale, scale);
+            ctx.clear_rect(0.0, 0.0, size.0, size.1);
+            of.draw(&Pen::new(&ctx, theme), size, lang);
         }
     });
+    let again = move |pen: &Pen| {
+        if let (StillSubject::Fitted(_), Some(size)) = (&of, size) {
+            of.draw(pen, size, lang);
+        }
+    };
+    use_drawn_again(&canvas, Box::new(again));
     html! { <canvas ref={canvas} aria-hidden="true" /> }
 }

@@ -1,12 +1,17 @@
 //! Finds the thing under the pointer, and the sentence that explains it.
 
-use super::frame::Frame;
+use super::frame::{DETAILED_FLIGHTS_MAX, Frame};
 use super::signs::LegendSign;
 use super::texts::SceneTexts;
 use crate::raft::NodeId;
 use crate::sim::LegEnd;
 use crate::ui::session::view::{Chip, FlightView, Freight, RoleView};
 use crate::ui::widgets::point::Point;
+
+/// The points of its way at which the distance to a moving message is measured, less one.
+const SAMPLES: u32 = 48;
+/// A moving heartbeat is still hit this part of its way behind it.
+const TRAIL: f64 = 0.25;
 
 #[derive(Clone, PartialEq, Debug)]
 pub(super) enum HitTarget {
@@ -25,16 +30,8 @@ pub(super) enum HitTarget {
 impl Frame<'_> {
     /// `reach` is the greatest distance at which a pointer still hits a message or a link.
     pub fn target(&self, point: Point, reach: f64) -> Option<HitTarget> {
-        let distance = |flight: &FlightView| {
-            self.spot(flight, self.scene.progress(flight))
-                .distance(point)
-        };
-        let flights = self
-            .scene
-            .flights
-            .iter()
-            .map(|flight| (distance(flight), flight));
-        let flight = nearest(flights, reach.max(self.layout.sizes.chip.0 / 2.0));
+        let named = self.burst_names().into_iter().find(|it| it.contains(point));
+        let flight = self.on_flight(point, reach).or(named.map(|it| it.flight));
         let flight =
             flight.map(|it| HitTarget::Flight(it.clone(), self.spot(it, self.scene.progress(it))));
         let mut water = self.layout.rivers.courses.iter().flatten();
@@ -46,6 +43,26 @@ impl Frame<'_> {
                     .filter(|_| !on_client && !is_river)
             })
             .or((is_river && !on_client).then_some(HitTarget::Sign(LegendSign::River)))
+    }
+
+    /// A hand is slower than a message. So while time runs, a message that matters is hit anywhere on its way.
+    fn on_flight(&self, point: Point, reach: f64) -> Option<&FlightView> {
+        let (scene, reach) = (self.scene, reach.max(self.layout.sizes.chip.1));
+        let distance = |flight, progress| self.spot(flight, progress).distance(point);
+        let flights = scene.flights.iter().map(|it| (it, scene.progress(it)));
+        let here = { flights.clone() }.map(|(it, progress)| (distance(it, progress), it));
+        let on_way = flights.map(|(flight, progress)| {
+            let (from, to) = if flight.is_routine {
+                ((progress - TRAIL).max(0.0), progress)
+            } else {
+                (0.0, 1.0)
+            };
+            let parts = (0..=SAMPLES).map(|step| f64::from(step) / f64::from(SAMPLES));
+            let distances = parts.map(|part| distance(flight, from + (to - from) * part));
+            (distances.fold(f64::MAX, f64::min), flight)
+        });
+        let moves = scene.is_playing && scene.flights.len() <= DETAILED_FLIGHTS_MAX;
+        nearest(here, reach).or_else(|| moves.then(|| nearest(on_way, reach))?)
     }
 
     fn on_server(&self, point: Point) -> Option<HitTarget> {
@@ -138,7 +155,7 @@ impl Frame<'_> {
                 Freight::Entries {
                     chips: [Some(chip), None, _],
                     ..
-                } if !chip.opens_term => texts.copy(&chip.label.text(), name(flight.to)?),
+                } if chip.label.letters() > 0 => texts.copy(&chip.label.text(), name(flight.to)?),
                 _ => {
                     let meaning = LegendSign::of_freight(&flight.freight).get(lang);
                     format!("{} → {}: {meaning}", name(flight.from)?, name(flight.to)?)

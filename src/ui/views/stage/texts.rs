@@ -2,7 +2,7 @@
 
 use crate::catalogue::{Lang, catalogue};
 use crate::kv::{Operation, Response};
-use crate::raft::{NodeId, Term};
+use crate::raft::{NodeId, NodeSet, Term, Time};
 use crate::sim::Outcome;
 use crate::ui::session::view::{NewestOperation, RoleView, Scene, SceneClient, SceneServer};
 use crate::ui::widgets::text::Decimal;
@@ -44,14 +44,16 @@ catalogue! {
         resume(name: &str): "Press: resume {0}", "Pulsa: reanudar {0}", "Pressione: retomar {0}";
         regroup(name: &str):
             "Press or drag: move {0} across", "Pulsa o arrastra: cambiar a {0} de lado", "Pressione ou arraste: mudar {0} de lado";
-        keys:
-            "Enter: crash, restart or resume. Shift+F10: menu. Arrows: other servers.",
-            "Intro: hacer caer, reiniciar o reanudar. Mayús+F10: menú. Flechas: otros servidores.",
-            "Enter: derrubar, reiniciar ou retomar. Shift+F10: menu. Setas: outros servidores.";
-        draft_keys:
-            "Enter: move to another group. Arrows: other servers.",
-            "Intro: pasar a otro grupo. Flechas: otros servidores.",
-            "Enter: passar para outro grupo. Setas: outros servidores.";
+        enter_crashes:
+            "Enter: crash, restart or resume. Shift+F10: menu.",
+            "Intro: hacer caer, reiniciar o reanudar. Mayús+F10: menú.",
+            "Enter: derrubar, reiniciar ou retomar. Shift+F10: menu.";
+        enter_regroups: "Enter: move to another side.", "Intro: pasar a otro lado.", "Enter: passar para outro lado.";
+        enter_answers:
+            "Enter: answer with this server.", "Intro: responder con este servidor.", "Enter: responder com este servidor.";
+        enter_selects: "Enter: explain this server.", "Intro: explicar este servidor.", "Enter: explicar este servidor.";
+        arrows: "Arrows: other servers.", "Flechas: otros servidores.", "Setas: outros servidores.";
+        on_side(name: &str, side: char): "{0}, side {1}", "{0}, lado {1}", "{0}, lado {1}";
         log_of(name: &str): "The log of {0}", "El registro de {0}", "O registro de {0}";
         link(one: NodeId, other: NodeId):
             "The link between {0} and {1}", "El enlace entre {0} y {1}", "O enlace entre {0} e {1}";
@@ -63,6 +65,15 @@ catalogue! {
             "Entries: {0}, committed: {1}.", "Entradas: {0}, confirmadas: {1}.", "Entradas: {0}, confirmadas: {1}.";
         log_kept(entries: u64):
             "Its log is kept. Entries: {0}.", "Conserva su registro. Entradas: {0}.", "Conserva o seu registro. Entradas: {0}.";
+        timer(millis: u64):
+            "Its election timer runs out in {0} ms.",
+            "Su temporizador de elección vence en {0} ms.",
+            "O seu temporizador de eleição vence em {0} ms.";
+        suspect: "The violation concerns it.", "La violación le concierne.", "A violação diz respeito a ele.";
+        joint(old: NodeSet, new: NodeSet):
+            "A decision needs a majority of {0} and a majority of {1}.",
+            "Una decisión necesita una mayoría de {0} y una mayoría de {1}.",
+            "Uma decisão precisa de uma maioria de {0} e de uma maioria de {1}.";
         votes(counted: usize, needed: usize):
             "It has {0} of the {1} votes that it needs.",
             "Tiene {0} de los {1} votos que necesita.",
@@ -76,7 +87,7 @@ catalogue! {
             "Cree que lidera, pero no alcanza a una mayoría.",
             "Acredita que lidera, mas não alcança uma maioria.";
         alone: "It is cut off from everybody.", "Está aislado de todos.", "Está isolado de todos.";
-        group(members: crate::raft::NodeSet): "Its group is {0}.", "Su grupo es {0}.", "O seu grupo é {0}.";
+        group(members: NodeSet): "Its group is {0}.", "Su grupo es {0}.", "O seu grupo é {0}.";
     }
 }
 
@@ -115,7 +126,13 @@ impl SceneTexts {
                 1 => self.alone().to_owned(),
                 _ => self.group(group),
             });
-        Vec::from_iter([log].into_iter().chain(counts).chain(stranded).chain(group)).join(" ")
+        let suspect = server.is_suspect.then(|| self.suspect().to_owned());
+        let rest = |fires: Time| ((fires.0 as f64 - scene.now) / 1e3).ceil() as u64;
+        let timer = server.timer.map(|(_, fires)| self.timer(rest(fires)));
+        let (old, new) = (scene.members.outgoing(), scene.members.voters());
+        let joint = scene.members.is_joint().then(|| self.joint(old, new));
+        let state = [suspect, timer, Some(log), joint].into_iter().flatten();
+        Vec::from_iter(state.chain(counts).chain(stranded).chain(group)).join(" ")
     }
 
     fn operation(self, newest: &NewestOperation) -> String {

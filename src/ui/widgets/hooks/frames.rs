@@ -1,8 +1,9 @@
 //! Calls components before each of the browser's frames. Frames stop while the tab is hidden, and
-//! while the page rests until [`wake`] is called.
+//! while the page rests until [`wake`] is called. They come less often while little moves.
 
 use std::cell::Cell;
 
+use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use yew::prelude::*;
@@ -13,21 +14,25 @@ use super::Subscribers;
 /// frame.
 const FRAME_SECONDS_MAX: f64 = 0.1;
 
-/// A callback's wish after a frame.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+/// A callback's wish after a frame. The most urgent wish comes first, and is granted.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) enum After {
     /// Work remains for the next frame.
     Frame,
+    /// The next frame can wait so many milliseconds.
+    Pause(u32),
     /// No work remains until something changes.
     Rest,
 }
 
 impl After {
+    /// About 20 frames a second, while only heartbeats travel.
+    pub(crate) const HEARTBEATS: Self = Self::Pause(35);
+    /// About 12 frames a second, while only timers run. A longer pause would exceed [`FRAME_SECONDS_MAX`].
+    pub(crate) const TIMERS: Self = Self::Pause(70);
+
     pub(crate) const fn frame_if(more: bool) -> Self {
-        match more {
-            true => Self::Frame,
-            false => Self::Rest,
-        }
+        if more { Self::Frame } else { Self::Rest }
     }
 }
 
@@ -55,7 +60,7 @@ enum NextFrame {
     Idle,
     Requested,
     /// A frame is running. The next request waits for its end, so that a panic stops the frames.
-    Running(After),
+    Running,
 }
 
 thread_local! {
@@ -65,13 +70,15 @@ thread_local! {
     static NEXT: Cell<NextFrame> = const { Cell::new(NextFrame::Idle) };
     /// The time of the last frame in ms, unless the page has rested since.
     static LAST: Cell<Option<f64>> = const { Cell::new(None) };
+    /// Ends a pause. Dropping it cancels it.
+    static PAUSE: Cell<Option<Timeout>> = const { Cell::new(None) };
 }
 
 /// Requests a frame.
 pub(crate) fn wake() {
     match NEXT.get() {
         NextFrame::Requested => {}
-        NextFrame::Running(_) => NEXT.set(NextFrame::Running(After::Frame)),
+        NextFrame::Running => NEXT.set(NextFrame::Requested),
         NextFrame::Idle => FRAME.with(|frame| {
             let frame = frame.as_ref().unchecked_ref();
             if web_sys::window().is_some_and(|it| it.request_animation_frame(frame).is_ok()) {
@@ -82,17 +89,18 @@ pub(crate) fn wake() {
 }
 
 fn frame(now_millis: f64) {
-    NEXT.set(NextFrame::Running(After::Rest));
+    NEXT.set(NextFrame::Running);
     let millis = now_millis - LAST.replace(Some(now_millis)).unwrap_or(now_millis);
     let seconds = (millis / 1_000.0).clamp(0.0, FRAME_SECONDS_MAX);
-    for each in CALLBACKS.with(Subscribers::all) {
-        if each.emit(seconds) == After::Frame {
-            NEXT.set(NextFrame::Running(After::Frame));
-        }
-    }
-    match NEXT.replace(NextFrame::Idle) {
-        NextFrame::Running(After::Frame) => wake(),
+    let callbacks = CALLBACKS.with(Subscribers::all);
+    let wishes = callbacks.iter().map(|each| each.emit(seconds));
+    let wish = wishes.fold(After::Rest, After::min);
+    let was_woken = NEXT.replace(NextFrame::Idle) == NextFrame::Requested;
+    PAUSE.set(None);
+    match wish.min(After::frame_if(was_woken)) {
+        After::Frame => wake(),
+        After::Pause(millis) => PAUSE.set(Some(Timeout::new(millis, wake))),
         // The next frame must not count the time of the rest.
-        _ => LAST.set(None),
+        After::Rest => LAST.set(None),
     }
 }

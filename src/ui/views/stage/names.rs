@@ -1,0 +1,138 @@
+//! The names of RPCs on the stage. Each burst of messages that matters carries its name once.
+
+use super::frame::{DETAILED_FLIGHTS_MAX, Frame};
+use super::sizes::MONO_WIDTH;
+use crate::raft::MessageKind;
+use crate::sim::LegEnd;
+use crate::ui::session::view::{FlightView, Freight};
+use crate::ui::widgets::pen::{Font, Pen};
+use crate::ui::widgets::point::Point;
+
+/// More names at once would not be read.
+const NAMES_MAX: usize = 3;
+/// The part of its way by which a name moves until it has a free place.
+const STEP: f64 = 0.02;
+
+pub(super) struct BurstName<'a> {
+    /// The message that carries the name.
+    pub flight: &'a FlightView,
+    text: &'static str,
+    middle: Point,
+    size: (f64, f64),
+}
+
+impl BurstName<'_> {
+    pub fn contains(&self, point: Point) -> bool {
+        self.meets(point, (0.0, 0.0))
+    }
+
+    fn meets(&self, middle: Point, (width, height): (f64, f64)) -> bool {
+        2.0 * (middle.x - self.middle.x).abs() < width + self.size.0
+            && 2.0 * (middle.y - self.middle.y).abs() < height + self.size.1
+    }
+
+    pub fn draw(&self, pen: &Pen, text_size: f64) {
+        // The plate hides the lines under the name.
+        pen.rounded(self.middle, self.size, self.size.1 / 2.0)
+            .fill(&pen.theme.paper);
+        pen.write(
+            self.text,
+            self.middle,
+            Font::Mono(text_size),
+            &pen.theme.ink,
+        );
+    }
+}
+
+/// A burst is the requests of one kind from a server, or the replies of one kind to it.
+fn burst(flight: &FlightView) -> (Option<MessageKind>, LegEnd) {
+    let hub = if flight.freight.is_reply() {
+        flight.to
+    } else {
+        flight.from
+    };
+    (flight.kind, hub)
+}
+
+impl<'a> Frame<'a> {
+    /// Returns the names that have a free place.
+    pub fn burst_names(&self) -> Vec<BurstName<'a>> {
+        let mut names: Vec<BurstName> = Vec::new();
+        if self.scene.flights.len() <= DETAILED_FLIGHTS_MAX {
+            for carrier in self.carriers().into_iter().take(NAMES_MAX) {
+                names.extend(self.name(carrier, &names));
+            }
+        }
+        names
+    }
+
+    /// Returns the message of each burst that has the longest way, and so the most room around it.
+    fn carriers(&self) -> Vec<&'a FlightView> {
+        let scene = self.scene;
+        // The entries of a load are a stream, in which a name would flicker.
+        let is_stream = |flight: &FlightView| {
+            let is_replication = matches!(
+                flight.freight,
+                Freight::Entries { .. } | Freight::Appended { .. } | Freight::ReadIndex { .. }
+            );
+            is_replication && scene.is_under_load && scene.is_playing
+        };
+        let named = { scene.flights.iter() }
+            .filter(|it| it.kind.is_some() && !it.is_routine && !is_stream(it));
+        let length = |flight| self.spot(flight, 0.0).distance(self.spot(flight, 1.0));
+        let mut carriers: Vec<&FlightView> = Vec::new();
+        for flight in named {
+            match carriers.iter_mut().find(|it| burst(it) == burst(flight)) {
+                Some(carrier) if length(flight) > length(carrier) => *carrier = flight,
+                Some(_) => {}
+                None => carriers.push(flight),
+            }
+        }
+        carriers
+    }
+
+    /// The name travels beside its message. It covers no server, no other name and, if possible, no message.
+    fn name(&self, flight: &'a FlightView, others: &[BurstName]) -> Option<BurstName<'a>> {
+        let (layout, sizes, text) = (self.layout, self.layout.sizes, flight.kind?.name());
+        let size = (
+            (MONO_WIDTH * text.len() as f64 + 0.6) * sizes.text,
+            1.3 * sizes.text,
+        );
+        let progress = self.scene.progress(flight);
+        let direction = self.way(flight.from, flight.to).direction(0.5);
+        let aside = if direction.x.abs() > 0.5 {
+            Point::new(0.0, (sizes.chip.1 + size.1) / 2.0 + 2.0)
+        } else {
+            Point::new((sizes.chip.0 + size.0) / 2.0 + 6.0, 0.0)
+        };
+        let is_clear = |name: &BurstName| {
+            let along = [-0.5, -0.25, 0.0, 0.25, 0.5].map(|it| name.middle.moved(it * size.0, 0.0));
+            let is_off_servers = along.into_iter().all(|point| {
+                let is_off = |of| layout.distance(of, point, self.size_at(of)) > size.1 / 2.0 + 2.0;
+                (0.0..layout.size.0).contains(&point.x) && (0..=layout.seats.len()).all(is_off)
+            });
+            is_off_servers && others.iter().all(|it| !it.meets(name.middle, size))
+        };
+        let messages = self.scene.flights.iter().filter(|it| !it.is_routine);
+        let messages = Vec::from_iter(messages.map(|it| self.spot(it, self.scene.progress(it))));
+        let covers_none = |name: &BurstName| messages.iter().all(|&it| !name.meets(it, sizes.chip));
+
+        // It makes way towards the middle of the way, and from there towards the centre of the ring.
+        let steps = (0..=((progress - 0.5).abs() / STEP) as u32).map(f64::from);
+        let spots =
+            steps.map(|it| self.spot(flight, progress + (STEP * it).copysign(0.5 - progress)));
+        let half_way = self.spot(flight, 0.5);
+        let further = (1..=5).map(|step| half_way.towards(layout.centre, f64::from(step) / 5.0));
+        let places = spots
+            .chain(further)
+            .flat_map(|spot| [-1.0, 1.0].map(|side| spot.moved(side * aside.x, side * aside.y)));
+        let names = places.map(|middle| BurstName {
+            flight,
+            text,
+            middle,
+            size,
+        });
+        let mut clear = names.filter(is_clear);
+        clear.clone().find(covers_none).or_else(|| clear.next())
+    }
+}
