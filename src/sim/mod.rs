@@ -58,6 +58,7 @@ pub use recording::{
     Coverage, LogChange, NodeEvent, NodeState, Observation, Observed, ObservedMessage,
     RecordedCommand, Recording,
 };
+pub use retries::first_copy;
 pub use server::{ArmedTimer, Server};
 pub(crate) use world::is_starting_entry;
 pub use world::{StartingWrite, World};

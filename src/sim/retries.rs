@@ -7,7 +7,7 @@
 use std::sync::Arc;
 
 use crate::kv::{ClientId, Command, SharedCommand};
-use crate::raft::{Input, LogIndex, Mutant, NodeId, Payload, Refusal, RequestId, RequestWait};
+use crate::raft::{Input, Log, LogIndex, Mutant, NodeId, Payload, Refusal, RequestId, RequestWait};
 use crate::sorted::SortedMap;
 
 use super::legs::OperationAnswer;
@@ -85,7 +85,7 @@ impl World {
             if index < server.log().first_index() {
                 matches!(server.store.recall(command), Some(Ok(_)))
             } else {
-                server.has_request_at(index, command)
+                has_request_at(server.log(), index, command)
             }
         };
         own.map(|it| it.index).find(is_there)
@@ -135,15 +135,9 @@ impl World {
 }
 
 impl Server {
-    /// If the entry at `index` is a later copy of a request that this log has, returns the index of
-    /// the first copy. Takes two look-ups in the log.
-    ///
-    /// A request that is repeated in a new session is no copy, because the first entry had no
-    /// effect.
+    /// The [`first_copy`] of an entry in this server's log.
     pub fn retry_of(&self, index: LogIndex) -> Option<LogIndex> {
-        let command = self.command_at(index)?;
-        let first = command.retry_of?;
-        self.has_request_at(first, command).then_some(first)
+        first_copy(self.log(), index)
     }
 
     /// Like [`Node::request_wait`](crate::raft::Node::request_wait), and includes retries that wait
@@ -151,7 +145,7 @@ impl Server {
     pub fn request_wait(&self, is_selected: impl Fn(RequestId) -> bool) -> Option<RequestWait> {
         let mut retries = self.retries.iter().map(|(_, retry)| retry);
         let retry = retries.find(|retry| {
-            is_selected(retry.request) && self.has_request_at(retry.index, &retry.command)
+            is_selected(retry.request) && has_request_at(self.log(), retry.index, &retry.command)
         });
         match retry {
             Some(retry) => Some(RequestWait::Commit { index: retry.index }),
@@ -167,16 +161,25 @@ impl Server {
         }
         self.retries.remove(&client).map(|retry| retry.request)
     }
+}
 
-    fn has_request_at(&self, index: LogIndex, command: &Command) -> bool {
-        self.command_at(index)
-            .is_some_and(|there| there.is_same_request(command))
-    }
+/// If the entry at `index` is a later copy of a request that the log has, returns the index of the
+/// first copy. Takes two look-ups in the log.
+///
+/// A request that is repeated in a new session is no copy, because the first entry had no effect.
+pub fn first_copy(log: &Log<SharedCommand>, index: LogIndex) -> Option<LogIndex> {
+    let command = command_at(log, index)?;
+    let first = command.retry_of?;
+    has_request_at(log, first, command).then_some(first)
+}
 
-    fn command_at(&self, index: LogIndex) -> Option<&Command> {
-        match &self.log().get(index)?.payload {
-            Payload::Command(command) => Some(command),
-            _ => None,
-        }
+fn has_request_at(log: &Log<SharedCommand>, index: LogIndex, command: &Command) -> bool {
+    command_at(log, index).is_some_and(|there| there.is_same_request(command))
+}
+
+fn command_at(log: &Log<SharedCommand>, index: LogIndex) -> Option<&Command> {
+    match &log.get(index)?.payload {
+        Payload::Command(command) => Some(command),
+        _ => None,
     }
 }
