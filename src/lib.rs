@@ -7,6 +7,7 @@
 //! | --- | --- |
 //! | [`catalogue`] | texts in three languages |
 //! | [`raft`] | the consensus core: inputs go in, effects and rules come out |
+//! | [`recent_vec`] | a vector that forgets its oldest elements |
 //! | [`kv`] | the replicated state machine: a key-value store with client sessions |
 //! | [`obstacle`] | reasons why a user's action is impossible |
 //! | [`sim`] | a simulated cluster: time, network, disks, clients, proxy, chaos |
@@ -34,6 +35,7 @@ pub mod kv;
 pub mod measure;
 pub mod obstacle;
 pub mod raft;
+pub mod recent_vec;
 pub mod scenario;
 pub mod sim;
 mod sorted;

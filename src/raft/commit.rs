@@ -1,10 +1,13 @@
 //! Committing entries (§5.3, §5.4.2) and applying them to the state machine.
 
+use std::ops::ControlFlow::Continue;
+
 use super::effect::{Effect, Output};
-use super::node::{Node, Role};
-use super::policy::Mutant;
+use super::leader::{Leader, Leadership};
 use super::rule::Rule;
+use super::state::State;
 use super::types::{LogIndex, NodeId, Term};
+use super::wrong;
 
 /// The entries that a leader can commit at the moment.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -20,7 +23,8 @@ pub enum NextCommit {
         entry_term: Term,
     },
     /// None: the leader stops at an entry of an earlier term, although a majority has later ones of
-    /// its own term. Only with [`Mutant::CommitStopsAtPriorTerm`].
+    /// its own term. Only with
+    /// [`Mutant::CommitStopsAtPriorTerm`](super::Mutant::CommitStopsAtPriorTerm).
     StopsAt {
         /// The first uncommitted entry.
         index: LogIndex,
@@ -28,107 +32,69 @@ pub enum NextCommit {
     },
 }
 
-impl<C: Clone> Node<C> {
-    /// Leaders: "if there exists an N such that N > commitIndex, a majority of matchIndex[i] ≥ N,
-    /// and log[N].term == currentTerm: set commitIndex = N" (Figure 2).
-    pub(super) fn advance_commit_index(&mut self, out: &mut Output<C>) {
-        let old = self.commit_index;
-        match self.next_commit() {
-            None | Some(NextCommit::Nothing) => {}
-            Some(NextCommit::UpTo(new)) => {
+impl<C: Clone> State<C> {
+    /// Leaders: "if there exists an N such that N > commitIndex, a majority of matchIndex\[i\] ≥ N,
+    /// and log\[N\].term == currentTerm: set commitIndex = N" (Figure 2). Terms never fall along a
+    /// log, so only the largest N that a majority has needs the test of its term.
+    pub(super) fn commit_rule(&self, match_index: impl Fn(NodeId) -> LogIndex) -> NextCommit {
+        let configuration = &self.configuration;
+        let Some(index) = configuration.quorum_index_above(self.commit_index, match_index) else {
+            return NextCommit::Nothing;
+        };
+        let entry_term = self.log.term_at(index).unwrap_or_default();
+        if entry_term == self.current_term() {
+            NextCommit::UpTo(index)
+        } else {
+            NextCommit::OnlyOwnTerm { index, entry_term }
+        }
+    }
+
+    pub(super) fn next_commit(&self, leader: &Leader) -> NextCommit {
+        let match_index = |id| self.counted_index(leader, id).unwrap_or_default();
+        wrong::next_commit(self, match_index, self.commit_rule(match_index))
+    }
+
+    /// The match index of a follower, or the durable part of the leader's own log (dissertation
+    /// §10.2.1).
+    pub(super) fn counted_index(&self, leader: &Leader, id: NodeId) -> Option<LogIndex> {
+        if id == self.id {
+            Some(wrong::own_index(self, self.durability.durable_index()))
+        } else {
+            leader.match_index(id)
+        }
+    }
+
+    /// The leadership ends if the leader commits its own removal.
+    pub(super) fn advance_commit_index(
+        &mut self,
+        leader: &mut Leader,
+        out: &mut Output<C>,
+    ) -> Leadership {
+        match self.next_commit(leader) {
+            NextCommit::Nothing => {}
+            NextCommit::UpTo(new) => {
+                let old = self.commit_index;
                 out.rules.push(Rule::LeaderCommit { old, new });
                 self.commit_index = new;
-                self.apply_committed(out);
-                self.begin_early_reads(out);
-                self.membership_after_commit(out);
+                self.apply_committed(Some(leader), out);
+                self.begin_early_reads(leader, out);
+                self.membership_after_commit(leader, out)?;
             }
-            Some(
-                NextCommit::OnlyOwnTerm { index, entry_term }
-                | NextCommit::StopsAt { index, entry_term },
-            ) => {
+            NextCommit::OnlyOwnTerm { index, entry_term }
+            | NextCommit::StopsAt { index, entry_term } => {
                 out.rules.push(Rule::CommitOnlyOwnTerm {
                     index,
                     entry_term,
-                    current_term: self.hard_state.current_term,
+                    current_term: self.current_term(),
                 });
             }
         }
+        Continue(())
     }
 
-    /// Returns `None` if this node does not lead.
-    pub fn next_commit(&self) -> Option<NextCommit> {
-        if !self.is_leader() {
-            return None;
-        }
-        let own = |id| self.counted_index(id).unwrap_or(LogIndex::ZERO);
-        let stand_in = self.counts_itself_for();
-        let counted = |id| match Some(id) == stand_in {
-            true => own(id).max(own(self.id)),
-            false => own(id),
-        };
-        // Most acknowledgements complete no majority. This check finds out without sorting the
-        // indices.
-        let voters = self.configuration.electorate().iter();
-        let further = voters.filter(|&id| counted(id) > self.commit_index);
-        if !self.configuration.is_quorum(further.collect()) {
-            return Some(NextCommit::Nothing);
-        }
-        let policy = self.settings.policy;
-        let index = match policy.has(Mutant::CommitNeedsAll) {
-            true => self.configuration.electorate().iter().map(counted).min(),
-            false => Some(self.configuration.quorum_index(counted)),
-        };
-        let index = index.filter(|&index| index > self.commit_index);
-        let Some(index) = index else {
-            return Some(NextCommit::Nothing);
-        };
-        let first = self.commit_index.next();
-        if policy.has(Mutant::CommitStopsAtPriorTerm)
-            && let Some(entry_term) = self.log.term_at(first)
-            && entry_term < self.hard_state.current_term
-        {
-            return Some(NextCommit::StopsAt {
-                index: first,
-                entry_term,
-            });
-        }
-        let any_term = policy.has(Mutant::CommitPriorTerm);
-        Some(match self.log.term_at(index) {
-            Some(term) if term == self.hard_state.current_term || any_term => {
-                NextCommit::UpTo(index)
-            }
-            entry_term => NextCommit::OnlyOwnTerm {
-                index,
-                entry_term: entry_term.unwrap_or_default(),
-            },
-        })
-    }
-
-    /// The wrong rule [`Mutant::RemovedLeaderCountsItself`]: a leader without a vote counts its own
-    /// copy for the voter with the fewest entries.
-    fn counts_itself_for(&self) -> Option<NodeId> {
-        if !self.settings.policy.has(Mutant::RemovedLeaderCountsItself)
-            || self.configuration.is_voter(self.id)
-        {
-            return None;
-        }
-        let voters = self.configuration.voters().iter();
-        voters.min_by_key(|&id| self.counted_index(id))
-    }
-
-    /// The end of the entries that this leader counts for a node: the match index of a follower,
-    /// the durable part of its own log. `None` if this node does not lead or does not know `id`.
-    pub fn counted_index(&self, id: NodeId) -> Option<LogIndex> {
-        match &self.role {
-            Role::Leader(_) if id == self.id => {
-                Some(match self.settings.policy.has(Mutant::AckBeforeFsync) {
-                    true => self.log.last_index(),
-                    false => self.durability.durable_index(),
-                })
-            }
-            Role::Leader(leader) => Some(leader.progress.get(id.index())?.match_index()),
-            _ => None,
-        }
+    /// Until then, a new leader does not know which entries of earlier terms are committed (§8).
+    pub(super) fn has_committed_in_own_term(&self) -> bool {
+        self.log.term_at(self.commit_index) == Some(self.current_term())
     }
 
     /// Followers: "if leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last
@@ -144,27 +110,20 @@ impl<C: Clone> Node<C> {
         if new > old {
             out.rules.push(Rule::FollowerCommit { old, new });
             self.commit_index = new;
-            self.apply_committed(out);
+            self.apply_committed(None, out);
         }
     }
 
-    /// All servers: "if commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to
+    /// All servers: "if commitIndex > lastApplied: increment lastApplied, apply log\[lastApplied\] to
     /// state machine" (Figure 2). A leader also answers the client that waits for the entry.
-    pub(super) fn apply_committed(&mut self, out: &mut Output<C>) {
-        let until = match self.settings.policy.has(Mutant::ApplyBeforeCommit) {
-            true => self.commit_index.max(self.log.last_index()),
-            false => self.commit_index,
-        };
-        while self.last_applied < until {
+    pub(super) fn apply_committed(&mut self, mut leader: Option<&mut Leader>, out: &mut Output<C>) {
+        let until = wrong::last_to_apply(self, self.commit_index);
+        while until > self.last_applied {
             let index = self.last_applied.next();
             self.last_applied = index;
-            let request = match &mut self.role {
-                Role::Leader(leader) => leader
-                    .proposals
-                    .pop_front_if(|(at, _)| *at == index)
-                    .map(|(_, request)| request),
-                _ => None,
-            };
+            let request = leader
+                .as_mut()
+                .and_then(|leader| leader.take_proposal(index));
             out.effects.push(Effect::Apply { index, request });
         }
         self.answer_applied_reads(out);

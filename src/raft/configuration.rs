@@ -132,6 +132,21 @@ impl Configuration {
         LogIndex(self.quorum_value(|id| match_index(id).0))
     }
 
+    /// The largest index that a quorum of the voters has, if it is above `floor`.
+    pub(super) fn quorum_index_above(
+        &self,
+        floor: LogIndex,
+        match_index: impl Fn(NodeId) -> LogIndex,
+    ) -> Option<LogIndex> {
+        // Most acknowledgements complete no majority. This test finds out without sorting.
+        let above = self
+            .electorate()
+            .iter()
+            .filter(|&id| match_index(id) > floor);
+        self.is_quorum(above.collect())
+            .then(|| self.quorum_index(match_index))
+    }
+
     /// The configuration after the whole change, even if the change takes several steps.
     ///
     /// # Errors

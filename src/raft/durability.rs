@@ -144,9 +144,10 @@ impl<C> Durability<C> {
         // One pass over the queue keeps the order of the messages that still wait.
         for _ in 0..self.held.len() {
             if let Some((needs, message)) = self.held.pop_front() {
-                match needs <= self.durable {
-                    true => out.effects.push(Effect::Send(message)),
-                    false => self.held.push_back((needs, message)),
+                if needs <= self.durable {
+                    out.effects.push(Effect::Send(message));
+                } else {
+                    self.held.push_back((needs, message));
                 }
             }
         }

@@ -2,60 +2,18 @@
 
 use super::durability::SendAfter;
 use super::effect::{Effect, Output};
-use super::lease::Lease;
+use super::leader::Leader;
 use super::log::Payload;
 use super::message::Body;
-use super::node::{Leader, Node, Role};
-use super::policy::Mutant;
+use super::node::{Node, Role};
 use super::progress::Progress;
-use super::reads::LeaderReads;
 use super::rule::{CountedIn, Rule, VoteRefusal};
+use super::state::State;
 use super::types::{LogIndex, NodeId, NodeSet, Term};
+use super::wrong;
 
+/// The voter's side of an election.
 impl<C: Clone> Node<C> {
-    /// Followers and candidates: "if election timeout elapses without receiving AppendEntries RPC
-    /// from current leader or granting vote to candidate: convert to candidate" (Figure 2).
-    pub(super) fn election_timeout(&mut self, out: &mut Output<C>) {
-        if self.is_leader() {
-            return self.leader_timeout(out);
-        }
-        self.forget_leader(out);
-        if !self.may_campaign() {
-            // A node without a vote waits until a leader sends a configuration that gives it one
-            // (§6).
-            return;
-        }
-        // A node that may have been removed always asks for pre-votes, so that it does not disturb
-        // the others.
-        if self.settings.pre_vote || !self.configuration.is_voter(self.id) {
-            self.start_pre_vote(out);
-        } else {
-            self.campaign(false, out);
-        }
-    }
-
-    /// Candidates: "increment currentTerm, vote for self, reset election timer, send RequestVote RPCs
-    /// to all other servers" (Figure 2).
-    pub(super) fn campaign(&mut self, transfer: bool, out: &mut Output<C>) {
-        let term = self.hard_state.current_term.next();
-        out.rules.push(Rule::StartElection { term });
-        self.set_hard_state(term, Some(self.id));
-        self.role = Role::Candidate {
-            votes: NodeSet::EMPTY,
-        };
-        out.effects.push(Effect::ArmElectionTimer);
-        for peer in self.other_voters().iter() {
-            let body = Body::RequestVote {
-                last_log_index: self.log.last_index(),
-                last_log_term: self.log.last_term(),
-                transfer,
-            };
-            // The term and the node's own vote must survive a crash before other nodes hear of
-            // them.
-            self.send(SendAfter::AllWrites, peer, body);
-        }
-    }
-
     pub(super) fn request_vote(
         &mut self,
         from: NodeId,
@@ -65,78 +23,98 @@ impl<C: Clone> Node<C> {
         out: &mut Output<C>,
     ) {
         let refusal = self.vote_refusal(from, term, transfer, candidate_last);
-        out.rules.push(match refusal {
-            Some(why) => Rule::RefuseVote { to: from, why },
-            None => Rule::GrantVote { to: from, term },
-        });
-        if refusal.is_none() {
-            if self.hard_state.voted_for.is_none() {
-                self.set_hard_state(term, Some(from));
+        if let Some(why) = refusal {
+            out.rules.push(Rule::RefuseVote { to: from, why });
+        } else {
+            out.rules.push(Rule::GrantVote { to: from, term });
+            if self.voted_for().is_none() {
+                self.state.set_hard_state(term, Some(from));
             }
             out.effects.push(Effect::ArmElectionTimer);
         }
         let granted = refusal.is_none();
-        self.send(
-            SendAfter::AllWrites,
-            from,
-            Body::RequestVoteReply { granted },
-        );
+        let reply = Body::RequestVoteReply { granted };
+        self.state.send(SendAfter::AllWrites, from, reply);
     }
 
-    /// RequestVote RPC, receiver implementation (Figure 2). Returns `None` if the node grants its
+    /// RequestVote RPC, receiver implementation (Figure 2). Returns `None` if the server grants its
     /// vote.
     fn vote_refusal(
         &self,
         from: NodeId,
         term: Term,
         transfer: bool,
-        candidate: (Term, LogIndex),
+        candidate_last: (Term, LogIndex),
     ) -> Option<VoteRefusal> {
-        let current = self.hard_state.current_term;
-        // `adopts_term_of` did not adopt the higher term, because this node ignores the candidate.
-        if term > current
-            && let Some(leader) = self.live_leader()
-        {
-            return Some(VoteRefusal::LiveLeader { leader });
-        }
+        // 1. "Reply false if term < currentTerm."
+        let current = self.current_term();
         if term < current {
             return Some(VoteRefusal::StaleTerm {
                 candidate: term,
                 current,
             });
         }
-        // A leader may hold a lease. If it ordered this election itself, it has given the lease up.
-        if let Some(left) = self.promise_left()
-            && !transfer
-        {
-            return Some(VoteRefusal::Promised { left });
+        // Beyond Figure 2: a live leader or its lease may keep the candidate out.
+        if let Some(why) = self.refusal_for_leader(term, transfer) {
+            return Some(why);
         }
-        if let Some(for_node) = self.hard_state.voted_for
-            && for_node != from
-        {
-            return Some(VoteRefusal::AlreadyVoted { for_node });
+        // 2. "If votedFor is null or candidateId, and candidate's log is at least as up-to-date as
+        // receiver's log, grant vote."
+        match self.voted_for() {
+            Some(for_node) if for_node != from => Some(VoteRefusal::AlreadyVoted { for_node }),
+            _ => self.log_refusal(candidate_last),
         }
-        self.log_refusal(candidate)
     }
 
     /// The log with the later last term is more up to date; with the same last term, the longer log
-    /// (§5.4.1).
+    /// (§5.4.1). Pairs compare in this order.
     pub(super) fn log_refusal(&self, candidate: (Term, LogIndex)) -> Option<VoteRefusal> {
-        let own = (self.log.last_term(), self.log.last_index());
-        let policy = self.settings.policy;
-        if policy.has(Mutant::LearnerRefusesVote) && !self.configuration.is_voter(self.id) {
-            return Some(VoteRefusal::NoVote);
+        let own = (self.log().last_term(), self.log().last_index());
+        let refusal = (candidate < own).then_some(VoteRefusal::LogNotUpToDate { candidate, own });
+        wrong::log_refusal(&self.state, candidate, own, refusal)
+    }
+}
+
+/// The candidate's side of an election.
+impl<C: Clone> Node<C> {
+    /// Followers and candidates: "if election timeout elapses without receiving AppendEntries RPC
+    /// from current leader or granting vote to candidate: convert to candidate" (Figure 2).
+    pub(super) fn election_timeout(&mut self, out: &mut Output<C>) {
+        self.state.forget_leader(out);
+        if !self.may_campaign() {
+            // A server without a vote waits until a leader sends a configuration that gives it one
+            // (§6).
+            return;
         }
-        let is_behind = if policy.has(Mutant::VoteWithoutLogCheck) {
-            false
-        } else if policy.has(Mutant::VoteLogLengthOnly) {
-            candidate.1 < own.1
-        } else if policy.has(Mutant::VoteOnlyForNewerLog) {
-            candidate <= own
+        // A server that may have been removed always asks for pre-votes, so that it does not
+        // disturb the others.
+        if self.state.settings.pre_vote || !self.state.is_voter() {
+            self.start_pre_vote(out);
         } else {
-            candidate < own
+            self.campaign(false, out);
+        }
+    }
+
+    /// Candidates: "increment currentTerm, vote for self, reset election timer, send RequestVote RPCs
+    /// to all other servers" (Figure 2).
+    pub(super) fn campaign(&mut self, transfer: bool, out: &mut Output<C>) {
+        let state = &mut self.state;
+        let term = state.current_term().next();
+        out.rules.push(Rule::StartElection { term });
+        state.set_hard_state(term, Some(state.id));
+        self.role = Role::Candidate {
+            votes: NodeSet::EMPTY,
         };
-        is_behind.then_some(VoteRefusal::LogNotUpToDate { candidate, own })
+        out.effects.push(Effect::ArmElectionTimer);
+        for peer in state.other_voters().iter() {
+            let body = Body::RequestVote {
+                last_log_index: state.log.last_index(),
+                last_log_term: state.log.last_term(),
+                transfer,
+            };
+            // The term and the server's own vote must survive a crash before others hear of them.
+            state.send(SendAfter::AllWrites, peer, body);
+        }
     }
 
     pub(super) fn request_vote_reply(
@@ -146,8 +124,7 @@ impl<C: Clone> Node<C> {
         granted: bool,
         out: &mut Output<C>,
     ) {
-        let any_term = granted && self.settings.policy.has(Mutant::CountStaleVotes);
-        if term < self.hard_state.current_term && !any_term {
+        if term < self.current_term() && !wrong::counts_stale_vote(self.policy(), granted) {
             return;
         }
         if granted {
@@ -159,32 +136,28 @@ impl<C: Clone> Node<C> {
 
     /// A candidate's own vote counts only when it is durable, like the votes of others.
     pub(super) fn count_own_vote(&mut self, out: &mut Output<C>) {
-        if self.durability.hard_state_is_durable() && self.may_count_own_vote(out) {
-            self.count_vote(self.id, out);
+        if self.hard_state_is_durable() && self.may_count_own_vote(out) {
+            self.count_vote(self.id(), out);
         }
     }
 
     /// Candidates: "if votes received from majority of servers: become leader" (Figure 2).
     fn count_vote(&mut self, from: NodeId, out: &mut Output<C>) {
         let Role::Candidate { votes } = &mut self.role else {
+            // The election is over.
             return;
         };
-        if !votes.insert(from) {
-            if from == self.id || !self.settings.policy.has(Mutant::CountDuplicateVotes) {
-                return;
-            }
-            // A candidate that counts messages takes a repeated vote for that of another voter.
-            let others = self.configuration.voters().difference(*votes);
-            votes.extend(others.iter().next());
+        if !votes.insert(from) && !wrong::counts_vote_again(&self.state, votes, from) {
+            return;
         }
-        let votes = *votes;
+        let configuration = self.state.configuration;
         out.rules.push(Rule::CountVote {
             from,
-            votes,
-            needed: self.configuration.majority() as u8,
-            of: CountedIn(self.configuration),
+            votes: *votes,
+            needed: configuration.majority() as u8,
+            of: CountedIn(configuration),
         });
-        if self.configuration.is_quorum(votes) {
+        if configuration.is_quorum(*votes) {
             self.become_leader(out);
         }
     }
@@ -192,39 +165,37 @@ impl<C: Clone> Node<C> {
     /// A new leader sends to all others at once, so that none of them campaigns. Its no-op commits
     /// the entries of earlier terms (§5.4.2, §8).
     fn become_leader(&mut self, out: &mut Output<C>) {
-        out.rules.push(Rule::BecomeLeader {
-            term: self.hard_state.current_term,
-        });
-        let next_index = self.log.last_index().next();
-        let places = self.configuration.members().iter().last();
-        self.role = Role::Leader(Leader {
-            progress: vec![Progress::new(next_index); places.map_or(0, |id| id.index() + 1)],
-            proposals: std::collections::VecDeque::new(),
-            reads: LeaderReads::default(),
-            lease: Lease::default(),
-            heard: NodeSet::EMPTY,
-            transfer: None,
-            last_append_at: self.now,
-            changes: Box::default(),
-        });
-        self.leader = Some(self.id);
+        let state = &mut self.state;
+        let term = state.current_term();
+        out.rules.push(Rule::BecomeLeader { term });
+        state.leader_id = Some(state.id);
+        let mut leader = Leader::new(state.now);
+        let fresh = Progress::new(state.log.last_index().next());
+        leader.make_room(state.configuration.members(), &fresh);
         // The election timer of a leader triggers its next quorum check.
-        out.effects.push(match self.settings.check_quorum {
-            true => Effect::ArmElectionTimer,
-            false => Effect::DisarmElectionTimer,
+        out.effects.push(if state.settings.check_quorum {
+            Effect::ArmElectionTimer
+        } else {
+            Effect::DisarmElectionTimer
         });
         out.effects.push(Effect::ArmHeartbeatTimer);
-        if self.settings.lease.is_some() {
-            self.begin_round();
+        if state.settings.lease.is_some() {
+            state.begin_round(&mut leader);
         }
-        if self.settings.policy.has(Mutant::SkipNoOp) {
-            return self.heartbeat_all(out);
+        if !wrong::skips_no_op(state, &mut leader, out) {
+            state.leader_append(&mut leader, Payload::Noop, out);
+            state.replicate_to_all(&mut leader, out);
         }
-        self.leader_append(Payload::Noop, out);
-        self.replicate_to_all(out);
+        self.role = Role::Leader(leader);
+    }
+}
+
+impl<C> State<C> {
+    pub(super) const fn is_voter(&self) -> bool {
+        self.configuration.is_voter(self.id)
     }
 
-    pub(super) fn other_voters(&self) -> NodeSet {
+    pub(super) const fn other_voters(&self) -> NodeSet {
         let mut others = self.configuration.electorate();
         others.remove(self.id);
         others

@@ -35,10 +35,12 @@ use std::collections::VecDeque;
 use std::fmt;
 
 use super::effect::Output;
-use super::node::{Node, Role};
-use super::policy::Mutant;
+use super::leader::Leader;
+use super::node::Node;
 use super::rule::{NoLease, Rule, VoteRefusal};
+use super::state::State;
 use super::types::{Span, Time};
+use super::wrong;
 
 /// The factor 1: bounds are stored in millionths.
 const ONE: u32 = 1_000_000;
@@ -93,85 +95,67 @@ impl Lease {
     pub(super) fn give_away(&mut self) {
         self.given_away = true;
     }
+
+    fn left(&self, length: Span, now: Time) -> Result<Span, NoLease> {
+        if self.given_away {
+            return Err(NoLease::GivenAway);
+        }
+        let age = now.since(self.begins_at.ok_or(NoLease::NotYet)?);
+        if age < length {
+            Ok(Span(length.0 - age.0))
+        } else {
+            let ago = Span(age.0 - length.0);
+            Err(NoLease::Expired { ago })
+        }
+    }
 }
 
 /// The leader's side of leases.
-impl<C: Clone> Node<C> {
+impl<C: Clone> State<C> {
     /// The caller must send the heartbeats of this round now.
-    pub(super) fn begin_round(&mut self) {
-        let length = self.lease_length();
-        let now = self.now;
-        let Role::Leader(leader) = &mut self.role else {
-            return;
-        };
+    pub(super) fn begin_round(&self, leader: &mut Leader) {
         let round = leader.reads.begin_round();
-        let Some(length) = length else {
+        let Some(length) = self.lease_length() else {
             return;
         };
         // Such old rounds can no longer begin a lease.
-        let rounds = &mut leader.lease.rounds;
-        while rounds
-            .pop_front_if(|(_, sent)| now.since(*sent) >= length)
-            .is_some()
-        {}
-        rounds.push_back((round, now));
+        let is_old = |(_, sent): &mut (u64, Time)| self.now.since(*sent) >= length;
+        while leader.lease.rounds.pop_front_if(is_old).is_some() {}
+        leader.lease.rounds.push_back((round, self.now));
         // A single server is its own majority.
-        self.renew_lease();
+        self.renew_lease(leader);
     }
 
     /// The lease counts from the latest round that a majority has answered.
-    pub(super) fn renew_lease(&mut self) {
+    pub(super) fn renew_lease(&self, leader: &mut Leader) {
         if self.settings.lease.is_none() {
             return;
         }
-        let confirmed = self.confirmed_round();
-        if let Role::Leader(leader) = &mut self.role {
-            let Lease {
-                rounds, begins_at, ..
-            } = &mut leader.lease;
-            while let Some((_, sent)) = rounds.pop_front_if(|(round, _)| *round <= confirmed) {
-                *begins_at = Some(sent);
-            }
+        let confirmed = self.confirmed_round(leader);
+        let lease = &mut leader.lease;
+        while let Some((_, sent)) = lease.rounds.pop_front_if(|(round, _)| *round <= confirmed) {
+            lease.begins_at = Some(sent);
         }
     }
 
-    /// The remaining time of this leader's lease, or the reason why it has none. `None` if leases
-    /// are disabled or this node does not lead.
-    pub fn lease_left(&self) -> Option<Result<Span, NoLease>> {
-        let length = self.lease_length()?;
-        let Role::Leader(leader) = &self.role else {
-            return None;
-        };
-        Some(match leader.lease {
-            Lease {
-                given_away: true, ..
-            } => Err(NoLease::GivenAway),
-            Lease {
-                begins_at: None, ..
-            } => Err(NoLease::NotYet),
-            Lease {
-                begins_at: Some(begin),
-                ..
-            } => {
-                let age = self.now.since(begin);
-                match age < length {
-                    true => Ok(Span(length.0 - age.0)),
-                    false => Err(NoLease::Expired {
-                        ago: Span(age.0 - length.0),
-                    }),
-                }
-            }
-        })
+    /// Returns `None` if leases are disabled.
+    pub(super) fn lease_left(&self, leader: &Leader) -> Option<Result<Span, NoLease>> {
+        Some(leader.lease.left(self.lease_length()?, self.now))
     }
 
     /// The time from sending a round to the end of its lease.
     fn lease_length(&self) -> Option<Span> {
         let bound = self.settings.lease?;
-        let promise = self.settings.promise;
-        if self.settings.policy.has(Mutant::LeaseIgnoresClocks) {
-            return Some(promise);
-        }
-        Some(bound.least_advance(Span(promise.0.saturating_sub(1))))
+        let length = bound.least_advance(Span(self.settings.promise.0.saturating_sub(1)));
+        Some(wrong::lease_length(self, length))
+    }
+}
+
+impl<C: Clone> Node<C> {
+    /// The remaining time of this leader's lease, or the reason why it has none. `None` if leases
+    /// are disabled or this node does not lead.
+    pub fn lease_left(&self) -> Option<Result<Span, NoLease>> {
+        self.state.lease_left(self.as_leader()?)
     }
 }
 
@@ -180,14 +164,15 @@ impl<C: Clone> Node<C> {
     /// The host calls this first when a node starts again. The node has forgotten its promise to
     /// vote for no one, so it promises anew.
     pub fn restarted(&mut self, now: Time) {
-        self.promised_at = Some(now);
+        self.state.promised_at = Some(now);
     }
 
     /// The remaining time in which this node votes for no one, because a leader may hold a lease.
     pub fn promise_left(&self) -> Option<Span> {
-        self.settings.lease?;
-        let age = self.now.since(self.promised_at?);
-        let span = self.settings.promise;
+        let state = &self.state;
+        state.settings.lease?;
+        let age = state.now.since(state.promised_at?);
+        let span = state.settings.promise;
         (age < span).then(|| Span(span.0 - age.0))
     }
 
@@ -196,7 +181,7 @@ impl<C: Clone> Node<C> {
         let left = self.promise_left();
         if let Some(left) = left {
             out.rules.push(Rule::RefuseVote {
-                to: self.id,
+                to: self.id(),
                 why: VoteRefusal::Promised { left },
             });
         }

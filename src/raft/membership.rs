@@ -6,17 +6,20 @@
 //! previous configuration. New voters start as learners, until they have caught up.
 
 use std::collections::VecDeque;
+use std::ops::ControlFlow::{Break, Continue};
 
 use super::configuration::{ChangeRefusal, Configuration, MembershipChange};
 use super::durability::SendAfter;
 use super::effect::Output;
+use super::leader::{Leader, Leadership, StepDown};
 use super::log::Payload;
 use super::message::Body;
-use super::node::{Leader, Node, Role};
-use super::policy::Mutant;
+use super::node::Node;
 use super::progress::Progress;
 use super::rule::Rule;
+use super::state::State;
 use super::types::{LogIndex, NodeId, NodeSet, Time};
+use super::wrong;
 
 /// The membership changes that a leader has yet to finish.
 #[derive(Clone, PartialEq, Eq, Hash, Default, Debug)]
@@ -38,16 +41,6 @@ struct CatchUpRound {
     began: Time,
 }
 
-impl Leader {
-    /// Extends the table of followers to all `members`, with `fresh` as new elements.
-    pub(super) fn make_room(&mut self, members: NodeSet, fresh: &Progress) {
-        let places = members.iter().last().map_or(0, |id| id.index() + 1);
-        if self.progress.len() < places {
-            self.progress.resize(places, fresh.clone());
-        }
-    }
-}
-
 impl PendingChanges {
     pub(super) const fn leaving(&self) -> NodeSet {
         self.leaving
@@ -56,30 +49,34 @@ impl PendingChanges {
     pub(super) fn into_waiting(self) -> impl Iterator<Item = MembershipChange> {
         self.waiting.into_iter()
     }
+
+    /// The first waiting change is made or refused.
+    fn finish_first(&mut self) {
+        self.waiting.pop_front();
+        self.catch_up = None;
+    }
+
+    /// A node that will be removed need not be added first.
+    fn forget_additions_of(&mut self, id: NodeId) {
+        self.waiting.retain(|change| match *change {
+            MembershipChange::AddVoter(added) | MembershipChange::AddLearner(added) => added != id,
+            MembershipChange::Remove(_) | MembershipChange::Members(_) => true,
+        });
+        self.catch_up = None;
+    }
 }
 
 /// The configurations in the log.
-impl<C: Clone> Node<C> {
+impl<C: Clone> State<C> {
     pub(super) fn configuration_at(&self, index: LogIndex) -> Configuration {
         let in_log = self.log.configuration_at(index);
         in_log.map_or(self.base_configuration, |(_, configuration)| configuration)
     }
 
     /// The index of the configuration in force; 0 if the log has none.
-    fn configuration_index(&self) -> LogIndex {
+    pub(super) fn configuration_index(&self) -> LogIndex {
         let in_log = self.log.configuration_at(self.log.last_index());
         in_log.map_or(LogIndex::ZERO, |(index, _)| index)
-    }
-
-    /// Returns `true` if this node has a vote, or loses it only by an uncommitted configuration: "A
-    /// server that is not part of its own latest configuration should still start new elections, as
-    /// it might still be needed until the C_new entry is committed" (dissertation §4.2.2). Such a
-    /// server does not count its own vote.
-    pub fn may_campaign(&self) -> bool {
-        let index = self.configuration_index();
-        self.configuration.is_voter(self.id)
-            || index > self.commit_index
-                && self.configuration_at(index.previous()).is_voter(self.id)
     }
 
     /// "A server always uses the latest configuration in its log, regardless of whether the entry is
@@ -109,79 +106,62 @@ impl<C: Clone> Node<C> {
 }
 
 /// The leader's side of membership changes.
-impl<C: Clone> Node<C> {
+impl<C: Clone> State<C> {
     /// A leader makes the change when all earlier ones are done.
-    pub(super) fn change_membership(&mut self, change: MembershipChange, out: &mut Output<C>) {
-        if !self.is_leader() {
-            let leader = self.leader;
-            return out.rules.push(Rule::NotLeader { leader });
-        }
-        if let Err(why) = self.check_change(change) {
+    pub(super) fn change_membership(
+        &mut self,
+        leader: &mut Leader,
+        change: MembershipChange,
+        out: &mut Output<C>,
+    ) {
+        if let Err(why) = self.planned_configuration(leader).after(change) {
             return out.rules.push(Rule::RefuseChange { change, why });
         }
-        out.rules.extend(self.new_change_blocked_by());
-        if let Role::Leader(leader) = &mut self.role {
-            if let MembershipChange::Remove(id) = change {
-                leader.changes.forget_additions_of(id);
-            }
-            leader.changes.waiting.push_back(change);
+        out.rules.extend(self.new_change_blocked_by(leader));
+        if let MembershipChange::Remove(id) = change {
+            leader.changes.forget_additions_of(id);
         }
-        self.advance_membership(out);
+        leader.changes.waiting.push_back(change);
+        self.advance_membership(leader, out);
     }
 
-    /// Checks a change against the members as they will be after all waiting changes.
-    ///
-    /// # Errors
-    /// If the change would leave the members as they are, or leave no voter.
-    pub fn check_change(&self, change: MembershipChange) -> Result<(), ChangeRefusal> {
+    /// The members as they will be after all waiting changes.
+    fn planned_configuration(&self, leader: &Leader) -> Configuration {
         let mut planned = self.configuration.settled();
-        if let Role::Leader(leader) = &self.role {
-            for &earlier in &leader.changes.waiting {
-                planned = planned.after(earlier).unwrap_or(planned);
-            }
+        for &change in &leader.changes.waiting {
+            planned = planned.after(change).unwrap_or(planned);
         }
-        planned.after(change).map(|_| ())
+        planned
     }
 
     /// Takes the next step of a membership change, if one is possible now.
-    pub(super) fn advance_membership(&mut self, out: &mut Output<C>) {
-        while let Role::Leader(leader) = &self.role {
-            let change = leader.changes.waiting.front().copied();
-            let is_joint = self.configuration.is_joint();
-            if (change.is_none() && !is_joint) || self.change_blocked_by().is_some() {
-                return;
+    pub(super) fn advance_membership(&mut self, leader: &mut Leader, out: &mut Output<C>) {
+        // "Once C_old,new has been committed …, it is now safe for the leader to create a log entry
+        // describing C_new" (§6).
+        if self.configuration.is_joint() {
+            if self.change_blocked_by(leader).is_none() && !wrong::stays_joint(self) {
+                self.append_configuration(leader, self.configuration.settled(), out);
             }
-            if is_joint && self.leaves_joint_to_others() {
-                return;
-            }
-            // "Once C_old,new has been committed …, it is now safe for the leader to create a log
-            // entry describing C_new" (§6).
-            if is_joint {
-                return self.append_configuration(self.configuration.settled(), out);
-            }
-            let Some(change) = change else { return };
+            return;
+        }
+        while let Some(&change) = leader.changes.waiting.front()
+            && self.change_blocked_by(leader).is_none()
+        {
             match self.configuration.after(change) {
-                Ok(target) => return self.make_change(change, target, out),
+                Ok(target) => return self.make_change(leader, change, target, out),
                 Err(why) => {
-                    self.finish_change();
+                    leader.changes.finish_first();
                     out.rules.push(Rule::RefuseChange { change, why });
                 }
             }
         }
     }
 
-    /// The wrong rule [`Mutant::NextLeaderStaysJoint`]: a leader ignores the joint configuration of
-    /// an earlier leader.
-    fn leaves_joint_to_others(&self) -> bool {
-        let term = self.log.term_at(self.configuration_index());
-        self.settings.policy.has(Mutant::NextLeaderStaysJoint)
-            && term != Some(self.hard_state.current_term)
-    }
-
-    /// Takes one step towards `target`: new nodes become learners, and get their vote when they
+    /// Takes one step towards `target`: new servers become learners, and get their vote when they
     /// have caught up.
     fn make_change(
         &mut self,
+        leader: &mut Leader,
         change: MembershipChange,
         target: Configuration,
         out: &mut Output<C>,
@@ -189,41 +169,31 @@ impl<C: Clone> Node<C> {
         let unknown = target.voters().difference(self.configuration.members());
         if !unknown.is_empty() {
             let configuration = self.configuration.with_learners(unknown);
-            return self.append_configuration(configuration, out);
+            return self.append_configuration(leader, configuration, out);
         }
         let promoted = target.voters().difference(self.configuration.voters());
-        if !self.has_caught_up(promoted, out) {
+        if !promoted.is_empty() && !self.has_caught_up(leader, promoted, out) {
             return;
         }
-        self.finish_change();
-        let directly = self.settings.policy.has(Mutant::SwitchConfigDirectly);
-        let next = match change {
-            MembershipChange::Members(_) if !directly => self.configuration.joint_with(target),
-            _ => target,
+        leader.changes.finish_first();
+        let next = if let MembershipChange::Members(_) = change {
+            wrong::joint_configuration(self, self.configuration.joint_with(target))
+        } else {
+            target
         };
-        self.append_configuration(next, out);
+        self.append_configuration(leader, next, out);
     }
 
     /// Returns `true` if the learners got all entries of a round within an election timeout. Then
     /// they hardly delay commits when they get their vote (dissertation §4.2.1).
-    fn has_caught_up(&mut self, learners: NodeSet, out: &mut Output<C>) -> bool {
+    fn has_caught_up(&self, leader: &mut Leader, learners: NodeSet, out: &mut Output<C>) -> bool {
         let (now, target) = (self.now, self.log.last_index());
-        let Role::Leader(leader) = &mut self.role else {
-            return false;
-        };
-        if learners.is_empty() {
-            return true;
-        }
         loop {
-            let round = match leader.changes.catch_up {
-                Some(round) => round,
-                None => {
-                    out.rules.push(Rule::CatchUp { learners, target });
-                    CatchUpRound { target, began: now }
-                }
-            };
-            leader.changes.catch_up = Some(round);
-            let has_it = |id: NodeId| leader.progress[id.index()].match_index() >= round.target;
+            let round = *leader.changes.catch_up.get_or_insert_with(|| {
+                out.rules.push(Rule::CatchUp { learners, target });
+                CatchUpRound { target, began: now }
+            });
+            let has_it = |id| leader.match_index(id) >= Some(round.target);
             if !learners.iter().all(has_it) {
                 return false;
             }
@@ -236,121 +206,88 @@ impl<C: Clone> Node<C> {
         }
     }
 
-    fn finish_change(&mut self) {
-        if let Role::Leader(leader) = &mut self.role {
-            leader.changes.waiting.pop_front();
-            leader.changes.catch_up = None;
-        }
-    }
-
-    /// The configuration is in force at once. The nodes that it removes get it, too.
-    fn append_configuration(&mut self, configuration: Configuration, out: &mut Output<C>) {
+    /// The configuration is in force at once. The servers that it removes get it, too.
+    fn append_configuration(
+        &mut self,
+        leader: &mut Leader,
+        configuration: Configuration,
+        out: &mut Output<C>,
+    ) {
         let before = self.configuration.members();
-        let index = self.leader_append(Payload::Configuration(configuration.into()), out);
+        let index = self.leader_append(leader, Payload::Configuration(configuration.into()), out);
         let members = configuration.members();
-        if let Role::Leader(leader) = &mut self.role {
-            let fresh = Progress::new(index);
-            leader.make_room(members, &fresh);
-            for id in members.difference(before).iter() {
-                leader.progress[id.index()] = fresh.clone();
-            }
-            let leaving = leader.changes.leaving.union(before);
-            leader.changes.leaving = leaving.difference(members);
+        let fresh = Progress::new(index);
+        leader.make_room(members, &fresh);
+        for id in members.difference(before).iter() {
+            leader.progress[id.index()] = fresh.clone();
         }
-        self.replicate_to_all(out);
+        leader.changes.leaving = leader.changes.leaving.union(before).difference(members);
+        self.replicate_to_all(leader, out);
         // The new configuration may need fewer answers to confirm a read.
-        self.confirm_reads(out);
+        self.confirm_reads(leader, out);
     }
 
-    /// If the configuration in force is committed now, the leader tells the removed nodes. It steps
+    /// If the configuration in force is committed now, the leader tells the removed servers. It steps
     /// down if it is one of them; otherwise it can begin the next change.
-    pub(super) fn membership_after_commit(&mut self, out: &mut Output<C>) {
+    pub(super) fn membership_after_commit(
+        &mut self,
+        leader: &mut Leader,
+        out: &mut Output<C>,
+    ) -> Leadership {
         if self.configuration_index() > self.commit_index {
-            return;
+            return Continue(());
         }
-        let Role::Leader(leader) = &mut self.role else {
-            return;
-        };
         for id in std::mem::take(&mut leader.changes.leaving).iter() {
             if id != self.id {
-                self.heartbeat(id, out);
+                self.heartbeat(leader, id, out);
             }
         }
-        if self.configuration.is_voter(self.id) {
-            self.advance_membership(out);
-        } else {
-            self.retire(out);
+        if !self.is_voter() {
+            return self.retire(leader, out);
         }
+        self.advance_membership(leader, out);
+        Continue(())
     }
 
     /// "The leader steps down (returns to follower state) once it has committed the C_new log
     /// entry" (§6). It orders a follower with the whole log to campaign at once (dissertation
     /// §3.10).
-    fn retire(&mut self, out: &mut Output<C>) {
-        let Role::Leader(leader) = &self.role else {
-            return;
-        };
+    fn retire(&mut self, leader: &mut Leader, out: &mut Output<C>) -> Leadership {
         let index = self.configuration_index();
         out.rules.push(Rule::LeaderRemoved { index });
-        let last = self.log.last_index();
-        let has_all = |id: &NodeId| leader.progress[id.index()].match_index() == last;
+        let has_all = |&id: &NodeId| leader.match_index(id) == Some(self.log.last_index());
         let successor = self.configuration.voters().iter().find(has_all);
-        self.heartbeat_all(out);
+        self.heartbeat_all(leader, out);
         if let Some(to) = successor {
             out.rules.push(Rule::SendTimeoutNow { to });
             self.send(SendAfter::HardState, to, Body::TimeoutNow);
         }
-        self.become_follower(self.hard_state.current_term, out);
-        self.forget_leader(out);
+        Break(StepDown)
     }
 }
 
 /// The rules that block membership changes.
-impl<C: Clone> Node<C> {
-    /// The rule that blocks the first waiting change, and the number of changes behind it.
-    pub fn waiting_change(&self) -> Option<(Rule, usize)> {
-        let Role::Leader(leader) = &self.role else {
-            return None;
-        };
-        let change = *leader.changes.waiting.front()?;
-        let behind = leader.changes.waiting.len() - 1;
-        let catches_up = || {
-            let target = leader.changes.catch_up?.target;
-            let voters = self.configuration.after(change).ok()?.voters();
-            let learners = voters.difference(self.configuration.voters());
-            Some(Rule::CatchUp { learners, target })
-        };
-        let rule = self.change_blocked_by().or_else(catches_up)?;
-        Some((rule, behind))
-    }
-
-    fn change_blocked_by(&self) -> Option<Rule> {
-        let Role::Leader(leader) = &self.role else {
-            return None;
-        };
+impl<C: Clone> State<C> {
+    fn change_blocked_by(&self, leader: &Leader) -> Option<Rule> {
         if let Some(transfer) = leader.transfer {
             return Some(Rule::ChangeWaitsForTransfer { to: transfer.to });
         }
         let index = self.configuration_index();
-        let leaves_joint = self.configuration.is_joint()
-            && self.settings.policy.has(Mutant::LeaveJointBeforeCommit);
-        if index > self.commit_index && !leaves_joint {
+        if index > self.commit_index && !wrong::leaves_uncommitted_joint(self) {
             return Some(Rule::ChangeWaitsForCommit { index });
         }
         // Another leader may still commit a configuration of an earlier term. A committed entry of
         // this leader's own term rules that out (correction of 2015 to dissertation §4.1).
-        let term = self.hard_state.current_term;
-        let is_known = self.log.term_at(self.commit_index) == Some(term)
-            || self.settings.policy.has(Mutant::ConfigBeforeOwnTermCommit);
-        (!is_known).then_some(Rule::ChangeWaitsForOwnTerm { term })
+        if !self.has_committed_in_own_term() && !wrong::changes_before_own_commit(self) {
+            let term = self.current_term();
+            return Some(Rule::ChangeWaitsForOwnTerm { term });
+        }
+        None
     }
 
-    fn new_change_blocked_by(&self) -> Option<Rule> {
-        let Role::Leader(leader) = &self.role else {
-            return None;
-        };
+    fn new_change_blocked_by(&self, leader: &Leader) -> Option<Rule> {
         let changes = leader.changes.waiting.len();
-        self.change_blocked_by().or_else(|| {
+        self.change_blocked_by(leader).or_else(|| {
             (changes > 0).then_some(Rule::ChangeWaitsForOthers {
                 changes: u8::try_from(changes).unwrap_or(u8::MAX),
             })
@@ -358,13 +295,43 @@ impl<C: Clone> Node<C> {
     }
 }
 
-impl PendingChanges {
-    /// A node that will be removed need not be added first.
-    fn forget_additions_of(&mut self, id: NodeId) {
-        self.waiting.retain(|change| match *change {
-            MembershipChange::AddVoter(added) | MembershipChange::AddLearner(added) => added != id,
-            MembershipChange::Remove(_) | MembershipChange::Members(_) => true,
-        });
-        self.catch_up = None;
+impl<C: Clone> Node<C> {
+    /// Returns `true` if this node has a vote, or loses it only by an uncommitted configuration: "A
+    /// server that is not part of its own latest configuration should still start new elections, as
+    /// it might still be needed until the C_new entry is committed" (dissertation §4.2.2). Such a
+    /// server does not count its own vote.
+    pub fn may_campaign(&self) -> bool {
+        let state = &self.state;
+        let index = state.configuration_index();
+        state.is_voter()
+            || index > state.commit_index
+                && state.configuration_at(index.previous()).is_voter(state.id)
+    }
+
+    /// Checks a change against the members as they will be after all waiting changes.
+    ///
+    /// # Errors
+    /// If the change would leave the members as they are, or leave no voter.
+    pub fn check_change(&self, change: MembershipChange) -> Result<(), ChangeRefusal> {
+        let planned = match self.as_leader() {
+            Some(leader) => self.state.planned_configuration(leader),
+            None => self.state.configuration,
+        };
+        planned.after(change).map(|_| ())
+    }
+
+    /// The rule that blocks the first waiting change, and the number of changes behind it.
+    pub fn waiting_change(&self) -> Option<(Rule, usize)> {
+        let leader = self.as_leader()?;
+        let change = *leader.changes.waiting.front()?;
+        let behind = leader.changes.waiting.len() - 1;
+        let catches_up = || {
+            let target = leader.changes.catch_up?.target;
+            let voters = self.configuration().after(change).ok()?.voters();
+            let learners = voters.difference(self.configuration().voters());
+            Some(Rule::CatchUp { learners, target })
+        };
+        let rule = self.state.change_blocked_by(leader).or_else(catches_up)?;
+        Some((rule, behind))
     }
 }

@@ -1,24 +1,15 @@
-//! A server's state as in the paper's Figure 2, and the step that handles one input.
-
-use std::collections::VecDeque;
+//! A server, and the step that passes each input to the rule for it.
 
 use super::configuration::Configuration;
-use super::durability::{Durability, SendAfter};
-use super::effect::{
-    Effect, HardState, Input, LogWrite, Output, Refusal, RequestId, SnapshotWrite, Write, WriteSeq,
-};
-use super::lease::Lease;
-use super::log::{Entry, Log, Payload};
-use super::membership::PendingChanges;
+use super::effect::{Effect, Input, Output, RequestId, WriteSeq};
+use super::leader::Leader;
 use super::message::{Body, Message};
 use super::persistent::Persistent;
-use super::policy::Mutant;
-use super::progress::Progress;
-use super::reads::{ClientReads, LeaderReads};
 use super::rule::Rule;
 use super::settings::Settings;
-use super::snapshot::SnapshotState;
-use super::types::{LogIndex, NodeId, NodeSet, Term, Time};
+use super::state::State;
+use super::types::{LogIndex, NodeId, NodeSet, Time};
+use super::wrong;
 
 /// A server's role, with the state that exists only in this role.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -38,60 +29,9 @@ pub enum Role {
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Leader {
-    /// Indexed by [`NodeId::index`]. The leader ignores its own element.
-    pub(super) progress: Vec<Progress>,
-    /// The proposals whose entries are not yet applied, in order of index.
-    pub(super) proposals: VecDeque<(LogIndex, RequestId)>,
-    pub(super) reads: LeaderReads,
-    pub(super) lease: Lease,
-    /// The nodes that have answered since the last quorum check.
-    pub(super) heard: NodeSet,
-    pub(super) transfer: Option<Transfer>,
-    pub(super) last_append_at: Time,
-    pub(super) changes: Box<PendingChanges>,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub(super) struct Transfer {
-    pub(super) to: NodeId,
-    pub(super) timeout_now_sent: bool,
-}
-
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Node<C> {
-    pub(super) id: NodeId,
-    pub(super) settings: Settings,
-    /// The configuration in force: the newest one in the log, committed or not (§6).
-    pub(super) configuration: Configuration,
-    /// The configuration in force before the first entry of the log.
-    pub(super) base_configuration: Configuration,
-
-    // Persistent state on all servers (Figure 2).
-    pub(super) hard_state: HardState,
-    pub(super) log: Log<C>,
-
-    // Volatile state on all servers (Figure 2).
-    pub(super) commit_index: LogIndex,
-    pub(super) last_applied: LogIndex,
-
+    pub(super) state: State<C>,
     pub(super) role: Role,
-    /// The leader of the current term, as far as this node knows.
-    pub(super) leader: Option<NodeId>,
-    pub(super) leader_heard_at: Option<Time>,
-    /// The start of its latest promise not to vote, on which leases rest (see `lease`).
-    pub(super) promised_at: Option<Time>,
-    /// The time of the current step. Like all times of a node, it comes from the node's own clock.
-    pub(super) now: Time,
-    pub(super) reads: ClientReads,
-    pub(super) durability: Durability<C>,
-    pub(super) snapshots: SnapshotState,
-
-    // Results of the current step for `finish`; empty between steps.
-    hard_state_changed: bool,
-    log_write: Option<LogWrite<C>>,
-    pub(super) snapshot_write: Option<Box<SnapshotWrite<C>>>,
-    outbox: Vec<(SendAfter, Message<C>)>,
 }
 
 impl<C: Clone> Node<C> {
@@ -120,67 +60,29 @@ impl<C: Clone> Node<C> {
             disk.log.last_term() <= disk.hard_state.current_term || !settings.policy.is_correct(),
             "the log has no term above the current one"
         );
-        // A snapshot covers only committed and applied entries (§7).
-        let covered = disk.snapshot.as_ref().map(|snapshot| snapshot.last_index);
-        let commit = commit.max(covered.unwrap_or_default());
-        let base_configuration =
-            (disk.snapshot.as_ref()).map_or(initial_configuration, |s| s.configuration);
         if let Some(snapshot) = &disk.snapshot {
             out.effects
                 .push(Effect::RestoreState(Box::new(snapshot.clone())));
         }
         out.effects.push(Effect::ArmElectionTimer);
-        let in_log = disk.log.configuration_at(disk.log.last_index());
         Self {
-            id,
-            settings,
-            configuration: in_log.map_or(base_configuration, |(_, newest)| newest),
-            base_configuration,
-            hard_state: disk.recovered_hard_state(settings.policy),
-            durability: Durability::new(disk.log.last_index()),
-            log: disk.log,
-            snapshots: SnapshotState::new(disk.snapshot),
-            commit_index: commit,
-            last_applied: commit,
+            state: State::new(id, settings, initial_configuration, disk, commit),
             role: Role::Follower,
-            leader: None,
-            leader_heard_at: None,
-            promised_at: None,
-            now: Time::ZERO,
-            reads: ClientReads::default(),
-            hard_state_changed: false,
-            log_write: None,
-            snapshot_write: None,
-            outbox: Vec::new(),
         }
     }
 
     /// Handles one input. `now` is the time of the node's own clock.
     pub fn step(&mut self, now: Time, input: Input<C>, out: &mut Output<C>) {
-        self.now = now;
-        let (term, commit) = (self.hard_state.current_term, self.commit_index);
-        match input {
-            Input::Message(message) => self.receive(message, out),
-            Input::Propose { request, command } => self.propose([(request, command)], out),
-            Input::ProposeAll { proposals } => self.propose(proposals, out),
-            Input::ReadIndex { request } => self.read_index(request, out),
-            Input::TransferLeadership { to } => self.transfer_leadership(to, out),
-            Input::ChangeMembership(change) => self.change_membership(change, out),
-            Input::ElectionTimeout => self.election_timeout(out),
-            Input::HeartbeatTimeout => self.heartbeat_timeout(out),
-            Input::Durable(seq) => self.durable(seq, out),
-            Input::TakeSnapshot => self.take_snapshot(out),
-            Input::StateSaved { index, data } => self.state_saved(index, data, out),
-        }
-        if self.settings.policy.has(Mutant::ApplyBeforeCommit) {
-            self.apply_committed(out);
-        }
-        self.finish(out);
+        self.state.now = now;
+        let (term, commit) = (self.current_term(), self.commit_index());
+        self.handle(input, out);
+        wrong::apply_at_once(self, out);
+        self.state.finish_step(out);
         // With a wrong rule, the safety checks report the consequences instead.
-        if self.settings.policy.is_correct() {
-            assert!(self.hard_state.current_term >= term, "a term never falls");
-            assert!(self.commit_index >= commit, "a commit index never falls");
-            assert!(self.last_applied <= self.commit_index);
+        if self.policy().is_correct() {
+            assert!(self.current_term() >= term, "a term never falls");
+            assert!(self.commit_index() >= commit, "a commit index never falls");
+            assert!(self.last_applied() <= self.commit_index());
         }
     }
 
@@ -188,34 +90,57 @@ impl<C: Clone> Node<C> {
     /// others.
     pub fn into_persistent(self) -> Persistent<C> {
         Persistent {
-            hard_state: self.hard_state,
-            snapshot: self.snapshots.into_latest(),
-            log: self.log,
+            hard_state: self.state.hard_state,
+            snapshot: self.state.snapshots.into_latest(),
+            log: self.state.log,
         }
     }
 
-    /// Rules for all servers (Figure 2): a node adopts a higher term before it does anything else.
+    fn handle(&mut self, input: Input<C>, out: &mut Output<C>) {
+        let state = &mut self.state;
+        match (input, &mut self.role) {
+            (Input::Message(message), _) => self.receive(message, out),
+            (Input::Durable(seq), _) => self.durable(seq, out),
+
+            (Input::ElectionTimeout, Role::Leader(leader)) => {
+                if state.leader_timeout(leader, out).is_break() {
+                    self.become_follower(out);
+                }
+            }
+            (Input::ElectionTimeout, _) => self.election_timeout(out),
+
+            (Input::Propose { request, command }, _) => self.submit([(request, command)], out),
+            (Input::ProposeAll { proposals }, _) => self.submit(proposals, out),
+            (Input::ReadIndex { request }, _) => self.read_index(request, out),
+
+            (Input::ChangeMembership(change), Role::Leader(leader)) => {
+                state.change_membership(leader, change, out);
+            }
+            (Input::ChangeMembership(_), _) => {
+                let leader = state.leader_id;
+                out.rules.push(Rule::NotLeader { leader });
+            }
+
+            (Input::HeartbeatTimeout, Role::Leader(leader)) => state.heartbeat_timeout(leader, out),
+            (Input::TransferLeadership { to }, Role::Leader(leader)) => {
+                state.transfer_leadership(leader, to, out);
+            }
+            // Other roles have no heartbeats to send and no leadership to transfer.
+            (Input::HeartbeatTimeout | Input::TransferLeadership { .. }, _) => {}
+
+            (Input::TakeSnapshot, _) => state.take_snapshot(out),
+            (Input::StateSaved { index, data }, _) => state.state_saved(index, data, out),
+        }
+    }
+
     fn receive(&mut self, message: Message<C>, out: &mut Output<C>) {
         debug_assert_eq!(
-            message.to, self.id,
+            message.to, self.state.id,
             "the host delivers each message to its receiver"
         );
-        if message.term > self.hard_state.current_term && self.adopts_term_of(&message) {
-            out.rules.push(Rule::HigherTerm {
-                from: message.from,
-                old: self.hard_state.current_term,
-                new: message.term,
-            });
-            if self.is_leader() && self.settings.policy.has(Mutant::LeadOnInHigherTerm) {
-                self.set_hard_state(message.term, None);
-            } else {
-                self.become_follower(message.term, out);
-            }
-        }
-        let Message {
-            from, term, body, ..
-        } = message;
-        match body {
+        self.adopt_higher_term(&message, out);
+        let (from, term) = (message.from, message.term);
+        match message.body {
             Body::RequestVote {
                 last_log_index,
                 last_log_term,
@@ -244,190 +169,80 @@ impl<C: Clone> Node<C> {
                 let previous = (prev_log_index, prev_log_term);
                 self.append_entries(from, term, previous, entries, leader_commit, round, out);
             }
-            Body::AppendEntriesReply { result, round } => {
-                self.append_entries_reply(from, term, result, round, out);
-            }
-            Body::ReadIndex { read } => self.remote_read_index(from, term, read, out),
-            Body::ReadIndexReply { read, index } => self.read_index_reply(term, read, index, out),
-            Body::TimeoutNow => self.timeout_now(from, term, out),
             Body::InstallSnapshot { chunk, round } => {
                 self.install_snapshot(from, term, *chunk, round, out);
+            }
+            Body::AppendEntriesReply { result, round } => {
+                self.follower_reply(from, term, round, out, |state, leader, out| {
+                    state.append_entries_reply(leader, from, result, out)
+                });
             }
             Body::InstallSnapshotReply {
                 last_index,
                 result,
                 round,
-            } => self.install_snapshot_reply(from, term, (last_index, result), round, out),
+            } => {
+                self.follower_reply(from, term, round, out, |state, leader, out| {
+                    state.install_snapshot_reply(leader, from, last_index, result, out)
+                });
+            }
+            Body::ReadIndex { read } => self.remote_read_index(from, term, read, out),
+            Body::ReadIndexReply { read, index } => {
+                self.state.read_index_reply(term, read, index, out);
+            }
+            Body::TimeoutNow => self.timeout_now(from, term, out),
+        }
+    }
+
+    /// All servers: "if RPC request or response contains term T > currentTerm: set currentTerm = T,
+    /// convert to follower" (Figure 2).
+    fn adopt_higher_term(&mut self, message: &Message<C>, out: &mut Output<C>) {
+        let (from, old, new) = (message.from, self.current_term(), message.term);
+        if new > old && self.adopts_term_of(message) {
+            out.rules.push(Rule::HigherTerm { from, old, new });
+            if !wrong::leads_on(self) {
+                self.become_follower(out);
+            }
+            self.state.set_hard_state(new, None);
+        }
+    }
+
+    /// The new follower knows no leader.
+    pub(super) fn become_follower(&mut self, out: &mut Output<C>) {
+        self.state.forget_leader(out);
+        if let Role::Leader(leader) = std::mem::replace(&mut self.role, Role::Follower) {
+            leader.step_down(self.current_term(), out);
+        }
+    }
+
+    /// Only a leader takes commands (§8).
+    fn submit(&mut self, proposals: impl IntoIterator<Item = (RequestId, C)>, out: &mut Output<C>) {
+        if let Role::Leader(leader) = &mut self.role {
+            self.state.propose(leader, proposals, out);
+        } else {
+            for (request, _) in proposals {
+                self.state.refuse(request, out);
+            }
         }
     }
 
     /// Messages that waited for the disk go out. A candidate counts its own vote, and a leader its
     /// own copy of the entries.
     fn durable(&mut self, seq: WriteSeq, out: &mut Output<C>) {
-        self.durability.complete(seq);
-        self.compact_log(seq, out);
-        self.durability.release(out);
-        match self.role {
+        let state = &mut self.state;
+        state.durability.complete(seq);
+        state.compact_log(seq, out);
+        state.durability.release(out);
+        match &mut self.role {
             Role::Candidate { .. } => self.count_own_vote(out),
-            Role::Leader(_) => {
-                self.advance_commit_index(out);
-                if self.settings.write_before_send {
-                    self.replicate_to_all(out);
+            Role::Leader(leader) => {
+                if state.advance_commit_index(leader, out).is_break() {
+                    self.become_follower(out);
+                } else if state.settings.write_before_send {
+                    state.replicate_to_all(leader, out);
                 }
             }
             Role::Follower | Role::PreCandidate { .. } => {}
-        }
-    }
-
-    /// Emits one disk write for everything that the step changed, then the messages, some of which
-    /// wait for that write.
-    fn finish(&mut self, out: &mut Output<C>) {
-        let hard_state = std::mem::take(&mut self.hard_state_changed).then_some(self.hard_state);
-        let log = self.log_write.take().map(|mut log| {
-            log.last = self.log.last_index();
-            log
-        });
-        let snapshot = self.snapshot_write.take();
-        if hard_state.is_some() || log.is_some() || snapshot.is_some() {
-            let replaced = snapshot.as_ref().is_some_and(|new| new.replaced.is_some());
-            let last = (log.is_some() || replaced).then(|| self.log.last_index());
-            let seq = self.durability.issue(hard_state.is_some(), last);
-            if let Some(new) = &snapshot {
-                self.snapshots.write_issued(seq, new.snapshot.clone());
-            }
-            out.effects.push(Effect::Persist(Write {
-                seq,
-                hard_state,
-                log,
-                snapshot,
-            }));
-        }
-        for (after, message) in self.outbox.drain(..) {
-            self.durability.send(after, message, out);
-        }
-    }
-
-    /// `term` is the current one or a later one.
-    pub(super) fn become_follower(&mut self, term: Term, out: &mut Output<C>) {
-        let led = self.hard_state.current_term;
-        if term > led {
-            self.set_hard_state(term, None);
-            self.forget_leader(out);
-        }
-        if let Role::Leader(leader) = std::mem::replace(&mut self.role, Role::Follower) {
-            out.rules.push(Rule::StepDown { led });
-            out.effects.push(Effect::DisarmHeartbeatTimer);
-            out.effects.push(Effect::ArmElectionTimer);
-            let dropped = leader.changes.into_waiting();
-            out.rules
-                .extend(dropped.map(|change| Rule::DropChange { change }));
-            let reads = leader.reads.into_local_requests();
-            let proposals = leader.proposals.into_iter().map(|(_, request)| request);
-            for request in proposals.chain(reads) {
-                out.effects.push(Effect::Refuse {
-                    request,
-                    refusal: Refusal::Deposed,
-                });
-            }
-        }
-    }
-
-    pub(super) fn set_hard_state(&mut self, term: Term, voted_for: Option<NodeId>) {
-        self.hard_state = HardState {
-            current_term: term,
-            voted_for,
-        };
-        self.hard_state_changed = true;
-    }
-
-    pub(super) fn append_to_log(&mut self, entry: Entry<C>, out: &mut Output<C>) -> LogIndex {
-        let configuration = entry.configuration().copied();
-        let index = self.log.append(entry);
-        if let Some(configuration) = configuration {
-            self.use_configuration(index, configuration, out);
-        }
-        self.log_write.get_or_insert(LogWrite {
-            first: index,
-            last: index,
-            removed: Vec::new(),
-        });
-        index
-    }
-
-    pub(super) fn truncate_log(&mut self, first: LogIndex, out: &mut Output<C>) {
-        debug_assert!(
-            self.log_write.is_none(),
-            "a step truncates the log before it appends"
-        );
-        let removed = self.log.truncate_from(first);
-        self.durability.truncated(first);
-        self.revert_configuration(out);
-        self.log_write = Some(LogWrite {
-            first,
-            last: first.previous(),
-            removed,
-        });
-    }
-
-    /// Sends a message in the current term, after the disk writes that it depends on.
-    pub(super) fn send(&mut self, after: SendAfter, to: NodeId, body: Body<C>) {
-        let message = Message {
-            from: self.id,
-            to,
-            term: self.hard_state.current_term,
-            body,
-        };
-        self.outbox.push((after, message));
-    }
-
-    pub(super) fn refuse(&self, request: RequestId, out: &mut Output<C>) {
-        out.rules.push(Rule::NotLeader {
-            leader: self.leader,
-        });
-        out.effects.push(Effect::Refuse {
-            request,
-            refusal: Refusal::NotLeader {
-                leader: self.leader,
-            },
-        });
-    }
-
-    /// The nodes that get the leader's log: the other members, and those that a change removes.
-    pub(super) fn peers(&self) -> NodeSet {
-        let mut peers = self.configuration.members();
-        if let Role::Leader(leader) = &self.role {
-            peers = peers.union(leader.changes.leaving());
-        }
-        peers.remove(self.id);
-        peers
-    }
-
-    /// A leader appends the commands to its log and replicates them (§5.3). Other nodes refuse
-    /// them.
-    fn propose(
-        &mut self,
-        proposals: impl IntoIterator<Item = (RequestId, C)>,
-        out: &mut Output<C>,
-    ) {
-        let mut appended = false;
-        for (request, command) in proposals {
-            match &self.role {
-                Role::Leader(Leader { transfer: None, .. }) => {
-                    let index = self.leader_append(Payload::Command(command), out);
-                    if let Role::Leader(leader) = &mut self.role {
-                        leader.proposals.push_back((index, request));
-                    }
-                    appended = true;
-                }
-                &Role::Leader(Leader {
-                    transfer: Some(Transfer { to, .. }),
-                    ..
-                }) => self.refuse_during_transfer(to, request, out),
-                _ => self.refuse(request, out),
-            }
-        }
-        if appended {
-            self.replicate_to_all(out);
         }
     }
 }

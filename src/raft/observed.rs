@@ -3,10 +3,9 @@
 use super::configuration::Configuration;
 use super::durability::Durability;
 use super::effect::HardState;
-use super::lease::Lease;
+use super::leader::Leader;
 use super::log::Entry;
-use super::node::{Leader, Node, Role};
-use super::reads::LeaderReads;
+use super::node::{Node, Role};
 use super::types::{LogIndex, NodeId, NodeSet};
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Default, Debug)]
@@ -32,11 +31,11 @@ pub struct ObservedNode {
 impl<C: Clone> Node<C> {
     /// Sets the recorded state, even if it violates a rule.
     pub fn observe(&mut self, seen: &ObservedNode) {
-        self.hard_state = seen.hard_state;
-        self.leader = seen.leader;
-        self.commit_index = seen.commit_index;
-        self.last_applied = seen.last_applied;
-        self.configuration = seen.configuration;
+        self.state.hard_state = seen.hard_state;
+        self.state.leader_id = seen.leader;
+        self.state.commit_index = seen.commit_index;
+        self.state.last_applied = seen.last_applied;
+        self.state.configuration = seen.configuration;
         // A recording has neither the votes for a candidate nor a leader's knowledge about its
         // followers.
         self.role = match seen.role {
@@ -47,16 +46,7 @@ impl<C: Clone> Node<C> {
             ObservedRole::Candidate => Role::Candidate {
                 votes: NodeSet::EMPTY,
             },
-            ObservedRole::Leader => Role::Leader(Leader {
-                progress: Vec::new(),
-                proposals: std::collections::VecDeque::new(),
-                reads: LeaderReads::default(),
-                lease: Lease::default(),
-                heard: NodeSet::EMPTY,
-                transfer: None,
-                last_append_at: self.now,
-                changes: Box::default(),
-            }),
+            ObservedRole::Leader => Role::Leader(Leader::new(self.state.now)),
         };
     }
 
@@ -78,12 +68,15 @@ impl<C: Clone> Node<C> {
         first: LogIndex,
         entries: impl Iterator<Item = Entry<C>>,
     ) -> usize {
-        assert!(first <= self.log.last_index().next(), "a log has no gap");
-        let removed = self.log.truncate_from(first).len();
+        assert!(
+            first <= self.state.log.last_index().next(),
+            "a log has no gap"
+        );
+        let removed = self.state.log.truncate_from(first).len();
         for entry in entries {
-            self.log.append(entry);
+            self.state.log.append(entry);
         }
-        self.durability = Durability::new(self.log.last_index());
+        self.state.durability = Durability::new(self.state.log.last_index());
         removed
     }
 }

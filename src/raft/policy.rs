@@ -1,7 +1,8 @@
 //! Deliberately wrong rules. They show what each rule is for, and that the safety checks notice when it
 //! is broken.
 //!
-//! The code of a rule asks the [`Policy`] whether to break it.
+//! Their code is in [`super::wrong`], except that of [`Mutant::NoClientDedup`], which belongs to the
+//! state machine.
 
 use std::fmt;
 

@@ -10,21 +10,21 @@ use super::types::{LogIndex, NodeId, NodeSet, Term};
 
 impl<C: Clone> Node<C> {
     pub(super) fn start_pre_vote(&mut self, out: &mut Output<C>) {
-        let campaign_term = self.hard_state.current_term.next();
+        let campaign_term = self.current_term().next();
         out.rules.push(Rule::StartPreVote { campaign_term });
         self.role = Role::PreCandidate {
             votes: NodeSet::EMPTY,
         };
         out.effects.push(Effect::ArmElectionTimer);
-        for peer in self.other_voters().iter() {
+        for peer in self.state.other_voters().iter() {
             let body = Body::PreVote {
                 campaign_term,
-                last_log_index: self.log.last_index(),
-                last_log_term: self.log.last_term(),
+                last_log_index: self.log().last_index(),
+                last_log_term: self.log().last_term(),
             };
-            self.send(SendAfter::HardState, peer, body);
+            self.state.send(SendAfter::HardState, peer, body);
         }
-        self.count_pre_vote(self.id, out);
+        self.count_pre_vote(self.id(), out);
     }
 
     pub(super) fn pre_vote(
@@ -46,7 +46,7 @@ impl<C: Clone> Node<C> {
             campaign_term,
             granted: refusal.is_none(),
         };
-        self.send(SendAfter::HardState, from, body);
+        self.state.send(SendAfter::HardState, from, body);
     }
 
     fn pre_vote_refusal(
@@ -54,7 +54,7 @@ impl<C: Clone> Node<C> {
         campaign_term: Term,
         candidate: (Term, LogIndex),
     ) -> Option<VoteRefusal> {
-        let current = self.hard_state.current_term;
+        let current = self.current_term();
         if campaign_term <= current {
             // The reply carries this node's term, so that the pre-candidate catches up.
             return Some(VoteRefusal::StaleTerm {
@@ -62,13 +62,13 @@ impl<C: Clone> Node<C> {
                 current,
             });
         }
-        self.live_leader()
-            .map(|leader| VoteRefusal::LiveLeader { leader })
-            .or_else(|| {
-                let left = self.promise_left()?;
-                Some(VoteRefusal::Promised { left })
-            })
-            .or_else(|| self.log_refusal(candidate))
+        if let Some(leader) = self.live_leader() {
+            return Some(VoteRefusal::LiveLeader { leader });
+        }
+        if let Some(left) = self.promise_left() {
+            return Some(VoteRefusal::Promised { left });
+        }
+        self.log_refusal(candidate)
     }
 
     pub(super) fn pre_vote_reply(
@@ -79,7 +79,7 @@ impl<C: Clone> Node<C> {
         out: &mut Output<C>,
     ) {
         // The answer is about an earlier campaign.
-        if campaign_term != self.hard_state.current_term.next() {
+        if campaign_term != self.current_term().next() {
             return;
         }
         if granted {
@@ -91,6 +91,7 @@ impl<C: Clone> Node<C> {
 
     fn count_pre_vote(&mut self, from: NodeId, out: &mut Output<C>) {
         let Role::PreCandidate { votes } = &mut self.role else {
+            // The server no longer asks.
             return;
         };
         if !votes.insert(from) {
@@ -100,10 +101,10 @@ impl<C: Clone> Node<C> {
         out.rules.push(Rule::CountPreVote {
             from,
             votes,
-            needed: self.configuration.majority() as u8,
-            of: CountedIn(self.configuration),
+            needed: self.state.configuration.majority() as u8,
+            of: CountedIn(self.state.configuration),
         });
-        if self.configuration.is_quorum(votes) {
+        if self.state.configuration.is_quorum(votes) {
             self.campaign(false, out);
         }
     }

@@ -209,10 +209,8 @@ impl Progress {
         carried.unwrap_or(prev_log_index)
     }
 
-    /// The wrong rule [`super::Mutant::MatchCanRegress`]: an old acknowledgement counts as a new
-    /// one.
-    pub(super) const fn regress(&mut self, index: LogIndex) {
-        self.match_index = index;
+    pub(super) fn lower_match_index(&mut self, index: LogIndex) {
+        self.match_index = self.match_index.min(index);
     }
 
     /// Returns `false` if later answers have overtaken this refusal of the AppendEntries after
@@ -240,9 +238,10 @@ impl Progress {
     /// The logs differ at `prev_log_index`, so the leader searches on from `next_index`. The match
     /// index does not fall, even if the follower has lost entries: it gets them again.
     pub(super) fn back_up(&mut self, prev_log_index: LogIndex, next_index: LogIndex) {
-        let first = match prev_log_index > self.match_index {
-            true => self.match_index.next(),
-            false => LogIndex(1),
+        let first = if prev_log_index > self.match_index {
+            self.match_index.next()
+        } else {
+            LogIndex(1)
         };
         self.next_index = next_index.max(first);
         self.loss_check = LossCheck::Idle;

@@ -1,76 +1,94 @@
 //! CheckQuorum (dissertation §6.2): a leader that does not hear from a majority steps down. In
-//! return, nodes that hear from a leader ignore candidates (§4.2.3).
+//! return, servers that hear from a leader ignore candidates (§4.2.3).
+
+use std::ops::ControlFlow::{Break, Continue};
 
 use super::effect::{Effect, Output};
+use super::leader::{Leader, Leadership, StepDown};
 use super::message::{Body, Message};
-use super::node::{Node, Role};
-use super::policy::Mutant;
-use super::rule::{CountedIn, Rule};
-use super::types::{NodeId, NodeSet};
+use super::node::Node;
+use super::rule::{CountedIn, Rule, VoteRefusal};
+use super::state::State;
+use super::types::{NodeId, Term};
+use super::wrong;
 
-impl<C: Clone> Node<C> {
-    pub(super) fn leader_timeout(&mut self, out: &mut Output<C>) {
-        self.abort_transfer(out);
+impl<C: Clone> State<C> {
+    pub(super) fn leader_timeout(
+        &mut self,
+        leader: &mut Leader,
+        out: &mut Output<C>,
+    ) -> Leadership {
+        self.abort_transfer(leader, out);
         if self.settings.check_quorum {
-            self.check_quorum(out);
+            self.check_quorum(leader, out)?;
         }
+        Continue(())
     }
 
     /// If no majority has answered within an election timeout, the others may have elected a new
     /// leader.
-    fn check_quorum(&mut self, out: &mut Output<C>) {
-        let Role::Leader(leader) = &mut self.role else {
-            return;
-        };
-        let mut heard = std::mem::replace(&mut leader.heard, NodeSet::EMPTY);
+    fn check_quorum(&self, leader: &mut Leader, out: &mut Output<C>) -> Leadership {
+        let mut heard = std::mem::take(&mut leader.heard);
         heard.insert(self.id);
         if self.configuration.is_quorum(heard) {
             out.effects.push(Effect::ArmElectionTimer);
-            return;
+            return Continue(());
         }
         out.rules.push(Rule::QuorumLost {
             heard,
             needed: self.configuration.majority() as u8,
             of: CountedIn(self.configuration),
         });
-        self.become_follower(self.hard_state.current_term, out);
-        self.forget_leader(out);
+        Break(StepDown)
     }
 
-    /// The leader, if this node leads or has heard from the leader so recently that no other node
-    /// can have started a fair election.
-    pub(super) fn live_leader(&self) -> Option<NodeId> {
-        let lately = self
-            .leader_heard_at
-            .is_some_and(|at| self.now.since(at) < self.settings.election_timeout_min);
-        self.leader.filter(|_| lately || self.is_leader())
-    }
-
-    /// Also refuses the reads that this node had forwarded to the leader.
+    /// Also refuses the reads that this server had forwarded to the leader.
     pub(super) fn forget_leader(&mut self, out: &mut Output<C>) {
-        self.leader = None;
+        self.leader_id = None;
         self.leader_heard_at = None;
         self.refuse_forwarded_reads(out);
     }
+}
 
-    /// Returns `true` if this node adopts the higher term of `message`. A PreVote spreads no term.
-    /// While a leader is live, nodes ignore candidates without a vote, which were probably removed
+impl<C: Clone> Node<C> {
+    /// The leader, if this server leads or has heard from the leader so recently that no other
+    /// server can have started a fair election.
+    pub(super) fn live_leader(&self) -> Option<NodeId> {
+        let state = &self.state;
+        let is_recent = |at| state.now.since(at) < state.settings.election_timeout_min;
+        let is_live = self.is_leader() || state.leader_heard_at.is_some_and(is_recent);
+        state.leader_id.filter(|_| is_live)
+    }
+
+    /// Returns `true` if this server adopts the higher term of `message`. A PreVote spreads no term.
+    /// While a leader is live, servers ignore candidates without a vote, which were probably removed
     /// and do not know it yet. With CheckQuorum or leases, they ignore all candidates (dissertation
     /// §4.2.3).
     pub(super) fn adopts_term_of(&self, message: &Message<C>) -> bool {
         match message.body {
             Body::PreVote { .. } => false,
             Body::RequestVote { transfer, .. } => {
-                let sticks = self.settings.check_quorum
-                    || self.settings.lease.is_some()
-                    || !self.configuration.is_voter(message.from);
+                let settings = &self.state.settings;
+                let sticks = settings.check_quorum
+                    || settings.lease.is_some()
+                    || !self.configuration().is_voter(message.from);
                 let is_free = self.live_leader().is_none() && self.promise_left().is_none();
                 transfer || !sticks || is_free
             }
-            Body::PreVoteReply { granted: false, .. } => {
-                !(self.settings.policy).has(Mutant::IgnoreTermOfRefusedPreVote)
-            }
-            _ => true,
+            _ => !wrong::ignores_term_of(self.policy(), message),
         }
+    }
+
+    /// The reason to refuse a candidate of `term` for the sake of a leader.
+    pub(super) fn refusal_for_leader(&self, term: Term, transfer: bool) -> Option<VoteRefusal> {
+        // The term is still higher only if `adopts_term_of` has ignored the candidate.
+        if term > self.current_term()
+            && let Some(leader) = self.live_leader()
+        {
+            return Some(VoteRefusal::LiveLeader { leader });
+        }
+        // A leader may hold a lease. If it ordered this election itself, it has given the lease up.
+        let left = self.promise_left().filter(|_| !transfer)?;
+        Some(VoteRefusal::Promised { left })
     }
 }

@@ -8,11 +8,13 @@ use std::collections::VecDeque;
 
 use super::durability::SendAfter;
 use super::effect::{Effect, Output, Refusal, RequestId};
+use super::leader::Leader;
 use super::message::Body;
 use super::node::{Node, Role};
-use super::policy::Mutant;
 use super::rule::{NoLease, Rule};
+use super::state::State;
 use super::types::{LogIndex, NodeId, NodeSet, Term};
+use super::wrong;
 
 /// Largest number of a follower's reads that wait for the leader's answer. When answers are lost,
 /// the follower gives up the oldest reads.
@@ -53,6 +55,13 @@ impl LeaderReads {
     pub(super) const fn begin_round(&mut self) -> u64 {
         self.round += 1;
         self.round
+    }
+
+    /// Returns `true` if reads came after the latest round had begun.
+    #[inline]
+    pub(super) fn wait_for_next_round(&self) -> bool {
+        let last = self.confirming.back();
+        last.is_some_and(|read| read.round > self.round)
     }
 
     pub(super) fn into_local_requests(self) -> impl Iterator<Item = RequestId> {
@@ -127,9 +136,9 @@ impl<C: Clone> Node<C> {
     /// The event that the selected request waits for. On a leader, this may be a follower's read.
     /// `None` if no selected request waits at this node.
     pub fn request_wait(&self, is_selected: impl Fn(RequestId) -> bool) -> Option<RequestWait> {
-        let applying = self.reads.applying.iter();
-        if let Some(&(index, _)) = applying.clone().find(|(_, request)| is_selected(*request)) {
-            let applied = self.last_applied;
+        let mut applying = self.state.reads.applying.iter();
+        if let Some(&(index, _)) = applying.find(|(_, request)| is_selected(*request)) {
+            let applied = self.last_applied();
             return Some(RequestWait::Apply { index, applied });
         }
         if let Role::Leader(leader) = &self.role {
@@ -142,7 +151,7 @@ impl<C: Clone> Node<C> {
                 return Some(RequestWait::Commit { index });
             }
             if leader.reads.early.iter().any(selects) {
-                let term = self.hard_state.current_term;
+                let term = self.current_term();
                 return Some(RequestWait::OwnTerm { term });
             }
             let mut confirming = leader.reads.confirming.iter();
@@ -151,53 +160,40 @@ impl<C: Clone> Node<C> {
                 return Some(RequestWait::Round {
                     index: read.index,
                     begun,
-                    answered: self.answering_voters(read.round),
+                    answered: self.state.answering_voters(leader, read.round),
                     no_lease: self.lease_left().and_then(Result::err),
                 });
             }
         }
-        let mut forwarded = self.reads.forwarded.iter();
+        let mut forwarded = self.state.reads.forwarded.iter();
         (forwarded.any(|&request| is_selected(request)))
-            .then_some(RequestWait::Forwarded { to: self.leader })
+            .then_some(RequestWait::Forwarded { to: self.leader() })
     }
 
-    pub(super) fn reads_waiting(&self) -> WaitingCounts {
+    pub fn waiting(&self) -> WaitingCounts {
         let mut waiting = WaitingCounts {
-            forwarded_reads: self.reads.forwarded.len(),
-            applying_reads: self.reads.applying.len(),
+            forwarded_reads: self.state.reads.forwarded.len(),
+            applying_reads: self.state.reads.applying.len(),
             ..WaitingCounts::default()
         };
         if let Role::Leader(leader) = &self.role {
+            waiting.proposals = leader.proposals.len();
             waiting.early_reads = leader.reads.early.len();
             waiting.confirming_reads = leader.reads.confirming.len();
             waiting.round = leader.reads.round;
         }
         waiting
     }
-
-    /// The voters that have answered this read round or a later one.
-    fn answering_voters(&self, round: u64) -> NodeSet {
-        let Role::Leader(leader) = &self.role else {
-            return NodeSet::EMPTY;
-        };
-        let has_answered = |id: &NodeId| {
-            if *id == self.id {
-                return leader.reads.round >= round;
-            }
-            let progress = leader.progress.get(id.index());
-            progress.is_some_and(|progress| progress.acked_round() >= round)
-        };
-        let voters = self.configuration.electorate();
-        voters.iter().filter(has_answered).collect()
-    }
 }
 
+/// Reads arrive from the server's own clients, and from followers.
 impl<C: Clone> Node<C> {
     pub(super) fn read_index(&mut self, request: RequestId, out: &mut Output<C>) {
-        match (&self.role, self.leader) {
-            (Role::Leader(_), _) => self.begin_read(ReadOrigin::Local(request), out),
-            (Role::Follower, Some(leader)) => self.forward_read(leader, request, out),
-            _ => self.refuse(request, out),
+        let state = &mut self.state;
+        match (&mut self.role, state.leader_id) {
+            (Role::Leader(leader), _) => state.begin_read(leader, ReadOrigin::Local(request), out),
+            (Role::Follower, Some(leader)) => state.forward_read(leader, request, out),
+            _ => state.refuse(request, out),
         }
     }
 
@@ -208,164 +204,132 @@ impl<C: Clone> Node<C> {
         read: u64,
         out: &mut Output<C>,
     ) {
-        if self.is_leader() && term == self.hard_state.current_term {
-            self.begin_read(ReadOrigin::Follower(from, read), out);
+        let state = &mut self.state;
+        if let Role::Leader(leader) = &mut self.role
+            && term == state.current_term()
+        {
+            state.begin_read(leader, ReadOrigin::Follower(from, read), out);
         } else {
             let body = Body::ReadIndexReply { read, index: None };
-            self.send(SendAfter::AllWrites, from, body);
+            state.send(SendAfter::AllWrites, from, body);
+        }
+    }
+}
+
+/// The leader's side of reads.
+impl<C: Clone> State<C> {
+    fn begin_read(&mut self, leader: &mut Leader, origin: ReadOrigin, out: &mut Output<C>) {
+        let policy = self.settings.policy;
+        if !self.has_committed_in_own_term() && !wrong::reads_before_own_commit(policy) {
+            let term = self.current_term();
+            out.rules.push(Rule::ReadWaitsForOwnTerm { term });
+            return leader.reads.early.push(origin);
+        }
+        let index = self.commit_index;
+        if wrong::reads_without_quorum(policy) || self.reads_under_lease(leader, out) {
+            return self.answer_reader(origin, index, out);
+        }
+        // Only a round that begins after the read can confirm it.
+        let round = wrong::read_round(policy, leader.reads.round + 1);
+        let round_under_way = !leader.reads.confirming.is_empty();
+        leader.reads.confirming.push_back(UnconfirmedRead {
+            origin,
+            index,
+            round,
+        });
+        if !round_under_way {
+            self.send_read_round(leader, out);
         }
     }
 
-    pub(super) fn read_index_reply(
-        &mut self,
-        term: Term,
-        read: u64,
-        index: Option<LogIndex>,
-        out: &mut Output<C>,
-    ) {
-        let request = RequestId(read);
-        let waiting = &mut self.reads.forwarded;
-        let Some(place) = waiting.iter().position(|&waits| waits == request) else {
-            return;
-        };
-        waiting.remove(place);
-        match index {
-            Some(index) if term == self.hard_state.current_term => {
-                self.answer_when_applied(index, request, out);
-            }
-            _ => self.refuse(request, out),
-        }
-    }
-
-    pub(super) fn refuse_forwarded_reads(&mut self, out: &mut Output<C>) {
-        for request in std::mem::take(&mut self.reads.forwarded) {
-            out.effects.push(Effect::Refuse {
-                request,
-                refusal: Refusal::NotLeader { leader: None },
-            });
-        }
-    }
-
-    pub(super) fn begin_early_reads(&mut self, out: &mut Output<C>) {
-        if let Role::Leader(leader) = &mut self.role {
-            for origin in std::mem::take(&mut leader.reads.early) {
-                self.begin_read(origin, out);
-            }
-        }
-    }
-
-    /// Begins a round for the reads that came during the last one. Returns `false` if there are
-    /// none.
-    pub(super) fn start_next_read_round(&mut self) -> bool {
-        let Role::Leader(leader) = &self.role else {
+    /// Returns `true` if a lease replaces the round. With leases enabled, it reports the rule.
+    fn reads_under_lease(&self, leader: &Leader, out: &mut Output<C>) -> bool {
+        let Some(lease) = self.lease_left(leader) else {
             return false;
         };
-        let reads = &leader.reads;
-        let last = reads.confirming.back();
-        let due = last.is_some_and(|read| read.round > reads.round);
-        if due {
-            self.begin_round();
-        }
-        due
+        let index = self.commit_index;
+        out.rules.push(match lease {
+            Ok(left) => Rule::LeaseRead { index, left },
+            Err(why) => Rule::LeaseMissing { why },
+        });
+        lease.is_ok()
     }
 
-    /// Answers the reads whose round a majority has answered, and begins the next round if reads
-    /// wait for it.
-    pub(super) fn confirm_reads(&mut self, out: &mut Output<C>) {
-        let Role::Leader(leader) = &self.role else {
-            return;
-        };
+    pub(super) fn begin_early_reads(&mut self, leader: &mut Leader, out: &mut Output<C>) {
+        for origin in std::mem::take(&mut leader.reads.early) {
+            self.begin_read(leader, origin, out);
+        }
+    }
+
+    fn send_read_round(&mut self, leader: &mut Leader, out: &mut Output<C>) {
+        if leader.reads.wait_for_next_round() {
+            self.begin_round(leader);
+        }
+        self.heartbeat_all(leader, out);
+        // A single server is its own majority.
+        self.confirm_reads(leader, out);
+    }
+
+    /// Answers the reads whose round a majority has answered, and begins the next round if all
+    /// other reads wait for it.
+    pub(super) fn confirm_reads(&mut self, leader: &mut Leader, out: &mut Output<C>) {
         if leader.reads.confirming.is_empty() {
             return;
         }
-        let own_round = leader.reads.round;
-        let confirmed = self.confirmed_round();
-        while let Role::Leader(leader) = &mut self.role
-            && let Some(read) = leader
-                .reads
-                .confirming
-                .pop_front_if(|read| read.round <= confirmed)
+        let confirmed = self.confirmed_round(leader);
+        let reads = &mut leader.reads;
+        while let Some(read) = reads
+            .confirming
+            .pop_front_if(|read| read.round <= confirmed)
         {
             out.rules.push(Rule::ReadConfirmed { index: read.index });
             self.answer_reader(read.origin, read.index, out);
         }
-        let idle = matches!(&self.role, Role::Leader(leader)
-            if leader.reads.confirming.front().is_some_and(|read| read.round > own_round));
-        if idle && self.start_next_read_round() {
-            self.heartbeat_all(out);
-            // A single server is its own majority.
-            self.confirm_reads(out);
+        let oldest = reads.confirming.front();
+        if oldest.is_some_and(|read| read.round > reads.round) {
+            self.send_read_round(leader, out);
         }
     }
 
     /// The latest read round that a majority has answered, or 0.
-    pub(super) fn confirmed_round(&self) -> u64 {
-        let Role::Leader(leader) = &self.role else {
-            return 0;
-        };
-        self.configuration.quorum_value(|id| {
-            if id == self.id {
-                leader.reads.round
-            } else {
-                leader.progress[id.index()].acked_round()
-            }
-        })
+    pub(super) fn confirmed_round(&self, leader: &Leader) -> u64 {
+        self.configuration
+            .quorum_value(|id| self.answered_round(leader, id))
     }
 
-    pub(super) fn answer_applied_reads(&mut self, out: &mut Output<C>) {
-        let last_applied = self.last_applied;
-        self.reads.applying.retain(|&(index, request)| {
-            let waits = index > last_applied;
-            if !waits {
-                out.effects.push(Effect::Read(request));
-            }
-            waits
-        });
+    /// The voters that have answered this read round or a later one.
+    fn answering_voters(&self, leader: &Leader, round: u64) -> NodeSet {
+        let voters = self.configuration.electorate().iter();
+        voters
+            .filter(|&id| self.answered_round(leader, id) >= round)
+            .collect()
     }
 
-    fn begin_read(&mut self, origin: ReadOrigin, out: &mut Output<C>) {
-        let current_term = self.hard_state.current_term;
-        let policy = self.settings.policy;
-        let knows_commit_index = self.log.term_at(self.commit_index) == Some(current_term)
-            || policy.has(Mutant::ReadBeforeOwnTermCommit);
-        let lease = self.lease_left();
-        let Role::Leader(leader) = &mut self.role else {
-            return;
-        };
-        if !knows_commit_index {
-            out.rules
-                .push(Rule::ReadWaitsForOwnTerm { term: current_term });
-            leader.reads.early.push(origin);
-            return;
-        }
-        if policy.has(Mutant::ReadWithoutQuorum) {
-            return self.answer_reader(origin, self.commit_index, out);
-        }
-        match lease {
-            Some(Ok(left)) => {
-                let index = self.commit_index;
-                out.rules.push(Rule::LeaseRead { index, left });
-                return self.answer_reader(origin, index, out);
-            }
-            Some(Err(why)) => out.rules.push(Rule::LeaseMissing { why }),
-            None => {}
-        }
-        let reads = &mut leader.reads;
-        let round_under_way = !reads.confirming.is_empty();
-        let takes_last = reads.round > 0 && policy.has(Mutant::ReadConfirmedByEarlierReply);
-        reads.confirming.push_back(UnconfirmedRead {
-            origin,
-            index: self.commit_index,
-            round: reads.round + u64::from(!takes_last),
-        });
-        if !round_under_way {
-            self.start_next_read_round();
-            self.heartbeat_all(out);
-            // A single server is its own majority.
-            self.confirm_reads(out);
+    fn answered_round(&self, leader: &Leader, id: NodeId) -> u64 {
+        if id == self.id {
+            leader.reads.round
+        } else {
+            leader.progress[id.index()].acked_round()
         }
     }
 
+    fn answer_reader(&mut self, origin: ReadOrigin, index: LogIndex, out: &mut Output<C>) {
+        match origin {
+            ReadOrigin::Local(request) => self.answer_when_applied(index, request, out),
+            ReadOrigin::Follower(node, read) => {
+                let index = Some(index);
+                self.send(
+                    SendAfter::AllWrites,
+                    node,
+                    Body::ReadIndexReply { read, index },
+                );
+            }
+        }
+    }
+}
+
+/// The reads of the server's own clients.
+impl<C: Clone> State<C> {
     fn forward_read(&mut self, leader: NodeId, request: RequestId, out: &mut Output<C>) {
         if self.reads.forwarded.len() == MAX_FORWARDED
             && let Some(oldest) = self.reads.forwarded.pop_front()
@@ -382,18 +346,45 @@ impl<C: Clone> Node<C> {
         );
     }
 
-    fn answer_reader(&mut self, origin: ReadOrigin, index: LogIndex, out: &mut Output<C>) {
-        match origin {
-            ReadOrigin::Local(request) => self.answer_when_applied(index, request, out),
-            ReadOrigin::Follower(node, read) => {
-                let index = Some(index);
-                self.send(
-                    SendAfter::AllWrites,
-                    node,
-                    Body::ReadIndexReply { read, index },
-                );
+    pub(super) fn read_index_reply(
+        &mut self,
+        term: Term,
+        read: u64,
+        index: Option<LogIndex>,
+        out: &mut Output<C>,
+    ) {
+        let request = RequestId(read);
+        let waiting = &mut self.reads.forwarded;
+        let Some(place) = waiting.iter().position(|&waits| waits == request) else {
+            return;
+        };
+        waiting.remove(place);
+        match index {
+            Some(index) if term == self.current_term() => {
+                self.answer_when_applied(index, request, out);
             }
+            _ => self.refuse(request, out),
         }
+    }
+
+    pub(super) fn refuse_forwarded_reads(&mut self, out: &mut Output<C>) {
+        for request in std::mem::take(&mut self.reads.forwarded) {
+            out.effects.push(Effect::Refuse {
+                request,
+                refusal: Refusal::NotLeader { leader: None },
+            });
+        }
+    }
+
+    pub(super) fn answer_applied_reads(&mut self, out: &mut Output<C>) {
+        let last_applied = self.last_applied;
+        self.reads.applying.retain(|&(index, request)| {
+            let waits = index > last_applied;
+            if !waits {
+                out.effects.push(Effect::Read(request));
+            }
+            waits
+        });
     }
 
     fn answer_when_applied(&mut self, index: LogIndex, request: RequestId, out: &mut Output<C>) {

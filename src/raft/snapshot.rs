@@ -5,6 +5,7 @@
 //! ([`Effect::SaveState`]). It drops entries only after the disk has the snapshot that covers them.
 
 use std::collections::VecDeque;
+use std::ops::ControlFlow::Continue;
 use std::sync::Arc;
 
 use rpds::VectorSync;
@@ -12,13 +13,16 @@ use rpds::VectorSync;
 use super::configuration::Configuration;
 use super::durability::SendAfter;
 use super::effect::{Effect, Output, ReplacedLog, SnapshotWrite, WriteSeq};
+use super::follower::NO_ROUND;
+use super::leader::{Leader, Leadership};
 use super::log::Log;
 use super::message::{Body, InstallResult, SnapshotChunk};
-use super::node::{Node, Role};
+use super::node::Node;
 use super::persistent::Persistent;
-use super::policy::Mutant;
 use super::rule::Rule;
+use super::state::State;
 use super::types::{LogIndex, NodeId, Term};
+use super::wrong;
 
 /// The state machine as of a committed entry. Clones share the data.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -105,7 +109,7 @@ impl<C: Clone> Persistent<C> {
 }
 
 /// Taking snapshots and compacting the log.
-impl<C: Clone> Node<C> {
+impl<C: Clone> State<C> {
     pub(super) fn snapshot_when_due(&mut self, out: &mut Output<C>) {
         let applied = self
             .last_applied
@@ -116,9 +120,9 @@ impl<C: Clone> Node<C> {
         }
     }
 
-    /// Returns `true` if the node has applied entries since its newest snapshot. A snapshot has
-    /// only committed entries and needs a configuration (§7), which a new server may not know yet.
-    pub fn can_snapshot(&self) -> bool {
+    /// A snapshot has only committed entries and needs a configuration (§7), which a new server may
+    /// not know yet.
+    pub(super) fn can_snapshot(&self) -> bool {
         self.last_applied > self.snapshots.newest_index
             && self.last_applied <= self.commit_index
             && !self
@@ -177,88 +181,67 @@ impl<C: Clone> Node<C> {
 }
 
 /// The leader's side of InstallSnapshot.
-impl<C: Clone> Node<C> {
+impl<C: Clone> State<C> {
     /// Returns `true` if the log no longer has the next entry for this follower.
-    pub(super) fn needs_snapshot(&self, peer: NodeId) -> bool {
-        matches!(&self.role, Role::Leader(leader)
-            if leader.progress[peer.index()].next_index() < self.log.first_index())
+    pub(super) fn needs_snapshot(&self, leader: &Leader, peer: NodeId) -> bool {
+        leader.progress[peer.index()].next_index() < self.log.first_index()
     }
 
     /// Does nothing if a snapshot is already on its way to the follower.
-    pub(super) fn start_snapshot(&mut self, peer: NodeId, out: &mut Output<C>) {
-        let (Role::Leader(leader), Some(snapshot)) = (&mut self.role, self.snapshots.latest())
-        else {
-            return;
-        };
+    pub(super) fn start_snapshot(
+        &mut self,
+        leader: &mut Leader,
+        peer: NodeId,
+        out: &mut Output<C>,
+    ) {
         let progress = &mut leader.progress[peer.index()];
-        if progress.outgoing_snapshot().is_some() {
-            return;
+        if let Some(snapshot) = self.snapshots.latest()
+            && progress.outgoing_snapshot().is_none()
+        {
+            out.rules.push(Rule::SendSnapshot {
+                to: peer,
+                last_index: snapshot.last_index,
+            });
+            progress.send_snapshot(snapshot.clone());
+            self.send_chunk(leader, peer);
         }
-        out.rules.push(Rule::SendSnapshot {
-            to: peer,
-            last_index: snapshot.last_index,
-        });
-        progress.send_snapshot(snapshot.clone());
-        self.send_chunk(peer);
     }
 
     /// "Leaders always send chunks in order" (Figure 13), each after the answer to the last one.
-    pub(super) fn send_chunk(&mut self, peer: NodeId) {
-        let Role::Leader(leader) = &mut self.role else {
-            return;
-        };
-        let round = leader.reads.round();
-        let Some(sending) = leader.progress[peer.index()].outgoing_snapshot() else {
-            return;
-        };
-        let chunk = Box::new(sending.chunk(self.settings.snapshot_chunk));
-        self.send(
-            SendAfter::HardState,
-            peer,
-            Body::InstallSnapshot { chunk, round },
-        );
+    pub(super) fn send_chunk(&mut self, leader: &Leader, peer: NodeId) {
+        if let Some(sending) = leader.progress[peer.index()].outgoing_snapshot() {
+            let body = Body::InstallSnapshot {
+                chunk: Box::new(sending.chunk(self.settings.snapshot_chunk)),
+                round: leader.reads.round(),
+            };
+            self.send(SendAfter::HardState, peer, body);
+        }
     }
 
     pub(super) fn install_snapshot_reply(
         &mut self,
+        leader: &mut Leader,
         from: NodeId,
-        term: Term,
-        (last_index, result): (LogIndex, InstallResult),
-        round: u64,
+        last_index: LogIndex,
+        result: InstallResult,
         out: &mut Output<C>,
-    ) {
-        if !self.hears_follower(from, term, round) {
-            return;
-        }
-        let Role::Leader(leader) = &mut self.role else {
-            return;
-        };
-        let progress = &mut leader.progress[from.index()];
+    ) -> Leadership {
         match result {
             InstallResult::Received { bytes } => {
-                if progress.snapshot_received(last_index, bytes) {
-                    self.send_chunk(from);
+                if leader.progress[from.index()].snapshot_received(last_index, bytes) {
+                    self.send_chunk(leader, from);
                 }
             }
             InstallResult::Matched { match_index } => {
-                if progress.matched(match_index) {
-                    let of = from;
-                    out.rules.push(Rule::MatchAdvanced { of, match_index });
-                    self.advance_commit_index(out);
-                    // A learner may have caught up now.
-                    self.advance_membership(out);
-                }
-                self.replicate_to(from, out);
+                self.follower_matched(leader, from, match_index, out)?;
+                self.replicate_to(leader, from, out);
             }
             InstallResult::Refused => {}
         }
-        self.transfer_when_caught_up(out);
-        self.renew_lease();
-        self.confirm_reads(out);
+        Continue(())
     }
 }
 
-/// The follower's side of InstallSnapshot.
 impl<C: Clone> Node<C> {
     /// InstallSnapshot RPC, receiver implementation (§7, Figure 13).
     pub(super) fn install_snapshot(
@@ -270,17 +253,16 @@ impl<C: Clone> Node<C> {
         out: &mut Output<C>,
     ) {
         let last_index = chunk.last_index;
-        let (result, round) = if term < self.hard_state.current_term || self.is_leader() {
+        let (result, round) = if self.is_stale_leader(term) {
             out.rules.push(Rule::RefuseStaleTerm { from, term });
-            // Round 0 confirms no read, as in `append_entries`.
-            (InstallResult::Refused, 0)
+            (InstallResult::Refused, NO_ROUND)
         } else {
             self.follow(from, out);
-            let old = last_index <= self.commit_index;
-            let result = if old && !self.settings.policy.has(Mutant::InstallOldSnapshot) {
-                self.ignore_old_snapshot(from, last_index, out)
+            let is_new = last_index > self.commit_index();
+            let result = if is_new || wrong::installs_old_snapshot(self.policy()) {
+                self.state.store_chunk(from, chunk, out)
             } else {
-                self.store_chunk(from, chunk, out)
+                self.state.ignore_old_snapshot(from, last_index, out)
             };
             (result, round)
         };
@@ -294,9 +276,12 @@ impl<C: Clone> Node<C> {
             result,
             round,
         };
-        self.send(after, from, body);
+        self.state.send(after, from, body);
     }
+}
 
+/// The follower's side of InstallSnapshot.
+impl<C: Clone> State<C> {
     /// The node has already committed all entries that the snapshot covers, so they equal the
     /// leader's.
     fn ignore_old_snapshot(
@@ -404,10 +389,7 @@ impl<C: Clone> Node<C> {
             snapshot: self.snapshots.latest.replace(snapshot.clone()),
             log: std::mem::replace(&mut self.log, Log::after(last_index, last_term)),
         };
-        if self.keeps_conflicting_log(&replaced.log, last_index) {
-            self.log = replaced.log.clone();
-            self.log.compact((last_index, last_term));
-        }
+        wrong::keep_conflicting_log(self, &replaced.log);
         // Of the entries on the disk, only the committed ones certainly belong to the new log.
         self.durability.truncated(self.commit_index.next());
         self.snapshots.newest_index = last_index;
@@ -425,11 +407,5 @@ impl<C: Clone> Node<C> {
             replaced: Some(replaced),
         }));
         self.answer_applied_reads(out);
-    }
-
-    fn keeps_conflicting_log(&self, log: &Log<C>, last_index: LogIndex) -> bool {
-        let mutant = Mutant::SnapshotKeepsConflictingLog;
-        let has_more = log.base().0 <= last_index && last_index < log.last_index();
-        self.settings.policy.has(mutant) && has_more
     }
 }

@@ -3,21 +3,43 @@
 
 use super::durability::SendAfter;
 use super::effect::{Effect, Output, Refusal, RequestId};
+use super::leader::Leader;
 use super::message::Body;
-use super::node::{Node, Role, Transfer};
-use super::policy::Mutant;
+use super::node::{Node, Role};
 use super::rule::Rule;
+use super::state::State;
 use super::types::{NodeId, Term};
+use super::wrong;
 
-impl<C: Clone> Node<C> {
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub(super) struct Transfer {
+    pub(super) to: NodeId,
+    pub(super) timeout_now_sent: bool,
+}
+
+impl Transfer {
+    /// The leader takes no commands, so that the chosen follower can catch up.
+    pub(super) fn refuse<C>(self, request: RequestId, out: &mut Output<C>) {
+        let to = self.to;
+        out.rules.push(Rule::TransferUnderWay { to });
+        out.effects.push(Effect::Refuse {
+            request,
+            refusal: Refusal::HandsOver { to },
+        });
+    }
+}
+
+impl<C: Clone> State<C> {
     /// Only another voter can take over.
-    pub(super) fn transfer_leadership(&mut self, to: NodeId, out: &mut Output<C>) {
+    pub(super) fn transfer_leadership(
+        &mut self,
+        leader: &mut Leader,
+        to: NodeId,
+        out: &mut Output<C>,
+    ) {
         if to == self.id || !self.configuration.voters().contains(to) {
             return;
         }
-        let Role::Leader(leader) = &mut self.role else {
-            return;
-        };
         leader.transfer = Some(Transfer {
             to,
             timeout_now_sent: false,
@@ -25,71 +47,45 @@ impl<C: Clone> Node<C> {
         out.rules.push(Rule::StartTransfer { to });
         // The leader aborts the transfer when this timer fires.
         out.effects.push(Effect::ArmElectionTimer);
-        self.transfer_when_caught_up(out);
+        self.transfer_when_caught_up(leader, out);
     }
 
     /// Orders the chosen follower to campaign once it has the whole log.
-    pub(super) fn transfer_when_caught_up(&mut self, out: &mut Output<C>) {
-        let last_index = self.log.last_index();
-        let Role::Leader(leader) = &mut self.role else {
-            return;
-        };
-        let Some(Transfer {
-            to,
-            timeout_now_sent: false,
-        }) = leader.transfer
-        else {
-            return;
-        };
-        if leader.progress[to.index()].match_index() < last_index {
-            return;
-        }
-        leader.transfer = Some(Transfer {
-            to,
-            timeout_now_sent: true,
-        });
-        if !self.settings.policy.has(Mutant::LeaseAcrossTransfer) {
-            leader.lease.give_away();
-        }
-        out.rules.push(Rule::SendTimeoutNow { to });
-        self.send(SendAfter::HardState, to, Body::TimeoutNow);
-    }
-
-    pub(super) fn abort_transfer(&mut self, out: &mut Output<C>) {
-        if self.settings.policy.has(Mutant::TransferNeverTimesOut) {
-            return;
-        }
-        if let Role::Leader(leader) = &mut self.role
-            && let Some(Transfer { to, .. }) = leader.transfer.take()
+    pub(super) fn transfer_when_caught_up(&mut self, leader: &mut Leader, out: &mut Output<C>) {
+        if let Some(transfer) = &mut leader.transfer
+            && !transfer.timeout_now_sent
+            && leader.progress[transfer.to.index()].match_index() >= self.log.last_index()
         {
-            out.rules.push(Rule::AbortTransfer { to });
-            self.advance_membership(out);
+            transfer.timeout_now_sent = true;
+            if !wrong::keeps_lease(self.settings.policy) {
+                leader.lease.give_away();
+            }
+            out.rules.push(Rule::SendTimeoutNow { to: transfer.to });
+            self.send(SendAfter::HardState, transfer.to, Body::TimeoutNow);
         }
     }
 
+    pub(super) fn abort_transfer(&mut self, leader: &mut Leader, out: &mut Output<C>) {
+        if let Some(Transfer { to, .. }) = leader.transfer
+            && !wrong::keeps_transfer(self.settings.policy)
+        {
+            leader.transfer = None;
+            out.rules.push(Rule::AbortTransfer { to });
+            self.advance_membership(leader, out);
+        }
+    }
+}
+
+impl<C: Clone> Node<C> {
     /// The follower campaigns without PreVote, although it hears from a leader.
     pub(super) fn timeout_now(&mut self, from: NodeId, term: Term, out: &mut Output<C>) {
-        let follows = term == self.hard_state.current_term && self.role == Role::Follower;
+        let follows = term == self.current_term() && self.role == Role::Follower;
         if follows && self.may_campaign() {
             out.rules.push(Rule::TakeOver { from });
-            self.forget_leader(out);
+            self.state.forget_leader(out);
             // The leader gave up its lease before it sent TimeoutNow.
-            self.promised_at = None;
+            self.state.promised_at = None;
             self.campaign(true, out);
         }
-    }
-
-    /// The leader takes no commands, so that the chosen follower can catch up.
-    pub(super) fn refuse_during_transfer(
-        &self,
-        to: NodeId,
-        request: RequestId,
-        out: &mut Output<C>,
-    ) {
-        out.rules.push(Rule::TransferUnderWay { to });
-        out.effects.push(Effect::Refuse {
-            request,
-            refusal: Refusal::HandsOver { to },
-        });
     }
 }

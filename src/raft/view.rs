@@ -1,46 +1,47 @@
 //! Read access to the state of a node.
 
+use super::commit::NextCommit;
 use super::configuration::Configuration;
+use super::leader::Leader;
 use super::log::Log;
 use super::node::{Node, Role};
 use super::policy::Policy;
 use super::progress::Progress;
-use super::reads::WaitingCounts;
 use super::snapshot::Snapshot;
 use super::types::{LogIndex, NodeId, NodeSet, Term};
 
 impl<C: Clone> Node<C> {
     pub const fn id(&self) -> NodeId {
-        self.id
+        self.state.id
     }
 
     pub const fn policy(&self) -> Policy {
-        self.settings.policy
+        self.state.settings.policy
     }
 
     pub const fn current_term(&self) -> Term {
-        self.hard_state.current_term
+        self.state.hard_state.current_term
     }
 
     pub const fn voted_for(&self) -> Option<NodeId> {
-        self.hard_state.voted_for
+        self.state.hard_state.voted_for
     }
 
     pub const fn log(&self) -> &Log<C> {
-        &self.log
+        &self.state.log
     }
 
     /// Number of messages that wait for the disk.
     pub fn held_messages(&self) -> usize {
-        self.durability.held_messages()
+        self.state.durability.held_messages()
     }
 
     pub const fn commit_index(&self) -> LogIndex {
-        self.commit_index
+        self.state.commit_index
     }
 
     pub const fn last_applied(&self) -> LogIndex {
-        self.last_applied
+        self.state.last_applied
     }
 
     pub const fn role(&self) -> &Role {
@@ -52,7 +53,7 @@ impl<C: Clone> Node<C> {
     pub const fn votes(&self) -> Option<NodeSet> {
         match &self.role {
             Role::Candidate { votes } | Role::PreCandidate { votes } => {
-                Some(votes.intersection(self.configuration.electorate()))
+                Some(votes.intersection(self.state.configuration.electorate()))
             }
             Role::Follower | Role::Leader(_) => None,
         }
@@ -64,26 +65,32 @@ impl<C: Clone> Node<C> {
 
     /// The leader of the current term, as far as this node knows.
     pub const fn leader(&self) -> Option<NodeId> {
-        self.leader
+        self.state.leader_id
     }
 
     /// The configuration in force, committed or not (§6).
     pub const fn configuration(&self) -> &Configuration {
-        &self.configuration
+        &self.state.configuration
     }
 
     /// The snapshot that the log continues (§7).
     pub const fn snapshot(&self) -> Option<&Snapshot> {
-        self.snapshots.latest()
+        self.state.snapshots.latest()
+    }
+
+    /// Returns `true` if the node has applied committed entries since its newest snapshot, and knows
+    /// their configuration.
+    pub fn can_snapshot(&self) -> bool {
+        self.state.can_snapshot()
     }
 
     pub const fn durable_index(&self) -> LogIndex {
-        self.durability.durable_index()
+        self.state.durability.durable_index()
     }
 
     /// A candidate counts its own vote only when this is `true`.
     pub fn hard_state_is_durable(&self) -> bool {
-        self.durability.hard_state_is_durable()
+        self.state.durability.hard_state_is_durable()
     }
 
     /// The target of this leader's leadership transfer, and `true` if it has been ordered to
@@ -106,20 +113,29 @@ impl<C: Clone> Node<C> {
         }
     }
 
-    pub fn waiting(&self) -> WaitingCounts {
-        let mut waiting = self.reads_waiting();
-        if let Role::Leader(leader) = &self.role {
-            waiting.proposals = leader.proposals.len();
-        }
-        waiting
-    }
-
     /// This leader's knowledge about a follower. `None` if this node does not lead or does not
     /// replicate to `of`.
     pub fn progress(&self, of: NodeId) -> Option<&Progress> {
+        let leader = self.as_leader()?;
+        let progress = leader.progress.get(of.index());
+        progress.filter(|_| self.state.peers(leader).contains(of))
+    }
+
+    /// Returns `None` if this node does not lead.
+    pub fn next_commit(&self) -> Option<NextCommit> {
+        Some(self.state.next_commit(self.as_leader()?))
+    }
+
+    /// The end of the entries that this leader counts for a node: the match index of a follower,
+    /// the durable part of its own log. `None` if this node does not lead or does not know `id`.
+    pub fn counted_index(&self, id: NodeId) -> Option<LogIndex> {
+        self.state.counted_index(self.as_leader()?, id)
+    }
+
+    pub(super) const fn as_leader(&self) -> Option<&Leader> {
         match &self.role {
-            Role::Leader(leader) if self.peers().contains(of) => leader.progress.get(of.index()),
-            _ => None,
+            Role::Leader(leader) => Some(leader),
+            Role::Follower | Role::PreCandidate { .. } | Role::Candidate { .. } => None,
         }
     }
 }

@@ -1,7 +1,8 @@
 //! Read access to a world.
 
 use crate::kv::ClientId;
-use crate::raft::{Node, NodeId, NodeSet, RecentVec, Time};
+use crate::raft::{Node, NodeId, NodeSet, Time};
+use crate::recent_vec::RecentVec;
 use crate::sim::action::{Activity, NetworkChange};
 use crate::sim::chaos::Chaos;
 use crate::sim::client::{Client, OperationRecord, Tally};

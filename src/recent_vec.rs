@@ -4,7 +4,7 @@ use std::fmt;
 use std::ops::Index;
 use std::sync::Arc;
 
-use super::shared_vec::SharedVec;
+use crate::raft::SharedVec;
 
 /// A vector that forgets its oldest elements in batches. The others keep their indices. A clone
 /// costs some reference counts.
@@ -73,9 +73,10 @@ impl<T> RecentVec<T> {
         let (mut low, mut high) = (self.begin(), self.len());
         while low < high {
             let middle = low + (high - low) / 2;
-            match self.get(middle).is_some_and(&is_before) {
-                true => low = middle + 1,
-                false => high = middle,
+            if self.get(middle).is_some_and(&is_before) {
+                low = middle + 1;
+            } else {
+                high = middle;
             }
         }
         low

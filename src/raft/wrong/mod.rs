@@ -1,0 +1,29 @@
+//! The code of the deliberately wrong rules. No other module of the core tests for a
+//! [`Mutant`](super::Mutant).
+//!
+//! Each function is a *hook* that a right rule calls at the place of the mistake. With the correct
+//! policy a hook does nothing, and returns `false` or its last argument, the `right` result.
+//!
+//! Many hooks run for each message. They test the policy first, and are generic or `#[inline]`, so that
+//! the right rule pays only for that test.
+
+mod commit;
+mod election;
+mod membership;
+mod reads;
+mod replication;
+
+pub(super) use commit::*;
+pub(super) use election::*;
+pub(super) use membership::*;
+pub(super) use reads::*;
+pub(super) use replication::*;
+
+use super::policy::Mutant;
+use super::state::State;
+
+impl<C> State<C> {
+    const fn has(&self, mutant: Mutant) -> bool {
+        self.settings.policy.has(mutant)
+    }
+}
