@@ -113,7 +113,44 @@ struct TraceReport<'r> {
     run: usize,
     #[serde(skip_serializing_if = "Option::is_none")]
     test: Option<&'r str>,
+    test_failed: bool,
+    /// Number of lines that were torn or dropped.
+    lost_lines: u32,
     findings: Vec<TraceFinding<'r>>,
+}
+
+/// Counts runs by their results.
+#[derive(Default)]
+struct Tally {
+    failed: usize,
+    /// Runs without a violation whose test failed.
+    failed_tests: usize,
+    warned: usize,
+    lost_lines: u32,
+}
+
+impl Tally {
+    fn add(&mut self, verdict: &Verdict) {
+        let is_violated = !verdict.breaches.is_empty();
+        self.failed += usize::from(is_violated);
+        self.failed_tests += usize::from(!is_violated && verdict.failure.is_some());
+        self.warned += usize::from(!verdict.warnings.is_empty());
+        self.lost_lines += verdict.lost.map_or(0, |lost| lost.count);
+    }
+
+    /// The result if nothing is violated. `tests` names the failed tests.
+    fn without_violation(&self, tests: &str) -> String {
+        let lost = match self.lost_lines {
+            1 => "1 line is lost".to_owned(),
+            count => format!("{count} lines are lost"),
+        };
+        match (self.failed_tests, self.lost_lines) {
+            (0, 0) => "ok".to_owned(),
+            (0, _) => format!("no violation found, but {lost}"),
+            (_, 0) => format!("no violation, but {tests} failed"),
+            _ => format!("no violation found, but {tests} failed and {lost}"),
+        }
+    }
 }
 
 impl TraceInput {
@@ -153,6 +190,7 @@ impl TraceInput {
     fn findings(&self, trace: &Trace, verdict: &Verdict) -> Vec<TraceFinding<'_>> {
         let mut findings = Vec::new();
         let mut add = |kind, at, message| findings.push(self.finding(kind, at, message));
+        let named = |sentence: String| trace.with_names(&sentence, English);
         if trace.starts_anew() {
             add("question", Some(trace.first_line()), QUESTION.to_owned());
         }
@@ -162,16 +200,40 @@ impl TraceInput {
                 (property, None) => property.to_string(),
             };
             add("violation", Some(breach.line), message);
+            if let Some(clue) = &breach.cause {
+                let kind = if clue.text.is_mistake() {
+                    "cause"
+                } else {
+                    "earlier"
+                };
+                add(kind, Some(clue.line), named(clue.say(trace, English)));
+            }
+            if let Some(difference) = &breach.difference {
+                add(
+                    "difference",
+                    Some(breach.line),
+                    named(difference.say(trace, English)),
+                );
+            }
         }
-        let cause = verdict.cause.iter().map(|clue| ("cause", clue));
-        for (kind, clue) in cause.chain(verdict.warnings.iter().map(|clue| ("warning", clue))) {
-            let kind = if clue.text.is_mistake() {
-                kind
-            } else {
-                "earlier"
-            };
-            let message = trace.with_names(&clue.text.to_string(), English);
-            add(kind, Some(clue.line), message);
+        if let Some(failure) = &verdict.failure {
+            add("failure", Some(failure.line), failure.text.clone());
+        }
+        for stalls in verdict
+            .stalls
+            .chunk_by(|one, next| one.causes == next.causes)
+        {
+            for stall in stalls {
+                let kind = if stall.is_stall() { "stall" } else { "end" };
+                add(kind, Some(stall.line), named(stall.say(trace, English)));
+            }
+            add("suspects", None, stalls[0].causes.get(English).to_owned());
+        }
+        for clue in &verdict.warnings {
+            add("warning", Some(clue.line), named(clue.say(trace, English)));
+        }
+        if let Some(lost) = verdict.lost {
+            add("note", Some(lost.line), lost.say(English));
         }
         for wanted in &verdict.wanted {
             let line = wanted.gaps.iter().find_map(|gap| gap.line);
@@ -197,6 +259,8 @@ impl TraceInput {
             report,
             run,
             test,
+            test_failed: verdict.failure.is_some(),
+            lost_lines: verdict.lost.map_or(0, |lost| lost.count),
             findings,
         };
         writeln!(out, "{}", serde_json::to_string(&report)?)
@@ -210,12 +274,17 @@ impl TraceInput {
         (trace, run, verdict): (&Trace, &Run, &Verdict),
         said: &mut Vec<String>,
     ) -> io::Result<()> {
-        for violation in run.monitor().violations() {
-            let (at, property) = (violation.at, violation.property);
-            let detail = trace.with_names(&violation.detail.to_string(), English);
+        for breach in &verdict.breaches {
+            let (at, property) = (breach.violation.at, breach.violation.property);
+            let detail = trace.with_names(&breach.say(trace, English), English);
             writeln!(out, "{label}: at {at}: {property} is violated: {detail}")?;
         }
-        let result = if run.is_ok() { "ok" } else { "failed" };
+        let mut tally = Tally::default();
+        tally.add(verdict);
+        let result = match tally.failed {
+            0 => tally.without_violation("the test"),
+            _ => "failed".to_owned(),
+        };
         write!(out, "{label}: {result} ({} events; ", run.world().events())?;
         for (id, name) in trace.renamed() {
             write!(out, "{id} is {}; ", name.escape_debug())?;
@@ -232,17 +301,22 @@ impl TraceInput {
         Ok(())
     }
 
-    fn write_total(&self, out: &mut impl Write, failed: usize, warned: usize) -> io::Result<()> {
+    fn write_total(&self, out: &mut impl Write, tally: &Tally) -> io::Result<()> {
         let (name, runs) = (self.name(), &self.content.runs);
-        let mut result = match failed {
-            0 if runs.iter().any(Trace::starts_anew) => {
-                "ok, unless the servers forgot their term in a restart".to_owned()
-            }
-            0 => "ok".to_owned(),
-            _ => format!("{failed} failed"),
+        let tests = match tally.failed_tests {
+            1 => "1 test".to_owned(),
+            count => format!("{count} tests"),
         };
-        if warned > 0 {
-            result += &format!("; {warned} with warnings");
+        let mut result = match (tally.failed, tally.failed_tests) {
+            (0, _) => tally.without_violation(&tests),
+            (failed, 0) => format!("{failed} failed"),
+            (failed, _) => format!("{failed} failed; {tests} failed without a violation"),
+        };
+        if result == "ok" && runs.iter().any(Trace::starts_anew) {
+            result += ", unless the servers forgot their term in a restart";
+        }
+        if tally.warned > 0 {
+            result += &format!("; {} with warnings", tally.warned);
         }
         match runs.len() {
             1 => Ok(()),
@@ -259,7 +333,7 @@ impl TraceInput {
         status: &mut u8,
     ) -> io::Result<()> {
         let has_headings = self.content.runs.len() > 1 || self.files.len() < arguments.files.len();
-        let (mut failed, mut warned, mut said) = (0, 0, Vec::new());
+        let (mut tally, mut said) = (Tally::default(), Vec::new());
         for (number, trace) in (1..).zip(&self.content.runs) {
             let label = self.label(number, trace);
             for record in records.iter_mut().filter(|_| has_headings) {
@@ -267,10 +341,10 @@ impl TraceInput {
             }
             let run = record::to_end(Run::of_trace(trace), records)?;
             if !run.is_ok() {
-                (*status, failed) = (FAILED, failed + 1);
+                *status = FAILED;
             }
             let verdict = Verdict::of(trace, &run);
-            warned += usize::from(!verdict.warnings.is_empty());
+            tally.add(&verdict);
             let checked = (trace, &run, &verdict);
             match arguments.json {
                 true => self.write_json(out, number, checked)?,
@@ -278,7 +352,7 @@ impl TraceInput {
             }
         }
         if !arguments.json {
-            self.write_total(out, failed, warned)?;
+            self.write_total(out, &tally)?;
             out.flush()?;
             self.notes().for_each(say);
         }

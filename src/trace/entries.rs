@@ -9,7 +9,10 @@ use crate::sorted::sort_by_key;
 
 use super::event::{EventName, MessageType, PrintedLog, PrintedMessage, TraceEvent};
 use super::gaps::{Gaps, Need};
-use super::{FileError, MAX_EARLIER_ENTRIES, MAX_TRACE_ENTRIES, SourceLine, error};
+use super::spans::TermSpans;
+use super::{
+    FileError, MAX_EARLIER_ENTRIES, MAX_GIVEN_ENTRIES, MAX_TRACE_ENTRIES, SourceLine, error,
+};
 
 /// The terms of entries from before the trace. They are assumed to be equal on all nodes, and to
 /// match the first messages that mention them.
@@ -129,6 +132,8 @@ pub(super) struct NodeLog {
     terms: Vec<Term>,
     /// `true` once a line gave terms. From then on, only lines change the entries.
     told: bool,
+    /// The first index and the terms in the last line that gave them, while the log has them.
+    printed: Option<(u64, TermSpans)>,
     /// `true` once a line gave only the last index of a log with entries.
     counted: bool,
     /// Deliveries that the node may have stored, oldest first.
@@ -156,6 +161,8 @@ pub(super) struct ClusterLogs {
     earlier: u64,
     /// Number of entries that all logs have gained since.
     grown: u64,
+    /// Number of entries that lines have given, without those that they repeat.
+    given: u64,
     /// The position of each crash that may have undone a replacement, with the replies that confirmed
     /// it. If one of them arrived, the new entries were on the disk.
     pub(super) doubts: Vec<(usize, Vec<u64>)>,
@@ -177,7 +184,7 @@ impl ClusterLogs {
     }
 
     pub(super) const fn derived(&self) -> u64 {
-        self.earlier + self.grown
+        self.earlier + self.grown + self.given
     }
 
     /// The highest index that any node has committed.
@@ -186,11 +193,11 @@ impl ClusterLogs {
     }
 
     /// Compares the terms that a line gives with the assumed ones.
-    fn compare_with_assumed(&mut self, first: u64, before: Option<u64>, terms: &[u64]) {
+    fn compare_with_assumed(&mut self, first: u64, before: Option<u64>, terms: &[Term]) {
         let before = before.map(|term| (first - 1, term));
         let mut told = before
             .into_iter()
-            .chain((first..).zip(terms.iter().copied()));
+            .chain((first..).zip(terms.iter().map(|term| term.0)));
         let refuted = told.find(|&(index, term)| index > 0 && self.assumed.at(index) != term);
         self.refuted_at = least(self.refuted_at, refuted.map(|(index, _)| index));
     }
@@ -202,8 +209,8 @@ impl ClusterLogs {
         event: &TraceEvent,
     ) -> Result<(), FileError> {
         let (last, told) = match &event.log {
-            None => (0, [].as_slice()),
-            Some(PrintedLog::Last(last)) => (*last, [].as_slice()),
+            None => (0, Vec::new()),
+            Some(PrintedLog::Last(last)) => (*last, Vec::new()),
             Some(PrintedLog::From {
                 first,
                 before,
@@ -211,8 +218,10 @@ impl ClusterLogs {
                 ..
             }) => {
                 entries.told = true;
-                self.compare_with_assumed(*first, *before, terms);
-                (first - 1, terms.as_slice())
+                self.grow(event.line, terms.len())?;
+                let told: Vec<Term> = terms.terms_from(0).map(Term).collect();
+                self.compare_with_assumed(*first, *before, &told);
+                (first - 1, told)
             }
         };
         self.assumed_to = self.assumed_to.max(last);
@@ -224,9 +233,8 @@ impl ClusterLogs {
             );
             return Err(error(event.line, message));
         }
-        self.grow(event.line, told.len() as u64)?;
         entries.terms = self.assumed.range(1, last).collect();
-        entries.terms.extend(told.iter().copied().map(Term));
+        entries.terms.extend(told);
         Ok(())
     }
 
@@ -255,16 +263,21 @@ impl ClusterLogs {
                 ..
             }) => {
                 entries.told = true;
-                self.compare_with_assumed(*first, *before, terms);
-                // The size limit of the text also limits these entries.
-                let told: Vec<Term> = terms.iter().copied().map(Term).collect();
+                self.compare_with_assumed(*first, *before, &[]);
                 let before = before.or_else(|| self.snapshot_term(entries, *first, terms));
                 let filled = self.before(entries, *first, before, line)?;
-                let rest = entries.replace(*first, &told);
+                let printed = entries.printed.replace((*first, terms.clone()));
+                let printed = printed.filter(|(old, _)| old <= first && filled.is_none());
+                let same = printed.map_or(0, |(old, had)| terms.shared_with(&had, first - old));
+                self.give(line, terms.len() - same)?;
+                let told: Vec<Term> = terms.terms_from(same).map(Term).collect();
+                self.compare_with_assumed(first + same, None, &told);
+                let rest = entries.replace(first + same, &told);
                 Ok(filled.map(|filled| entries.since(filled.first.0)).or(rest))
             }
             Some(PrintedLog::Last(last)) => {
                 entries.counted |= *last > 0;
+                entries.printed = None;
                 let change = match entries.told {
                     true => None,
                     false => self.store_delivery(entries, event, *last, commits)?,
@@ -277,7 +290,7 @@ impl ClusterLogs {
 
     /// A node that always prints its entries, and now has none after a committed one, has a snapshot.
     /// Returns the last term in it.
-    fn snapshot_term(&self, entries: &NodeLog, first: u64, terms: &[u64]) -> Option<u64> {
+    fn snapshot_term(&self, entries: &NodeLog, first: u64, terms: &TermSpans) -> Option<u64> {
         let (term, _) = self
             .agreed
             .get(usize::try_from(first.checked_sub(2)?).ok()?)?;
@@ -490,7 +503,20 @@ impl ClusterLogs {
         entries.compared = entries.compared.max(to);
     }
 
-    /// Counts new entries against the limit.
+    /// Counts the entries that a line gives against their limit.
+    fn give(&mut self, line: SourceLine, more: u64) -> Result<(), FileError> {
+        self.given += more;
+        if self.given > MAX_GIVEN_ENTRIES {
+            let most = MAX_GIVEN_ENTRIES;
+            let message = format!(
+                "the logs get too long; the lines of a run change at most {most} entries in all"
+            );
+            return Err(error(line, message));
+        }
+        Ok(())
+    }
+
+    /// Counts derived entries against their limit.
     fn grow(&mut self, line: SourceLine, more: u64) -> Result<(), FileError> {
         self.grown = self.grown.saturating_add(more);
         if self.grown > MAX_TRACE_ENTRIES {
@@ -543,6 +569,7 @@ impl NodeLog {
 
     pub(super) fn wipe(&mut self) -> LogChange {
         self.terms.clear();
+        self.printed = None;
         self.since(1)
     }
 

@@ -4,6 +4,9 @@ use crate::raft::ObservedRole;
 use crate::sim::RecordedCommand;
 
 use super::SourceLine;
+use super::losses::LostLines;
+use super::repair::Doubt;
+use super::spans::TermSpans;
 use super::stamp::Stamp;
 
 /// Nodes are the numbers of their [`NodeNames`](super::names::NodeNames); 0 is no node. `None`
@@ -23,14 +26,52 @@ pub(super) struct TraceEvent {
     pub(super) commit: Option<u64>,
     pub(super) applied: Option<u64>,
     pub(super) role: Option<ObservedRole>,
+    /// The role, if the line gives it as a number.
+    pub(super) role_number: Option<u32>,
     pub(super) log: Option<PrintedLog>,
     pub(super) members: Option<PrintedMembers>,
     pub(super) message: Option<PrintedMessage>,
+    /// The lines between this event and the next that were torn or dropped.
+    pub(super) lost: Option<LostLines>,
+    pub(super) doubt: Option<Doubt>,
 }
 
 impl TraceEvent {
     pub(super) const fn has_terms(&self) -> bool {
         matches!(self.log, Some(PrintedLog::From { .. }))
+    }
+
+    pub(super) fn leads(&self) -> bool {
+        self.role == Some(ObservedRole::Leader)
+    }
+
+    /// `true` for the state of a new server.
+    pub(super) fn is_blank(&self) -> bool {
+        self.term == Some(0) && self.last().unwrap_or(0) == 0
+    }
+
+    /// The last index of the log.
+    pub(super) fn last(&self) -> Option<u64> {
+        self.log.as_ref().map(PrintedLog::last)
+    }
+
+    pub(super) const fn first_printed(&self) -> Option<u64> {
+        match self.log {
+            Some(PrintedLog::From { first, .. }) => Some(first),
+            _ => None,
+        }
+    }
+
+    pub(super) fn term_at(&self, index: u64) -> Option<u64> {
+        match self.log.as_ref()? {
+            PrintedLog::From { first, before, .. } if index + 1 == *first => *before,
+            PrintedLog::From { first, terms, .. } => terms.at(index.checked_sub(*first)?),
+            PrintedLog::Last(_) => None,
+        }
+    }
+
+    pub(super) fn last_term(&self) -> Option<u64> {
+        self.term_at(self.last()?)
     }
 }
 
@@ -73,17 +114,17 @@ pub(super) enum PrintedLog {
         first: u64,
         /// The term of the entry before `first`.
         before: Option<u64>,
-        terms: Vec<u64>,
-        /// Empty, or one for each term.
+        terms: TermSpans,
+        /// The commands of the last entries.
         commands: Vec<Option<RecordedCommand>>,
     },
 }
 
 impl PrintedLog {
-    pub(super) const fn last(&self) -> u64 {
+    pub(super) fn last(&self) -> u64 {
         match self {
             Self::Last(last) => *last,
-            Self::From { first, terms, .. } => *first - 1 + terms.len() as u64,
+            Self::From { first, terms, .. } => (*first + terms.len()).saturating_sub(1),
         }
     }
 }

@@ -42,6 +42,10 @@ catalogue! {
             "each leader's election, with the `name` `BecomeLeader`",
             "la elección de cada líder, con el `name` `BecomeLeader`",
             "a eleição de cada líder, com o `name` `BecomeLeader`";
+        Lines:
+            "every line in one piece",
+            "cada línea de una pieza",
+            "cada linha inteira";
         Answers:
             "the terms in every `log`, or each `AppendEntriesReply` in `msg`",
             "los mandatos en cada `log`, o cada `AppendEntriesReply` en `msg`",
@@ -95,7 +99,7 @@ impl Gaps {
         match need {
             Need::Log => (leaves.ends, leaves.logs) = (false, false),
             Need::Terms | Need::EarlierEntries => leaves.logs = false,
-            Need::Voters | Need::AllVoters | Need::Sending => {
+            Need::Voters | Need::AllVoters | Need::Sending | Need::Lines => {
                 (leaves.votes, leaves.quorums) = (false, false)
             }
             Need::Grants | Need::Election => leaves.votes = false,
@@ -120,15 +124,20 @@ impl Gaps {
     /// The facts that are certain for the event at this position.
     pub(super) fn coverage_at(&self, position: usize) -> Coverage {
         let open = self.all.iter().filter(|gap| gap.from <= position);
-        open.fold(Coverage::ALL, |all, Gap { leaves, .. }| Coverage {
-            votes: all.votes && leaves.votes,
-            ends: all.ends && leaves.ends,
-            logs: all.logs && leaves.logs,
-            quorums: all.quorums && leaves.quorums,
-        })
+        open.fold(Coverage::ALL, |all, gap| both(all, gap.leaves))
     }
 
     pub(super) fn into_vec(self) -> Vec<Gap> {
         self.all
+    }
+}
+
+/// The facts that are certain by both.
+pub(super) const fn both(one: Coverage, other: Coverage) -> Coverage {
+    Coverage {
+        votes: one.votes && other.votes,
+        ends: one.ends && other.ends,
+        logs: one.logs && other.logs,
+        quorums: one.quorums && other.quorums,
     }
 }

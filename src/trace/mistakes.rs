@@ -1,96 +1,14 @@
 //! Finds the steps of a recorded run that break a rule of the paper's Figure 2. Such a step often
 //! comes long before the violation that it causes, and in most runs it causes none.
 
+use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
-use crate::catalogue::catalogue;
 use crate::raft::{LogIndex, NodeId, NodeSet, ObservedRole, Term};
 use crate::sim::{NodeEvent, NodeState, Observation, Observed, Recording};
 use crate::sorted::SortedMap;
 
-use super::SourceLine;
-
-catalogue! {
-    pub enum ClueText {
-        ForgotTerm(node: NodeId, old: Term, new: Term):
-            "{node} was in term {old} and restarts in term {new}. Persist currentTerm before you send anything, and read it at the start (Figure 2)",
-            "{node} estaba en el mandato {old} y se reinicia en el {new}. Guarda currentTerm antes de enviar nada, y léelo al arrancar (figura 2)",
-            "{node} estava no mandato {old} e reinicia no {new}. Grave currentTerm antes de enviar qualquer coisa, e leia-o ao iniciar (figura 2)";
-        ForgotVote(node: NodeId, candidate: NodeId, term: Term):
-            "{node} restarts without its vote for {candidate} in term {term}. Persist votedFor before you answer, and read it at the start (Figure 2)",
-            "{node} se reinicia sin su voto por {candidate} en el mandato {term}. Guarda votedFor antes de responder, y léelo al arrancar (figura 2)",
-            "{node} reinicia sem o seu voto em {candidate} no mandato {term}. Grave votedFor antes de responder, e leia-o ao iniciar (figura 2)";
-        ForgotEntries(node: NodeId, first: LogIndex):
-            "{node} restarts without its entries from index {first} on. Persist the log before you answer, and read it at the start (Figure 2)",
-            "{node} se reinicia sin sus entradas desde el índice {first}. Guarda el registro antes de responder, y léelo al arrancar (figura 2)",
-            "{node} reinicia sem as suas entradas a partir do índice {first}. Grave o registro antes de responder, e leia-o ao iniciar (figura 2)";
-        ClearedVote(node: NodeId, candidate: NodeId, term: Term):
-            "{node} clears its vote for {candidate} and stays in term {term}. Clear votedFor only when the term rises (§5.2)",
-            "{node} borra su voto por {candidate} y sigue en el mandato {term}. Borra votedFor solo cuando sube el mandato (§5.2)",
-            "{node} apaga o seu voto em {candidate} e continua no mandato {term}. Apague votedFor só quando o mandato sobe (§5.2)";
-        VotedForOlderLog(node: NodeId, candidate: NodeId):
-            "{node} votes for {candidate}, whose log is less up to date than its own. Compare the last terms, and then the last indices (§5.4.1)",
-            "{node} vota por {candidate}, cuyo registro está menos actualizado que el suyo. Compara los últimos mandatos, y luego los últimos índices (§5.4.1)",
-            "{node} vota em {candidate}, cujo registro está menos atualizado que o seu. Compare os últimos mandatos, e depois os últimos índices (§5.4.1)";
-        CommittedPriorTerm(node: NodeId, leads: Term, index: LogIndex, term: Term):
-            "{node} leads term {leads} and commits entry {index} of the earlier term {term}. Count copies only for entries of the current term (§5.4.2, Figure 8)",
-            "{node} lidera el mandato {leads} y confirma la entrada {index} del mandato anterior {term}. Cuenta copias solo de entradas del mandato actual (§5.4.2, figura 8)",
-            "{node} lidera o mandato {leads} e confirma a entrada {index} do mandato anterior {term}. Conte cópias só de entradas do mandato atual (§5.4.2, figura 8)";
-        CommittedWithoutMajority(node: NodeId, index: LogIndex):
-            "{node} commits entry {index} before a majority has printed it. Check how it counts matchIndex, and that followers print their log before they answer (§5.3)",
-            "{node} confirma la entrada {index} antes de que una mayoría la imprima. Revisa cómo cuenta matchIndex, y que los seguidores impriman su registro antes de responder (§5.3)",
-            "{node} confirma a entrada {index} antes que uma maioria a imprima. Verifique como conta matchIndex, e que os seguidores imprimam o registro antes de responder (§5.3)";
-        CommittedUnmatched(node: NodeId, index: LogIndex, leader: NodeId):
-            "{node} commits up to its entry {index}, which its leader {leader} does not have. Commit only up to the last entry that an accepted AppendEntries covers (Figure 2)",
-            "{node} confirma hasta su entrada {index}, que su líder {leader} no tiene. Confirma solo hasta la última entrada que cubre un AppendEntries aceptado (figura 2)",
-            "{node} confirma até a sua entrada {index}, que o seu líder {leader} não tem. Confirme só até a última entrada coberta por um AppendEntries aceito (figura 2)";
-        TruncatedWithoutConflict(node: NodeId, first: LogIndex, leader: NodeId):
-            "{node} removes its entries from index {first} on, although its leader {leader} has the same entry there. Truncate only at a conflict: a heartbeat or an old AppendEntries may arrive late (§5.3)",
-            "{node} elimina sus entradas desde el índice {first}, aunque su líder {leader} tiene ahí la misma entrada. Trunca solo en un conflicto: un latido o un AppendEntries antiguo puede llegar tarde (§5.3)",
-            "{node} remove as suas entradas a partir do índice {first}, embora o seu líder {leader} tenha ali a mesma entrada. Trunque só num conflito: um heartbeat ou um AppendEntries antigo pode chegar tarde (§5.3)";
-        LoweredCommit(node: NodeId):
-            "{node} lowers its commit index. Take leaderCommit only if the result is higher. If the server restarted here, print a line named `InitState` first",
-            "{node} baja su índice confirmado. Toma leaderCommit solo si el resultado es mayor. Si el servidor se reinició aquí, imprime antes una línea llamada `InitState`",
-            "{node} baixa o seu índice confirmado. Use leaderCommit só se o resultado for maior. Se o servidor reiniciou aqui, imprima antes uma linha chamada `InitState`";
-        Led(node: NodeId, term: Term):
-            "{node} becomes leader of term {term}",
-            "{node} pasa a ser líder del mandato {term}",
-            "{node} passa a ser líder do mandato {term}";
-        Voted(node: NodeId, candidate: NodeId, term: Term):
-            "{node} votes for {candidate} in term {term}",
-            "{node} vota por {candidate} en el mandato {term}",
-            "{node} vota em {candidate} no mandato {term}";
-        Committed(node: NodeId, index: LogIndex):
-            "{node} commits the entries up to index {index}",
-            "{node} confirma las entradas hasta el índice {index}",
-            "{node} confirma as entradas até o índice {index}";
-    }
-}
-
-impl ClueText {
-    /// `false` for the right steps that a later violation contradicts.
-    pub const fn is_mistake(&self) -> bool {
-        !matches!(self, Self::Led(..) | Self::Voted(..) | Self::Committed(..))
-    }
-
-    /// `true` for a loss that is harmless if the crash came before the write reached the disk.
-    pub(super) const fn is_loss(&self) -> bool {
-        matches!(
-            self,
-            Self::ForgotTerm(..) | Self::ForgotVote(..) | Self::ForgotEntries(..)
-        )
-    }
-}
-
-/// A step that may explain a violation.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Clue {
-    pub text: ClueText,
-    /// The number of the event, from 1.
-    pub event: u64,
-    pub line: SourceLine,
-    pub node: NodeId,
-}
+use super::clues::ClueText;
 
 /// The part of a run that a step affects.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -104,6 +22,10 @@ pub(super) struct MistakeFinder<'r> {
     nodes: SortedMap<NodeId, (&'r NodeState, Vec<Term>)>,
     /// The terms of the committed entries, as the first node to commit each had them.
     pub(super) committed: Vec<Term>,
+    /// The servers that have led each term.
+    pub(super) leaders: BTreeMap<Term, NodeSet>,
+    /// The servers that have voted in each term for each other server.
+    voters: BTreeMap<(Term, NodeId), NodeSet>,
     /// The clues in the last event.
     found: Vec<(ClueText, Affected)>,
 }
@@ -125,6 +47,8 @@ impl<'r> MistakeFinder<'r> {
         let mut finder = Self {
             nodes: SortedMap::new(),
             committed: Vec::new(),
+            leaders: BTreeMap::new(),
+            voters: BTreeMap::new(),
             found: Vec::new(),
         };
         for (id, state) in &recording.start {
@@ -177,6 +101,16 @@ impl<'r> MistakeFinder<'r> {
             log.extend(&change.terms);
         }
         self.nodes.insert(node, (new, log));
+        let term = new.hard_state.current_term;
+        if new.role == ObservedRole::Leader {
+            self.leaders.entry(term).or_default().insert(node);
+        }
+        if let Some(candidate) = new.hard_state.voted_for.filter(|&it| it != node) {
+            self.voters
+                .entry((term, candidate))
+                .or_default()
+                .insert(node);
+        }
     }
 
     fn commit(&mut self, node: NodeId, commit: LogIndex) {
@@ -189,14 +123,14 @@ impl<'r> MistakeFinder<'r> {
         self.found.push((text, Affected::Entries(entries)));
     }
 
-    /// The other node that leads this node's term now, with its log.
+    /// The other node that leads this node's term now, with its log, unless the term has had two.
     fn leader_of(&self, step: &NodeStep<'_>) -> Option<(NodeId, &[Term])> {
         let term = step.new.hard_state.current_term;
         let mut others = self.nodes.iter().filter(|(id, _)| *id != step.node);
         let (id, (_, log)) = others.find(|(_, (state, _))| {
             state.role == ObservedRole::Leader && state.hard_state.current_term == term
         })?;
-        Some((*id, log))
+        (self.leaders[&term].len() == 1).then_some((*id, log))
     }
 
     /// The indices of the entries that the step removes or replaces.
@@ -230,10 +164,25 @@ impl<'r> MistakeFinder<'r> {
         let leads = |state: &NodeState| state.role == ObservedRole::Leader;
         if leads(step.new) && (!leads(step.old) || term != old.current_term) {
             add(ClueText::Led(node, term));
+            let mut voters = self.voters.get(&(term, node)).copied().unwrap_or_default();
+            voters.insert(node);
+            // A trace without any vote for another server does not print votes.
+            let has_won = step.new.configuration.is_quorum(voters) || self.voters.is_empty();
+            if !has_won && leads(step.old) {
+                add(ClueText::KeptLeading(node, term));
+            } else if !has_won {
+                add(ClueText::LedWithoutMajority(node, term, voters.len()));
+            }
+        }
+        if term < old.current_term {
+            add(ClueText::LoweredTerm(node, old.current_term, term));
         }
         match (old.voted_for, new.voted_for) {
             _ if old == new => {}
-            (_, Some(candidate)) => {
+            (first, Some(candidate)) => {
+                if let Some(first) = first.filter(|_| term == old.current_term) {
+                    add(ClueText::ChangedVote(node, first, candidate, term));
+                }
                 add(ClueText::Voted(node, candidate, term));
                 // Some programs note their leader as their vote. Only a candidate asks for one.
                 let (state, log) = &self.nodes[&candidate];
@@ -252,6 +201,15 @@ impl<'r> MistakeFinder<'r> {
     }
 
     fn look_at_removal(&mut self, step: &NodeStep<'_>) {
+        if let Some(removed) = self
+            .removed(step)
+            .filter(|_| step.new.role == ObservedRole::Leader)
+        {
+            return self.found_in(
+                ClueText::LeaderRemoved(step.node, *removed.start()),
+                removed,
+            );
+        }
         let Some((removed, (leader, of_leader))) = self.removed(step).zip(self.leader_of(step))
         else {
             return;
@@ -269,6 +227,12 @@ impl<'r> MistakeFinder<'r> {
         let (node, old, index) = (step.node, step.old.commit, step.new.commit);
         if index < old {
             self.found_in(ClueText::LoweredCommit(node), index.next()..=old);
+        }
+        if index > old && index.0 > self.log(node).len() as u64 && event.certain.ends {
+            self.found_in(
+                ClueText::CommittedBeyondLog(node, index),
+                old.next()..=index,
+            );
         }
         let Some(term) =
             term_at(self.log(node), index).filter(|_| index > old && event.certain.logs)

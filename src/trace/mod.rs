@@ -1,21 +1,28 @@
 //! Reads the log of a real Raft cluster, a *trace* of JSON lines, and turns it into a run that the
 //! safety checks and the page can replay. `docs/own-raft.md` describes the format.
 //!
-//! [`read`] finds the events in the text (`reader`, `fields`), splits them into runs (`split`), and
-//! derives what the lines leave out (`resolve`). A check that would have to guess is skipped
-//! (`gaps`). [`Verdict`] traces violations back to their lines and causes. [`Recorder`] goes the
-//! other way: it writes the trace of a simulated run.
+//! [`read`] finds the events in the text (`scanner`, `fields`) and the tests around them (`tester`).
+//! It splits the events into runs (`split`), completes half-made updates (`repair`), and derives what
+//! the lines leave out (`resolve`). A check that would have to guess is skipped (`gaps`, `losses`).
+//! [`Verdict`] traces violations back to their causes (`mistakes`), and explains a failed test
+//! (`stalls`). [`Recorder`] goes the other way: it writes the trace of a simulated run.
 
+mod clues;
 mod commands;
+mod copies;
 mod encoding;
 mod entries;
 mod event;
 mod fields;
 mod gaps;
 mod lives;
+mod losses;
 mod messages;
 mod mistakes;
 mod names;
+mod numbering;
+mod output;
+mod parallel;
 mod prelude;
 mod problems;
 mod reader;
@@ -23,25 +30,35 @@ mod record;
 mod repair;
 mod resolve;
 mod run;
+mod scanner;
+mod spans;
 mod split;
+mod stalls;
 mod stamp;
+mod strays;
+mod tester;
 mod verdict;
 
 use std::sync::Arc;
 
 use crate::catalogue::{Lang, say};
-use crate::raft::{NodeId, NodeSet, Time};
+use crate::raft::{LogIndex, NodeId, NodeSet, Time};
 use crate::scenario::Error;
 use crate::sim::Recording;
 use crate::sorted::sort_by_key;
 
+pub use clues::{Clue, ClueText};
+pub use copies::{Difference, EntryCopy};
 pub use encoding::{decode, undecoded};
 pub use gaps::{Gap, Need};
-pub use mistakes::{Clue, ClueText};
+pub use losses::LostLines;
+pub use output::lines;
 pub use problems::{RemarkText, TraceRemark};
 pub use reader::{read, read_with_pauses};
 pub use record::Recorder;
 pub use split::Split;
+pub use stalls::{Stall, UsualCauses};
+pub use tester::TestFailure;
 pub use verdict::{Breach, Verdict, WantedData};
 
 pub const MAX_TRACE_BYTES: usize = 256 << 20;
@@ -52,11 +69,13 @@ pub const MAX_TRACE_LINES: usize = 1_000_000;
 pub const MAX_TRACE_ENTRIES: u64 = 1_000_000;
 /// The limit for the entries that all logs have from before a run.
 const MAX_EARLIER_ENTRIES: u64 = 4 * MAX_TRACE_ENTRIES;
+/// The limit for the entries that the lines of a run add or replace.
+const MAX_GIVEN_ENTRIES: u64 = 4 * MAX_TRACE_ENTRIES;
 /// The largest term or index: numbers in JSON are exact up to here.
 const MAX_NUMBER: u64 = 1 << 53;
 
 /// A line of one of the texts that were read together.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Debug)]
 pub struct SourceLine {
     /// The position of the text, from 0.
     pub file: u32,
@@ -97,6 +116,12 @@ pub struct Trace {
     lines: Arc<[SourceLine]>,
     gaps: Vec<Gap>,
     origin: split::Origin,
+    /// The lines that are no violation by themselves, and may still show a mistake.
+    doubts: Arc<[Clue]>,
+    lost: Option<LostLines>,
+    /// For each event and for the end: the nodes that have not printed since a line was lost.
+    unheard: Arc<[NodeSet]>,
+    counts_from_zero: bool,
 }
 
 impl PartialEq for Trace {
@@ -152,10 +177,30 @@ impl Trace {
             };
             Some(write(id, name) + &piece[word.len()..])
         };
+        // Backticks quote the program's own text.
+        let mut is_quoted = false;
         let pieces = sentence.split_inclusive(|c: char| !c.is_alphanumeric());
-        pieces
-            .map(|piece| rename(piece).unwrap_or_else(|| piece.to_owned()))
-            .collect()
+        let write = |piece: &str| {
+            let renamed = rename(piece).filter(|_| !is_quoted);
+            is_quoted ^= piece.ends_with('`');
+            renamed.unwrap_or_else(|| piece.to_owned())
+        };
+        pieces.map(write).collect()
+    }
+
+    /// `true` if the program's first entry has the index 0. The recording still counts from 1.
+    pub const fn counts_from_zero(&self) -> bool {
+        self.counts_from_zero
+    }
+
+    /// Builds a sentence with the program's own indices. `say` gets a function that converts one.
+    fn with_own_indices(
+        &self,
+        say: impl FnOnce(&dyn Fn(LogIndex) -> LogIndex) -> String,
+    ) -> String {
+        let shift = u64::from(self.counts_from_zero);
+        let sentence = say(&|index| LogIndex(index.0.wrapping_sub(shift)));
+        sentence.replace(&u64::MAX.to_string(), "-1")
     }
 
     /// The time of the last event, counted from the first.
@@ -164,7 +209,7 @@ impl Trace {
         last.map_or(Time::ZERO, |last| last.at)
     }
 
-    /// The name of the Go test that printed this run.
+    /// The name of the test that printed this run.
     pub fn test(&self) -> Option<&str> {
         self.origin.test.as_deref()
     }

@@ -38,6 +38,30 @@ catalogue! {
             "the last line is incomplete and was ignored",
             "la última línea está incompleta y se ignoró",
             "a última linha está incompleta e foi ignorada";
+        Roles(pairs: String):
+            "the roles are numbers. The starts and elections show that {pairs}",
+            "los roles son números. Los arranques y las elecciones muestran que {pairs}",
+            "os papéis são números. Os inícios e as eleições mostram que {pairs}";
+        FromZero:
+            "the commit index is -1, so this program counts its entries from 0. The findings use its numbers; the tables and events count from 1",
+            "el índice confirmado es -1, así que este programa cuenta sus entradas desde 0. Los hallazgos usan sus números; las tablas y los eventos cuentan desde 1",
+            "o índice confirmado é -1, então este programa conta as suas entradas a partir de 0. Os achados usam os seus números; as tabelas e os eventos contam a partir de 1";
+        Addresses:
+            "a command has an address, which differs from server to server and is not compared. Print the command's content, so that it prints alike on every server",
+            "un comando tiene una dirección, que cambia de un servidor a otro y no se compara. Imprime el contenido del comando, para que se imprima igual en todos los servidores",
+            "um comando tem um endereço, que muda de um servidor para outro e não é comparado. Imprima o conteúdo do comando, para que seja impresso igual em todos os servidores";
+        Late:
+            "this line was ignored, and any like it: it comes from a server of an earlier test that is still running",
+            "se ignoró esta línea, y las similares: viene de un servidor de una prueba anterior que sigue en marcha",
+            "esta linha foi ignorada, e as semelhantes: vem de um servidor de um teste anterior que continua rodando";
+        Parallel(option: &'static str):
+            "these tests ran at the same time, and the lines of their clusters are mixed, so they get no verdict. Run one test at a time: `{option}`",
+            "estas pruebas corrieron a la vez, y las líneas de sus clústeres están mezcladas, así que no tienen veredicto. Ejecuta una prueba cada vez: `{option}`",
+            "estes testes rodaram ao mesmo tempo, e as linhas dos seus clusters estão misturadas, então não têm veredito. Execute um teste de cada vez: `{option}`";
+        OtherFailure(quote: String, count: usize):
+            "a test failed that belongs to no run of this log (such tests: {count}): `{quote}`",
+            "falló una prueba que no pertenece a ninguna ejecución de este archivo (pruebas así: {count}): `{quote}`",
+            "falhou um teste que não pertence a nenhuma execução deste arquivo (testes assim: {count}): `{quote}`";
         Restart:
             "the commit index falls back to the start of the log, which counts as a restart. To be sure, print a line named `InitState` whenever a server starts",
             "el índice confirmado vuelve al principio del registro, lo que cuenta como un reinicio. Para estar seguro, imprime una línea llamada `InitState` cada vez que arranque un servidor",

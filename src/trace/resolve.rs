@@ -6,16 +6,19 @@ use std::sync::Arc;
 use crate::raft::{Configuration, HardState, LogIndex, NodeId, NodeSet, ObservedRole, Term, Time};
 use crate::scenario::MAX_DURATION;
 use crate::sim::{Coverage, LogChange, NodeEvent, NodeState, Observation, Observed, Recording};
-use crate::sorted::sort_by_key;
+use crate::sorted::{SortedMap, sort_by_key};
 
-use super::commands::{CommandTable, NodeCommands};
+use super::clues::{Clue, ClueText};
+use super::commands::ClusterCommands;
 use super::entries::{AssumedTerms, ClusterLogs, NodeLog};
 use super::event::{EventName, MessageType, PrintedLog, PrintedMessage, TraceEvent};
-use super::gaps::Need;
+use super::gaps::{self, Need};
 use super::lives::{self, Life};
+use super::losses::{self, LostLines};
 use super::messages::{MessageMatcher, Sender};
 use super::names::NodeNames;
 use super::prelude::{self, NodeIds};
+use super::repair::Doubt;
 use super::split::Origin;
 use super::{FileError, SourceLine, Trace, error};
 
@@ -28,7 +31,6 @@ struct NodeTrack {
     applied: u64,
     configuration: Configuration,
     entries: NodeLog,
-    commands: NodeCommands,
     /// `true` after the node's first line.
     seen: bool,
     /// Positions of the node's events since it started.
@@ -43,7 +45,7 @@ pub(super) struct Resolver {
     tracks: Vec<NodeTrack>,
     logs: ClusterLogs,
     messages: MessageMatcher,
-    commands: CommandTable,
+    commands: ClusterCommands,
     start: Vec<(NodeId, NodeState)>,
     /// Number of first lines that went into `start`. Every later line becomes one event.
     prelude: usize,
@@ -51,6 +53,8 @@ pub(super) struct Resolver {
     epoch: u64,
     events: Vec<Observation>,
     lives: Vec<Life>,
+    /// The doubts about single lines, each with the position of its event.
+    doubts: Vec<(usize, NodeId, ClueText)>,
     /// `true` if any line has an applied index.
     tells_applied: bool,
     /// `true` if a message grants a vote.
@@ -82,12 +86,13 @@ impl Resolver {
             nodes,
             logs: ClusterLogs::new(AssumedTerms::new(events)),
             messages: MessageMatcher::new(),
-            commands: CommandTable::new(),
+            commands: ClusterCommands::default(),
             start: Vec::new(),
             prelude: prelude::length(events),
             epoch,
             events: Vec::with_capacity(events.len()),
             lives: Vec::new(),
+            doubts: Vec::new(),
             tells_applied: events.iter().any(|event| event.applied.is_some()),
             grants: false,
             answers: false,
@@ -143,7 +148,7 @@ impl Resolver {
                 commands: Vec::new(),
             };
             let printed = event.as_ref().and_then(|event| event.log.as_ref());
-            let log = (track.commands).follow(&mut self.commands, terms, printed, Some(whole));
+            let log = self.commands.follow(id, terms, printed, Some(whole));
             self.start.push((id, track.state(log)));
         }
         Ok(())
@@ -170,7 +175,7 @@ impl Resolver {
         let seen = self.seen(at, id, event, begins_again)?;
         let track = &mut self.tracks[id.index()];
         let (terms, printed) = (track.entries.terms(), event.log.as_ref());
-        let log = (track.commands).follow(&mut self.commands, terms, printed, log);
+        let log = self.commands.follow(id, terms, printed, log);
         let state = track.state(log);
         track.seen = true;
         track.life.push(place);
@@ -182,7 +187,24 @@ impl Resolver {
         // Later lines may still cast doubt on this one.
         let certain = Coverage::ALL;
         self.events.push(Observation { at, what, certain });
+        let doubt = event.doubt.and_then(|doubt| self.say(id, doubt));
+        let doubts = doubt.into_iter().chain(self.commands.doubt.take());
+        self.doubts.extend(doubts.map(|text| (place, id, text)));
         Ok(())
+    }
+
+    fn say(&self, id: NodeId, doubt: Doubt) -> Option<ClueText> {
+        let track = &self.tracks[id.index()];
+        let term = track.hard_state.current_term;
+        Some(match doubt {
+            Doubt::KeptLeading => ClueText::KeptLeading(id, term),
+            Doubt::NotedLeader(leader) => ClueText::NotedLeader(id, self.nodes.id(leader)?, term),
+            Doubt::EarlyCommit(index) => ClueText::CommittedEarly(id, LogIndex(index)),
+            Doubt::Rewritten(first) => ClueText::Rewrote(id, LogIndex(first)),
+            Doubt::BelowSnapshot(last) => {
+                ClueText::CommitBelowSnapshot(id, LogIndex(last), LogIndex(track.commit))
+            }
+        })
     }
 
     /// Ends the node's life at a crash, and notes the content of its disk as soon as a line shows
@@ -414,6 +436,43 @@ impl Resolver {
         }
     }
 
+    /// Notes the gaps that lost lines leave. `unheard` is from [`losses::unheard`].
+    fn doubt_after_losses(&mut self, lines: &[TraceEvent], unheard: &[NodeSet]) {
+        let Some(lost) = LostLines::among(lines) else {
+            return;
+        };
+        let gaps = &mut self.logs.gaps;
+        gaps.line = Some(lost.line);
+        // The doubt ends when all nodes have printed again, so it is no gap from an event on.
+        gaps.add_from(usize::MAX, Need::Lines);
+        let mut terms = SortedMap::new();
+        let after_prelude = lines.iter().zip(unheard).skip(self.prelude);
+        for (position, ((line, unheard), event)) in after_prelude.zip(&mut self.events).enumerate()
+        {
+            let Observed::Node { node, state, .. } = &event.what else {
+                continue;
+            };
+            let term = state.hard_state.current_term;
+            let is_new_term = terms.insert(*node, term) != Some(term);
+            if !unheard.difference((*node).into()).is_empty()
+                || line.message.is_some() && !unheard.is_empty()
+            {
+                (event.certain.votes, event.certain.quorums) = (false, false);
+            }
+            if !unheard.contains(*node) {
+                continue;
+            }
+            // The lost line may have changed entries that this one does not repeat.
+            let unprinted = line.first_printed().map_or(u64::MAX, |first| first - 1);
+            if unprinted > state.commit.0
+                && (!line.has_terms() || line.term_at(unprinted).is_none())
+            {
+                gaps.add_from(position, Need::Terms);
+            }
+            event.certain.logs &= !(is_new_term && line.leads());
+        }
+    }
+
     /// Sets the arrival of each sent message, and returns an event for each lost one.
     fn losses(&mut self) -> Vec<(Observation, usize)> {
         let arrivals = self.messages.arrivals();
@@ -446,25 +505,38 @@ impl Resolver {
         lines: &[TraceEvent],
         names: &NodeNames,
         origin: Origin,
+        counts_from_zero: bool,
     ) -> Trace {
         lives::settle(&self.lives, &mut self.events, &self.messages);
         let printing = self.nodes.of_lines(lines, |_| true);
         self.find_gaps(lines, printing);
-        let lines = &lines[self.prelude..];
+        let lost = LostLines::among(lines);
+        let unheard = losses::unheard(lines, &self.nodes, printing);
+        self.doubt_after_losses(lines, &unheard);
+        let (lines, unheard) = (&lines[self.prelude..], &unheard[self.prelude..]);
         for (position, (event, line)) in self.events.iter_mut().zip(lines).enumerate() {
-            event.certain = self.logs.gaps.coverage_at(position);
+            event.certain = gaps::both(event.certain, self.logs.gaps.coverage_at(position));
             // The order of a node's indices needs no other line.
             event.certain.ends |= line.log.is_some();
         }
         let losses = self.losses();
         let mut events: Vec<_> = self.events.into_iter().zip(0..).chain(losses).collect();
         sort_by_key(&mut events, |(event, _)| event.at);
+        let mut numbers = vec![0; lines.len()];
+        for (place, (_, at)) in events.iter().enumerate().rev() {
+            numbers[*at] = place as u64 + 1;
+        }
+        let clue =
+            |(at, node, text): (usize, _, _)| Clue::new(text, numbers[at], lines[at].line, node);
+        let doubts = self.doubts.into_iter().map(clue).collect();
+        let positions = events.iter().map(|&(_, at)| at).chain([lines.len()]);
+        let unheard = positions.map(|at| unheard[at]).collect();
         let lines = events.iter().map(|&(_, at)| lines[at].line).collect();
         let recording = Recording {
             start: self.start,
             events: events.into_iter().map(|(event, _)| event).collect(),
             sight: self.logs.gaps.coverage_at(usize::MAX),
-            commands: self.commands,
+            commands: self.commands.into_table(),
         };
         let named = |(id, number)| (id, names.name(number));
         Trace {
@@ -474,6 +546,10 @@ impl Resolver {
             lines,
             gaps: self.logs.gaps.into_vec(),
             origin,
+            doubts,
+            lost,
+            unheard,
+            counts_from_zero,
         }
     }
 }

@@ -1,122 +1,196 @@
-//! Splits the events of a file into runs. `go test` prints one test after another, and each test
-//! has a new cluster.
+//! Splits the events of a file into runs. A runner prints one test after another, and most tests
+//! have a new cluster.
 
 use std::collections::{HashMap, HashSet};
 
+use crate::raft::Span;
 use crate::sorted::sort_by_key;
 
-use super::SourceLine;
 use super::event::{EventName, TraceEvent};
+use super::problems::{Problems, RemarkText};
+use super::strays::StrayFilter;
+use super::tester::{Section, Test, TestFailure, Tester};
+use super::{FileError, SourceLine, parallel};
 
 /// The places where a new run begins.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Split {
     Never,
-    /// At lines such as `=== RUN` and `--- PASS`.
+    /// Where the test runner begins a test that has a cluster of its own.
     AtTests,
     /// Also where all servers start anew in term 0.
     AtTestsAndNewStarts,
 }
 
-/// The place of a run in its file.
-#[derive(Clone, Debug)]
+/// The place of a run in its file, and the end of its test.
+#[derive(Clone, Default, Debug)]
 pub(super) struct Origin {
     pub(super) line: SourceLine,
     pub(super) test: Option<String>,
     pub(super) starts_anew: bool,
+    pub(super) failure: Option<TestFailure>,
+    /// The time from the start of the run to the failure, if the runner gives it.
+    pub(super) fails_after: Option<Span>,
+    /// `true` if the test ended at once, and did not wait for the cluster.
+    pub(super) has_crashed: bool,
 }
 
-/// The lines with which `go test` begins and ends a test divide a file into sections.
+/// Sections in a row that share a cluster.
 #[derive(Default)]
-pub(super) struct TestNames {
-    /// The test of each section of each file.
-    files: Vec<Vec<Option<String>>>,
-}
-
-impl TestNames {
-    pub(super) fn begin_file(&mut self) {
-        self.files.push(vec![None]);
-    }
-
-    pub(super) fn look_at(&mut self, line: &str) {
-        // The marks may follow a time, as in the log of a CI job.
-        let head = line.split('{').next().unwrap_or_default();
-        let name_after = |mark| {
-            let name = head.split_once(mark)?.1.split_whitespace().next();
-            Some(name.map(str::to_owned))
-        };
-        let Some(sections) = self.files.last_mut() else {
-            return;
-        };
-        if let Some(name) = name_after("=== RUN") {
-            sections.push(name);
-        } else if let Some(name) = ["--- PASS:", "--- FAIL:", "--- SKIP:"]
-            .into_iter()
-            .find_map(name_after)
-        {
-            if let Some(ended @ None) = sections.last_mut() {
-                *ended = name;
-            }
-            sections.push(None);
-        }
-    }
-
-    pub(super) fn section(&self) -> u32 {
-        self.files
-            .last()
-            .map_or(0, |sections| sections.len() as u32 - 1)
-    }
-
-    /// The sections, unless the files of a cluster disagree on their number.
-    fn shared(&self) -> Option<&[Option<String>]> {
-        let first = self.files.first()?;
-        let agree = self.files.iter().all(|file| file.len() == first.len());
-        agree.then_some(first)
-    }
+struct Group<'t> {
+    events: Vec<TraceEvent>,
+    /// The tests with events of their own.
+    tests: Vec<&'t Test>,
+    silent_tests: Vec<&'t Test>,
+    /// The last term of each node.
+    terms: HashMap<u64, u64>,
 }
 
 /// Returns the events of each run in order of time. Lines with the same time keep their order.
+///
+/// # Errors
+/// If all events are of tests that ran at the same time.
 pub(super) fn runs(
     mut events: Vec<TraceEvent>,
-    tests: &TestNames,
+    testers: &[Tester],
     split: Split,
-) -> Vec<(Origin, Vec<TraceEvent>)> {
-    let tests = tests.shared().filter(|_| split != Split::Never);
-    let section = |event: &TraceEvent| tests.map_or(0, |_| event.section);
+    problems: &mut Problems,
+) -> Result<Vec<(Origin, Vec<TraceEvent>)>, FileError> {
+    let sections = &testers[0].sections;
+    let files_agree = testers.iter().all(|it| it.sections.len() == sections.len());
     // A clock that begins at 0 for each run would shuffle the runs.
-    let is_by_time = !has_clock_reset(&events) || events.iter().any(|event| event.line.file > 0);
-    let time = |event: &TraceEvent| if is_by_time { event.micros } else { 0 };
-    sort_by_key(&mut events, |event| (section(event), time(event)));
-    let mut origins = Vec::new();
-    for events in events.chunk_by(|one, next| section(one) == section(next)) {
-        let mut bounds = vec![0];
-        if split == Split::AtTestsAndNewStarts {
-            bounds.extend(new_starts(events));
-        }
-        bounds.push(events.len());
-        for run in bounds.windows(2) {
-            let first = &events[run[0]];
-            let origin = Origin {
-                line: first.line,
-                test: tests.and_then(|tests| tests[first.section as usize].clone()),
-                starts_anew: run[0] > 0,
-            };
-            origins.push((origin, run[1] - run[0]));
-        }
-    }
-    let mut runs = Vec::new();
-    for (origin, count) in origins.into_iter().rev() {
-        let mut run = match events.len() - count {
-            0 => std::mem::take(&mut events),
-            rest => events.split_off(rest),
+    let is_by_time = !has_clock_reset(&events) || testers.len() > 1;
+    let groups = if files_agree && split != Split::Never {
+        sort_by_key(&mut events, |event| event.section);
+        parallel::remove_mixed(&mut events, sections, problems)?;
+        groups(events, testers)
+    } else {
+        let tests = testers.iter().flat_map(|tester| &tester.tests);
+        let whole = Group {
+            events,
+            silent_tests: tests.filter(|test| test.failure().is_some()).collect(),
+            ..Group::default()
         };
-        if !is_by_time {
-            sort_by_key(&mut run, |event| event.micros);
+        vec![whole]
+    };
+    let (mut runs, mut strays) = (Vec::new(), StrayFilter::default());
+    for mut group in groups {
+        if is_by_time {
+            sort_by_key(&mut group.events, |event| event.micros);
         }
-        runs.push((origin, run));
+        if let Some(line) = strays.filter(&mut group.events) {
+            problems.remark(line, RemarkText::Late);
+        }
+        runs.extend(group.into_runs(split));
     }
-    runs.reverse();
-    runs
+    for (_, run) in runs.iter_mut().filter(|_| !is_by_time) {
+        sort_by_key(run, |event| event.micros);
+    }
+    let placed = runs
+        .iter()
+        .filter_map(|(origin, _)| origin.failure.as_ref());
+    let placed: HashSet<SourceLine> = placed.map(|failure| failure.line).collect();
+    let failures = testers
+        .iter()
+        .flat_map(|it| &it.tests)
+        .filter_map(Test::failure);
+    let mut others = failures.filter(|failure| !placed.contains(&failure.line));
+    if let Some(first) = others.next() {
+        let text = RemarkText::OtherFailure(first.text.replace('`', "'"), 1 + others.count());
+        problems.remark(first.line, text);
+    }
+    Ok(runs)
+}
+
+/// `events` are sorted by section.
+fn groups(events: Vec<TraceEvent>, testers: &[Tester]) -> Vec<Group<'_>> {
+    let marks_starts = events.iter().any(|event| event.name.is_power());
+    let mut events = events.into_iter();
+    let (mut groups, mut group) = (Vec::new(), Group::default());
+    for (number, Section { is_apart, .. }) in testers[0].sections.iter().enumerate() {
+        let rest = events.as_slice();
+        let own = &rest[..rest.partition_point(|event| event.section as usize <= number)];
+        if *is_apart || group.is_left_by(own, marks_starts) {
+            groups.push(std::mem::take(&mut group));
+        }
+        let tests = testers.iter().map(|it| &it.tests[it.sections[number].test]);
+        if own.is_empty() {
+            group
+                .silent_tests
+                .extend(tests.filter(|test| !test.stands_alone));
+        } else {
+            group.tests.extend(tests);
+        }
+        let terms = own
+            .iter()
+            .filter_map(|event| Some((event.node, event.term?)));
+        group.terms.extend(terms);
+        let count = own.len();
+        group.events.extend(events.by_ref().take(count));
+    }
+    groups.push(group);
+    groups.retain(|group| !group.events.is_empty());
+    groups
+}
+
+impl Group<'_> {
+    /// `true` if at least half of the servers in the next section are not those of this cluster.
+    fn is_left_by(&self, section: &[TraceEvent], marks_starts: bool) -> bool {
+        let mut are_new: HashMap<u64, bool> = HashMap::new();
+        for event in section {
+            let (known, term) = (self.terms.get(&event.node).copied(), event.term);
+            let is_new = are_new.entry(event.node).or_insert_with(|| {
+                let is_early = !marks_starts && term <= Some(1);
+                known.is_none() || term.is_some() && term < known || is_early
+            });
+            // A server that restarts has the term that it had.
+            let starts = event.name == EventName::InitState;
+            *is_new |= starts && (term == Some(0) || term < known);
+        }
+        let new = are_new.values().filter(|is_new| **is_new).count();
+        !self.events.is_empty() && new > 0 && 2 * new >= are_new.len()
+    }
+
+    fn into_runs(mut self, split: Split) -> Vec<(Origin, Vec<TraceEvent>)> {
+        let mut starts = vec![0];
+        if split == Split::AtTestsAndNewStarts {
+            starts.extend(new_starts(&self.events));
+        }
+        let is_single = starts.len() == 1;
+        let tests = self.tests.iter().chain(&self.silent_tests);
+        let tests = tests.filter(|test| is_single || !test.is_guessed);
+        let named = tests.clone().find(|test| test.name.is_some());
+        let failed = tests.clone().find(|test| test.failure().is_some());
+        let mut runs = Vec::new();
+        for start in starts.into_iter().rev() {
+            let events = match start {
+                0 => std::mem::take(&mut self.events),
+                _ => self.events.split_off(start),
+            };
+            // The end of a test, and a name that only its end gives, belong to its last run.
+            let is_last = runs.is_empty();
+            let named = named.filter(|test| is_last || test.is_announced);
+            let failed = failed.filter(|_| is_last);
+            let begins_run = |test: &&&Test| {
+                let is_first = self
+                    .tests
+                    .first()
+                    .is_some_and(|it| std::ptr::eq(*it, **test));
+                is_first && (is_single || !test.is_announced)
+            };
+            let origin = Origin {
+                line: events[0].line,
+                test: named.and_then(|test| test.name.clone()),
+                starts_anew: start > 0,
+                failure: failed.and_then(|test| test.failure().cloned()),
+                fails_after: failed.filter(begins_run).and_then(|test| test.duration),
+                has_crashed: failed.is_some_and(|test| test.has_crashed()),
+            };
+            runs.push((origin, events));
+        }
+        runs.reverse();
+        runs
+    }
 }
 
 /// `true` if a node's time falls at a line in term 0.
@@ -133,8 +207,7 @@ fn has_clock_reset(events: &[TraceEvent]) -> bool {
 fn new_starts(events: &[TraceEvent]) -> Vec<usize> {
     let marks_starts = events.iter().any(|event| event.name.is_power());
     let is_blank = |event: &TraceEvent| {
-        let is_empty = event.log.as_ref().is_none_or(|log| log.last() == 0);
-        (event.name == EventName::InitState || !marks_starts) && event.term == Some(0) && is_empty
+        (event.name == EventName::InitState || !marks_starts) && event.is_blank()
     };
     // For each position: the number of servers that print again, or 0 if one of them is not blank.
     let mut blank_ahead = vec![0; events.len()];
@@ -154,7 +227,10 @@ fn new_starts(events: &[TraceEvent]) -> Vec<usize> {
     // Of the current run: its servers, and the last position of those that have left term 0.
     let (mut servers, mut last) = (HashSet::new(), 0);
     for (position, event) in events.iter().enumerate() {
-        if position > 0 && position <= last && blank_ahead[position] >= servers.len().min(2) {
+        // A server that starts late belongs to the cluster that is running.
+        let is_late = !servers.contains(&event.node);
+        let is_start = position <= last && blank_ahead[position] >= servers.len().min(2);
+        if position > 0 && is_start && !is_late {
             starts.push(position);
             (servers, last) = (HashSet::new(), 0);
         }

@@ -3,7 +3,11 @@
 use serde_json::Value;
 
 use crate::sim::RecordedCommand;
+use crate::trace::MAX_NUMBER;
+use crate::trace::commands::without_addresses;
 use crate::trace::event::PrintedLog;
+use crate::trace::problems::RemarkText;
+use crate::trace::spans::TermSpans;
 
 use super::{FieldReader, JsonField, NUMBER, fields, list, number};
 
@@ -13,9 +17,28 @@ const ENTRIES: &str = "a list of terms, or of entries such as {\"term\": 1, \"co
 pub(super) struct EntryList {
     /// The index of the first entry, if the line gives it.
     first: Option<u64>,
-    pub(super) terms: Vec<u64>,
-    /// Empty, or one for each term.
+    pub(super) terms: TermSpans,
+    /// The commands of the last entries.
     commands: Vec<Option<RecordedCommand>>,
+}
+
+impl EntryList {
+    /// Drops the placeholder of term 0 that many programs keep at index 0.
+    fn numbered(mut self, before: Option<u64>) -> PrintedLog {
+        if self.first.unwrap_or(0) == 0 && self.terms.at(0) == Some(0) {
+            self.terms.remove_first();
+            if self.commands.len() as u64 > self.terms.len() {
+                self.commands.remove(0);
+            }
+            self.first = None;
+        }
+        PrintedLog::From {
+            first: self.first.unwrap_or(1),
+            before,
+            terms: self.terms,
+            commands: self.commands,
+        }
+    }
 }
 
 impl FieldReader {
@@ -24,7 +47,7 @@ impl FieldReader {
             Value::Object(object) => object,
             Value::Array(_) => {
                 let entries = self.entries(log)?;
-                return self.numbered(entries, None);
+                return Some(entries.numbered(None));
             }
             _ => {
                 let right = "a whole number (the last index), or a list of terms or entries";
@@ -32,48 +55,53 @@ impl FieldReader {
             }
         };
         let (mut first, mut before, mut entries, mut commands) = (None, None, None, None);
+        let mut has_spans = false;
         for (key, field) in fields("log", object) {
             match &*key {
                 "from" => first = self.read(field, "an index, from 1", number),
                 "before" => before = self.read(field, NUMBER, number),
                 "terms" | "entries" => entries = Some(self.entries(field)?),
+                "spans" => (entries, has_spans) = (Some(self.spans(field)?), true),
                 "commands" => commands = Some(field).filter(|field| !field.value.is_null()),
                 _ => self.unknown(field),
             }
         }
         let Some(mut entries) = entries else {
-            self.error("`log` needs `terms`, a list of whole numbers");
+            self.error("`log` needs `terms`, a list of whole numbers, or `spans`");
             return None;
         };
         if let Some(field) = commands {
             let texts = list(field.value, |value| Some(self.command(value)));
-            match texts.filter(|texts| texts.len() == entries.terms.len()) {
+            let all = entries.terms.len();
+            let fits = |count| count == all || has_spans && count < all;
+            match texts.filter(|texts| fits(texts.len() as u64)) {
                 Some(texts) => entries.commands = texts,
+                None if has_spans => {
+                    self.wrong(field, "a list with at most one command for each entry")
+                }
                 None => self.wrong(field, "a list with one command for each term"),
             }
         }
         entries.first = first.or(entries.first);
-        self.numbered(entries, before)
+        Some(entries.numbered(before))
     }
 
-    /// Drops the placeholder of term 0 that many programs keep at index 0.
-    fn numbered(&mut self, mut entries: EntryList, before: Option<u64>) -> Option<PrintedLog> {
-        if entries.first.unwrap_or(0) == 0 && entries.terms.first() == Some(&0) {
-            entries.terms.remove(0);
-            entries.commands.drain(..entries.commands.len().min(1));
-            entries.first = None;
-        }
-        if entries.first == Some(0) {
-            self.error(
-                "the entries of `log` count from 1; index 0 can only hold a placeholder of term 0",
-            );
-            return None;
-        }
-        Some(PrintedLog::From {
-            first: entries.first.unwrap_or(1),
-            before,
-            terms: entries.terms,
-            commands: entries.commands,
+    fn spans(&mut self, field: JsonField<'_>) -> Option<EntryList> {
+        let read = |value: &Value| {
+            let mut terms = TermSpans::default();
+            for span in value.as_array()? {
+                let [term, count] = span.as_array()?.as_slice() else {
+                    return None;
+                };
+                terms.push(number(term)?, number(count)?);
+            }
+            (terms.len() <= MAX_NUMBER).then_some(terms)
+        };
+        let terms = self.read(field, "a list of pairs, `[term, count]`", read);
+        Some(EntryList {
+            // Go prints an empty list as `null`.
+            terms: terms.or_else(|| field.value.is_null().then(TermSpans::default))?,
+            ..EntryList::default()
         })
     }
 
@@ -91,7 +119,7 @@ impl FieldReader {
             self.wrong(field, ENTRIES);
         }
         if !entries.commands.is_empty() {
-            entries.commands.resize(entries.terms.len(), None);
+            entries.commands.resize(entries.terms.len() as usize, None);
         }
         is_right.then_some(entries)
     }
@@ -117,10 +145,10 @@ impl FieldReader {
             _ => {}
         }
         if let Some(command) = command {
-            entries.commands.resize(entries.terms.len(), None);
+            entries.commands.resize(entries.terms.len() as usize, None);
             entries.commands.push(self.command(command));
         }
-        entries.terms.push(number(term)?);
+        entries.terms.push(number(term)?, 1);
         Some(())
     }
 
@@ -133,8 +161,11 @@ impl FieldReader {
         if let Some(known) = self.commands.get(text) {
             return Some(known.clone());
         }
-        let command = RecordedCommand::new(text.clone());
-        self.commands.insert(command.clone());
+        let command = RecordedCommand::new(without_addresses(text));
+        if *command != *text {
+            self.problems.remark(self.line, RemarkText::Addresses);
+        }
+        self.commands.insert(text.clone(), command.clone());
         Some(command)
     }
 }

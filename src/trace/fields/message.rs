@@ -60,7 +60,7 @@ impl FieldReader {
                 "commit" | "leadercommit" => message.commit = whole(),
                 "rejecthint" | "conflictindex" => message.reject_hint = whole(),
                 "entries" if field.value.is_array() => {
-                    message.terms = Some(self.entries(field)?.terms)
+                    message.terms = Some(self.entries(field)?.terms.terms_from(0).collect())
                 }
                 "entries" => count = self.read(field, NUMBER, number),
                 "terms" => {

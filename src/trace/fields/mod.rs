@@ -5,7 +5,7 @@ mod log;
 mod message;
 
 use std::borrow::Cow;
-use std::collections::HashSet;
+use std::collections::HashMap;
 
 use serde_json::{Map, Value};
 
@@ -14,6 +14,7 @@ use crate::sim::RecordedCommand;
 
 use super::event::{EventName, PrintedMembers, TraceEvent};
 use super::names::NodeNames;
+use super::numbering::MINUS_ONE;
 use super::problems::{Problems, RemarkText, UnknownName};
 use super::stamp::Stamp;
 use super::{MAX_NUMBER, SourceLine, error};
@@ -21,6 +22,7 @@ use super::{MAX_NUMBER, SourceLine, error};
 pub(super) type Object = Map<String, Value>;
 
 const NUMBER: &str = "a whole number from 0 to 2⁵³";
+const INDEX: &str = "a whole number from -1 to 2⁵³";
 const NODE: &str = "the number or the name of a node, such as 1 or \"node-a\"";
 
 /// One field of an object.
@@ -63,6 +65,12 @@ fn number(value: &Value) -> Option<u64> {
     number.filter(|&number| number <= MAX_NUMBER)
 }
 
+/// A program that counts its entries from 0 has the index -1 for none.
+fn index(value: &Value) -> Option<u64> {
+    let is_minus_one = || value.as_f64() == Some(-1.0) || value == "-1";
+    number(value).or_else(|| is_minus_one().then_some(MINUS_ONE))
+}
+
 fn list<T>(value: &Value, read: impl FnMut(&Value) -> Option<T>) -> Option<Vec<T>> {
     value.as_array()?.iter().map(read).collect()
 }
@@ -102,7 +110,7 @@ pub(super) struct FieldReader {
     pub(super) names: NodeNames,
     pub(super) problems: Problems,
     /// Every line repeats the commands of its log, so they share one copy.
-    commands: HashSet<RecordedCommand>,
+    commands: HashMap<String, RecordedCommand>,
 }
 
 impl FieldReader {
@@ -145,11 +153,10 @@ impl FieldReader {
 
     /// Reads a field that may stand in the event or in its `state`.
     fn state(&mut self, key: &str, field: JsonField<'_>, event: &mut TraceEvent) {
-        let index = "a whole number from 0 to 2⁵³; entries count from 1, and 0 means none";
         match key {
             "term" | "currentterm" => event.term = self.read(field, NUMBER, number),
-            "commit" | "commitindex" => event.commit = self.read(field, index, number),
-            "applied" | "lastapplied" => event.applied = self.read(field, index, number),
+            "commit" | "commitindex" => event.commit = self.read(field, INDEX, index),
+            "applied" | "lastapplied" => event.applied = self.read(field, INDEX, index),
             "vote" | "votedfor" => {
                 event.vote = self.names.vote(field.value);
                 if event.vote.is_none() {
@@ -157,13 +164,11 @@ impl FieldReader {
                 }
             }
             "role" | "state" => {
-                let right = match number(field.value) {
-                    Some(_) => {
-                        "the role's name, such as \"Leader\": its number differs from program to program"
-                    }
-                    None => "\"Follower\", \"PreCandidate\", \"Candidate\" or \"Leader\"",
-                };
-                event.role = self.read(field, right, role).or(event.role);
+                event.role_number = number(field.value).and_then(|it| u32::try_from(it).ok());
+                if event.role_number.is_none() {
+                    let right = "\"Follower\", \"PreCandidate\", \"Candidate\" or \"Leader\"";
+                    event.role = self.read(field, right, role).or(event.role);
+                }
             }
             "log" => event.log = self.log(field),
             _ => self.unknown(field),
@@ -200,9 +205,6 @@ impl FieldReader {
                 EventName::Other
             }
         };
-        if event.name == EventName::BecomeLeader && event.term.unwrap_or(0) == 0 {
-            self.error("`BecomeLeader` needs the term in which the node leads: `\"term\": 1`");
-        }
     }
 
     fn check_direction(&mut self, event: &TraceEvent) {

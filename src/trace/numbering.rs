@@ -1,0 +1,136 @@
+//! Finds out how a program numbers its roles and the entries of its log. No single line shows it.
+
+use std::collections::{BTreeMap, HashMap};
+
+use crate::joined::joined;
+use crate::raft::ObservedRole;
+
+use super::error;
+use super::event::{EventName, PrintedLog, TraceEvent};
+use super::problems::{Problems, RemarkText};
+
+/// The index -1, until [`count_from_one`] has run.
+pub(super) const MINUS_ONE: u64 = u64::MAX;
+
+/// Gives each line whose role is a number its role.
+pub(super) fn name_roles(events: &mut [TraceEvent], problems: &mut Problems) {
+    let Some(first) = events.iter().find(|event| event.role_number.is_some()) else {
+        return;
+    };
+    let line = first.line;
+    let Some(roles) = roles(events) else {
+        let message = "`role` is a number, and the lines do not show which role it means. Print a name, as with \
+                       `[]string{\"Follower\", \"Candidate\", \"Leader\"}[rf.role]` in Go or `self.role.name` in Python";
+        return problems.error(error(line, message.to_owned()));
+    };
+    for event in events {
+        let role = roles.iter().find(|(it, _)| event.role_number == Some(*it));
+        event.role = event.role.or(role.map(|&(_, role)| role));
+    }
+    let pairs = roles
+        .iter()
+        .map(|(number, role)| format!("`{number}` = `{role:?}`"));
+    problems.remark(line, RemarkText::Roles(joined(pairs, ", ")));
+}
+
+/// A server starts as a follower, becomes a candidate, and only then leads.
+fn roles(events: &[TraceEvent]) -> Option<Vec<(u32, ObservedRole)>> {
+    let starts = |event: &TraceEvent| event.name == EventName::InitState;
+    let follower = most_frequent(events, starts)
+        .or_else(|| most_frequent(events, |event| event.term == Some(0)))?;
+    let mut changes: BTreeMap<(u32, u32), usize> = BTreeMap::new();
+    let (mut last, mut others) = (HashMap::new(), Vec::new());
+    for event in events {
+        let Some(number) = event.role_number else {
+            continue;
+        };
+        let before = last.insert(event.node, number).unwrap_or(follower);
+        *changes.entry((before, number)).or_default() += 1;
+        if number != follower && !others.contains(&number) && others.len() < 3 {
+            others.push(number);
+        }
+    }
+    let count = |from, to| changes.get(&(from, to)).copied().unwrap_or(0);
+    let is_candidate = |one, other| {
+        count(follower, one) > count(follower, other) && count(one, other) > count(other, one)
+    };
+    let in_order = match others[..] {
+        [] => vec![follower],
+        [only] if campaigns(events, only) => vec![follower, only],
+        [one, other] if is_candidate(one, other) => vec![follower, one, other],
+        [one, other] if is_candidate(other, one) => vec![follower, other, one],
+        _ => return None,
+    };
+    use ObservedRole::{Candidate, Follower, Leader};
+    Some(
+        in_order
+            .into_iter()
+            .zip([Follower, Candidate, Leader])
+            .collect(),
+    )
+}
+
+fn most_frequent(events: &[TraceEvent], counts: impl Fn(&TraceEvent) -> bool) -> Option<u32> {
+    let mut all: BTreeMap<u32, usize> = BTreeMap::new();
+    let lines = events.iter().filter(|event| counts(event));
+    for number in lines.filter_map(|event| event.role_number) {
+        *all.entry(number).or_default() += 1;
+    }
+    let (number, _) = all.into_iter().max_by_key(|&(_, count)| count)?;
+    Some(number)
+}
+
+/// `true` if the first server in this role takes it before another server has reached its term.
+/// A leader needs the votes of others first.
+fn campaigns(events: &[TraceEvent], number: u32) -> bool {
+    let Some(position) = events.iter().position(|it| it.role_number == Some(number)) else {
+        return false;
+    };
+    let first = &events[position];
+    let is_other = |event: &&TraceEvent| event.node != first.node;
+    let has_voted = |event: &TraceEvent| event.term > Some(0) && event.vote == Some(first.node);
+    events.iter().any(|event| is_other(&event))
+        && !events[..position].iter().filter(is_other).any(has_voted)
+}
+
+/// Returns `true` if the program counts its entries from 0. Its indices are then raised by one.
+pub(super) fn count_from_one(events: &mut [TraceEvent], problems: &mut Problems) -> bool {
+    let begins_at_zero = |event: &&TraceEvent| event.first_printed() == Some(0);
+    let from_zero = events.iter().find(begins_at_zero).map(|event| event.line);
+    // Some programs count from 1, and still use -1 for "none". Their leaders commit the last entry.
+    let commits_last = |event: &TraceEvent| {
+        let is_whole = event.first_printed() == Some(1) && from_zero.is_none();
+        is_whole && event.leads() && event.commit > Some(0) && event.commit == event.last()
+    };
+    let minus_one = events.iter().find(|event| event.commit == Some(MINUS_ONE));
+    let minus_one = minus_one.filter(|_| !events.iter().any(commits_last));
+    let counts_from_zero = minus_one.is_some();
+    if let Some(event) = minus_one {
+        problems.remark(event.line, RemarkText::FromZero);
+    } else if let Some(line) = from_zero {
+        let message = "the entries of `log` count from 1, unless `commit` begins at -1; index 0 can only hold a placeholder of term 0";
+        problems.error(error(line, message.to_owned()));
+    }
+    for event in events {
+        for index in [&mut event.commit, &mut event.applied]
+            .into_iter()
+            .flatten()
+        {
+            if counts_from_zero || *index == MINUS_ONE {
+                *index = index.wrapping_add(1);
+            }
+        }
+        if let Some(PrintedLog::From {
+            first,
+            before,
+            terms,
+            ..
+        }) = &mut event.log
+        {
+            // An empty list gives no index.
+            let is_empty_list = *first == 1 && terms.is_empty() && before.is_none();
+            *first += u64::from(from_zero.is_some() && !is_empty_list);
+        }
+    }
+    counts_from_zero
+}

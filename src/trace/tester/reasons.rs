@@ -1,0 +1,110 @@
+//! Finds the line that says why a test failed.
+
+use super::{TestFailure, Tester};
+
+/// A heavier reason replaces a lighter one.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) enum Weight {
+    /// Tests that pass print such lines, too. The last one counts.
+    Logged,
+    /// A program may survive it. The last one counts.
+    Exception,
+    /// The test has failed, unless the runner says otherwise. The first one counts.
+    Fatal,
+    /// Like `Fatal`, but the test did not wait for the cluster.
+    Crash,
+}
+
+/// The reason that an earlier line has announced.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub(super) enum Expected {
+    #[default]
+    Nothing,
+    /// The next line has the message of a panic in Rust.
+    Panic,
+    /// Python's traceback ends with the exception.
+    Exception,
+}
+
+/// The starts of lines that end a program.
+const CRASHES: [&str; 3] = ["panic: ", "fatal error: ", "Exception in thread \"main\""];
+/// The words of MIT's tester, which other courses have taken over.
+const COMPLAINTS: [&str; 2] = ["failed to reach agreement", "expected one leader, got none"];
+
+impl Tester {
+    pub(super) fn reason(&mut self, line: &str) {
+        if let Some(weight) = self.weigh(line) {
+            self.explain(weight, self.quote(line));
+        }
+        let is_dated = line.starts_with("20") && line.get(4..5) == Some("/");
+        self.dated = is_dated.then(|| self.quote(line));
+    }
+
+    pub(super) fn explain(&mut self, weight: Weight, reason: TestFailure) {
+        let test = &mut self.tests[self.subject];
+        let replaces = |known: Weight| {
+            known < weight && known != Weight::Fatal || known == weight && weight < Weight::Fatal
+        };
+        if test
+            .reason
+            .as_ref()
+            .is_none_or(|(known, _)| replaces(*known))
+        {
+            test.reason = Some((weight, reason));
+            test.has_events_after_reason = false;
+        }
+    }
+
+    fn weigh(&mut self, line: &str) -> Option<Weight> {
+        if self.expected == Expected::Panic {
+            self.expected = Expected::Nothing;
+            return Some(Weight::Fatal);
+        }
+        if self.expected == Expected::Exception && is_exception(line) {
+            self.expected = Expected::Nothing;
+            return Some(Weight::Exception);
+        }
+        if line.contains("Traceback (most recent call last)") {
+            self.expected = Expected::Exception;
+            return None;
+        }
+        let panics = line.contains("thread '") && line.contains(" panicked at ");
+        if panics && line.ends_with(':') {
+            self.expected = Expected::Panic;
+            return None;
+        }
+        let is_fatal = panics
+            || line.starts_with("Fatal: ")
+            || line.starts_with("panic: test timed out")
+            || line.starts_with("E  ") && self.heading.is_some()
+            || COMPLAINTS.iter().any(|words| line.contains(words));
+        if line.contains("apply error") {
+            Some(Weight::Crash)
+        } else if is_fatal {
+            Some(Weight::Fatal)
+        } else if CRASHES.iter().any(|start| line.starts_with(start)) {
+            Some(Weight::Crash)
+        } else {
+            is_logged_by_test(line).then_some(Weight::Logged)
+        }
+    }
+}
+
+/// Accepts `KeyError: 3` and `socket.timeout: timed out`, also after the prefix of a logger.
+fn is_exception(line: &str) -> bool {
+    let is_code = line.starts_with(' ') || line.contains("File \"") || line.contains("raise ");
+    let is_class = |word: &str| {
+        let class = word.trim_end_matches(':');
+        ["Error", "Exception", ".timeout"]
+            .iter()
+            .any(|end| class.ends_with(end))
+    };
+    !is_code && line.split(' ').any(is_class)
+}
+
+/// Accepts `    config.go:605: text`, as Go's `t.Fatalf` and `t.Logf` print it.
+fn is_logged_by_test(line: &str) -> bool {
+    let place = line.trim_start().split_once(": ").map(|(place, _)| place);
+    let place = place.and_then(|place| place.split_once(".go:"));
+    line.starts_with([' ', '\t']) && place.is_some_and(|(_, number)| number.parse::<u32>().is_ok())
+}
