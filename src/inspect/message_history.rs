@@ -8,6 +8,7 @@ use crate::timeline::{BranchId, Timeline};
 
 use super::entry_history::EventTime;
 use super::message;
+use super::rpc::{self, Missing, Rpc, RpcMessage, RpcSearch};
 use super::value::{Field, FieldValue, GroupName, Inspection};
 use crate::why::Subject;
 
@@ -26,6 +27,8 @@ pub struct MessageHistory {
     /// With the reason why the node sent it.
     sent: Option<(Flight, EventTime, FieldValue)>,
     ended: Option<(MessageFate, EventTime)>,
+    /// Begins once the message is found, unless the run is recorded.
+    search: Option<RpcSearch>,
 }
 
 impl MessageHistory {
@@ -38,6 +41,7 @@ impl MessageHistory {
             run: timeline.last_kept_without(&was_sent),
             sent: None,
             ended: None,
+            search: None,
         }
     }
 
@@ -46,8 +50,21 @@ impl MessageHistory {
         (self.branch, self.id) == (timeline.branch().id(), id)
     }
 
-    /// Replays at most `most` ticks. Returns `true` at the playhead, or when the message has arrived or was lost.
+    /// Replays at most `most` ticks. Returns `true` at the playhead, or when the message's RPC is over.
     pub fn follow(&mut self, timeline: &Timeline, most: usize) -> bool {
+        let is_there = self.follow_message(timeline, most);
+        let Some((flight, ..)) = self.sent.as_ref().filter(|_| !self.is_recorded()) else {
+            return is_there;
+        };
+        let search = (self.search).get_or_insert_with(|| RpcSearch::new(timeline, flight));
+        search.follow(timeline, most) && is_there
+    }
+
+    fn is_recorded(&self) -> bool {
+        self.run.world().sight().is_some()
+    }
+
+    fn follow_message(&mut self, timeline: &Timeline, most: usize) -> bool {
         let end = timeline.moment().tick;
         timeline.lead(&mut self.run);
         for _ in 0..most {
@@ -63,18 +80,19 @@ impl MessageHistory {
         false
     }
 
-    /// The tick that the replay has reached.
+    /// Grows with each tick of the replay.
     pub const fn ticks(&self) -> u64 {
-        self.run.ticks()
+        match &self.search {
+            Some(search) => self.run.ticks() + search.ticks(),
+            None => self.run.ticks(),
+        }
     }
 
     fn observe(&mut self) {
         let world = self.run.world();
         let end = EventTime::of(world);
-        let lost = |id| world.lost().iter().find(move |flight| flight.id() == id);
         if self.sent.is_none() {
-            let flight = world.message(self.id).or_else(|| lost(self.id));
-            let Some(flight) = flight else {
+            let Some(flight) = rpc::sent(world, self.id) else {
                 return;
             };
             let cause = cause(world, flight.message().from);
@@ -93,6 +111,21 @@ impl MessageHistory {
     /// The fate of the message up to an event; `None` if it was not sent yet or is on its way.
     pub fn ended(&self, event: u64) -> Option<(MessageFate, EventTime)> {
         self.ended.filter(|(_, end)| end.event <= event)
+    }
+
+    /// The RPC of the message after an event; `None` if the message was not sent yet.
+    pub fn rpc(&self, event: u64) -> Option<Rpc> {
+        let (flight, ..) = self.sent.as_ref().filter(|(_, at, _)| at.event <= event)?;
+        let search = self.search.as_ref().ok_or(Missing::Unrecorded);
+        let paired = search.and_then(|search| search.rpc(event));
+        Some(paired.unwrap_or_else(|missing| {
+            let known = RpcMessage {
+                id: self.id,
+                message: flight.message().clone(),
+                fate: self.ended(event).map(|(fate, _)| fate),
+            };
+            Rpc::of_one(known, missing)
+        }))
     }
 
     /// The fields of the message after an event; `None` if it was not sent yet.

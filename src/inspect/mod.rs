@@ -2,7 +2,7 @@
 //!
 //! [`inspect`] makes an [`Inspection`] of a [`World`] at one moment. Two inspections can be compared with [`changes`],
 //! and each has a JSON form ([`Inspection::to_json`]). [`EntryHistory`] and [`MessageHistory`] replay a part of the run
-//! to find what happened to an entry or a message.
+//! to find what happened to an entry or a message, and the [`Rpc`] that a message belongs to.
 
 mod changes;
 mod entry;
@@ -12,6 +12,7 @@ mod message;
 mod message_history;
 mod node;
 mod operation;
+mod rpc;
 mod value;
 
 use crate::sim::World;
@@ -20,6 +21,7 @@ use crate::why::{Subject, Witness};
 pub use changes::{FieldChange, changes};
 pub use entry_history::{EntryHistory, EventTime, Milestones};
 pub use message_history::{MessageFate, MessageHistory};
+pub use rpc::{Missing, Rpc, RpcMessage};
 pub use value::{Field, FieldGroup, FieldValue, GroupName, Inspection};
 
 #[doc(hidden)]

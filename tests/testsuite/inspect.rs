@@ -1,10 +1,12 @@
 //! Tests the inspector: the fields of one item, their changes in an event, and the history of an
 //! entry or a message.
 
-use flotilla::inspect::{Change, Fate, Inspection, Name, Past, Stop, Value, Way, changes, inspect};
-use flotilla::raft::{LogIndex, NodeId, Term, Time};
+use flotilla::inspect::{
+    Change, Fate, Inspection, Missing, Name, Past, Rpc, Stop, Value, Way, changes, inspect,
+};
+use flotilla::raft::{AppendResult, Body, LogIndex, MessageKind, NodeId, Term, Time};
 use flotilla::scenario::{Advance, Run};
-use flotilla::sim::{Happening, World};
+use flotilla::sim::{Happening, LossCause, World};
 use flotilla::timeline::{Granularity, JourneyProgress, Timeline};
 use flotilla::why::Subject;
 
@@ -430,4 +432,70 @@ fn an_operation_leads_to_its_entry_when_it_is_done() {
         value(&operation, Name::Outcome, "entry"),
         Value::Entry(s(1), LogIndex(2))
     );
+}
+
+fn rpc(timeline: &Timeline, id: u64) -> Rpc {
+    let now = timeline.run().world().events();
+    past(timeline, id).rpc(now).expect("it was sent")
+}
+
+#[test]
+fn a_missing_reply_has_its_reason() {
+    let text = "title = \"Votes\"\n[network]\nlatency = \"10ms\"\n[disk]\nsync = \"5ms\"\n\
+        [[step]]\nat = \"10ms\"\ntimeout = \"S1\"\n[[step]]\nat = \"20ms\"\ncrash = \"S2\"\n\
+        [[step]]\nat = \"27ms\"\ncrash = \"S3\"\n[[step]]\nat = \"35ms\"\nisolate = \"S4\"";
+    let mut timeline = Timeline::new(run(text));
+    // The first four messages ask S2 to S5 for their votes.
+    let mut replies = |millis: u64| {
+        timeline.play(Time(millis * 1_000), usize::MAX, &mut |_| {});
+        [1, 2, 3, 4].map(|id| rpc(&timeline, id).reply.map(|reply| reply.fate))
+    };
+    assert_eq!(replies(16), [Err(Missing::RequestInFlight); 4]);
+    let (lost, pending) = (Err(Missing::RequestLost), Err(Missing::Pending));
+    assert_eq!(replies(26), [lost, pending, pending, pending]);
+    let crashed = Err(Missing::Crashed);
+    assert_eq!(replies(31), [lost, crashed, Ok(None), Ok(None)]);
+    let [cut, arrived] = [Fate::Lost(LossCause::Cut), Fate::Delivered].map(|fate| Ok(Some(fate)));
+    assert_eq!(replies(45), [lost, crashed, cut, arrived]);
+}
+
+/// Replies wait for a slow disk, while the network reorders, copies and loses messages. The content of a reply shows
+/// whether it fits its request.
+#[test]
+fn every_reply_is_paired_with_its_request() {
+    let text = "title = \"Pairs\"\nnodes = 3\n[raft]\nsnapshot_after = 8\n[disk]\nsync = \"25ms\"\n\
+        [network]\nlatency = \"2ms..30ms\"\nloss = 0.1\nduplicate = 0.2\nreorder = true\n\
+        [[step]]\nload = { clients = 4, rate = 100, keys = 2, writes = 0.8, until = \"2s\" }\n\
+        [[step]]\nat = \"700ms\"\ncrash = \"S2\"\n[[step]]\nat = \"1200ms\"\nrestart = \"S2\"";
+    let fine = Granularity {
+        segment: 16,
+        per_doubling: 64,
+        ..Granularity::PAGE
+    };
+    let mut timeline = Timeline::new(run(text)).keeping(fine);
+    timeline.play(Time(1_600_000), usize::MAX, &mut |_| {});
+    let mut kinds = Vec::new();
+    for id in 1..=timeline.run().world().messages_sent() {
+        let found = rpc(&timeline, id);
+        let request = found.request.expect("every reply has a request");
+        let Ok(reply) = found.reply else { continue };
+        assert!([request.id, reply.id].contains(&id));
+        assert_eq!(rpc(&timeline, reply.id).request.as_ref(), Ok(&request));
+        kinds.push(found.kind);
+        if let Body::AppendEntries {
+            prev_log_index: previous,
+            entries,
+            ..
+        } = request.message.body
+            && let Body::AppendEntriesReply { result, .. } = reply.message.body
+        {
+            let (echoed, sent) = match result {
+                AppendResult::Matched { match_index } => (match_index, entries.len() as u64),
+                AppendResult::Conflict { prev_log_index, .. } => (prev_log_index, 0),
+            };
+            assert_eq!(echoed.0, previous.0 + sent, "message {id}");
+        }
+    }
+    assert!(kinds.len() > 200, "{}", kinds.len());
+    assert!(kinds.contains(&MessageKind::InstallSnapshot));
 }
