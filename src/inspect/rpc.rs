@@ -264,7 +264,9 @@ impl RpcSearch {
         let world = self.run.world();
         for happening in world.happenings() {
             match *happening {
-                Happening::Sent(head) | Happening::Duplicated(head) | Happening::Copied(head, _)
+                Happening::Sent(head)
+                | Happening::Duplicated(head)
+                | Happening::Copied(head, _)
                     if self.is_request(head) =>
                 {
                     calls.extend(sent(world, head.id).map(|flight| Call::new(flight, world)));

@@ -247,10 +247,13 @@ walk("a message has a card with its actions, and a menu where there is no card",
   await stand(page, HALF_WAY_US, SLOW);
   await pressMessage(page);
   const caption = page.locator(".caption");
-  await reads(caption, /^RequestVote, S5 to S1[^]*Drop\s*Duplicate\s*Delay by 100\sms\s*Deliver now/);
+  await reads(caption, /^RequestVote RPC[^]*S5 → S1[^]*candidateId\s*S5[^]*Drop\s*Duplicate\s*More/);
+  await button(caption, /^More/).click();
+  await reads(page.getByRole("menu"), /Delay by 100\sms\s*Deliver now/);
+  await page.keyboard.press("Escape");
   await button(caption, /^Drop/).click();
-  await reads(caption, /dropped/);
-  assert(await button(caption, /^Deliver now/).isDisabled());
+  await reads(caption, /None: the request was lost[^]*dropped/);
+  await goes(button(caption, /^Drop/));
   await newRun(page);
   await goes(caption);
 

@@ -290,8 +290,8 @@ walk("a load and chaos run until they are stopped, the network is as its form sa
 
 walk("a wrong rule can be watched doing harm, and the same be done by the right rules", async (page) => {
   await fromMore(page, words.breakRule);
-  const rule = page.locator("label", { has: page.getByText("commit-prior-term", { exact: true }) });
-  await rule.getByRole("link", { name: words.showMe }).click();
+  await page.getByText("Committing entries").click();
+  await page.getByRole("link", { name: "Show me: Commit entries of earlier terms" }).click();
   await reads(page.locator(".narration"), /^S5, leader of term 5, did not have entry 2/);
   await button(page, words.play).waitFor();
   const { simulated_us: fall } = await state(page);
@@ -326,9 +326,11 @@ walk("the settings make the next run, and what a wrong rule breaks is named and 
 
   await page.getByRole("radio", { name: "3" }).check();
   await page.getByText("Break a rule").click();
-  await page.getByRole("checkbox", { name: /^apply-before-commit / }).check();
+  await page.getByText("Committing entries").click();
+  await page.getByRole("checkbox", { name: "Apply uncommitted entries" }).check();
+  await page.getByText("apply-before-commit").waitFor();
   await seedField.press("Enter");
-  await page.getByText("Broken on purpose: apply-before-commit").waitFor();
+  await page.getByText("Broken on purpose: Apply uncommitted entries").waitFor();
   const { seed, nodes } = await state(page);
   assert.deepEqual({ seed, nodes: nodes.length }, { seed: 7, nodes: 3 });
 

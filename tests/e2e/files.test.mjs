@@ -68,8 +68,11 @@ walk("a scenario is dropped, edited and saved, and what is wrong in one is shown
   await opened(page, "A leader crashes");
   await page.reload();
   await fromMenu(page, words.edit);
-  assert.equal(await editor(page).inputValue(), mine);
-  await page.getByText("what you wrote here before").waitFor();
+  // The draft does not hide the text of another run.
+  await page.getByText("You have an earlier draft").waitFor();
+  assert.notEqual(await editor(page).inputValue(), mine);
+  await button(page, "Show the draft").click();
+  await eventually(async () => assert.equal(await editor(page).inputValue(), mine));
   await editor(page).press("Control+Enter");
   await eventually(async () => assert.equal((await state(page)).seed, 11));
 
@@ -108,8 +111,6 @@ walk("the editor and the 200 seeds are tabs beside the cluster, and the editor f
 
   await fromMenu(page, words.repeatSeeds);
   await region(page, words.seeds).getByRole("row", { name: /^without a leader/ }).waitFor();
-  await button(region(page, words.seeds), "Close").click();
-  await counts(tab(page, words.seeds), 0);
   await tab(page, words.scenario).click();
   assert.equal(await editor(page).inputValue(), SCENARIO);
 

@@ -2,6 +2,7 @@
 // `node frames.bench.mjs [SECONDS]` tells.
 
 import { start } from "./site.mjs";
+import { openTab, words } from "./user.mjs";
 
 const SECONDS = Number(process.argv[2] ?? 10);
 
@@ -124,10 +125,10 @@ try {
   await page.locator("[data-entry]").first().click();
   await measure(browser, page, "9 nodes, crowded, the lab");
   await page.getByRole("button", { name: "Details", exact: true }).click();
-  const tabs = await page.getByRole("tab").allInnerTexts();
-  for (const tab of tabs) {
-    await page.getByRole("tab", { name: tab, exact: true }).click();
-    await measure(browser, page, `9 nodes, crowded, ${tab}`);
+  const views = [words.inspector, words.figure2, words.networkPanel, words.events, words.operations, words.history, words.metrics];
+  for (const view of views) {
+    await openTab(page, view);
+    await measure(browser, page, `9 nodes, crowded, ${view}`);
   }
   await page.getByRole("button", { name: "Close the details" }).click();
   await page.getByRole("button", { name: "Show every message", exact: true }).click();

@@ -179,7 +179,7 @@ walk("an answer is watched more slowly, and then asked about in the lab", async 
   await button(page, words.slower).click();
   await button(page, words.skip).click();
   await button(page, words.askInLab).click();
-  await reads(page.locator(".caption"), /^Operation/);
+  await reads(page.locator(".caption"), /^\w+: (put|get) /);
   await button(page, words.play).waitFor();
   await isMoment(page, outcome);
 });

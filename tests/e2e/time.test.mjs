@@ -5,7 +5,7 @@ import { createHash } from "node:crypto";
 import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import {
-  button, choose, counts, drawn, fromMenu, goes, hurry, isMoment, moment, newLeader, node, reads, region, runUntil, said,
+  button, choose, counts, drawn, fromMenu, goes, hasFocus, hurry, isMoment, moment, newLeader, node, reads, region, runUntil, said,
   seek, stand, state, stateOf, tab, words, write,
 } from "./user.mjs";
 
@@ -175,35 +175,33 @@ walk("an act in the past begins a branch, which is compared with the old future 
 
   await button(page, words.compare).click();
   const comparison = region(page, words.comparison);
-  const row = async (name) => {
-    const row = comparison.getByRole("row").filter({ has: page.getByRole("rowheader", { name, exact: true }) });
-    return (await row.getByRole("cell").allInnerTexts()).map((text) => text.replace(/\s+/g, " ").trim());
-  };
-  assert.match((await row(leader))[0], /differs leader/);
-  assert.match((await row(leader))[1], /differs down/);
-  await comparison.getByText("They part at 2.000000 s").waitFor();
+  const stages = comparison.getByRole("figure");
+  const shows = (side, role) => stages.nth(side).getByRole("img", { name: `${leader}, ${role}` }).waitFor();
+  await shows(0, "leader");
+  await shows(1, "down");
+  await reads(stages.first(), /^put x=2[^]*Values that differ: x=2$/);
+  await reads(stages.last(), /^original run[^]*Values that differ: x=1$/);
+  await reads(comparison, /The branches part at 2[.0]*\ss/);
   await button(page, words.showOther).click();
-  await eventually(async () => assert.match((await row(leader))[0], /differs down/));
+  await shows(0, "down");
   await button(page, words.goThere).click();
-  await comparison.getByText("Nothing differs now.").waitFor();
+  await reads(comparison, /Nothing differs now\./);
 
-  // The menu leads to both tabs. The comparison goes with its branch, and the chosen tab stays.
+  // Closing leads back to the branches, and the comparison goes with its branch.
   await button(comparison, "Close").click();
-  await goes(tab(page, words.comparison));
-  await fromMenu(page, words.comparison);
-  await comparison.getByRole("columnheader", { name: /put x=2/ }).waitFor();
+  await hasFocus(tab(page, words.branches));
+  await button(page, "Compare with put x=2").click();
+  await hasFocus(comparison);
   await fromMenu(page, words.branches);
   await button(page, "Discard put x=2").click();
   await button(page, "Discard for good put x=2").click();
   await counts(branches, 0);
-  await goes(tab(page, words.comparison));
-  assert.equal(await tab(page, words.branches).getAttribute("aria-selected"), "true");
+  await goes(comparison);
   await reads(page.getByRole("status", { name: words.safety }), /safe/);
 
   // What is cut differs at once, before any server does.
   await choose(page, leader, words.isolate);
   await button(page, words.compare).click();
-  await comparison.getByRole("row", { name: /^cut/ }).waitFor();
-  assert.match((await row("cut"))[0], new RegExp(`^differs .*${leader} → `));
-  assert.equal((await row("cut"))[1], "differs –");
+  await reads(comparison, /The branches part at/);
+  assert.doesNotMatch(await comparison.innerText(), /Nothing differs/);
 });

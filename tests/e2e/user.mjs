@@ -113,7 +113,7 @@ export const words = {
   lossShare: "Loss",
   usualSettings: "Usual settings",
   readsRule: "Reads",
-  mend: "Mend: a new run by the right rules",
+  mend: "Run again by the right rules",
   set: "Set",
   asNetwork: "As the network",
   drop: "Drop",
@@ -124,17 +124,18 @@ export const words = {
   twoBranches: "2 futures",
   branches: "Branches",
   compare: "Compare with original run",
-  showOther: "Show the other",
+  showOther: "Switch branches",
   goThere: "Go there",
   // In the panels.
   whyNobody: "Why?",
+  allFields: "All fields of this implementation",
   copyJson: "Copy as JSON",
   copyCsv: "Copy as CSV",
   jumpToHead: "Jump to head",
   nextStale: "Next stale read",
   earlier: "Earlier",
   follow: "Follow",
-  wayOfEntry: "Its way to every node",
+  wayOfEntry: "Its way to every server",
   operationsInTime: "Operations in time",
   timeRead: "Time that is read",
   // Lessons.
@@ -235,9 +236,18 @@ export async function fromHeader(page, name) {
   await ((await own.isVisible()) ? own.click() : fromMenu(page, name));
 }
 
-/** Opens a tab of Details, and gives its view. */
+/** The tabs of Details that have several views. */
+const JOINED = {
+  Tables: [words.logs, words.stateView],
+  Clients: [words.operations, words.history],
+  Run: [words.metrics, words.branches, words.scenario, words.seeds, words.presentation],
+};
+
+/** Opens a view of Details, and gives it. */
 export async function openTab(page, name) {
   if ((await page.locator(".details").count()) === 0) await fromHeader(page, words.details);
+  const outer = Object.keys(JOINED).find((outer) => JOINED[outer].includes(name));
+  if (outer) await tab(page, outer).click();
   await tab(page, name).click();
   const view = region(page, name);
   await view.waitFor();

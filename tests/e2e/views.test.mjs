@@ -52,7 +52,8 @@ walk("a message, a node, an entry and an operation tell what they are for, and w
   await why.getByText(/gives S\d its vote of term 1\. At 0\.\d+ s it reaches .* \(Figure 2, RequestVote RPC\)\./).waitFor();
   await button(page, words.inspect).click();
   const inspector = region(page, words.inspector);
-  await inspector.getByRole("heading", { name: /^RequestVoteReply, S\d to S\d$/ }).waitFor();
+  await inspector.getByRole("heading", { name: "RequestVote RPC" }).waitFor();
+  await button(inspector, words.allFields).click();
   // The focus stays in the view when the message arrives, and Escape ends the selection.
   const copy = inspector.getByRole("button", { name: words.copyJson });
   await copy.focus();
@@ -61,7 +62,7 @@ walk("a message, a node, an entry and an operation tell what they are for, and w
   await hasFocus(copy);
   await page.keyboard.press("Escape");
   await goes(why);
-  await hasFocus(tab(page, words.inspector));
+  await hasFocus(inspector.locator(":focus"));
 
   await button(page, /^index 1, term/).first().click();
   await why.getByText(/^Committed, as is everything up to entry 1\. .* \(§5\.3, §5\.4\.2\)\.$/).waitFor();
@@ -74,7 +75,7 @@ walk("a message, a node, an entry and an operation tell what they are for, and w
   await copy.click();
   const { node: on, index, entry } = JSON.parse(await page.evaluate(() => navigator.clipboard.readText()));
   assert.deepEqual({ on, index, kind: entry.kind }, { on: "S1", index: 1, kind: "no-op" });
-  await inspector.getByRole("button", { name: "S2", exact: true }).click();
+  await button(inspector.getByRole("table"), "S2").click();
   await inspector.getByRole("heading", { name: "Server S2" }).waitFor();
 
   await button(page, words.write).click();
@@ -103,7 +104,7 @@ walk("the logs follow their head at 10,000 entries, and mark what differs", asyn
   await page.keyboard.press("Enter");
   await counts(entry(5_000), 3);
   await button(logs, "S2").click();
-  await counts(logs.getByRole("img", { name: "commit", exact: true }), 1);
+  await reads(logs.locator("tfoot"), /^commit\s*Index\s+5000\b/);
   await counts(entry(10_000), 0);
   await button(logs, "5000").click();
   await button(logs.locator(":popover-open"), words.jumpToHead).click();
@@ -124,13 +125,11 @@ walk("the logs follow their head at 10,000 entries, and mark what differs", asyn
 walk("nine logs show whole writes, and a selected leader marks its beliefs in all of them", async (page) => {
   await stand(page, 3_000_000, 'title = "T"\nnodes = 9\n[[step]]\nload = { clients = 4, rate = 100, keys = 9, writes = 1.0, until = "2s" }');
   const logs = region(page, words.logs);
-  await reads(logs.locator(".entry").last(), /^k\d\s*=\d{3}$/);
+  await reads(logs.locator(".entry").last(), /^\d+\s+k\d=\s*\d{3}$/);
   const cut = await logs.locator(".entry *").evaluateAll((all) => all.filter((it) => it.scrollWidth > it.clientWidth).length);
   assert.equal(cut, 0);
   await button(logs, / leader$/).click();
-  for (const [name, count] of [["commit", 9], ["match", 8], ["next", 8]]) {
-    await counts(logs.getByRole("img", { name, exact: true }), count);
-  }
+  await reads(logs.locator("tfoot"), /^commit\s*Index(\s+\d+){9}\s+match\s*Index(\s+\d+){8}\s+next\s*Index(\s+\d+){8}\s*$/);
 });
 
 walk("Figure 2 counts what fires and goes there, and has the state of each node", async (page) => {

@@ -474,7 +474,7 @@ fn every_reply_is_paired_with_its_request() {
     };
     let mut timeline = Timeline::new(run(text)).keeping(fine);
     timeline.play(Time(1_600_000), usize::MAX, &mut |_| {});
-    let mut kinds = Vec::new();
+    let (mut kinds, mut exact) = (Vec::new(), 0);
     for id in 1..=timeline.run().world().messages_sent() {
         let found = rpc(&timeline, id);
         let request = found.request.expect("every reply has a request");
@@ -489,13 +489,17 @@ fn every_reply_is_paired_with_its_request() {
         } = request.message.body
             && let Body::AppendEntriesReply { result, .. } = reply.message.body
         {
-            let (echoed, sent) = match result {
-                AppendResult::Matched { match_index } => (match_index, entries.len() as u64),
-                AppendResult::Conflict { prev_log_index, .. } => (prev_log_index, 0),
-            };
-            assert_eq!(echoed.0, previous.0 + sent, "message {id}");
+            if let AppendResult::Matched { match_index } = result {
+                // A follower that has a later snapshot reports the end of that.
+                let last = LogIndex(previous.0 + entries.len() as u64);
+                assert!(match_index >= last, "message {id}");
+                exact += usize::from(match_index == last);
+            }
+            if let AppendResult::Conflict { prev_log_index, .. } = result {
+                assert_eq!(prev_log_index, previous, "message {id}");
+            }
         }
     }
-    assert!(kinds.len() > 200, "{}", kinds.len());
+    assert!(exact > 100, "{exact}");
     assert!(kinds.contains(&MessageKind::InstallSnapshot));
 }

@@ -1,5 +1,5 @@
 //! The card beside the stage. It explains the selected server, entry, message or operation, and has the usual actions
-//! on it.
+//! on it in one row.
 
 use yew::prelude::*;
 
@@ -9,33 +9,34 @@ use super::page::Page;
 use crate::raft::NodeId;
 use crate::ui::session::selection::Selection;
 use crate::ui::session::view::RoleView;
-use crate::ui::views::inspector::subject::{gone, title};
-use crate::ui::views::inspector::texts::InspectorTexts;
+use crate::ui::views::inspector::ValueRenderer;
 use crate::ui::views::operations::form::OperationKind;
-use crate::ui::widgets::hooks::{CLUSTER, focus};
+use crate::ui::widgets::hooks::{CLUSTER, focus, use_kept_focus};
 use crate::ui::widgets::icon::{self, icon};
 use crate::ui::widgets::menu::Item;
 use crate::ui::widgets::popover::{Dropdown, menu_panel};
-use crate::ui::widgets::text::sentence;
+
+/// The further actions on a message are in a menu.
+const MESSAGE_BUTTONS: usize = 2;
 
 impl Page {
     pub(super) fn card(&self, selection: Selection) -> Html {
-        let (session, lang) = (&self.session, self.lang);
-        let texts = InspectorTexts::new(lang);
-        let why = session.why(selection.into());
-        // An inspection costs more than a reason. It names a message, and finds the fate of what is gone.
-        let inspected = (why.is_none() || selection.message().is_some())
-            .then(|| session.inspect(selection.into()));
-        let name = title(
-            selection,
-            inspected.as_ref().and_then(|it| it.inspection.as_ref()),
-            lang,
-        );
-        let explanation = (why.map(|why| sentence(why.sentence(lang))))
-            .or(inspected.map(|it| gone(selection, &it, texts)));
+        let (session, on_select) = (&self.session, &self.selecting.on_select);
+        let renderer = ValueRenderer::new(session, self.lang, on_select, &self.on_act);
+        let texts = renderer.texts();
+        // An inspection costs more than a reason. It finds a message's RPC, and the fate of what is gone.
+        let (explanation, inspected) = match session.why(selection.into()) {
+            Some(why) if selection.message().is_none() => (renderer.reason(&why), None),
+            _ => {
+                let inspected = session.inspect(selection.into());
+                (renderer.explanation(selection, &inspected), Some(inspected))
+            }
+        };
+        let name = renderer.title(selection, inspected.as_ref());
+        let rpc = inspected.and_then(|it| it.rpc).zip(selection.message());
         // While time runs, screen readers do not read every change.
         let live = if self.run.playing { "off" } else { "polite" };
-        let unselect = self.selecting.on_select.reform(|_| {
+        let unselect = on_select.reform(|_| {
             // The focused button is about to disappear.
             focus(&[CLUSTER]);
             None
@@ -43,64 +44,94 @@ impl Page {
         let actions = match selection {
             _ if self.run.is_trace => None,
             Selection::Node(id) => self.server_actions(id),
-            Selection::Message(id) => Some(
-                self.menus()
-                    .of_message(id)
-                    .into_iter()
-                    .map(|item| button(item, &name))
-                    .collect(),
-            ),
+            Selection::Message(id) => self.message_actions(id, &name),
             _ => None,
         };
         html! {
-            <section class="caption" aria-label={name.clone()}>
-                <h2>{ name }</h2>
-                <button type="button" class="quiet caption-inspect"
-                    onclick={self.arrangement.details.on_tab.reform(|_| INSPECTOR)}>{ texts.inspect() }</button>
-                <button type="button" class="quiet icon-button" aria-label={texts.unselect()} title={texts.unselect()}
-                    onclick={unselect}>{ "✕" }</button>
-                <p class="caption-said" aria-live={live} aria-label={texts.caption()} role="group" tabindex="0">{ for explanation }</p>
-                if let Some(actions) = actions { <div class="buttons">{ actions }</div> }
-            </section>
+            <CardFrame name={name.clone()}>
+                <header>
+                    <h2 title={name.clone()}><bdi>{ name }</bdi></h2>
+                    <button type="button" class="quiet"
+                        onclick={self.arrangement.details.on_tab.reform(|_| INSPECTOR)}>{ texts.inspect() }</button>
+                    <button type="button" class="quiet icon-button" aria-label={texts.unselect()} title={texts.unselect()}
+                        onclick={unselect}>{ "✕" }</button>
+                </header>
+                <div class="caption-said" aria-label={texts.caption()} role="group" tabindex="0">
+                    { for rpc.map(|(rpc, id)| renderer.rpc(&rpc, id)) }
+                    <p aria-live={live}>{ explanation }</p>
+                </div>
+                { for actions }
+            </CardFrame>
         }
     }
 
     fn server_actions(&self, id: NodeId) -> Option<Html> {
-        let (menus, texts, name) = (self.menus(), ActionTexts::new(self.lang), id.to_string());
+        let (menus, texts) = (self.menus(), ActionTexts::new(self.lang));
         let node = self.view.nodes.iter().find(|node| node.id == id)?;
-        let write = Item::new(
-            texts.write_here(),
-            self.operation.send(OperationKind::Write, Some(id)),
-        );
-        let items = match node.role {
+        let buttons = match node.role {
             RoleView::Down => vec![menus.crash(node), menus.wipe(id)],
-            _ => vec![
-                menus.crash(node),
-                menus.pause(node),
-                menus.isolate(id),
-                write,
-            ],
+            _ => vec![menus.crash(node), menus.pause(node), menus.isolate(id)],
         };
+        let write = self.operation.send(OperationKind::Write, Some(id));
         let on_select = self.selecting.on_select.clone();
-        let panel = menu_panel(name.clone(), move || menus.of_server(id, true, &on_select));
-        Some(html! {
-            <>
-                <>{ for items.into_iter().map(|item| button(item, &name)) }</>
-                <Dropdown id="server-menu" label={format!("{}: {id}", texts.more())} {panel}>
-                    { texts.more() }{ icon(icon::DOWN) }
+        Some(self.card_actions(&id.to_string(), buttons, move || {
+            let mut items = menus.of_server(id, true, &on_select);
+            items.insert(
+                items.len().min(1),
+                Item::new(texts.write_here(), write.clone()),
+            );
+            items
+        }))
+    }
+
+    /// `None` once the message is gone.
+    fn message_actions(&self, id: u64, name: &str) -> Option<Html> {
+        let items = self.menus().of_message(id);
+        let (buttons, more) = items.split_at_checked(MESSAGE_BUTTONS)?;
+        let more = more.to_vec();
+        Some(self.card_actions(name, buttons.to_vec(), move || more.clone()))
+    }
+
+    /// The subject in each button's name tells *Pause* from the run's button.
+    fn card_actions(
+        &self,
+        subject: &str,
+        buttons: Vec<Item>,
+        more: impl Fn() -> Vec<Item> + 'static,
+    ) -> Html {
+        let label = ActionTexts::new(self.lang).more();
+        let button = |item: Item| {
+            let onclick = item.barred.is_none().then(|| item.on_pick.reform(|_| ()));
+            html! {
+                <button type="button" aria-label={format!("{}: {subject}", item.label)}
+                    aria-disabled={item.barred.as_ref().map(|_| "true")} title={item.barred} {onclick}>
+                    { item.label.clone() }
+                </button>
+            }
+        };
+        html! {
+            <div class="buttons">
+                <>{ for buttons.into_iter().map(button) }</>
+                <Dropdown id="card-menu" label={format!("{label}: {subject}")} panel={menu_panel(subject.to_owned(), more)}>
+                    { label }{ icon(icon::DOWN) }
                 </Dropdown>
-            </>
-        })
+            </div>
+        }
     }
 }
 
-/// The subject in the name tells *Pause* from the run's button.
-fn button(item: Item, subject: &str) -> Html {
-    let onclick = item.barred.is_none().then(|| item.on_pick.reform(|_| ()));
+#[derive(Properties, PartialEq)]
+struct CardFrameProps {
+    name: String,
+    children: Html,
+}
+
+/// Takes the focus from a button that disappears.
+#[component]
+fn CardFrame(props: &CardFrameProps) -> Html {
+    let node = use_node_ref();
+    use_kept_focus(&node, &[CLUSTER]);
     html! {
-        <button type="button" aria-label={format!("{}: {subject}", item.label)}
-            aria-disabled={item.barred.as_ref().map(|_| "true")} title={item.barred} {onclick}>
-            { item.label.clone() }
-        </button>
+        <section ref={node} class="caption" tabindex="-1" aria-label={props.name.clone()}>{ props.children.clone() }</section>
     }
 }

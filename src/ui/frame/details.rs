@@ -1,23 +1,20 @@
 //! *Details*: the tabs between the stage and the logs. The browser remembers whether they are open, the tab and the
 //! width.
 
-use std::cell::RefCell;
-use std::rc::Rc;
-
 use web_sys::Element;
 use yew::prelude::*;
 
 use super::texts::ShellTexts;
+use crate::ui::views::branches::COMPARISON;
 use crate::ui::widgets::arrows::Arrow;
 use crate::ui::widgets::hooks::{RUN, StorageArea, focus, focus_new};
 use crate::ui::widgets::tabs::{Tab, Tabs};
 use crate::ui::widgets::text::use_lang;
 
+// The browser's storage and saved presentations name views by their ids.
 pub(super) const INSPECTOR: &str = "inspector";
-pub(super) const COMPARISON: &str = "comparison";
 pub(super) const OPERATIONS: &str = "operations";
 pub(super) const NETWORK: &str = "network";
-// These tabs exist only after the user has asked for them.
 pub(super) const BRANCH_TREE: &str = "branch-tree";
 pub(super) const EDITOR: &str = "editor";
 pub(super) const PRESENTATION: &str = "presentation";
@@ -36,9 +33,8 @@ const WIDTH_STEP: i32 = 20;
 #[derive(Clone, PartialEq)]
 pub(super) struct DetailsState {
     pub(super) is_open: bool,
+    /// The id of the chosen view.
     tab: AttrValue,
-    /// The tabs that the user has asked for and not closed.
-    asked: Rc<RefCell<Vec<&'static str>>>,
     pub(super) on_open: Callback<bool>,
     on_choose: Callback<&'static str>,
     /// Opens Details at that tab, and moves the focus there.
@@ -48,10 +44,11 @@ pub(super) struct DetailsState {
 #[hook]
 pub(super) fn use_details() -> DetailsState {
     let is_open = use_state_eq(|| StorageArea::Browser.recall(OPEN_KEY).as_deref() == Some("open"));
-    // Setting the same tab again must render, because `asked` may have changed.
-    let tab =
-        use_state(|| AttrValue::from(StorageArea::Browser.recall(TAB_KEY).unwrap_or_default()));
-    let asked = use_mut_ref(Vec::new);
+    let tab = use_state_eq(|| match StorageArea::Browser.recall(TAB_KEY) {
+        // The tree of branches leads to the comparison.
+        Some(tab) if tab == COMPARISON => BRANCH_TREE.into(),
+        tab => AttrValue::from(tab.unwrap_or_default()),
+    });
     let on_open = use_callback(is_open.setter(), |is_open, set| {
         StorageArea::Browser.remember(OPEN_KEY, if is_open { "open" } else { "closed" });
         set.set(is_open);
@@ -61,11 +58,8 @@ pub(super) fn use_details() -> DetailsState {
         set.set(tab.into());
     });
     let on_tab = use_callback((), {
-        let (on_open, on_choose, asked) = (on_open.clone(), on_choose.clone(), asked.clone());
+        let (on_open, on_choose) = (on_open.clone(), on_choose.clone());
         move |tab, ()| {
-            if !asked.borrow().contains(&tab) {
-                asked.borrow_mut().push(tab);
-            }
             on_open.emit(true);
             on_choose.emit(tab);
             focus_new(format!("tab-{tab}"));
@@ -74,7 +68,6 @@ pub(super) fn use_details() -> DetailsState {
     DetailsState {
         is_open: *is_open,
         tab: (*tab).clone(),
-        asked,
         on_open,
         on_choose,
         on_tab,
@@ -82,31 +75,71 @@ pub(super) fn use_details() -> DetailsState {
 }
 
 impl DetailsState {
-    pub(super) fn is_asked(&self, tab: &'static str) -> bool {
-        self.asked.borrow().contains(&tab)
-    }
-
-    /// Removes a tab that the user has asked for.
-    pub(super) fn on_close(&self, tab: &'static str) -> Callback<()> {
-        let asked = self.asked.clone();
-        self.on_choose.reform(move |()| {
-            asked.borrow_mut().retain(|other| *other != tab);
-            focus(&[RUN]);
-            INSPECTOR
+    /// Closes Details, and moves the focus to the button that opens them.
+    pub(super) fn on_close<E: 'static>(&self) -> Callback<E> {
+        self.on_open.reform(|_| {
+            focus(&[DETAILS, RUN]);
+            false
         })
+    }
+}
+
+/// A tab of Details. Several views of one question share a tab, and a second row chooses between them.
+#[derive(Clone, PartialEq)]
+pub(super) struct DetailsTab {
+    pub(super) id: &'static str,
+    pub(super) title: &'static str,
+    pub(super) views: Vec<Tab>,
+}
+
+impl From<Tab> for DetailsTab {
+    fn from(view: Tab) -> Self {
+        Self {
+            id: view.id,
+            title: view.title,
+            views: vec![view],
+        }
     }
 }
 
 #[derive(Properties, PartialEq)]
 pub(super) struct DetailsProps {
     pub(super) state: DetailsState,
-    pub(super) tabs: Vec<Tab>,
+    pub(super) tabs: Vec<DetailsTab>,
+}
+
+/// Renders both rows of tabs. A tab opens with the view that it showed last.
+#[hook]
+fn use_tabs(props: &DetailsProps, label: &'static str) -> Html {
+    let DetailsProps { state, tabs } = props;
+    let recent = use_mut_ref(Vec::<AttrValue>::new);
+    recent.borrow_mut().retain(|view| *view != state.tab);
+    recent.borrow_mut().push(state.tab.clone());
+    let has_view = |tab: &&DetailsTab| tab.views.iter().any(|view| state.tab == view.id);
+    let chosen = tabs.iter().find(has_view).map_or("", |tab| tab.id);
+    let all = tabs.clone();
+    let on_choose = state.on_choose.reform(move |id| {
+        let views = all.iter().filter(|tab| tab.id == id);
+        let views = views.flat_map(|tab| &tab.views).map(|view| view.id);
+        let age = |view: &&str| recent.borrow().iter().position(|seen| seen == view);
+        views.rev().max_by_key(age).unwrap_or(id)
+    });
+    let outer = |tab: &DetailsTab| {
+        if let [only] = &tab.views[..] {
+            return only.clone();
+        }
+        let (DetailsTab { id, title, views }, state) = (tab.clone(), state.clone());
+        Tab::new(id, title, move || {
+            html! { <Tabs label={title} tabs={views.clone()} chosen={&state.tab} on_choose={&state.on_choose} /> }
+        })
+    };
+    html! { <Tabs {label} tabs={Vec::from_iter(tabs.iter().map(outer))} {chosen} {on_choose} /> }
 }
 
 #[component]
 pub(super) fn Details(props: &DetailsProps) -> Html {
     let texts = ShellTexts::new(use_lang());
-    let node = use_node_ref();
+    let (node, tabs) = (use_node_ref(), use_tabs(props, texts.details()));
     let width = use_state_eq(|| StorageArea::Browser.recall(WIDTH_KEY)?.parse::<i32>().ok());
     let widen = {
         let (node, width) = (node.clone(), width.setter());
@@ -135,14 +168,10 @@ pub(super) fn Details(props: &DetailsProps) -> Html {
         Some(Arrow::Right) => widen(-WIDTH_STEP),
         _ => {}
     };
-    let onclick = props.state.on_open.reform(|_| {
-        focus(&[DETAILS, RUN]);
-        false
-    });
+    let onclick = props.state.on_close();
     html! {
         <div ref={node} class="details" style={width.map(|width| format!("--details: {width}px"))}>
-            <Tabs label={texts.details()} tabs={props.tabs.clone()} chosen={&props.state.tab}
-                on_choose={&props.state.on_choose} />
+            { tabs }
             <button type="button" class="quiet icon-button details-close" aria-label={texts.close_details()}
                 title={texts.close_details()} {onclick}>{ "✕" }</button>
             <div class="details-edge" role="separator" tabindex="0" aria-orientation="vertical"

@@ -116,7 +116,7 @@ impl Page {
                 }
                 <RemarkLine remark={self.time.remark.clone()} playing={self.run.playing} />
                 <div class="stage-slot" id={CLUSTER} tabindex="-1">
-                    { if self.arrangement.shows_messages { self.diagram() } else { self.cluster() } }
+                    { if self.arrangement.shows_messages { self.diagram() } else { self.comparison().unwrap_or_else(|| self.cluster()) } }
                 </div>
                 if has_details && is_ready { <Details state={details.clone()} tabs={self.tabs()} /> }
                 if !has_details && !window.is_tight && is_ready { { self.log_lines() } }

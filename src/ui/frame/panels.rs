@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::details::{
-    BRANCH_TREE, COMPARISON, EDITOR, INSPECTOR, NETWORK, OPERATIONS, PRESENTATION, SEEDS_TAB,
+    BRANCH_TREE, DetailsTab, EDITOR, INSPECTOR, NETWORK, OPERATIONS, PRESENTATION, SEEDS_TAB,
 };
 use super::files::texts::{EditorTexts, SeedsTexts};
 use super::page::Page;
@@ -15,7 +15,7 @@ use crate::raft::NodeId;
 use crate::ui::session::act::Act;
 use crate::ui::session::selection::Selection;
 use crate::ui::views::branches::texts::BranchesTexts;
-use crate::ui::views::branches::{Branches, comparison};
+use crate::ui::views::branches::{Branches, COMPARISON, comparison};
 use crate::ui::views::chart::ChartInputs;
 use crate::ui::views::events::Events;
 use crate::ui::views::events::texts::EventsTexts;
@@ -32,68 +32,83 @@ use crate::ui::views::operations::texts::OperationsTexts;
 use crate::ui::views::spacetime::SpaceTimeDiagram;
 use crate::ui::views::state::StateTable;
 use crate::ui::views::state::texts::StateTexts;
-use crate::ui::widgets::button::button;
 use crate::ui::widgets::by_address::ByAddress;
-use crate::ui::widgets::dialog::DialogTexts;
-use crate::ui::widgets::hooks::Axis;
+use crate::ui::widgets::hooks::{Axis, focus_new};
 use crate::ui::widgets::panel::panel;
 use crate::ui::widgets::tabs::Tab;
 
 impl Page {
-    /// The tabs of Details. Those that the user asked for come first.
-    pub(super) fn tabs(self: &Rc<Self>) -> Vec<Tab> {
-        let (lang, branches) = (self.lang, BranchesTexts::new(self.lang));
-        let presentation = PresentationTexts::new(lang).presentation();
-        let asked = [
-            self.asked_tab(EDITOR, EditorTexts::new(lang).scenario(), Self::editor),
-            self.asked_tab(SEEDS_TAB, SeedsTexts::new(lang).title(), Self::seeds),
-            self.asked_tab(PRESENTATION, presentation, Self::prepare),
-            self.asked_tab(BRANCH_TREE, branches.title(), Self::branches),
-        ];
-        let mut tabs: Vec<Tab> = asked.into_iter().flatten().collect();
-        if self.session.comparison().is_some() {
-            tabs.push(self.tab(COMPARISON, branches.comparison(), Self::comparison));
-        }
+    pub(super) fn tabs(self: &Rc<Self>) -> Vec<DetailsTab> {
+        let (lang, texts, is_simulated) = (self.lang, self.texts(), !self.run.is_trace);
+        let joined = |id, title, views| DetailsTab { id, title, views };
+        let [
+            logs,
+            state,
+            inspector,
+            figure,
+            network,
+            events,
+            operations,
+            history,
+            metrics,
+        ] = self.views();
+        let mut tabs = Vec::new();
         if self.run.is_trace {
-            tabs.push(self.tab("lines", RecordedTexts::new(lang).lines(), Self::log_lines));
+            tabs.push(
+                self.tab("lines", RecordedTexts::new(lang).lines(), Self::log_lines)
+                    .into(),
+            );
         }
         if self.arrangement.window.is_tight {
-            tabs.extend(self.table_tabs());
+            tabs.push(joined("tables", texts.tables(), vec![logs, state]));
         }
-        tabs.extend(self.view_tabs());
-        // A recorded run has no clients.
-        tabs.retain(|tab| !(self.run.is_trace && ["history", "operations"].contains(&tab.id)));
+        tabs.extend([inspector, figure, network, events].map(DetailsTab::from));
+        if is_simulated {
+            let title = OperationsTexts::new(lang).clients();
+            tabs.push(joined("clients", title, vec![operations, history]));
+        }
+        let mut of_run = vec![
+            metrics,
+            self.tool(
+                BRANCH_TREE,
+                BranchesTexts::new(lang).title(),
+                Self::branches,
+            ),
+            self.tool(EDITOR, EditorTexts::new(lang).scenario(), Self::editor),
+            self.tool(SEEDS_TAB, SeedsTexts::new(lang).title(), Self::seeds),
+            self.tool(
+                PRESENTATION,
+                PresentationTexts::new(lang).presentation(),
+                Self::prepare,
+            ),
+        ];
+        of_run.retain(|view| is_simulated || ![BRANCH_TREE, SEEDS_TAB].contains(&view.id));
+        tabs.push(joined("whole-run", texts.whole_run(), of_run));
         tabs
     }
 
-    /// The views that a presentation can show beside the cluster. Saved links name them by their ids.
+    /// The views that a presentation can show beside the cluster.
     pub(super) fn presentable(self: &Rc<Self>) -> Vec<Tab> {
         let diagram = self.tab("spacetime", self.texts().spacetime(), Self::diagram);
-        let tables = self.table_tabs().into_iter();
-        tables.chain(self.view_tabs()).chain([diagram]).collect()
+        self.views().into_iter().chain([diagram]).collect()
     }
 
-    fn table_tabs(self: &Rc<Self>) -> [Tab; 2] {
+    fn views(self: &Rc<Self>) -> [Tab; 9] {
+        let (lang, texts) = (self.lang, self.texts());
         [
-            self.tab("logs", LogsTexts::new(self.lang).title(), Self::logs),
-            self.tab("state", StateTexts::new(self.lang).title(), Self::state),
-        ]
-    }
-
-    fn view_tabs(self: &Rc<Self>) -> [Tab; 7] {
-        let texts = self.texts();
-        [
+            self.tab("logs", LogsTexts::new(lang).title(), Self::logs),
+            self.tab("state", StateTexts::new(lang).title(), Self::state),
             self.tab(INSPECTOR, texts.inspector(), Self::inspector),
             self.tab("figure", texts.figure(), Self::figure),
-            self.tab("history", texts.history(), Self::history),
-            self.tab("metrics", texts.metrics(), Self::metrics),
             self.tab(NETWORK, texts.network(), Self::network),
-            self.tab("events", EventsTexts::new(self.lang).title(), Self::events),
+            self.tab("events", EventsTexts::new(lang).title(), Self::events),
             self.tab(
                 OPERATIONS,
-                OperationsTexts::new(self.lang).title(),
+                OperationsTexts::new(lang).title(),
                 Self::operations,
             ),
+            self.tab("history", texts.history(), Self::history),
+            self.tab("metrics", texts.metrics(), Self::metrics),
         ]
     }
 
@@ -102,20 +117,17 @@ impl Page {
         Tab::new(id, title, move || view(&page))
     }
 
-    /// A tab that exists from the user's request until its button closes it.
-    fn asked_tab(
+    /// A view that works on the whole run. It has no panel of its own.
+    fn tool(
         self: &Rc<Self>,
         id: &'static str,
         title: &'static str,
         view: fn(&Rc<Self>) -> Html,
-    ) -> Option<Tab> {
+    ) -> Tab {
         let page = self.clone();
-        let render = move || {
-            let close = page.arrangement.details.on_close(id).reform(|_| ());
-            let close = button("quiet", DialogTexts::new(page.lang).close(), close);
-            panel("panel-asked", title, close, view(&page))
-        };
-        (self.arrangement.details.is_asked(id)).then(|| Tab::new(id, title, render))
+        Tab::new(id, title, move || {
+            panel("panel-tool", title, Html::default(), view(&page))
+        })
     }
 
     pub(super) fn logs(&self) -> Html {
@@ -204,44 +216,32 @@ impl Page {
 
     fn editor(self: &Rc<Self>) -> Html {
         self.files
-            .editor(self.acts, self.arrangement.details.on_close(EDITOR))
+            .editor(self.acts, self.arrangement.details.on_close())
     }
 
     fn seeds(self: &Rc<Self>) -> Html {
-        self.files.seeds(self.run.is_trace)
+        self.files.seeds()
     }
 
     fn branches(self: &Rc<Self>) -> Html {
-        let on_compare = self.arrangement.details.on_tab.reform(|()| COMPARISON);
+        let set_messages = self.arrangement.set_messages.clone();
+        let on_compare = self.arrangement.details.on_open.reform(move |()| {
+            set_messages.set(false);
+            focus_new(COMPARISON.to_owned());
+            false
+        });
         html! { <Branches time={self.time.clone()} {on_compare} /> }
     }
 
-    fn comparison(&self) -> Html {
-        let (texts, Some(view)) = (BranchesTexts::new(self.lang), self.session.comparison()) else {
-            return Html::default();
-        };
-        let (other, close) = (
-            view.sides[1].branch,
-            self.arrangement.details.on_close(COMPARISON),
-        );
-        let end = self.on_act.reform(move |_| {
-            close.emit(());
+    /// Two small stages in the place of the cluster. A cut needs the cluster itself.
+    pub(super) fn comparison(&self) -> Option<Html> {
+        let view = self.session.comparison();
+        let view = view.filter(|_| self.arrangement.cut.is_none())?;
+        let on_tab = self.arrangement.details.on_tab.clone();
+        let on_close = self.on_act.reform(move |_| {
+            on_tab.emit(BRANCH_TREE);
             Act::Compare(None)
         });
-        let controls = [
-            button(
-                "quiet",
-                texts.swap(),
-                self.on_act.reform(move |_| Act::Show(other)),
-            ),
-            button("quiet", DialogTexts::new(self.lang).close(), end),
-        ];
-        let table = comparison(&view, &self.on_act, self.lang);
-        panel(
-            "panel-comparison",
-            texts.comparison(),
-            Html::from_iter(controls),
-            table,
-        )
+        Some(comparison(&view, &self.on_act, on_close, self.lang))
     }
 }

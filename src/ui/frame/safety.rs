@@ -1,40 +1,40 @@
-//! The verdict of the safety checks and the rules that are wrong on purpose: a badge in the header, and a warning
-//! under the headline.
+//! The verdict of the safety checks. The headline tells a fresh violation; the badge in the header names it from then
+//! on, and a press on the badge brings the sentence back. A line under the headline names the wrong rules.
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::files::{RULE, address};
-use super::lessons::to_lesson;
+use super::lessons::{lesson_sign, to_lesson};
 use super::page::Page;
 use super::texts::ShellTexts;
-use super::wrong_rules::WrongRulesTexts;
-use crate::check::{Linearizability, Property, falls};
+use super::wrong_rules::{WrongRulesTexts, property_title};
+use crate::check::{Linearizability, Property, Violation};
 use crate::raft::{Mutant, Policy, Time};
 use crate::scenario::{Step, Verb};
 use crate::ui::session::Session;
 use crate::ui::session::act::Act;
 use crate::ui::session::live::HEADLINE_SPAN;
+use crate::ui::session::names::ServerNames;
 use crate::ui::session::view::SafetyView;
+use crate::ui::widgets::button::button;
 use crate::ui::widgets::hooks::{CLUSTER, focus};
-use crate::ui::widgets::popover::Dropdown;
+use crate::ui::widgets::popover::{Dropdown, close_around};
+use crate::ui::widgets::text::sentence;
+use crate::why::Rounded;
 
 impl Page {
-    /// A press lists the properties and the wrong rules.
     pub(super) fn safety_badge(&self) -> Html {
-        let (texts, safety, policy) = (
-            self.texts(),
-            self.view.safety.clone(),
-            self.run.config.raft.policy,
-        );
-        let (class, verdict) = match harms(&safety, texts).next() {
+        let (texts, policy) = (self.texts(), self.run.config.raft.policy);
+        let checks = self.checks();
+        let (class, verdict) = match checks.first_harm() {
             Some(first) => ("bad", format!("✕ {}", first.verdict)),
-            None if !policy.is_correct() => ("bad", format!("⚠ {}", texts.broken())),
-            None => ("good", format!("✓ {}", texts.safe())),
+            None if policy.is_correct() => ("good", format!("✓ {}", texts.safe())),
+            None => ("", texts.safe_so_far().to_owned()),
         };
-        let names_reads = class == "good" && safety.linearizability == Linearizability::Holds;
-        let panel = Callback::from(move |()| properties(&safety, policy, texts));
+        let names_reads =
+            class == "good" && checks.safety.linearizability == Linearizability::Holds;
+        let panel = Callback::from(move |()| checks.list(policy));
         html! {
             <div class={classes!("safety", class)} role="status" aria-label={texts.safety()}>
                 <Dropdown id="safety" class="quiet" {panel}>
@@ -46,9 +46,18 @@ impl Page {
 
     /// The first violation, while it is the headline. Lessons and recorded runs have their own words.
     pub(super) fn fresh_violation(&self) -> Option<Harm> {
-        let first = harms(&self.view.safety, self.texts()).next();
         let is_fresh = |first: &Harm| self.view.narration.at <= first.at + HEADLINE_SPAN;
+        let first = self.checks().first_harm();
         first.filter(|first| is_fresh(first) && !self.is_lesson && !self.run.is_trace)
+    }
+
+    fn checks(&self) -> Checks {
+        Checks {
+            safety: self.view.safety.clone(),
+            names: self.session.names(),
+            on_act: self.on_act.clone(),
+            texts: self.texts(),
+        }
     }
 }
 
@@ -58,103 +67,126 @@ pub(super) struct Harm {
     /// The property and the time.
     verdict: String,
     pub(super) detail: String,
-    /// The number of later violations, and the link to a lesson.
-    more: Html,
 }
 
-/// Returns the first violation and the first wrong read.
-fn harms(safety: &SafetyView, texts: ShellTexts) -> impl Iterator<Item = Harm> {
-    let (lang, later) = (texts.lang(), safety.violations.len().saturating_sub(1));
-    let violation = safety.violations.first().map(|first| Harm {
-        at: first.at,
-        verdict: texts.violated(first.property.title(lang), first.at),
-        detail: first.detail.say(lang),
-        more: html! {
-            <>if later > 0 { { format!("({}) ", texts.more_violations(later)) } }{ to_lesson(first.property.name(), lang) }</>
-        },
-    });
-    let read = match &safety.linearizability {
-        Linearizability::Broken(broken) => Some(Harm {
+/// Puts the results of the safety checks into words.
+struct Checks {
+    safety: Rc<SafetyView>,
+    names: ServerNames,
+    on_act: Callback<Act>,
+    texts: ShellTexts,
+}
+
+impl Checks {
+    fn first_harm(&self) -> Option<Harm> {
+        let violation = self.safety.violations.first().map(|it| self.harm(it));
+        violation.or_else(|| self.wrong_read())
+    }
+
+    fn harm(&self, violation: &Violation) -> Harm {
+        let (lang, at) = (self.texts.lang(), violation.at);
+        let property = property_title(violation.property, lang);
+        Harm {
+            at,
+            verdict: self.texts.violated(&property, &at.rounded()),
+            detail: self.names.in_sentence(&violation.detail.say(lang), lang),
+        }
+    }
+
+    fn wrong_read(&self) -> Option<Harm> {
+        let Linearizability::Broken(broken) = &self.safety.linearizability else {
+            return None;
+        };
+        Some(Harm {
             at: broken.at,
-            verdict: texts.not_linearizable(broken.at),
-            detail: broken.detail.say(lang),
-            more: Html::default(),
-        }),
-        _ => None,
-    };
-    violation.into_iter().chain(read)
-}
+            verdict: self.texts.not_linearizable(&broken.at.rounded()),
+            detail: broken.detail.say(self.texts.lang()),
+        })
+    }
 
-fn properties(safety: &SafetyView, policy: Policy, texts: ShellTexts) -> Html {
-    let lang = texts.lang();
-    let line = |class: &'static str, sign: &'static str, text: Html| {
-        html! { <li><span {class}>{ sign }</span>{ " " }{ text }</li> }
-    };
-    let property = |property: Property| {
-        let (title, lesson) = (property.title(lang), to_lesson(property.name(), lang));
-        match safety.violations.iter().find(|it| it.property == property) {
-            Some(first) => line(
-                "bad",
-                "✕",
-                html! { <>{ texts.violated(title, first.at) }{ " " }{ lesson }</> },
+    /// The violated properties come first, then the wrong rules, then the properties that hold.
+    fn list(&self, policy: Policy) -> Html {
+        let (texts, lang) = (self.texts, self.texts.lang());
+        let rule_texts = WrongRulesTexts::new(lang);
+        let first_of = |property| {
+            self.safety
+                .violations
+                .iter()
+                .find(|it| it.property == property)
+        };
+        let violations = Property::ALL.into_iter().filter_map(first_of);
+        let held = Property::ALL
+            .into_iter()
+            .filter(|&it| first_of(it).is_none());
+        let reads = match &self.safety.linearizability {
+            Linearizability::Holds => line(
+                "good",
+                "✓",
+                html! { <span data-term="linearizable">{ texts.linearizable() }</span> },
             ),
-            None => line("good", "✓", html! { <>{ title }{ " " }{ lesson }</> }),
+            Linearizability::Undecided { key, at } => {
+                line("", "?", texts.undecided(key, *at).into())
+            }
+            Linearizability::Broken(_) => Html::default(),
+        };
+        let rule = |rule: Mutant| {
+            let about = html! { <p>{ rule_texts.explanation(rule) }{ " " }{ to_lesson(rule.name(), lang) }</p> };
+            line(
+                "bad",
+                "⚠",
+                html! { <><b>{ rule_texts.title(rule) }</b>{ about }</> },
+            )
+        };
+        let holds = |property: Property| {
+            let lesson = lesson_sign(property.name(), lang);
+            line(
+                "good",
+                "✓",
+                html! { <>{ property_title(property, lang) }{ " " }{ lesson }</> },
+            )
+        };
+        html! {
+            <div class="properties" role="dialog" aria-label={texts.checked()} tabindex="0">
+                <h2>{ texts.checked() }</h2>
+                <ul>
+                    for it in violations { { self.harm_line(self.harm(it), to_lesson(it.property.name(), lang)) } }
+                    { for self.wrong_read().map(|harm| self.harm_line(harm, Html::default())) }
+                    { for policy.iter().map(rule) }
+                    { for held.map(holds) }
+                    { reads }
+                </ul>
+            </div>
         }
-    };
-    let reads = match &safety.linearizability {
-        Linearizability::Holds => line(
-            "good",
-            "✓",
-            html! { <span data-term="linearizable">{ texts.linearizable() }</span> },
-        ),
-        Linearizability::Broken(broken) => {
-            line("bad", "✕", texts.not_linearizable(broken.at).into())
-        }
-        Linearizability::Undecided { key, at } => line("", "?", texts.undecided(key, *at).into()),
-    };
-    let rule = |mutant| line("bad", "⚠", wrong_rule(mutant, WrongRulesTexts::new(lang)));
-    html! {
-        <div class="properties" role="dialog" aria-label={texts.checked()} tabindex="0">
-            <h2>{ texts.checked() }</h2>
-            <ul>{ for policy.iter().map(rule) }{ for Property::ALL.map(property) }{ reads }</ul>
-        </div>
+    }
+
+    fn harm_line(&self, harm: Harm, lesson: Html) -> Html {
+        let go = self.on_act.reform(move |event: MouseEvent| {
+            close_around(&event);
+            Act::Seek(harm.at)
+        });
+        let go = button("link", self.texts.go_there(), go);
+        let about = html! { <p>{ sentence(harm.detail) }{ " " }{ go }{ " " }{ lesson }</p> };
+        line("bad", "✕", html! { <><b>{ harm.verdict }</b>{ about }</> })
     }
 }
 
-/// The first violation, the first wrong read, and the offer to run by the right rules.
+fn line(class: &'static str, sign: &'static str, text: Html) -> Html {
+    html! { <li><span {class}>{ sign }</span><div>{ text }</div></li> }
+}
+
+/// Names the wrong rules, and offers to run by the right ones.
 pub(super) fn warnings(page: &Page) -> Html {
-    let (texts, headline) = (page.texts(), page.fresh_violation().map(|harm| harm.detail));
-    let policy = page.run.config.raft.policy;
-    let names: Vec<_> = policy.iter().map(Mutant::name).collect();
+    let (texts, policy) = (WrongRulesTexts::new(page.lang), page.run.config.raft.policy);
+    let titles = Vec::from_iter(policy.iter().map(|rule| texts.title(rule)));
     html! {
         <div class="warnings">
-            for harm in harms(&page.view.safety, texts) {
-                <p>
-                    <strong>{ harm.verdict }</strong>
-                    if headline.as_ref() != Some(&harm.detail) { { ": " }{ harm.detail } }
-                    { " " }{ harm.more }
-                </p>
-            }
             if !policy.is_correct() {
                 <p>
-                    <strong>{ texts.broken() }{ ": " }</strong>{ names.join(", ") }{ " " }
-                    <button type="button" class="link" onclick={mend(&page.session, &page.on_act)}>{ texts.mend() }</button>
+                    { texts.run_title(&titles.join("; ")) }{ ". " }
+                    { button("link", page.texts().mend(), mend(&page.session, &page.on_act)) }
                 </p>
             }
         </div>
-    }
-}
-
-/// A wrong rule's name, its mistake, and the property that it breaks.
-pub(super) fn wrong_rule(mutant: Mutant, texts: WrongRulesTexts) -> Html {
-    html! {
-        <span>
-            <code class="mono">{ mutant.name() }</code>
-            { " " }{ texts.what(mutant) }{ " " }
-            <em>{ texts.falls(falls(mutant)) }</em>
-            { " " }<a class="to-lesson" href={address(&format!("{RULE}{}", mutant.name()))}>{ texts.show() }</a>
-            { " " }{ to_lesson(mutant.name(), texts.lang()) }
-        </span>
     }
 }
 

@@ -10,6 +10,8 @@ catalogue! {
         figure: "Figure 2", "Figura 2", "Figura 2";
         metrics: "Metrics", "Métricas", "Métricas";
         network: "Network", "Red", "Rede";
+        tables: "Tables", "Tablas", "Tabelas";
+        whole_run: "Run", "Ejecución", "Execução";
         new_run: "New run…", "Nueva ejecución…", "Nova execução…";
         details: "Details", "Detalles", "Detalhes";
         close_details: "Close the details", "Cerrar los detalles", "Fechar os detalhes";
@@ -25,25 +27,19 @@ catalogue! {
         skip: "Skip to the cluster", "Ir al clúster", "Ir para o cluster";
         safety: "Safety", "Seguridad", "Segurança";
         safe: "safe", "seguro", "seguro";
+        safe_so_far: "safe so far", "seguro hasta ahora", "seguro até agora";
+        go_there: "Go there", "Ir allí", "Ir para lá";
         reads_correct: ", reads correct", ", lecturas correctas", ", leituras corretas";
         checked: "Checked after every event", "Se comprueba tras cada evento", "Verificado após cada evento";
-        violated(property: &str, at: Time): "{0} violated at {1}", "Se viola a los {1}: {0}", "Viola-se aos {1}: {0}";
+        violated(property: &str, at: &str): "{0} violated at {1}", "Se viola a los {1}: {0}", "Viola-se aos {1}: {0}";
         linearizable: "linearizable", "linealizable", "linearizável";
-        not_linearizable(at: Time): "not linearizable since {0}",
+        not_linearizable(at: &str): "not linearizable since {0}",
             "no linealizable desde {0}", "não linearizável desde {0}";
         undecided(key: &str, at: Time):
             "linearizable or not: undecided since {1}, too much was done to {0} at once",
             "linealizable o no: sin decidir desde {1}, demasiado a la vez sobre {0}",
             "linearizável ou não: por decidir desde {1}, demasiado ao mesmo tempo sobre {0}";
-        one_more_violation: "and one more violation since",
-            "y otra violación desde entonces", "e mais uma violação desde então";
-        many_more_violations(count: usize): "and {0} more violations since",
-            "y otras {0} violaciones desde entonces", "e mais {0} violações desde então";
-        broken: "Broken on purpose", "Roto a propósito", "Quebrado de propósito";
-        mend:
-            "Mend: a new run by the right rules",
-            "Reparar: nueva ejecución con las reglas correctas",
-            "Consertar: nova execução com as regras certas";
+        mend: "Run again by the right rules", "Repetir con las reglas correctas", "Repetir com as regras certas";
         theme: "Theme", "Tema", "Tema";
         theme_system: "System", "Sistema", "Sistema";
         theme_light: "Light", "Claro", "Claro";
@@ -56,14 +52,5 @@ catalogue! {
             "Flotilla parou: um erro no programa. A execução não pode continuar.";
         start_new_run: "Start a new run", "Empezar una ejecución nueva", "Começar uma nova execução";
         dismiss: "Dismiss", "Cerrar", "Dispensar";
-    }
-}
-
-impl ShellTexts {
-    pub(crate) fn more_violations(self, count: usize) -> String {
-        match count {
-            1 => self.one_more_violation().to_owned(),
-            _ => self.many_more_violations(count),
-        }
     }
 }

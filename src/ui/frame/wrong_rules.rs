@@ -1,15 +1,174 @@
 //! The texts about the rules that can be broken on purpose.
 
-use crate::catalogue::catalogue;
-use crate::check::Falls;
+use crate::catalogue::{Lang, catalogue};
+use crate::check::{Falls, Property, falls};
 use crate::raft::Mutant;
+
+/// A group of wrong rules.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Topic {
+    Voting,
+    Replication,
+    Commit,
+    Storage,
+    Clients,
+    Membership,
+}
+
+impl Topic {
+    pub(crate) const ALL: [Self; 6] = [
+        Self::Voting,
+        Self::Replication,
+        Self::Commit,
+        Self::Storage,
+        Self::Clients,
+        Self::Membership,
+    ];
+
+    pub(crate) const fn of(rule: Mutant) -> Self {
+        match rule {
+            Mutant::VoteWithoutLogCheck
+            | Mutant::VoteLogLengthOnly
+            | Mutant::VoteOnlyForNewerLog
+            | Mutant::VoteClearedSameTerm
+            | Mutant::VoteClearedAfterPreVote
+            | Mutant::CountDuplicateVotes
+            | Mutant::CountStaleVotes
+            | Mutant::LeadOnInHigherTerm
+            | Mutant::IgnoreTermOfRefusedPreVote
+            | Mutant::TransferNeverTimesOut => Self::Voting,
+            Mutant::AppendWithoutTermCheck
+            | Mutant::TruncateOnHeartbeat
+            | Mutant::AckOwnLastIndex
+            | Mutant::MatchFromNack
+            | Mutant::MatchCanRegress
+            | Mutant::IgnoreRefusedHeartbeat
+            | Mutant::LeaderDropsStuckEntry => Self::Replication,
+            Mutant::CommitPriorTerm
+            | Mutant::CommitOwnLastIndex
+            | Mutant::CommitNeedsAll
+            | Mutant::CommitStopsAtPriorTerm
+            | Mutant::SkipNoOp
+            | Mutant::ApplyBeforeCommit => Self::Commit,
+            Mutant::ForgetVote
+            | Mutant::ForgetTerm
+            | Mutant::AckBeforeFsync
+            | Mutant::InstallOldSnapshot
+            | Mutant::SnapshotKeepsConflictingLog => Self::Storage,
+            Mutant::NoClientDedup
+            | Mutant::ReadWithoutQuorum
+            | Mutant::ReadBeforeOwnTermCommit
+            | Mutant::ReadConfirmedByEarlierReply
+            | Mutant::LeaseIgnoresClocks
+            | Mutant::LeaseAcrossTransfer => Self::Clients,
+            Mutant::SwitchConfigDirectly
+            | Mutant::LeaveJointBeforeCommit
+            | Mutant::NextLeaderStaysJoint
+            | Mutant::ConfigBeforeOwnTermCommit
+            | Mutant::RemovedLeaderCountsItself
+            | Mutant::LearnerRefusesVote => Self::Membership,
+        }
+    }
+}
 
 catalogue! {
     pub(crate) WrongRulesTexts {
-        title: "Break a rule", "Romper una regla", "Quebrar uma regra";
+        heading: "Break a rule", "Romper una regla", "Quebrar uma regra";
         show: "Show me", "Muéstramelo", "Mostre-me";
-        falls_of(property: &str): "falls: {0}", "se viola: {0}", "viola-se: {0}";
-        falls_linearizability: "falls: not linearizable", "se viola: linealizable", "viola-se: linearizável";
+        run_title(rule: &str): "Broken on purpose: {0}", "Roto a propósito: {0}", "Quebrado de propósito: {0}";
+        violates(property: &str): "It can violate: {0}.", "Puede violar: {0}.", "Pode violar: {0}.";
+        linearizability: "linearizability", "linealizabilidad", "linearizabilidade";
+    }
+}
+
+catalogue! {
+    pub(crate) fn WrongRulesTexts::topic(Topic) {
+        Voting: "Votes and terms", "Votos y mandatos", "Votos e mandatos";
+        Replication: "Copying entries", "Copiar entradas", "Copiar entradas";
+        Commit: "Committing entries", "Confirmar entradas", "Confirmar entradas";
+        Storage: "Crashes and snapshots", "Caídas e instantáneas", "Quedas e instantâneos";
+        Clients: "Reads and retries", "Lecturas y reintentos", "Leituras e novas tentativas";
+        Membership: "Membership changes", "Cambios de miembros", "Mudanças de membros";
+    }
+}
+
+catalogue! {
+    pub(crate) fn WrongRulesTexts::title(Mutant) {
+        VoteWithoutLogCheck: "Vote without comparing logs",
+            "Votar sin comparar los registros", "Votar sem comparar os registros";
+        VoteLogLengthOnly: "Vote for the longer log", "Votar por el registro más largo", "Votar no registro mais longo";
+        VoteOnlyForNewerLog: "Refuse to vote for an equal log",
+            "Negar el voto a un registro igual", "Recusar o voto a um registro igual";
+        VoteClearedSameTerm: "Forget the vote after losing an election",
+            "Olvidar el voto tras perder una elección", "Esquecer o voto após perder uma eleição";
+        VoteClearedAfterPreVote: "Forget the vote after a PreVote",
+            "Olvidar el voto tras un PreVote", "Esquecer o voto após um PreVote";
+        CountDuplicateVotes: "Count the same vote twice",
+            "Contar dos veces el mismo voto", "Contar duas vezes o mesmo voto";
+        CountStaleVotes: "Count votes of earlier terms",
+            "Contar votos de mandatos anteriores", "Contar votos de mandatos anteriores";
+        LeadOnInHigherTerm: "Keep leading in a higher term",
+            "Seguir liderando en un mandato más alto", "Continuar liderando em um mandato mais alto";
+        IgnoreTermOfRefusedPreVote: "Ignore the term of a refused PreVote",
+            "Ignorar el mandato de un PreVote rechazado", "Ignorar o mandato de um PreVote recusado";
+        TransferNeverTimesOut: "Never give up a leadership transfer",
+            "No abandonar nunca un traspaso de liderazgo", "Nunca desistir de transferir a liderança";
+        AppendWithoutTermCheck: "Append without checking prevLogTerm",
+            "Añadir sin comprobar prevLogTerm", "Acrescentar sem verificar prevLogTerm";
+        TruncateOnHeartbeat: "Delete entries that do not conflict",
+            "Borrar entradas sin conflicto", "Apagar entradas sem conflito";
+        AckOwnLastIndex: "Accept heartbeats without a check",
+            "Aceptar latidos sin comprobarlos", "Aceitar batimentos sem verificá-los";
+        MatchFromNack: "Take a refusal for a success",
+            "Tomar un rechazo por un éxito", "Tomar uma recusa por um sucesso";
+        MatchCanRegress: "Let an old reply lower matchIndex",
+            "Bajar matchIndex por una respuesta antigua", "Baixar matchIndex por uma resposta antiga";
+        IgnoreRefusedHeartbeat: "Ignore a refused heartbeat",
+            "Ignorar un latido rechazado", "Ignorar um batimento recusado";
+        LeaderDropsStuckEntry: "Delete entries that wait too long",
+            "Borrar entradas que esperan demasiado", "Apagar entradas que esperam demais";
+        CommitPriorTerm: "Commit entries of earlier terms by counting",
+            "Confirmar entradas antiguas contando copias", "Confirmar entradas antigas contando cópias";
+        CommitOwnLastIndex: "Commit entries that were not checked",
+            "Confirmar entradas sin comprobar", "Confirmar entradas não verificadas";
+        CommitNeedsAll: "Wait for all servers to commit",
+            "Esperar a todos para confirmar", "Esperar por todos para confirmar";
+        CommitStopsAtPriorTerm: "Stop at an entry of an earlier term",
+            "Detenerse en una entrada de otro mandato", "Parar em uma entrada de outro mandato";
+        SkipNoOp: "Begin a term without a no-op", "Empezar un mandato sin no-op", "Começar um mandato sem no-op";
+        ApplyBeforeCommit: "Apply uncommitted entries",
+            "Aplicar entradas sin confirmar", "Aplicar entradas não confirmadas";
+        ForgetVote: "Forget the vote in a crash", "Olvidar el voto en una caída", "Esquecer o voto em uma queda";
+        ForgetTerm: "Forget the term in a crash", "Olvidar el mandato en una caída", "Esquecer o mandato em uma queda";
+        AckBeforeFsync: "Reply before the disk has the entry",
+            "Responder antes de escribir en el disco", "Responder antes de gravar no disco";
+        InstallOldSnapshot: "Install an outdated snapshot",
+            "Instalar una instantánea obsoleta", "Instalar um instantâneo obsoleto";
+        SnapshotKeepsConflictingLog: "Keep a log that conflicts with a snapshot",
+            "Conservar un registro que contradice la instantánea", "Manter um registro que contradiz o instantâneo";
+        NoClientDedup: "Apply a retried write twice",
+            "Aplicar dos veces una escritura repetida", "Aplicar duas vezes uma escrita repetida";
+        ReadWithoutQuorum: "Read without asking a majority",
+            "Leer sin preguntar a una mayoría", "Ler sem perguntar a uma maioria";
+        ReadBeforeOwnTermCommit: "Read right after an election",
+            "Leer justo tras una elección", "Ler logo após uma eleição";
+        ReadConfirmedByEarlierReply: "Confirm a read with old replies",
+            "Validar una lectura con respuestas antiguas", "Validar uma leitura com respostas antigas";
+        LeaseIgnoresClocks: "Trust the clocks for a lease",
+            "Fiarse de los relojes para un lease", "Confiar nos relógios para um lease";
+        LeaseAcrossTransfer: "Keep the lease during a transfer",
+            "Conservar el lease durante un traspaso", "Manter o lease durante uma transferência";
+        SwitchConfigDirectly: "Skip joint consensus", "Saltarse el consenso conjunto", "Pular o consenso conjunto";
+        LeaveJointBeforeCommit: "Leave joint consensus too early",
+            "Dejar el consenso conjunto demasiado pronto", "Deixar o consenso conjunto cedo demais";
+        NextLeaderStaysJoint: "Never finish an earlier leader’s change",
+            "No terminar el cambio de un líder anterior", "Não terminar a mudança de um líder anterior";
+        ConfigBeforeOwnTermCommit: "Change members right after an election",
+            "Cambiar miembros justo tras una elección", "Mudar membros logo após uma eleição";
+        RemovedLeaderCountsItself: "Count a leader that is being removed",
+            "Contar a un líder que se está quitando", "Contar um líder que está sendo removido";
+        LearnerRefusesVote: "Refuse to vote as a learner",
+            "Negarse a votar como aprendiz", "Recusar-se a votar como aprendiz";
     }
 }
 
@@ -21,25 +180,25 @@ catalogue! {
             "Un líder confirma cualquier entrada que tenga la mayoría, también de un mandato anterior, en vez de contar solo copias de entradas de su propio mandato.",
             "Um líder confirma qualquer entrada que a maioria tenha, também de um mandato anterior, em vez de contar só cópias de entradas do seu próprio mandato.";
         ForgetVote:
-            "A restarted node does not remember whom it voted for in its term.",
-            "Un nodo reiniciado no recuerda a quién votó en su mandato.",
-            "Um nó reiniciado não se lembra em quem votou no seu mandato.";
+            "A restarted server does not remember whom it voted for in its term.",
+            "Un servidor reiniciado no recuerda a quién votó en su mandato.",
+            "Um servidor reiniciado não se lembra em quem votou no seu mandato.";
         ForgetTerm:
-            "A restarted node takes the term of its last entry (of its snapshot, or 0, when its log is empty) for its current term, and forgets its vote.",
-            "Un nodo reiniciado toma el mandato de su última entrada (el de su instantánea, o 0, si su registro está vacío) por su mandato actual, y olvida su voto.",
-            "Um nó reiniciado toma o mandato da sua última entrada (o do seu instantâneo, ou 0, se o registro está vazio) pelo seu mandato atual, e esquece o seu voto.";
+            "A restarted server takes the term of its last entry (of its snapshot, or 0, when its log is empty) for its current term, and forgets its vote.",
+            "Un servidor reiniciado toma el mandato de su última entrada (el de su instantánea, o 0, si su registro está vacío) por su mandato actual, y olvida su voto.",
+            "Um servidor reiniciado toma o mandato da sua última entrada (o do seu instantâneo, ou 0, se o registro está vazio) pelo seu mandato atual, e esquece o seu voto.";
         VoteWithoutLogCheck:
-            "A node grants its vote without comparing the candidate's log with its own.",
-            "Un nodo concede su voto sin comparar el registro del candidato con el suyo.",
-            "Um nó concede o voto sem comparar o registro do candidato com o seu.";
+            "A server grants its vote without comparing the candidate's log with its own.",
+            "Un servidor concede su voto sin comparar el registro del candidato con el suyo.",
+            "Um servidor concede o voto sem comparar o registro do candidato com o seu.";
         VoteLogLengthOnly:
-            "A node that votes compares the lengths of the two logs only, not the terms of their last entries.",
-            "Un nodo que vota compara solo las longitudes de los dos registros, no los mandatos de sus últimas entradas.",
-            "Um nó que vota compara só os comprimentos dos dois registros, não os mandatos das últimas entradas.";
+            "A server that votes compares the lengths of the two logs only, not the terms of their last entries.",
+            "Un servidor que vota compara solo las longitudes de los dos registros, no los mandatos de sus últimas entradas.",
+            "Um servidor que vota compara só os comprimentos dos dois registros, não os mandatos das últimas entradas.";
         VoteClearedSameTerm:
-            "A candidate that becomes a follower because another node leads its term forgets that it voted for itself in that term.",
-            "Un candidato que pasa a seguidor porque otro nodo lidera su mandato olvida que se votó a sí mismo en ese mandato.",
-            "Um candidato que passa a seguidor porque outro nó lidera o seu mandato esquece que votou em si mesmo nesse mandato.";
+            "A candidate that becomes a follower because another server leads its term forgets that it voted for itself in that term.",
+            "Un candidato que pasa a seguidor porque otro servidor lidera su mandato olvida que se votó a sí mismo en ese mandato.",
+            "Um candidato que passa a seguidor porque outro servidor lidera o seu mandato esquece que votou em si mesmo nesse mandato.";
         CountDuplicateVotes:
             "A candidate counts granted RequestVoteReply messages instead of the voters who sent them.",
             "Un candidato cuenta los mensajes RequestVoteReply concedidos en vez de los votantes que los enviaron.",
@@ -69,13 +228,13 @@ catalogue! {
             "Un líder toma un AppendEntries rechazado por uno aceptado: da por coincidente al seguidor hasta la última entrada que el mensaje llevaba (su índice anterior si no llevaba ninguna) y no retrocede.",
             "Um líder toma um AppendEntries recusado por um aceito: dá o seguidor por coincidente até a última entrada que a mensagem levava (o índice anterior se não levava nenhuma) e não recua.";
         AckBeforeFsync:
-            "A node counts entries as soon as they are in memory: a follower acknowledges them, and a leader counts itself, before its disk has them (terms, votes and snapshots still wait).",
-            "Un nodo cuenta las entradas en cuanto están en memoria: un seguidor acusa recibo de ellas, y un líder se cuenta a sí mismo, antes de que su disco las tenga (mandatos, votos e instantáneas sí esperan).",
-            "Um nó conta as entradas assim que estão na memória: um seguidor as reconhece (ack), e um líder conta a si mesmo, antes que o disco as tenha (mandatos, votos e instantâneos ainda esperam).";
+            "A server counts entries as soon as they are in memory: a follower acknowledges them, and a leader counts itself, before its disk has them (terms, votes and snapshots still wait).",
+            "Un servidor cuenta las entradas en cuanto están en memoria: un seguidor acusa recibo de ellas, y un líder se cuenta a sí mismo, antes de que su disco las tenga (mandatos, votos e instantáneas sí esperan).",
+            "Um servidor conta as entradas assim que estão na memória: um seguidor as reconhece (ack), e um líder conta a si mesmo, antes que o disco as tenha (mandatos, votos e instantâneos ainda esperam).";
         ApplyBeforeCommit:
-            "A node applies an entry as soon as it is in its log.",
-            "Un nodo aplica una entrada en cuanto está en su registro.",
-            "Um nó aplica uma entrada assim que está no seu registro.";
+            "A server applies an entry as soon as it is in its log.",
+            "Un servidor aplica una entrada en cuanto está en su registro.",
+            "Um servidor aplica uma entrada assim que está no seu registro.";
         LeaderDropsStuckEntry:
             "A leader deletes the entries at the end of its log that have waited for their commit for longer than the longest election timeout.",
             "Un líder borra las entradas del final de su registro que han esperado su confirmación más que el plazo de elección más largo.",
@@ -85,9 +244,9 @@ catalogue! {
             "Un líder empieza un cambio de miembros antes de haber confirmado una entrada de su propio mandato.",
             "Um líder começa uma mudança de membros antes de ter confirmado uma entrada do seu próprio mandato.";
         SwitchConfigDirectly:
-            "A change of several members appends the new configuration at once instead of the joint one, and each node uses it as soon as it is in its log.",
-            "Un cambio de varios miembros añade de inmediato la configuración nueva en vez de la conjunta, y cada nodo la usa en cuanto está en su registro.",
-            "Uma mudança de vários membros acrescenta de imediato a configuração nova em vez da conjunta, e cada nó a usa assim que está no seu registro.";
+            "A change of several members appends the new configuration at once instead of the joint one, and each server uses it as soon as it is in its log.",
+            "Un cambio de varios miembros añade de inmediato la configuración nueva en vez de la conjunta, y cada servidor la usa en cuanto está en su registro.",
+            "Uma mudança de vários membros acrescenta de imediato a configuração nova em vez da conjunta, e cada servidor a usa assim que está no seu registro.";
         ReadBeforeOwnTermCommit:
             "A new leader answers read-index reads from its commit index as it stands, before an entry of its own term is committed (it still confirms with a majority that it leads).",
             "Un líder nuevo responde lecturas read-index desde su índice confirmado tal como está, antes de que se confirme una entrada de su propio mandato (aún comprueba con una mayoría que lidera).",
@@ -105,9 +264,9 @@ catalogue! {
             "La máquina de estados aplica otra vez la operación de un cliente cuando un reintento la ha puesto por segunda vez en el registro.",
             "A máquina de estados aplica de novo a operação de um cliente quando uma nova tentativa a pôs pela segunda vez no registro.";
         InstallOldSnapshot:
-            "A node installs every InstallSnapshot of its term, also one that ends before its own commit index, and drops its log beyond.",
-            "Un nodo instala cada InstallSnapshot de su mandato, también uno que termina antes de su propio índice confirmado, y desecha el resto de su registro.",
-            "Um nó instala cada InstallSnapshot do seu mandato, também um que termina antes do seu próprio índice confirmado, e descarta o resto do seu registro.";
+            "A server installs every InstallSnapshot of its term, also one that ends before its own commit index, and drops its log beyond.",
+            "Un servidor instala cada InstallSnapshot de su mandato, también uno que termina antes de su propio índice confirmado, y desecha el resto de su registro.",
+            "Um servidor instala cada InstallSnapshot do seu mandato, também um que termina antes do seu próprio índice confirmado, e descarta o resto do seu registro.";
         MatchCanRegress: "An old acknowledgement lowers matchIndex.",
             "Un acuse antiguo baja matchIndex.", "Um reconhecimento (ack) antigo baixa matchIndex.";
         LeaseIgnoresClocks:
@@ -119,9 +278,9 @@ catalogue! {
             "Al instalar una instantánea se conserva el registro que sigue aunque esté en conflicto.",
             "Ao instalar um instantâneo conserva-se o registro que se segue mesmo em conflito.";
         VoteOnlyForNewerLog:
-            "A node grants its vote only when the candidate's log is more up to date than its own, not when it is as up to date.",
-            "Un nodo concede su voto solo cuando el registro del candidato está más al día que el suyo, no cuando está igual de al día.",
-            "Um nó concede o voto só quando o registro do candidato está mais atualizado que o seu, não quando está igualmente atualizado.";
+            "A server grants its vote only when the candidate's log is more up to date than its own, not when it is as up to date.",
+            "Un servidor concede su voto solo cuando el registro del candidato está más al día que el suyo, no cuando está igual de al día.",
+            "Um servidor concede o voto só quando o registro do candidato está mais atualizado que o seu, não quando está igualmente atualizado.";
         LeadOnInHigherTerm:
             "A leader that learns of a higher term adopts it and keeps leading.",
             "Un líder que sabe de un mandato más alto lo adopta y sigue liderando.",
@@ -139,17 +298,17 @@ catalogue! {
             "Un líder que busca entradas que confirmar se detiene en la primera de un mandato anterior, en vez de saltarla hasta las de su propio mandato.",
             "Um líder que procura entradas para confirmar para na primeira de um mandato anterior, em vez de saltá-la até as do seu próprio mandato.";
         VoteClearedAfterPreVote:
-            "A pre-candidate that becomes a follower because another node leads its term forgets whom it voted for in that term.",
-            "Un precandidato que pasa a seguidor porque otro nodo lidera su mandato olvida a quién votó en ese mandato.",
-            "Um pré-candidato que passa a seguidor porque outro nó lidera o seu mandato esquece em quem votou nesse mandato.";
+            "A pre-candidate that becomes a follower because another server leads its term forgets whom it voted for in that term.",
+            "Un precandidato que pasa a seguidor porque otro servidor lidera su mandato olvida a quién votó en ese mandato.",
+            "Um pré-candidato que passa a seguidor porque outro servidor lidera o seu mandato esquece em quem votou nesse mandato.";
         RemovedLeaderCountsItself:
             "A leader that is being removed counts its own copy of an entry for the majority of the remaining voters.",
             "Un líder que está siendo eliminado cuenta su propia copia de una entrada para la mayoría de los votantes que quedan.",
             "Um líder que está sendo removido conta a sua própria cópia de uma entrada para a maioria dos votantes que ficam.";
         LeaveJointBeforeCommit:
-            "A leader leaves the joint configuration as soon as one node has it, before it is committed.",
-            "Un líder abandona la configuración conjunta en cuanto la tiene un nodo, antes de que se confirme.",
-            "Um líder abandona a configuração conjunta assim que um nó a tem, antes que seja confirmada.";
+            "A leader leaves the joint configuration as soon as one server has it, before it is committed.",
+            "Un líder abandona la configuración conjunta en cuanto la tiene un servidor, antes de que se confirme.",
+            "Um líder abandona a configuração conjunta assim que um servidor a tem, antes que seja confirmada.";
         ReadConfirmedByEarlierReply:
             "A leader that has confirmed one read with a majority counts those replies for later reads too.",
             "Un líder que ha comprobado una lectura con una mayoría cuenta esas respuestas también para lecturas posteriores.",
@@ -159,9 +318,9 @@ catalogue! {
             "Un precandidato rechazado no adopta el mandato más alto de la respuesta, así que pregunta en vano una y otra vez.",
             "Um pré-candidato recusado não adota o mandato mais alto da resposta, por isso pergunta em vão repetidamente.";
         LearnerRefusesVote:
-            "A node that has no vote by its own log refuses its vote, even if it has become a voter without knowing it yet.",
-            "Un nodo que no tiene voto según su propio registro niega su voto, aunque ya sea votante y aún no lo sepa.",
-            "Um nó que não tem voto segundo o seu próprio registro recusa o voto, mesmo que já seja votante e ainda não o saiba.";
+            "A server that has no vote by its own log refuses its vote, even if it has become a voter without knowing it yet.",
+            "Un servidor que no tiene voto según su propio registro niega su voto, aunque ya sea votante y aún no lo sepa.",
+            "Um servidor que não tem voto segundo o seu próprio registro recusa o voto, mesmo que já seja votante e ainda não o saiba.";
         IgnoreRefusedHeartbeat:
             "A leader does not go back when a follower refuses a heartbeat: entries that were lost on the way are not sent again until the next write.",
             "Un líder no retrocede cuando un seguidor rechaza un latido: las entradas que se perdieron en el camino no se envían de nuevo hasta la próxima escritura.",
@@ -178,11 +337,17 @@ catalogue! {
 }
 
 impl WrongRulesTexts {
-    /// Names the property that the wrong rule violates.
-    pub(crate) fn falls(self, falls: Falls) -> String {
-        match falls {
-            Falls::Property(property) => self.falls_of(property.title(self.lang())),
-            Falls::Linearizability => self.falls_linearizability().to_owned(),
-        }
+    /// The mistake, and the property that it violates.
+    pub(crate) fn explanation(self, rule: Mutant) -> String {
+        let property = match falls(rule) {
+            Falls::Property(property) => property_title(property, self.lang()),
+            Falls::Linearizability => self.linearizability().to_owned(),
+        };
+        format!("{} {}", self.what(rule), self.violates(&property))
     }
+}
+
+/// The English title is the name in files, which has hyphens.
+pub(crate) fn property_title(property: Property, lang: Lang) -> String {
+    property.title(lang).replace('-', " ")
 }

@@ -4,6 +4,7 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use crate::raft::NodeId;
+use crate::ui::session::names::ServerNames;
 
 /// A `<select>` that always shows the option at `chosen`, even if that changes by itself or a choice is refused.
 pub(crate) fn choice(
@@ -30,6 +31,7 @@ pub(crate) struct NodeChoiceProps {
     /// The accessible name, if no visible label gives one.
     pub label: Option<AttrValue>,
     pub nodes: Vec<NodeId>,
+    pub names: ServerNames,
     /// The text of the option for all servers.
     pub all: AttrValue,
     /// A server that is not in `nodes` counts as `None`.
@@ -41,8 +43,9 @@ pub(crate) struct NodeChoiceProps {
 pub(crate) fn node_choice(props: &NodeChoiceProps) -> Html {
     let nodes = props.nodes.iter().map(|&node| Some(node));
     let nodes: Vec<_> = [None].into_iter().chain(nodes).collect();
-    let name =
-        |node: &Option<NodeId>| node.map_or_else(|| props.all.to_string(), |node| node.to_string());
+    let name = |node: &Option<NodeId>| {
+        node.map_or_else(|| props.all.to_string(), |node| props.names.of(node))
+    };
     let (options, chosen) = (
         nodes.iter().map(name).collect(),
         nodes.iter().position(|node| *node == props.chosen),

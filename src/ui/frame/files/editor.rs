@@ -36,8 +36,8 @@ pub(super) struct ScenarioDraft {
     errors: Vec<Error>,
     /// `false` for an opened file with errors.
     is_typed: bool,
-    /// The user has left the editor or opened another run since.
-    is_old: bool,
+    /// The run that the editor showed when the text came. `None` after a reload.
+    run: Option<ByAddress<Config>>,
 }
 
 /// Returns the draft from before the page was reloaded.
@@ -47,7 +47,7 @@ pub(super) fn kept_draft() -> Option<Rc<ScenarioDraft>> {
         errors: errors_in(&text),
         text,
         is_typed: true,
-        is_old: true,
+        run: None,
     }))
 }
 
@@ -76,23 +76,23 @@ impl RunFiles {
 
     /// Keeps only a typed draft.
     pub(super) fn leave_draft(&self) {
-        let typed = self.draft().filter(|draft| draft.is_typed);
-        self.set_draft(typed.map(|draft| ScenarioDraft {
-            is_old: true,
-            ..draft
-        }));
+        self.set_draft(self.draft().filter(|draft| draft.is_typed));
     }
 
-    /// Opens the editor with its earlier draft, or else with the shown run.
+    /// The draft, unless it belongs to another run than the shown one.
+    fn shown_draft(&self) -> Option<ScenarioDraft> {
+        let run = Some(self.session.run_identity());
+        self.draft().filter(|draft| draft.run == run)
+    }
+
+    /// Shows the draft of another run.
+    fn restore_draft(self: &Rc<Self>) {
+        let run = Some(self.session.run_identity());
+        self.set_draft(self.draft().map(|draft| ScenarioDraft { run, ..draft }));
+        focus(&[AREA]);
+    }
+
     pub(super) fn edit(&self) {
-        self.set_draft(self.draft().map(|draft| ScenarioDraft {
-            is_old: true,
-            ..draft
-        }));
-        self.show_editor();
-    }
-
-    fn show_editor(&self) {
         self.on_tab.emit(EDITOR);
         focus_new(AREA.to_owned());
     }
@@ -108,13 +108,14 @@ impl RunFiles {
             self.say(FileNote::errors(errors.clone()));
         } else {
             self.clear_note();
-            self.show_editor();
+            self.edit();
         }
         let text = text.replace("\r\n", "\n");
         self.set_draft(Some(ScenarioDraft {
             text,
             errors,
-            ..ScenarioDraft::default()
+            is_typed: false,
+            run: Some(self.session.run_identity()),
         }));
     }
 
@@ -123,7 +124,8 @@ impl RunFiles {
         let mut draft = ScenarioDraft {
             text: area.value(),
             is_typed: true,
-            ..self.draft().unwrap_or_default()
+            run: Some(self.session.run_identity()),
+            ..self.shown_draft().unwrap_or_default()
         };
         self.set_draft(Some(draft.clone()));
         let files = self.clone();
@@ -141,7 +143,9 @@ impl RunFiles {
         let errors = match RunFile::parse(&text) {
             Ok(file) => match lesson_errors(&file) {
                 errors if errors.is_empty() => {
-                    self.set_draft(None);
+                    if self.shown_draft().is_some() {
+                        self.set_draft(None);
+                    }
                     return self.open_file(text, file, true);
                 }
                 errors => errors,
@@ -152,7 +156,8 @@ impl RunFiles {
         self.set_draft(Some(ScenarioDraft {
             text,
             errors,
-            ..self.draft().unwrap_or_default()
+            run: Some(self.session.run_identity()),
+            ..self.shown_draft().unwrap_or_default()
         }));
     }
 
@@ -188,6 +193,11 @@ struct EditorProps {
 fn Editor(EditorProps { files, draft, .. }: &EditorProps) -> Html {
     let lang = use_lang();
     let (texts, run_texts) = (EditorTexts::new(lang), RunTexts::new(lang));
+    let run = Some(files.session.run_identity());
+    let has_other = draft
+        .as_ref()
+        .is_some_and(|it| it.is_typed && it.run != run);
+    let draft = draft.clone().filter(|draft| draft.run == run);
     if draft.is_none() && files.session.run().is_trace {
         return html! { <p class="empty">{ run_texts.is_trace() }</p> };
     }
@@ -197,12 +207,7 @@ fn Editor(EditorProps { files, draft, .. }: &EditorProps) -> Html {
             ..ScenarioDraft::default()
         })
     };
-    let ScenarioDraft {
-        text,
-        errors,
-        is_old,
-        ..
-    } = &*draft.clone().unwrap_or_else(of_run);
+    let ScenarioDraft { text, errors, .. } = &*draft.clone().unwrap_or_else(of_run);
     let onscroll = |event: Event| {
         let area: Element = event.target_unchecked_into();
         if let Some(gutter) = area.previous_element_sibling() {
@@ -231,11 +236,15 @@ fn Editor(EditorProps { files, draft, .. }: &EditorProps) -> Html {
                     { numbers }
                     { for errors.iter().map(|error| html! { <i style={format!("--row:{}", error.line.saturating_sub(1))} /> }) }
                 </div>
-                <textarea id={AREA} aria-describedby={is_old.then_some("editor-kept")} spellcheck="false"
+                <textarea id={AREA} aria-describedby={has_other.then_some("editor-kept")} spellcheck="false"
                     autocapitalize="off" wrap="off" aria-label={texts.text()} aria-invalid={(!errors.is_empty()).to_string()}
                     value={text.clone()} oninput={files.callback(RunFiles::type_text)} {onscroll} />
             </div>
-            if *is_old { <p id="editor-kept">{ texts.kept() }</p> }
+            if has_other {
+                <p id="editor-kept">
+                    { texts.kept() }{ " " }{ button("link", texts.restore(), files.callback(RunFiles::restore_draft)) }
+                </p>
+            }
             <p class="verdict" role="status">
                 if errors.is_empty() { { texts.is_right() } } else { { run_texts.problems(errors.len()) } }
             </p>

@@ -10,7 +10,7 @@ use super::pictures::Pictures;
 use super::texts::{RunTexts, SeedsTexts};
 use super::{RunFiles, choose_files};
 use crate::export::Format;
-use crate::ui::frame::details::{BRANCH_TREE, COMPARISON, PRESENTATION};
+use crate::ui::frame::details::{BRANCH_TREE, PRESENTATION};
 use crate::ui::frame::header::PageItems;
 use crate::ui::frame::presentation::texts::PresentationTexts;
 use crate::ui::frame::transport::texts::TransportTexts;
@@ -61,7 +61,6 @@ impl RunFiles {
                 files.on_tab.emit(BRANCH_TREE)
             })
             .beginning(),
-            item(branches.comparison(), one_branch, Self::compare),
             item(
                 TransportTexts::new(lang).last_run(),
                 no_last,
@@ -80,21 +79,6 @@ impl RunFiles {
             }),
             item(texts.picture(), None, Self::open_pictures),
         ]
-    }
-
-    /// Shows the comparison. A new one takes the parent of the shown branch, or else the newest branch.
-    fn compare(self: &Rc<Self>) {
-        if self.session.comparison().is_none() {
-            let branches = self.session.time().branches;
-            let parent = branches
-                .iter()
-                .find(|branch| branch.shown)
-                .and_then(|shown| shown.parent);
-            self.on_act.emit(Act::Compare(
-                parent.or(branches.last().map(|branch| branch.id)),
-            ));
-        }
-        self.on_tab.emit(COMPARISON);
     }
 
     fn last_run(self: &Rc<Self>) {

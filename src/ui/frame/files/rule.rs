@@ -32,6 +32,7 @@ impl RunFiles {
             ));
         };
         let text = fetch::text(&format!("rules/{name}.toml")).await;
+        let text = text.map(|text| with_title(&text, rule, WrongRulesTexts::new(self.lang.get())));
         let file = text.and_then(|text| Ok((scenario::parse(&text).map_err(|_| name)?, text)));
         let (scenario, text) = match file {
             Ok(file) => file,
@@ -53,4 +54,10 @@ impl RunFiles {
         self.session.seek(Time(fall.0.saturating_sub(before)));
         self.on_act.emit(Act::PlayUntil(fall));
     }
+}
+
+/// Replaces the first line of a rule's file, which has its English title.
+fn with_title(text: &str, rule: Mutant, texts: WrongRulesTexts) -> String {
+    let rest = text.split_once('\n').map_or("", |(_, rest)| rest);
+    format!("title = \"{}\"\n{rest}", texts.run_title(texts.title(rule)))
 }

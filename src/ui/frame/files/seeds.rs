@@ -42,11 +42,13 @@ impl RunFiles {
     }
 
     /// The table keeps its scenario while the user watches single runs of it.
-    pub(crate) fn seeds(self: &Rc<Self>, is_trace: bool) -> Html {
+    pub(crate) fn seeds(self: &Rc<Self>) -> Html {
+        let texts = SeedsTexts::new(self.lang.get());
         html! {
             <div class="seeds">
                 if let Some(of) = &self.state.borrow().repetition { <SeedsTable of={ByAddress::new(of)} /> }
-                if !is_trace { { button("", SeedsTexts::new(self.lang.get()).again(), self.callback(Self::repeat)) } }
+                { button("", texts.again(), self.callback(Self::repeat)) }
+                <p class="hint">{ texts.hint() }</p>
             </div>
         }
     }
@@ -154,7 +156,6 @@ fn SeedsTable(SeedsTableProps { of }: &SeedsTableProps) -> Html {
     );
     html! {
         <>
-            <p class="hint">{ texts.hint() }</p>
             <progress max={SEEDS.to_string()} value={runs.to_string()} aria-label={texts.runs()} />
             if let Some(experiment) = experiment {
                 <table>

@@ -203,10 +203,10 @@ catalogue! {
         run_it: "Run from the start", "Ejecutar desde el principio", "Executar do início";
         revert: "Discard changes", "Descartar los cambios", "Descartar as mudanças";
         is_right: "The text has no errors.", "El texto no tiene errores.", "O texto não tem erros.";
-        kept:
-            "This is what you wrote here before, not the run that is shown. “Discard changes” shows that.",
-            "Esto es lo que escribiste aquí antes, no la ejecución que se muestra. «Descartar los cambios» la muestra.",
-            "Isto é o que você escreveu aqui antes, não a execução que se mostra. “Descartar as mudanças” a mostra.";
+        kept: "You have an earlier draft, which typing here replaces.",
+            "Tienes un borrador anterior, que se reemplaza si escribes aquí.",
+            "Você tem um rascunho anterior, que é substituído se escrever aqui.";
+        restore: "Show the draft", "Mostrar el borrador", "Mostrar o rascunho";
     }
 }
 

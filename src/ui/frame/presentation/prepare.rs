@@ -52,7 +52,6 @@ impl Page {
         );
         html! {
             <div class="scroller prepare">
-                <p class="hint">{ texts.hint() }</p>
                 <label class="field"><span>{ texts.title() }</span>{ title }</label>
                 <label class="field"><span>{ texts.beside() }</span>{ choice(None, titles, chosen, on_view) }</label>
                 <ol aria-label={texts.stops()}>
@@ -72,6 +71,7 @@ impl Page {
                     // No link holds a trace.
                     if !self.run.is_trace { { button("", RunTexts::new(self.lang).copy_link(), self.on_link(0)) } }
                 </div>
+                <p class="hint">{ texts.hint() }</p>
                 { self.lecture(texts) }
             </div>
         }

@@ -1,5 +1,6 @@
 //! The sheet *New run…*: servers, seed, the settings in groups, and the wrong rules.
 
+mod rules;
 mod settings;
 mod texts;
 
@@ -7,8 +8,6 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::recorded::OwnRaft;
-use super::safety::wrong_rule;
-use super::wrong_rules::WrongRulesTexts;
 use crate::raft::{Mutant, NodeSet, Policy};
 use crate::scenario::settings::Group;
 use crate::sim::Config;
@@ -17,7 +16,7 @@ use crate::ui::session::view::NODES_MAX;
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::by_address::ByAddress;
 use crate::ui::widgets::dialog::Dialog;
-use crate::ui::widgets::form::{FilledForm, FormField, FormValue, checkbox, field, form, rows};
+use crate::ui::widgets::form::{FilledForm, FormField, FormValue, field, form, rows};
 use crate::ui::widgets::text::use_lang;
 pub(super) use texts::SetupTexts;
 
@@ -26,7 +25,7 @@ pub(crate) struct SetupProps {
     /// The sheet opens with the settings and the seed of the run that is shown.
     pub(crate) config: ByAddress<Config>,
     pub(crate) seed: u64,
-    /// Opens the list of wrong rules.
+    /// The list of wrong rules comes first, and is open.
     pub(crate) shows_rules: bool,
     pub(crate) on_close: Callback<()>,
 }
@@ -111,11 +110,14 @@ pub(crate) fn Setup(props: &SetupProps) -> Html {
             on_close.emit(());
         }
     };
-    let policy = shown.config.raft.policy;
-    let rule = |rule: Mutant| {
-        html! { <label class="wrong-rule">{ checkbox(rule.name(), policy.has(rule)) }{ wrong_rule(rule, WrongRulesTexts::new(lang)) }</label> }
-    };
-    let broken = (!policy.is_correct()).then(|| texts.broken(policy.iter().count()));
+    let (chosen, shown_run) = (shown.config.raft.policy, props.config.raft.policy);
+    let mut sections =
+        Vec::from(Group::ALL.map(|group| settings::group(group, &mut shown.config, texts)));
+    let place = if props.shows_rules { 0 } else { sections.len() };
+    sections.insert(
+        place,
+        rules::wrong_rules(chosen, shown_run, props.shows_rules, texts),
+    );
     let content = html! {
         <>
             <div class="setup-fields" {onclick}>
@@ -125,9 +127,7 @@ pub(crate) fn Setup(props: &SetupProps) -> Html {
                     { button("", texts.random_seed(), roll) }
                     <small data-term="seed">{ texts.seed_hint() }</small>
                 </div>
-                { for Group::ALL.map(|group| settings::group(group, &mut shown.config, texts)) }
-                { section(WrongRulesTexts::new(lang).title(), broken.unwrap_or_default(), props.shows_rules,
-                    Mutant::ALL.into_iter().map(rule).collect()) }
+                { for sections }
                 <OwnRaft />
             </div>
             <footer class="buttons">

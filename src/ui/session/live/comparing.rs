@@ -4,16 +4,18 @@ use std::rc::Rc;
 
 use super::state::SessionState;
 use super::time::name;
-use super::view_cache::ViewCache;
-use crate::timeline::{Branch, BranchId, PartingSearch, PartingStatus, differences};
-use crate::ui::session::view::{ComparisonView, EventLog, SideView};
+use crate::scenario::Run;
+use crate::sim::World;
+use crate::timeline::{Branch, BranchId, Differences, PartingSearch, PartingStatus, differences};
+use crate::ui::session::view::{ComparisonView, Scene, SideView};
+use crate::ui::widgets::by_address::ByAddress;
 
 /// The most ticks by which the other branch advances in a frame.
 const FRAME_TICKS_MAX: usize = 5_000;
 /// The most ticks per branch and frame in the search for the parting.
 const SEARCH_TICKS_MAX: usize = 2_000;
 /// Time between two updates of the comparison while playing.
-const SHOWN_MS: f64 = 200.0;
+const SHOWN_MS: f64 = 100.0;
 
 #[derive(Default)]
 pub(super) struct Comparing {
@@ -59,22 +61,43 @@ impl SessionState {
         {
             return false;
         }
-        let side = |branch: &Branch, view| SideView {
-            branch: branch.id(),
-            name: name(branch),
-            view,
+        let differences = differences(run.world(), beside.world());
+        let keys = differing_keys(&differences, [run.world(), beside.world()]);
+        let side = |branch: &Branch, run: &Run| {
+            let pair = |&key: &&str| (key.to_owned(), value(run.world(), key));
+            SideView {
+                branch: branch.id(),
+                name: name(branch),
+                scene: ByAddress::new(&Rc::new(Scene::still(run))),
+                narration: run.narration().clone(),
+                values: keys.iter().map(pair).collect(),
+            }
         };
-        let own = self.watch.views.view(run, self.watch.log.end(), false);
-        let others = ViewCache::default().view(beside, 0, false);
         comparing.made = Some((key, now));
         comparing.view = Some(Rc::new(ComparisonView {
-            sides: [side(shown, own), side(other, others)],
+            sides: [side(shown, run), side(other, beside)],
             there,
-            differences: differences(run.world(), beside.world()),
+            differences,
             parted,
         }));
         true
     }
+}
+
+fn differing_keys<'a>(differences: &'a Differences, [one, other]: [&World; 2]) -> Vec<&'a str> {
+    let mut keys = Vec::new();
+    for key in differences.nodes.iter().flat_map(|node| &node.keys) {
+        if !keys.contains(&&**key) && value(one, key) != value(other, key) {
+            keys.push(&**key);
+        }
+    }
+    keys
+}
+
+/// Reads the key on the server that has applied the most.
+fn value(world: &World, key: &str) -> Option<String> {
+    let server = world.servers().iter().max_by_key(|it| it.last_applied())?;
+    server.store().get(key).map(ToString::to_string)
 }
 
 impl Comparing {

@@ -56,6 +56,10 @@ impl Inspecting {
         let run = timeline.run();
         let event = run.world().events();
         self.follow(timeline, subject);
+        // A message's replay is seldom more than a few events behind, and its card must not flicker.
+        if let Some(Followed::Past(past)) = &mut self.followed {
+            self.has_caught_up = past.follow(timeline, REPLAY_SLICE);
+        }
         let (way, past) = match &self.followed {
             Some(Followed::Way(way)) => (Some(way.milestones(event, self.has_caught_up)), None),
             Some(Followed::Past(past)) => (None, Some(past)),
@@ -66,6 +70,7 @@ impl Inspecting {
             .and_then(|past| past.inspection(event))
             .or_else(|| inspect(run.world(), run.witness(), subject));
         let ended = past.and_then(|past| past.ended(event));
+        let rpc = past.and_then(|past| past.rpc(event));
         let searching = past.is_some() && !self.has_caught_up;
         let changes = match (&inspection, stands, subject) {
             (Some(now), true, Subject::Node(_)) => self
@@ -78,6 +83,7 @@ impl Inspecting {
             votes: votes(run, subject),
             way,
             ended,
+            rpc,
             searching,
             event,
             changes,

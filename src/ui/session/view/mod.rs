@@ -75,6 +75,8 @@ pub struct Inspected {
     pub way: Option<Milestones>,
     /// For a message that has ended, its fate and the moment, once they are found.
     pub ended: Option<(Fate, Stop)>,
+    /// For a message, its request and its reply.
+    pub rpc: Option<inspect::Rpc>,
     /// `true` while a replay may still find the subject in the past.
     pub searching: bool,
 }

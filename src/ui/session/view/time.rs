@@ -2,12 +2,13 @@
 
 use std::rc::Rc;
 
-use super::View;
+use super::Scene;
 use crate::raft::Time;
 use crate::scenario::Verb;
 use crate::timeline::{BranchId, Differences, PartingStatus};
 use crate::ui::widgets::by_address::ByAddress;
 use crate::words::EventLine;
+use crate::words::narration::Narration;
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct TimeView {
@@ -80,7 +81,10 @@ pub struct SideView {
     pub branch: BranchId,
     /// The act that began the branch, or `None` for the first branch.
     pub name: Option<EventLine>,
-    pub view: View,
+    pub scene: ByAddress<Scene>,
+    pub narration: Narration,
+    /// The keys that differ between the branches, with their values on the server that has applied the most.
+    pub values: Vec<(String, Option<String>)>,
 }
 
 /// A remark of the session, which stands under the headline for a while.

@@ -4,7 +4,7 @@ mod comparison;
 pub(crate) mod texts;
 mod tree;
 
-pub(crate) use comparison::comparison;
+pub(crate) use comparison::{COMPARISON, comparison};
 use texts::BranchesTexts;
 pub(crate) use tree::Branches;
 

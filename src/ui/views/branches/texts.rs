@@ -1,7 +1,6 @@
 //! The texts of the tree of branches and of the comparison.
 
 use crate::catalogue::catalogue;
-use crate::raft::Time;
 
 catalogue! {
     pub(crate) BranchesTexts {
@@ -18,25 +17,21 @@ catalogue! {
         compare_with: "Compare with", "Comparar con", "Comparar com";
         discard: "Discard", "Descartar", "Descartar";
         sure: "Discard for good", "Descartar del todo", "Descartar de vez";
-        swap: "Show the other", "Mostrar la otra", "Mostrar o outro";
+        swap: "Switch branches", "Cambiar de rama", "Trocar de ramo";
         on_its_way:
             "The other branch is on its way to this time.",
             "La otra rama está en camino a este momento.",
             "O outro ramo está a caminho deste momento.";
         nothing: "Nothing differs now.", "Nada difiere ahora.", "Nada difere agora.";
-        shown: "Shown", "Mostrada", "Mostrado";
-        beside: "Beside it", "A su lado", "Ao lado";
-        part(at: Time): "They part at {0}", "Se separan en {0}", "Separam-se em {0}";
+        shown: "the branch that you are on", "la rama en la que estás", "o ramo em que você está";
+        both: "Both branches", "Ambas ramas", "Ambos os ramos";
+        values: "Values that differ:", "Valores distintos:", "Valores diferentes:";
+        part(at: &str): "The branches part at {0}.", "Las ramas se separan a los {0}.", "Os ramos se separam aos {0}.";
         do_not_part:
             "As far as both have been run, they do not part.",
             "Hasta donde se han ejecutado ambas, no se separan.",
             "Até onde ambos foram executados, não se separam.";
         where_they_part: "Looking for where they part", "Buscando dónde se separan", "Procurando onde se separam";
         go: "Go there", "Ir allí", "Ir para lá";
-        /// Heads the row with the first differing events.
-        then: "Then", "Luego", "Depois";
-        nobody: "nobody", "nadie", "ninguém";
-        term: "term", "mandato", "mandato";
-        commit: "commit", "confirmado", "confirmado";
     }
 }

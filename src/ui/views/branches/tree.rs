@@ -10,11 +10,12 @@ use crate::ui::session::act::{Act, use_act};
 use crate::ui::session::view::{BranchView, TimeView};
 use crate::ui::widgets::hooks::{CLUSTER, focus};
 use crate::ui::widgets::text::{Decimal, use_lang};
+use crate::why::Rounded;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct BranchesProps {
     pub(crate) time: TimeView,
-    /// Opens the tab *Comparison*.
+    /// Makes room for the comparison.
     pub(crate) on_compare: Callback<()>,
 }
 
@@ -71,7 +72,7 @@ pub(crate) fn Branches(BranchesProps { time, on_compare }: &BranchesProps) -> Ht
                     </span>
                     <span class="branch-name">
                         <bdi class="mono">{ &name }</bdi>
-                        if has_parent { <span class="sub">{ format!(" {} {}", texts.from(), branch.begin) }</span> }
+                        if has_parent { <span class="sub">{ format!(" {} {}", texts.from(), branch.begin.rounded()) }</span> }
                     </span>
                 </label>
                 if !branch.shown {

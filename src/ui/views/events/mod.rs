@@ -11,20 +11,23 @@ use yew::prelude::*;
 use crate::catalogue::Lang;
 use crate::raft::NodeId;
 use crate::ui::session::act::{Act, use_act};
+use crate::ui::session::names::{ServerNames, use_server_names};
 use crate::ui::session::view::{EventKind, EventLog, LoggedEvent};
 use crate::ui::views::events::texts::EventsTexts;
 use crate::ui::widgets::by_address::ByAddress;
 use crate::ui::widgets::choice::{NodeChoiceProps, node_choice};
 use crate::ui::widgets::download;
-use crate::ui::widgets::hooks::{Axis, Scroll, length, use_scroll};
-use crate::ui::widgets::panel::{panel, scroller};
+use crate::ui::widgets::icon::icon;
+use crate::ui::widgets::menu::focus;
+use crate::ui::widgets::panel::panel;
 use crate::ui::widgets::text::use_lang;
 use rows::{Filter, KINDS, Passing};
 
-/// The height of a row in pixels; `--event-row` in the style sheet.
-const ROW: f64 = 24.0;
-/// Rows rendered beyond each end of the visible part.
-const SPARE: usize = 8;
+/// The number of lines that are rendered at first, and that each scroll to the top adds.
+const PAGE: usize = 40;
+/// Offsets are rounded, so this many pixels from the end count as the end.
+const END_SLACK: i32 = 4;
+const DOWNLOAD: &str = "M7 2h2v5h3l-4 4.5L4 7h3zM3 12.5h10V14H3z";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct EventsProps {
@@ -35,23 +38,18 @@ pub(crate) struct EventsProps {
     pub(crate) nodes: Vec<NodeId>,
 }
 
-/// Keeps the visible lines in place while the log drops older ones.
-#[hook]
-fn use_kept_place(scroll: &Scroll, dropped: usize) {
-    let before = use_mut_ref(|| dropped);
-    let (node, follows, unit) = (scroll.node.clone(), scroll.follows, scroll.unit);
-    use_effect_with(dropped, move |&dropped| {
-        let gone = dropped.saturating_sub(before.replace(dropped));
-        if let Some(element) = node.cast::<Element>().filter(|_| gone > 0 && !follows) {
-            element.set_scroll_top(element.scroll_top() - (gone as f64 * ROW * unit) as i32);
-        }
-    });
+/// The lines that stay while the user reads earlier ones.
+#[derive(Clone, Copy, PartialEq)]
+struct Held {
+    /// The number after the last line.
+    end: u64,
+    count: usize,
 }
 
+/// Lines wrap, so their heights are unknown. The list therefore renders only the newest lines and grows upwards.
 #[component]
 pub(crate) fn Events(props: &EventsProps) -> Html {
-    let on_act = use_act();
-    let texts = EventsTexts::new(use_lang());
+    let (texts, names) = (EventsTexts::new(use_lang()), use_server_names());
     let filter = use_state_eq(Filter::default);
     // Ignore a filter for a server that this run lacks.
     let node = filter.node.filter(|node| props.nodes.contains(node));
@@ -61,19 +59,44 @@ pub(crate) fn Events(props: &EventsProps) -> Html {
         .borrow_mut()
         .update(&*props.log, Filter { node, ..*filter });
     let passing = passing.borrow();
-    let scroll = use_scroll(Axis::Down, passing.numbers.len() as f64 * ROW, true);
-    use_kept_place(&scroll, passing.dropped);
+    let (scroller, holding) = (use_node_ref(), use_state_eq(|| None::<Held>));
+    let held = holding.filter(|held| passing.numbers.front().is_some_and(|&it| it < held.end));
+    let Held { end, count } = held.unwrap_or(Held {
+        end: props.end,
+        count: PAGE,
+    });
+    let last = passing.numbers.partition_point(|&number| number < end);
+    let onscroll = {
+        let holding = holding.setter();
+        move |event: Event| {
+            // The list is laid out from its end, so the offset is negative.
+            let list: Element = event.target_unchecked_into();
+            let (below, height) = (-list.scroll_top(), list.client_height());
+            let needs_more = list.scroll_height() - below < 2 * height && count < last;
+            let count = if needs_more { count + PAGE } else { count };
+            holding.set((below > END_SLACK).then_some(Held { end, count }));
+        }
+    };
+    let jump = {
+        let scroller = scroller.clone();
+        move |_| {
+            if let Some(list) = scroller.cast::<Element>() {
+                // The focused button is about to disappear.
+                focus(&list);
+                list.set_scroll_top(0);
+            }
+            holding.set(None);
+        }
+    };
     let ondownload = {
-        let log = props.log.clone();
-        move |_| download::text("flotilla-events.txt", &as_text(&*log, texts.lang()))
+        let (log, names) = (props.log.clone(), names.clone());
+        move |_| download::text("flotilla-events.txt", &as_text(&*log, &names, texts.lang()))
     };
     let controls = html! {
         <>
-            if !scroll.follows {
-                <button type="button" class="quiet" onclick={scroll.go.reform(|_| None)}>{ texts.jump() }</button>
-            }
-            { filters(&filter, &props.nodes, texts) }
-            <button type="button" class="quiet" onclick={ondownload}>{ texts.download() }</button>
+            { filters(&filter, &props.nodes, names, texts) }
+            <button type="button" class="quiet icon-button" aria-label={texts.download()} title={texts.download()}
+                onclick={ondownload}>{ icon(DOWNLOAD) }</button>
         </>
     };
     let empty = if props.end == 0 {
@@ -81,15 +104,29 @@ pub(crate) fn Events(props: &EventsProps) -> Html {
     } else {
         texts.none_match()
     };
-    let content = match passing.numbers.len() {
-        0 => html! { <p class="empty">{ empty }</p> },
-        _ => lines(&props.log, &passing, &scroll, &on_act, texts),
+    let lines = passing.numbers.range(last.saturating_sub(count)..last);
+    let lines = lines.filter_map(|&number| Some((number, props.log.get(number)?)));
+    let content = html! {
+        <>
+            <div ref={scroller} class="scroller" tabindex="0" role="group" aria-label={texts.title()} {onscroll}>
+                if last == 0 {
+                    <p class="empty">{ empty }</p>
+                } else {
+                    <ol class="lines">for (number, line) in lines { <Row key={number} {line} /> }</ol>
+                }
+            </div>
+            if held.is_some() { <button type="button" class="to-newest" onclick={jump}>{ texts.jump() }</button> }
+        </>
     };
-    let content = scroller(&scroll, texts.title(), content);
     panel("panel-events", texts.title(), controls, content)
 }
 
-fn filters(filter: &UseStateHandle<Filter>, nodes: &[NodeId], texts: EventsTexts) -> Html {
+fn filters(
+    filter: &UseStateHandle<Filter>,
+    nodes: &[NodeId],
+    names: ServerNames,
+    texts: EventsTexts,
+) -> Html {
     let on_choose = {
         let filter = filter.clone();
         move |node| filter.set(Filter { node, ..*filter })
@@ -97,6 +134,7 @@ fn filters(filter: &UseStateHandle<Filter>, nodes: &[NodeId], texts: EventsTexts
     let choice = NodeChoiceProps {
         label: Some(texts.node().into()),
         nodes: nodes.to_vec(),
+        names,
         all: texts.all_nodes().into(),
         chosen: filter.node,
         on_choose: on_choose.into(),
@@ -128,52 +166,36 @@ fn kind_switch(filter: &UseStateHandle<Filter>, kind: usize, texts: EventsTexts)
     }
 }
 
-fn lines(
-    log: &ByAddress<dyn EventLog>,
-    passing: &Passing,
-    scroll: &Scroll,
-    on_act: &Callback<Act>,
-    texts: EventsTexts,
-) -> Html {
-    let shown = scroll.window(ROW, passing.numbers.len(), SPARE);
-    let height = passing.numbers.len() as f64 * ROW;
-    let top = shown.start as f64 * ROW;
-    let rows = shown.clone().filter_map(|place| {
-        // A line that scrolls in reuses the element of one that scrolls out.
-        let key = (passing.dropped + place) % shown.len();
-        let line = log.get(*passing.numbers.get(place)?)?;
-        Some(row(key, &line, on_act, texts))
-    });
-    html! {
-        <div class="lines" style={format!("height: {}", length(height))}>
-            <ol style={format!("transform: translateY({})", length(top))}>{ for rows }</ol>
-        </div>
-    }
+#[derive(Properties, PartialEq)]
+struct RowProps {
+    line: LoggedEvent,
 }
 
 /// A press on a line goes to its moment. Tab skips the lines, because the keys for time reach the
 /// same moments.
-fn row(key: usize, line: &LoggedEvent, on_act: &Callback<Act>, texts: EventsTexts) -> Html {
-    let text = AttrValue::from(line.told.text(texts.lang()));
-    let event = line.event;
-    let onclick = on_act.reform(move |_: MouseEvent| Act::SeekEvent(event));
+#[component]
+fn Row(RowProps { line }: &RowProps) -> Html {
+    let (lang, event) = (use_lang(), line.event);
+    let onclick = use_act().reform(move |_: MouseEvent| Act::SeekEvent(event));
+    let text = use_server_names().in_sentence(&line.told.text(lang), lang);
     html! {
-        <li {key}>
-            <button type="button" tabindex="-1" title={text.clone()} {onclick}>
-                <time>{ line.at.to_string() }</time>
-                <bdi>{ text }</bdi>
-            </button>
+        <li>
+            <button type="button" tabindex="-1" {onclick}><time>{ line.at.to_string() }</time><bdi>{ text }</bdi></button>
         </li>
     }
 }
 
 /// Writes each kept line as time, event number, server and text, separated by tabs.
-fn as_text(log: &dyn EventLog, lang: Lang) -> String {
+fn as_text(log: &dyn EventLog, names: &ServerNames, lang: Lang) -> String {
     let mut text = String::new();
     for line in (log.first()..log.end()).filter_map(|number| log.get(number)) {
         let node = line.told.node;
-        let node = node.map_or_else(|| "-".to_owned(), |node| node.to_string());
-        let (at, event, told) = (line.at, line.event, line.told.text(lang));
+        let node = node.map_or_else(|| "-".to_owned(), |node| names.of(node));
+        let (at, event, told) = (
+            line.at,
+            line.event,
+            names.in_sentence(&line.told.text(lang), lang),
+        );
         text.push_str(&format!("{at}\t{event}\t{node}\t{told}\n"));
     }
     text

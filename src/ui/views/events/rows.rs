@@ -47,8 +47,6 @@ pub(crate) struct Passing {
     filter: Filter,
     /// The log's numbers of the lines.
     pub(crate) numbers: VecDeque<u64>,
-    /// Number of passing lines that the log has dropped.
-    pub(crate) dropped: usize,
     looked_at: u64,
 }
 
@@ -61,7 +59,6 @@ impl Passing {
         let (first, end) = (log.first(), log.end());
         let dropped = self.numbers.partition_point(|&number| number < first);
         self.numbers.drain(..dropped);
-        self.dropped += dropped;
         self.numbers
             .truncate(self.numbers.partition_point(|&number| number < end));
         let unseen = std::mem::replace(&mut self.looked_at, end).max(first)..end;

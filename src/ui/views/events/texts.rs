@@ -5,8 +5,8 @@ use crate::catalogue::catalogue;
 catalogue! {
     pub(crate) EventsTexts {
         title: "Events", "Eventos", "Eventos";
-        node: "Node", "Nodo", "Nó";
-        all_nodes: "all nodes", "todos", "todos os nós";
+        node: "Server", "Servidor", "Servidor";
+        all_nodes: "all servers", "todos", "todos";
         kinds: "Kinds of event", "Tipos de evento", "Tipos de evento";
         election: "elections", "elecciones", "eleições";
         replication: "replication", "replicación", "replicação";
@@ -19,8 +19,8 @@ catalogue! {
             "Aún no ha pasado nada. El primer evento suele ser un plazo de elección que vence.",
             "Ainda não aconteceu nada. O primeiro evento costuma ser um prazo de eleição que vence.";
         none_match:
-            "No event kept is of this node and these kinds.",
-            "Ningún evento guardado es de este nodo y estos tipos.",
-            "Nenhum evento guardado é deste nó e destes tipos.";
+            "No event kept is of this server and these kinds.",
+            "Ningún evento guardado es de este servidor y estos tipos.",
+            "Nenhum evento guardado é deste servidor e destes tipos.";
     }
 }

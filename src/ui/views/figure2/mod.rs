@@ -15,6 +15,7 @@ use crate::timeline::{BranchId, EventFilter, SearchTarget};
 use crate::ui::frame::lessons::lesson_sign;
 use crate::ui::session::Session;
 use crate::ui::session::act::{Act, use_act};
+use crate::ui::session::names::{ServerNames, use_server_names};
 use crate::ui::widgets::arrows::{Arrow, keep_tab_stop, move_focus};
 use crate::ui::widgets::by_address::ByAddress;
 use crate::ui::widgets::choice::{NodeChoiceProps, node_choice};
@@ -59,7 +60,9 @@ pub(crate) struct FigureProps {
 #[component]
 pub(crate) fn Figure(props: &FigureProps) -> Html {
     let texts = FigureTexts::new(use_lang());
-    (props.session).timeline(|timeline| figure(props, timeline.run(), texts))
+    let state = state(&props.session, props.node, &[], texts.lang());
+    let whose = whose(props, texts);
+    (props.session).timeline(|timeline| figure(props.node, timeline.run(), [whose, state], texts))
 }
 
 /// A rule that fired or held back in the last event.
@@ -93,8 +96,8 @@ fn last_firings(run: &Run, line: Line, of: Option<NodeId>) -> Vec<Firing> {
     firings.collect()
 }
 
-fn figure(props: &FigureProps, run: &Run, texts: FigureTexts) -> Html {
-    let (node, firings) = (props.node, run.tallies().firings());
+fn figure(node: Option<NodeId>, run: &Run, [whose, state]: [Html; 2], texts: FigureTexts) -> Html {
+    let firings = run.tallies().firings();
     let lines = |part: Part| Line::ALL.iter().filter(move |line| line.part() == part);
     let first = lines(PARTS[0]).next();
     let row = |line: &Line| {
@@ -112,15 +115,15 @@ fn figure(props: &FigureProps, run: &Run, texts: FigureTexts) -> Html {
     };
     let content = html! {
         <div class="scroller figure-page" role="group" aria-label={texts.title()} tabindex="0">
-            <p class="hint">{ texts.hint() }</p>
-            { whose(props, texts) }
+            { whose }
             if run.world().config().raft.policy != Policy::CORRECT {
                 <p class="hint figure-wrong">{ texts.wrong() }</p>
             }
             <div class="figure-boxes" onfocusin={|event| _ = keep_tab_stop(&event, BOXES, LINES)}>
-                { state(run.world(), node, texts) }
                 { for PARTS.into_iter().map(part) }
+                <section class="figure-box" aria-label={texts.state()}><h3>{ texts.state() }</h3>{ state }</section>
             </div>
+            <p class="hint">{ texts.hint() }</p>
         </div>
     };
     panel("panel-figure", texts.title(), Html::default(), content)
@@ -147,6 +150,7 @@ fn whose(props: &FigureProps, texts: FigureTexts) -> Html {
     let choice = NodeChoiceProps {
         label: None,
         nodes: props.nodes.clone(),
+        names: props.session.names(),
         all: texts.all_nodes().into(),
         chosen: props.node,
         on_choose: props.on_select.clone(),
@@ -176,7 +180,7 @@ struct FigureRowProps {
 #[component]
 fn FigureRow(props: &FigureRowProps) -> Html {
     let on_act = use_act();
-    let texts = FigureTexts::new(use_lang());
+    let (texts, names) = (FigureTexts::new(use_lang()), use_server_names());
     let (line, node) = (props.line, props.node);
     let lit = match props.now.as_slice() {
         [] => None,
@@ -220,7 +224,7 @@ fn FigureRow(props: &FigureRowProps) -> Html {
                 { step(false, texts.next(), "▸") }
             </span>
             if !props.now.is_empty() {
-                <ul class="figure-now">{ for props.now.iter().map(|fired| now(line, fired, texts)) }</ul>
+                <ul class="figure-now">{ for props.now.iter().map(|fired| now(line, fired, &names, texts)) }</ul>
             }
         </li>
     }
@@ -240,7 +244,7 @@ fn counts([fired, blocked]: [u64; 2], texts: FigureTexts) -> Html {
 }
 
 /// Describes a firing of the last event with its numbers.
-fn now(line: Line, fired: &Firing, texts: FigureTexts) -> Html {
+fn now(line: Line, fired: &Firing, names: &ServerNames, texts: FigureTexts) -> Html {
     let what = match (&fired.rule, fired.applied, line) {
         (Some(rule), ..) => rule_sentence(rule, texts.lang()),
         (None, Some(index), _) => fill(texts.applied(), &[&index]),
@@ -249,7 +253,7 @@ fn now(line: Line, fired: &Firing, texts: FigureTexts) -> Html {
     };
     html! {
         <li>
-            <b>{ fired.node.to_string() }</b>{ " " }{ what }
+            <b>{ names.of(fired.node) }</b>{ " " }{ names.in_sentence(&what, texts.lang()) }
             if fired.side == Side::Blocked {
                 <span class="figure-held">{ texts.holds_back() }</span>
             }

@@ -3,79 +3,155 @@
 use yew::prelude::*;
 
 use super::texts::FigureTexts;
-use crate::catalogue::fill;
+use crate::catalogue::Lang;
+use crate::inspect::{FieldChange, FieldValue, GroupName};
 use crate::raft::{LogIndex, NodeId, Progress};
 use crate::sim::{Server, World};
+use crate::ui::session::Session;
+use crate::ui::session::names::ServerNames;
+use crate::ui::session::view::LogView;
+use crate::ui::views::inspector::term_of;
+use crate::ui::views::logs::entry::{entry_chip_of, entry_state, payload_text};
 
-/// Without a server, the box describes the fields.
-pub(crate) fn state(world: &World, node: Option<NodeId>, texts: FigureTexts) -> Html {
-    let server = node.and_then(|node| world.server(node));
-    let mut values = server
-        .map(|server| values(server, world, texts))
-        .into_iter()
-        .flatten();
-    let mut group = |title: &'static str, fields: &[(&'static str, &'static str)]| {
+/// The box shows the end of a longer log.
+const ENTRIES_MAX: u64 = 4;
+
+/// Marks the values that are among `changes`. Without a server, the box only describes the fields.
+pub(crate) fn state(
+    session: &Session,
+    server: Option<NodeId>,
+    changes: &[FieldChange],
+    lang: Lang,
+) -> Html {
+    let (texts, names, logs) = (FigureTexts::new(lang), session.names(), session.view().logs);
+    let values = session.timeline(|timeline| {
+        let world = timeline.run().world();
+        let values = StateValues {
+            world,
+            server: world.server(server?)?,
+            changes,
+            names,
+            texts,
+        };
+        Some(values.all(logs.iter().find(|log| Some(log.id) == server)?))
+    });
+    let [term, vote, log, commit, applied, next, matched] = values.unwrap_or_default();
+    let row = |name: &'static str, about: &'static str, value: Html| {
         html! {
-            <>
-                <h4>{ title }</h4>
-                <dl>
-                    for &(name, about) in fields {
-                        <div>
-                            <dt class="mono" title={about}>{ name }</dt>
-                            <dd class={if server.is_some() { "mono" } else { "sub" }}>{ values.next().unwrap_or_else(|| about.to_owned()) }</dd>
-                        </div>
-                    }
-                </dl>
-            </>
+            <div class={classes!(name.ends_with("[]").then_some("is-list"))} title={about}>
+                <dt data-term={term_of(name.trim_end_matches("[]"))}>{ name }</dt>
+                if server.is_some() { <dd class="state-value">{ value }</dd> }
+                <dd class="sub">{ about }</dd>
+            </div>
         }
     };
     html! {
-        <section class="figure-box figure-state" aria-label={texts.state()}>
-            <h3>
-                { texts.state() }
-                if let Some(node) = node { { " " }{ node.to_string() } }
-            </h3>
-            if server.is_none() {
-                <p class="sub">{ texts.state_empty() }</p>
-            }
-            if server.is_some_and(|server| !server.is_up()) {
-                <p class="sub">{ texts.is_down() }</p>
-            }
-            { group(texts.persistent(), &[("currentTerm", texts.current_term()), ("votedFor", texts.voted_for()), ("log[]", texts.log())]) }
-            { group(texts.volatile(), &[("commitIndex", texts.commit_index()), ("lastApplied", texts.last_applied())]) }
-            { group(texts.of_leaders(), &[("nextIndex[]", texts.next_index()), ("matchIndex[]", texts.match_index())]) }
-        </section>
+        <div class="server-state">
+            <h4>{ texts.persistent() }</h4>
+            <dl>
+                { row("currentTerm", texts.current_term(), term) }
+                { row("votedFor", texts.voted_for(), vote) }
+                { row("log[]", texts.log(), log) }
+            </dl>
+            <h4>{ texts.volatile() }</h4>
+            <dl>
+                { row("commitIndex", texts.commit_index(), commit) }
+                { row("lastApplied", texts.last_applied(), applied) }
+            </dl>
+            <h4>{ texts.of_leaders() }</h4>
+            <dl>
+                { row("nextIndex[]", texts.next_index(), next) }
+                { row("matchIndex[]", texts.match_index(), matched) }
+            </dl>
+        </div>
     }
 }
 
-/// In the order of the fields.
-fn values(server: &Server, world: &World, texts: FigureTexts) -> [String; 7] {
-    let (stored, log) = (server.hard_state(), server.log());
-    let vote = stored.voted_for.map(|node| node.to_string());
-    let (first, last, term) = (log.first_index(), log.last_index(), log.last_term());
-    let log = match server.snapshot_index() {
-        _ if !log.is_empty() => fill(texts.entries(), &[&first, &last, &term]),
-        LogIndex::ZERO => texts.entries_none().to_owned(),
-        snapshot => fill(texts.entries_snapshot(), &[&snapshot]),
-    };
-    let volatile = |index: LogIndex| match server.is_up() {
-        true => index.to_string(),
-        false => "–".to_owned(),
-    };
-    let of_leader = |index: fn(&Progress) -> LogIndex| {
-        let Some(leader) = server.node().filter(|node| node.is_leader()) else {
-            return texts.leads_not().to_owned();
+struct StateValues<'a> {
+    world: &'a World,
+    server: &'a Server,
+    changes: &'a [FieldChange],
+    names: ServerNames,
+    texts: FigureTexts,
+}
+
+impl StateValues<'_> {
+    /// In the order of the figure.
+    fn all(&self, log: &LogView) -> [Html; 7] {
+        let stored = self.server.hard_state();
+        let volatile = |name, index: LogIndex| {
+            let index = self.server.is_up().then_some(index);
+            self.value(GroupName::Volatile, name, &index.into())
         };
-        let of = |id| Some(format!("{id}\u{a0}{}", index(leader.progress(id)?)));
-        Vec::from_iter(world.servers().iter().map(Server::id).filter_map(of)).join(", ")
-    };
-    [
-        stored.current_term.to_string(),
-        vote.unwrap_or_else(|| texts.nobody().to_owned()),
-        log,
-        volatile(server.commit_index()),
-        volatile(server.last_applied()),
-        of_leader(Progress::next_index),
-        of_leader(Progress::match_index),
-    ]
+        let persistent = |name, value| self.value(GroupName::Persistent, name, &value);
+        [
+            persistent("currentTerm", stored.current_term.into()),
+            persistent("votedFor", stored.voted_for.into()),
+            self.log(log),
+            volatile("commitIndex", self.server.commit_index()),
+            volatile("lastApplied", self.server.last_applied()),
+            self.of_followers("nextIndex", Progress::next_index),
+            self.of_followers("matchIndex", Progress::match_index),
+        ]
+    }
+
+    /// A value that the last event changed follows its old value.
+    fn value(&self, group: GroupName, path: &str, value: &FieldValue) -> Html {
+        let text = |value: &FieldValue| match *value {
+            FieldValue::Term(term) => term.to_string(),
+            FieldValue::Index(index) => index.to_string(),
+            FieldValue::Node(node) => self.names.of(node),
+            _ => "–".to_owned(),
+        };
+        let is_it = |change: &&FieldChange| change.group == group && change.path == path;
+        match self.changes.iter().find(is_it) {
+            None => text(value).into(),
+            Some(change) => html! {
+                <mark>if let Some(before) = &change.before { { text(before) }{ " → " } }{ text(value) }</mark>
+            },
+        }
+    }
+
+    fn log(&self, view: &LogView) -> Html {
+        let log = &view.log;
+        let first = LogIndex(log.last_index().0.saturating_sub(ENTRIES_MAX) + 1);
+        let first = first.max(log.first_index());
+        let before = match self.server.snapshot_index() {
+            _ if first > log.first_index() => "…".to_owned(),
+            LogIndex::ZERO if log.is_empty() => self.texts.entries_none().to_owned(),
+            LogIndex::ZERO => String::new(),
+            snapshot => self.texts.snapshot(snapshot),
+        };
+        let labelled = |index: LogIndex, entry| {
+            let chip = entry_chip_of(index, entry, entry_state(view, index));
+            let name = self.texts.entry(index, entry.term, &payload_text(entry));
+            html! { <span class="labelled" role="img" aria-label={name.clone()} title={name}><small>{ index.0 }</small>{ chip }</span> }
+        };
+        html! {
+            <>
+                if !before.is_empty() { <span class="sub">{ before }</span> }
+                for (index, entry) in log.iter_from(first) { { labelled(index, entry) } }
+            </>
+        }
+    }
+
+    fn of_followers(&self, name: &str, index: fn(&Progress) -> LogIndex) -> Html {
+        let absent = |why: &'static str| html! { <span class="sub">{ why }</span> };
+        let Some(leader) = self.server.node().filter(|node| node.is_leader()) else {
+            return absent(self.texts.leads_not());
+        };
+        if self.world.sight().is_some() {
+            return absent(self.texts.unrecorded());
+        }
+        let of = |id: NodeId| {
+            let (path, index) = (format!("progress.{id}.{name}"), index(leader.progress(id)?));
+            Some(html! {
+                <span class="labelled">
+                    <small>{ self.names.of(id) }</small>{ " " }{ self.value(GroupName::Leader, &path, &index.into()) }
+                </span>
+            })
+        };
+        let ids = self.world.servers().iter().map(Server::id);
+        ids.filter_map(of).collect()
+    }
 }

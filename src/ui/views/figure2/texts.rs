@@ -2,16 +2,16 @@
 
 use crate::catalogue::catalogue;
 use crate::measure::{Line, Part};
+use crate::raft::{LogIndex, Term};
 
 catalogue! {
     pub(crate) FigureTexts {
         title: "Figure 2", "Figura 2", "Figura 2";
-        hint:
-            "Raft on one page, live: what fired in the last event is marked, with its numbers. A press on a line goes to where it fires next; ◂ and ▸ go either way.",
-            "Raft en una página, en vivo: lo que actuó en el último evento está marcado, con sus números. Al pulsar una línea se va a donde actúa la próxima vez; ◂ y ▸ van en ambos sentidos.",
-            "Raft numa página, ao vivo: o que atuou no último evento está marcado, com os seus números. Clicar em uma linha leva até onde atua a seguir; ◂ e ▸ vão nos dois sentidos.";
+        hint: "The rules that fired in the last event are marked. Press a rule to go to where it fires next.",
+            "Las reglas que actuaron en el último evento están marcadas. Pulsa una regla para ir a donde actúa la próxima vez.",
+            "As regras que atuaram no último evento estão marcadas. Clique em uma regra para ir aonde ela atua a seguir.";
         whose: "What happens on", "Lo que pasa en", "O que acontece em";
-        all_nodes: "all nodes", "todos los nodos", "todos os nós";
+        all_nodes: "all servers", "todos los servidores", "todos os servidores";
         next: "Next: {0}", "Siguiente: {0}", "Seguinte: {0}";
         last: "Previous: {0}", "Anterior: {0}", "Anterior: {0}";
         fired: "fired {0}", "actuó {0}", "atuou {0}";
@@ -27,12 +27,9 @@ catalogue! {
             "Algumas regras desta execução estão erradas de propósito: não fazem o que as suas linhas dizem.";
 
         state: "State", "Estado", "Estado";
-        state_empty: "Choose a node above to see its values.",
-            "Elige arriba un nodo para ver sus valores.",
-            "Escolha acima um nó para ver os seus valores.";
-        persistent: "persistent, on all servers", "persistente, en todos los servidores", "persistente, em todos os servidores";
-        volatile: "volatile, on all servers", "volátil, en todos los servidores", "volátil, em todos os servidores";
-        of_leaders: "volatile, on leaders", "volátil, en los líderes", "volátil, nos líderes";
+        persistent: "Persistent state", "Estado persistente", "Estado persistente";
+        volatile: "Volatile state", "Estado volátil", "Estado volátil";
+        of_leaders: "Volatile state on leaders", "Estado volátil de los líderes", "Estado volátil dos líderes";
         current_term: "the latest term it has seen", "el último mandato (term) que ha visto", "o último mandato (term) que viu";
         voted_for: "who has its vote in that term", "quién tiene su voto en ese mandato", "quem tem o seu voto nesse mandato";
         log: "its entries; each a command and its term", "sus entradas; cada una, un comando y su mandato", "as suas entradas; cada uma, um comando e o seu mandato";
@@ -40,14 +37,12 @@ catalogue! {
         last_applied: "the highest index it has applied", "el índice más alto que ha aplicado", "o índice mais alto que aplicou";
         next_index: "the next index to send to each", "el próximo índice a enviar a cada uno", "o próximo índice a enviar a cada um";
         match_index: "the highest index known to be on each", "el índice más alto que se sabe en cada uno", "o índice mais alto que se sabe em cada um";
-        nobody: "nobody", "nadie", "ninguém";
-        is_down: "down: only what its disk has", "caído: solo lo que tiene su disco", "caído: só o que tem o seu disco";
         leads_not: "it does not lead", "no lidera", "não lidera";
-        entries: "{0} to {1}, the last of term {2}", "{0} a {1}, la última del mandato {2}", "{0} a {1}, a última do mandato {2}";
         entries_none: "empty", "vacío", "vazio";
-        entries_snapshot: "empty, after a snapshot up to {0}", "vacío, tras una instantánea hasta {0}", "vazio, após um instantâneo até {0}";
-
-
+        snapshot(last: LogIndex): "snapshot up to {0}", "instantánea hasta {0}", "instantâneo até {0}";
+        entry(index: LogIndex, term: Term, command: &str): "entry {0}, term {1}: {2}", "entrada {0}, mandato {1}: {2}",
+            "entrada {0}, mandato {1}: {2}";
+        unrecorded: "not in the trace", "no está en la traza", "não está no rastro";
     }
 }
 

@@ -8,10 +8,8 @@ catalogue! {
         intervals: "Operations in time", "Operaciones en el tiempo", "Operações no tempo";
         key: "Key", "Clave", "Chave";
         any_key: "any", "cualquiera", "qualquer";
-        nothing:
-            "No client has asked for anything yet. Write or read a key, or let a workload run: each operation appears here as an interval, from its call to its answer.",
-            "Ningún cliente ha pedido nada aún. Escribe o lee una clave, o deja correr una carga: cada operación aparece aquí como un intervalo, de su llamada a su respuesta.",
-            "Nenhum cliente pediu nada ainda. Escreva ou leia uma chave, ou deixe correr uma carga: cada operação aparece aqui como um intervalo, da chamada à resposta.";
+        nothing: "No client has written or read yet.", "Ningún cliente ha escrito ni leído aún.",
+            "Nenhum cliente escreveu nem leu ainda.";
         hint:
             "Press an operation to go to its answer. The wheel or + and − zoom, a drag moves, the arrows step.",
             "Pulsa una operación para ir a su respuesta. La rueda o + y − acercan, arrastrar desplaza, las flechas avanzan.",

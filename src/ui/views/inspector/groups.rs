@@ -6,6 +6,7 @@ use super::terms::{of_group, term_of};
 use super::value::ValueRenderer;
 use crate::inspect::{Change, Field, Group, GroupName, Milestones, Value};
 use crate::raft::NodeId;
+use crate::why::Rounded;
 
 /// The fields of a copy, in the order of the columns.
 const MILESTONES: [&str; 4] = ["stored", "durable", "committed", "applied"];
@@ -30,12 +31,7 @@ impl ValueRenderer {
         }
         html! {
             <section key={name.key()} class="group">
-                <h4>
-                    <span data-term={of_group(name)}>{ texts.heading(name) }</span>
-                    if matches!(name, GroupName::Persistent | GroupName::Volatile | GroupName::Leader) {
-                        <span class="sub">{ " " }{ texts.figure() }</span>
-                    }
-                </h4>
+                <h4><span data-term={of_group(name)}>{ texts.heading(name) }</span></h4>
                 { for tables }
                 if !rows.is_empty() { <dl class="fields">{ for rows }</dl> }
             </section>
@@ -86,7 +82,7 @@ impl ValueRenderer {
                 let since = stops.and_then(|(_, stops)| stops[place]);
                 let lack = match (value(MILESTONES[place]), value("otherTerm")) {
                     (Some(Value::Flag(true)), _) => {
-                        return since.map_or(texts.yes().into(), |stop| stop.at.to_string().into());
+                        return since.map_or(texts.yes().into(), |stop| stop.at.rounded().into());
                     }
                     (_, Some(Value::Term(term))) if place == 0 => texts.other_term(*term),
                     _ => texts.no().to_owned(),
@@ -105,8 +101,8 @@ impl ValueRenderer {
         html! {
             <>
                 if let Some(way) = way {
-                    if let Some((node, stop)) = way.proposed { <p>{ texts.proposed_by(node, stop.at) }</p> }
-                    if let Some((node, stop)) = way.committed { <p>{ texts.committed_by(node, stop.at) }</p> }
+                    if let Some((node, stop)) = way.proposed { <p>{ texts.proposed_by(&self.names.of(node), &stop.at.rounded()) }</p> }
+                    if let Some((node, stop)) = way.committed { <p>{ texts.committed_by(&self.names.of(node), &stop.at.rounded()) }</p> }
                     if !way.there { <p class="sub">{ texts.looking() }</p> }
                 }
                 { table(texts.heading(GroupName::Copies), "", columns, servers.iter().map(row).collect()) }
@@ -114,23 +110,23 @@ impl ValueRenderer {
         }
     }
 
-    pub(super) fn changes(&self, all: &[Change], event: u64) -> Html {
-        let (texts, title) = (self.texts(), self.texts().changed(event));
+    pub(super) fn changes(&self, all: &[Change]) -> Html {
+        let (texts, title) = (self.texts(), self.texts().changed());
         let side = |value: &Option<Value>| self.value(value.as_ref().unwrap_or(&Value::None));
         let row = |it: &Change| {
             (
-                it.path.clone().into(),
+                self.names.in_sentence(&it.path, self.lang).into(),
                 vec![side(&it.before), side(&it.after)],
             )
         };
         let columns = vec![(texts.before(), ""), (texts.after(), "")];
         html! {
             <section class="group changes">
-                <h4>{ &title }</h4>
+                <h4>{ title }</h4>
                 if all.is_empty() {
                     <p class="sub">{ texts.nothing_changed() }</p>
                 } else {
-                    { table(&title, texts.field(), columns, all.iter().map(row).collect()) }
+                    { table(title, texts.field(), columns, all.iter().map(row).collect()) }
                 }
             </section>
         }

@@ -1,12 +1,14 @@
-//! The inspector shows all facts about the selection.
+//! The inspector shows all facts about the selection. The card beside the stage shows the first of them.
 
 mod copy;
 mod groups;
 mod panel;
-pub(crate) mod subject;
+mod rpc;
+mod subject;
 mod terms;
 pub(crate) mod texts;
 mod value;
 
 pub(crate) use panel::Inspector;
 pub(crate) use terms::term_of;
+pub(crate) use value::ValueRenderer;

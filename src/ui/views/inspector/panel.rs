@@ -1,19 +1,22 @@
-//! The inspector shows the selection's fields, their changes in the last event, and an explanation.
+//! The inspector begins with the paper's view of the selection, or of the leader. The fields of this implementation
+//! follow on request.
 
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use super::copy::Copy;
-use super::subject::{gone, title};
-use super::texts::InspectorTexts;
 use super::value::ValueRenderer;
+use crate::inspect::{FieldGroup, GroupName};
+use crate::raft::NodeId;
 use crate::ui::session::Session;
 use crate::ui::session::act::use_act;
 use crate::ui::session::selection::Selection;
-use crate::ui::session::view::MomentKey;
-use crate::ui::widgets::hooks::{CLUSTER, focus, use_kept_focus};
+use crate::ui::session::view::{Inspected, MomentKey};
+use crate::ui::views::cluster::role;
+use crate::ui::views::figure2::state::state;
+use crate::ui::widgets::hooks::{CLUSTER, use_kept_focus};
 use crate::ui::widgets::panel::panel;
-use crate::ui::widgets::text::{sentence, use_lang};
+use crate::ui::widgets::text::use_lang;
 
 /// The id of the inspector's tab.
 const TAB: &str = "tab-inspector";
@@ -33,67 +36,97 @@ pub(crate) struct InspectorProps {
 
 #[component]
 pub(crate) fn Inspector(props: &InspectorProps) -> Html {
-    let (on_act, lang) = (use_act(), use_lang());
-    let texts = InspectorTexts::new(lang);
+    let session = &props.session;
+    let renderer = ValueRenderer::new(session, use_lang(), &props.on_select, &use_act());
+    let texts = renderer.texts();
     let scroller = use_scroller(props.selected);
-    let Some(selection) = props.selected else {
-        let ask = (props.on_select).reform(|_: MouseEvent| {
-            // The focused button is about to disappear.
-            focus(&[TAB, CLUSTER]);
-            Some(Selection::Leader)
-        });
-        let nothing = html! {
-            <div class="empty">
-                <p>{ texts.empty() }</p>
-                <button type="button" onclick={ask}>{ texts.why_leads() }</button>
-            </div>
-        };
-        return panel("panel-inspector", texts.title(), Html::default(), nothing);
+    let shows_all = use_state_eq(|| false);
+    let leader = session.timeline(|timeline| timeline.run().world().leader());
+    let selection = match props.selected {
+        None | Some(Selection::Leader) => leader.map_or(Selection::Leader, Selection::Node),
+        Some(selection) => selection,
     };
-    let inspected = props.session.inspect(selection.into());
-    let renderer = ValueRenderer {
-        lang,
-        on_select: props.on_select.clone(),
-        on_act,
-    };
-    let name = title(selection, inspected.inspection.as_ref(), lang);
+    let inspected = session.inspect(selection.into());
+    let changes = inspected.changes.as_deref().unwrap_or_default();
+    let groups = inspected.inspection.iter().flat_map(|it| &it.groups);
+    let (first, others): (Vec<_>, Vec<_>) = groups.partition(|group| comes_first(group));
+    let group = |group| renderer.group(group, inspected.way.as_ref());
+    let name = renderer.title(selection, Some(&inspected));
     let text = {
-        let session = props.session.clone();
+        let session = session.clone();
         Callback::from(move |()| {
             let inspection = session.inspect(selection.into()).inspection;
             inspection.map(|of| of.to_json()).unwrap_or_default()
         })
     };
+    let toggle = {
+        let shows_all = shows_all.clone();
+        move |_| shows_all.set(!*shows_all)
+    };
     let content = html! {
         <div ref={scroller} class="scroller inspector" tabindex="0" role="group" aria-label={texts.title()}>
+            { head(&renderer, &name, selection.node()) }
             <div key={selection.key()}>
-            <div class="inspector-head">
-                <h3>{ name.clone() }</h3>
-                if inspected.inspection.is_some() {
-                    <Copy {text} of={name} />
+                if let Some(server) = selection.node() { { state(session, Some(server), changes, renderer.lang) } }
+                if let Some((rpc, id)) = inspected.rpc.as_ref().zip(selection.message()) { { renderer.rpc(rpc, id) } }
+                <p class="why">{ renderer.explanation(selection, &inspected) }</p>
+                { votes(&renderer, &inspected) }
+                { for first.into_iter().map(group) }
+            </div>
+            if inspected.inspection.is_some() {
+                <button type="button" class="quiet inspector-all" aria-expanded={shows_all.to_string()} onclick={toggle}>
+                    { texts.all_fields() }
+                </button>
+                if *shows_all {
+                    <Copy {text} of={name.clone()} />
+                    <div class="groups">{ for others.into_iter().map(group) }</div>
+                    if let Some(all) = &inspected.changes { { renderer.changes(all) } }
                 }
-            </div>
-            if let Some(why) = &inspected.why {
-                <p class="why">{ sentence(why.sentence(lang)) }</p>
-            } else {
-                <p class="sub">{ gone(selection, &inspected, texts) }</p>
             }
-            if !inspected.votes.is_empty() {
-                <section class="group">
-                    <h4>{ texts.votes() }</h4>
-                    <ul class="votes">
-                        for (voter, why) in &inspected.votes { <li>{ renderer.node(*voter) }{ " " }{ sentence(why.sentence(lang)) }</li> }
-                    </ul>
-                </section>
-            }
-            if let Some(all) = &inspected.changes { { renderer.changes(all, inspected.event) } }
-            <div class="groups">
-                for group in inspected.inspection.iter().flat_map(|it| &it.groups) { { renderer.group(group, inspected.way.as_ref()) } }
-            </div>
-            </div>
         </div>
     };
     panel("panel-inspector", texts.title(), Html::default(), content)
+}
+
+const fn comes_first(group: &FieldGroup) -> bool {
+    matches!(group.name, GroupName::Copies | GroupName::Operation)
+}
+
+/// The title, and a button for each server: a press on the stage would crash it.
+fn head(renderer: &ValueRenderer, title: &str, shown: Option<NodeId>) -> Html {
+    let nodes = renderer.session.view().nodes;
+    let server = nodes.iter().find(|node| Some(node.id) == shown);
+    let choose = |id| {
+        renderer
+            .on_select
+            .reform(move |_| Some(Selection::Node(id)))
+    };
+    html! {
+        <div class="inspector-head">
+            <h3><bdi>{ title }</bdi></h3>
+            <span class="sub">{ for server.map(|server| role(server.role, renderer.lang)) }</span>
+            <div class="pills" role="group" aria-label={renderer.texts().choose_server()}>
+                for id in nodes.iter().map(|node| node.id) {
+                    <button type="button" aria-pressed={(Some(id) == shown).to_string()} onclick={choose(id)}>
+                        { renderer.names.of(id) }
+                    </button>
+                }
+            </div>
+        </div>
+    }
+}
+
+fn votes(renderer: &ValueRenderer, inspected: &Inspected) -> Html {
+    html! {
+        if !inspected.votes.is_empty() {
+            <section class="group">
+                <h4>{ renderer.texts().votes() }</h4>
+                <ul class="votes">
+                    for (voter, why) in &inspected.votes { <li>{ renderer.node(*voter) }{ " " }{ renderer.reason(why) }</li> }
+                </ul>
+            </section>
+        }
+    }
 }
 
 /// Returns the scrolling element. It scrolls to the top for a new selection, and takes the focus

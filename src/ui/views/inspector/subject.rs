@@ -1,53 +1,65 @@
-//! The title of the selection, and the text for one that does not exist.
+//! The title of the selection, and the sentence that explains it.
 
-use super::texts::InspectorTexts;
-use crate::catalogue::Lang;
-use crate::inspect::{Fate, GroupName, Inspection, Value};
+use super::value::ValueRenderer;
+use crate::inspect::MessageFate;
 use crate::sim::LossCause;
 use crate::ui::session::selection::Selection;
 use crate::ui::session::view::Inspected;
+use crate::ui::widgets::text::sentence;
+use crate::why::{Rounded, Why};
 
-/// Says that the selection does not exist at this moment; for a message, says how it ended.
-pub(crate) fn gone(selection: Selection, inspected: &Inspected, texts: InspectorTexts) -> String {
-    match inspected.ended {
-        Some((Fate::Delivered, stop)) => texts.arrived(stop.at),
-        Some((Fate::Lost(LossCause::Loss), stop)) => texts.was_lost(stop.at),
-        Some((Fate::Lost(LossCause::Cut), stop)) => texts.was_cut(stop.at),
-        Some((Fate::Lost(LossCause::Down), stop)) => texts.found_down(stop.at),
-        Some((Fate::Lost(LossCause::Dropped), stop)) => texts.was_dropped(stop.at),
-        None if inspected.searching => texts.looking().to_owned(),
-        None if selection.message().is_some() => texts.unsent().to_owned(),
-        None => texts.gone().to_owned(),
-    }
-}
-
-/// A message's title names its kind and its ends, if they are known.
-pub(crate) fn title(selection: Selection, inspection: Option<&Inspection>, lang: Lang) -> String {
-    let texts = InspectorTexts::new(lang);
-    match selection {
-        Selection::Leader => texts.who_leads().to_owned(),
-        Selection::Node(node) => texts.node(node),
-        Selection::Entry { node, index } => texts.entry(node, index),
-        Selection::Message(id) => inspection
-            .and_then(|inspection| between(inspection, texts))
-            .unwrap_or_else(|| texts.message(id)),
-        Selection::Operation(number) => texts.operation(number),
-    }
-}
-
-fn between(inspection: &Inspection, texts: InspectorTexts) -> Option<String> {
-    let head = inspection
-        .groups
-        .iter()
-        .find(|group| group.name == GroupName::Message)?;
-    let value = |name| {
-        let field = head.fields.iter().find(|field| field.name == name)?;
-        Some(&field.value)
-    };
-    match (value("kind")?, value("from")?, value("to")?) {
-        (Value::Word(kind), Value::Node(from), Value::Node(to)) => {
-            Some(texts.message_between(kind, *from, *to))
+impl ValueRenderer {
+    /// A message is called after its RPC, once `inspected` has found that.
+    pub(crate) fn title(&self, selection: Selection, inspected: Option<&Inspected>) -> String {
+        let (texts, rpc) = (self.texts(), inspected.and_then(|it| it.rpc.as_ref()));
+        match selection {
+            Selection::Leader => texts.who_leads().to_owned(),
+            Selection::Node(node) => texts.node(&self.names.of(node)),
+            Selection::Entry { node, index } => texts.entry(&self.names.of(node), index),
+            Selection::Message(_) => rpc.map_or_else(
+                || texts.some_message().to_owned(),
+                |rpc| texts.rpc(rpc.kind.name()),
+            ),
+            Selection::Operation(number) => self.operation_title(number),
         }
-        _ => None,
+    }
+
+    /// For example `c1: put x=1`.
+    pub(super) fn operation_title(&self, number: u64) -> String {
+        let title = self.session.timeline(|timeline| {
+            let world = timeline.run().world();
+            let record = world.operation(number)?;
+            let client = world.client(record.client)?.name();
+            Some(format!("{client}: {}", record.operation))
+        });
+        title.unwrap_or_else(|| self.texts().operation().to_owned())
+    }
+
+    pub(crate) fn reason(&self, why: &Why) -> String {
+        sentence(self.names.in_sentence(&why.sentence(self.lang), self.lang))
+    }
+
+    /// The reason, or else that the selection does not exist at this moment. For a message, says how it ended.
+    pub(crate) fn explanation(&self, selection: Selection, inspected: &Inspected) -> String {
+        if let Some(why) = &inspected.why {
+            return self.reason(why);
+        }
+        let texts = self.texts();
+        let Some((fate, end)) = inspected.ended else {
+            let said = match selection {
+                _ if inspected.searching => texts.looking(),
+                Selection::Message(_) => texts.unsent(),
+                _ => texts.gone(),
+            };
+            return said.to_owned();
+        };
+        let at = &end.at.rounded();
+        match fate {
+            MessageFate::Delivered => texts.arrived(at),
+            MessageFate::Lost(LossCause::Loss) => texts.was_lost(at),
+            MessageFate::Lost(LossCause::Cut) => texts.was_cut(at),
+            MessageFate::Lost(LossCause::Down) => texts.found_down(at),
+            MessageFate::Lost(LossCause::Dropped) => texts.was_dropped(at),
+        }
     }
 }

@@ -1,29 +1,24 @@
 //! The texts of the inspector and the card.
 
 use crate::catalogue::catalogue;
-use crate::inspect::GroupName;
-use crate::raft::{LogIndex, NodeId, Term, Time};
+use crate::inspect::{GroupName, Missing};
+use crate::raft::{LogIndex, Term};
 
 catalogue! {
     pub(crate) InspectorTexts {
         title: "Inspector", "Inspector", "Inspetor";
-        empty:
-            "Nothing is selected. Click an entry in the logs, a message on its way or an operation, or choose “Ask why” in the menu of a node (right click it or hold it). Everything that is known of it appears here. Escape ends the selection.",
-            "No hay nada seleccionado. Haz clic en una entrada de los registros, un mensaje en camino o una operación, o elige «Preguntar por qué» en el menú de un nodo (clic derecho o mantenlo pulsado). Aquí aparece todo lo que se sabe de ello. Escape quita la selección.",
-            "Nada está selecionado. Clique em uma entrada dos registros, uma mensagem a caminho ou uma operação, ou escolha “Perguntar por quê” no menu de um nó (clique direito ou segure-o). Aqui aparece tudo o que se sabe disso. Escape desfaz a seleção.";
         who_leads: "Who leads", "Quién lidera", "Quem lidera";
-        why_leads: "Who leads, and why?", "¿Quién lidera, y por qué?", "Quem lidera, e por quê?";
         unsent:
             "This message has yet to be sent at this moment.",
             "Este mensaje aún no se ha enviado en este momento.",
             "Esta mensagem ainda não foi enviada neste momento.";
-        arrived(at: Time): "It arrived at {0}.", "Llegó a los {0}.", "Chegou aos {0}.";
-        was_lost(at: Time): "It was lost at {0} on its way.", "Se perdió a los {0} por el camino.", "Perdeu-se aos {0} a caminho.";
-        was_cut(at: Time): "It was lost at {0}: the link was cut.", "Se perdió a los {0}: el enlace estaba cortado.",
+        arrived(at: &str): "It arrived at {0}.", "Llegó a los {0}.", "Chegou aos {0}.";
+        was_lost(at: &str): "It was lost at {0} on its way.", "Se perdió a los {0} por el camino.", "Perdeu-se aos {0} a caminho.";
+        was_cut(at: &str): "It was lost at {0}: the link was cut.", "Se perdió a los {0}: el enlace estaba cortado.",
             "Perdeu-se aos {0}: o enlace estava cortado.";
-        found_down(at: Time): "It was lost at {0}: its receiver was down.", "Se perdió a los {0}: su receptor estaba caído.",
+        found_down(at: &str): "It was lost at {0}: its receiver was down.", "Se perdió a los {0}: su receptor estaba caído.",
             "Perdeu-se aos {0}: o receptor estava caído.";
-        was_dropped(at: Time): "It was dropped at {0} by hand, or as the scenario says.", "Se descartó a los {0}, a mano o según el escenario.",
+        was_dropped(at: &str): "It was dropped at {0} by hand, or as the scenario says.", "Se descartó a los {0}, a mano o según el escenario.",
             "Foi descartada aos {0}, à mão ou como diz o cenário.";
         gone:
             "It is not there at this moment.",
@@ -38,16 +33,26 @@ catalogue! {
             "The browser does not let the page copy. Copy it from here:",
             "El navegador no deja que la página copie. Cópialo de aquí:",
             "O navegador não deixa a página copiar. Copie daqui:";
-        node(node: NodeId): "Server {0}", "Servidor {0}", "Servidor {0}";
-        entry(node: NodeId, index: LogIndex): "Entry {1} of {0}", "Entrada {1} de {0}", "Entrada {1} de {0}";
+        node(name: &str): "Server {0}", "Servidor {0}", "Servidor {0}";
+        entry(server: &str, index: LogIndex): "Entry {1} of {0}", "Entrada {1} de {0}", "Entrada {1} de {0}";
         message(id: u64): "Message {0}", "Mensaje {0}", "Mensagem {0}";
-        message_between(kind: &str, from: NodeId, to: NodeId): "{0}, {1} to {2}", "{0}, de {1} a {2}", "{0}, de {1} para {2}";
-        operation(number: u64): "Operation {0}", "Operación {0}", "Operação {0}";
-        figure: "Figure 2", "Figura 2", "Figura 2";
+        some_message: "Message", "Mensaje", "Mensagem";
+        operation: "Operation", "Operación", "Operação";
         votes: "Votes", "Votos", "Votos";
-        changed(event: u64):
-            "What event {0} changed", "Lo que cambió el evento {0}", "O que o evento {0} mudou";
-        nothing_changed: "Nothing of it.", "Nada de ello.", "Nada disso.";
+        changed: "What the last event changed", "Lo que cambió el último evento", "O que o último evento mudou";
+        nothing_changed: "Nothing on this server.", "Nada en este servidor.", "Nada neste servidor.";
+        all_fields: "All fields of this implementation", "Todos los campos de esta implementación",
+            "Todos os campos desta implementação";
+        choose_server: "Server to inspect", "Servidor que inspeccionar", "Servidor a inspecionar";
+        rpc(name: &str): "{0} RPC", "RPC {0}", "RPC {0}";
+        arguments: "Arguments", "Argumentos", "Argumentos";
+        reply: "Reply", "Respuesta", "Resposta";
+        in_flight: "in flight", "en camino", "a caminho";
+        has_arrived: "arrived", "llegó", "chegou";
+        is_lost: "lost", "se perdió", "perdeu-se";
+        no_entries: "empty", "vacío", "vazio";
+        more_entries(count: usize): "and {0} more", "y {0} más", "e mais {0}";
+        bytes(count: usize): "{0} bytes", "{0} bytes", "{0} bytes";
         before: "before", "antes", "antes";
         after: "after", "después", "depois";
         field: "Field", "Campo", "Campo";
@@ -55,9 +60,9 @@ catalogue! {
         durable: "on its disk", "en su disco", "no seu disco";
         learned: "known committed", "sabe confirmada", "sabe confirmada";
         applied: "applied", "aplicada", "aplicada";
-        proposed_by(node: NodeId, at: Time):
+        proposed_by(server: &str, at: &str):
             "Proposed by {0} at {1}.", "Propuesta por {0} a los {1}.", "Proposta por {0} aos {1}.";
-        committed_by(node: NodeId, at: Time):
+        committed_by(server: &str, at: &str):
             "Committed at {1}, which {0} knew first.",
             "Confirmada a los {1}; {0} lo supo primero.",
             "Confirmada aos {1}; {0} soube primeiro.";
@@ -89,8 +94,28 @@ catalogue! {
         Body: "What it carries", "Lo que lleva", "O que leva";
         Transit: "Its way", "Su camino", "O seu caminho";
         Entry: "Entry", "Entrada", "Entrada";
-        Copies: "Its way to every node", "Su camino a cada nodo", "O seu caminho a cada nó";
+        Copies: "Its way to every server", "Su camino a cada servidor", "O seu caminho a cada servidor";
         Operation: "What was asked", "Lo que se pidió", "O que foi pedido";
         Outcome: "What became of it", "Qué fue de ello", "O que foi feito disso";
+    }
+}
+
+catalogue! {
+    /// Follows the word "Arguments" or "Reply".
+    pub(crate) fn InspectorTexts::missing(Missing) {
+        Searching: "Looking through the past…", "Buscando en el pasado…", "Procurando no passado…";
+        Unrecorded: "Unknown: the trace does not say which messages belong together.",
+            "No se sabe: la traza no dice qué mensajes van juntos.",
+            "Não se sabe: o rastro não diz quais mensagens vão juntas.";
+        Ambiguous: "Unknown: several requests waited for a reply at once.",
+            "No se sabe: varias peticiones esperaban respuesta a la vez.",
+            "Não se sabe: vários pedidos esperavam resposta ao mesmo tempo.";
+        OneWay: "This request has none.", "Esta petición no tiene.", "Este pedido não tem.";
+        RequestInFlight: "None yet: the request has not arrived.", "Aún no hay: la petición no ha llegado.",
+            "Ainda não há: o pedido não chegou.";
+        RequestLost: "None: the request was lost.", "No hay: la petición se perdió.", "Não há: o pedido se perdeu.";
+        Pending: "None yet: the receiver has not sent one.", "Aún no hay: el receptor no la ha enviado.",
+            "Ainda não há: o receptor não a enviou.";
+        Crashed: "None: the receiver crashed first.", "No hay: el receptor cayó antes.", "Não há: o receptor caiu antes.";
     }
 }

@@ -6,27 +6,45 @@ use super::texts::InspectorTexts;
 use crate::catalogue::Lang;
 use crate::inspect::{Field, Value};
 use crate::raft::NodeId;
+use crate::ui::session::Session;
 use crate::ui::session::act::Act;
+use crate::ui::session::names::ServerNames;
 use crate::ui::session::selection::Selection;
 use crate::ui::views::cluster::StageText;
 use crate::ui::views::logs::entry::members_text;
 
-/// Renders values, with the callbacks for their buttons.
-#[derive(Clone)]
+/// Renders the facts about a selection, with the callbacks for their buttons.
 pub(crate) struct ValueRenderer {
-    pub(crate) lang: Lang,
-    pub(crate) on_select: Callback<Option<Selection>>,
-    pub(crate) on_act: Callback<Act>,
+    pub(super) session: Session,
+    pub(super) names: ServerNames,
+    pub(super) lang: Lang,
+    pub(super) on_select: Callback<Option<Selection>>,
+    on_act: Callback<Act>,
 }
 
 impl ValueRenderer {
+    pub(crate) fn new(
+        session: &Session,
+        lang: Lang,
+        on_select: &Callback<Option<Selection>>,
+        on_act: &Callback<Act>,
+    ) -> Self {
+        Self {
+            session: session.clone(),
+            names: session.names(),
+            lang,
+            on_select: on_select.clone(),
+            on_act: on_act.clone(),
+        }
+    }
+
     pub(crate) const fn texts(&self) -> InspectorTexts {
         InspectorTexts::new(self.lang)
     }
 
     /// Renders a button that selects `to`. `name` is its accessible name, if the text is not
     /// enough.
-    fn select(&self, to: Selection, text: String, name: Option<String>) -> Html {
+    pub(super) fn select(&self, to: Selection, text: String, name: Option<String>) -> Html {
         let onclick = self.on_select.reform(move |_: MouseEvent| Some(to));
         html! {
             <button type="button" class="link" aria-label={name} {onclick}>{ text }</button>
@@ -34,7 +52,7 @@ impl ValueRenderer {
     }
 
     pub(super) fn node(&self, node: NodeId) -> Html {
-        self.select(Selection::Node(node), node.to_string(), None)
+        self.select(Selection::Node(node), self.names.of(node), None)
     }
 
     /// Translates the name of a role, and leaves other words of the code unchanged.
@@ -79,15 +97,18 @@ impl ValueRenderer {
             Value::Nodes(nodes) => {
                 html! { <span class="several">for node in nodes.iter() { { self.node(node) } }</span> }
             }
-            Value::Members(ref members) => members_text(members).into(),
+            Value::Members(ref members) => {
+                (self.names.in_sentence(&members_text(members), self.lang)).into()
+            }
             Value::Entry(node, index) => {
-                let name = Some(texts.entry(node, index));
+                let name = Some(texts.entry(&self.names.of(node), index));
                 self.select(Selection::Entry { node, index }, index.to_string(), name)
             }
-            Value::Operation(number) => {
-                let name = Some(texts.operation(number));
-                self.select(Selection::Operation(number), number.to_string(), name)
-            }
+            Value::Operation(number) => self.select(
+                Selection::Operation(number),
+                self.operation_title(number),
+                None,
+            ),
             Value::Event(0) => texts.at_start().into(),
             Value::Event(event) => {
                 let onclick = self.on_act.reform(move |_| Act::SeekEvent(event));

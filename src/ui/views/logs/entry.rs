@@ -19,6 +19,20 @@ pub(crate) fn entry_mark(term: Term, state: EntryState) -> Html {
     chip(term, state, ChipBody::Command("x=1".to_owned()))
 }
 
+pub(crate) fn entry_chip_of(
+    index: LogIndex,
+    entry: &Entry<SharedCommand>,
+    state: EntryState,
+) -> Html {
+    let body = match entry.payload {
+        Payload::Noop => ChipBody::Noop,
+        Payload::Unknown => ChipBody::Nothing,
+        _ if crate::sim::is_starting_entry(index, entry) => ChipBody::Nothing,
+        _ => ChipBody::Command(payload_text(entry).replacen('←', "=", 1)),
+    };
+    chip(entry.term, state, body)
+}
+
 /// The part of a chip beside its term.
 enum ChipBody {
     /// The no-op with which a leader opens its term. Its chip is pointed.
@@ -142,12 +156,6 @@ pub(crate) fn EntryCell(props: &EntryCellProps) -> Html {
     if props.is_suspect {
         said = format!("{said}, {}", texts.suspect());
     }
-    let body = match entry.payload {
-        Payload::Noop => ChipBody::Noop,
-        Payload::Unknown => ChipBody::Nothing,
-        _ if crate::sim::is_starting_entry(place.1, entry) => ChipBody::Nothing,
-        _ => ChipBody::Command(command.replacen('←', "=", 1)),
-    };
     let class = classes!(
         "entry",
         props.differs.then_some("differs"),
@@ -158,7 +166,7 @@ pub(crate) fn EntryCell(props: &EntryCellProps) -> Html {
         <td>
             <button type="button" {class} title={said} tabindex={if props.is_stop { "0" } else { "-1" }}
                 data-entry={name(place)} aria-pressed={props.is_selected.to_string()}>
-                { chip(entry.term, state, body) }
+                { entry_chip_of(place.1, entry, state) }
             </button>
         </td>
     }

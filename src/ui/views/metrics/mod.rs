@@ -54,7 +54,7 @@ pub(crate) fn Metrics(props: &MetricsProps) -> Html {
     let on_gesture = Callback::from(move |gesture| gestures.apply(gesture));
     // The plain wheel scrolls the plots, because they do not all fit.
     use_gestures(&area, Wheel::Scrolls, on_gesture.clone());
-    let plots = plots(view, place, texts);
+    let plots = plots(view, place, &props.session.names(), texts);
     let [begin, until] = [view.begin(place), view.until(place)];
     let from_to = fill(texts.stretch(), &[&seconds(begin), &seconds(until)]);
     // A screen reader would need a minute per step for all plots. A table has the counts of messages.
@@ -66,7 +66,6 @@ pub(crate) fn Metrics(props: &MetricsProps) -> Html {
     let last = view.bins.len().saturating_sub(1);
     let content = html! {
         <div class="scroller metrics-page" role="group" aria-label={texts.title()} tabindex="0">
-            <p class="hint">{ texts.hint() }</p>
             if view.end == Time::ZERO {
                 <p class="empty">{ texts.empty() }</p>
             } else {
@@ -83,6 +82,7 @@ pub(crate) fn Metrics(props: &MetricsProps) -> Html {
                     <div class="metrics-head" style={position(view, view.now, view.now)}></div>
                 </div>
             </div>
+            <p class="hint">{ texts.hint() }</p>
             if !view.complete {
                 <p class="sub" role="status">{ texts.coming() }</p>
             }

@@ -7,6 +7,7 @@ use super::texts::MetricsTexts;
 use crate::catalogue::fill;
 use crate::measure::{Bin, Measure, Percentiles};
 use crate::raft::{MessageKind, NodeId, Term, Time};
+use crate::ui::session::names::ServerNames;
 use crate::ui::session::view::MetricsView;
 use crate::ui::views::inspector::term_of;
 use crate::ui::widgets::text::{Decimal, count_text, round_up};
@@ -65,7 +66,12 @@ impl MetricPlot {
 type PlotLine = (&'static str, Vec<Option<f64>>);
 
 /// Returns all plots, read at the bin `place`.
-pub(crate) fn plots(view: &MetricsView, place: usize, texts: MetricsTexts) -> Vec<MetricPlot> {
+pub(crate) fn plots(
+    view: &MetricsView,
+    place: usize,
+    names: &ServerNames,
+    texts: MetricsTexts,
+) -> Vec<MetricPlot> {
     let line =
         |name, value: &dyn Fn(&Bin) -> Option<f64>| (name, view.bins.iter().map(value).collect());
     let count = |name, measure| line(name, &|bin| Some(bin.value(measure).into()));
@@ -90,7 +96,7 @@ pub(crate) fn plots(view: &MetricsView, place: usize, texts: MetricsTexts) -> Ve
         ..line_plot(view, place, scale, lines)
     };
     let mut plots = vec![
-        leader(view, place, texts),
+        leader(view, place, names, texts),
         standstill(view, place, texts),
         plot(
             texts.commit(),
@@ -259,7 +265,12 @@ fn bands(
     html! { <div {class}>{ for bands }</div> }
 }
 
-fn leader(view: &MetricsView, place: usize, texts: MetricsTexts) -> MetricPlot {
+fn leader(
+    view: &MetricsView,
+    place: usize,
+    names: &ServerNames,
+    texts: MetricsTexts,
+) -> MetricPlot {
     // The metrics store "no server" as 0.
     let of = |bin: &Bin| {
         (
@@ -268,7 +279,7 @@ fn leader(view: &MetricsView, place: usize, texts: MetricsTexts) -> MetricPlot {
         )
     };
     let reading = view.bins.get(place).map(|bin| match of(bin) {
-        (Some(node), term) => fill(texts.leads(), &[&node, &term]),
+        (Some(node), term) => fill(texts.leads(), &[&names.of(node), &term]),
         (None, term) => fill(texts.nobody(), &[&term]),
     });
     MetricPlot {
@@ -279,7 +290,7 @@ fn leader(view: &MetricsView, place: usize, texts: MetricsTexts) -> MetricPlot {
             let (node, term) = of(bin);
             Some((
                 format!("--term-{}", term_colour(term)?),
-                format!("{} t{term}", node?),
+                format!("{} t{term}", names.of(node?)),
             ))
         }),
         ..MetricPlot::default()

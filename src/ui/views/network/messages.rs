@@ -10,6 +10,7 @@ use crate::scenario::{InFlight, Verb};
 use crate::sim::LegEnd;
 use crate::ui::session::Session;
 use crate::ui::session::act::{Act, use_act};
+use crate::ui::session::names::use_server_names;
 use crate::ui::session::selection::Selection;
 use crate::ui::session::view::FlightView;
 use crate::ui::views::inspector::term_of;
@@ -152,7 +153,11 @@ fn MessageRow(props: &MessageRowProps) -> Html {
     let texts = NetworkTexts::new(use_lang());
     let message = &props.message;
     let id = message.id;
-    let link = fill(texts.link(), &[&message.from, &message.to]);
+    let names = use_server_names();
+    let link = fill(
+        texts.link(),
+        &[&names.of(message.from), &names.of(message.to)],
+    );
     let button = |text: &'static str, verb: Verb| {
         let onclick = on_act.reform(move |event: MouseEvent| {
             if let Verb::Drop(_) = verb {

@@ -14,10 +14,9 @@ catalogue! {
         carries_some: "carries, {0} messages under way", "transmite, {0} mensajes en camino",
             "transmite, {0} mensagens a caminho";
         cut: "cut", "cortado", "cortado";
-        hint:
-            "Each cell is one direction of a link. Choose one to change it below; a double click cuts or heals it. The number counts the messages on their way. What stands under it is set for this link alone.",
-            "Cada celda es un sentido de un enlace. Elige una para cambiarla abajo; un doble clic la corta o la repara. El número cuenta los mensajes en camino. Lo que está debajo vale solo para ese enlace.",
-            "Cada célula é um sentido de um enlace. Escolha uma para mudá-la abaixo; um clique duplo a corta ou a repara. O número conta as mensagens a caminho. O que está embaixo vale só para esse enlace.";
+        hint: "A number counts the messages in flight. Press a link to change it; a double click cuts it.",
+            "Un número cuenta los mensajes en camino. Pulsa un enlace para cambiarlo; un doble clic lo corta.",
+            "Um número conta as mensagens a caminho. Clique em um enlace para mudá-lo; um clique duplo o corta.";
         latency: "Latency", "Latencia", "Latência";
         loss: "Loss", "Pérdida", "Perda";
         takes: "takes {0} ms", "tarda {0} ms", "leva {0} ms";

@@ -125,9 +125,9 @@ pub(crate) fn chip(operation: &OperationView, texts: OperationsTexts) -> Html {
         Outcome::Ok(_) if operation.is_stale => (
             "stale",
             "!",
-            texts.stale(&texts.ok(operation.record.latency())),
+            texts.stale(&texts.ok(operation.record.waited())),
         ),
-        Outcome::Ok(_) => ("ok", "✓", texts.ok(operation.record.latency())),
+        Outcome::Ok(_) => ("ok", "✓", texts.ok(operation.record.waited())),
         Outcome::Failed(why) => ("failed", "✕", texts.failed(why)),
         Outcome::Unknown => ("unknown", "?", texts.unknown().to_owned()),
     };

@@ -14,7 +14,6 @@ catalogue! {
         read: "Read", "Leer", "Ler";
         delete: "Delete", "Borrar", "Apagar";
         reads_from: "Reads from", "Lecturas de", "Leituras de";
-        leader: "leader", "líder", "líder";
         read_leader: "from the leader", "del líder", "do líder";
         read_followers: "from followers", "de seguidores", "de seguidores";
         clients: "Clients", "Clientes", "Clientes";

@@ -49,8 +49,6 @@ pub(crate) struct Scroll {
     /// Attach this and `onscroll` to the scrolling element.
     pub(crate) node: NodeRef,
     pub(crate) onscroll: Callback<Event>,
-    /// Page pixels per pixel of the table.
-    pub(crate) unit: f64,
     /// In pixels of the table.
     pub(crate) offset: f64,
     /// The visible length in pixels of the table.
@@ -152,7 +150,6 @@ pub(crate) fn use_scroll(axis: Axis, content: f64, may_follow: bool) -> Scroll {
     Scroll {
         node,
         onscroll,
-        unit,
         offset: offset.map_or(end, |offset| offset / unit),
         extent,
         follows,

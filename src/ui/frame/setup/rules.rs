@@ -1,0 +1,62 @@
+//! The list *Break a rule* in the sheet *New run…*.
+
+use yew::prelude::*;
+
+use super::section;
+use super::texts::SetupTexts;
+use crate::raft::{Mutant, Policy};
+use crate::ui::frame::files::{RULE, address};
+use crate::ui::frame::lessons::to_lesson;
+use crate::ui::frame::wrong_rules::{Topic, WrongRulesTexts};
+use crate::ui::widgets::form::checkbox;
+
+/// `chosen` has the rules that are ticked now. The groups with a rule of `shown_run` are open at first.
+pub(super) fn wrong_rules(
+    chosen: Policy,
+    shown_run: Policy,
+    is_open: bool,
+    texts: SetupTexts,
+) -> Html {
+    let rule_texts = WrongRulesTexts::new(texts.lang());
+    let count = |count: usize| {
+        if count > 0 {
+            texts.broken(count)
+        } else {
+            String::new()
+        }
+    };
+    let group = |topic: Topic| {
+        let belongs = |rule: &Mutant| Topic::of(*rule) == topic;
+        let rules = Mutant::ALL.into_iter().filter(belongs);
+        section(
+            rule_texts.topic(topic),
+            count(chosen.iter().filter(belongs).count()),
+            shown_run.iter().any(|rule| belongs(&rule)),
+            rules
+                .map(|rule| row(rule, chosen.has(rule), rule_texts))
+                .collect(),
+        )
+    };
+    let groups = html! { <div class="wrong-rules">{ for Topic::ALL.map(group) }</div> };
+    section(
+        rule_texts.heading(),
+        count(chosen.iter().count()),
+        is_open,
+        groups,
+    )
+}
+
+/// A ticked rule also has its explanation, and its name in scenario files.
+fn row(rule: Mutant, is_chosen: bool, texts: WrongRulesTexts) -> Html {
+    html! {
+        <div class="wrong-rule">
+            <label title={texts.what(rule)}>{ checkbox(rule.name(), is_chosen) }{ texts.title(rule) }</label>
+            <a class="to-lesson" href={address(&format!("{RULE}{}", rule.name()))}
+                aria-label={format!("{}: {}", texts.show(), texts.title(rule))}>{ texts.show() }</a>
+            <p hidden={!is_chosen}>
+                { texts.explanation(rule) }{ " " }<code class="mono">{ rule.name() }</code>
+                { " " }{ to_lesson(rule.name(), texts.lang()) }
+            </p>
+        </div>
+    }
+}

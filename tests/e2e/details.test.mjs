@@ -1,0 +1,137 @@
+// Details and the card speak the paper's language, and fit a laptop.
+
+import assert from "node:assert/strict";
+import { eventually } from "./eventually.mjs";
+import { walk } from "./harness.mjs";
+import {
+  button, counts, fromMenu, fromMore, goes, hasFocus, openCard, openTab, pick, reads, region, seek, stand, tab, words,
+} from "./user.mjs";
+
+const LAPTOP = { viewport: { width: 1366, height: 650 } };
+
+/** S1 leads from 30 ms on. Its AppendEntries with x=1 leave at about 510 ms, between two heartbeats. */
+const WRITE = `title = "T"
+nodes = 3
+[network]
+latency = "10ms"
+[[step]]
+at = "10ms"
+timeout = "S1"
+[[step]]
+at = "500ms"
+put = { key = "x", value = "1", node = "S1" }
+`;
+
+/** Waits until the text matches, whatever its lines and spaces are. */
+const says = (part, pattern) =>
+  eventually(async () => assert.match((await part.innerText()).replace(/\s+/g, " "), pattern));
+
+const isCut = (element) => element.scrollWidth > element.clientWidth;
+
+walk("the inspector begins with the leader's state of Figure 2", async (page) => {
+  await stand(page, 600_000, WRITE);
+  const inspector = await openTab(page, words.inspector);
+  await says(inspector, /Server S1 leader .* Persistent state currentTerm 1 .* votedFor S1 .* log\[\] .* x=1 Volatile state commitIndex 2 /);
+  await says(inspector, /nextIndex\[\] S2 3 S3 3 matchIndex\[\] S2 2 S3 2 /);
+  assert.doesNotMatch(await inspector.innerText(), /ackedRound/);
+  await button(inspector, words.allFields).click();
+  await reads(inspector, /ackedRound/);
+  // The first vote marks what it changed.
+  await button(inspector.getByRole("group", { name: "Server to inspect" }), "S3").click();
+  await seek(page, 20_000);
+  await eventually(async () => assert.deepEqual(await inspector.locator("mark").allInnerTexts(), ["0 → 1", "– → S1"]));
+}, LAPTOP);
+
+walk("a message's card has the arguments and the reply of its RPC", async (page) => {
+  await stand(page, 508_000, WRITE);
+  const network = await openTab(page, words.networkPanel);
+  await button(network, "AppendEntries").first().click();
+  const card = region(page, "AppendEntries RPC");
+  const [request, reply] = ["Arguments", "Reply"].map((name) => card.getByRole("group", { name }));
+  const written = /term 1 leaderId S1 prevLogIndex 1 prevLogTerm 1 entries\[\] 1 x=1 leaderCommit 1$/;
+  await says(request, written);
+  await says(reply, /None yet: the request has not arrived/);
+  await stand(page, 518_000);
+  await says(reply, /S\d → S1, in flight term 1 success true$/);
+  // A reply shows the request that it answers.
+  await reply.getByRole("button").click();
+  await button(card, /^Drop/).click();
+  await says(reply, /S\d → S1, lost term 1 success true$/);
+  await says(request, written);
+  await hasFocus(card);
+}, LAPTOP);
+
+walk("the tabs and a card's actions fit in one row in every language", async (page) => {
+  await stand(page, 600_000, WRITE);
+  await openTab(page, words.metrics);
+  await button(region(page, words.logs), /^S2/).click();
+  const rows = page.locator(".details [role=tablist]:visible, .caption > .buttons");
+  const isOneRow = (row) => row.scrollWidth <= row.clientWidth && row.clientHeight < 1.5 * row.firstElementChild.clientHeight;
+  for (const language of ["Español", "Português", "English"]) {
+    await page.locator("#run").click();
+    await pick(page, language);
+    await counts(rows, 3);
+    for (const row of await rows.all()) assert(await row.evaluate(isOneRow), `${language}: ${await row.innerText()}`);
+  }
+  // A tab opens with the view that it showed last.
+  await tab(page, words.branches).click();
+  await tab(page, words.events).click();
+  await tab(page, "Run").click();
+  await region(page, words.branches).waitFor();
+  await page.emulateMedia({ forcedColors: "active" });
+  const ground = (name) => tab(page, name).evaluate((it) => getComputedStyle(it).backgroundColor);
+  assert.notEqual(await ground("Run"), await ground(words.events));
+}, LAPTOP);
+
+walk("events and operations are shown in full, and earlier events stay while they are read", async (page) => {
+  const load = '[[step]]\nload = { clients = 12, rate = 100, keys = 2, writes = 1.0, until = "3s" }';
+  await stand(page, 1_500_000, `${WRITE}${load}`);
+  const operations = await openTab(page, words.operations);
+  assert(!(await operations.getByRole("cell", { name: /^load-1\d/ }).first().evaluate(isCut)));
+  const events = await openTab(page, words.events);
+  const lines = events.locator("li bdi");
+  for (const line of await lines.all()) assert(!(await line.evaluate(isCut)), await line.innerText());
+  const [count, last] = [await lines.count(), await events.locator("li").last().innerText()];
+  await lines.first().scrollIntoViewIfNeeded();
+  await eventually(async () => assert((await lines.count()) > count));
+  await stand(page, 1_600_000);
+  assert.equal(await events.locator("li").last().innerText(), last);
+  await button(events, "Jump to newest").click();
+  await reads(events.locator("li").last(), /^1\.59/);
+  await goes(button(events, "Jump to newest"));
+}, LAPTOP);
+
+walk("a wrong rule has a plain title, and its violation is told once", async (page) => {
+  await fromMore(page, words.breakRule);
+  await page.getByText("Crashes and snapshots").click();
+  await counts(page.locator(".wrong-rule:visible"), 5);
+  await page.getByRole("link", { name: "Show me: Forget the vote in a crash" }).click();
+  const badge = page.getByRole("status", { name: words.safety });
+  await reads(badge, /one vote per term violated at 0\.\d{3} s$/);
+  const headline = await page.locator(".narration").innerText();
+  await counts(page.getByText(/violated/), 1);
+  await counts(page.getByText(headline), 1);
+  await page.getByText("Broken on purpose: Forget the vote in a crash").waitFor();
+  await badge.getByRole("button").click();
+  await badge.getByText(headline).waitFor();
+
+  await page.keyboard.press("Escape");
+  await fromMenu(page, "Español");
+  await page.evaluate(() => (location.hash = "rule/forget-term"));
+  await reads(page.locator(".warnings"), /Olvidar el mandato/);
+  await page.locator("#run").click();
+  await pick(page, "Preparar una presentación");
+  assert.equal(await page.locator("#presentation-title").inputValue(), "Roto a propósito: Olvidar el mandato en una caída");
+}, LAPTOP);
+
+walk("a broken draft does not hide the text of a lesson", async (page) => {
+  await fromMenu(page, words.edit);
+  const editor = page.getByRole("textbox", { name: words.editorText });
+  await editor.fill("untl = 7");
+  await openCard(page, "lose-a-write");
+  await button(page, words.openLab).click();
+  await fromMenu(page, words.edit);
+  await eventually(async () => assert.match(await editor.inputValue(), /title = "Lose a write"/));
+  await button(page, "Show the draft").click();
+  await eventually(async () => assert.equal(await editor.inputValue(), "untl = 7"));
+});
