@@ -170,7 +170,7 @@ impl<C: Clone> Node<C> {
         out.rules.push(Rule::BecomeLeader { term });
         state.leader_id = Some(state.id);
         let mut leader = Leader::new(state.now);
-        let fresh = Progress::new(state.log.last_index().next());
+        let fresh = Progress::new(state.log.last_index().next(), state.now);
         leader.make_room(state.configuration.members(), &fresh);
         // The election timer of a leader triggers its next quorum check.
         out.effects.push(if state.settings.check_quorum {

@@ -216,7 +216,7 @@ impl<C: Clone> State<C> {
         let before = self.configuration.members();
         let index = self.leader_append(leader, Payload::Configuration(configuration.into()), out);
         let members = configuration.members();
-        let fresh = Progress::new(index);
+        let fresh = Progress::new(index, self.now);
         leader.make_room(members, &fresh);
         for id in members.difference(before).iter() {
             leader.progress[id.index()] = fresh.clone();

@@ -29,8 +29,8 @@ pub enum Body<C> {
     RequestVoteReply {
         granted: bool,
     },
-    /// A pre-candidate asks who would vote for it (dissertation §9.6). Receivers do not adopt the
-    /// message's term, which is the sender's current one.
+    /// A pre-candidate asks who would vote for it (dissertation §9.6). The message's term is the
+    /// sender's current one. Receivers adopt it only if the message shows that their leader is stale.
     PreVote {
         /// The term in which the sender would campaign.
         campaign_term: Term,

@@ -99,6 +99,7 @@
 //! | A leader notices that a follower has lost its disk | ours | `progress.rs` | always |
 //! | Membership changes, with learners | §6, dissertation chapter 4 | `membership.rs` | on request |
 //! | Servers with a live leader ignore candidates | dissertation §4.2.3 | `quorum.rs` | for candidates without a vote; for all with CheckQuorum or leases |
+//! | A stale leader does not count as live | ours | `quorum.rs` | always |
 //! | CheckQuorum | dissertation §6.2 | `quorum.rs` | [`Settings::check_quorum`] |
 //! | PreVote | dissertation §9.6 | `prevote.rs` | [`Settings::pre_vote`], and for a server that is being removed |
 //! | Leadership transfer | dissertation §3.10 | `transfer.rs` | on request |

@@ -1,5 +1,5 @@
 //! PreVote (dissertation §9.6): before a node disturbs the others with a new term, it asks whether
-//! it could win the election. Neither asking nor answering changes a term or a vote.
+//! it could win the election. Neither asking nor answering begins a term or casts a vote.
 
 use super::durability::SendAfter;
 use super::effect::{Effect, Output};

@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 
 use super::message::SnapshotChunk;
 use super::snapshot::Snapshot;
-use super::types::LogIndex;
+use super::types::{LogIndex, Time};
 
 /// Largest number of chunks per snapshot. Chunks of a large snapshot exceed the configured size, so
 /// that its receiver can catch up.
@@ -84,11 +84,13 @@ pub struct Progress {
     inflight: VecDeque<LogIndex>,
     loss_check: LossCheck,
     acked_round: u64,
+    /// The time of the follower's latest answer; before the first one, of this record's creation.
+    heard_at: Time,
 }
 
 impl Progress {
     /// The leader first tries to append at `next_index`.
-    pub(super) fn new(next_index: LogIndex) -> Self {
+    pub(super) fn new(next_index: LogIndex, now: Time) -> Self {
         Self {
             next_index,
             match_index: LogIndex::ZERO,
@@ -96,6 +98,7 @@ impl Progress {
             inflight: VecDeque::new(),
             loss_check: LossCheck::Idle,
             acked_round: 0,
+            heard_at: now,
         }
     }
 
@@ -139,8 +142,15 @@ impl Progress {
         self.acked_round
     }
 
-    pub(super) fn ack_round(&mut self, round: u64) {
+    pub(super) const fn heard_at(&self) -> Time {
+        self.heard_at
+    }
+
+    /// Records any answer of the current term.
+    #[inline]
+    pub(super) fn answered(&mut self, round: u64, now: Time) {
         self.acked_round = self.acked_round.max(round);
+        self.heard_at = now;
     }
 
     pub(super) fn may_send_entries(&self, max_inflight: usize) -> bool {

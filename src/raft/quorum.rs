@@ -1,5 +1,9 @@
 //! CheckQuorum (dissertation §6.2): a leader that does not hear from a majority steps down. In
 //! return, servers that hear from a leader ignore candidates (§4.2.3).
+//!
+//! Without CheckQuorum a stale leader never steps down by itself. Usually the answer to one of its
+//! heartbeats deposes it, but it sends none to servers that joined after its time. Two rules of ours
+//! keep it from blocking their elections: `hears_majority` and `shows_leader_is_stale`.
 
 use std::ops::ControlFlow::{Break, Continue};
 
@@ -7,6 +11,7 @@ use super::effect::{Effect, Output};
 use super::leader::{Leader, Leadership, StepDown};
 use super::message::{Body, Message};
 use super::node::Node;
+use super::progress::Progress;
 use super::rule::{CountedIn, Rule, VoteRefusal};
 use super::state::State;
 use super::types::{NodeId, Term};
@@ -42,6 +47,18 @@ impl<C: Clone> State<C> {
         Break(StepDown)
     }
 
+    /// Returns `true` if a majority has answered within the longest election timeout. In a healthy
+    /// cluster, the gap between two answers may exceed the shortest one.
+    fn hears_majority(&self, leader: &Leader) -> bool {
+        let is_recent = |progress: &Progress| {
+            self.now.since(progress.heard_at()) < self.settings.election_timeout_max
+        };
+        let is_heard =
+            |&id: &NodeId| id == self.id || leader.progress.get(id.index()).is_some_and(is_recent);
+        let heard = self.configuration.electorate().iter().filter(is_heard);
+        self.configuration.is_quorum(heard.collect())
+    }
+
     /// Also refuses the reads that this server had forwarded to the leader.
     pub(super) fn forget_leader(&mut self, out: &mut Output<C>) {
         self.leader_id = None;
@@ -51,13 +68,26 @@ impl<C: Clone> State<C> {
 }
 
 impl<C: Clone> Node<C> {
-    /// The leader, if this server leads or has heard from the leader so recently that no other
-    /// server can have started a fair election.
+    /// The leader, if this server has heard from it so recently that no other server can have started
+    /// a fair election. A leader is live while a majority answers it.
     pub(super) fn live_leader(&self) -> Option<NodeId> {
         let state = &self.state;
         let is_recent = |at| state.now.since(at) < state.settings.election_timeout_min;
-        let is_live = self.is_leader() || state.leader_heard_at.is_some_and(is_recent);
+        let is_live = match self.as_leader() {
+            // With CheckQuorum, it steps down when the majority is gone.
+            Some(leader) => state.settings.check_quorum || state.hears_majority(leader),
+            None => state.leader_heard_at.is_some_and(is_recent),
+        };
         state.leader_id.filter(|_| is_live)
+    }
+
+    /// Returns `true` if a candidate that is no member has an entry of a later term than the live
+    /// leader's. Then a later leader was elected, and no heartbeat will bring the news. A removed
+    /// server has no entry that is newer than the term of a healthy cluster.
+    fn shows_leader_is_stale(&self, candidate: NodeId, last_log_term: Term) -> bool {
+        last_log_term > self.current_term()
+            && !self.configuration().members().contains(candidate)
+            && self.live_leader().is_some()
     }
 
     /// Returns `true` if this server adopts the higher term of `message`. A PreVote spreads no term.
@@ -66,14 +96,19 @@ impl<C: Clone> Node<C> {
     /// §4.2.3).
     pub(super) fn adopts_term_of(&self, message: &Message<C>) -> bool {
         match message.body {
+            Body::PreVote { last_log_term, .. } | Body::RequestVote { last_log_term, .. }
+                if self.shows_leader_is_stale(message.from, last_log_term) =>
+            {
+                true
+            }
             Body::PreVote { .. } => false,
             Body::RequestVote { transfer, .. } => {
                 let settings = &self.state.settings;
                 let sticks = settings.check_quorum
                     || settings.lease.is_some()
                     || !self.configuration().is_voter(message.from);
-                let is_free = self.live_leader().is_none() && self.promise_left().is_none();
-                transfer || !sticks || is_free
+                let is_free = || self.live_leader().is_none() && self.promise_left().is_none();
+                transfer || !sticks || is_free()
             }
             _ => !wrong::ignores_term_of(self.policy(), message),
         }

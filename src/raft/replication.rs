@@ -161,7 +161,7 @@ impl<C: Clone> Node<C> {
             && term >= state.current_term()
             && state.peers(leader).contains(from)
         {
-            leader.progress[from.index()].ack_round(round);
+            leader.progress[from.index()].answered(round, state.now);
             leader.heard.insert(from);
             if handle(state, leader, out).is_break() {
                 return self.become_follower(out);

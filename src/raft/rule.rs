@@ -329,7 +329,8 @@ pub enum VoteRefusal {
         /// The current term of the voter.
         current: Term,
     },
-    /// The voter leads, or hears from a leader (dissertation §4.2.3, §9.6).
+    /// The voter hears from a leader, or leads and hears from a majority (dissertation §4.2.3,
+    /// §9.6).
     LiveLeader { leader: NodeId },
     /// The voter has voted for another candidate in this term (§5.2).
     AlreadyVoted { for_node: NodeId },

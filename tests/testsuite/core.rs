@@ -3,8 +3,8 @@
 
 use flotilla::raft::{
     AppendResult, Body, Configuration, Effect, Entry, HardState, Input, Log, LogIndex, Message,
-    Node, NodeId, NodeSet, Output, Payload, Persistent, Refusal, RequestId, Role, Settings, Term,
-    Time, WriteSeq,
+    Node, NodeId, NodeSet, Output, Payload, Persistent, Refusal, RequestId, Role, Settings, Span,
+    Term, Time, WriteSeq,
 };
 
 use super::given::s;
@@ -24,6 +24,7 @@ enum Heard {
 #[derive(Clone)]
 struct Server {
     node: Node<Command>,
+    now: Time,
     unsynced: Option<WriteSeq>,
     said: Vec<Said>,
     heard: Vec<Heard>,
@@ -31,12 +32,16 @@ struct Server {
 
 impl Server {
     fn start(id: u8, nodes: usize, disk: Persistent<Command>) -> Self {
-        let settings = Settings::default();
+        Self::start_with(Settings::default(), id, nodes, disk)
+    }
+
+    fn start_with(settings: Settings, id: u8, nodes: usize, disk: Persistent<Command>) -> Self {
         let configuration = Configuration::new(NodeSet::first(nodes));
         let mut out = Output::default();
         let commit = LogIndex::ZERO;
         Self {
             node: Node::start(s(id), settings, configuration, disk, commit, &mut out),
+            now: Time::ZERO,
             unsynced: None,
             said: Vec::new(),
             heard: Vec::new(),
@@ -51,7 +56,7 @@ impl Server {
 
     fn takes(&mut self, input: Input<Command>) {
         let mut out = Output::default();
-        self.node.step(Time::ZERO, input, &mut out);
+        self.node.step(self.now, input, &mut out);
         for effect in out.effects {
             match effect {
                 Effect::Send(message) => self.said.push((message.to, message.body)),
@@ -89,6 +94,10 @@ impl Server {
         while let Some(seq) = self.unsynced.take() {
             self.takes(Input::Durable(seq));
         }
+    }
+
+    fn waits(&mut self, millis: u64) {
+        self.now = self.now + Span::from_millis(millis);
     }
 
     fn says(&mut self) -> Vec<Said> {
@@ -672,4 +681,32 @@ fn a_leader_has_no_more_under_way_than_it_may() {
         }
     }
     assert_eq!(log.len(), 92, "the rest, in batches");
+}
+
+#[test]
+fn a_leader_ignores_candidates_only_while_a_majority_answers() {
+    let pre_vote = Body::PreVote {
+        campaign_term: Term(2),
+        last_log_index: LogIndex(1),
+        last_log_term: Term(1),
+    };
+    let pre_vote_reply = |granted| Body::PreVoteReply {
+        campaign_term: Term(2),
+        granted,
+    };
+    // S4 is no member.
+    for (term, request, refusal, grant) in [
+        (2, request_vote((1, 1)), REFUSE, GRANT),
+        (1, pre_vote, pre_vote_reply(false), pre_vote_reply(true)),
+    ] {
+        let mut leader = leader(3, 0, &[]);
+        leader.waits(1_000);
+        leader.hears(2, 1, matched(1, 0));
+        for (millis, reply) in [(299, refusal), (1, grant)] {
+            leader.waits(millis);
+            leader.hears(4, term, request.clone());
+            leader.syncs();
+            assert_eq!(leader.says(), [(s(4), reply)]);
+        }
+    }
 }

@@ -3,7 +3,7 @@
 
 use flotilla::check::{Linearizability, Monitor};
 use flotilla::raft::{MembershipChange, NodeId, NodeSet, Span, Time};
-use flotilla::scenario::Run;
+use flotilla::scenario::{Run, Scenario};
 use flotilla::sim::{
     Action, Config, DiskConfig, LoadConfig, Probability, ReadMode, SpanRange, World,
 };
@@ -176,4 +176,30 @@ fn the_wrong_rules_about_members_break_what_they_must_and_the_right_ones_nothing
         assert!(twin.is_ok(), "{name}: {:?}", twin.failures());
         assert!(twin.monitor().is_safe(), "{name}");
     }
+}
+
+/// Runs a scenario with PreVote, with leases, and with both. `scenarios` runs it with neither.
+fn holds_with_pre_vote_and_leases(name: &str) {
+    for (pre_vote, reads) in [
+        (true, ReadMode::ReadIndex),
+        (false, ReadMode::Lease),
+        (true, ReadMode::Lease),
+    ] {
+        let mut scenario = Scenario::clone(&file(name));
+        scenario.config.raft.pre_vote = pre_vote;
+        scenario.config.raft.reads = reads;
+        let mut run = run_of(scenario.into());
+        run.run_to_end();
+        assert!(run.is_ok(), "{pre_vote} {reads:?}: {:?}", run.failures());
+    }
+}
+
+#[test]
+fn a_stale_leader_blocks_no_election() {
+    holds_with_pre_vote_and_leases("stale_leader");
+}
+
+#[test]
+fn the_follower_of_a_stale_leader_blocks_no_election() {
+    holds_with_pre_vote_and_leases("follower_of_a_stale_leader");
 }

@@ -101,7 +101,8 @@ pub fn drop_stuck_entries<C: Clone>(
     }
     state.truncate_log(first, out);
     // The leader may have removed the configuration in force, which brings back members.
-    leader.make_room(state.configuration.members(), &Progress::new(first));
+    let fresh = Progress::new(first, state.now);
+    leader.make_room(state.configuration.members(), &fresh);
 }
 
 #[inline]
