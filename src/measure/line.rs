@@ -143,7 +143,7 @@ lines! {
         ChangeAfterCommit,
         /// Delays a change until earlier ones are done.
         ChangeInTurn,
-        /// Lets new servers catch up before they vote (dissertation §4.2.1).
+        /// Lets new servers catch up before they vote, or gives their change up (dissertation §4.2.1).
         CatchUp,
         /// Refuses a change that changes nothing or leaves no voter.
         RefuseChange,
@@ -228,7 +228,7 @@ impl FigureLine {
             Rule::ChangeWaitsForCommit { .. } => (Self::ChangeAfterCommit, Blocked),
             Rule::ChangeWaitsForOthers { .. } => (Self::ChangeInTurn, Blocked),
             Rule::RefuseChange { .. } => (Self::RefuseChange, Blocked),
-            Rule::CatchUp { .. } => (Self::CatchUp, Blocked),
+            Rule::CatchUp { .. } | Rule::AbortChange { .. } => (Self::CatchUp, Blocked),
             Rule::CaughtUp { .. } => (Self::CatchUp, Fired),
             Rule::LeaderRemoved { .. } => (Self::LeaderRemoved, Fired),
             Rule::DropChange { .. } => (Self::DropChange, Fired),

@@ -3,7 +3,8 @@
 //!
 //! A configuration is a log entry. A node uses it while it is in its log, committed or not. A leader
 //! makes one change after another. Before each, it must have committed an entry of its own term and the
-//! previous configuration. New voters start as learners, until they have caught up.
+//! previous configuration. New voters start as learners, until they have caught up. If they cannot
+//! catch up while another change waits, the leader gives their change up.
 
 use std::collections::VecDeque;
 use std::ops::ControlFlow::{Break, Continue};
@@ -21,6 +22,12 @@ use super::state::State;
 use super::types::{LogIndex, NodeId, NodeSet, Time};
 use super::wrong;
 
+/// Number of slow rounds after which a leader may give up a change (dissertation §4.2.1).
+const MAX_ROUNDS: u32 = 10;
+/// Number of longest election timeouts after which a silent learner counts as unavailable. The
+/// dissertation's one timeout would give up a change whenever a learner restarts.
+const MAX_SILENT_TIMEOUTS: u64 = 10;
+
 /// The membership changes that a leader has yet to finish.
 #[derive(Clone, PartialEq, Eq, Hash, Default, Debug)]
 pub(super) struct PendingChanges {
@@ -37,6 +44,9 @@ pub(super) struct PendingChanges {
 /// to the new server's log" (dissertation §4.2.1).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 struct CatchUpRound {
+    /// From 1.
+    number: u32,
+    learners: NodeSet,
     target: LogIndex,
     began: Time,
 }
@@ -50,7 +60,7 @@ impl PendingChanges {
         self.waiting.into_iter()
     }
 
-    /// The first waiting change is made or refused.
+    /// The first waiting change is made, refused or given up.
     fn finish_first(&mut self) {
         self.waiting.pop_front();
         self.catch_up = None;
@@ -188,10 +198,16 @@ impl<C: Clone> State<C> {
     /// they hardly delay commits when they get their vote (dissertation §4.2.1).
     fn has_caught_up(&self, leader: &mut Leader, learners: NodeSet, out: &mut Output<C>) -> bool {
         let (now, target) = (self.now, self.log.last_index());
+        let mut number = 1;
         loop {
             let round = *leader.changes.catch_up.get_or_insert_with(|| {
                 out.rules.push(Rule::CatchUp { learners, target });
-                CatchUpRound { target, began: now }
+                CatchUpRound {
+                    number,
+                    learners,
+                    target,
+                    began: now,
+                }
             });
             let has_it = |id| leader.match_index(id) >= Some(round.target);
             if !learners.iter().all(has_it) {
@@ -203,6 +219,30 @@ impl<C: Clone> State<C> {
                 out.rules.push(Rule::CaughtUp { learners, index });
                 return true;
             }
+            number = round.number.saturating_add(1);
+        }
+    }
+
+    /// A leader aborts a change if a new server is unavailable, or too slow ever to catch up
+    /// (dissertation §4.2.1). With no other change behind it, the change blocks nothing and goes on
+    /// waiting.
+    pub(super) fn abort_stuck_change(&mut self, leader: &mut Leader, out: &mut Output<C>) {
+        let changes = &leader.changes;
+        let Some(round) = changes.catch_up.filter(|_| changes.waiting.len() > 1) else {
+            return;
+        };
+        let is_stuck = |id: &NodeId| {
+            let progress = &leader.progress[id.index()];
+            let patience = self.settings.election_timeout_max * MAX_SILENT_TIMEOUTS;
+            let is_silent = self.now.since(progress.heard_at()) >= patience;
+            progress.match_index() < round.target && (is_silent || round.number > MAX_ROUNDS)
+        };
+        let learners: NodeSet = round.learners.iter().filter(is_stuck).collect();
+        if !learners.is_empty() {
+            let change = changes.waiting[0];
+            out.rules.push(Rule::AbortChange { change, learners });
+            leader.changes.finish_first();
+            self.advance_membership(leader, out);
         }
     }
 
@@ -323,15 +363,12 @@ impl<C: Clone> Node<C> {
     /// The rule that blocks the first waiting change, and the number of changes behind it.
     pub fn waiting_change(&self) -> Option<(Rule, usize)> {
         let leader = self.as_leader()?;
-        let change = *leader.changes.waiting.front()?;
-        let behind = leader.changes.waiting.len() - 1;
-        let catches_up = || {
-            let target = leader.changes.catch_up?.target;
-            let voters = self.configuration().after(change).ok()?.voters();
-            let learners = voters.difference(self.configuration().voters());
-            Some(Rule::CatchUp { learners, target })
-        };
-        let rule = self.state.change_blocked_by(leader).or_else(catches_up)?;
+        let behind = leader.changes.waiting.len().checked_sub(1)?;
+        let catches_up = leader.changes.catch_up.map(|round| Rule::CatchUp {
+            learners: round.learners,
+            target: round.target,
+        });
+        let rule = self.state.change_blocked_by(leader).or(catches_up)?;
         Some((rule, behind))
     }
 }

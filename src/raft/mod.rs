@@ -98,6 +98,7 @@
 //! | A leader writes and sends in parallel | dissertation §10.2.1 | `durability.rs` | unless [`Settings::write_before_send`] |
 //! | A leader notices that a follower has lost its disk | ours | `progress.rs` | always |
 //! | Membership changes, with learners | §6, dissertation chapter 4 | `membership.rs` | on request |
+//! | A leader gives up a change whose learners do not catch up | dissertation §4.2.1 | `membership.rs` | if another change waits |
 //! | Servers with a live leader ignore candidates | dissertation §4.2.3 | `quorum.rs` | for candidates without a vote; for all with CheckQuorum or leases |
 //! | A stale leader does not count as live | ours | `quorum.rs` | always |
 //! | CheckQuorum | dissertation §6.2 | `quorum.rs` | [`Settings::check_quorum`] |

@@ -112,6 +112,7 @@ impl<C: Clone> State<C> {
     pub(super) fn heartbeat_timeout(&mut self, leader: &mut Leader, out: &mut Output<C>) {
         out.effects.push(Effect::ArmHeartbeatTimer);
         wrong::drop_stuck_entries(self, leader, out);
+        self.abort_stuck_change(leader, out);
         if leader.reads.wait_for_next_round() || self.settings.lease.is_some() {
             self.begin_round(leader);
         }

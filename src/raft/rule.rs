@@ -294,6 +294,13 @@ pub enum Rule {
     ChangeWaitsForTransfer {
         to: NodeId,
     },
+    /// A leader gives up a membership change that holds up others, because learners do not catch up
+    /// (dissertation §4.2.1).
+    AbortChange {
+        change: MembershipChange,
+        /// The learners that are silent or too slow. They remain learners.
+        learners: NodeSet,
+    },
 }
 
 /// The configuration whose votes a rule counts. Its hash is empty, so that the digests of older
@@ -435,6 +442,7 @@ names!(
     KeepLog,
     IgnoreOldSnapshot,
     ChangeWaitsForTransfer,
+    AbortChange,
 );
 
 names!(NoLease: NotYet, Expired, GivenAway);

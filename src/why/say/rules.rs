@@ -272,6 +272,15 @@ impl Say for Rule {
                     "não lidera mais, e desiste de {change} (§6)"
                 )
             }
+            Self::AbortChange { change, learners } => {
+                let change = change.say(lang);
+                say!(
+                    lang,
+                    "gives up trying to {change}, as {learners} did not catch up and another change waits (dissertation §4.2.1)",
+                    "renuncia a {change}, pues no logró poner al día a {learners} y otro cambio espera (tesis §4.2.1)",
+                    "desiste de {change}, pois não conseguiu atualizar {learners} e outra mudança espera (tese §4.2.1)"
+                )
+            }
             Self::CatchUp { learners, target } => say!(
                 lang,
                 "waits for {learners} to catch up to entry {target} (dissertation §4.2.1)",

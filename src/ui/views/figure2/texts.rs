@@ -179,9 +179,9 @@ catalogue! {
         ChangeInTurn: "One change at a time: it waits for those asked for earlier (dissertation §4.1).",
             "Un cambio cada vez: espera a los pedidos antes (tesis §4.1).",
             "Uma mudança de cada vez: espera pelas pedidas antes (tese §4.1).";
-        CatchUp: "New servers catch up, in rounds, before they vote (dissertation §4.2.1).",
-            "Los servidores nuevos se ponen al día, por rondas, antes de votar (tesis §4.2.1).",
-            "Os servidores novos se atualizam, por rodadas, antes de votar (tese §4.2.1).";
+        CatchUp: "New servers catch up, in rounds, before they vote. If they cannot and another change waits, give up (dissertation §4.2.1).",
+            "Los servidores nuevos se ponen al día, por rondas, antes de votar. Si no pueden y otro cambio espera, desistir (tesis §4.2.1).",
+            "Os servidores novos se atualizam, por rodadas, antes de votar. Se não conseguem e outra mudança espera, desistir (tese §4.2.1).";
         RefuseChange: "A change that changes nothing, or leaves nobody to vote, is refused (§6).",
             "Un cambio que no cambia nada, o que no deja a nadie que vote, se rechaza (§6).",
             "Uma mudança que nada muda, ou que não deixa ninguém para votar, é recusada (§6).";
