@@ -1,7 +1,7 @@
 //! Checks that commit, applied and match index never fall, and that snapshot ≤ applied ≤ commit ≤ last index.
 
-use crate::raft::{LogIndex, Node, NodeId, NodeSet, Term};
-use crate::sim::{MessageHead, World};
+use crate::raft::{LogIndex, Node, NodeId, NodeSet, Rule, Term};
+use crate::sim::{Happening, MessageHead, World};
 
 use super::detail::Detail;
 use super::node_map::NodeMap;
@@ -56,6 +56,17 @@ impl IndexCheck {
         if let Some(node) = world.server(head.to).and_then(|server| server.node())
             && let Some(progress) = node.progress(head.from)
         {
+            // The match index may fall if the leader learns that the follower has lost entries.
+            let tells_loss = |happening: &Happening| {
+                matches!(
+                    happening,
+                    Happening::Rule(_, Rule::FollowerLostEntries { .. })
+                )
+            };
+            if progress.match_index() == LogIndex::ZERO && world.happenings().iter().any(tells_loss)
+            {
+                self.joined(head.to, head.from.into());
+            }
             let leader = (head.to, node.current_term());
             self.matched(leader, head.from, progress.match_index(), findings);
         }

@@ -206,6 +206,7 @@ impl FigureLine {
             Rule::TruncateConflict { .. } => (Self::TruncateConflict, Fired),
             Rule::AppendEntries { .. } => (Self::Append, Fired),
             Rule::MatchAdvanced { .. } => (Self::MatchAdvanced, Fired),
+            Rule::FollowerLostEntries { .. } => (Self::MatchAdvanced, Blocked),
             Rule::BackUp { .. } => (Self::BackUp, Fired),
             Rule::LeaderCommit { .. } => (Self::LeaderCommit, Fired),
             Rule::CommitOnlyOwnTerm { .. } => (Self::LeaderCommit, Blocked),

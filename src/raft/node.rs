@@ -174,7 +174,7 @@ impl<C: Clone> Node<C> {
             }
             Body::AppendEntriesReply { result, round } => {
                 self.follower_reply(from, term, round, out, |state, leader, out| {
-                    state.append_entries_reply(leader, from, result, out)
+                    state.append_entries_reply(leader, from, result, round, out)
                 });
             }
             Body::InstallSnapshotReply {

@@ -66,13 +66,14 @@ impl OutgoingSnapshot {
 }
 
 /// Finds out that a follower has lost entries which it had acknowledged: it refuses two heartbeats
-/// in a row. A single refusal may be older than the acknowledgement.
+/// in a row. A refusal may be older than the acknowledgement, so the second heartbeat begins a read
+/// round, which only a newer refusal can echo.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 enum LossCheck {
     Idle,
     FirstHeartbeat,
     FirstRefusal,
-    SecondHeartbeat,
+    SecondHeartbeat { round: u64 },
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -173,13 +174,15 @@ impl Progress {
     }
 
     /// Called before each heartbeat. A heartbeat without entries asks after an unanswered probe;
-    /// the next one repeats it.
-    pub(super) fn before_heartbeat(&mut self) {
+    /// the next one repeats it. `begin_round` returns the number of a new read round.
+    pub(super) fn before_heartbeat(&mut self, begin_round: impl FnOnce() -> u64) {
         self.loss_check = match self.loss_check {
             LossCheck::Idle if self.next_index.previous() == self.match_index => {
                 LossCheck::FirstHeartbeat
             }
-            LossCheck::FirstRefusal => LossCheck::SecondHeartbeat,
+            LossCheck::FirstRefusal => LossCheck::SecondHeartbeat {
+                round: begin_round(),
+            },
             other => other,
         };
         if let Mode::Probe(probe) = &mut self.mode {
@@ -224,36 +227,35 @@ impl Progress {
     }
 
     /// Returns `false` if later answers have overtaken this refusal of the AppendEntries after
-    /// `prev_log_index`. Only a follower that has lost its disk refuses what it had acknowledged.
-    pub(super) fn refusal_counts(&mut self, prev_log_index: LogIndex) -> bool {
-        let is_latest = match self.mode {
+    /// `prev_log_index`.
+    pub(super) fn refusal_counts(&self, prev_log_index: LogIndex) -> bool {
+        self.may_be_latest(prev_log_index) && prev_log_index > self.match_index
+    }
+
+    fn may_be_latest(&self, prev_log_index: LogIndex) -> bool {
+        match self.mode {
             Mode::Probe(_) => prev_log_index == self.next_index.previous(),
             Mode::Replicate => true,
             Mode::Snapshot(_) => false,
-        };
-        let was_lost = self.next_index <= self.match_index;
-        let is_lost = was_lost || prev_log_index == self.match_index && self.confirms_loss();
-        is_latest && (prev_log_index > self.match_index || is_lost)
+        }
     }
 
-    /// Records a refusal at `match_index`. Returns `true` if it proves that the follower has lost
-    /// entries.
-    fn confirms_loss(&mut self) -> bool {
+    /// Records a refusal that echoes `round`. If it proves that the follower has lost entries, the
+    /// match index falls to 0, and the old one is returned.
+    pub(super) fn detect_loss(&mut self, prev_log_index: LogIndex, round: u64) -> Option<LogIndex> {
+        if prev_log_index != self.match_index || !self.may_be_latest(prev_log_index) {
+            return None;
+        }
         if self.loss_check == LossCheck::FirstHeartbeat {
             self.loss_check = LossCheck::FirstRefusal;
         }
-        self.loss_check == LossCheck::SecondHeartbeat
+        let is_lost = matches!(self.loss_check, LossCheck::SecondHeartbeat { round: second } if round >= second);
+        is_lost.then(|| std::mem::take(&mut self.match_index))
     }
 
-    /// The logs differ at `prev_log_index`, so the leader searches on from `next_index`. The match
-    /// index does not fall, even if the follower has lost entries: it gets them again.
-    pub(super) fn back_up(&mut self, prev_log_index: LogIndex, next_index: LogIndex) {
-        let first = if prev_log_index > self.match_index {
-            self.match_index.next()
-        } else {
-            LogIndex(1)
-        };
-        self.next_index = next_index.max(first);
+    /// The leader searches on from `next_index` for the last entry that both logs have.
+    pub(super) fn back_up(&mut self, next_index: LogIndex) {
+        self.next_index = next_index.max(self.match_index.next());
         self.loss_check = LossCheck::Idle;
         self.mode = Mode::Probe(Probe::Due);
         self.inflight.clear();

@@ -117,7 +117,7 @@ impl<C: Clone> State<C> {
             self.begin_round(leader);
         }
         for peer in self.peers(leader).iter() {
-            leader.progress[peer.index()].before_heartbeat();
+            leader.progress[peer.index()].before_heartbeat(|| leader.reads.begin_round());
             self.heartbeat(leader, peer, out);
         }
     }
@@ -181,6 +181,7 @@ impl<C: Clone> State<C> {
         leader: &mut Leader,
         from: NodeId,
         result: AppendResult,
+        round: u64,
         out: &mut Output<C>,
     ) -> Leadership {
         match wrong::received_result(self, leader, from, result) {
@@ -195,7 +196,7 @@ impl<C: Clone> State<C> {
             } => {
                 let conflict = (conflict_term, conflict_index);
                 if !wrong::ignores_refusal(self, leader, from, prev_log_index) {
-                    self.back_up(leader, from, prev_log_index, conflict, out);
+                    self.back_up(leader, from, prev_log_index, conflict, round, out);
                 }
             }
         }
@@ -229,9 +230,15 @@ impl<C: Clone> State<C> {
         from: NodeId,
         prev_log_index: LogIndex,
         (conflict_term, conflict_index): (Option<Term>, LogIndex),
+        round: u64,
         out: &mut Output<C>,
     ) {
         let progress = &mut leader.progress[from.index()];
+        if let Some(match_index) = progress.detect_loss(prev_log_index, round) {
+            let of = from;
+            out.rules
+                .push(Rule::FollowerLostEntries { of, match_index });
+        }
         if !progress.refusal_counts(prev_log_index) {
             return;
         }
@@ -244,8 +251,7 @@ impl<C: Clone> State<C> {
             },
             None => conflict_index,
         };
-        let next_index = next_index.min(prev_log_index.max(LogIndex(1)));
-        progress.back_up(prev_log_index, next_index);
+        progress.back_up(next_index.min(prev_log_index));
         out.rules.push(Rule::BackUp {
             of: from,
             next_index: progress.next_index(),

@@ -301,6 +301,13 @@ pub enum Rule {
         /// The learners that are silent or too slow. They remain learners.
         learners: NodeSet,
     },
+    /// A follower refuses entries that the leader had counted for it, usually because it has lost its
+    /// disk. The leader sets its match index to 0.
+    FollowerLostEntries {
+        of: NodeId,
+        /// The match index until now.
+        match_index: LogIndex,
+    },
 }
 
 /// The configuration whose votes a rule counts. Its hash is empty, so that the digests of older
@@ -443,6 +450,7 @@ names!(
     IgnoreOldSnapshot,
     ChangeWaitsForTransfer,
     AbortChange,
+    FollowerLostEntries,
 );
 
 names!(NoLease: NotYet, Expired, GivenAway);

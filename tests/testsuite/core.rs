@@ -710,3 +710,45 @@ fn a_leader_ignores_candidates_only_while_a_majority_answers() {
         }
     }
 }
+
+/// Passes the leader's next heartbeat to `follower`, and returns the reply.
+fn heartbeat_reply(leader: &mut Server, follower: &mut Server) -> Body<Command> {
+    leader.takes(Input::HeartbeatTimeout);
+    let mut said = leader.says().into_iter();
+    let heartbeat = said.rfind(|(to, _)| *to == follower.node.id());
+    follower.hears(1, 1, heartbeat.expect("S1 leads").1);
+    follower.syncs();
+    follower.says().remove(0).1
+}
+
+#[test]
+fn a_leader_does_not_count_entries_that_a_follower_has_lost() {
+    let mut leader = leader(5, 0, &[]);
+    leader.hears(2, 1, matched(1, 0));
+    let mut wiped = Server::start(2, 5, Persistent::default());
+    for _ in 0..2 {
+        let refusal = heartbeat_reply(&mut leader, &mut wiped);
+        leader.hears(2, 1, refusal);
+    }
+    leader.hears(3, 1, matched(1, 0));
+    assert_eq!(leader.commit(), 0, "only S1 and S3 have the entry");
+    converge(&mut leader, &mut wiped);
+    assert_eq!(leader.commit(), 1);
+}
+
+#[test]
+fn late_refusals_do_not_pass_for_a_lost_disk() {
+    let mut leader = leader(5, 0, &[]);
+    leader.hears(2, 1, matched(0, 0));
+    // A heartbeat overtakes the entry, and copies of the refusal arrive after the acknowledgement.
+    let mut follower = Server::start(2, 5, Persistent::default());
+    let refusal = heartbeat_reply(&mut leader, &mut follower);
+    leader.hears(2, 1, matched(1, 0));
+    for _ in 0..3 {
+        leader.takes(Input::HeartbeatTimeout);
+        leader.hears(2, 1, refusal.clone());
+        let progress = leader.node.progress(s(2)).expect("it leads");
+        assert_eq!(progress.match_index(), LogIndex(1));
+        assert_eq!(progress.next_index(), LogIndex(2));
+    }
+}

@@ -356,6 +356,12 @@ impl Say for Rule {
                 "sabe que {of} tiene todo hasta la entrada {match_index} (§5.3)",
                 "sabe que {of} tem tudo até a entrada {match_index} (§5.3)"
             ),
+            Self::FollowerLostEntries { of, match_index } => say!(
+                lang,
+                "learns that {of} lacks entry {match_index} after all, and counts none of its entries until it acknowledges them again (§5.3)",
+                "descubre que {of} en realidad no tiene la entrada {match_index}, y no cuenta ninguna de sus entradas hasta que vuelva a acusar recibo (§5.3)",
+                "descobre que {of} afinal não tem a entrada {match_index}, e não conta nenhuma das suas entradas até que ele volte a acusar o recebimento (§5.3)"
+            ),
             Self::BackUp { of, next_index } => say!(
                 lang,
                 "goes back to entry {next_index} for {of} (§5.3)",
