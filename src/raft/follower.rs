@@ -2,6 +2,7 @@
 
 use super::durability::SendAfter;
 use super::effect::{Effect, Output};
+use super::lease::Promise;
 use super::log::Entry;
 use super::message::{AppendResult, Body};
 use super::node::{Node, Role};
@@ -77,7 +78,7 @@ impl<C: Clone> Node<C> {
         let state = &mut self.state;
         state.leader_id = Some(leader);
         state.leader_heard_at = Some(state.now);
-        state.promised_at = Some(state.now);
+        state.promise = Promise::Since(state.now);
         out.effects.push(Effect::ArmElectionTimer);
     }
 }

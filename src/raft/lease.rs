@@ -38,8 +38,9 @@ use super::effect::Output;
 use super::leader::Leader;
 use super::node::Node;
 use super::rule::{NoLease, Rule, VoteRefusal};
+use super::settings::Settings;
 use super::state::State;
-use super::types::{Span, Time};
+use super::types::{Span, Term, Time};
 use super::wrong;
 
 /// The factor 1: bounds are stored in millionths.
@@ -110,6 +111,27 @@ impl Lease {
     }
 }
 
+/// A server's latest promise to vote for no one.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub(super) enum Promise {
+    None,
+    /// The server may have promised before it started. It promises anew with its first step, when it
+    /// learns the time.
+    Forgotten,
+    Since(Time),
+}
+
+impl Promise {
+    /// A server that has answered a leader has that leader's term on its disk.
+    pub(super) fn at_start(settings: &Settings, term_on_disk: Term) -> Self {
+        if settings.lease.is_some() && term_on_disk > Term::ZERO {
+            Self::Forgotten
+        } else {
+            Self::None
+        }
+    }
+}
+
 /// The leader's side of leases.
 impl<C: Clone> State<C> {
     /// The caller must send the heartbeats of this round now.
@@ -161,17 +183,27 @@ impl<C: Clone> Node<C> {
 
 /// The voters' side of leases.
 impl<C: Clone> Node<C> {
-    /// The host calls this first when a node starts again. The node has forgotten its promise to
-    /// vote for no one, so it promises anew.
+    /// Begins the promise of a restarted server at `now`, instead of at its first step. Only a host
+    /// that has lost the server's disk must call this: an empty disk does not show the restart.
     pub fn restarted(&mut self, now: Time) {
-        self.state.promised_at = Some(now);
+        self.state.promise = Promise::Since(now);
+    }
+
+    /// Lets a server vote right after its start, although its disk has a term. This is safe only if
+    /// the server has never run, as in a given starting state.
+    pub fn never_promised(&mut self) {
+        self.state.promise = Promise::None;
     }
 
     /// The remaining time in which this node votes for no one, because a leader may hold a lease.
     pub fn promise_left(&self) -> Option<Span> {
         let state = &self.state;
         state.settings.lease?;
-        let age = state.now.since(state.promised_at?);
+        let age = match state.promise {
+            Promise::None => return None,
+            Promise::Forgotten => Span::ZERO,
+            Promise::Since(begin) => state.now.since(begin),
+        };
         let span = state.settings.promise;
         (age < span).then(|| Span(span.0 - age.0))
     }

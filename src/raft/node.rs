@@ -3,6 +3,7 @@
 use super::configuration::Configuration;
 use super::effect::{Effect, Input, Output, RequestId, WriteSeq};
 use super::leader::Leader;
+use super::lease::Promise;
 use super::message::{Body, Message};
 use super::persistent::Persistent;
 use super::rule::Rule;
@@ -38,7 +39,8 @@ impl<C: Clone> Node<C> {
     /// Starts a node from the content of its disk, as a follower that has applied everything up to its
     /// snapshot and up to `commit`. Only a given starting state has a `commit` above 0.
     /// `initial_configuration` is in force until the log or a snapshot has one; it is empty for a server
-    /// that the cluster has yet to add.
+    /// that the cluster has yet to add. With leases, a node whose disk has a term votes for no one
+    /// until [`Settings::promise`] after its first step.
     ///
     /// # Panics
     /// If `commit` is beyond the log, or if the log has a term above the current one although no rule is
@@ -74,6 +76,9 @@ impl<C: Clone> Node<C> {
     /// Handles one input. `now` is the time of the node's own clock.
     pub fn step(&mut self, now: Time, input: Input<C>, out: &mut Output<C>) {
         self.state.now = now;
+        if self.state.promise == Promise::Forgotten {
+            self.restarted(now);
+        }
         let (term, commit) = (self.current_term(), self.commit_index());
         self.handle(input, out);
         wrong::apply_at_once(self, out);

@@ -6,6 +6,7 @@ use super::durability::{Durability, SendAfter};
 use super::effect::{
     Effect, HardState, LogWrite, Output, Refusal, RequestId, SnapshotWrite, Write,
 };
+use super::lease::Promise;
 use super::log::{Entry, Log};
 use super::message::{Body, Message};
 use super::persistent::Persistent;
@@ -36,8 +37,7 @@ pub(super) struct State<C> {
     /// The leader of the current term, as far as this server knows.
     pub(super) leader_id: Option<NodeId>,
     pub(super) leader_heard_at: Option<Time>,
-    /// The start of its latest promise not to vote, on which leases rest (see `lease`).
-    pub(super) promised_at: Option<Time>,
+    pub(super) promise: Promise,
     /// The time of the current step. Like all times of a server, it comes from its own clock.
     pub(super) now: Time,
     pub(super) reads: ClientReads,
@@ -77,7 +77,7 @@ impl<C: Clone> State<C> {
             last_applied: commit,
             leader_id: None,
             leader_heard_at: None,
-            promised_at: None,
+            promise: Promise::at_start(&settings, disk.hard_state.current_term),
             now: Time::ZERO,
             reads: ClientReads::default(),
             hard_state_changed: false,

@@ -4,6 +4,7 @@
 use super::durability::SendAfter;
 use super::effect::{Effect, Output, Refusal, RequestId};
 use super::leader::Leader;
+use super::lease::Promise;
 use super::message::Body;
 use super::node::{Node, Role};
 use super::rule::Rule;
@@ -84,7 +85,7 @@ impl<C: Clone> Node<C> {
             out.rules.push(Rule::TakeOver { from });
             self.state.forget_leader(out);
             // The leader gave up its lease before it sent TimeoutNow.
-            self.state.promised_at = None;
+            self.state.promise = Promise::None;
             self.campaign(true, out);
         }
     }

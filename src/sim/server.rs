@@ -223,6 +223,8 @@ impl Server {
         let mut node = Node::start(self.id, settings, configuration, persistent, commit, out);
         if self.starts > 0 {
             node.restarted(self.clock.shows(now));
+        } else {
+            node.never_promised();
         }
         self.store = Store::new(config.policy).with_session_timeout(session_timeout);
         for (_, entry) in node.log().iter_from(LogIndex(1)).take(commit.0 as usize) {

@@ -2,9 +2,9 @@
 //! them must wait for the disk. The tests write the messages of the other nodes by hand.
 
 use flotilla::raft::{
-    AppendResult, Body, Configuration, Effect, Entry, HardState, Input, Log, LogIndex, Message,
-    Node, NodeId, NodeSet, Output, Payload, Persistent, Refusal, RequestId, Role, Settings, Span,
-    Term, Time, WriteSeq,
+    AppendResult, Body, ClockBound, Configuration, Effect, Entry, HardState, Input, Log, LogIndex,
+    Message, Node, NodeId, NodeSet, Output, Payload, Persistent, Refusal, RequestId, Role,
+    Settings, Span, Term, Time, WriteSeq,
 };
 
 use super::given::s;
@@ -750,5 +750,21 @@ fn late_refusals_do_not_pass_for_a_lost_disk() {
         let progress = leader.node.progress(s(2)).expect("it leads");
         assert_eq!(progress.match_index(), LogIndex(1));
         assert_eq!(progress.next_index(), LogIndex(2));
+    }
+}
+
+#[test]
+fn a_server_that_starts_from_its_disk_keeps_the_promise_of_a_lease() {
+    let settings = Settings {
+        lease: Some(ClockBound::default()),
+        ..Settings::default()
+    };
+    // The host does not call `restarted`. The promise lasts 150 ms from the first step.
+    let mut voter = Server::start_with(settings, 2, 3, disk(1, &[1]));
+    for (millis, reply) in [(5_000, REFUSE), (149, REFUSE), (1, GRANT)] {
+        voter.waits(millis);
+        voter.hears(3, 2, request_vote((1, 1)));
+        voter.syncs();
+        assert_eq!(voter.says(), [(s(3), reply)], "at {}", voter.now);
     }
 }
