@@ -254,6 +254,7 @@ fn message(what: &str, head: &MessageHead, map: &mut ObjectWriter) {
             conflict_term,
             conflict_index,
         }) => put!(map, success: false, prev_log_index, conflict_term, conflict_index),
+        Says::AppendEntriesReply(AppendResult::StaleTerm) => put!(map, success: false),
         Says::ReadIndexReply(index) => put!(map, index),
         Says::InstallSnapshot {
             last_index,

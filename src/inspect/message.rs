@@ -171,6 +171,7 @@ fn append_reply(result: AppendResult, round: u64) -> Vec<Field> {
             Field::new("conflictTerm", conflict_term),
             Field::new("conflictIndex", conflict_index),
         ],
+        AppendResult::StaleTerm => vec![Field::new("success", false)],
     };
     fields.push(Field::new("round", round));
     fields

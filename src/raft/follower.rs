@@ -35,13 +35,10 @@ impl<C: Clone> Node<C> {
         // Rule 1: "reply false if term < currentTerm".
         if self.is_stale_leader(term) {
             out.rules.push(Rule::RefuseStaleTerm { from, term });
-            let result = AppendResult::Conflict {
-                prev_log_index: previous.0,
-                conflict_term: None,
-                conflict_index: self.log().last_index().next(),
+            let reply = Body::AppendEntriesReply {
+                result: AppendResult::StaleTerm,
+                round: NO_ROUND,
             };
-            let round = NO_ROUND;
-            let reply = Body::AppendEntriesReply { result, round };
             return self.state.send(after, from, reply);
         }
         self.follow(from, out);

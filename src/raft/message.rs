@@ -126,6 +126,9 @@ pub enum AppendResult {
         /// goes back to it (§5.3).
         conflict_index: LogIndex,
     },
+    /// The follower does not accept the sender as the leader of its term, and has not compared the
+    /// logs (§5.1).
+    StaleTerm,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]

@@ -148,7 +148,7 @@ impl<C: Clone> State<C> {
 impl<C: Clone> Node<C> {
     /// Passes a follower's reply to `handle`, unless it is outdated: it is of an earlier term, its
     /// sender has left, or this server no longer leads. Every other reply, even a refusal, shows that
-    /// the follower accepts this leader.
+    /// the follower is in reach and in this term.
     pub(super) fn follower_reply(
         &mut self,
         from: NodeId,
@@ -199,6 +199,8 @@ impl<C: Clone> State<C> {
                     self.back_up(leader, from, prev_log_index, conflict, round, out);
                 }
             }
+            // The follower has refused a message of this server's earlier leadership.
+            AppendResult::StaleTerm => {}
         }
         self.replicate_to(leader, from, out);
         Continue(())

@@ -768,3 +768,16 @@ fn a_server_that_starts_from_its_disk_keeps_the_promise_of_a_lease() {
         assert_eq!(voter.says(), [(s(3), reply)], "at {}", voter.now);
     }
 }
+
+#[test]
+fn a_refusal_of_an_old_term_is_no_conflict_in_the_new_one() {
+    // S2 gets a late message of S1's first leadership. S1 leads again when the refusal arrives.
+    let mut follower = Server::start(2, 3, disk(3, &[1]));
+    follower.hears(1, 1, append((3, 1), &[], 0));
+    let (_, refusal) = follower.says().remove(0);
+    let mut leader = leader(3, 2, &[1, 1, 1]);
+    let before = leader.node.progress(s(2)).cloned();
+    leader.hears(2, 3, refusal);
+    assert_eq!(leader.says(), []);
+    assert_eq!(leader.node.progress(s(2)).cloned(), before);
+}

@@ -104,6 +104,10 @@ impl From<&MessageHead> for MessageJson {
                 (told.reject, told.reject_hint) = (true, conflict_index.0);
                 "MsgAppResp"
             }
+            Says::AppendEntriesReply(AppendResult::StaleTerm) => {
+                told.reject = true;
+                "MsgAppResp"
+            }
             Says::InstallSnapshot { last_index, .. } => {
                 told.entries = last_index.0;
                 "MsgSnap"

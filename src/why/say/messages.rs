@@ -7,7 +7,7 @@ use crate::sim::{LossCause, MessageHead, Says};
 use super::super::messages::{MessageForecast, MessageWhy};
 use super::super::witness::Loss;
 use super::texts::MessageTexts;
-use super::{Say, Source, because};
+use super::{Rounded, Say, Source, because};
 
 impl Say for MessageWhy {
     fn say(&self, lang: Lang) -> String {
@@ -38,7 +38,7 @@ impl Say for MessageWhy {
                 };
                 let then = after_loss(message, lang);
                 let said = message.say(lang) + &because(*refusal, lang);
-                fill(texts.lost(), &[&said, at, &cause, &then])
+                fill(texts.lost(), &[&said, &at.rounded(), &cause, &then])
             }
         }
     }
@@ -48,8 +48,8 @@ impl Say for MessageForecast {
     fn say(&self, lang: Lang) -> String {
         let texts = MessageTexts::new(lang);
         match self {
-            Self::Dies { at } => fill(texts.dies(), &[at]),
-            Self::ReceiverDown { at } => fill(texts.receiver_down(), &[at]),
+            Self::Dies { at } => fill(texts.dies(), &[&at.rounded()]),
+            Self::ReceiverDown { at } => fill(texts.receiver_down(), &[&at.rounded()]),
             Self::ReceiverPaused => texts.receiver_paused().to_owned(),
             Self::Unseen => texts.unseen().to_owned(),
             Self::Arrives {
@@ -69,7 +69,7 @@ impl Say for MessageForecast {
                     1 => then.push(texts.sends_one().to_owned()),
                     _ => then.push(fill(texts.sends(), &[answers])),
                 }
-                fill(texts.arrives(), &[at, term, &then.join(", ")])
+                fill(texts.arrives(), &[&at.rounded(), term, &then.join(", ")])
             }
         }
     }
@@ -131,6 +131,9 @@ impl Say for MessageHead {
             }
             Says::AppendEntriesReply(AppendResult::Conflict { prev_log_index, .. }) => {
                 fill(texts.conflict(), &[from, term, to, prev_log_index])
+            }
+            Says::AppendEntriesReply(AppendResult::StaleTerm) => {
+                fill(texts.stale_term(), &[from, term, to])
             }
             Says::ReadIndex => fill(texts.read_index(), &[from, to]),
             Says::ReadIndexReply(Some(index)) => fill(texts.read_at(), &[from, to, index]),

@@ -4,7 +4,7 @@ use crate::catalogue::{Lang, say};
 use crate::raft::{ChangeRefusal, CountedIn, LogIndex, MembershipChange, NoLease, NodeSet, Rule};
 
 use super::super::count::Count;
-use super::{Say, Source, source};
+use super::{Rounded, Say, Source, source};
 
 /// Goes on after the server's name.
 impl Say for Rule {
@@ -191,12 +191,15 @@ impl Say for Rule {
                 "rechaza un comando, pues traspasa el liderazgo a {to} (tesis §3.10)",
                 "recusa um comando, pois transfere a liderança para {to} (tese §3.10)"
             ),
-            Self::LeaseRead { index, left } => say!(
-                lang,
-                "may answer a read from index {index} on, as its lease lasts {left} more (dissertation §6.4.1)",
-                "puede responder una lectura desde el índice {index}, pues a su lease le quedan {left} (tesis §6.4.1)",
-                "pode responder a uma leitura a partir do índice {index}, pois ao seu lease restam {left} (tese §6.4.1)"
-            ),
+            Self::LeaseRead { index, left } => {
+                let left = left.rounded();
+                say!(
+                    lang,
+                    "may answer a read from index {index} on, as its lease lasts {left} more (dissertation §6.4.1)",
+                    "puede responder una lectura desde el índice {index}, pues a su lease le quedan {left} (tesis §6.4.1)",
+                    "pode responder a uma leitura a partir do índice {index}, pois ao seu lease restam {left} (tese §6.4.1)"
+                )
+            }
             Self::LeaseMissing { why } => no_lease(why, lang),
             Self::UseConfiguration {
                 index,
@@ -494,12 +497,15 @@ fn no_lease(why: NoLease, lang: Lang) -> String {
             "pregunta a una mayoría si aún lidera antes de responder una lectura, pues ninguna se lo ha dicho en su mandato (tesis §6.4.1)",
             "pergunta a uma maioria se ainda lidera antes de responder a uma leitura, pois nenhuma lhe disse isso no seu mandato (tese §6.4.1)"
         ),
-        NoLease::Expired { ago } => say!(
-            lang,
-            "asks a majority whether it still leads before it answers a read, as its lease ended {ago} ago (dissertation §6.4.1)",
-            "pregunta a una mayoría si aún lidera antes de responder una lectura, pues su lease terminó hace {ago} (tesis §6.4.1)",
-            "pergunta a uma maioria se ainda lidera antes de responder a uma leitura, pois o seu lease terminou há {ago} (tese §6.4.1)"
-        ),
+        NoLease::Expired { ago } => {
+            let ago = ago.rounded();
+            say!(
+                lang,
+                "asks a majority whether it still leads before it answers a read, as its lease ended {ago} ago (dissertation §6.4.1)",
+                "pregunta a una mayoría si aún lidera antes de responder una lectura, pues su lease terminó hace {ago} (tesis §6.4.1)",
+                "pergunta a uma maioria se ainda lidera antes de responder a uma leitura, pois o seu lease terminou há {ago} (tese §6.4.1)"
+            )
+        }
         NoLease::GivenAway => say!(
             lang,
             "asks a majority whether it still leads before it answers a read, as it has told another to take over (dissertation §6.4.1)",

@@ -100,6 +100,10 @@ catalogue! {
             "{0}, in term {1}, refuses what {2} sent: it does not have the entry {3} that comes before it, or does not follow {2}",
             "{0}, en el mandato {1}, rechaza lo que envió {2}: no tiene la entrada {3} que va antes, o no sigue a {2}",
             "{0}, no mandato {1}, recusa o que {2} enviou: não tem a entrada {3} que vem antes, ou não segue {2}";
+        stale_term:
+            "{0}, in term {1}, refuses what {2} sent: it does not accept {2} as the leader of the term in that message",
+            "{0}, en el mandato {1}, rechaza lo que envió {2}: no acepta a {2} como líder del mandato de ese mensaje",
+            "{0}, no mandato {1}, recusa o que {2} enviou: não aceita {2} como líder do mandato dessa mensagem";
         read_index:
             "{0} asks {1} up to which entry it must have read the log to answer a read",
             "{0} pregunta a {1} hasta qué entrada debe haber leído el registro para responder una lectura",
