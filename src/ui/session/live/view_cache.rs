@@ -100,6 +100,7 @@ fn renew_logs(shown: &mut Rc<[LogView]>, run: &Run) {
         durable: server.durable_index(),
         differing: marks::differing(world, witness, server),
         is_stranded: marks::is_stranded(world, server),
+        members_at_start: super::scene::members_at_start(server, world),
         progress: progress(world, server),
     }));
     // By Log Matching, logs that end alike are equal. So no entries are compared.

@@ -150,6 +150,8 @@ pub struct LogView {
     pub differing: Range<u64>,
     /// `true` for a leader that cannot exchange messages with a majority.
     pub is_stranded: bool,
+    /// The configuration that is in force before the first entry.
+    pub members_at_start: Configuration,
     /// Empty unless the server leads.
     pub progress: Vec<ProgressView>,
 }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::entries::{EntryPlace, name};
 use crate::kv::SharedCommand;
 use crate::raft::{Configuration, Entry, LogIndex, NodeId, NodeSet, Payload, Term};
-use crate::ui::session::view::LogView;
+use crate::ui::session::view::{Label, LogView};
 use crate::ui::views::logs::texts::EntryState;
 use crate::ui::views::logs::texts::LogsTexts;
 use crate::ui::widgets::text::command_text;
@@ -69,7 +69,9 @@ fn term_style(term: Term) -> Option<String> {
 
 /// The key stands above the value, so that neither pushes the other out.
 fn two_lines(command: &str) -> Html {
-    let key_end = command.find(['=', ' ']).map_or(command.len(), |at| at + 1);
+    let key_end = command
+        .find(['=', ' ', '+', ','])
+        .map_or(command.len(), |at| at + 1);
     let (key, value) = command.split_at(key_end);
     html! { <bdi><span>{ key }</span><span>{ value }</span></bdi> }
 }
@@ -80,6 +82,19 @@ pub(crate) fn entry_state(log: &LogView, index: LogIndex) -> EntryState {
         committed: index <= log.filled,
         applied: index <= log.applied,
     }
+}
+
+/// The stage's name for the configuration at `index`, such as `+S6`; `None` for any other entry.
+pub(super) fn change_label(log: &LogView, index: LogIndex) -> Option<Label> {
+    let Payload::Configuration(after) = &log.log.get(index)?.payload else {
+        return None;
+    };
+    Some(Label::of_configuration(
+        &log.log,
+        index,
+        after,
+        log.members_at_start,
+    ))
 }
 
 pub(crate) fn payload_text(entry: &Entry<SharedCommand>) -> String {
@@ -132,6 +147,10 @@ pub(crate) struct EntryCellProps {
     pub differs: bool,
     /// `true` if a violation or another finding is about this entry.
     pub is_suspect: bool,
+    /// `true` if an earlier entry of the same log has the same request.
+    pub is_retry: bool,
+    /// The [`change_label`] of a configuration.
+    pub change: Option<Label>,
     /// `true` if Tab reaches this entry.
     pub is_stop: bool,
     pub is_selected: bool,
@@ -153,6 +172,9 @@ pub(crate) fn EntryCell(props: &EntryCellProps) -> Html {
     if props.differs {
         said = format!("{said}, {}", texts.differs());
     }
+    if props.is_retry {
+        said = format!("{said}, {}", texts.retry());
+    }
     if props.is_suspect {
         said = format!("{said}, {}", texts.suspect());
     }
@@ -160,13 +182,18 @@ pub(crate) fn EntryCell(props: &EntryCellProps) -> Html {
         "entry",
         props.differs.then_some("differs"),
         props.is_suspect.then_some("suspect"),
+        props.is_retry.then_some("retry"),
     );
     // The text is too short to be read aloud: the title is the button's name.
     html! {
         <td>
             <button type="button" {class} title={said} tabindex={if props.is_stop { "0" } else { "-1" }}
                 data-entry={name(place)} aria-pressed={props.is_selected.to_string()}>
-                { entry_chip_of(place.1, entry, state) }
+                if let Some(change) = props.change {
+                    { chip(entry.term, state, ChipBody::Command(change.text())) }
+                } else {
+                    { entry_chip_of(place.1, entry, state) }
+                }
             </button>
         </td>
     }

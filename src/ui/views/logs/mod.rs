@@ -13,6 +13,7 @@ use yew::prelude::*;
 
 use crate::check::Suspects;
 use crate::raft::LogIndex;
+use crate::sim::first_copy;
 use crate::ui::session::names::{ServerNames, use_server_names};
 use crate::ui::session::selection::Selection;
 use crate::ui::session::view::LogView;
@@ -24,7 +25,7 @@ use crate::ui::widgets::panel::{panel, scroller};
 use crate::ui::widgets::popover::close_around;
 use crate::ui::widgets::text::use_lang;
 use entries::{EntryPlace, entry_of, stop};
-use entry::{EntryCell, entry_state};
+use entry::{EntryCell, change_label, entry_state};
 pub(crate) use entry::{entry_mark, snapshot_mark};
 use indices::{IndexVariable, variables};
 use texts::LogsTexts;
@@ -321,6 +322,7 @@ impl LogTable<'_> {
         Some(html! {
             <EntryCell key={entries::name(place)} {place} entry={entry.cloned()} state={entry_state(log, index)}
                 differs={log.differing.contains(&index.0)} is_suspect={self.props.suspects.has_entry(log.id, index)}
+                is_retry={first_copy(&log.log, index).is_some()} change={change_label(log, index)}
                 is_stop={self.stop == Some(place)} {is_selected} texts={self.texts} />
         })
     }

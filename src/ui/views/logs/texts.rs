@@ -31,6 +31,8 @@ catalogue! {
         committed: ", committed", ", confirmada", ", confirmada";
         applied: ", applied", ", aplicada", ", aplicada";
         suspect: "part of the violation", "parte de la violación", "parte da violação";
+        retry: "a retry, which takes effect once", "un reintento, que tiene efecto una vez",
+            "uma nova tentativa, que tem efeito uma vez";
         stranded: "leader without a majority", "líder sin mayoría", "líder sem maioria";
         differs: "differs", "difiere", "difere";
         ends(index: u64): "its log ends at index {0}", "su registro termina en el índice {0}",
