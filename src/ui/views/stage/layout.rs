@@ -20,7 +20,7 @@ pub(super) const FEW_SERVERS: usize = 9;
 /// Only smaller servers leave the ring for a flatter shape.
 const FLAT_UNIT_MAX: f64 = 1.11;
 /// A curve's control point lies at such a part of the way to the centre. The first that avoids the servers wins.
-const BENDS: [f64; 4] = [0.5, 0.75, 1.0, 1.25];
+const BENDS: [f64; 5] = [0.5, 0.75, 1.0, 1.25, 1.5];
 
 #[derive(Clone, Copy)]
 enum Shape {
@@ -79,7 +79,7 @@ impl Layout {
     fn largest(count: usize, size: (f64, f64)) -> Self {
         let shapes = |sizes: Sizes| {
             let may_flatten = (3..=FEW_SERVERS).contains(&count) && sizes.unit < FLAT_UNIT_MAX;
-            let flat = [1.0, 1.3, 1.6].map(Shape::Flat).into_iter();
+            let flat = [1.0, 1.3, 1.6, 2.0].map(Shape::Flat).into_iter();
             let shapes = std::iter::once(Shape::Ring).chain(flat.filter(move |_| may_flatten));
             shapes.map(move |shape| Self::seated(count, size, sizes, shape))
         };
@@ -90,12 +90,7 @@ impl Layout {
         {
             layout = smaller;
         }
-        // The trays get the room that is left, for long commands.
-        let rooms = [7.0, 6.0].into_iter();
-        let mut wider = rooms
-            .filter(|_| layout.sizes.has_commands())
-            .flat_map(|room| shapes(layout.sizes.with_room(room)));
-        wider.find(|it| !it.is_crowded()).unwrap_or(layout)
+        layout
     }
 
     /// Returns this layout with chips of so many letters. Seats and rivers stay where they are.

@@ -14,6 +14,8 @@ const CHIP_PADDING: f64 = 1.15;
 const USUAL_LETTERS: usize = 4;
 const SLOTS_MIN: u64 = 3;
 const SLOTS_MAX: u64 = 5;
+/// The room for three commands such as `name=alice`, in usual chips.
+const WIDE: f64 = 6.4;
 
 /// The text that chips have room for.
 #[derive(Clone, Copy, PartialEq, PartialOrd, Debug)]
@@ -49,9 +51,10 @@ impl Sizes {
             text,
             chip: (0.0, 2.0 * text),
             chip_text: ChipText::TermAndCommand,
+            room,
             ..Self::without_text(unit, 0)
         };
-        sizes.with_room(room)
+        sizes.holding(usize::MAX)
     }
 
     fn with_terms(unit: f64, slots: u64) -> Self {
@@ -76,9 +79,10 @@ impl Sizes {
     /// Returns all sizes that the stage may have, the best first. Their trays take all their room.
     pub fn candidates() -> impl Iterator<Item = Self> {
         let units = |from: u32, to: u32| (to..=from).rev().map(|steps| f64::from(steps) * 0.05);
-        let narrowing =
-            |text| move |unit| [5.0, 4.0, 3.5].map(|room| Self::with_commands(unit, text, room));
-        let large = units(32, 21).map(Self::with_text);
+        let narrowing = |text| {
+            move |unit| [WIDE, 5.0, 4.0, 3.5].map(|room| Self::with_commands(unit, text, room))
+        };
+        let large = units(32, 21).map(|unit| Self::with_commands(unit, TEXT, WIDE));
         let small = units(20, 15).flat_map(narrowing(TEXT));
         let tight = units(16, 13).flat_map(narrowing(TIGHT_TEXT));
         let narrow = units(15, 12).map(|unit| Self::with_commands(unit, TIGHT_TEXT, 3.0));
@@ -86,11 +90,6 @@ impl Sizes {
         let mute = units(11, 2).map(|it| Self::without_text(it, if it > 0.33 { 3 } else { 2 }));
         let with_commands = large.chain(small).chain(tight).chain(narrow);
         with_commands.chain(terms).chain(mute)
-    }
-
-    /// Returns these sizes with a tray that takes all of `room`.
-    pub fn with_room(self, room: f64) -> Self {
-        Self { room, ..self }.holding(usize::MAX)
     }
 
     /// Returns these sizes for chips of so many letters. A tray first grows, then shows fewer entries.
