@@ -272,6 +272,16 @@ impl Session {
         self.state.borrow().drawn
     }
 
+    /// Like [`Self::now`], but in a calm cluster it advances only a few times a second.
+    pub fn clock(&self) -> f64 {
+        let state = self.state.borrow();
+        if state.playing {
+            state.clock
+        } else {
+            state.drawn
+        }
+    }
+
     /// Returns the moment for the stage. `before` is the last scene, whose snapshots are reused.
     pub fn scene(&self, before: Option<&Scene>) -> Scene {
         self.state.borrow().scene(before)

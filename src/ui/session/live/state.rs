@@ -68,6 +68,9 @@ pub(super) struct SessionState {
     pub(super) hurries: bool,
     /// The drawn simulated time in µs. It can be slightly later than the last event.
     pub(super) drawn: f64,
+    /// The time of the clock and the playhead while playing. In a calm cluster it advances only with each render:
+    /// otherwise the browser would compose nearly the whole window in every frame.
+    pub(super) clock: f64,
     pub(super) started_with: Rc<Config>,
     pub(super) journey: PlayheadMove,
     /// The branch and the end time of the last forward search that found nothing.
@@ -111,6 +114,7 @@ impl SessionState {
             slowdown: None,
             hurries: false,
             drawn: 0.0,
+            clock: 0.0,
             journey: PlayheadMove::default(),
             failed_search: None,
             speed_meter: SpeedMeter::default(),
@@ -205,6 +209,9 @@ impl SessionState {
     /// Lets `wall` seconds pass. Returns `true` if a view has changed.
     pub(super) fn tick(&mut self, wall: f64) -> bool {
         let changed = self.pass(wall);
+        if changed || !self.is_calm() {
+            self.clock = self.drawn;
+        }
         let changed = self.inspecting.work(&self.timeline) || changed;
         // During a move, the playhead is not yet at the moment to compare.
         !self.timeline.is_under_way() && self.compare() || changed
