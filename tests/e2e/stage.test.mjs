@@ -1,9 +1,13 @@
 // The picture of the cluster: what it shows of a run, and what hands and keys can do to it.
 
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import path from "node:path";
 import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
-import { becomes, between, button, drawn, hasFocus, node, reads, seek, stand, state, words } from "./user.mjs";
+import { ROOT } from "./site.mjs";
+import { becomes, between, button, counts, drawn, fromHeader, hasFocus, node, openCard } from "./user.mjs";
+import { reads, seek, stand, state, words } from "./user.mjs";
 
 const STORY = `title = "A write, a partition, and a snapshot"
 step = [
@@ -13,7 +17,8 @@ step = [
   { at = "420ms", heal = true },
   { at = "600ms", snapshot = "S1" },
 ]`;
-const [AMBER, WATER] = [[230, 159, 0], [224, 229, 234]];
+const [AMBER, WATER, RED] = [[230, 159, 0], [224, 229, 234], [179, 38, 30]];
+const LAPTOP = { viewport: { width: 1366, height: 650 } };
 const WIDE = { viewport: { width: 1920, height: 1200 } };
 
 const canvas = (page) => page.locator(".stage-sheet > canvas");
@@ -30,12 +35,12 @@ async function pixels(page, colour) {
   }, colour);
 }
 
-/** Returns the texts that the stage writes in one frame. */
-function texts(page) {
+/** Returns the texts that the stage writes in one frame, each with its size in pixels. */
+function writings(page) {
   return canvas(page).evaluate(async (canvas) => {
     const [context, written] = [canvas.getContext("2d"), []];
     context.clearRect = () => (written.length = 0);
-    context.fillText = (text) => written.push(text);
+    context.fillText = (text) => written.push({ text, size: Number(context.font.match(/([\d.]+)px/)[1]) });
     window.flotilla.pause();
     await new Promise((then) => requestAnimationFrame(() => requestAnimationFrame(then)));
     delete context.clearRect;
@@ -44,12 +49,14 @@ function texts(page) {
   });
 }
 
+const texts = async (page) => (await writings(page)).map(({ text }) => text);
+const description = (page, id) => node(page, id).getAttribute("aria-description");
 const count = (all, text) => all.filter((one) => one === text).length;
 
 walk("the stage shows entries on their way, a commit, rivers and a snapshot", async (page) => {
   await stand(page, 208_000, STORY);
   assert.equal(count(await texts(page), "x=3"), 5, "one entry in the leader's log, and four copies on their way");
-  assert.match(await node(page, "S1").getAttribute("aria-description"), /on 1 of the 3 servers that it needs/);
+  assert.match(await description(page, "S1"), /on 1 of the 3 servers that it needs/);
   await page.locator(".narration .chip.is-stored").waitFor();
   await stand(page, 390_000);
   await page.locator(".narration .chip.is-committed").waitFor();
@@ -57,12 +64,12 @@ walk("the stage shows entries on their way, a commit, rivers and a snapshot", as
 
   await stand(page, 410_000);
   assert((await pixels(page, WATER)) > 5_000, "rivers part the groups");
-  assert.match(await node(page, "S1").getAttribute("aria-description"), /reaches no majority\. Its group is S1, S2\./);
-  assert.match(await node(page, "S5").getAttribute("aria-description"), /cut off from everybody/);
+  assert.match(await description(page, "S1"), /reaches no majority\. Its group is S1, S2\./);
+  assert.match(await description(page, "S5"), /cut off from everybody/);
   await stand(page, 700_000);
   assert.equal(await pixels(page, WATER), 0);
   const written = await texts(page);
-  assert.deepEqual([count(written, "x=3"), count(written, "1")], [5, 4], "the leader's lid has the state, and no first entry");
+  assert.deepEqual([count(written, "x=3"), count(written, "2")], [5, 5], "the leader's lid has the state and its last index");
 }, WIDE);
 
 walk("a motion ends in the picture that a jump shows at once", async (page) => {
@@ -107,6 +114,104 @@ walk("the pointer reads what it rests on, and presses entries and links; the arr
   await page.keyboard.press("Shift+F10");
   await page.getByRole("menuitem", { name: words.isolate }).waitFor();
 }, WIDE);
+
+const NAMES = `title = "Two names"
+step = [
+  { at = "50ms", timeout = "S1" },
+  { at = "200ms", put = { key = "name", value = "alice", node = "S1" } },
+  { at = "300ms", put = { key = "name", value = "bob", node = "S1" } },
+]`;
+
+walk("a laptop shows RPC names, terms, indices and commands in at least 12 px", async (page) => {
+  const rpcs = async () => (await texts(page)).filter((text) => /^(RequestVote|AppendEntries)/.test(text));
+  const smallest = async () => Math.min(...(await writings(page)).map(({ size }) => size));
+  await stand(page, 55_000, NAMES);
+  assert.deepEqual(await rpcs(), ["RequestVote"]);
+  await stand(page, 208_000);
+  assert.deepEqual(await rpcs(), ["AppendEntries"]);
+  // These moments cover a whole round of heartbeats.
+  for (let at = 400_000; at < 450_000; at += 8_000) {
+    await stand(page, at);
+    assert.deepEqual(await rpcs(), [], "a heartbeat has no name");
+  }
+  const written = await texts(page);
+  const times = ["name=alice", "name=bob", "3", "1"].map((text) => count(written, text));
+  assert.deepEqual(times, [5, 5, 5, 20], "each log has three entries of term 1, and the indices 1 to 3");
+  assert((await smallest()) >= 12);
+
+  await fromHeader(page, words.details);
+  await eventually(async () => assert.equal(count(await texts(page), "name=alice"), 0, "the stage has shrunk"));
+  assert.equal((await texts(page)).filter((text) => /^\S*=(al|bob)\S*$/.test(text)).length, 10);
+  assert((await smallest()) >= 12);
+}, LAPTOP);
+
+walk("a press on the way of a moving message opens its card; a crash opens none", async (page) => {
+  const caption = page.locator(".caption");
+  await stand(page, 20_000, `title = "Slow"
+    network = { latency = "2s" }
+    raft = { election_timeout = "20s..30s" }
+    step = [{ at = "10ms", timeout = "S4" }]`);
+  await node(page, "S5").click();
+  await becomes(page, "S5", "down");
+  assert.equal(await caption.count(), 0);
+  await button(page, words.play).click();
+  await page.mouse.click(...(await between(page, "S4", "S2", 0.7)));
+  await reads(caption, /RequestVote[^]*Drop/);
+  await button(page, words.play).waitFor();
+  await stand(page, 2_100_000);
+  await counts(caption.getByText(words.drop), 0);
+}, WIDE);
+
+walk("the stage shows both groups of a joint configuration", async (page) => {
+  await stand(page, 362_000, `title = "Joint"
+    nodes = 3
+    step = [
+      { at = "50ms", timeout = "S3" },
+      { at = "200ms", put = { key = "x", value = "1", node = "S3" } },
+      { at = "300ms", members = ["S3", "S4", "S5"] },
+    ]`);
+  const written = await texts(page);
+  assert.deepEqual(["old", "new", "old 1/2", "new 1/2"].map((text) => count(written, text)), [3, 3, 1, 1]);
+  assert(written.includes("old+new") && written.includes("+S4,S5"), written.join(" "));
+  assert.match(await description(page, "S1"), /a majority of S1, S2, S3 and a majority of S3, S4, S5/);
+});
+
+walk("the stage marks a retry, and the place of a violation", async (page) => {
+  await stand(page, 1_500_000, `title = "Retries"
+    raft = { check_quorum = false }
+    proxy = { timeout = "100ms" }
+    step = [{ at = "50ms", timeout = "S1" }, { at = "200ms", crash = ["S3", "S4", "S5"] }, { put = { key = "x", value = "1" } }]`);
+  await reads(page.locator(".picture-key"), /a retry/);
+  assert.equal(await pixels(page, RED), 0);
+
+  await stand(page, 60_000_000, await readFile(path.join(ROOT, "tests/scenarios/mutants/commit-prior-term.toml"), "utf8"));
+  await seek(page, (await state(page)).violations[0].at_us);
+  await reads(page.locator(".picture-key"), /the place of the violation/);
+  assert((await pixels(page, RED)) > 1_000);
+  assert((await page.locator("[data-node][aria-description*='The violation concerns it']").count()) > 0);
+}, WIDE);
+
+walk("a server's button tells its timer, its side of a cut, and what Enter does", async (page) => {
+  await stand(page, 20_000, STORY);
+  assert.match(await description(page, "S2"), /election timer runs out in \d+ ms.*Enter: crash/);
+  await button(page, words.partition).click();
+  await button(page, /^S5, .*, side B$/).press("Enter");
+  await button(page, /^S5, .*, side A$/).waitFor();
+  await page.keyboard.press("Escape");
+  await openCard(page, "first-election");
+  await eventually(async () => assert.match(await description(page, "S2"), /runs out in \d+ ms.*Enter: answer/));
+});
+
+walk("a still canvas follows the pixel ratio", async (page) => {
+  await stand(page, 390_000, STORY);
+  const widths = () => page.locator(".stage-sheet > canvas, .ribbon canvas").evaluateAll((all) => all.map((it) => it.width));
+  const before = await widths();
+  const screen = await page.context().newCDPSession(page);
+  await screen.send("Emulation.setDeviceMetricsOverride", { ...page.viewportSize(), deviceScaleFactor: 2, mobile: false });
+  // An emulated ratio alone does not make Chromium look at its media queries again.
+  await page.emulateMedia({ media: "screen" });
+  await eventually(async () => assert.deepEqual(await widths(), before.map((width) => 2 * width)));
+});
 
 walk("from ten servers on, numbers replace the marks for votes", async (page) => {
   await stand(page, 15_000, 'title = "Many"\nnodes = 51\nstep = [{ at = "10ms", timeout = "S1" }]');
