@@ -25,6 +25,7 @@ impl<C: Clone> Node<C> {
         let refusal = self.vote_refusal(from, term, transfer, candidate_last);
         if let Some(why) = refusal {
             out.rules.push(Rule::RefuseVote { to: from, why });
+            self.state.note_refused(from, candidate_last);
         } else {
             out.rules.push(Rule::GrantVote { to: from, term });
             if self.voted_for().is_none() {
@@ -86,9 +87,7 @@ impl<C: Clone> Node<C> {
             // (§6).
             return;
         }
-        // A server that may have been removed always asks for pre-votes, so that it does not
-        // disturb the others.
-        if self.state.settings.pre_vote || !self.state.is_voter() {
+        if self.state.needs_pre_vote() {
             self.start_pre_vote(out);
         } else {
             self.campaign(false, out);

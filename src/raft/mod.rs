@@ -102,7 +102,7 @@
 //! | Servers with a live leader ignore candidates | dissertation §4.2.3 | `quorum.rs` | for candidates without a vote; for all with CheckQuorum or leases |
 //! | A stale leader does not count as live | ours | `quorum.rs` | always |
 //! | CheckQuorum | dissertation §6.2 | `quorum.rs` | [`Settings::check_quorum`] |
-//! | PreVote | dissertation §9.6 | `prevote.rs` | [`Settings::pre_vote`], and for a server that is being removed |
+//! | PreVote | dissertation §9.6 | `prevote.rs` | [`Settings::pre_vote`], and for a server that is being removed or may have an old configuration |
 //! | Leadership transfer | dissertation §3.10 | `transfer.rs` | on request |
 //! | Reads without log entries | dissertation §6.4 | `reads.rs` | on request |
 //! | Leases | dissertation §6.4.1 | `lease.rs` | [`Settings::lease`] |

@@ -6,7 +6,25 @@ use super::effect::{Effect, Output};
 use super::message::Body;
 use super::node::{Node, Role};
 use super::rule::{CountedIn, Rule, VoteRefusal};
+use super::state::State;
 use super::types::{LogIndex, NodeId, NodeSet, Term};
+
+impl<C: Clone> State<C> {
+    /// Even without the setting, two kinds of servers ask first. One may have been removed, and must
+    /// not disturb the others. The other has refused an outsider with a more up-to-date log, so its
+    /// configuration may be old. It sends that candidate no RequestVote; if it went on raising its
+    /// term, the candidate's term could stay behind for ever.
+    pub(super) fn needs_pre_vote(&self) -> bool {
+        let own_last = (self.log.last_term(), self.log.last_index());
+        self.settings.pre_vote || !self.is_voter() || own_last < self.outsider_last
+    }
+
+    pub(super) fn note_refused(&mut self, candidate: NodeId, last: (Term, LogIndex)) {
+        if !self.configuration.is_voter(candidate) {
+            self.outsider_last = self.outsider_last.max(last);
+        }
+    }
+}
 
 impl<C: Clone> Node<C> {
     pub(super) fn start_pre_vote(&mut self, out: &mut Output<C>) {
@@ -35,13 +53,15 @@ impl<C: Clone> Node<C> {
         out: &mut Output<C>,
     ) {
         let refusal = self.pre_vote_refusal(campaign_term, candidate_last);
-        out.rules.push(match refusal {
-            Some(why) => Rule::RefusePreVote { to: from, why },
-            None => Rule::GrantPreVote {
+        if let Some(why) = refusal {
+            out.rules.push(Rule::RefusePreVote { to: from, why });
+            self.state.note_refused(from, candidate_last);
+        } else {
+            out.rules.push(Rule::GrantPreVote {
                 to: from,
                 campaign_term,
-            },
-        });
+            });
+        }
         let body = Body::PreVoteReply {
             campaign_term,
             granted: refusal.is_none(),

@@ -38,6 +38,9 @@ pub(super) struct State<C> {
     pub(super) leader_id: Option<NodeId>,
     pub(super) leader_heard_at: Option<Time>,
     pub(super) promise: Promise,
+    /// Term and index of the newest last entry of a refused candidate that has no vote in this
+    /// server's configuration.
+    pub(super) outsider_last: (Term, LogIndex),
     /// The time of the current step. Like all times of a server, it comes from its own clock.
     pub(super) now: Time,
     pub(super) reads: ClientReads,
@@ -78,6 +81,7 @@ impl<C: Clone> State<C> {
             leader_id: None,
             leader_heard_at: None,
             promise: Promise::at_start(&settings, disk.hard_state.current_term),
+            outsider_last: (Term::ZERO, LogIndex::ZERO),
             now: Time::ZERO,
             reads: ClientReads::default(),
             hard_state_changed: false,
