@@ -19,7 +19,8 @@
 //!
 //! `enum Name { … }` defines texts as values, for code that does not know the language; `get(lang)`
 //! returns the text. Variants can have fields, as in `Fell(node: NodeId): "{node} fell", …`. Then
-//! `say(lang)` returns the text, and `to_string()` the English one.
+//! `say(lang)` returns the text, and `to_string()` the English one. A field with words of its own is a
+//! [`Translated`].
 //!
 //! `fn MetricsTexts::total(Total) { Elections: "…", "…", "…"; … }` adds a method with a text for each
 //! variant of an enum that is defined elsewhere. The compiler demands all variants.
@@ -65,6 +66,37 @@ impl Lang {
         Self::ALL
             .into_iter()
             .find(|lang| lang.code().eq_ignore_ascii_case(primary))
+    }
+}
+
+/// A text that was made at run time, in every language. The default is empty.
+#[derive(Clone, PartialEq, Eq, Default, Debug)]
+pub struct Translated([String; Lang::ALL.len()]);
+
+impl Translated {
+    pub fn new(text: impl Fn(Lang) -> String) -> Self {
+        Self(Lang::ALL.map(text))
+    }
+
+    pub fn get(&self, lang: Lang) -> &str {
+        &self.0[lang as usize]
+    }
+}
+
+/// The value of a named placeholder.
+pub(crate) trait Placeholder {
+    fn in_lang(&self, lang: Lang) -> &dyn Display;
+}
+
+impl<T: Display> Placeholder for T {
+    fn in_lang(&self, _: Lang) -> &dyn Display {
+        self
+    }
+}
+
+impl Placeholder for Translated {
+    fn in_lang(&self, lang: Lang) -> &dyn Display {
+        &self.0[lang as usize]
     }
 }
 
@@ -181,6 +213,7 @@ macro_rules! catalogue {
             $seen fn say(&self, lang: $crate::catalogue::Lang) -> String {
                 match self {
                     $( Self::$text $(($($field),+))? => {
+                        $($( let $field = $crate::catalogue::Placeholder::in_lang($field, lang); )+)?
                         $crate::catalogue::say!(lang, $english, $spanish, $portuguese)
                     } )+
                 }

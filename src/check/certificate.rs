@@ -6,7 +6,7 @@ use crate::raft::{Configuration, HardState, NodeId, NodeSet, Term};
 use crate::sim::World;
 use crate::sorted::SortedMap;
 
-use super::detail::Detail;
+use super::detail::{Detail, outvoted};
 use super::property::{Findings, Property};
 
 /// Number of candidacies whose votes are remembered, the latest ones.
@@ -79,7 +79,7 @@ impl CertificateCheck {
                         term,
                         voters.len(),
                         voters,
-                        configuration.electorate(),
+                        outvoted(configuration, voters),
                     ),
                 },
             );

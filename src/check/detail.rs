@@ -1,7 +1,16 @@
 //! Describes each kind of violation, with its nodes and numbers, in all languages.
 
-use crate::catalogue::catalogue;
-use crate::raft::{LogIndex, NodeId, NodeSet, Span, Term};
+use crate::catalogue::{Translated, catalogue};
+use crate::raft::{Configuration, LogIndex, NodeId, NodeSet, Span, Term};
+
+/// The voters of which `nodes` are no majority. Of all voters of a joint configuration together, they may be one.
+pub(super) const fn outvoted(configuration: &Configuration, nodes: NodeSet) -> NodeSet {
+    if Configuration::new(configuration.voters()).is_quorum(nodes) {
+        configuration.outgoing()
+    } else {
+        configuration.voters()
+    }
+}
 
 catalogue! {
     /// The observation that violates a property. `to_string()` returns the English text.
@@ -50,6 +59,14 @@ catalogue! {
             "{node} stored an entry {index} of term {term} that differs from another log's, or follows another entry",
             "{node} guardó una entrada {index} del mandato {term} que difiere de la de otro registro, o que sigue a otra entrada",
             "{node} guardou uma entrada {index} do mandato {term} que difere da de outro registro, ou que segue outra entrada";
+        DifferBefore(one: NodeId, other: NodeId, index: LogIndex, term: Term, before: LogIndex, more: Translated):
+            "{one} and {other} both have entry {index} of term {term}, but differ at index {before}{more}",
+            "{one} y {other} tienen la entrada {index} del mandato {term}, pero difieren en el índice {before}{more}",
+            "{one} e {other} têm a entrada {index} do mandato {term}, mas diferem no índice {before}{more}";
+        OtherContent(one: NodeId, other: NodeId, index: LogIndex, term: Term):
+            "{one} and {other} both have an entry {index} of term {term}, but with different contents",
+            "{one} y {other} tienen una entrada {index} del mandato {term}, pero con contenidos distintos",
+            "{one} e {other} têm uma entrada {index} do mandato {term}, mas com conteúdos diferentes";
         LeaderLacksCommitted(leader: NodeId, leader_term: Term, index: LogIndex, term: Term, committed_in: Term):
             "{leader}, leader of term {leader_term}, did not have entry {index} of term {term}, committed in term {committed_in}",
             "{leader}, líder del mandato {leader_term}, no tenía la entrada {index} del mandato {term}, confirmada en el mandato {committed_in}",
@@ -98,18 +115,18 @@ catalogue! {
             "the snapshot of {node} ends with an entry {index} of term {term}, that of {other} with one of term {other_term}",
             "la instantánea de {node} termina con una entrada {index} del mandato {term}, la de {other} con una del mandato {other_term}",
             "o instantâneo de {node} termina com uma entrada {index} do mandato {term}, o de {other} com uma do mandato {other_term}";
-        AppliedAgain(node: NodeId, client: u32, operation: u64, index: LogIndex):
-            "{node} applied operation {operation} of client number {client} again, with entry {index}",
-            "{node} aplicó otra vez la operación {operation} del cliente número {client}, con la entrada {index}",
-            "{node} aplicou outra vez a operação {operation} do cliente número {client}, com a entrada {index}";
-        TwoEffects(node: NodeId, client: u32, operation: u64, index: LogIndex, first: LogIndex):
-            "operation {operation} of client number {client} took effect on {node} with entry {index}, and had done so with entry {first}",
-            "la operación {operation} del cliente número {client} tuvo efecto en {node} con la entrada {index}, y ya lo había tenido con la entrada {first}",
-            "a operação {operation} do cliente número {client} teve efeito em {node} com a entrada {index}, e já o tinha tido com a entrada {first}";
-        TakenForRetry(node: NodeId, client: u32, operation: u64, index: LogIndex):
-            "{node} took operation {operation} of client number {client} for a retry at entry {index}, with which it took effect on another node",
-            "{node} tomó la operación {operation} del cliente número {client} por un reintento en la entrada {index}, con la que tuvo efecto en otro nodo",
-            "{node} tomou a operação {operation} do cliente número {client} por uma nova tentativa na entrada {index}, com a qual teve efeito em outro nó";
+        AppliedAgain(node: NodeId, _client: u32, _operation: u64, index: LogIndex):
+            "{node} applied a client's request a second time, with entry {index}",
+            "{node} aplicó por segunda vez la petición de un cliente, con la entrada {index}",
+            "{node} aplicou pela segunda vez o pedido de um cliente, com a entrada {index}";
+        TwoEffects(node: NodeId, _client: u32, _operation: u64, index: LogIndex, first: LogIndex):
+            "the request of entry {first} took effect again on {node}, with entry {index}",
+            "la petición de la entrada {first} volvió a tener efecto en {node}, con la entrada {index}",
+            "o pedido da entrada {first} voltou a ter efeito em {node}, com a entrada {index}";
+        TakenForRetry(node: NodeId, _client: u32, _operation: u64, index: LogIndex):
+            "{node} skipped entry {index} as a retry, but it took effect on another server",
+            "{node} omitió la entrada {index} como un reintento, pero tuvo efecto en otro servidor",
+            "{node} pulou a entrada {index} como uma nova tentativa, mas ela teve efeito em outro servidor";
         NobodyLed(patience: Span):
             "left alone for {patience} more, nobody led",
             "tras {patience} más sin intervención, nadie lideró",

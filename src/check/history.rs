@@ -104,20 +104,19 @@ impl LogHistory {
         }
     }
 
-    /// Checks an entry that a node has written to its log after one of the term `previous`.
+    /// Checks an entry that a node has written to its log after one of the term `previous`. Returns `true` if it
+    /// violates Log Matching.
     pub(super) fn stored(
         &mut self,
-        node: NodeId,
         index: LogIndex,
         entry: &Entry<SharedCommand>,
         previous: Term,
-        findings: &mut Findings,
-    ) {
+    ) -> bool {
         let Some(place) = place(index) else {
-            return;
+            return false;
         };
         if place < self.indices.begin() {
-            return;
+            return false;
         }
         let Some(known) = self.indices.get(place) else {
             let first = StoredEntry {
@@ -131,20 +130,18 @@ impl LogHistory {
                 committed: None,
                 applied: None,
             });
-            return;
+            return false;
         };
         let is_this = |stored: &StoredEntry| stored.entry == *entry && stored.previous == previous;
         let of_its_term = known.all().find(|stored| stored.entry.term == entry.term);
         if of_its_term.is_some_and(is_this) {
-            return;
+            return false;
         }
-        if of_its_term.is_some() {
-            let detail = Detail::EntryDiffers(node, index, entry.term);
-            findings.add(Property::LogMatching, detail);
-        }
+        let is_violation = of_its_term.is_some();
         if !known.all().any(is_this) {
             self.also_stored(place, entry, previous);
         }
+        is_violation
     }
 
     fn also_stored(&mut self, place: usize, entry: &Entry<SharedCommand>, previous: Term) {

@@ -1,11 +1,13 @@
 //! Checks that logs match, that leaders have all committed entries, and that a quorum keeps these.
 
+mod matching;
+
 use crate::kv::SharedCommand;
 use crate::raft::{Configuration, Log, LogIndex, NodeId, NodeSet, Term};
 use crate::sim::{Server, World};
 use crate::sorted::SortedMap;
 
-use super::detail::Detail;
+use super::detail::{Detail, outvoted};
 use super::history::{Committed, LogHistory};
 use super::node_map::NodeMap;
 use super::property::{Findings, Property};
@@ -49,6 +51,9 @@ impl LogCheck {
         history: &mut LogHistory,
         findings: &mut Findings,
     ) {
+        if let Some(detail) = matching::all_mismatches(world) {
+            findings.add(Property::LogMatching, detail);
+        }
         let longest = world
             .servers()
             .iter()
@@ -56,7 +61,7 @@ impl LogCheck {
             .max();
         for index in (1..=longest.unwrap_or(0) as u64).map(LogIndex) {
             for server in world.servers() {
-                store(server, index, history, findings);
+                store(world, server, index, history, findings);
             }
         }
         for server in world.servers() {
@@ -112,7 +117,7 @@ impl LogCheck {
             }
         }
         for index in (first.0..=last.0).map(LogIndex) {
-            store(server, index, history, findings);
+            store(world, server, index, history, findings);
             history.forget_old(world);
         }
     }
@@ -241,7 +246,7 @@ impl LogCheck {
         let in_term = server.hard_state().current_term;
         history.commit(node, index, Committed { term, in_term }, findings);
         // Entries that the node kept must follow the last one of the snapshot.
-        store(server, index.next(), history, findings);
+        store(world, server, index.next(), history, findings);
         if removed > index {
             let known = *self.commit_indices.get_mut(node);
             if known > index {
@@ -345,7 +350,7 @@ impl LogCheck {
                         term,
                         keepers.len(),
                         keepers,
-                        configuration.electorate(),
+                        outvoted(&configuration, keepers),
                     ),
                 },
             );
@@ -354,10 +359,20 @@ impl LogCheck {
 }
 
 /// Checks the entry that a server has at `index`, if it has one.
-fn store(server: &Server, index: LogIndex, history: &mut LogHistory, findings: &mut Findings) {
+fn store(
+    world: &World,
+    server: &Server,
+    index: LogIndex,
+    history: &mut LogHistory,
+    findings: &mut Findings,
+) {
     if let Some(entry) = server.log().get(index) {
         let previous = server.log().term_at(index.previous()).unwrap_or_default();
-        history.stored(server.id(), index, entry, previous, findings);
+        if history.stored(index, entry, previous) {
+            let detail = matching::mismatch(world, server, index);
+            let detail = detail.unwrap_or(Detail::EntryDiffers(server.id(), index, entry.term));
+            findings.add(Property::LogMatching, detail);
+        }
     }
 }
 

@@ -54,13 +54,16 @@ impl Count {
 pub struct Needs(Configuration, bool);
 
 impl Needs {
-    /// The quorum of the old voters, if the configuration is joint, and that of the new ones.
-    pub(super) fn of_each(self) -> (Option<usize>, usize) {
-        let majority = |voters: NodeSet| match self.1 {
-            true => voters.len(),
-            false => Configuration::new(voters).majority(),
-        };
-        let old = self.0.is_joint().then(|| majority(self.0.outgoing()));
-        (old, majority(self.0.voters()))
+    pub(super) const fn of(&self) -> &Configuration {
+        &self.0
+    }
+
+    /// The number of these voters that a quorum has.
+    pub(super) const fn among(self, voters: NodeSet) -> usize {
+        if self.1 {
+            voters.len()
+        } else {
+            Configuration::new(voters).majority()
+        }
     }
 }

@@ -13,7 +13,7 @@ use crate::sim::{Server, World};
 use super::count::Count;
 use super::entries::{Missing, missing};
 use super::trial;
-use super::witness::{Election, Outdated, RoleChange, Witness};
+use super::witness::{AbortedChange, Election, Outdated, RoleChange, Witness};
 
 pub use leader::LeaderWhy;
 pub(super) use leader::{leader_why, running_leader};
@@ -55,6 +55,8 @@ pub struct Leads {
     pub newer: Option<(NodeId, Term)>,
     /// The reason for which the next change of the members waits, and the number of changes behind it.
     pub change: Option<(ChangeWait, usize)>,
+    /// The last change of the members that it gave up.
+    pub aborted: Option<AbortedChange>,
 }
 
 /// The reason for which a change of the members waits, other than a transfer of leadership.
@@ -230,6 +232,7 @@ fn leads(world: &World, witness: &Witness, server: &Server, node: &Node<SharedCo
         change: node
             .waiting_change()
             .and_then(|(rule, behind)| Some((ChangeWait::of(rule, world, id)?, behind))),
+        aborted: witness.aborted_change(id),
     }
 }
 

@@ -2,10 +2,11 @@
 
 use crate::kv::SharedCommand;
 use crate::raft::{LogIndex, Mutant, NextCommit, Node, NodeId, NodeSet, Term};
-use crate::sim::{Server, World};
+use crate::sim::{Says, Server, World};
 
 use super::count::Count;
 use super::elections::{LeaderWhy, leader_why, running_leader};
+use super::marks::{committed_term, current_leader};
 use super::trial;
 use super::witness::{Commit, Removal, Witness};
 
@@ -17,6 +18,8 @@ pub struct EntryWhy {
     /// The last removal of an entry from this place.
     pub removed: Option<Removal>,
     pub state: EntryStatus,
+    /// The earlier entry of this log with the same request, unless a wrong rule applies both.
+    pub retry_of: Option<LogIndex>,
 }
 
 /// The present content of a place in a log.
@@ -42,6 +45,16 @@ pub enum EntryStatus {
         by: NodeId,
         /// The server's commit index; `None` if it is down.
         commit_index: Option<LogIndex>,
+    },
+    /// The entry is committed; `by` knows, and this server does not, although it leads.
+    LeaderUnaware {
+        term: Term,
+        by: NodeId,
+        current_term: Term,
+        /// The first entry of its own term, with whose commit it learns.
+        own: Option<LogIndex>,
+        /// `true` if a later leader has been elected.
+        is_outdated: bool,
     },
     /// The entry is committed, and no running server knows: commitIndex is volatile (Figure 2).
     CommittedUnknown {
@@ -82,7 +95,7 @@ pub enum Uncommitted {
         on: Count,
         missing: Missing,
     },
-    /// Enough voters have it, but it is of an earlier term than the leader's (§5.4.2).
+    /// It is of an earlier term than the leader's, so its copies do not count (§5.4.2).
     OlderTerm {
         leader: NodeId,
         /// The voters that the leader counts.
@@ -90,6 +103,12 @@ pub enum Uncommitted {
         current_term: Term,
         /// The first entry of the leader's own term, and the voters that the leader counts for it.
         own: Option<(LogIndex, Count)>,
+        /// The reasons for which the leader counts no more copies of its own entry.
+        missing: Option<Missing>,
+        /// The voters whose disks have it, whether the leader knows or not.
+        stored: Count,
+        /// `true` if every future leader will have it.
+        is_safe: bool,
     },
     /// Enough voters have it, but by a wrong rule the leader stops at an entry of an earlier term.
     Stopped {
@@ -145,11 +164,13 @@ pub(super) fn entry_why(
     if index == LogIndex::ZERO {
         return None;
     }
+    let applies_once = !world.config().raft.policy.has(Mutant::NoClientDedup);
     Some(EntryWhy {
         node: id,
         index,
         removed: witness.removal(id, index),
         state: state(world, witness, server, index),
+        retry_of: server.retry_of(index).filter(|_| applies_once),
     })
 }
 
@@ -176,17 +197,26 @@ fn state(world: &World, witness: &Witness, server: &Server, index: LogIndex) -> 
     let known = committed_elsewhere(world, server.id(), index);
     let by = known.map(|(by, _)| by);
     let kept = known.and_then(|(_, committed)| committed);
-    match (kept.or_else(|| witness.committed_term(index)), by) {
+    match (kept.or_else(|| committed_term(world, witness, index)), by) {
         (Some(committed), _) if committed != term => EntryStatus::Superseded {
             term,
             committed,
             by,
             is_dropped: by.is_some() && kept.is_none(),
         },
-        (_, Some(by)) => EntryStatus::CommittedElsewhere {
-            term,
-            by,
-            commit_index: server.node().map(Node::commit_index),
+        (_, Some(by)) => match server.node() {
+            Some(node) if node.is_leader() => EntryStatus::LeaderUnaware {
+                term,
+                by,
+                current_term: node.current_term(),
+                own: first_own(node),
+                is_outdated: current_leader(world).map(Server::id) != Some(node.id()),
+            },
+            node => EntryStatus::CommittedElsewhere {
+                term,
+                by,
+                commit_index: node.map(Node::commit_index),
+            },
         },
         (Some(_), None) => EntryStatus::CommittedUnknown {
             term,
@@ -241,32 +271,57 @@ fn uncommitted(
         return Uncommitted::Unseen { leader };
     }
     let on = copies(node, index);
-    if !on.is_quorum() {
-        let missing = missing(world, leader, on.others());
-        return Uncommitted::TooFew {
-            leader,
-            on,
-            missing,
-        };
-    }
+    let is_older = term < node.current_term() && !node.policy().has(Mutant::CommitPriorTerm);
     match node.next_commit() {
-        Some(NextCommit::OnlyOwnTerm { .. }) => Uncommitted::OlderTerm {
-            leader,
-            on,
-            current_term: node.current_term(),
-            own: first_own(node).map(|own| (own, copies(node, own))),
-        },
         Some(NextCommit::StopsAt {
             index: at,
             entry_term,
-        }) => Uncommitted::Stopped {
+        }) if on.is_quorum() => Uncommitted::Stopped {
             leader,
             on,
             at,
             entry_term,
         },
-        _ => Uncommitted::AtNextAnswer { leader, on },
+        _ if is_older => older_term(world, node, index, term),
+        _ if on.is_quorum() => Uncommitted::AtNextAnswer { leader, on },
+        _ => Uncommitted::TooFew {
+            leader,
+            on,
+            missing: missing(world, leader, on.others()),
+        },
     }
+}
+
+fn older_term(
+    world: &World,
+    node: &Node<SharedCommand>,
+    index: LogIndex,
+    term: Term,
+) -> Uncommitted {
+    let (leader, current_term) = (node.id(), node.current_term());
+    let own = first_own(node).map(|own| (own, copies(node, own)));
+    let keeping = world.servers().iter().filter(|it| it.keeps(index, term));
+    let keeping: NodeSet = keeping.map(Server::id).collect();
+    // Entries of another leader that are still on their way could overwrite a copy.
+    let is_threatened = world.messages().map(|it| it.head()).any(|head| {
+        head.term != current_term && matches!(head.says, Says::AppendEntries { entries: 1.., .. })
+    });
+    Uncommitted::OlderTerm {
+        leader,
+        on: copies(node, index),
+        current_term,
+        own,
+        missing: own.map(|(_, on)| missing(world, leader, on.others())),
+        stored: Count::new(keeping, *node.configuration()),
+        is_safe: keeping.len() == world.servers().len()
+            && !is_threatened
+            && node.policy().is_correct(),
+    }
+}
+
+/// The copies for which the commit of an entry waits: for an entry of an earlier term, those of the leader's first.
+pub(super) fn awaited_copies(node: &Node<SharedCommand>, index: LogIndex) -> Count {
+    copies(node, first_own(node).map_or(index, |own| own.max(index)))
 }
 
 /// The voters whose copies of an entry the leader counts.

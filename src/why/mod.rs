@@ -7,8 +7,10 @@
 mod count;
 mod elections;
 mod entries;
+pub(crate) mod majority;
 pub mod marks;
 mod messages;
+mod occasions;
 mod operations;
 mod relevant;
 mod say;
@@ -31,8 +33,8 @@ pub(crate) use say::Say;
 pub use say::{Group, Rounded, rule_sentence};
 pub use trial::VoteForecast;
 pub use witness::{
-    Campaign, Commit, Election, Late, Loss, OperationHistory, Outdated, Removal, RemovedBy,
-    RoleChange, Taken, Witness,
+    AbortedChange, Campaign, Commit, Election, Late, Loss, OperationHistory, Outdated, Removal,
+    RemovedBy, RoleChange, Taken, Witness,
 };
 
 #[doc(hidden)]
@@ -94,6 +96,6 @@ pub fn why(world: &World, witness: &Witness, subject: Subject) -> Option<Why> {
             Explanation::Vote(elections::vote_why(world, witness, candidate, voter)?)
         }
     };
-    let wrong = relevant::wrong_rules(&answer, world.config().raft.policy);
+    let wrong = relevant::wrong_rules(&answer, occasions::suspects(&answer, world, witness));
     Some(Why { answer, wrong })
 }

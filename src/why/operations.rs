@@ -7,7 +7,7 @@ use crate::sim::{
 };
 
 use super::count::Count;
-use super::entries::{EntryStatus, EntryWhy, copies, entry_why};
+use super::entries::{EntryStatus, EntryWhy, awaited_copies, entry_why};
 use super::trial;
 use super::witness::{Commit, OperationHistory, Removal, RemovedBy, Taken, Witness};
 
@@ -180,7 +180,7 @@ pub(super) fn operation_why(world: &World, witness: &Witness, number: u64) -> Op
         Outcome::Pending => with_entry(pending(world, record, past), world, witness, record, past),
         Outcome::Ok(_) => OperationState::Done {
             by: record.answered_by,
-            after: record.latency(),
+            after: record.waited(),
             tries: record.tries,
         },
         Outcome::Failed(failure) => match past.refused {
@@ -224,7 +224,7 @@ pub fn waiting(world: &World, witness: &Witness, number: u64) -> Option<Operatio
         } => world.server(node).zip(Some(index)),
         _ => None,
     };
-    let copies = leader.and_then(|(leader, index)| Some(copies(leader.node()?, index)));
+    let copies = leader.and_then(|(leader, index)| Some(awaited_copies(leader.node()?, index)));
     let disk_hangs = leader.zip(copies).is_some_and(|((leader, _), copies)| {
         let waits = copies.others().contains(leader.id());
         waits && leader.disk_hangs() && leader.raft().write_before_send
@@ -448,7 +448,7 @@ pub(super) fn where_it_waits(
     asked: Option<NodeId>,
 ) -> Option<(NodeId, RequestWait)> {
     let is_meant = |request| World::operation_of(request) == number;
-    let waits = |server: &Server| Some((server.id(), server.node()?.request_wait(is_meant)?));
+    let waits = |server: &Server| Some((server.id(), server.request_wait(is_meant)?));
     let waiting = world.servers().iter().filter_map(waits);
     waiting.max_by_key(|&(node, wait)| {
         let is_asked = asked == Some(node);

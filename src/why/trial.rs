@@ -153,7 +153,7 @@ pub(super) fn reaches(world: &World, from: NodeId, to: NodeId) -> bool {
 }
 
 /// The servers that can answer `from`, itself included.
-pub(super) fn in_reach(world: &World, from: NodeId) -> NodeSet {
+pub(crate) fn in_reach(world: &World, from: NodeId) -> NodeSet {
     let servers = world.servers().iter().map(crate::sim::Server::id);
     servers.filter(|&to| reaches(world, from, to)).collect()
 }

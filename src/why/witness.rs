@@ -7,22 +7,24 @@ mod timing;
 use std::collections::VecDeque;
 
 use crate::raft::{
-    InstallResult, LogIndex, Mutant, NodeId, NodeSet, RecentVec, Refusal, Rule, SharedVec, Term,
-    Time, VoteRefusal,
+    InstallResult, LogIndex, Mutant, NodeId, NodeSet, Policy, Refusal, Rule, SharedVec, Term, Time,
+    VoteRefusal,
 };
+use crate::recent_vec::RecentVec;
 use crate::sim::{
     EventId, Happening, LegEnd, LegLoad, LossCause, MessageHead, OPERATIONS_KEPT, OperationAnswer,
     OperationStep, Says, Server, World,
 };
 
 use super::count::Count;
+use super::occasions::is_occasion;
 use super::operations::where_it_waits;
 
 use timing::ElectionTiming;
 
 pub use kept::{
-    Campaign, Commit, Election, Late, Loss, OperationHistory, Outdated, Removal, RemovedBy,
-    RoleChange, Taken,
+    AbortedChange, Campaign, Commit, Election, Late, Loss, OperationHistory, Outdated, Removal,
+    RemovedBy, RoleChange, Taken,
 };
 
 /// Number of lost messages that are remembered.
@@ -49,6 +51,8 @@ pub struct Witness {
     /// The latest entries of operations, in the order in which leaders appended them.
     taken: RecentVec<Taken>,
     late: Option<Late>,
+    /// The wrong rules that have had an occasion to act.
+    wrong: Policy,
 }
 
 /// The memory of one server.
@@ -63,6 +67,7 @@ struct Remembered {
     votes: (Term, NodeSet),
     timing: Option<ElectionTiming>,
     outdated: Option<Outdated>,
+    aborted: Option<AbortedChange>,
     /// `true` if it has received entries since the last snapshot that came too late.
     got_entries: bool,
     /// The last index that it has written; its disk may not have it yet.
@@ -82,6 +87,7 @@ struct Refused {
 impl Witness {
     /// Remembers what explanations need of the world's last event.
     pub fn observe(&mut self, world: &World) {
+        self.note_occasions(world);
         let mut delivered = None;
         // The first entry that a leader appends after a request is the request's.
         let mut is_taken = false;
@@ -139,6 +145,19 @@ impl Witness {
         }
     }
 
+    fn note_occasions(&mut self, world: &World) {
+        let policy = world.config().raft.policy;
+        if policy == self.wrong {
+            return;
+        }
+        for mutant in policy.iter() {
+            let mut happenings = world.happenings().iter();
+            if happenings.any(|happening| is_occasion(mutant, happening, world)) {
+                self.wrong.insert(mutant);
+            }
+        }
+    }
+
     fn rule(&mut self, world: &World, node: NodeId, rule: Rule, delivered: Option<MessageHead>) {
         let now = world.now();
         let turn = match rule {
@@ -152,6 +171,7 @@ impl Witness {
             }
             Rule::BecomeLeader { .. } => {
                 self.late = None;
+                self.node_mut(node).aborted = None;
                 return self.node_mut(node).timing = None;
             }
             Rule::QuorumLost { heard, needed, of } => RoleChange::QuorumLost {
@@ -197,6 +217,14 @@ impl Witness {
                     timing.decided(term, now);
                 }
                 return;
+            }
+            Rule::AbortChange { change, learners } => {
+                let at = now;
+                return self.node_mut(node).aborted = Some(AbortedChange {
+                    change,
+                    learners,
+                    at,
+                });
             }
             Rule::AppendEntries { .. } => return self.node_mut(node).got_entries = true,
             Rule::SendSnapshot { to, .. } => return self.sends_snapshot(node, to, delivered, now),
@@ -529,6 +557,16 @@ impl Witness {
 }
 
 impl Witness {
+    /// The wrong rules that may have acted so far. Without the others, the run would be the same.
+    pub const fn wrong_rules(&self) -> Policy {
+        self.wrong
+    }
+
+    /// The last entry that a leader was seen to commit.
+    pub fn last_committed(&self) -> Option<LogIndex> {
+        self.commits.last().map(|commit| commit.index)
+    }
+
     /// The last event that made a server a follower.
     pub fn turn(&self, node: NodeId) -> Option<(Time, RoleChange)> {
         self.nodes.get(node.index())?.turn
@@ -548,6 +586,11 @@ impl Witness {
             election.votes = Count::new(votes.union(counted.nodes()), *counted.of());
         }
         Some(election)
+    }
+
+    /// The last change of the members that a server gave up since it was last elected.
+    pub fn aborted_change(&self, node: NodeId) -> Option<AbortedChange> {
+        self.nodes.get(node.index())?.aborted
     }
 
     /// The elections without a winner since somebody last led.

@@ -2,7 +2,7 @@
 
 use crate::catalogue::{Lang, catalogue, fill};
 use crate::joined::joined;
-use crate::raft::{NodeId, Span};
+use crate::raft::{NodeId, NodeSet, Span};
 use crate::sim::{
     Happening, LossCause, MessageHead, NetworkConditions, NodeChange, Probability, ReadFrom, Says,
 };
@@ -74,6 +74,10 @@ catalogue! {
             "el proxy envía las lecturas a los seguidores",
             "o proxy envia as leituras aos seguidores";
         partitioned: "the network falls apart: {0}", "la red se divide: {0}", "a rede se divide: {0}";
+        one_group:
+            "the network has one group: {0}",
+            "la red tiene un solo grupo: {0}",
+            "a rede tem um só grupo: {0}";
         all_healed: "every link is healed", "se reparan todos los enlaces", "todos os enlaces são reparados";
         chaos_began: "chaos begins", "empieza el caos", "o caos começa";
         chaos_ended:
@@ -170,7 +174,7 @@ impl Say for Happening {
             Self::Network(_) => texts.network().to_owned(),
             Self::Reads(ReadFrom::Leader) => texts.reads_to_leader().to_owned(),
             Self::Reads(ReadFrom::Followers) => texts.reads_to_followers().to_owned(),
-            Self::Partitioned(groups) => fill(texts.partitioned(), &[&joined(groups, " | ")]),
+            Self::Partitioned(groups) => partitioned(groups, texts),
             Self::AllHealed => texts.all_healed().to_owned(),
             Self::ChaosBegan => texts.chaos_began().to_owned(),
             Self::ChaosEnded => texts.chaos_ended().to_owned(),
@@ -202,6 +206,13 @@ fn lost(head: &MessageHead, cause: LossCause, texts: HappeningTexts) -> String {
         LossCause::Dropped => texts.dropped(),
     };
     fill(text, &[&on_its_way(head, texts), &head.to])
+}
+
+fn partitioned(groups: &[NodeSet], texts: HappeningTexts) -> String {
+    match &Vec::from_iter(groups.iter().filter(|group| !group.is_empty()))[..] {
+        [only] => fill(texts.one_group(), &[only]),
+        several => fill(texts.partitioned(), &[&joined(several, " | ")]),
+    }
 }
 
 fn link(

@@ -5,7 +5,7 @@ mod hosts;
 pub mod narration;
 mod operations;
 
-use crate::catalogue::Lang;
+use crate::catalogue::{Lang, Translated};
 use crate::raft::{Configuration, NodeId};
 use crate::sim::{Happening, Importance, MessageHead, Server, World};
 use crate::why::Say;
@@ -43,8 +43,8 @@ pub struct EventLine {
 enum LineContent {
     Happening(Happening),
     Operation(OperationLine),
-    /// An act of a user or a script, in each language.
-    Act(Box<[String; Lang::ALL.len()]>),
+    /// An act of a user or a script.
+    Act(Box<Translated>),
 }
 
 impl EventLine {
@@ -53,7 +53,7 @@ impl EventLine {
         match &self.content {
             LineContent::Happening(happening) => happening.say(lang),
             LineContent::Operation(line) => line.say(lang),
-            LineContent::Act(texts) => texts[lang as usize].clone(),
+            LineContent::Act(texts) => texts.get(lang).to_owned(),
         }
     }
 
@@ -63,7 +63,7 @@ impl EventLine {
             node: None,
             kind: EventKind::Fault,
             routine: false,
-            content: LineContent::Act(Box::new(Lang::ALL.map(text))),
+            content: LineContent::Act(Box::new(Translated::new(text))),
         }
     }
 }

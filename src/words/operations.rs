@@ -9,7 +9,7 @@ use crate::raft::{NodeId, Refusal, Span};
 use crate::sim::{
     Leg, LegEnd, LegLoad, OperationAnswer, OperationFailure, OperationStep, Outcome, World,
 };
-use crate::why::Say;
+use crate::why::{Rounded, Say};
 
 /// A step of an operation, with the data for its sentence.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -18,7 +18,7 @@ pub(super) struct OperationLine {
     client: Arc<str>,
     operation: Operation,
     answered_by: Option<NodeId>,
-    latency: Span,
+    waited: Span,
     outcome: Outcome,
 }
 
@@ -30,7 +30,7 @@ impl OperationLine {
             client: world.client(record.client)?.name().clone(),
             operation: record.operation.clone(),
             answered_by: record.answered_by,
-            latency: record.latency().unwrap_or_default(),
+            waited: record.waited().unwrap_or_default(),
             outcome: record.outcome.clone(),
         })
     }
@@ -125,16 +125,16 @@ impl Say for OperationLine {
 
 impl OperationLine {
     fn outcome(&self, lang: Lang) -> String {
-        let latency = self.latency;
+        let waited = self.waited.rounded();
         match &self.outcome {
-            Outcome::Ok(Response::Value(Some(value))) => format!("ok, {latency}, {value:?}"),
+            Outcome::Ok(Response::Value(Some(value))) => format!("ok, {waited}, {value:?}"),
             Outcome::Ok(Response::Value(None)) => say!(
                 lang,
-                "ok, {latency}, no such key",
-                "ok, {latency}, no existe la clave",
-                "ok, {latency}, a chave não existe"
+                "ok, {waited}, no such key",
+                "ok, {waited}, no existe la clave",
+                "ok, {waited}, a chave não existe"
             ),
-            Outcome::Ok(_) => format!("ok, {latency}"),
+            Outcome::Ok(_) => format!("ok, {waited}"),
             Outcome::Failed(OperationFailure::Mismatch(Some(found))) => say!(
                 lang,
                 "failed: it found {found:?}",

@@ -166,7 +166,7 @@ fn what_waits_because_of_a_wrong_rule_is_said_to() {
             Mutant::CommitStopsAtPriorTerm,
             400,
             entry(3),
-            "not committed: it is stored on 3 of 3, but S1 stops at entry 1, which is of the earlier term 1, and \
+            "not committed: S1 knows that it is stored on 3 of 3, but stops at entry 1, which is of the earlier term 1, and \
              looks at none after it (§5.4.2)",
         ),
         (
@@ -184,7 +184,7 @@ fn what_waits_because_of_a_wrong_rule_is_said_to() {
         let why = run.why(subject).expect("there is such a thing");
         assert_eq!(
             why.to_string(),
-            format!("{sentence}; wrong on purpose: {mutant}")
+            format!("{sentence}; a wrong rule may be the cause: {mutant}")
         );
     }
 }

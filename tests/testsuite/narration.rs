@@ -1,9 +1,11 @@
 //! Tests the narration: the sentence that explains the current state of a run to a newcomer.
 
 use flotilla::scenario::{Advance, Run};
-use flotilla::timeline::Timeline;
+use flotilla::timeline::{
+    Direction, EventFilter, JourneyProgress, MarkKinds, SearchTarget, Timeline,
+};
 
-use super::given::{FOREVER, scenario};
+use super::given::{FOREVER, at_millis, scenario};
 
 /// The narration's lines for a scenario, in order and without immediate repetitions.
 fn lines(text: &str) -> Vec<String> {
@@ -62,7 +64,7 @@ crash = ["S1", "S3"]
             "S1 has 2 of 3 votes: it leads term 1.",
             "S1 is cut off: no message gets from it or to it.",
             "Client c1 asks: put x=1.",
-            "Only 1 of 3 servers can get x=1, never a majority: it stays open.",
+            "Only 1 of 3 servers can get x=1, never a majority: it stays uncommitted.",
             "S2's timer ran out first. It asks the others for their votes, to lead term 2.",
             "Two leaders, but only S2 has a majority: with 2 of 3 votes it leads term 2.",
             "The network is whole again: no link is cut any more.",
@@ -123,15 +125,17 @@ crash = "S5"
     assert_eq!(
         told,
         [
-            "x=5 is on 3 of 5 servers: committed.",
+            "Only 2 of 5 servers can get x=5, never a majority: it stays uncommitted.",
+            // All five have an x=5.
+            "x=5 (index 3, term 2) is on 3 of 5 servers: committed.",
             // S4 removes it, too.
-            "S3 removes its x=5, which was never committed. The proxy has sent it again, to S1.",
+            "S3 removes its x=5, which was never committed. The client has sent it again, to S1.",
             // The next leader commits it again.
             "k=7 is on 5 of 5 servers: committed.",
             // The proxy asks S1 again while nobody leads.
-            "S1 is down and refuses the connection. The proxy sends put m=8 to another server.",
+            "S1 is down and refuses the connection. The client sends put m=8 to another server.",
             // The log has it twice.
-            "m=8 is committed, too: S3 has an entry of its own term 6 on a majority.",
+            "m=8 (index 6, term 3) is committed, too: S3 has an entry of its own term 6 on a majority.",
         ]
     );
 }
@@ -336,7 +340,7 @@ crash = "S1"
         3,
         "{told:#?}"
     );
-    let last = "S1 has crashed. That leaves only 1 of 3 servers: without a majority nothing can be decided.";
+    let last = "S1 has crashed. Only 1 of 3 can work together, and a decision needs 2.";
     assert_eq!(count(last), 1, "{told:#?}");
 }
 
@@ -379,4 +383,73 @@ step = [
         topics.join(" "),
         "Election Write Partition Write Election Healing Snapshot"
     );
+}
+
+#[test]
+fn a_joint_configuration_needs_both_majorities() {
+    let told = lines(
+        r#"
+title = "The new voters are cut off"
+nodes = 3
+until = "600ms"
+network = { latency = "10ms" }
+step = [
+    { at = "1ms", timeout = "S3" },
+    { at = "100ms", members = ["S3", "S4", "S5"] },
+    { at = "155ms", partition = [["S1", "S2", "S3"], ["S4", "S5"]] },
+    { put = { key = "x", value = "red", node = "S3" } },
+]
+"#,
+    );
+    for line in [
+        "The members change: for now, a decision needs 2 of S1–S3 and 2 of S3–S5.",
+        "x=red needs 2 of S1–S3 and 2 of S3–S5, but only S1–S3 can get it: it stays uncommitted.",
+    ] {
+        assert!(told.iter().any(|told| told == line), "{told:#?}");
+    }
+}
+
+#[test]
+fn catching_up_is_the_next_event_that_matters() {
+    for (snapshot_after, line) in [
+        (
+            0,
+            "S3 has caught up: it has all committed entries, up to index 3.",
+        ),
+        (
+            3,
+            "S3 catches up by a snapshot, which stands for the entries up to index 3.",
+        ),
+    ] {
+        let text = format!(
+            r#"
+title = "A follower misses two writes"
+nodes = 3
+raft = {{ snapshot_after = {snapshot_after} }}
+step = [
+    {{ at = "1ms", timeout = "S1" }},
+    {{ at = "100ms", crash = "S3" }},
+    {{ put = {{ key = "x", value = "1" }} }},
+    {{ put = {{ key = "x", value = "2" }} }},
+    {{ at = "1s", restart = "S3" }},
+]"#
+        );
+        let mut timeline = Timeline::new(Run::new(scenario(&text), 1));
+        timeline.play(at_millis(1_000), usize::MAX, &mut |_| {});
+        let filter = EventFilter {
+            sought: SearchTarget::Kinds(MarkKinds::of_cluster()),
+            node: None,
+        };
+        timeline.find(
+            filter,
+            Direction::Forward {
+                until: at_millis(3_000),
+            },
+        );
+        assert_eq!(
+            timeline.work(usize::MAX, &mut |_| {}),
+            JourneyProgress::Arrived
+        );
+        assert_eq!(timeline.run().narration().line.to_string(), line);
+    }
 }

@@ -1,6 +1,9 @@
 //! Tests the explanations of `why`. Each kind of answer has a run in which it is right. In random
 //! runs, every question must have an answer, and its claims must be true.
 
+mod blame;
+mod truth;
+
 use std::collections::BTreeSet;
 
 use flotilla::catalogue::Lang;
@@ -13,7 +16,7 @@ use flotilla::sim::{Action, Happening, LossCause, OperationStep, Outcome, Says, 
 use flotilla::trace::{self, Recorder};
 use flotilla::why::{
     ChangeWait, Count, EntryStatus, Explanation, LeaderWhy, MessageForecast, MessageWhy, NodeWhy,
-    OperationState, Subject, Uncommitted, VoteWhy, Why, rule_sentence, waiting,
+    OperationState, Rounded, Subject, Uncommitted, VoteWhy, Why, rule_sentence, waiting,
 };
 use flotilla::words;
 
@@ -214,9 +217,9 @@ fn an_entry_of_an_earlier_term_is_not_committed_by_counting_and_is_overwritten_i
     says(
         &run,
         entry(s(1), 2),
-        "not committed: it is stored on 3 of 5, but it is of term 2; a leader commits by counting only entries \
-         of its own term, now 4; it can be committed together with entry 3, which is stored on 1 of 5 so far \
-         (§5.4.2)",
+        "not committed: it is stored on 3 of 5; it is of term 2, and the leader of term 4 counts only copies of its \
+         own entries; S1 can commit it together with entry 3, which it knows to be on 1 of 5; S5 is down; no answer \
+         from S4 gets through to the leader; the leader has no acknowledgement from S2, S3 yet (§5.4.2)",
     );
     // S5 is down, and has a different entry at that index.
     says(
@@ -251,7 +254,7 @@ fn a_wrong_rule_that_is_on_is_said() {
     let is_committed = |answer: &Explanation| matches!(answer, Explanation::Entry(why) if matches!(why.state, EntryStatus::Committed { .. }));
     let sentence = until(&mut run, entry(s(1), 2), is_committed);
     assert!(
-        sentence.ends_with("; wrong on purpose: commit-prior-term"),
+        sentence.ends_with("; a wrong rule may be the cause: commit-prior-term"),
         "{sentence}"
     );
     let why = run.why(Subject::Node(s(1))).expect("it is there");
@@ -323,7 +326,7 @@ fn a_message_tells_what_it_is_for_what_it_will_do_and_why_it_was_lost() {
     says(
         &run,
         Subject::Message(id),
-        "S1 asks S2 for its vote, to lead term 1; the log of S1 ends with entry 0 of term 0; at 0.020000 s \
+        "S1 asks S2 for its vote, to lead term 1; the log of S1 ends with entry 0 of term 0; at 0.020 s \
          it reaches a node of term 0, which then moves to term 1, as S1 is in it (§5.1), votes for S1 in \
          term 1 (§5.2, §5.4.1), starts its election timer anew, sends one message (Figure 2, RequestVote RPC)",
     );
@@ -413,11 +416,8 @@ fn a_learner_does_not_campaign_and_a_snapshot_covers_what_was_dropped() {
 fn a_joint_configuration_is_counted_in_both_halves() {
     let joint = Configuration::of(set(&[1, 2, 3, 4, 5]), set(&[1, 2, 3]), set(&[6]));
     let count = Count::new(set(&[1, 2, 4, 6]), joint);
-    assert_eq!(
-        count.to_string(),
-        "2 of the 3 old and 3 of the 5 new voters"
-    );
-    assert_eq!(count.needs().to_string(), "2 of the old and 3 of the new");
+    assert_eq!(count.to_string(), "2 of S1–S3 and 3 of S1–S5");
+    assert_eq!(count.needs().to_string(), "2 of S1–S3 and 3 of S1–S5");
     assert!(count.is_quorum());
     assert_eq!(
         count.nodes(),
@@ -480,8 +480,7 @@ fn only_those_who_have_a_vote_are_counted_whoever_else_is_heard() {
     };
     assert_eq!(
         rule_sentence(&rule, Lang::English),
-        "counts the vote of S5: 1 of the 3 old and 3 of the 5 new voters, and it needs 2 of the old and \
-         3 of the new (§5.2)"
+        "counts the vote of S5: 1 of S1–S3 and 3 of S1–S5, and it needs 2 of S1–S3 and 3 of S1–S5 (§5.2)"
     );
 }
 
@@ -593,7 +592,9 @@ fn a_follower_tells_of_snapshots_that_were_out_of_date_one_after_another() {
     let expected = format!(
         "; from {} to {} it got {} snapshots, and each came too late: S1 had already dropped the entries that \
          follow it (§7); ",
-        outdated.since, outdated.last, outdated.snapshots
+        outdated.since.rounded(),
+        outdated.last.rounded(),
+        outdated.snapshots
     );
     assert!(said.contains(&expected), "{said}");
     assert_eq!(after_load(10, "10ms", 0).0, None, "one was enough");
@@ -655,7 +656,7 @@ fn an_operation_waits_for_an_earlier_one_for_a_leader_or_is_refused() {
     says(
         &run,
         Subject::Operation(2),
-        "waits: its client first waits for the answer to operation 1 (dissertation §6.3)",
+        "waits: its client first waits for the answer to an earlier operation (dissertation §6.3)",
     );
     says(
         &run,
@@ -730,8 +731,8 @@ fn a_proxy_that_detects_what_is_down_learns_it_after_a_round_trip() {
         assert!(told.iter().any(|words| words == expected), "{told:#?}");
     }
     for expected in [
-        "waits: S1 crashed before it had answered; the proxy asks S2 next, at 0.508000 s (§8)",
-        "waits: S1 was down and refused the connection; the proxy asks S2 next, at 0.511000 s (§8)",
+        "waits: S1 crashed before it had answered; the proxy asks S2 next, at 0.508 s (§8)",
+        "waits: S1 was down and refused the connection; the proxy asks S2 next, at 0.511 s (§8)",
     ] {
         assert!(answers.iter().any(|why| why == expected), "{answers:#?}");
     }
@@ -810,7 +811,7 @@ fn whoever_waits_reads_why_and_whom_the_proxy_asks_next_which_it_then_does() {
         told
     };
     let attentive = "[proxy]\nfollow_hints = true\ndetect_down = true";
-    let asked = ["on its way to the proxy", "on its way to S1"];
+    let asked = ["on its way", "on its way to S1"];
     let answered = [
         "on its way to S2",
         "S2 knows it is on 1 of 3, needs 2",
@@ -821,9 +822,9 @@ fn whoever_waits_reads_why_and_whom_the_proxy_asks_next_which_it_then_does() {
     assert_eq!(
         crashed[2..5],
         [
-            "S1 is down; the proxy asks S2 next",
+            "S1 is down; the client asks S2 next",
             "on its way to S2",
-            "S2 does not lead; the proxy asks S1 next"
+            "S2 does not lead; the client asks S1 next"
         ]
     );
     assert!(
@@ -831,13 +832,13 @@ fn whoever_waits_reads_why_and_whom_the_proxy_asks_next_which_it_then_does() {
         "{crashed:#?}"
     );
     let paused = told("", "pause = \"S1\"");
-    assert_eq!(paused[1], "S1 is paused; the proxy asks S2 next");
+    assert_eq!(paused[1], "S1 is paused; the client asks S2 next");
     assert_eq!(paused[2..], answered);
     let cut_off = told(attentive, "isolate = \"S1\"");
     assert_eq!(cut_off[..2], asked);
     assert_eq!(
         cut_off[2],
-        "S1 knows it is on 1 of 3, needs 2; the proxy asks S2 next"
+        "S1 knows it is on 1 of 3, needs 2; the client asks S2 next"
     );
     assert_eq!(cut_off[3..], answered);
 }
@@ -976,7 +977,7 @@ fn an_operation_whose_entry_is_never_to_be_committed_is_asked_again() {
     while tries(&run) == 1 {
         assert_ne!(run.advance(at_millis(60_000)), Advance::Idle);
     }
-    assert_eq!(again, format!("{} (§8)", run.world().now()));
+    assert_eq!(again, format!("{} (§8)", run.world().now().rounded()));
 }
 
 #[test]
@@ -1069,7 +1070,7 @@ fn what_a_crash_took_from_a_log_is_told_as_such() {
     );
     let is_there = |answer: &Explanation| matches!(answer, Explanation::Entry(why) if matches!(why.state, EntryStatus::Waits { .. }));
     until(&mut run, entry(s(1), 2), is_there);
-    let now = run.world().now();
+    let now = run.world().now().rounded();
     run.act(Action::Crash(s(1))).expect("it is up");
     let sentence = format!(
         "not there: the log ends with entry 1 (§5.3); what was there was removed at {now}: its node \
@@ -1283,6 +1284,7 @@ fn entry_holds(world: &World, node: NodeId, index: LogIndex, state: &EntryStatus
             assert!(servers.map(Server::commit_index).all(|known| known < index));
         }
         EntryStatus::CommittedElsewhere { by, .. }
+        | EntryStatus::LeaderUnaware { by, .. }
         | EntryStatus::Superseded { by: Some(by), .. } => {
             assert!(index > up_to);
             assert!(
@@ -1329,7 +1331,6 @@ fn waits(world: &World, (index, term): (LogIndex, Term), what: &Uncommitted) {
             on, current_term, ..
         } => {
             have(on);
-            assert!(on.is_quorum());
             assert!(term < *current_term);
         }
         Uncommitted::Stopped { on, .. } | Uncommitted::AtNextAnswer { on, .. } => {
@@ -1687,4 +1688,87 @@ fn no_explanation_has_an_empty_list() {
             is_whole(&violation.detail.to_string());
         }
     }
+}
+
+#[test]
+fn a_new_leader_learns_of_a_commit_with_its_own_entry() {
+    let mut run = steps(
+        r#"network = { latency = "10ms" }
+node = [{ id = "S1", log = [1], commit = 1 }, { id = "S2", log = [1] }]
+step = [{ at = "1ms", timeout = "S2" }]"#,
+    );
+    run.run_to(at_millis(25));
+    let sentence = "committed, which S1 knows and this leader does not know yet; it learns it when it commits \
+                    entry 2, of its own term 2 (§5.4.2)";
+    says(&run, entry(s(2), 1), sentence);
+}
+
+#[test]
+fn an_old_entry_in_every_log_cannot_be_lost() {
+    let mut run = steps(
+        r#"network = { latency = "10ms" }
+node = [{ id = "S1", log = [1] }, { id = "S2", log = [1] }, { id = "S3", log = [1] }]
+step = [{ at = "1ms", timeout = "S1" }, { at = "22ms", isolate = "S1" }]"#,
+    );
+    run.run_to(at_millis(100));
+    let sentence = "not committed: it is stored on 3 of 3 and cannot be lost; it is of term 1, and the leader of \
+                    term 2 counts only copies of its own entries; S1 can commit it together with entry 2, which it \
+                    knows to be on 1 of 3; no answer from S2, S3 gets through to the leader (§5.4.2)";
+    says(&run, entry(s(1), 1), sentence);
+}
+
+#[test]
+fn logs_that_cannot_be_are_named_with_the_index() {
+    let run = steps(
+        r#"node = [{ id = "S1", log = [1, 3, 5] }, { id = "S2", log = [2, 3] }, { id = "S3", log = [2, 4, 5] }]"#,
+    );
+    assert_eq!(
+        run.monitor().violations()[0].detail.to_string(),
+        "S1 and S2 both have entry 2 of term 3, but differ at index 1; \
+         S1 and S3 both have entry 3 of term 5, but differ at index 2"
+    );
+}
+
+#[test]
+fn the_time_of_an_answer_includes_the_clients_queue() {
+    let mut run = steps(
+        r#"nodes = 3
+step = [
+    { at = "1ms", timeout = "S1" },
+    { at = "100ms", pause = "S1" },
+    { put = { key = "x", value = "1", node = "S1" } },
+    { get = { key = "x", node = "S1" } },
+    { at = "200ms", resume = "S1" },
+]"#,
+    );
+    run.run_to(at_millis(400));
+    let read = run.world().operation(2).unwrap();
+    let millis = (read.ended.unwrap().0 - 100_000 + 500) / 1_000;
+    assert!(millis > 100);
+    says(
+        &run,
+        Subject::Operation(2),
+        &format!("done: S1 answered after {millis} ms, in 1 try (§8)"),
+    );
+}
+
+#[test]
+fn a_leader_tells_of_the_change_that_it_gave_up() {
+    let mut run = run_of(file("stuck_change"));
+    run.run_to(at_millis(3_500));
+    let said = told(&run, Subject::Node(s(1)));
+    assert!(
+        said.contains("; for their sake it gives this change up if"),
+        "{said}"
+    );
+    let has_given_up = |answer: &Explanation| matches!(answer, Explanation::Node(NodeWhy::Leads(it)) if it.aborted.is_some());
+    let said = until(&mut run, Subject::Node(s(1)), has_given_up);
+    assert!(
+        said.contains("it gave up trying to let only S1, S2, S3, S5 vote, as S5 did not catch up"),
+        "{said}"
+    );
+    assert_eq!(
+        run.narration().line.to_string(),
+        "S5 did not catch up. S1 gives up that change of the members, and turns to the next."
+    );
 }

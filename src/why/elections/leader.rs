@@ -4,6 +4,7 @@ use crate::kv::SharedCommand;
 use crate::raft::{Node, NodeId, NodeSet, Role, Span, Term, Time};
 use crate::sim::{Server, SpanRange, World};
 use crate::why::count::Count;
+use crate::why::majority::{could_win, newest_configuration};
 use crate::why::trial::{self, VoteForecast};
 use crate::why::witness::{Late, Witness};
 
@@ -84,16 +85,20 @@ pub(in crate::why) fn leader_why(world: &World, witness: &Witness, since: Term) 
         return LeaderWhy::Unseen;
     }
     let ids: NodeSet = up.clone().map(Server::id).collect();
-    let count = Count::new(ids, world.configuration());
-    if !count.is_quorum() {
-        return LeaderWhy::TooFewUp(count);
+    let configuration = newest_configuration(world);
+    // A server that lacks the newest configuration may win by an older one.
+    let are_enough = |ids| {
+        configuration.is_quorum(ids) || up.clone().any(|server| could_win(world, server, ids))
+    };
+    if !are_enough(ids) {
+        return LeaderWhy::TooFewUp(Count::new(ids, configuration));
     }
     let hung: NodeSet = up
         .clone()
         .filter(|s| s.disk_hangs())
         .map(Server::id)
         .collect();
-    if !Count::new(ids.difference(hung), world.configuration()).is_quorum() {
+    if !are_enough(ids.difference(hung)) {
         return LeaderWhy::DisksHang(hung);
     }
     let may = up.filter_map(|server| Some((server, server.node()?)));
@@ -122,7 +127,8 @@ pub(in crate::why) fn leader_why(world: &World, witness: &Witness, since: Term) 
     });
     let contenders: Vec<Contender> = contenders.collect();
     let timers = may.iter().filter_map(|(server, _)| {
-        let timer = server.election_timer()?;
+        // The timer of an outdated leader starts no election.
+        let timer = server.election_timer().filter(|_| !server.is_leader())?;
         Some((timer.fires, server.id()))
     });
     let next = timers.min().map(|(due, node)| (node, due));

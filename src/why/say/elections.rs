@@ -8,9 +8,9 @@ use super::super::elections::{
     ChangeWait, Contender, Follows, LeaderWhy, Leads, NodeWhy, Unnoticed, VoteWhy, Waits,
 };
 use super::super::trial::VoteForecast;
-use super::super::witness::{Late, Outdated, RoleChange};
+use super::super::witness::{AbortedChange, Late, Outdated, RoleChange};
 use super::texts::ElectionTexts;
-use super::{Say, Source, dissertation, persistent_state, refusals, source, those};
+use super::{Rounded, Say, Source, dissertation, persistent_state, refusals, source, those};
 
 /// Cites the section on elections.
 const ELECTION: &str = " (§5.2)";
@@ -61,7 +61,9 @@ impl Say for Leads {
                 &[&reached(self.node, self.reach, lang), &needs],
             );
             match self.looks {
-                Some(at) => said += &fill(texts.looks(), &[&at, &dissertation("§6.2", lang)]),
+                Some(at) => {
+                    said += &fill(texts.looks(), &[&at.rounded(), &dissertation("§6.2", lang)])
+                }
                 None => said += texts.goes_on(),
             }
         }
@@ -72,10 +74,25 @@ impl Say for Leads {
             };
             said += &fill(text, &[&to, &dissertation("§3.10", lang)]);
         }
+        if let Some(AbortedChange {
+            change,
+            learners,
+            at,
+        }) = self.aborted
+        {
+            let (change, source) = (change.say(lang), dissertation("§4.2.1", lang));
+            said += &fill(
+                texts.gave_up(),
+                &[&at.rounded(), &change, &learners, &source],
+            );
+        }
         if let Some((wait, behind)) = &self.change {
             said += &wait.say(lang);
             if *behind > 0 {
                 said += &fill(texts.more_changes(), &[behind]);
+                if matches!(wait, ChangeWait::CatchUp { .. }) {
+                    said += texts.may_give_up();
+                }
             }
         }
         said
@@ -151,7 +168,7 @@ impl Say for Contender {
             texts.have_not_answered(),
         );
         match self.again {
-            Some(at) => said + &fill(texts.again(), &[&at]),
+            Some(at) => said + &fill(texts.again(), &[&at.rounded()]),
             None => said,
         }
     }
@@ -193,9 +210,11 @@ impl Follows {
             Some((at, RoleChange::QuorumLost { voters, .. })) => {
                 let (heard, needs) = (voters.say(lang), voters.needs().say(lang));
                 let source = dissertation("§6.2", lang);
-                fill(texts.led_until(), &[&at, &heard, &needs, &source])
+                fill(texts.led_until(), &[&at.rounded(), &heard, &needs, &source])
             }
-            Some((at, RoleChange::Removed { index })) => fill(texts.removed(), &[&at, &index]),
+            Some((at, RoleChange::Removed { index })) => {
+                fill(texts.removed(), &[&at.rounded(), &index])
+            }
             _ => String::new(),
         }
     }
@@ -205,7 +224,12 @@ impl Say for Outdated {
     fn say(&self, lang: Lang) -> String {
         fill(
             ElectionTexts::new(lang).outdated(),
-            &[&self.since, &self.last, &self.snapshots, &self.leader],
+            &[
+                &self.since.rounded(),
+                &self.last.rounded(),
+                &self.snapshots,
+                &self.leader,
+            ],
         )
     }
 }
@@ -214,7 +238,7 @@ impl Say for Waits {
     fn say(&self, lang: Lang) -> String {
         let texts = ElectionTexts::new(lang);
         match self {
-            Self::Until { due, left } => fill(texts.waits(), &[left, due]),
+            Self::Until { due, left } => fill(texts.waits(), &[&left.rounded(), &due.rounded()]),
             Self::NoVoter(configuration) if *configuration == Configuration::default() => {
                 texts.no_members().to_owned()
             }
@@ -270,7 +294,7 @@ impl LeaderWhy {
                     said += &fill(texts.has_votes(), &[&contender.node, &count, &needs]);
                 }
                 if let Some((node, at)) = next {
-                    said += &fill(texts.next_timeout(), &[node, at]);
+                    said += &fill(texts.next_timeout(), &[node, &at.rounded()]);
                 }
                 said + ELECTION
             }
@@ -283,7 +307,7 @@ impl LeaderWhy {
                 left,
                 ballot,
             } => {
-                let said = fill(texts.timeout(), &[node, left, due]);
+                let said = fill(texts.timeout(), &[node, &left.rounded(), &due.rounded()]);
                 let ballot = ballot.as_ref().map(|ballot| ballot.say(lang));
                 said + &ballot.unwrap_or_default() + ELECTION
             }
@@ -309,7 +333,10 @@ impl LeaderWhy {
                     Span::ZERO => fill(texts.takes_messages(), &[latency, timeout]),
                     _ => fill(texts.takes_writes(), &[write, latency, timeout]),
                 };
-                let seen = fill(texts.late_votes(), &[&elections, since, &now.stands(lang)]);
+                let seen = fill(
+                    texts.late_votes(),
+                    &[&elections, &since.rounded(), &now.stands(lang)],
+                );
                 text.to_owned() + &needs + &seen
             }
             Self::NobodyMay => texts.nobody_may().to_owned(),

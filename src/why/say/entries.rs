@@ -6,12 +6,15 @@ use crate::raft::Term;
 use super::super::entries::{EntryStatus, EntryWhy, Missing, Uncommitted};
 use super::super::witness::{Commit, Removal, RemovedBy};
 use super::texts::EntryTexts;
-use super::{Say, persistent_state, those};
+use super::{Rounded, Say, persistent_state, those};
 
 impl Say for EntryWhy {
     fn say(&self, lang: Lang) -> String {
         let removed = self.removed.map(|removal| removal.say(lang));
-        self.state.say(lang) + &removed.unwrap_or_default()
+        let retry = self
+            .retry_of
+            .map(|first| fill(EntryTexts::new(lang).retry(), &[&first]));
+        retry.unwrap_or_default() + &self.state.say(lang) + &removed.unwrap_or_default()
     }
 }
 
@@ -44,6 +47,20 @@ impl Say for EntryStatus {
                     None => texts.elsewhere_down(),
                 };
                 fill(text, &[by])
+            }
+            Self::LeaderUnaware {
+                by,
+                current_term,
+                own,
+                is_outdated,
+                ..
+            } => {
+                let then = match own {
+                    _ if *is_outdated => fill(texts.term_is_over(), &[current_term]),
+                    Some(own) => fill(texts.learns_with(), &[own, current_term]),
+                    None => fill(texts.learns_with_next(), &[current_term]),
+                };
+                fill(texts.leader_unaware(), &[by]) + &then
             }
             Self::CommittedUnknown { term, first } => {
                 let first = first.map(|commit| commit.say(lang));
@@ -99,14 +116,24 @@ impl Uncommitted {
                 said + &missing.say(lang) + " (§5.3)"
             }
             Self::OlderTerm {
-                on,
+                leader,
                 current_term,
                 own,
+                missing,
+                stored,
+                is_safe,
                 ..
             } => {
-                let mut said = fill(texts.older_term(), &[&on.say(lang), &term, current_term]);
+                let safe = if *is_safe { texts.cannot_be_lost() } else { "" };
+                let mut said = fill(
+                    texts.older_term(),
+                    &[&stored.say(lang), &safe, &term, current_term],
+                );
                 if let Some((index, on)) = own {
-                    said += &fill(texts.taken_along(), &[index, &on.say(lang)]);
+                    said += &fill(texts.taken_along(), &[leader, index, &on.say(lang)]);
+                }
+                if let Some(missing) = missing {
+                    said += &missing.say(lang);
                 }
                 said + " (§5.4.2)"
             }
@@ -143,8 +170,8 @@ impl Say for Missing {
             those(self.hung, texts.hangs(), texts.hang()),
             those(
                 self.under_way,
-                texts.has_not_acknowledged(),
-                texts.have_not_acknowledged(),
+                texts.unacknowledged(),
+                texts.unacknowledged(),
             ),
         ]
         .concat()
@@ -154,7 +181,10 @@ impl Say for Missing {
 impl Say for Commit {
     fn say(&self, lang: Lang) -> String {
         let texts = EntryTexts::new(lang);
-        let said = fill(texts.first_commit(), &[&self.leader, &self.term, &self.at]);
+        let said = fill(
+            texts.first_commit(),
+            &[&self.leader, &self.term, &self.at.rounded()],
+        );
         match self.on {
             Some(on) if !on.is_empty() => said + &fill(texts.commit_counted(), &[&on, &self.index]),
             _ => said,
@@ -165,7 +195,7 @@ impl Say for Commit {
 impl Say for Removal {
     fn say(&self, lang: Lang) -> String {
         let texts = EntryTexts::new(lang);
-        let said = fill(texts.removed(), &[&self.at]);
+        let said = fill(texts.removed(), &[&self.at.rounded()]);
         said + &match self.by {
             RemovedBy::Conflict(leader, term) => fill(texts.by_conflict(), &[&leader, &term]),
             RemovedBy::Snapshot => texts.by_snapshot().to_owned(),

@@ -62,20 +62,26 @@ impl Say for Explanation {
     }
 }
 
-/// `3 of 5`; joint: `2 of the 3 old and 1 of the 5 new voters`.
+/// `3 of 5`; joint: `2 of S1–S3 and 1 of S3–S5`.
 impl Say for Count {
     fn say(&self, lang: Lang) -> String {
-        let texts = SharedTexts::new(lang);
-        let (old, new) = (self.of().outgoing(), self.of().voters());
         let among = |voters: NodeSet| self.nodes().intersection(voters).len();
-        match self.of().is_joint() {
-            true => fill(
-                texts.joint_count(),
-                &[&among(old), &old.len(), &among(new), &new.len()],
-            ),
-            false => fill(texts.count(), &[&among(new), &new.len()]),
+        if self.of().is_joint() {
+            return of_both(self.of(), among, lang);
         }
+        let voters = self.of().voters();
+        fill(
+            SharedTexts::new(lang).count(),
+            &[&among(voters), &voters.len()],
+        )
     }
+}
+
+/// A number for the old voters of a joint configuration, and one for the new voters.
+fn of_both(joint: &Configuration, number: impl Fn(NodeSet) -> usize, lang: Lang) -> String {
+    let texts = SharedTexts::new(lang);
+    let of = |voters| fill(texts.count(), &[&number(voters), &Group(voters)]);
+    fill(texts.both(), &[&of(joint.outgoing()), &of(joint.voters())])
 }
 
 impl fmt::Display for Count {
@@ -84,13 +90,13 @@ impl fmt::Display for Count {
     }
 }
 
-/// `3`; joint: `2 of the old and 3 of the new`.
+/// `3`; joint: `2 of S1–S3 and 2 of S3–S5`.
 impl Say for Needs {
     fn say(&self, lang: Lang) -> String {
-        let (old, new) = self.of_each();
-        match old {
-            Some(old) => fill(SharedTexts::new(lang).joint_needs(), &[&old, &new]),
-            None => new.to_string(),
+        if self.of().is_joint() {
+            of_both(self.of(), |voters| self.among(voters), lang)
+        } else {
+            self.among(self.of().voters()).to_string()
         }
     }
 }
@@ -101,12 +107,15 @@ impl fmt::Display for Needs {
     }
 }
 
-/// `S1, S2, S3`; joint: `S1, S2 and S2, S3`; then the learners: `(learners S4)`.
+/// `S1, S2, S3`; joint: `S1–S3 (old) and S3–S5 (new)`; then the learners: `(learners S4)`.
 impl Say for Configuration {
     fn say(&self, lang: Lang) -> String {
         let texts = SharedTexts::new(lang);
         let voters = match self.is_joint() {
-            true => fill(texts.joint_members(), &[&self.outgoing(), &self.voters()]),
+            true => fill(
+                texts.joint_members(),
+                &[&Group(self.outgoing()), &Group(self.voters())],
+            ),
             false if self.voters().is_empty() => texts.nobody().to_owned(),
             false => self.voters().to_string(),
         };
@@ -135,7 +144,7 @@ impl Say for VoteRefusal {
                 texts.log_not_up_to_date(),
                 &[&own.1, &own.0, &candidate.1, &candidate.0],
             ),
-            Self::Promised { left } => fill(texts.promised(), &[left]),
+            Self::Promised { left } => fill(texts.promised(), &[&left.rounded()]),
             Self::NoVote => texts.no_vote().to_owned(),
         }
     }

@@ -9,7 +9,7 @@ use super::super::operations::{
 };
 use super::super::witness::{Removal, RemovedBy};
 use super::texts::{OperationTexts, SharedTexts};
-use super::{Say, dissertation, those};
+use super::{Rounded, Say, dissertation, those};
 
 /// Cites the section on clients.
 const CLIENTS: &str = " (§8)";
@@ -24,7 +24,7 @@ impl Say for OperationWhy {
                     said += &fill(texts.answered(), &[by]);
                 }
                 if let Some(after) = after {
-                    said += &fill(texts.after(), &[after]);
+                    said += &fill(texts.after(), &[&after.rounded()]);
                 }
                 let text = match tries {
                     1 => texts.in_one_try(),
@@ -57,9 +57,7 @@ impl Say for OperationWhy {
                 };
                 unknown.say(lang) + &then
             }
-            OperationState::Queued { behind } => {
-                fill(texts.queued(), &[behind, &dissertation("§6.3", lang)])
-            }
+            OperationState::Queued { .. } => fill(texts.queued(), &[&dissertation("§6.3", lang)]),
             OperationState::OnItsWay {
                 from,
                 to,
@@ -70,7 +68,7 @@ impl Say for OperationWhy {
                     true => texts.answer_on_its_way(),
                     false => texts.on_its_way(),
                 };
-                fill(text, &[&from.say(lang), &to.say(lang), arrives])
+                fill(text, &[&from.say(lang), &to.say(lang), &arrives.rounded()])
             }
             OperationState::AtPausedNode(node) => fill(texts.at_paused(), &[node]),
             OperationState::AtNode {
@@ -88,7 +86,7 @@ impl Say for OperationWhy {
                 let said = fill(texts.waits_at(), &[node, &what]);
                 match (self.asks_next(lang), again) {
                     (Some(next), _) => said + &next,
-                    (None, Some(again)) => said + &fill(texts.asks_again(), &[again]),
+                    (None, Some(again)) => said + &fill(texts.asks_again(), &[&again.rounded()]),
                     (None, None) => said,
                 }
             }
@@ -100,7 +98,7 @@ impl Say for OperationWhy {
                 };
                 match (self.asks_next(lang), until) {
                     (Some(next), _) => said + &next,
-                    (None, Some(until)) => said + &fill(texts.answer_until(), &[until]),
+                    (None, Some(until)) => said + &fill(texts.answer_until(), &[&until.rounded()]),
                     (None, None) => said + CLIENTS,
                 }
             }
@@ -134,7 +132,8 @@ impl Say for OperationWhy {
                     false => texts.connection_reset(),
                 };
                 let next = self.asks_next(lang);
-                fill(text, &[node]) + &next.unwrap_or_else(|| fill(texts.learns(), &[arrives]))
+                fill(text, &[node])
+                    + &next.unwrap_or_else(|| fill(texts.learns(), &[&arrives.rounded()]))
             }
             OperationState::Refused { node, refusal, .. } => {
                 let said = match refusal {
@@ -155,7 +154,10 @@ impl OperationWhy {
     /// Adds the proxy's next try, if it is known.
     fn asks_next(&self, lang: Lang) -> Option<String> {
         let (node, at) = self.next?;
-        Some(fill(OperationTexts::new(lang).asks_next(), &[&node, &at]))
+        Some(fill(
+            OperationTexts::new(lang).asks_next(),
+            &[&node, &at.rounded()],
+        ))
     }
 
     /// Ends the sentence with the proxy's next try, or else with the section on clients.
@@ -169,7 +171,7 @@ impl OperationWait {
     pub fn reason(&self, lang: Lang) -> String {
         let texts = OperationTexts::new(lang);
         let (text, node) = match &self.state {
-            OperationState::Queued { behind } => return fill(texts.short_queued(), &[behind]),
+            OperationState::Queued { .. } => return texts.short_queued().to_owned(),
             OperationState::OnItsWay { answer: true, .. } => {
                 return texts.short_answer().to_owned();
             }
@@ -210,21 +212,21 @@ impl OperationWait {
             | OperationState::Done { .. }
             | OperationState::NotDone(_)
             | OperationState::HandedOver { .. }
-            | OperationState::Unknown(_) => return texts.short_to_proxy().to_owned(),
+            | OperationState::Unknown(_) => return texts.short_sent().to_owned(),
         };
         fill(text, &[node])
     }
 
-    /// The proxy's next try, for a label beside the proxy: `asks S5 next`.
+    /// The next try: `asks S5 next`.
     pub fn next(&self, lang: Lang) -> Option<String> {
         let next = self.next?;
         Some(fill(OperationTexts::new(lang).short_next(), &[&next]))
     }
 
-    /// The proxy's next try, for a label elsewhere: `the proxy asks S5 next`.
+    /// The next try, for the stage, which shows the proxy as a part of the client: `the client asks S5 next`.
     pub fn proxy_next(&self, lang: Lang) -> Option<String> {
         let next = self.next(lang)?;
-        Some(format!("{} {next}", OperationTexts::new(lang).proxy()))
+        Some(format!("{} {next}", OperationTexts::new(lang).the_client()))
     }
 }
 
@@ -291,7 +293,7 @@ impl Say for NoLease {
         let texts = OperationTexts::new(lang);
         match self {
             Self::NotYet => texts.no_lease_yet().to_owned(),
-            Self::Expired { ago } => fill(texts.lease_ended(), &[ago]),
+            Self::Expired { ago } => fill(texts.lease_ended(), &[&ago.rounded()]),
             Self::GivenAway => texts.lease_given_away().to_owned(),
         }
     }
@@ -310,9 +312,10 @@ impl Say for Unknown {
                 fill(texts.timed_out(), &[timeouts, tries]) + &waited.unwrap_or_default()
             }
             Self::Deposed { node } => fill(texts.deposed(), &[node]),
-            Self::Withdrawn { entry, at } => {
-                fill(texts.withdrawn(), &[&entry.node, at, &entry.index])
-            }
+            Self::Withdrawn { entry, at } => fill(
+                texts.withdrawn(),
+                &[&entry.node, &at.rounded(), &entry.index],
+            ),
             Self::SessionExpired { node } => fill(texts.session_expired(), &[node]),
             Self::Refused {
                 refusals,
@@ -382,7 +385,7 @@ impl Say for TrueOutcome {
                 ..
             } => fill(
                 texts.overwritten(),
-                &[&entry.index, &entry.node, at, leader, term],
+                &[&entry.index, &entry.node, &at.rounded(), leader, term],
             ),
             Self::Overwritten {
                 entry,
@@ -391,7 +394,7 @@ impl Say for TrueOutcome {
             } => {
                 let mut said = fill(texts.superseded(), &[&entry.index, &entry.node]);
                 if let Some(commit) = commit {
-                    let (leader, term, at) = (&commit.leader, &commit.term, &commit.at);
+                    let (leader, term, at) = (&commit.leader, &commit.term, &commit.at.rounded());
                     said += &fill(texts.superseded_by(), &[leader, term, at]);
                 }
                 let removal = removal.map(|removal| removal.say(lang));

@@ -1,7 +1,9 @@
 //! The records that a [`Witness`](super::Witness) keeps of a run: elections, commits, removed entries, lost messages,
 //! clients' operations.
 
-use crate::raft::{LogIndex, NodeId, NodeSet, Refusal, RequestWait, Term, Time, VoteRefusal};
+use crate::raft::{
+    LogIndex, MembershipChange, NodeId, NodeSet, Refusal, RequestWait, Term, Time, VoteRefusal,
+};
 use crate::sim::{DeclinedHint, LossCause, MessageHead};
 use crate::why::count::Count;
 
@@ -71,6 +73,14 @@ pub struct Outdated {
     pub since: Time,
     /// The server had received the last one then.
     pub last: Time,
+}
+
+/// A change of the members that a leader gave up, because `learners` did not catch up.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct AbortedChange {
+    pub change: MembershipChange,
+    pub learners: NodeSet,
+    pub at: Time,
 }
 
 /// An entry that a leader appended for a client's operation.

@@ -251,5 +251,13 @@ catalogue! {
             "; behind it wait {0} more",
             "; detrás de él esperan {0} más",
             "; atrás dela esperam mais {0}";
+        may_give_up:
+            "; for their sake it gives this change up if a new server is silent for ten election timeouts, or is still behind after ten rounds",
+            "; por ellos renuncia a este cambio si un servidor nuevo calla durante diez plazos de elección, o sigue atrasado tras diez rondas",
+            "; por elas desiste desta mudança se um servidor novo ficar calado por dez prazos de eleição, ou continuar atrasado após dez rodadas";
+        gave_up:
+            "; at {0} it gave up trying to {1}, as {2} did not catch up and another change waited ({3})",
+            "; a los {0} renunció a {1}, pues no logró poner al día a {2} y otro cambio esperaba ({3})",
+            "; aos {0} desistiu de {1}, pois não conseguiu atualizar {2} e outra mudança esperava ({3})";
     }
 }

@@ -8,6 +8,10 @@ catalogue! {
             "not there: the log ends with entry {0} (§5.3)",
             "no está: el registro termina en la entrada {0} (§5.3)",
             "não está lá: o registro termina na entrada {0} (§5.3)";
+        retry:
+            "a retry of entry {0}: the request takes effect only once (§8); ",
+            "un reintento de la entrada {0}: la petición solo tiene efecto una vez (§8); ",
+            "uma nova tentativa da entrada {0}: o pedido só tem efeito uma vez (§8); ";
         in_snapshot:
             "committed, applied and dropped: the snapshot covers everything up to entry {0} (§7)",
             "confirmada, aplicada y descartada: la instantánea cubre todo hasta la entrada {0} (§7)",
@@ -36,6 +40,22 @@ catalogue! {
             "committed, which {0} knows; this node is down (§5.3)",
             "confirmada, lo que {0} sabe; este nodo está caído (§5.3)",
             "confirmada, o que {0} sabe; este nó está caído (§5.3)";
+        leader_unaware:
+            "committed, which {0} knows and this leader does not know yet",
+            "confirmada, lo que {0} sabe y este líder aún no",
+            "confirmada, o que {0} sabe e este líder ainda não";
+        learns_with:
+            "; it learns it when it commits entry {0}, of its own term {1} (§5.4.2)",
+            "; lo sabrá cuando confirme la entrada {0}, de su propio mandato {1} (§5.4.2)",
+            "; saberá quando confirmar a entrada {0}, do seu próprio mandato {1} (§5.4.2)";
+        learns_with_next:
+            "; it learns it when it commits an entry of its own term {0} (§5.4.2)",
+            "; lo sabrá cuando confirme una entrada de su propio mandato {0} (§5.4.2)",
+            "; saberá quando confirmar uma entrada do seu próprio mandato {0} (§5.4.2)";
+        term_is_over:
+            "; it has not heard that its term {0} is over (§5.1)",
+            "; no sabe que su mandato {0} ha terminado (§5.1)",
+            "; não sabe que o seu mandato {0} terminou (§5.1)";
         was_committed:
             "committed: of term {0}", "confirmada: es del mandato {0}", "confirmada: é do mandato {0}";
         nobody_knows:
@@ -71,21 +91,22 @@ catalogue! {
             "sin confirmar: {1} sabe que está guardada en {0}, y necesita {2}",
             "não confirmada: {1} sabe que está guardada em {0}, e precisa de {2}";
         older_term:
-            "not committed: it is stored on {0}, but it is of term {1}; a leader commits by counting only entries of its own term, now {2}",
-            "sin confirmar: está guardada en {0}, pero es del mandato {1}; un líder solo confirma contando copias las entradas de su propio mandato, ahora el {2}",
-            "não confirmada: está guardada em {0}, mas é do mandato {1}; um líder só confirma contando cópias as entradas do seu próprio mandato, agora o {2}";
+            "not committed: it is stored on {0}{1}; it is of term {2}, and the leader of term {3} counts only copies of its own entries",
+            "sin confirmar: está guardada en {0}{1}; es del mandato {2}, y el líder del mandato {3} solo cuenta las copias de sus propias entradas",
+            "não confirmada: está guardada em {0}{1}; é do mandato {2}, e o líder do mandato {3} só conta as cópias das suas próprias entradas";
+        cannot_be_lost: " and cannot be lost", " y no puede perderse", " e não pode ser perdida";
         taken_along:
-            "; it can be committed together with entry {0}, which is stored on {1} so far",
-            "; puede confirmarse junto con la entrada {0}, que hasta ahora está guardada en {1}",
-            "; pode ser confirmada junto com a entrada {0}, que até agora está guardada em {1}";
+            "; {0} can commit it together with entry {1}, which it knows to be on {2}",
+            "; {0} puede confirmarla junto con la entrada {1}, que sabe guardada en {2}",
+            "; {0} pode confirmá-la junto com a entrada {1}, que sabe estar guardada em {2}";
         stopped:
-            "not committed: it is stored on {0}, but {1} stops at entry {2}, which is of the earlier term {3}, and looks at none after it (§5.4.2)",
-            "sin confirmar: está guardada en {0}, pero {1} se detiene en la entrada {2}, que es del mandato anterior {3}, y no mira las siguientes (§5.4.2)",
-            "não confirmada: está guardada em {0}, mas {1} para na entrada {2}, que é do mandato anterior {3}, e não olha as seguintes (§5.4.2)";
+            "not committed: {1} knows that it is stored on {0}, but stops at entry {2}, which is of the earlier term {3}, and looks at none after it (§5.4.2)",
+            "sin confirmar: {1} sabe que está guardada en {0}, pero se detiene en la entrada {2}, que es del mandato anterior {3}, y no mira las siguientes (§5.4.2)",
+            "não confirmada: {1} sabe que está guardada em {0}, mas para na entrada {2}, que é do mandato anterior {3}, e não olha as seguintes (§5.4.2)";
         at_next_answer:
-            "not committed yet: it is stored on {0}, which is enough; {1} commits it with the next answer that it gets (§5.3)",
-            "aún sin confirmar: está guardada en {0}, que bastan; {1} la confirma con la próxima respuesta que reciba (§5.3)",
-            "ainda não confirmada: está guardada em {0}, o que basta; {1} a confirma com a próxima resposta que receber (§5.3)";
+            "not committed yet: {1} knows that it is stored on {0}, which is enough; {1} commits it with the next answer that it gets (§5.3)",
+            "aún sin confirmar: {1} sabe que está guardada en {0}, que bastan; {1} la confirma con la próxima respuesta que reciba (§5.3)",
+            "ainda não confirmada: {1} sabe que está guardada em {0}, o que basta; {1} a confirma com a próxima resposta que receber (§5.3)";
         unseen:
             "not committed: of term {0}; on how many {1} counts it is not in the trace (§5.3)",
             "sin confirmar: es del mandato {0}; en cuántos la cuenta {1} no está en la traza (§5.3)",
@@ -116,14 +137,10 @@ catalogue! {
             "; no answer from {0} gets through to the leader",
             "; ninguna respuesta de {0} llega al líder",
             "; nenhuma resposta de {0} chega ao líder";
-        has_not_acknowledged:
-            "; {0} has not said yet that it has stored it",
-            "; {0} aún no ha dicho que la ha guardado",
-            "; {0} ainda não disse que a guardou";
-        have_not_acknowledged:
-            "; {0} have not said yet that they have stored it",
-            "; {0} aún no han dicho que la han guardado",
-            "; {0} ainda não disseram que a guardaram";
+        unacknowledged:
+            "; the leader has no acknowledgement from {0} yet",
+            "; el líder aún no tiene el acuse de {0}",
+            "; o líder ainda não tem a confirmação de recebimento de {0}";
         removed:
             "; what was there was removed at {0}",
             "; lo que había ahí se eliminó a los {0}",

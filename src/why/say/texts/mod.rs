@@ -14,7 +14,10 @@ pub(super) use operations::OperationTexts;
 
 catalogue! {
     pub(super) SharedTexts {
-        wrong: "; wrong on purpose: {0}", "; mal a propósito: {0}", "; errado de propósito: {0}";
+        wrong:
+            "; a wrong rule may be the cause: {0}",
+            "; una regla errónea puede ser la causa: {0}",
+            "; uma regra errada pode ser a causa: {0}";
         dissertation: "dissertation {0}", "tesis {0}", "tese {0}";
         /// The errata are at <https://github.com/ongardie/dissertation#updates-and-errata>.
         correction:
@@ -23,16 +26,9 @@ catalogue! {
             "uma correção posterior à tese {0}, indicada na sua errata";
         figure: "Figure {0}, {1}", "Figura {0}, {1}", "Figura {0}, {1}";
         persistent_state: "persistent state", "estado persistente", "estado persistente";
-        joint_count:
-            "{0} of the {1} old and {2} of the {3} new voters",
-            "{0} de los {1} votantes antiguos y {2} de los {3} nuevos",
-            "{0} dos {1} votantes antigos e {2} dos {3} novos";
         count: "{0} of {1}", "{0} de {1}", "{0} de {1}";
-        joint_needs:
-            "{0} of the old and {1} of the new",
-            "{0} de los antiguos y {1} de los nuevos",
-            "{0} dos antigos e {1} dos novos";
-        joint_members: "{0} and {1}", "{0} y {1}", "{0} e {1}";
+        both: "{0} and {1}", "{0} y {1}", "{0} e {1}";
+        joint_members: "{0} (old) and {1} (new)", "{0} (antiguos) y {1} (nuevos)", "{0} (antigos) e {1} (novos)";
         learners: " (learners {0})", " (aprendices {0})", " (aprendizes {0})";
         because: ", as {0} ({1})", ", pues {0} ({1})", ", pois {0} ({1})";
         refuses:

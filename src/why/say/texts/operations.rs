@@ -30,9 +30,9 @@ catalogue! {
             "no hecha: se pidió a {0}, que estaba cediendo el liderazgo a {1} ({2})",
             "não feita: foi pedida a {0}, que estava passando a liderança a {1} ({2})";
         queued:
-            "waits: its client first waits for the answer to operation {0} ({1})",
-            "espera: su cliente espera antes la respuesta a la operación {0} ({1})",
-            "espera: o seu cliente espera antes a resposta à operação {0} ({1})";
+            "waits: its client first waits for the answer to an earlier operation ({0})",
+            "espera: su cliente espera antes la respuesta a una operación anterior ({0})",
+            "espera: o seu cliente espera antes a resposta a uma operação anterior ({0})";
         on_its_way:
             "waits: it is on its way from {0} to {1}, and arrives at {2} (§8)",
             "espera: está en camino de {0} a {1}, y llega a los {2} (§8)",
@@ -42,6 +42,7 @@ catalogue! {
             "espera: la respuesta está en camino de {0} a {1}, y llega a los {2} (§8)",
             "espera: a resposta está a caminho de {0} para {1}, e chega aos {2} (§8)";
         client: "its client", "su cliente", "o seu cliente";
+        the_client: "the client", "el cliente", "o cliente";
         proxy: "the proxy", "el proxy", "o proxy";
         at_paused:
             "waits: it has reached {0}, which is paused (§8)",
@@ -73,8 +74,8 @@ catalogue! {
             "waits: {0} took it as the leader, and gives it up",
             "espera: {0} la aceptó como líder, y desiste de ella",
             "espera: {0} a aceitou como líder, e desiste dela";
-        short_queued: "after operation {0}", "tras la operación {0}", "após a operação {0}";
-        short_to_proxy: "on its way to the proxy", "en camino al proxy", "a caminho do proxy";
+        short_queued: "behind an earlier operation", "tras una operación anterior", "após uma operação anterior";
+        short_sent: "on its way", "en camino", "a caminho";
         short_on_its_way: "on its way to {0}", "en camino a {0}", "a caminho de {0}";
         short_answer:
             "the answer is on its way",
