@@ -179,8 +179,8 @@ walk("an act in the past begins a branch, which is compared with the old future 
   const shows = (side, role) => stages.nth(side).getByRole("img", { name: `${leader}, ${role}` }).waitFor();
   await shows(0, "leader");
   await shows(1, "down");
-  await reads(stages.first(), /^put x=2[^]*Values that differ: x=2$/);
-  await reads(stages.last(), /^original run[^]*Values that differ: x=1$/);
+  await reads(stages.first(), /^put x=2[^]*Values that differ: x=2\b/);
+  await reads(stages.last(), /^original run[^]*Values that differ: x=1\b/);
   await reads(comparison, /The branches part at 2[.0]*\ss/);
   await button(page, words.showOther).click();
   await shows(0, "down");

@@ -75,15 +75,19 @@ fn stage(side: &SideView, is_shown: bool, texts: BranchesTexts) -> Html {
     html! {
         <figure class={classes!(is_shown.then_some("shown"))} aria-label={name.clone()}>
             <figcaption>
-                <b><bdi>{ name }</bdi></b>
-                if is_shown { <span class="sub">{ texts.shown() }</span> } else { { headline(&side.narration, lang) } }
+                <b title={name.clone()}><bdi>{ name }</bdi></b>
+                <p title={values.clone()}>
+                    if !values.is_empty() { <span class="sub">{ texts.values() }</span>{ " " }<bdi class="mono">{ values }</bdi> }
+                </p>
+                if is_shown {
+                    <p class="sub">{ texts.shown() }</p>
+                } else {
+                    <p title={side.narration.line.say(lang)}>{ headline(&side.narration, lang) }</p>
+                }
             </figcaption>
             <div class="small-stage" role="img" aria-label={servers.join("; ")}>
                 <StillPicture of={StillSubject::Fitted(side.scene.clone())} />
             </div>
-            <p title={values.clone()}>
-                if !values.is_empty() { <span class="sub">{ texts.values() }</span>{ " " }<bdi class="mono">{ values }</bdi> }
-            </p>
         </figure>
     }
 }

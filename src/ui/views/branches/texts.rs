@@ -23,7 +23,7 @@ catalogue! {
             "La otra rama está en camino a este momento.",
             "O outro ramo está a caminho deste momento.";
         nothing: "Nothing differs now.", "Nada difiere ahora.", "Nada difere agora.";
-        shown: "the branch that you are on", "la rama en la que estás", "o ramo em que você está";
+        shown: "You are on this branch.", "Estás en esta rama.", "Você está neste ramo.";
         both: "Both branches", "Ambas ramas", "Ambos os ramos";
         values: "Values that differ:", "Valores distintos:", "Valores diferentes:";
         part(at: &str): "The branches part at {0}.", "Las ramas se separan a los {0}.", "Os ramos se separam aos {0}.";
