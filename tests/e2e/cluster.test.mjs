@@ -56,7 +56,7 @@ walk("who waits reads why and whom the proxy asks next, and the next event that 
   // The proxy learns that the leader is down, and then that the others know of no other.
   await eventually(async () => {
     await button(page, words.step).click();
-    assert.match(await waits(), new RegExp(`${leader} is down · the proxy asks S\\d next`));
+    assert.match(await waits(), new RegExp(`${leader} is down · the client asks S\\d next`));
   });
   // The node that crashed is selected, and what comes of it is a new leader.
   await button(page, words.next).click();

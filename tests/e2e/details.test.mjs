@@ -1,10 +1,12 @@
 // Details and the card speak the paper's language, and fit a laptop.
 
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import {
-  button, counts, fromMenu, fromMore, goes, hasFocus, openCard, openTab, pick, reads, region, seek, stand, tab, words,
+  button, counts, dropFiles, fromMenu, fromMore, goes, hasFocus, openCard, openTab, pick, reads, region, seek, stand, tab,
+  words,
 } from "./user.mjs";
 
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
@@ -135,3 +137,21 @@ walk("a broken draft does not hide the text of a lesson", async (page) => {
   await button(page, "Show the draft").click();
   await eventually(async () => assert.equal(await editor.inputValue(), "untl = 7"));
 });
+
+walk("a recorded run has its own names in every view, and no guessed replies", async (page) => {
+  const trace = await readFile(new URL("../traces/etcd.ndjson", import.meta.url), "utf8");
+  await dropFiles(page, ["own.log", trace.replace(/"(nid|from|to|vote)":"([1-9])"/g, '"$1":"db-$2"').replace(/"([1-9])"/g, '"db-$1"')]);
+  await button(region(page, words.logs), /^db-2/).click();
+  await button(await openTab(page, words.inspector), words.allFields).click();
+  const hasNames = async (view) => assert.doesNotMatch(await view.innerText(), /\bS\d/);
+  for (const name of [words.inspector, words.figure2, words.events, words.metrics]) await hasNames(await openTab(page, name));
+  await hasNames(region(page, "Server db-2"));
+
+  const network = await openTab(page, words.networkPanel);
+  const message = button(network, /^(AppendEntries|RequestVote)/).first();
+  while (!(await message.count())) await button(page, words.stepBack).click();
+  await message.click();
+  await reads(page.locator(".caption"), /the trace does not say which messages belong together/);
+  await hasNames(page.locator(".caption"));
+  await hasNames(network);
+}, LAPTOP);

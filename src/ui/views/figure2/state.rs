@@ -36,6 +36,11 @@ pub(crate) fn state(
         Some(values.all(logs.iter().find(|log| Some(log.id) == server)?))
     });
     let [term, vote, log, commit, applied, next, matched] = values.unwrap_or_default();
+    let [about_vote, about_applied] = if session.run().is_trace {
+        [texts.recorded_vote(), texts.recorded_applied()]
+    } else {
+        [texts.voted_for(), texts.last_applied()]
+    };
     let row = |name: &'static str, about: &'static str, value: Html| {
         html! {
             <div class={classes!(name.ends_with("[]").then_some("is-list"))} title={about}>
@@ -50,13 +55,13 @@ pub(crate) fn state(
             <h4>{ texts.persistent() }</h4>
             <dl>
                 { row("currentTerm", texts.current_term(), term) }
-                { row("votedFor", texts.voted_for(), vote) }
+                { row("votedFor", about_vote, vote) }
                 { row("log[]", texts.log(), log) }
             </dl>
             <h4>{ texts.volatile() }</h4>
             <dl>
                 { row("commitIndex", texts.commit_index(), commit) }
-                { row("lastApplied", texts.last_applied(), applied) }
+                { row("lastApplied", about_applied, applied) }
             </dl>
             <h4>{ texts.of_leaders() }</h4>
             <dl>

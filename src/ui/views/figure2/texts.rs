@@ -42,6 +42,9 @@ catalogue! {
         snapshot(last: LogIndex): "snapshot up to {0}", "instantánea hasta {0}", "instantâneo até {0}";
         entry(index: LogIndex, term: Term, command: &str): "entry {0}, term {1}: {2}", "entrada {0}, mandato {1}: {2}",
             "entrada {0}, mandato {1}: {2}";
+        recorded_vote: "its vote, if the trace shows one", "su voto, si la traza lo muestra", "o seu voto, se o rastro o mostra";
+        recorded_applied: "commitIndex, unless the trace shows it", "commitIndex, si la traza no lo muestra",
+            "commitIndex, se o rastro não o mostra";
         unrecorded: "not in the trace", "no está en la traza", "não está no rastro";
     }
 }
