@@ -14,7 +14,7 @@ pub(super) fn use_clock(page: &Page, is_shown: bool, has_micros: bool) -> Html {
     let node = use_node_ref();
     let inputs = (node.clone(), page.session.clone(), has_micros);
     let draw = use_callback(inputs, |_, (node, session, has_micros)| {
-        let now = session.now().max(0.0) as u64;
+        let now = session.clock().max(0.0) as u64;
         let text = match has_micros {
             true => Time(now).to_string(),
             false => format!("{}.{:03} s", now / 1_000_000, now / 1_000 % 1_000),

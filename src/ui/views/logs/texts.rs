@@ -30,7 +30,7 @@ catalogue! {
         not_durable: ", not yet durable", ", aún no duradera", ", ainda não durável";
         committed: ", committed", ", confirmada", ", confirmada";
         applied: ", applied", ", aplicada", ", aplicada";
-        suspect: "part of the violation", "parte de la violación", "parte da violação";
+        suspect: "in question", "en cuestión", "em questão";
         retry: "a retry, which takes effect once", "un reintento, que tiene efecto una vez",
             "uma nova tentativa, que tem efeito uma vez";
         stranded: "leader without a majority", "líder sin mayoría", "líder sem maioria";
