@@ -36,6 +36,7 @@ impl<C: Clone> State<C> {
     /// Leaders: "if there exists an N such that N > commitIndex, a majority of matchIndex\[i\] ≥ N,
     /// and log\[N\].term == currentTerm: set commitIndex = N" (Figure 2). Terms never fall along a
     /// log, so only the largest N that a majority has needs the test of its term.
+    #[inline]
     pub(super) fn commit_rule(&self, match_index: impl Fn(NodeId) -> LogIndex) -> NextCommit {
         let configuration = &self.configuration;
         let Some(index) = configuration.quorum_index_above(self.commit_index, match_index) else {

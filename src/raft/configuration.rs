@@ -133,6 +133,7 @@ impl Configuration {
     }
 
     /// The largest index that a quorum of the voters has, if it is above `floor`.
+    #[inline]
     pub(super) fn quorum_index_above(
         &self,
         floor: LogIndex,

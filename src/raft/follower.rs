@@ -21,6 +21,7 @@ impl<C: Clone> Node<C> {
         clippy::too_many_arguments,
         reason = "they are the fields of the RPC, as in the paper"
     )]
+    #[inline]
     pub(super) fn append_entries(
         &mut self,
         from: NodeId,
@@ -83,6 +84,7 @@ impl<C: Clone> Node<C> {
 impl<C: Clone> State<C> {
     /// Rule 2: "reply false if log doesn't contain an entry at prevLogIndex whose term matches
     /// prevLogTerm" (Figure 2). The reply tells the leader where to continue.
+    #[inline]
     fn log_mismatch(
         &self,
         from: NodeId,
@@ -114,6 +116,7 @@ impl<C: Clone> State<C> {
     /// Rule 3: "if an existing entry conflicts with a new one, delete the existing entry and all that
     /// follow it". Rule 4: "append any new entries not already in the log" (Figure 2). Returns the last
     /// index that is known to equal the leader's.
+    #[inline]
     fn store(
         &mut self,
         prev_log_index: LogIndex,

@@ -17,6 +17,7 @@ use super::wrong;
 impl<C: Clone> State<C> {
     /// Leaders: "if command received from client: append entry to local log, respond after entry
     /// applied to state machine" (Figure 2).
+    #[inline]
     pub(super) fn propose(
         &mut self,
         leader: &mut Leader,
@@ -149,6 +150,7 @@ impl<C: Clone> Node<C> {
     /// Passes a follower's reply to `handle`, unless it is outdated: it is of an earlier term, its
     /// sender has left, or this server no longer leads. Every other reply, even a refusal, shows that
     /// the follower is in reach and in this term.
+    #[inline]
     pub(super) fn follower_reply(
         &mut self,
         from: NodeId,
@@ -176,6 +178,7 @@ impl<C: Clone> Node<C> {
 
 /// The replies to AppendEntries.
 impl<C: Clone> State<C> {
+    #[inline]
     pub(super) fn append_entries_reply(
         &mut self,
         leader: &mut Leader,
@@ -207,6 +210,7 @@ impl<C: Clone> State<C> {
     }
 
     /// "If successful: update nextIndex and matchIndex for follower" (Figure 2).
+    #[inline]
     pub(super) fn follower_matched(
         &mut self,
         leader: &mut Leader,

@@ -157,6 +157,7 @@ impl<C: Clone> State<C> {
 
     /// Emits one disk write for everything that the step changed, then the messages, some of which
     /// wait for that write.
+    #[inline]
     pub(super) fn finish_step(&mut self, out: &mut Output<C>) {
         let hard_state = std::mem::take(&mut self.hard_state_changed).then_some(self.hard_state);
         let log = self.log_write.take().map(|mut log| {
