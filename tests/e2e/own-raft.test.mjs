@@ -2,32 +2,72 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
+import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
-import { button, counts, dropFiles, fromHeader, reads, words } from "./user.mjs";
+import { becomes, button, counts, dropFiles, fromHeader, node, openTab, reads, words } from "./user.mjs";
+
+const LAPTOP = { viewport: { width: 1366, height: 650 } };
 
 const example = await readFile(new URL("../traces/example.log", import.meta.url), "utf8");
 /** The example's lines, with servers that count from 0. Its first 14 lines have no mistake. */
 const lines = example.trimEnd().replace(/"(nid|vote)":(\d)/g, (_, field, id) => `"${field}":${id - 1}`).split("\n");
 const fine = lines.slice(0, 14);
 
+const headline = (page) => page.locator(".narration");
+const findings = (page) => page.locator(".warnings");
+const ownLines = (page) => page.getByRole("region", { name: "Your log" });
+
+/** The line of a server in term 1, which server 0 leads. */
+function state(ts, nid, role, commands = [], commit = 0) {
+  const log = commands.map((command) => [1, command]);
+  return JSON.stringify({ ts, nid, name: "State", role, term: 1, vote: 0, commit, log });
+}
+
+const elected = [
+  ...[0, 1, 2].map((nid) => JSON.stringify({ ts: 0.1, nid, name: "InitState", role: "Follower", term: 0, log: [] })),
+  state(0.2, 0, "Candidate"),
+  state(0.3, 1, "Follower"),
+  state(0.3, 2, "Follower"),
+  state(0.4, 0, "Leader"),
+];
+
+/** Fails if a text or a label of the page has a name such as S3. */
+async function hasOnlyOwnNames(page) {
+  const texts = await page.locator("#app").evaluate((app) => {
+    const labelled = [...app.querySelectorAll("[aria-label], [title]")];
+    return [app.innerText, ...labelled.flatMap((it) => [it.ariaLabel, it.title])];
+  });
+  assert.equal(texts.join("\n").match(/.*\bS\d\b.*/g), null);
+}
+
 walk("a student goes from the function to the line that caused the violation", async (page) => {
-  const findings = page.locator(".warnings");
   await fromHeader(page, words.newRun);
   await page.getByText("The function that prints the log").click();
   await reads(page.locator("pre"), /^\/\/.*\nfunc \(rf \*Raft\) trace/);
   await page.getByRole("link", { name: "Try an example" }).click();
-  await reads(page.locator(".narration"), /^S3, leader of term 2/);
-  await reads(findings, /line 16\s+leader-completeness: Lost write: x=1/);
+  await reads(findings(page), /line 16\s+leader-completeness: Lost write: x=1/);
 
   const log = ["=== RUN   TestAgree", ...fine, "--- PASS: TestAgree", "=== RUN   TestRejoin", ...lines];
   await dropFiles(page, ["run.log", log.join("\n")]);
-  await reads(page.locator(".narration"), /^Server 2, leader of term 2/);
+  await reads(headline(page), /^Server 2, leader of term 2/);
+  await becomes(page, "2", "leader");
   await button(page, "line 32").click();
-  await reads(page.locator(".narration"), /^Server 1 votes for server 2, whose log is less up to date/);
+  await reads(headline(page), /^Server 1 votes for server 2, whose log is less up to date/);
+  await becomes(page, "2", "candidate");
 
   // Nothing offers to change the run.
+  await node(page, "2").click();
+  await reads(page.locator(".caption"), /erver 2/);
+  await becomes(page, "2", "candidate");
   await counts(page.getByRole("button", { name: /^(Write|Crash)/ }), 0);
   await counts(page.getByRole("alert").filter({ hasText: /./ }), 0);
+
+  await hasOnlyOwnNames(page);
+  await openTab(page, "Your log");
+  for (const tab of await page.getByRole("tab").all()) {
+    await tab.click();
+    await hasOnlyOwnNames(page);
+  }
 
   const runs = page.getByRole("combobox", { name: "Run in the log" });
   assert.deepEqual(await runs.locator("option").allTextContents(), ["✕ run 2, TestRejoin: leader-completeness", "✓ run 1, TestAgree"]);
@@ -38,7 +78,48 @@ walk("a student goes from the function to the line that caused the violation", a
 
   // A cluster that saves nothing looks like two good runs. Without times, the lines keep their order.
   await dropFiles(page, ["twice.log", [...fine, ...fine].join("\n").replace(/"ts":\d+,/g, "")]);
-  await reads(findings, /Did they forget their term\?/);
+  await reads(findings(page), /Did they forget their term\?/);
   await button(page, "Check it as a restart").click();
   await page.getByRole("button", { name: /is violated/ }).waitFor();
-});
+}, LAPTOP);
+
+walk("the page shows the entries that differ, and the stall of a failed test", async (page) => {
+  const many = Array.from({ length: 60 }, (_, index) => `c${index + 1}`);
+  const differing = [
+    ...elected,
+    state(0.5, 0, "Leader", many),
+    "\u001b[31mappending <b>again</b>\u001b[0m",
+    state(0.6, 1, "Follower", ["c1", "c1"]),
+    state(9.1, 2, "Follower", ["c1"]),
+  ];
+  await dropFiles(page, ["differs.log", differing.join("\n")]);
+  await reads(findings(page), /log-matching/);
+  const marked = page.locator(".panel-logs td.suspect, .panel-logs td .suspect");
+  await counts(marked, 2);
+  await eventually(async () => assert(await marked.first().evaluate((cell) => {
+    const { x, y, width, height } = cell.getBoundingClientRect();
+    return cell.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+  }), "the marked entry is in view"));
+  await reads(ownLines(page), /9\s+appending <b>again<\/b>\s+10\s+server 1: follower, term 1, vote 0, last index 2/);
+  // The ribbon has the run after the violation, too.
+  assert.match(await page.getByRole("slider").getAttribute("aria-valuetext"), /\b9(\.0+)? s/);
+  await button(ownLines(page), "4").click();
+  await becomes(page, "0", "candidate");
+
+  const stalled = [
+    "=== RUN   TestAgree",
+    ...elected,
+    state(0.5, 0, "Leader", ["x"]),
+    state(0.6, 1, "Follower", ["x"]),
+    state(0.7, 0, "Leader", ["x"], 1),
+    state(10.7, 1, "Follower", ["x"], 1),
+    "    config.go:605: one(101) failed to reach agreement",
+    "--- FAIL: TestAgree (10.70s)",
+  ];
+  // Old programs end their lines with CR, and Windows begins a file with a byte order mark.
+  await dropFiles(page, ["stalls.log", `\ufeff${stalled.join("\r")}`]);
+  await button(page, /^✕ no violation, but the test failed/).waitFor();
+  await reads(headline(page), /^Server 2 has/);
+  await button(page, "line 13").click();
+  await reads(ownLines(page).locator("[aria-current]"), /^13\s+config.go:605: one\(101\) failed/);
+}, LAPTOP);

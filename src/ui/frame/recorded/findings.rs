@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use super::VerdictView;
+use crate::trace::Clue;
 use crate::ui::frame::lessons::to_lesson;
 use crate::ui::session::act::Act;
 use crate::ui::session::recorded::{Finding, FindingKind, RecordedRun};
@@ -13,32 +14,62 @@ struct FindingWords {
     label: &'static str,
     /// One sentence, for the headline.
     fact: String,
-    /// The lost writes, or the advice.
-    more: Option<String>,
+    /// Further sentences, such as the lost writes or the advice.
+    more: Vec<String>,
+}
+
+impl FindingWords {
+    /// The fact ends at the first of the `stops` that is followed by a space and is not part of a command.
+    fn split(label: &'static str, text: &str, stops: &[char]) -> Self {
+        let is_end = |&end: &usize| {
+            text[end + 1..].starts_with(' ') && text[..end].matches('`').count().is_multiple_of(2)
+        };
+        let end = text.match_indices(stops).map(|(end, _)| end).find(is_end);
+        Self {
+            label,
+            fact: text[..end.unwrap_or(text.len())].to_owned(),
+            more: Vec::from_iter(end.map(|end| text[end + 2..].to_owned())),
+        }
+    }
 }
 
 impl VerdictView {
     fn words(&self, finding: &Finding) -> FindingWords {
-        let (texts, lang) = (self.texts, self.lang);
-        let with_advice = |label, said: String| {
-            let (fact, advice) = said.split_once(". ").unzip();
-            FindingWords {
-                label,
-                fact: fact.unwrap_or(&said).to_owned(),
-                more: advice.map(str::to_owned),
-            }
-        };
+        let (trace, texts, lang) = (self.run.trace(), self.texts, self.lang);
+        let of_clue =
+            |label, clue: &Clue| FindingWords::split(label, &clue.say(trace, lang), &['.']);
         match &finding.kind {
-            FindingKind::Violation(breach) => FindingWords {
-                label: breach.violation.property.title(lang),
-                fact: breach.violation.detail.say(lang),
-                more: breach.say_writes(lang),
-            },
-            FindingKind::Cause(clue) if clue.text.is_mistake() => {
-                with_advice(texts.cause(), clue.text.say(lang))
+            FindingKind::Violation(breach) => {
+                // A difference names both servers and both entries, so it says more than the violation's words.
+                let difference = breach.difference.as_ref().map(|it| it.say(trace, lang));
+                let said = difference.unwrap_or_else(|| breach.say(trace, lang));
+                let label = breach.violation.property.title(lang);
+                let mut words = FindingWords::split(label, &said, &['.']);
+                words.more.extend(breach.say_writes(lang));
+                words
             }
-            FindingKind::Cause(clue) => with_advice(texts.earlier(), clue.text.say(lang)),
-            FindingKind::Warning(clue) => with_advice(texts.warning(), clue.text.say(lang)),
+            FindingKind::Cause(clue) if clue.text.is_mistake() => of_clue(texts.cause(), clue),
+            FindingKind::Cause(clue) => of_clue(texts.earlier(), clue),
+            FindingKind::Warning(clue) => of_clue(texts.warning(), clue),
+            FindingKind::Failure(failure) => FindingWords {
+                label: texts.tester(),
+                fact: texts.test_failed().to_owned(),
+                more: vec![format!("`{}`", failure.text.replace('`', "'"))],
+            },
+            FindingKind::Stall(stall) => {
+                let label = if stall.is_stall() {
+                    texts.stall()
+                } else {
+                    texts.at_the_end()
+                };
+                let mut words = FindingWords::split(label, &stall.say(trace, lang), &[':', ';']);
+                // Several stalls often have the same suspects.
+                if self.is_shown(finding) {
+                    words.more.push(texts.suspects(stall.causes.get(lang)));
+                }
+                words
+            }
+            FindingKind::Lost(lost) => FindingWords::split(texts.note(), &lost.say(lang), &['.']),
         }
     }
 
@@ -46,7 +77,10 @@ impl VerdictView {
     pub(in crate::ui::frame) fn headline(&self) -> Option<Html> {
         let finding = self.run.finding_at(self.event)?;
         let fact = self.words(finding).fact;
-        let is_bad = matches!(finding.kind, FindingKind::Violation(_));
+        let is_bad = matches!(
+            finding.kind,
+            FindingKind::Violation(_) | FindingKind::Failure(_)
+        );
         Some(html! {
             <p class={classes!("narration", "finding", is_bad.then_some("bad"))} role="status"
                 style={format!("--letters: {}", self.renamed(&fact).chars().count())}>
@@ -75,11 +109,11 @@ impl VerdictView {
         }
     }
 
-    /// The row leaves out the sentence that the headline has.
+    /// The row leaves out the sentence that the headline or the label has.
     fn finding(&self, place: usize, finding: &Finding) -> Html {
         let FindingWords { label, fact, more } = self.words(finding);
-        let is_shown = self.is_shown(finding);
-        let fact = (!is_shown || more.is_none()).then_some(fact);
+        let is_told = self.is_shown(finding) || matches!(finding.kind, FindingKind::Failure(_));
+        let fact = (!is_told || more.is_empty()).then_some(fact);
         let said = fact.iter().chain(&more);
         let lesson = match &finding.kind {
             FindingKind::Violation(breach) => {

@@ -73,6 +73,7 @@ pub(super) fn RecordedBar(RecordedBarProps { run }: &RecordedBarProps) -> Html {
         name.extend(run.trace.test().map(|test| format!(", {test}")));
         match run.outcome() {
             Outcome::Violation(property) => format!("✕ {name}: {}", property.title(texts.lang())),
+            Outcome::FailedTest => format!("✕ {name}: {}", texts.test_failed()),
             Outcome::Warning => format!("⚠ {name}"),
             Outcome::Ok => format!("✓ {name}"),
         }
@@ -94,6 +95,7 @@ pub(super) fn RecordedBar(RecordedBarProps { run }: &RecordedBarProps) -> Html {
             } else if let Some(test) = run.trace().test() {
                 <span>{ test }</span>
             }
+            if run.trace().counts_from_zero() { <span>{ texts.counts_from_zero() }</span> }
             { button("", texts.open_another(), Callback::from(|_| choose_files())) }
         </div>
     }
@@ -107,6 +109,7 @@ impl VerdictView {
             Outcome::Violation(property) => {
                 ("bad", format!("✕ {}", texts.violated(property.title(lang))))
             }
+            Outcome::FailedTest => ("bad", format!("✕ {}", texts.failed_without_violation())),
             Outcome::Warning => ("warned", format!("⚠ {}", texts.only_warnings())),
             Outcome::Ok => ("good", format!("✓ {}", texts.no_violation())),
         };
@@ -130,7 +133,6 @@ impl VerdictView {
         }
     }
 
-    /// Gives the servers their own names, but leaves the commands between backticks as they are.
     fn renamed(&self, text: &str) -> String {
         ServerNames(Some(self.run.clone())).in_sentence(text, self.lang)
     }

@@ -19,9 +19,21 @@ catalogue! {
         remark_count(count: usize): "notes: {0}", "notas: {0}", "notas: {0}";
         line(line: u32): "line {0}", "línea {0}", "linha {0}";
         go_to: "Go to this moment", "Ir a este momento", "Ir a este momento";
-        cause: "First cause", "Primera causa", "Primeira causa";
+        cause: "Cause", "Causa", "Causa";
         earlier: "Earlier", "Antes", "Antes";
         warning: "Warning", "Aviso", "Aviso";
+        note: "Note", "Nota", "Nota";
+        tester: "Failed test", "Prueba fallida", "Teste que falhou";
+        test_failed: "the test failed", "la prueba falló", "o teste falhou";
+        failed_without_violation:
+            "no violation, but the test failed", "ninguna violación, pero la prueba falló",
+            "nenhuma violação, mas o teste falhou";
+        stall: "Stall", "Atasco", "Bloqueio";
+        at_the_end: "At the end", "Al final", "No fim";
+        suspects(causes: &str): "suspects: {0}", "sospechas: {0}", "suspeitas: {0}";
+        counts_from_zero:
+            "Your entry 0 is entry 1 in the picture.", "Tu entrada 0 es la entrada 1 en la imagen.",
+            "A sua entrada 0 é a entrada 1 na imagem.";
         question:
             "All servers start anew in term 0, so a new run begins there. Did they forget their term?",
             "Todos los servidores empiezan de nuevo en el mandato 0, así que ahí empieza otra ejecución. ¿Olvidaron su mandato?",
@@ -36,16 +48,16 @@ catalogue! {
         later_lines: "Later lines", "Líneas siguientes", "Linhas seguintes";
         verbatim: "As printed", "Tal cual", "Como impresso";
         verbatim_hint:
-            "Show the JSON of every line, not its state in words",
-            "Mostrar el JSON de cada línea, no su estado en palabras",
-            "Mostrar o JSON de cada linha, não o seu estado em palavras";
+            "Show the JSON of every line, not the state that Flotilla reads from it",
+            "Mostrar el JSON de cada línea, no el estado que Flotilla lee en ella",
+            "Mostrar o JSON de cada linha, não o estado que o Flotilla lê nela";
         more_bytes(count: usize): "({0} more bytes)", "({0} bytes más)", "(mais {0} bytes)";
         follower: "follower", "seguidor", "seguidor";
         pre_candidate: "pre-candidate", "precandidato", "pré-candidato";
         candidate: "candidate", "candidato", "candidato";
         leader: "leader", "líder", "líder";
         restarts: "restarts", "se reinicia", "reinicia";
-        state(term: u64, vote: &str, last: u64, commit: u64):
+        state(term: u64, vote: &str, last: i64, commit: i64):
             "term {0}, vote {1}, last index {2}, commit {3}",
             "mandato {0}, voto {1}, último índice {2}, confirmado {3}",
             "mandato {0}, voto {1}, último índice {2}, confirmado {3}";

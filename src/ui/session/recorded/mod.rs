@@ -1,92 +1,59 @@
 //! The log of a real cluster, with the verdict on each of its runs.
 
+mod findings;
+
 use std::fmt;
+use std::ops::Range;
 use std::rc::Rc;
 
 use yew::Callback;
 
-use crate::check::{Property, Suspects};
+use crate::check::Property;
 use crate::joined::joined;
 use crate::sorted::sort_by_key;
-use crate::trace::{Breach, Clue, SourceLine, Trace, TraceRemark, Verdict};
+use crate::trace::{self, MAX_TRACE_LINES, Trace, TraceRemark, Verdict};
+pub use findings::{Finding, FindingKind};
 
 /// A file of a log. The page shows its lines, also those that are no events.
 pub struct LogFile {
     pub name: String,
     pub text: String,
-    /// The offset of each line in `text`.
-    starts: Vec<u32>,
+    /// The bytes of each line in `text`.
+    lines: Vec<Range<u32>>,
 }
 
 impl LogFile {
     pub fn new(name: String, text: String) -> Self {
-        let offset = |line: &str| (line.as_ptr().addr() - text.as_ptr().addr()) as u32;
-        let starts = text.lines().map(offset).collect();
-        Self { name, text, starts }
+        let bytes = |line: &str| {
+            let start = line.as_ptr().addr() - text.as_ptr().addr();
+            start as u32..(start + line.len()) as u32
+        };
+        // The reader refuses a longer file.
+        let lines = trace::lines(&text).take(MAX_TRACE_LINES);
+        let lines = lines.map(bytes).collect();
+        Self { name, text, lines }
     }
 
     pub fn line_count(&self) -> u32 {
-        self.starts.len() as u32
+        self.lines.len() as u32
     }
 
     /// The first line is 1.
     pub fn line(&self, number: u32) -> Option<&str> {
-        let start = self.starts.get(number.checked_sub(1)? as usize)?;
-        self.text[*start as usize..].lines().next()
-    }
-}
-
-pub enum FindingKind {
-    Violation(Breach),
-    Cause(Clue),
-    Warning(Clue),
-}
-
-/// A part of a verdict, with the place at which the page shows it.
-pub struct Finding {
-    pub kind: FindingKind,
-    pub event: u64,
-    pub line: SourceLine,
-    pub suspects: Suspects,
-}
-
-impl Finding {
-    fn of_breach(breach: &Breach) -> Self {
-        Self {
-            kind: FindingKind::Violation(breach.clone()),
-            event: breach.violation.event,
-            line: breach.line,
-            suspects: breach.violation.detail.suspects(),
-        }
-    }
-
-    fn of_clue(clue: &Clue, kind: fn(Clue) -> FindingKind) -> Self {
-        Self {
-            kind: kind(clue.clone()),
-            event: clue.event,
-            line: clue.line,
-            suspects: Suspects {
-                servers: [clue.node].into_iter().collect(),
-                index: None,
-            },
-        }
+        let bytes = self.lines.get(number.checked_sub(1)? as usize)?;
+        self.text.get(bytes.start as usize..bytes.end as usize)
     }
 }
 
 pub struct CheckedRun {
     pub trace: Trace,
     pub verdict: Verdict,
-    /// The most important one comes first.
     pub findings: Vec<Finding>,
 }
 
 impl CheckedRun {
     pub fn new(trace: Trace, verdict: Verdict) -> Self {
-        let mut findings = Vec::from_iter(verdict.breaches.first().map(Finding::of_breach));
-        findings.extend((verdict.cause.iter()).map(|it| Finding::of_clue(it, FindingKind::Cause)));
-        findings.extend(verdict.breaches.iter().skip(1).map(Finding::of_breach));
-        findings
-            .extend((verdict.warnings.iter()).map(|it| Finding::of_clue(it, FindingKind::Warning)));
+        let findings = findings::of(&trace, &verdict);
         Self {
             trace,
             verdict,
@@ -97,6 +64,8 @@ impl CheckedRun {
     pub fn outcome(&self) -> Outcome {
         if let Some(first) = self.verdict.breaches.first() {
             Outcome::Violation(first.violation.property)
+        } else if self.verdict.failure.is_some() {
+            Outcome::FailedTest
         } else if !self.findings.is_empty() {
             Outcome::Warning
         } else {
@@ -109,21 +78,23 @@ impl CheckedRun {
 pub enum Outcome {
     /// The first property that is violated.
     Violation(Property),
+    FailedTest,
     Warning,
     Ok,
 }
 
 impl Outcome {
     pub const fn is_failure(self) -> bool {
-        matches!(self, Self::Violation(_))
+        matches!(self, Self::Violation(_) | Self::FailedTest)
     }
 
     /// The worst outcome has the lowest rank.
     const fn rank(self) -> u8 {
         match self {
             Self::Violation(_) => 0,
-            Self::Warning => 1,
-            Self::Ok => 2,
+            Self::FailedTest => 1,
+            Self::Warning => 2,
+            Self::Ok => 3,
         }
     }
 }
@@ -163,8 +134,12 @@ pub struct RecordedRun {
 }
 
 impl RecordedRun {
+    /// Chooses the most important finding.
     pub fn new(log: Rc<CheckedLog>, place: usize) -> Self {
-        let chosen = 0;
+        // The tester's line says that the test failed, but the finding after it says why.
+        let mut findings = log.runs[place].findings.iter();
+        let tells_why = |finding: &Finding| !matches!(finding.kind, FindingKind::Failure(_));
+        let chosen = findings.position(tells_why).unwrap_or(0);
         Self { log, place, chosen }
     }
 
