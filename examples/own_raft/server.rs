@@ -30,13 +30,15 @@ pub struct Server {
 #[rustfmt::skip]
 impl Server {
     pub fn trace(&self, name: &str, now: SystemTime, out: &mut impl Write) {
-        let terms: Vec<_> = self.log.iter().map(|entry| entry.term).collect();
-        let commands: Vec<_> = self.log.iter().map(|entry| entry.command.to_string()).collect();
+        let spans = self.log.chunk_by(|a, b| a.term == b.term);
+        let spans: Vec<_> = spans.map(|span| (span[0].term, span.len())).collect();
+        let last = &self.log[self.log.len().saturating_sub(20)..];
+        let commands: Vec<_> = last.iter().map(|entry| format!("{:.40}", entry.command.to_string())).collect();
         let line = serde_json::json!({
             "ts": now.duration_since(UNIX_EPOCH).unwrap().as_micros(), "name": name, "nid": self.id,
             "role": format!("{:?}", self.role), "term": self.current_term, "vote": self.voted_for,
-            "commit": self.commit_index, "log": {"from": 1, "terms": terms, "commands": commands},
+            "commit": self.commit_index, "log": {"from": 1, "spans": spans, "commands": commands},
         });
-        writeln!(out, "{line}").unwrap();
+        out.write_all(format!("{line}\n").as_bytes()).unwrap();
     }
 }

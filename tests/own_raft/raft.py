@@ -1,5 +1,6 @@
 """Server 2 is elected without the entry that servers 0 and 1 have committed."""
 
+import itertools
 import json
 import time
 from collections import namedtuple
@@ -11,15 +12,18 @@ Raft = namedtuple("Raft", "id current_term voted_for commit_index role log")
 
 # TRACE
 
-full = [Entry(1, 'x="3"')]
+old = [Entry(1, "long" * 100)] * 500
+full = old + [Entry(2, 'x="3"')]
 for number in range(3):
-    trace(Raft(number, 0, None, 0, Role.FOLLOWER, []), "InitState")
+    trace(Raft(number, 1, None, 0, Role.FOLLOWER, old), "InitState")
 for server in [
-    Raft(0, 1, 0, 0, Role.LEADER, full),
-    Raft(1, 1, 0, 0, Role.FOLLOWER, full),
-    Raft(0, 1, 0, 1, Role.LEADER, full),
-    Raft(2, 2, 2, 0, Role.CANDIDATE, []),
-    Raft(1, 2, 2, 0, Role.FOLLOWER, full),
-    Raft(2, 2, 2, 0, Role.LEADER, []),
+    Raft(0, 2, 0, 0, Role.CANDIDATE, old),
+    Raft(1, 2, 0, 0, Role.FOLLOWER, old),
+    Raft(0, 2, 0, 0, Role.LEADER, full),
+    Raft(1, 2, 0, 0, Role.FOLLOWER, full),
+    Raft(0, 2, 0, 501, Role.LEADER, full),
+    Raft(2, 3, 2, 0, Role.CANDIDATE, old),
+    Raft(1, 3, 2, 0, Role.FOLLOWER, full),
+    Raft(2, 3, 2, 0, Role.LEADER, old),
 ]:
     trace(server, "State")

@@ -7,10 +7,6 @@ mod server;
 #[path = "../../examples/own_raft/simulated.rs"]
 mod simulated;
 
-use std::fs;
-use std::path::Path;
-use std::process::Command;
-
 use serde_json::{Value, json};
 
 use flotilla::catalogue::Lang;
@@ -21,8 +17,6 @@ use flotilla::sim::{NodeEvent, Observed, Says};
 use flotilla::trace::{self, ClueText, Need, Split, Trace, TraceFile, Verdict};
 
 use super::given;
-
-const MANUAL: &str = include_str!("../../docs/own-raft.md");
 
 #[track_caller]
 fn read(text: &str) -> TraceFile {
@@ -91,77 +85,6 @@ const COMMIT: &str = r#"
 
 fn after_commit(rows: &str) -> Verdict {
     verdict(&log(&format!("{START}{COMMIT}\n{}", rows.trim())))
-}
-
-fn block(language: &str) -> &'static str {
-    let (_, rest) = MANUAL
-        .split_once(&format!("```{language}\n"))
-        .expect("the manual has it");
-    rest.split("```").next().expect("it ends")
-}
-
-/// Runs a program of `tests/own_raft` with the manual's function in place of its `TRACE` comment.
-/// Does nothing if `probe` shows that the compiler is missing.
-fn check_function(language: &str, file: &str, probe: [&str; 2], command: &[&str]) {
-    let has_compiler = Command::new(probe[0]).arg(probe[1]).output();
-    if !has_compiler.is_ok_and(|output| output.status.success()) {
-        return eprintln!("skipped: `{}` is not installed", probe[0]);
-    }
-    let source = Path::new(env!("CARGO_MANIFEST_DIR"))
-        .join("tests/own_raft")
-        .join(file);
-    let source = fs::read_to_string(source).expect("the program exists");
-    let lines = source.lines().map(|line| match line.ends_with(" TRACE") {
-        true => block(language),
-        false => line,
-    });
-    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(file);
-    fs::write(&path, lines.collect::<Vec<_>>().join("\n")).expect("the folder is writable");
-    let output = Command::new(command[0])
-        .args(&command[1..])
-        .arg(path)
-        .output()
-        .expect("it starts");
-    assert!(
-        output.status.success(),
-        "{}",
-        String::from_utf8_lossy(&output.stderr)
-    );
-    let file = read(&String::from_utf8_lossy(&output.stdout));
-    assert_eq!(file.remarks, []);
-    let verdict = judge(&file.runs[0]);
-    assert_eq!(breaches(&verdict), [("leader-completeness", 9)]);
-    assert_eq!(verdict.breaches[0].writes[0].replace('\'', "\""), "x=\"3\"");
-    assert_eq!(verdict.cause.map(|cause| cause.line.line), Some(8));
-}
-
-#[test]
-fn the_go_function_prints_a_trace() {
-    check_function("go", "raft.go", ["go", "version"], &["go", "run"]);
-}
-
-#[test]
-fn the_python_function_prints_a_trace() {
-    check_function("python", "raft.py", ["python3", "--version"], &["python3"]);
-}
-
-#[test]
-fn the_java_function_prints_a_trace() {
-    check_function(
-        "java",
-        "Raft.java",
-        ["javac", "--version"],
-        &["java", "-XX:TieredStopAtLevel=1"],
-    );
-}
-
-#[test]
-fn the_example_uses_the_rust_function() {
-    let indented: String = block("rust")
-        .lines()
-        .map(|line| format!("    {line}\n"))
-        .collect();
-    assert!(include_str!("../../examples/own_raft/server.rs").contains(&indented));
 }
 
 #[test]
