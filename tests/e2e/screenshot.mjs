@@ -6,7 +6,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import gifenc from "gifenc";
 import { PNG } from "pngjs";
 import { ROOT, start } from "./site.mjs";
-import { button, node, seek, state, words, write } from "./user.mjs";
+import { button, loaded, node, seek, state, words, write } from "./user.mjs";
 
 /** The longest motion on the stage takes 1.5 s. */
 const SETTLED_MS = 1_700;
@@ -14,6 +14,7 @@ const FRAME_MS = 150;
 /** The film's last picture stays this long. */
 const END_MS = 2_000;
 const COLOURS = 47;
+const LAPTOP = { viewport: { width: 1366, height: 650 }, colorScheme: "light" };
 
 const { open, close } = await start();
 const file = (name) => path.join(ROOT, "docs", name);
@@ -38,7 +39,7 @@ function gif(frames) {
 }
 
 async function film() {
-  const { page } = await open({ viewport: { width: 1200, height: 750 }, colorScheme: "light" });
+  const { page } = await open(LAPTOP);
   await node(page, "S1").waitFor();
   // The page's clock advances only between frames, so a slow machine makes the same film.
   await page.evaluate(() => window.flotilla.pause());
@@ -58,7 +59,6 @@ async function film() {
   await shoot(({ ops }) => ops.ok > 0, 16);
   const { leader: first } = await state(page);
   await node(page, first).dispatchEvent("click");
-  await page.keyboard.press("Escape");
   await shoot(({ leader }) => leader !== null && leader !== first, 12);
   await writeFile(file("flotilla.gif"), gif(frames));
   await page.close();
@@ -73,10 +73,11 @@ async function photograph(page, name) {
 
 /** From the empty page to a write that survives its leader. */
 async function walk() {
-  const { page } = await open({ viewport: { width: 1200, height: 750 }, colorScheme: "light", isFirstVisit: true });
-  await button(page, words.notSure).waitFor();
-  await photograph(page, "walk-1-open");
+  const { page } = await open({ ...LAPTOP, isFirstVisit: true });
+  await loaded(page);
   await page.evaluate(() => window.flotilla.pause());
+  await seek(page, 100_000);
+  await photograph(page, "walk-1-open");
   await seek(page, 165_000);
   await photograph(page, "walk-2-votes");
   await seek(page, 400_000);
