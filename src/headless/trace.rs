@@ -194,6 +194,7 @@ impl TraceInput {
         if trace.starts_anew() {
             add("question", Some(trace.first_line()), QUESTION.to_owned());
         }
+        let mut causes = Vec::new();
         for breach in &verdict.breaches {
             let message = match (breach.violation.property, breach.say_writes(English)) {
                 (property, Some(writes)) => format!("{property}; {writes}"),
@@ -206,7 +207,13 @@ impl TraceInput {
                 } else {
                     "earlier"
                 };
-                add(kind, Some(clue.line), named(clue.say(trace, English)));
+                let mut message = named(clue.say(trace, English));
+                // The advice is given once.
+                if let Some(end) = message.find(". ").filter(|_| causes.contains(&clue)) {
+                    message.truncate(end);
+                }
+                causes.push(clue);
+                add(kind, Some(clue.line), message);
             }
             if let Some(difference) = &breach.difference {
                 add(

@@ -1,5 +1,7 @@
 //! The steps of a run that may explain a violation, and their sentences.
 
+use std::mem::discriminant;
+
 use crate::catalogue::{Lang, catalogue, say};
 use crate::check::Suspects;
 use crate::raft::{LogIndex, NodeId, NodeSet, Term};
@@ -191,6 +193,11 @@ impl Clue {
             suspects,
             count: 1,
         }
+    }
+
+    /// `true` if both are of one kind.
+    pub(super) fn is_like(&self, other: &Self) -> bool {
+        discriminant(&self.text) == discriminant(&other.text)
     }
 
     /// Uses the program's own indices, and adds the count.

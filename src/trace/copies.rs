@@ -60,7 +60,12 @@ impl Difference {
             "en el índice {index}, {one}, y {other}",
             "no índice {index}, {one}, e {other}"
         );
-        if self.copies[0].term != self.copies[1].term {
+        // Texts that differ only in their numbers are two commands.
+        let [form, others] = self.copies.each_ref().map(|copy| {
+            let command = copy.command.as_ref();
+            command.map(|text| text.replace(|c: char| c.is_ascii_digit(), ""))
+        });
+        if self.copies[0].term != self.copies[1].term || form == others {
             return sentence;
         }
         say!(
@@ -168,7 +173,8 @@ impl<'t> CopyFinder<'t> {
             copy: copy.clone(),
             previous: previous.cloned(),
         });
-        if leader == Some(node) || copy.event == 0 {
+        // A new leader may print its first entry before its role.
+        if leader.is_none_or(|leader| leader == node) {
             self.originals.entry(entry).or_insert_with(|| copy.clone());
             return None;
         }
@@ -218,6 +224,14 @@ impl<'t> CopyFinder<'t> {
             }
         }
         let other = other.filter(|other| other.term != own.term || other.has_other_command(own))?;
+        // The server may have committed the other entry itself. Another server's copy says more.
+        let elsewhere = self
+            .logs
+            .iter()
+            .filter_map(|(_, log)| log.get(index.0 as usize - 1));
+        let mut alike =
+            elsewhere.filter(|copy| copy.term == other.term && copy.command == other.command);
+        let other = alike.find(|_| other.node == node).unwrap_or(other);
         let mut copies = [other.clone(), own.clone()];
         if copies[0].event > copies[1].event {
             copies.reverse();

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
 use crate::raft::{LogIndex, NodeId, NodeSet, ObservedRole, Term};
-use crate::sim::{NodeEvent, NodeState, Observation, Observed, Recording};
+use crate::sim::{Coverage, NodeEvent, NodeState, Observation, Observed, Recording};
 use crate::sorted::SortedMap;
 
 use super::clues::ClueText;
@@ -26,6 +26,8 @@ pub(super) struct MistakeFinder<'r> {
     pub(super) leaders: BTreeMap<Term, NodeSet>,
     /// The servers that have voted in each term for each other server.
     voters: BTreeMap<(Term, NodeId), NodeSet>,
+    /// `true` if any server of the run votes for another. Otherwise the trace lacks the votes.
+    has_votes: bool,
     /// The clues in the last event.
     found: Vec<(ClueText, Affected)>,
 }
@@ -35,6 +37,13 @@ struct NodeStep<'r> {
     node: NodeId,
     old: &'r NodeState,
     new: &'r NodeState,
+}
+
+fn votes_for_other(event: &Observation) -> bool {
+    let Observed::Node { node, state, .. } = &event.what else {
+        return false;
+    };
+    state.hard_state.voted_for.is_some_and(|vote| vote != *node)
 }
 
 fn term_at(log: &[Term], index: LogIndex) -> Option<Term> {
@@ -49,6 +58,7 @@ impl<'r> MistakeFinder<'r> {
             committed: Vec::new(),
             leaders: BTreeMap::new(),
             voters: BTreeMap::new(),
+            has_votes: recording.events.iter().any(votes_for_other),
             found: Vec::new(),
         };
         for (id, state) in &recording.start {
@@ -79,7 +89,7 @@ impl<'r> MistakeFinder<'r> {
                 self.set(*node, state);
             }
             _ => {
-                self.look_at_election(&step, event.certain.logs);
+                self.look_at_election(&step, event.certain);
                 if event.certain.logs {
                     self.look_at_removal(&step);
                 }
@@ -157,7 +167,7 @@ impl<'r> MistakeFinder<'r> {
         }
     }
 
-    fn look_at_election(&mut self, step: &NodeStep<'_>, knows_logs: bool) {
+    fn look_at_election(&mut self, step: &NodeStep<'_>, certain: Coverage) {
         let (node, old, new) = (step.node, step.old.hard_state, step.new.hard_state);
         let term = new.current_term;
         let mut add = |text| self.found.push((text, Affected::Terms(term..=term)));
@@ -166,11 +176,10 @@ impl<'r> MistakeFinder<'r> {
             add(ClueText::Led(node, term));
             let mut voters = self.voters.get(&(term, node)).copied().unwrap_or_default();
             voters.insert(node);
-            // A trace without any vote for another server does not print votes.
-            let has_won = step.new.configuration.is_quorum(voters) || self.voters.is_empty();
+            let has_won = step.new.configuration.is_quorum(voters) || !self.has_votes;
             if !has_won && leads(step.old) {
                 add(ClueText::KeptLeading(node, term));
-            } else if !has_won {
+            } else if !has_won && certain.quorums {
                 add(ClueText::LedWithoutMajority(node, term, voters.len()));
             }
         }
@@ -189,7 +198,7 @@ impl<'r> MistakeFinder<'r> {
                 let asks =
                     state.role == ObservedRole::Candidate && state.hard_state.current_term == term;
                 let own = &self.nodes[&node].1;
-                if knows_logs && asks && (log.last(), log.len()) < (own.last(), own.len()) {
+                if certain.logs && asks && (log.last(), log.len()) < (own.last(), own.len()) {
                     add(ClueText::VotedForOlderLog(node, candidate));
                 }
             }

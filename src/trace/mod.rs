@@ -7,6 +7,7 @@
 //! [`Verdict`] traces violations back to their causes (`mistakes`), and explains a failed test
 //! (`stalls`). [`Recorder`] goes the other way: it writes the trace of a simulated run.
 
+mod causes;
 mod clues;
 mod commands;
 mod copies;
@@ -114,6 +115,8 @@ pub struct Trace {
     printing: NodeSet,
     /// The line of each event of the recording.
     lines: Arc<[SourceLine]>,
+    /// The first line of each node that prints.
+    first_lines: Arc<[(NodeId, SourceLine)]>,
     gaps: Vec<Gap>,
     origin: split::Origin,
     /// The lines that are no violation by themselves, and may still show a mistake.

@@ -35,6 +35,8 @@ impl NodeNames {
         let is_none = |none: &&str| text.eq_ignore_ascii_case(none);
         match text {
             "0" => Some(VOTE_FOR_ZERO),
+            // -1 without a sign.
+            "4294967295" | "18446744073709551615" => Some(0),
             _ if ["", "-1", "none", "null", "nil", "<nil>"]
                 .iter()
                 .any(is_none) =>
@@ -67,8 +69,8 @@ impl NodeNames {
         if name.is_empty() || name.contains(char::REPLACEMENT_CHARACTER) {
             return None;
         }
-        let number = *self.numbers.entry(name).or_insert_with_key(|name| {
-            self.names.push(name.clone());
+        let number = *self.numbers.entry(name).or_insert_with(|| {
+            self.names.push(text.trim().to_owned());
             self.names.len() as u64
         });
         self.numbers.insert(text.to_owned(), number);

@@ -1,4 +1,4 @@
-//! Finds the lines of tests that ran at the same time. Their servers have the same names, so the
+//! Finds the lines of clusters that ran at the same time. Their servers have the same names, so the
 //! lines look like those of one broken cluster.
 
 use std::collections::{HashMap, HashSet};
@@ -8,7 +8,7 @@ use super::problems::{Problems, RemarkText};
 use super::tester::Section;
 use super::{FileError, error};
 
-/// Removes the events of each batch of tests whose clusters are mixed.
+/// Removes the events of each section, and of each batch of tests, whose clusters are mixed.
 ///
 /// # Errors
 /// If no event is left.
@@ -18,43 +18,59 @@ pub(super) fn remove_mixed(
     problems: &mut Problems,
 ) -> Result<(), FileError> {
     let batch = |event: &TraceEvent| sections[event.section as usize].batch;
+    let are_together = |one: &TraceEvent, next: &TraceEvent| {
+        one.section == next.section || batch(one).is_some() && batch(one) == batch(next)
+    };
     let (mut first, mut mixed) = (None, HashSet::new());
-    for together in events.chunk_by(|one, next| batch(one) == batch(next)) {
-        if let Some(batch) = batch(&together[0]).filter(|_| are_mixed(together)) {
-            let text = RemarkText::Parallel(batch.option);
-            first.get_or_insert_with(|| error(batch.line, text.to_string()));
-            problems.remark(batch.line, text);
-            mixed.insert(batch.line);
-        }
+    for together in events.chunk_by(are_together) {
+        let Signs { twins, jumps } = Signs::of(together);
+        let (line, text) = match batch(&together[0]) {
+            Some(batch) if twins > 0 || jumps > 0 => {
+                (batch.line, RemarkText::Parallel(batch.option))
+            }
+            // Without the runner's word, one sign may be the program's own mistake.
+            None if twins > 1 && jumps > 1 => (together[0].line, RemarkText::Mixed),
+            _ => continue,
+        };
+        first.get_or_insert_with(|| error(line, text.to_string()));
+        problems.remark(line, text);
+        mixed.extend(together.iter().map(|event| event.section));
     }
-    events.retain(|event| batch(event).is_none_or(|batch| !mixed.contains(&batch.line)));
+    events.retain(|event| !mixed.contains(&event.section));
     first.filter(|_| events.is_empty()).map_or(Ok(()), Err)
 }
 
-/// `true` if a second cluster starts before the first has begun to work, or if a server jumps
-/// between two states after a second cluster has started.
-fn are_mixed(events: &[TraceEvent]) -> bool {
-    let mut has_second = !events.iter().any(|event| event.name.is_power());
-    let mut last: HashMap<u64, &TraceEvent> = HashMap::new();
-    // The servers that have started since the last line in a term above 0.
-    let mut started = HashSet::new();
-    for event in events {
-        let before = last.insert(event.node, event);
-        if event.name == EventName::InitState && event.is_blank() {
-            if !started.insert(event.node) {
-                return true;
-            }
-            has_second |= before.is_some();
-        } else if event.term > Some(0) {
-            started.clear();
-            let falls = |of: fn(&TraceEvent) -> Option<u64>| {
-                of(event).is_some() && of(event) < before.and_then(of)
-            };
-            let jumps = falls(|it| it.term) || falls(|it| it.commit) && falls(TraceEvent::last);
-            if has_second && jumps && !event.name.is_power() {
-                return true;
+/// The signs of a second cluster.
+#[derive(Default)]
+struct Signs {
+    /// Number of servers that start again before the cluster has begun to work.
+    twins: usize,
+    /// Number of lines that go back to an earlier state, after a server has started anew.
+    jumps: usize,
+}
+
+impl Signs {
+    fn of(events: &[TraceEvent]) -> Self {
+        let mut signs = Self::default();
+        let mut has_second = !events.iter().any(|event| event.name.is_power());
+        let mut last: HashMap<u64, &TraceEvent> = HashMap::new();
+        // The servers that have started since the last line in a term above 0.
+        let mut started = HashSet::new();
+        for event in events {
+            let before = last.insert(event.node, event);
+            if event.name == EventName::InitState && event.is_blank() {
+                // etcd prints each start in term 0, and only its last index.
+                signs.twins += usize::from(!started.insert(event.node) && event.has_terms());
+                has_second |= before.is_some();
+            } else if event.term > Some(0) {
+                started.clear();
+                let falls = |of: fn(&TraceEvent) -> Option<u64>| {
+                    of(event).is_some() && of(event) < before.and_then(of)
+                };
+                let jumps = falls(|it| it.term) || falls(|it| it.commit) && falls(TraceEvent::last);
+                signs.jumps += usize::from(has_second && jumps && !event.name.is_power());
             }
         }
+        signs
     }
-    false
 }

@@ -58,6 +58,10 @@ catalogue! {
             "these tests ran at the same time, and the lines of their clusters are mixed, so they get no verdict. Run one test at a time: `{option}`",
             "estas pruebas corrieron a la vez, y las líneas de sus clústeres están mezcladas, así que no tienen veredicto. Ejecuta una prueba cada vez: `{option}`",
             "estes testes rodaram ao mesmo tempo, e as linhas dos seus clusters estão misturadas, então não têm veredito. Execute um teste de cada vez: `{option}`";
+        Mixed:
+            "several clusters print at the same time and with the same names, so they get no verdict. Run one test at a time, and let only one cluster print",
+            "varios clústeres imprimen a la vez y con los mismos nombres, así que no tienen veredicto. Ejecuta una prueba cada vez, y deja que imprima un solo clúster",
+            "vários clusters imprimem ao mesmo tempo e com os mesmos nomes, então não têm veredito. Execute um teste de cada vez, e deixe só um cluster imprimir";
         OtherFailure(quote: String, count: usize):
             "a test failed that belongs to no run of this log (such tests: {count}): `{quote}`",
             "falló una prueba que no pertenece a ninguna ejecución de este archivo (pruebas así: {count}): `{quote}`",

@@ -510,6 +510,8 @@ impl Resolver {
         lives::settle(&self.lives, &mut self.events, &self.messages);
         let printing = self.nodes.of_lines(lines, |_| true);
         self.find_gaps(lines, printing);
+        let first_line = |(id, number)| Some((id, lines.iter().find(|it| it.node == number)?.line));
+        let first_lines = self.nodes.iter().filter_map(first_line).collect();
         let lost = LostLines::among(lines);
         let unheard = losses::unheard(lines, &self.nodes, printing);
         self.doubt_after_losses(lines, &unheard);
@@ -545,6 +547,7 @@ impl Resolver {
             printing,
             lines,
             gaps: self.logs.gaps.into_vec(),
+            first_lines,
             origin,
             doubts,
             lost,

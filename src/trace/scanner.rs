@@ -31,6 +31,8 @@ pub(super) struct Scanner<'f> {
     first_tear: Option<FileError>,
     /// `true` for a last line without a line break, which may still be written.
     is_unfinished: bool,
+    /// `true` if an event was refused for its length.
+    has_long_line: bool,
 }
 
 impl<'f> Scanner<'f> {
@@ -45,6 +47,7 @@ impl<'f> Scanner<'f> {
             lost_at_start: None,
             first_tear: None,
             is_unfinished: false,
+            has_long_line: false,
         }
     }
 
@@ -63,7 +66,7 @@ impl<'f> Scanner<'f> {
         for (at, line) in self.unwrapper.unfinished() {
             self.line(at, &line);
         }
-        if self.events.is_empty() && self.fields.problems.error_count() == 0 {
+        if self.events.is_empty() && !self.has_long_line {
             self.spread_objects(first, text);
         }
         if let Some((lost, event)) = self.lost_at_start.zip(self.events.first_mut()) {
@@ -79,6 +82,7 @@ impl<'f> Scanner<'f> {
                 let most = MAX_LINE_BYTES >> 20;
                 let message = format!("this line is too long; a line has at most {most} MiB");
                 self.fields.problems.error(error(at, message));
+                self.has_long_line = true;
             }
             return;
         }

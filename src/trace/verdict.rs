@@ -1,23 +1,18 @@
 //! Connects the violations in a recorded run with the lines of its trace: where each one shows,
 //! which writes it loses, and which earlier step caused it.
 
-use std::collections::HashMap;
-use std::mem::discriminant;
-
 use crate::catalogue::{Lang, catalogue, fill};
 use crate::check::{Detail, Property, Suspects, Violation};
 use crate::joined::joined;
 use crate::raft::{LogIndex, NodeId, Term};
 use crate::scenario::Run;
-use crate::sim::{NodeEvent, Observed, RecordedCommand, Recording};
-use crate::sorted::sort_by_key;
+use crate::sim::{Observed, RecordedCommand, Recording};
 
+use super::causes::{self, subject};
 use super::commands::quote;
 use super::copies::CopyFinder;
 use super::mistakes::{Affected, MistakeFinder};
-use super::{
-    Clue, ClueText, Difference, Gap, LostLines, SourceLine, Stall, TestFailure, Trace, stalls,
-};
+use super::{Clue, Difference, Gap, LostLines, SourceLine, Stall, TestFailure, Trace, stalls};
 
 /// Number of writes that a sentence lists.
 const LISTED_WRITES: usize = 3;
@@ -27,6 +22,14 @@ catalogue! {
         InDanger: "write in danger: {0}", "escritura en peligro: {0}", "escrita em perigo: {0}";
         LostWrite: "lost write: {0}", "escritura perdida: {0}", "escrita perdida: {0}";
         LostWrites: "lost writes: {0}", "escrituras perdidas: {0}", "escritas perdidas: {0}";
+        LogsDiffer:
+            "{0} and {1} both have an entry {2} of term {3}, but their logs up to it differ",
+            "{0} y {1} tienen una entrada {2} del mandato {3}, pero sus registros hasta ella difieren",
+            "{0} e {1} têm uma entrada {2} do mandato {3}, mas os seus registros até ela diferem";
+        BeyondLog:
+            "{0} has committed up to entry {1}, and its log ends at {2}",
+            "{0} ha confirmado hasta la entrada {1}, y su registro termina en la {2}",
+            "{0} confirmou até a entrada {1}, e o seu registro termina na {2}";
         ToJudge: "to judge {0}, print {1}", "para juzgar {0}, imprime {1}", "para julgar {0}, imprima {1}";
     }
 }
@@ -56,8 +59,31 @@ impl Breach {
             for index in indices(&mut detail) {
                 *index = own(*index);
             }
-            detail.say(lang)
+            match detail {
+                // A trace has no snapshots, and often no applied index.
+                Detail::OutOfOrder(node, _, _, commit, last) if self.commits_beyond_log() => {
+                    fill(VerdictText::BeyondLog.get(lang), &[&node, &commit, &last])
+                }
+                // The server that prints the second copy is often the one that is right.
+                Detail::EntryDiffers(_, index, term) if let Some([one, other]) = self.holders() => {
+                    fill(
+                        VerdictText::LogsDiffer.get(lang),
+                        &[&one, &other, &index, &term],
+                    )
+                }
+                _ => detail.say(lang),
+            }
         })
+    }
+
+    /// The servers of the difference, if they are two.
+    fn holders(&self) -> Option<[NodeId; 2]> {
+        let [one, other] = &self.difference.as_ref()?.copies;
+        (one.node != other.node).then_some([one.node, other.node])
+    }
+
+    fn commits_beyond_log(&self) -> bool {
+        matches!(self.violation.detail, Detail::OutOfOrder(_, _, _, commit, last) if commit > last)
     }
 
     /// Names the writes, as in "lost write: `x=3`". Returns `None` if the trace has none.
@@ -119,42 +145,18 @@ impl Verdict {
     /// `run` has replayed `trace` to its end.
     pub fn of(trace: &Trace, run: &Run) -> Self {
         let (mut breaches, clues) = follow(trace, run.monitor().violations());
-        let mistakes = clues
-            .iter()
-            .map(|(clue, _)| clue)
-            .chain(trace.doubts.iter());
-        let mistakes: Vec<&Clue> = mistakes.filter(|clue| clue.text.is_mistake()).collect();
-        let mut counts = HashMap::new();
-        for clue in &mistakes {
-            *counts.entry(discriminant(&clue.text)).or_default() += 1;
-        }
-        let counted = |clue: &Clue| Clue {
-            count: counts.get(&discriminant(&clue.text)).copied().unwrap_or(1),
-            ..clue.clone()
-        };
+        let mistakes = causes::mistakes(trace, &clues);
         for breach in &mut breaches {
-            breach.cause = cause(&clues, &breach.violation).map(counted);
+            let cause = causes::cause(&clues, &breach.violation);
+            breach.cause = cause.map(|cause| causes::counted(cause, &mistakes));
         }
-        // Messages show whether a loss in a crash broke a promise, so it needs no warning.
-        let has_messages = trace
-            .recording
-            .events
-            .iter()
-            .any(|event| match &event.what {
-                Observed::Node { seen, .. } => matches!(seen, NodeEvent::Sent(_)),
-                Observed::Lost(_) => false,
-            });
         let mut warnings: Vec<Clue> = Vec::new();
-        for clue in mistakes {
+        for clue in &mistakes {
             let causes = breaches.iter().filter_map(|breach| breach.cause.as_ref());
-            let mut said = causes.chain(&warnings).map(|it| discriminant(&it.text));
-            if !(said.any(|kind| kind == discriminant(&clue.text))
-                || has_messages && clue.text.is_loss())
-            {
-                warnings.push(counted(clue));
+            if !causes.chain(&warnings).any(|said| said.is_like(clue)) {
+                warnings.push(causes::counted(clue, &mistakes));
             }
         }
-        sort_by_key(&mut warnings, |clue| clue.event);
         let not_judged: Vec<Property> = run.monitor().not_judged().collect();
         Self {
             cause: breaches.first().and_then(|first| first.cause.clone()),
@@ -214,51 +216,6 @@ fn follow(trace: &Trace, violations: &[Violation]) -> (Vec<Breach>, Vec<(Clue, A
     (breaches, clues)
 }
 
-fn cause<'c>(clues: &'c [(Clue, Affected)], violation: &Violation) -> Option<&'c Clue> {
-    let (term, index) = subject(&violation.detail);
-    let concerns = |(clue, affected): &&(Clue, Affected)| {
-        let is_affected = match affected {
-            Affected::Terms(terms) => term.is_some_and(|term| terms.contains(&term)),
-            Affected::Entries(entries) => index.is_some_and(|index| entries.contains(&index)),
-        };
-        is_affected && clue.event <= violation.event && fits(clue, affected, violation)
-    };
-    let mut candidates = clues.iter().filter(concerns).map(|(clue, _)| clue);
-    let mistake = candidates.clone().find(|clue| clue.text.is_mistake());
-    mistake.or_else(|| candidates.find(|clue| clue.event < violation.event))
-}
-
-/// `true` if a step of this kind can lead to the violation.
-fn fits(clue: &Clue, affected: &Affected, violation: &Violation) -> bool {
-    let is_itself = clue.event == violation.event;
-    match (&clue.text, &violation.detail) {
-        (ClueText::Led(..), Detail::SecondLeader(..)) => true,
-        (ClueText::Voted(voter, ..), Detail::SecondVote(node, ..)) => voter == node,
-        (ClueText::Led(..) | ClueText::Voted(..), _) => false,
-        (text, Detail::CommitIndexFell(..)) => {
-            is_itself && matches!(text, ClueText::LoweredCommit(_))
-        }
-        (_, Detail::TermFell(..) | Detail::OutOfOrder(..) | Detail::LeaderRemovedEntries(..)) => {
-            is_itself
-        }
-        (ClueText::VotedForOlderLog(..), detail) => {
-            matches!(detail, Detail::LeaderLacksCommitted(..))
-        }
-        (_, Detail::SecondVote(node, ..)) => clue.node == *node,
-        (
-            ClueText::ForeignEntry(..)
-            | ClueText::FollowsOtherEntry(..)
-            | ClueText::LeaderRemoved(..),
-            _,
-        ) => true,
-        // A commit index that falls changes no log.
-        (ClueText::LoweredCommit(_), _) => false,
-        // Two logs differ in one term only by a wrong write, or if the term has two leaders.
-        _ if violation.property == Property::LogMatching => matches!(affected, Affected::Terms(_)),
-        _ => true,
-    }
-}
-
 /// All log indices in the sentence.
 fn indices(detail: &mut Detail) -> Vec<&mut LogIndex> {
     match detail {
@@ -279,23 +236,6 @@ fn indices(detail: &mut Detail) -> Vec<&mut LogIndex> {
         | Detail::NobodyKeeps(index, _)
         | Detail::QuorumWithout(index, ..) => vec![index],
         _ => Vec::new(),
-    }
-}
-
-/// The term whose election went wrong, and the index of the entry that is affected.
-fn subject(detail: &Detail) -> (Option<Term>, Option<LogIndex>) {
-    match *detail {
-        Detail::SecondLeader(_, term, _)
-        | Detail::SecondVote(_, term, ..)
-        | Detail::TermFell(_, term, _)
-        | Detail::TooFewVotes(_, term, ..)
-        | Detail::NoVotes(_, term) => (Some(term), None),
-        Detail::LeaderLacksCommitted(_, term, index, ..) => (Some(term), Some(index)),
-        Detail::EntryDiffers(_, index, term) | Detail::AppliedOtherCommand(_, index, term) => {
-            (Some(term), Some(index))
-        }
-        Detail::OutOfOrder(_, _, _, index, _) => (None, Some(index)),
-        _ => (None, detail.suspects().index),
     }
 }
 

@@ -7,6 +7,12 @@ mod server;
 #[path = "../../examples/own_raft/simulated.rs"]
 mod simulated;
 
+mod cases;
+mod losses;
+mod runners;
+mod stalls;
+mod updates;
+
 use serde_json::{Value, json};
 
 use flotilla::catalogue::Lang;
@@ -62,12 +68,44 @@ fn with_wrong_rule(name: &str) -> String {
 /// Expands rows of `name nid role term vote commit log` to JSON lines. Other rows stay as they are.
 fn log(rows: &str) -> String {
     let line = |row: &str| match row.split_whitespace().collect::<Vec<_>>()[..] {
-        [name, nid, role, term, vote, commit, log] => format!(
+        [
+            name @ ("InitState" | "State"),
+            nid,
+            role,
+            term,
+            vote,
+            commit,
+            log,
+        ] => format!(
             r#"{{"name":"{name}","nid":{nid},"role":"{role}","term":{term},"vote":{vote},"commit":{commit},"log":{log}}}"#
         ),
         _ => row.trim().to_owned(),
     };
     rows.trim().lines().map(|row| line(row) + "\n").collect()
+}
+
+/// Gives the events the times `step`, 2 × `step`, … in ms. A row `wait 500` adds that many ms.
+fn timed(text: &str, step: f64) -> String {
+    let mut now = 0.0;
+    let line = |line: &str| {
+        if let Some(wait) = line.strip_prefix("wait ") {
+            now += wait.parse::<f64>().expect("it is a number");
+            return "\n".to_owned();
+        }
+        now += step;
+        let start = format!("{{\"ts\":{:.6},\"name\"", now / 1e3);
+        line.replacen("{\"name\"", &start, 1) + "\n"
+    };
+    text.lines().map(line).collect()
+}
+
+/// The English sentences of the warnings.
+fn warnings(verdict: &Verdict) -> Vec<String> {
+    verdict
+        .warnings
+        .iter()
+        .map(|clue| clue.text.to_string())
+        .collect()
 }
 
 const START: &str = "
@@ -197,6 +235,7 @@ fn right_code_in_chaos_raises_no_alarm() {
 fn a_mistake_without_harm_is_a_warning() {
     let verdict = verdict(&log(&format!(
         "{START}
+        State 1 follower 1 0 0 []
         State 0 leader   1 0 0 [1]
         State 1 follower 1 0 0 [1]
         State 1 follower 1 0 0 []"
@@ -209,7 +248,7 @@ fn a_mistake_without_harm_is_a_warning() {
         warning.text,
         ClueText::TruncatedWithoutConflict(..)
     ));
-    assert_eq!(warning.line.line, 6);
+    assert_eq!(warning.line.line, 7);
 }
 
 #[test]
@@ -278,14 +317,14 @@ fn a_wrong_field_gets_one_message_for_all_its_lines() {
     let line = |nid| {
         format!(
             "{}\n",
-            json!({"nid": nid % 3, "role": 2, "term": 1, "commit": -1})
+            json!({"nid": nid % 3, "role": "King", "term": 1, "commit": -2})
         )
     };
     let errors = trace::parse(&(0..500).map(line).collect::<String>()).expect_err("it is wrong");
     let messages: Vec<String> = errors.iter().map(ToString::to_string).collect();
     assert_eq!(messages.len(), 2, "{messages:?}");
     assert!(messages[0].starts_with("1:1: `commit` of `event` must be a whole number"));
-    assert!(messages[1].starts_with("1:1: `role` of `event` must be the role's name"));
+    assert!(messages[1].starts_with("1:1: `role` of `event` must be \"Follower"));
     assert!(messages[1].ends_with("(and in 499 more lines)"));
 }
 

@@ -459,7 +459,6 @@ fn any_moment_of_a_trace_is_found_again() {
 
 #[test]
 fn what_is_wrong_with_a_trace_is_told_with_its_line() {
-    let good = r#"{"event":{"name":"Ready","nid":"1"}}"#;
     let nodes =
         |count: u32| (1..=count).map(|n| format!(r#"{{"event":{{"name":"Ready","nid":"{n}"}}}}"#));
     let many = nodes(65).collect::<Vec<_>>().join("\n");
@@ -479,7 +478,7 @@ fn what_is_wrong_with_a_trace_is_told_with_its_line() {
         (
             "{\"nid\":\"1\",\"name\":\"BecomeLeader\"}",
             1,
-            "`BecomeLeader` needs the term",
+            "no line tells its term",
         ),
         (
             "{\"nid\":\"1\",\"name\":\"Ready\"}\n{\"nid\":\"1\",\"name\":\"Ready\",\"role\":\"Leader\"}",
@@ -517,7 +516,7 @@ fn what_is_wrong_with_a_trace_is_told_with_its_line() {
             "`to` of `msg` must be",
         ),
         (
-            &format!("{good}\n{good}\n{{\"nid\":{good}\n{good}"),
+            "hello\n\n{\"nid\":1,\"role\":Leader}\n",
             3,
             "this event is not JSON",
         ),

@@ -75,16 +75,27 @@ fn list<T>(value: &Value, read: impl FnMut(&Value) -> Option<T>) -> Option<Vec<T
     value.as_array()?.iter().map(read).collect()
 }
 
-/// Accepts `Leader`, `LEADER`, `StateLeader` and `Role.LEADER`.
+/// Accepts `Leader`, `L`, `StateLeader`, `Role.LEADER` and `Leader { next: [1, 1] }`.
 fn role(value: &Value) -> Option<ObservedRole> {
-    let name = plain(value.as_str()?.trim().rsplit(['.', ':']).next()?);
-    match name.strip_prefix("state").unwrap_or(&name) {
-        "follower" => Some(ObservedRole::Follower),
-        "precandidate" | "pre-candidate" => Some(ObservedRole::PreCandidate),
-        "candidate" => Some(ObservedRole::Candidate),
-        "leader" => Some(ObservedRole::Leader),
-        _ => None,
-    }
+    use ObservedRole::{Candidate, Follower, Leader, PreCandidate};
+    let name = plain(value.as_str()?.trim());
+    let words = [
+        ("follower", Follower),
+        ("candidate", Candidate),
+        ("leader", Leader),
+        ("precandidate", PreCandidate),
+        ("pre-candidate", PreCandidate),
+        // These neither campaign nor lead.
+        ("learner", Follower),
+        ("dead", Follower),
+        ("shutdown", Follower),
+        ("stopped", Follower),
+    ];
+    let place = |word: &str| name.find(word).or((word[..1] == *name).then_some(0));
+    let found = words
+        .into_iter()
+        .filter_map(|(word, role)| Some((place(word)?, role)));
+    found.min_by_key(|&(place, _)| place).map(|(_, role)| role)
 }
 
 /// `true` if the object is an event: it has `nid`, and a name or a state. A logger's sentence in

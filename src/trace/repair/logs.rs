@@ -3,15 +3,7 @@
 
 use crate::trace::event::{EventName, TraceEvent};
 
-use super::{Doubt, following};
-
-/// The longest time in µs between two lines of one handler. A right and a wrong program print the
-/// same lines here, but the wrong one waits for another message in between.
-const HANDLER_MICROS: u64 = 1_000;
-
-fn is_same_handler(one: &TraceEvent, next: &TraceEvent) -> bool {
-    next.stamp.is_some() && next.micros <= one.micros + HANDLER_MICROS
-}
+use super::{Doubt, following, is_same_handler};
 
 /// Lets the commit index wait for the entries or the snapshot that follow it at once.
 pub(super) fn delay_commits(events: &mut [TraceEvent], own: &[usize]) {
@@ -22,7 +14,7 @@ pub(super) fn delay_commits(events: &mut [TraceEvent], own: &[usize]) {
             continue;
         };
         let before = std::mem::replace(&mut committed, commit);
-        if commit <= before || event.leads() || event.name.is_power() || !event.has_terms() {
+        if commit <= before || event.name.is_power() || !event.has_terms() {
             continue;
         }
         let is_missing = event.last() < Some(commit);
@@ -44,32 +36,6 @@ pub(super) fn delay_commits(events: &mut [TraceEvent], own: &[usize]) {
             if !is_snapshot {
                 events[position].doubt = Some(Doubt::EarlyCommit(commit));
             }
-        }
-    }
-}
-
-/// Keeps the entries that a follower removes and appends again at once.
-pub(super) fn skip_rewrites(events: &mut [TraceEvent], own: &[usize]) {
-    for place in 1..own.len() {
-        let (before, event) = (&events[own[place - 1]], &events[own[place]]);
-        let Some((had, has)) = before.last().zip(event.last()) else {
-            continue;
-        };
-        if has >= had || event.name.is_power() || before.last_term().is_none() {
-            continue;
-        }
-        // The entries may come back one by one.
-        let steps = own[place..]
-            .windows(2)
-            .map(|pair| (&events[pair[0]], &events[pair[1]]));
-        let mut steps = steps.take_while(|(one, next)| {
-            is_same_handler(one, next) && next.last() >= one.last() && !next.name.is_power()
-        });
-        if let Some(count) = steps.position(|(_, next)| next.term_at(had) == before.last_term()) {
-            for &position in &own[place..=place + count] {
-                events[position].log = None;
-            }
-            events[own[place]].doubt = Some(Doubt::Rewritten(has + 1));
         }
     }
 }

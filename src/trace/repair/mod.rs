@@ -6,6 +6,7 @@
 
 mod logs;
 mod restarts;
+mod rewrites;
 mod roles;
 mod votes;
 
@@ -23,6 +24,10 @@ pub(super) use restarts::infer_restarts;
 pub(super) const UPDATE_LINES: usize = 6;
 /// A mix that lasts longer, in µs, earns a warning.
 const UPDATE_MICROS: u64 = 100_000;
+
+/// The usual time in µs between two lines of one handler is shorter. A program that waits for
+/// another message in between takes longer.
+const HANDLER_MICROS: u64 = 1_000;
 
 /// A line that is no violation by itself, and may still show a mistake.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -46,13 +51,17 @@ pub(super) fn complete_updates(events: &mut [TraceEvent]) {
     votes::drop_carried(events, &by_node);
     votes::drop_early(events, &by_node);
     let has_losses = events.iter().any(|event| event.lost.is_some());
+    rewrites::skip(events, &by_node);
     for own in &by_node {
         logs::delay_commits(events, own);
-        logs::skip_rewrites(events, own);
         if !has_losses {
             logs::doubt_snapshots(events, own);
         }
     }
+}
+
+fn is_same_handler(one: &TraceEvent, next: &TraceEvent) -> bool {
+    next.stamp.is_some() && next.micros.saturating_sub(one.micros) <= HANDLER_MICROS
 }
 
 /// The positions of each node's lines.

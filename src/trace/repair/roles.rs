@@ -5,9 +5,9 @@ use std::collections::HashMap;
 use crate::raft::ObservedRole;
 use crate::trace::event::{EventName, TraceEvent};
 
-use super::{Doubt, UPDATE_LINES, UPDATE_MICROS, following, standings};
+use super::{Doubt, Standing, UPDATE_LINES, UPDATE_MICROS, following, is_same_handler, standings};
 
-/// A leader may take a higher term, and even entries, before it changes its role.
+/// A leader may take a higher term, or the entries of its successor, before it changes its role.
 pub(super) fn drop_stale(events: &mut [TraceEvent], by_node: &[Vec<usize>]) {
     let states = standings(events);
     let last_loss = events.iter().rposition(|event| event.lost.is_some());
@@ -21,43 +21,52 @@ pub(super) fn drop_stale(events: &mut [TraceEvent], by_node: &[Vec<usize>]) {
     }
     for own in by_node {
         for (place, &position) in own.iter().enumerate() {
-            let state = states[position];
-            if !state.leads {
+            let Standing { term, leads, .. } = states[position];
+            let stays = |next: &&usize| states[**next].leads && states[**next].term == term;
+            let count = own[place..]
+                .iter()
+                .take(UPDATE_LINES + 1)
+                .take_while(stays)
+                .count();
+            if !leads || count > UPDATE_LINES {
                 continue;
             }
-            let stays = |next: &usize| states[*next].leads && states[*next].term == state.term;
-            // A role that is not set yet, or an entry from the leader of a higher term.
-            let is_impossible = state.term == 0 || events[position].last_term() > Some(state.term);
-            if is_impossible && following(events, own, place).any(|next| !stays(&next)) {
-                events[position].role = Some(ObservedRole::Follower);
-            }
+            let (stale, next) = (&own[place..place + count], own.get(place + count).copied());
             let before = place.checked_sub(1).map(|before| states[own[before]]);
-            if !before.is_some_and(|before| before.leads && before.term < state.term) {
-                continue;
-            }
-            let count = own[place..].iter().take_while(|next| stays(next)).count();
-            let (stale, next) = (&own[place..place + count], own.get(place + count));
-            let steps_down = match next {
-                Some(&next) => !states[next].leads,
-                None => last_loss >= stale.last().copied(),
-            };
+            let has_risen = before.is_some_and(|before| before.leads && before.term < term);
+            let steps_down = next.map_or(last_loss >= Some(position), |next| !states[next].leads);
             let acts = |&position: &usize| {
                 let event = &events[position];
-                let has_leader = elected.get(&state.term).is_some_and(|&at| at < position);
+                let has_leader = elected.get(&term).is_some_and(|&at| at < position);
                 matches!(event.name, EventName::Send | EventName::BecomeLeader)
-                    || event.last_term() == Some(state.term) && !has_leader
+                    || event.last_term() == Some(term) && !has_leader
             };
-            if !steps_down || count > UPDATE_LINES || stale.iter().any(acts) {
+            let keeps_role = has_risen && steps_down && !stale.iter().any(acts);
+            // A role that is not set yet may have the number of a leader.
+            let is_unset = term == 0 && next.is_some();
+            if !keeps_role && !is_unset && !follows_early(events, &states, own, place) {
                 continue;
             }
             for &position in stale {
                 events[position].role = Some(ObservedRole::Follower);
             }
-            if next
-                .is_some_and(|&next| events[next].micros > events[position].micros + UPDATE_MICROS)
-            {
+            let lasts = |next: usize| events[next].micros.saturating_sub(events[position].micros);
+            if keeps_role && next.map(lasts) > Some(UPDATE_MICROS) {
                 events[position].doubt = Some(Doubt::KeptLeading);
             }
         }
     }
+}
+
+/// `true` if the line `place` takes the entries of a later leader, and its term follows.
+fn follows_early(events: &[TraceEvent], states: &[Standing], own: &[usize], place: usize) -> bool {
+    let (event, term) = (&events[own[place]], states[own[place]].term);
+    let Some(rise) = following(events, own, place).find(|&next| states[next].term > term) else {
+        return false;
+    };
+    let before = place.checked_sub(1).map(|before| &events[own[before]]);
+    let end = before.and_then(|before| before.last().zip(before.last_term()));
+    let replaces =
+        end.is_some_and(|(last, of)| event.has_terms() && event.term_at(last) != Some(of));
+    event.last_term() > Some(term) || replaces && is_same_handler(event, &events[rise])
 }

@@ -8,7 +8,7 @@ use crate::check::Suspects;
 use crate::raft::{LogIndex, NodeId, NodeSet, ObservedRole, Span, Term, Time};
 use crate::sorted::sort_by_key;
 
-use super::{SourceLine, Trace};
+use super::{SourceLine, TestFailure, Trace};
 use progress::{Election, Moment, NodeProgress, Progress};
 
 pub use texts::UsualCauses;
@@ -58,6 +58,18 @@ enum Pattern {
         /// The terms of the follower and the leader, if they differ.
         terms: Option<(Term, Term)>,
     },
+    /// The follower's log changes, and is still far behind.
+    Slow {
+        leader: NodeId,
+        shared: LogIndex,
+        last: LogIndex,
+    },
+    /// The server lacks nothing, and is not in the leader's term `led`.
+    Apart {
+        server: (NodeId, ObservedRole, Term),
+        leader: NodeId,
+        led: Term,
+    },
     /// A majority has the leader's entries up to `stored`.
     Uncommitted {
         commit: LogIndex,
@@ -72,12 +84,12 @@ enum Pattern {
         applied: LogIndex,
         commit: LogIndex,
     },
-    /// Nothing stalls. This is the leader at the end, with its term and commit index.
+    /// No stall explains the failure. This is the leader at the end, with its term and commit index.
     Moving(Option<(NodeId, Term, LogIndex)>),
 }
 
 impl Stall {
-    /// `false` for the description of an end at which nothing stalls.
+    /// `false` for the description of an end that no stall explains.
     pub const fn is_stall(&self) -> bool {
         !matches!(self.pattern, Pattern::Moving(_))
     }
@@ -86,7 +98,7 @@ impl Stall {
 /// Returns nothing if the test has not failed.
 pub(super) fn find(trace: &Trace, is_violated: bool) -> Vec<Stall> {
     let origin = &trace.origin;
-    if origin.failure.is_none() {
+    if origin.failure.as_ref().is_none_or(TestFailure::is_race) {
         return Vec::new();
     }
     // A simulated clock has nothing to do with the runner's.
@@ -103,8 +115,8 @@ pub(super) fn find(trace: &Trace, is_violated: bool) -> Vec<Stall> {
     if !may_be_longer || stalls.iter().any(|stall| stall.wait >= PATIENCE) {
         stalls.retain(|stall| stall.wait >= PATIENCE);
     }
-    if stalls.is_empty() && !is_violated {
-        stalls.push(finder.moving());
+    if (stalls.is_empty() || origin.has_crashed) && !is_violated {
+        stalls.insert(0, finder.moving());
     }
     stalls
 }
@@ -127,20 +139,11 @@ impl StallFinder<'_> {
             .progress
             .running()
             .filter(|node| self.trace.printing.contains(node.id));
-        if self.trace.recording.sight.ends {
-            stalls.extend(self.uncommitted(leader));
-            let followers = printing.clone().filter(|node| node.id != leader.id);
-            let stuck = |node| {
-                self.uninformed(node, leader)
-                    .into_iter()
-                    .chain(self.behind(node, leader))
-                    .max_by_key(|stall| stall.wait)
-            };
-            let mut stuck: Vec<Stall> = followers.filter_map(stuck).collect();
-            // A server in another term is more likely to be cut off on purpose.
-            sort_by_key(&mut stuck, |stall| stall.causes as u8);
-            stalls.extend(stuck);
-        }
+        let followers = printing.clone().filter(|node| node.id != leader.id);
+        let mut stuck = Vec::from_iter(followers.filter_map(|node| self.follower(node, leader)));
+        stuck.extend(self.uncommitted(leader));
+        sort_by_key(&mut stuck, |stall| stall.causes as u8);
+        stalls.extend(stuck);
         stalls.extend(printing.filter_map(|node| self.unapplied(node)));
         stalls
     }
@@ -225,12 +228,44 @@ impl StallFinder<'_> {
         };
         let pattern = Pattern::ChangingLeaders(victories.len());
         let stall = self.stall(pattern, UsualCauses::LeadersDeposed, *first, Time::ZERO);
-        (self.end.since(last.at) <= QUIET).then_some(stall)
+        let waits = |node: &NodeProgress<'_>| node.log.len() > self.progress.commits.len();
+        let matters = self.progress.leader.is_some() || self.progress.running().any(waits);
+        (matters && self.end.since(last.at) <= QUIET).then_some(stall)
+    }
+
+    /// The follower's longest stall.
+    fn follower(&self, node: &NodeProgress<'_>, leader: &NodeProgress<'_>) -> Option<Stall> {
+        let stalls = [self.uninformed(node, leader), self.behind(node, leader)];
+        let stalls = stalls.into_iter().flatten();
+        let longest = stalls.max_by_key(|stall| stall.wait);
+        let longest = longest.filter(|_| self.trace.recording.sight.ends);
+        longest.or_else(|| self.apart(node, leader))
+    }
+
+    fn apart(&self, node: &NodeProgress<'_>, leader: &NodeProgress<'_>) -> Option<Stall> {
+        let pattern = Pattern::Apart {
+            server: (node.id, node.state.role, node.term()),
+            leader: leader.id,
+            led: leader.term(),
+        };
+        let (moved, due) = (node.role_changed, self.progress.leader_changed.at);
+        let stall = self.stall(pattern, UsualCauses::LeaderUnheard, moved, due);
+        (node.term() != leader.term()).then(|| self.of(stall, node.id, leader.id, None))
     }
 
     fn behind(&self, node: &NodeProgress<'_>, leader: &NodeProgress<'_>) -> Option<Stall> {
         let shared = node.shared_with(leader);
         let &(term, stored) = leader.log.get(shared.0 as usize)?;
+        let is_moving = self.end.since(node.log_changed.at) < PATIENCE;
+        if is_moving && self.end.since(stored.at) >= QUIET && !self.trace.origin.has_crashed {
+            let pattern = Pattern::Slow {
+                leader: leader.id,
+                shared,
+                last: leader.last(),
+            };
+            let stall = self.stall(pattern, UsualCauses::SlowRepair, stored, stored.at);
+            return Some(self.of(stall, node.id, leader.id, Some(shared.next())));
+        }
         let conflict = node.log.get(shared.0 as usize).map(|own| (own.0, term));
         let terms = (node.term() != leader.term()).then(|| (node.term(), leader.term()));
         let causes = match (terms, conflict) {
@@ -246,7 +281,7 @@ impl StallFinder<'_> {
             terms,
         };
         let stall = self.stall(pattern, causes, node.log_changed, stored.at);
-        Some(stall.of(node.id, leader.id, shared.next()))
+        Some(self.of(stall, node.id, leader.id, Some(shared.next())))
     }
 
     fn uncommitted(&self, leader: &NodeProgress<'_>) -> Option<Stall> {
@@ -258,7 +293,7 @@ impl StallFinder<'_> {
                 .map_or(LogIndex::ZERO, |it| it.shared_with(leader))
         };
         let stored = configuration.quorum_index(shared).min(leader.last());
-        if stored <= commit {
+        if stored <= commit || !self.trace.recording.sight.logs {
             return None;
         }
         // A leader commits entries of earlier terms only with one of its own (§5.4.2).
@@ -277,7 +312,7 @@ impl StallFinder<'_> {
         let due = due.max(self.progress.leader_changed.at);
         let pattern = Pattern::Uncommitted { commit, stored };
         let stall = self.stall(pattern, causes, leader.commit_changed, due);
-        Some(stall.of(leader.id, leader.id, commit.next()))
+        Some(self.of(stall, leader.id, leader.id, Some(commit.next())))
     }
 
     fn uninformed(&self, node: &NodeProgress<'_>, leader: &NodeProgress<'_>) -> Option<Stall> {
@@ -304,7 +339,7 @@ impl StallFinder<'_> {
             committed,
         };
         let stall = self.stall(pattern, causes, node.commit_changed, due);
-        Some(stall.of(node.id, leader.id, commit.next()))
+        Some(self.of(stall, node.id, leader.id, Some(commit.next())))
     }
 
     fn unapplied(&self, node: &NodeProgress<'_>) -> Option<Stall> {
@@ -312,7 +347,7 @@ impl StallFinder<'_> {
         let pattern = Pattern::Unapplied { applied, commit };
         let (moved, due) = (node.applied_changed, node.commit_changed.at);
         let stall = self.stall(pattern, UsualCauses::NotApplied, moved, due);
-        (applied < commit).then(|| stall.of(node.id, node.id, applied.next()))
+        (applied < commit).then(|| self.of(stall, node.id, node.id, Some(applied.next())))
     }
 
     fn moving(&self) -> Stall {
@@ -330,19 +365,15 @@ impl StallFinder<'_> {
         };
         self.stall(pattern, causes, last, Time::ZERO)
     }
-}
 
-impl Stall {
     /// Names the server that is stuck, the one that it is compared with, and the entry it waits for.
-    fn of(self, node: NodeId, other: NodeId, index: LogIndex) -> Self {
-        let suspects = Suspects {
-            servers: NodeSet::from_iter([node, other]),
-            index: Some(index),
-        };
-        Self {
-            node: Some(node),
-            suspects,
-            ..self
+    fn of(&self, mut stall: Stall, node: NodeId, other: NodeId, index: Option<LogIndex>) -> Stall {
+        let servers = NodeSet::from_iter([node, other]);
+        (stall.node, stall.suspects) = (Some(node), Suspects { servers, index });
+        let first = self.trace.first_lines.iter().find(|(id, _)| *id == node);
+        if let Some(&(_, line)) = first.filter(|_| stall.event == 0) {
+            stall.line = line;
         }
+        stall
     }
 }

@@ -19,6 +19,7 @@ pub(super) struct NodeProgress<'r> {
     pub(super) is_up: bool,
     /// The term of each entry, and the moment at which the node stored it.
     pub(super) log: Vec<(Term, Moment)>,
+    pub(super) role_changed: Moment,
     pub(super) log_changed: Moment,
     pub(super) commit_changed: Moment,
     pub(super) applied_changed: Moment,
@@ -74,6 +75,7 @@ impl<'r> Progress<'r> {
                 state,
                 is_up: true,
                 log: Vec::new(),
+                role_changed: Moment::default(),
                 log_changed: Moment::default(),
                 commit_changed: Moment::default(),
                 applied_changed: Moment::default(),
@@ -108,6 +110,9 @@ impl<'r> Progress<'r> {
             node.log
                 .extend(change.terms.iter().map(|&term| (term, now)));
             node.log_changed = now;
+        }
+        if old.role != state.role {
+            node.role_changed = now;
         }
         if old.commit != state.commit {
             node.commit_changed = now;

@@ -10,7 +10,8 @@ use crate::trace::Trace;
 use super::{PATIENCE, Pattern, Stall};
 
 catalogue! {
-    /// The mistakes that usually lead to a stall. The trace cannot tell which one it is.
+    /// The mistakes that usually lead to a stall. The trace cannot tell which one it is. Those that
+    /// are least likely to be the tester's doing come first.
     pub enum UsualCauses {
         NoElections:
             "nobody starts another election. The timer may not fire again for a candidate, every message may reset it, or a lock may be held during an RPC or a send on a channel",
@@ -36,6 +37,14 @@ catalogue! {
             "followers time out although there is a leader. Heartbeats may be too rare, start late or wait for one slow server, or an AppendEntries that fails the log check may not reset the timer",
             "los seguidores agotan su plazo aunque hay un líder. Puede que los latidos sean muy escasos, empiecen tarde o esperen a un servidor lento, o que un AppendEntries que no supera la comprobación del registro no reinicie el temporizador",
             "os seguidores esgotam o prazo embora haja um líder. Talvez os heartbeats sejam raros demais, comecem tarde ou esperem por um servidor lento, ou um AppendEntries que falha na verificação do registro não reinicie o temporizador";
+        CopiesUncounted:
+            "the leader may not set matchIndex from the request that a reply answers, not count itself, or wait for all servers; or it may not print its new commit index",
+            "puede que el líder no fije matchIndex según la petición a la que contesta una respuesta, no se cuente a sí mismo, o espere a todos los servidores; o que no imprima su nuevo índice confirmado",
+            "talvez o líder não defina matchIndex pelo pedido a que uma resposta responde, não conte a si mesmo, ou espere por todos os servidores; ou não imprima o seu novo índice confirmado";
+        SlowRepair:
+            "the leader repairs a log too slowly. Send all missing entries in one AppendEntries, lower nextIndex by a whole term after a refusal, and send again at once (§5.3). The tester may also have let the server back in just now",
+            "el líder repara un registro demasiado despacio. Envía todas las entradas que faltan en un AppendEntries, baja nextIndex un mandato entero tras un rechazo, y reenvía enseguida (§5.3). También puede que la prueba acabe de reconectar al servidor",
+            "o líder repara um registro devagar demais. Envie todas as entradas que faltam num AppendEntries, baixe nextIndex um mandato inteiro após uma recusa, e reenvie logo (§5.3). O teste também pode ter acabado de reconectar o servidor";
         ConflictStays:
             "the leader does not find the entry at which the logs agree. It may lower nextIndex too slowly or not at all, or misread the conflict in a reply; or the follower may not remove its conflicting entries (§5.3). The tester may also have cut it off",
             "el líder no encuentra la entrada en que coinciden los registros. Puede que baje nextIndex muy despacio o nunca, o que lea mal el conflicto de una respuesta; o que el seguidor no elimine sus entradas en conflicto (§5.3). También puede que la prueba lo haya aislado",
@@ -52,10 +61,6 @@ catalogue! {
             "a server in another term does not hear the leader. The tester may have cut it off or stopped it. Otherwise it may wait for a lock, or the leader may not send to it, or ignore the higher term in its replies",
             "un servidor en otro mandato no oye al líder. Puede que la prueba lo haya aislado o detenido. Si no, puede que espere un cerrojo, o que el líder no le envíe nada, o ignore el mandato mayor de sus respuestas",
             "um servidor em outro mandato não ouve o líder. O teste pode tê-lo isolado ou parado. Senão, talvez espere por uma trava, ou o líder não lhe envie nada, ou ignore o mandato maior das suas respostas";
-        CopiesUncounted:
-            "the leader may not set matchIndex from the request that a reply answers, not count itself, or wait for all servers; or it may not print its new commit index",
-            "puede que el líder no fije matchIndex según la petición a la que contesta una respuesta, no se cuente a sí mismo, o espere a todos los servidores; o que no imprima su nuevo índice confirmado",
-            "talvez o líder não defina matchIndex pelo pedido a que uma resposta responde, não conte a si mesmo, ou espere por todos os servidores; ou não imprima o seu novo índice confirmado";
         OnlyOldEntries:
             "these entries are of earlier terms, so the leader is right to wait for one of its own (§5.4.2). Look for the reason why the leader changed, or why no new entry reaches a majority",
             "estas entradas son de mandatos anteriores, así que el líder hace bien en esperar una propia (§5.4.2). Busca por qué cambió el líder, o por qué ninguna entrada nueva llega a una mayoría",
@@ -150,6 +155,32 @@ impl Stall {
                 }));
                 sentence
             }
+            Pattern::Slow {
+                leader,
+                shared,
+                last,
+            } => {
+                let (next, shared, last) = (own(shared.next()), own(shared), own(last));
+                say!(
+                    lang,
+                    "{node} has only got to index {shared}; the leader, {leader}, has had entry {next} {wait}, since line {line}, and now has {last}",
+                    "{node} solo ha llegado al índice {shared}; el líder, {leader}, tiene la entrada {next} {wait}, desde la línea {line}, y ahora tiene {last}",
+                    "{node} só chegou ao índice {shared}; o líder, {leader}, tem a entrada {next} {wait}, desde a linha {line}, e agora tem {last}"
+                )
+            }
+            Pattern::Apart {
+                server,
+                leader,
+                led,
+            } => {
+                let role = say_roles(&[server], lang);
+                say!(
+                    lang,
+                    "{role}, and has not followed the leader {wait}; its role is that of line {line}; {leader} leads term {led}",
+                    "{role}, y no sigue al líder {wait}; su rol es el de la línea {line}; {leader} lidera el mandato {led}",
+                    "{role}, e não segue o líder {wait}; o seu papel é o da linha {line}; {leader} lidera o mandato {led}"
+                )
+            }
             Pattern::Uncommitted { commit, stored } => {
                 let (next, commit, stored) = (own(commit.next()), own(commit), own(stored));
                 say!(
@@ -181,20 +212,29 @@ impl Stall {
                     "{node} não aplica a entrada {next} {wait}, nem nada desde a linha {line}; confirmou {commit}"
                 )
             }
-            Pattern::Moving(None) => say!(
-                lang,
-                "no server lags for long; an election is under way",
-                "ningún servidor se retrasa mucho; hay una elección en curso",
-                "nenhum servidor se atrasa muito; há uma eleição em curso"
-            ),
-            Pattern::Moving(Some((leader, term, commit))) => {
-                let commit = own(commit);
-                let mut sentence = say!(
-                    lang,
-                    "no server lags for long; {leader} leads term {term}, and its commit index is {commit}",
-                    "ningún servidor se retrasa mucho; {leader} lidera el mandato {term}, y su índice confirmado es {commit}",
-                    "nenhum servidor se atrasa muito; {leader} lidera o mandato {term}, e o seu índice confirmado é {commit}"
-                );
+            Pattern::Moving(leader) => {
+                let mut sentence = match leader.map(|(id, term, commit)| (id, term, own(commit))) {
+                    None => say!(
+                        lang,
+                        "no server leads",
+                        "ningún servidor lidera",
+                        "nenhum servidor lidera"
+                    ),
+                    Some((leader, term, commit)) => say!(
+                        lang,
+                        "{leader} leads term {term}, and its commit index is {commit}",
+                        "{leader} lidera el mandato {term}, y su índice confirmado es {commit}",
+                        "{leader} lidera o mandato {term}, e o seu índice confirmado é {commit}"
+                    ),
+                };
+                if self.causes == UsualCauses::OutsideTrace {
+                    sentence += &say!(
+                        lang,
+                        "; nothing has waited for long",
+                        "; nada lleva mucho esperando",
+                        "; nada espera há muito"
+                    );
+                }
                 if self.wait >= PATIENCE {
                     sentence += &say!(
                         lang,

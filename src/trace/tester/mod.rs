@@ -21,6 +21,13 @@ pub struct TestFailure {
     pub text: String,
 }
 
+impl TestFailure {
+    /// `true` if Go's race detector failed the test, whatever the cluster did.
+    pub(super) fn is_race(&self) -> bool {
+        self.text.contains("race detected during execution")
+    }
+}
+
 /// The lines between two marks of the runner.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Section {
@@ -121,6 +128,7 @@ impl Tester {
     pub(super) fn count_event(&mut self) -> u32 {
         // The report on one test may stand among the lines of the next.
         self.subject = self.current();
+        self.dated = None;
         let test = &mut self.tests[self.subject];
         (test.has_events, test.has_events_after_reason) = (true, true);
         self.sections.len() as u32 - 1
@@ -132,7 +140,8 @@ impl Tester {
             return;
         }
         self.at = at;
-        let line = without_colours(line);
+        // Text from a web page may have no-break spaces.
+        let line = without_colours(line).replace('\u{a0}', " ");
         let line = without_time(&line).trim_end();
         let is_mark = self.go(line) || self.cargo(line) || self.pytest(line) || self.unittest(line);
         if !is_mark {
@@ -167,7 +176,9 @@ impl Tester {
     }
 
     fn name(&mut self, test: usize, name: &str) {
-        self.tests[test].name = Some(name.to_owned());
+        // unittest adds the class: `test_a (module.Class)`.
+        let short = name.split_once(" (").map_or(name, |(method, _)| method);
+        self.tests[test].name = Some(short.to_owned());
         self.by_name.insert(name.to_owned(), test);
     }
 

@@ -42,14 +42,8 @@ impl Tester {
 
     pub(super) fn explain(&mut self, weight: Weight, reason: TestFailure) {
         let test = &mut self.tests[self.subject];
-        let replaces = |known: Weight| {
-            known < weight && known != Weight::Fatal || known == weight && weight < Weight::Fatal
-        };
-        if test
-            .reason
-            .as_ref()
-            .is_none_or(|(known, _)| replaces(*known))
-        {
+        let is_lighter = |(known, _): &(Weight, _)| *known < Weight::Fatal && *known <= weight;
+        if test.reason.as_ref().is_none_or(is_lighter) {
             test.reason = Some((weight, reason));
             test.has_events_after_reason = false;
         }
@@ -84,10 +78,20 @@ impl Tester {
             Some(Weight::Fatal)
         } else if CRASHES.iter().any(|start| line.starts_with(start)) {
             Some(Weight::Crash)
+        } else if !self.tests[self.subject].is_announced && is_verdict_of_script(line) {
+            Some(Weight::Fatal)
         } else {
             is_logged_by_test(line).then_some(Weight::Logged)
         }
     }
+}
+
+/// Accepts `FAILED`, `FAIL: no answer` and `Test failed!`, but not `Failed to connect`.
+fn is_verdict_of_script(line: &str) -> bool {
+    let verdict = line.split([':', '!']).next().unwrap_or_default();
+    let verdict = verdict.trim_matches(|c: char| !c.is_alphanumeric());
+    ["FAIL", "FAILED", "FATAL", "AssertionError"].contains(&verdict)
+        || verdict.eq_ignore_ascii_case("test failed")
 }
 
 /// Accepts `KeyError: 3` and `socket.timeout: timed out`, also after the prefix of a logger.

@@ -75,7 +75,7 @@ impl Tester {
             }
         } else if line.starts_with("exit status ") || line.starts_with("FAIL\t") {
             if let Some(last_words) = self.dated.take().filter(|_| !self.has_failed) {
-                self.explain(Weight::Crash, last_words);
+                self.explain(Weight::Fatal, last_words);
             }
             self.exit(line);
             if line.starts_with("FAIL") {

@@ -1,0 +1,172 @@
+//! The output of test runners, as they print it. In each text, `@` stands for the lines of a
+//! cluster.
+
+use super::*;
+
+/// The name of each run's test, and the quoted failure after a colon.
+#[track_caller]
+fn runs(output: &str) -> Vec<String> {
+    let file = read(&output.replace('@', &log(&format!("{START}{COMMIT}"))));
+    let say = |trace: &Trace| {
+        let verdict = judge(trace);
+        assert_eq!(breaches(&verdict), []);
+        let failure = verdict.failure.map(|failure| format!(": {}", failure.text));
+        trace.test().unwrap_or("-").to_owned() + &failure.unwrap_or_default()
+    };
+    let remarks = file.remarks.iter().map(|remark| remark.text.to_string());
+    file.runs.iter().map(say).chain(remarks).collect()
+}
+
+#[test]
+fn go_test() {
+    let verbose = "=== RUN   TestA\n@    a_test.go:5: panic: not really\nFatal: neither\n--- PASS: TestA (1.00s)
+=== RUN   TestB\n@    b_test.go:7: waiting\n    b_test.go:9: too many RPCs\n--- FAIL: TestB (2.00s)\nFAIL\nexit status 1\n";
+    assert_eq!(
+        runs(verbose),
+        ["TestA", "TestB: b_test.go:9: too many RPCs"]
+    );
+    let quiet = "@  ... Passed --   3.1  3   60   16040    0\n@--- FAIL: TestB (2.00s)\n    config.go:9: no leader
+@  ... Passed --   3.1  3   60   16040    0\nFAIL\nexit status 1\nFAIL\traft\t9.1s\n";
+    assert_eq!(runs(quiet), ["-", "TestB: config.go:9: no leader", "-"]);
+    let unmarked = "@@--- FAIL: TestB (2.00s)\n";
+    assert_eq!(runs(unmarked), ["-", "TestB: --- FAIL: TestB (2.00s)"]);
+}
+
+#[test]
+fn go_test_that_ends_early() {
+    for (reason, rest) in [
+        (
+            "Fatal: one(1) failed",
+            "        /lab/raft_test.go:9\n--- FAIL: TestA (1.00s)",
+        ),
+        (
+            "2026/01/02 03:04:05 apply error: server 1 apply out of order 5",
+            "exit status 1",
+        ),
+        ("2026/01/02 03:04:05 snapshot decode error", "exit status 1"),
+        (
+            "panic: runtime error: index out of range [-1]",
+            "\ngoroutine 7 [running]:\nexit status 2",
+        ),
+        ("panic: test timed out after 10m0s", ""),
+        ("FAIL\traft\t1.0s", ""),
+    ] {
+        let expected = format!("TestA: {}", reason.replace('\t', " "));
+        assert_eq!(
+            runs(&format!("=== RUN   TestA\n@{reason}\n{rest}\n")),
+            [expected]
+        );
+    }
+}
+
+#[test]
+fn go_subtests_and_parallel_tests_in_turn() {
+    let subtests = "=== RUN   TestA\n=== RUN   TestA/x\n@=== RUN   TestA/y\n@    a_test.go:9: lost
+--- FAIL: TestA (2.00s)\n    --- PASS: TestA/x (1.00s)\n    --- FAIL: TestA/y (1.00s)\n";
+    assert_eq!(runs(subtests), ["TestA/x", "TestA/y: a_test.go:9: lost"]);
+    // Go may start the next test before it reports the last one.
+    let in_turn = "=== RUN   TestA\n=== PAUSE TestA\n=== RUN   TestB\n=== PAUSE TestB
+=== CONT  TestA\n@=== CONT  TestB\n--- PASS: TestA (1.00s)\n@--- PASS: TestB (1.00s)\n";
+    assert_eq!(runs(in_turn), ["TestA", "TestB"]);
+}
+
+#[test]
+fn a_failed_test_without_lines_is_noted() {
+    let said = runs(
+        "=== RUN   TestA\n@--- PASS: TestA (1.00s)\n=== RUN   TestB\n--- FAIL: TestB (0.00s)\n",
+    );
+    assert_eq!(said[0], "TestA");
+    assert!(said[1].contains("belongs to no run") && said[1].contains("TestB"));
+}
+
+#[test]
+fn pytest() {
+    let failures = "=== FAILURES ===\n___ TestRaft.test_b ___\n\n>       assert leader\nE       assert None\n\nt.py:9: AssertionError\n";
+    let summary = "=== short test summary info ===\nFAILED t.py::TestRaft::test_b - assert None\n=== 1 failed, 2 passed in 3.0s ===\n";
+    let failed = "TestRaft.test_b: E       assert None";
+    let verbose = "t.py::test_a @\u{1b}[32mPASSED\u{1b}[0m\nt.py::TestRaft::test_b @FAILED\nt.py::test_c[a b] @PASSED\n";
+    assert_eq!(
+        runs(&format!("{verbose}{failures}{summary}")),
+        ["test_a", failed, "test_c[a b]"]
+    );
+    assert_eq!(
+        runs(&format!("t.py @.@F@.\n{failures}{summary}")),
+        ["-", failed, "-"]
+    );
+    let captured =
+        format!("t.py .F.    [100%]\n{failures}--- Captured stdout call ---\n@{summary}");
+    assert_eq!(runs(&captured), [failed]);
+}
+
+#[test]
+fn unittest() {
+    let report = "======\nFAIL: test_b (t.Raft.test_b)\n------\nTraceback (most recent call last):
+  File \"t.py\", line 9, in test_b\n    self.assertTrue(leader)\nAssertionError: None is not true\n\nFAILED (failures=1)\n";
+    let failed = "test_b: AssertionError: None is not true";
+    let verbose =
+        "test_a (t.Raft.test_a)\nElects a leader ... @ok\ntest_b (t.Raft.test_b) ... @FAIL\n";
+    assert_eq!(runs(&format!("{verbose}{report}")), ["test_a", failed]);
+    assert_eq!(runs(&format!("@F@.\n{report}")), [failed, "-"]);
+}
+
+#[test]
+fn cargo_test() {
+    let panic = "\nthread 'b' (7) panicked at src/lib.rs:9:5:\nno leader\n";
+    let end = "\nfailures:\n    b\n\ntest result: FAILED. 1 passed; 1 failed\n";
+    let in_turn = format!("running 2 tests\ntest a ... @ok\ntest b ... @{panic}FAILED\n{end}");
+    assert_eq!(runs(&in_turn), ["a", "b: no leader"]);
+    let captured = format!(
+        "running 2 tests\ntest a ... ok\ntest b ... FAILED\n\nfailures:\n\n---- b stdout ----\n@{panic}{end}"
+    );
+    assert_eq!(runs(&captured), ["b: no leader"]);
+    assert_eq!(runs("running 1 test\n@test a ... ok\n"), ["a"]);
+}
+
+#[test]
+fn a_script() {
+    assert_eq!(runs("@FAILED: no answer\n"), ["-: FAILED: no answer"]);
+    let crash = "Traceback (most recent call last):\n  File \"r.py\", line 1\nKeyError: 3\n";
+    assert_eq!(runs(&format!("@{crash}")), ["-: KeyError: 3"]);
+    assert_eq!(
+        runs(&format!(
+            "{crash}@Failed to connect\nAppendEntries FAILED\n"
+        )),
+        ["-"]
+    );
+}
+
+#[test]
+fn a_server_of_an_earlier_test_is_ignored() {
+    let late = log("State 1 candidate 5 1 0 [1]");
+    let (start, rest) = (log(START), log(COMMIT));
+    for second in [
+        format!("{late}{start}{rest}"),
+        format!("{start}{late}{rest}"),
+    ] {
+        let said = runs(&format!("=== RUN   TestA\n@=== RUN   TestB\n{second}"));
+        assert_eq!(said[..2], ["TestA", "TestB"]);
+        assert!(said[2].contains("an earlier test"), "{said:?}");
+    }
+}
+
+#[test]
+fn a_late_starter_begins_no_run() {
+    let once = log(
+        "InitState 0 follower 0 -1 0 []\nState 0 candidate 1 0 0 []\nInitState 1 follower 0 -1 0 []",
+    );
+    let runs = read(&once.repeat(2)).runs;
+    assert_eq!(
+        Vec::from_iter(runs.iter().map(|run| run.first_line().line)),
+        [1, 4]
+    );
+}
+
+#[test]
+fn clusters_of_one_test_get_no_verdict() {
+    let [one, other] =
+        ["[1]", "[]"].map(|log| format!("State 0 leader 1 0 {} {log}", log.len() - 2));
+    let mixed = log(&format!("{START}{START}\n{one}\n{other}\n{one}\n{other}"));
+    let said = runs(&format!("=== RUN   TestA\n{mixed}=== RUN   TestB\n@"));
+    assert_eq!(said[0], "TestB");
+    assert!(said[1].starts_with("several clusters"), "{said:?}");
+}
