@@ -9,14 +9,16 @@ use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 use flotilla::raft::{
-    Entry, Input, LogIndex, Message, Node, NodeId, NodeSet, Policy, RequestId, Settings, Span, Term,
+    Entry, Input, LogIndex, MembershipChange, Message, Node, NodeId, NodeSet, Policy, RequestId,
+    Settings, Span, Term,
 };
 use stateright::{Model, Property};
 
+use crate::change::Change;
 use crate::properties;
 use crate::server::{Command, Disk, NODES, Server, fingerprint};
 
-/// The faults of the network. Both kinds reorder messages freely.
+/// The faults of the network. All kinds reorder messages freely.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Network {
     /// The worst case: a sent message can arrive at any time, any number of times, or never. Loss,
@@ -25,6 +27,9 @@ pub enum Network {
     Anything,
     /// A message arrives once or is lost. The number limits the messages in flight.
     Once(usize),
+    /// As `Once`, but a step may send any number of messages. The network then loses some, in every
+    /// possible way, until the limit holds. A membership change sends up to five in one step.
+    Narrow(usize),
 }
 
 /// Limits that keep the number of states finite.
@@ -33,6 +38,7 @@ pub struct Bounds {
     /// No node campaigns beyond this term.
     pub terms: u64,
     pub proposals: Command,
+    pub change: Change,
     /// Number of heartbeat timeouts.
     pub heartbeats: u8,
     /// Number of crashes of all nodes together.
@@ -44,6 +50,21 @@ pub struct Bounds {
     pub pre_vote: bool,
     pub check_quorum: bool,
     pub policy: Policy,
+}
+
+impl Bounds {
+    pub fn settings(&self) -> Settings {
+        Settings {
+            max_batch: 2,
+            max_inflight: self.window,
+            pre_vote: self.pre_vote,
+            check_quorum: self.check_quorum,
+            // Time stands still, so any other value would make nodes stick to their leader forever.
+            election_timeout_min: Span::ZERO,
+            policy: self.policy,
+            ..Settings::default()
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -58,6 +79,7 @@ pub enum Action {
     ElectionTimeout(NodeId),
     HeartbeatTimeout(NodeId),
     Propose(NodeId, Command),
+    ChangeMembers(NodeId, MembershipChange),
     /// The server's oldest pending write becomes durable.
     Sync(NodeId),
     CrashAndRestart(NodeId),
@@ -88,6 +110,7 @@ pub struct State {
     pub history: Arc<History>,
     proposed: Command,
     heartbeats: u8,
+    change_was_asked: bool,
 }
 
 impl State {
@@ -124,6 +147,7 @@ impl Hash for State {
             sent.fingerprint.hash(state);
         }
         (&self.history, self.proposed, self.heartbeats).hash(state);
+        self.change_was_asked.hash(state);
     }
 }
 
@@ -150,19 +174,6 @@ impl fmt::Debug for State {
 }
 
 impl Cluster {
-    fn settings(&self) -> Settings {
-        Settings {
-            max_batch: 2,
-            max_inflight: self.bounds.window,
-            pre_vote: self.bounds.pre_vote,
-            check_quorum: self.bounds.check_quorum,
-            // Time stands still, so any other value would make nodes stick to their leader forever.
-            election_timeout_min: Span::ZERO,
-            policy: self.bounds.policy,
-            ..Settings::default()
-        }
-    }
-
     /// The state after `happens` on one server; `None` if nothing changes.
     fn after(
         &self,
@@ -257,18 +268,22 @@ impl Model for Cluster {
     type Action = Action;
 
     fn init_states(&self) -> Vec<State> {
-        let new = |place| Arc::new(Server::new(NodeId::from_index(place), self.settings()));
+        let new = |place| Arc::new(Server::new(NodeId::from_index(place), &self.bounds));
         vec![State {
             servers: std::array::from_fn(new),
             sent: Arc::default(),
             history: Arc::default(),
             proposed: 0,
             heartbeats: 0,
+            change_was_asked: false,
         }]
     }
 
     fn actions(&self, state: &State, actions: &mut Vec<Action>) {
         let messages = || state.sent.iter().map(|sent| sent.message.clone());
+        if matches!(self.bounds.network, Network::Narrow(most) if state.sent.len() > most) {
+            return actions.extend(messages().map(Action::Lose));
+        }
         actions.extend(messages().map(Action::Deliver));
         if self.bounds.network != Network::Anything {
             actions.extend(messages().map(Action::Lose));
@@ -291,6 +306,10 @@ impl Model for Cluster {
                 }
                 if state.proposed < self.bounds.proposals {
                     actions.push(Action::Propose(id, state.proposed + 1));
+                }
+                if !state.change_was_asked {
+                    let choices = self.bounds.change.choices().into_iter();
+                    actions.extend(choices.map(|change| Action::ChangeMembers(id, change)));
                 }
             }
             if server.waits_for_its_disk() {
@@ -336,19 +355,28 @@ impl Model for Cluster {
                 next.proposed = command;
                 Some(next)
             }
+            Action::ChangeMembers(id, change) => {
+                let input = Input::ChangeMembership(change);
+                let mut next = self.after(last, id, |server| server.takes(input, disk))?;
+                next.change_was_asked = true;
+                Some(next)
+            }
             Action::Sync(id) => self.after(last, id, Server::syncs),
             Action::CrashAndRestart(id) => self.after(last, id, |server| {
-                server.restarts_with(self.settings());
+                server.restarts_with(&self.bounds);
                 Vec::new()
             }),
         }
     }
 
     fn within_boundary(&self, state: &State) -> bool {
-        match self.bounds.network {
-            Network::Anything => true,
+        let has_room = match self.bounds.network {
+            Network::Anything | Network::Narrow(_) => true,
             Network::Once(most) => state.sent.len() <= most,
-        }
+        };
+        // A leader that has removed itself tells another server to campaign, even in the last term.
+        let last_term = Term(self.bounds.terms);
+        has_room && state.nodes().all(|node| node.current_term() <= last_term)
     }
 
     fn properties(&self) -> Vec<Property<Self>> {

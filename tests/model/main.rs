@@ -3,6 +3,7 @@
 //!
 //! `cargo test --release --test model`; each check prints its number of states.
 
+mod change;
 mod cluster;
 mod properties;
 mod server;
@@ -13,13 +14,15 @@ use std::time::Instant;
 use flotilla::raft::{Mutant, Policy};
 use stateright::{Checker, HasDiscoveries, Model};
 
+use crate::change::Change;
 use crate::cluster::{Bounds, Cluster, Network};
 use crate::server::Disk;
 
-/// Only one term, without proposals, heartbeats or crashes.
+/// Only one term, without proposals, changes, heartbeats or crashes.
 const ONE_ELECTION: Bounds = Bounds {
     terms: 1,
     proposals: 0,
+    change: Change::None,
     heartbeats: 0,
     restarts: 0,
     window: 1,
@@ -99,6 +102,32 @@ fn elections_in_two_terms_with_a_command_and_a_crash() {
         network: Network::Once(2),
         ..ONE_ELECTION
     });
+}
+
+#[test]
+fn elections_in_two_terms_with_a_membership_change() {
+    // Two voters commit the addition only if two messages can be in flight.
+    for (change, messages) in [(Change::Add, 2), (Change::Remove, 1), (Change::Joint, 1)] {
+        check(Bounds {
+            terms: 2,
+            change,
+            network: Network::Narrow(messages),
+            ..ONE_ELECTION
+        });
+    }
+}
+
+#[test]
+fn wrong_membership_rules_are_found() {
+    let bounds = Bounds {
+        terms: 2,
+        change: Change::Joint,
+        network: Network::Narrow(1),
+        ..ONE_ELECTION
+    };
+    for mutant in [Mutant::SwitchConfigDirectly, Mutant::LeaveJointBeforeCommit] {
+        finds(mutant, bounds, "leader-completeness");
+    }
 }
 
 /// Shows that the checker can fail.

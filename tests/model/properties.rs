@@ -4,6 +4,7 @@
 use flotilla::raft::{LogIndex, Node, Payload, Term};
 use stateright::Property;
 
+use crate::change::Change;
 use crate::cluster::{Cluster, State};
 use crate::server::Command;
 
@@ -40,7 +41,28 @@ pub fn of(cluster: &Cluster) -> Vec<Property<Cluster>> {
             caught_up,
         ));
     }
+    if bounds.change != Change::None {
+        let changed = |cluster: &Cluster, state: &State| end_of_change(cluster, state).is_some();
+        properties.push(Property::sometimes("the change is committed", changed));
+    }
+    if bounds.change != Change::None && bounds.terms >= 2 {
+        properties.push(Property::sometimes(
+            "the new voters elect a leader",
+            |cluster, state| {
+                end_of_change(cluster, state) == Some(Term(1)) && leads_in(state, Term(2))
+            },
+        ));
+    }
     properties
+}
+
+/// The term in which the last configuration of the change was committed.
+fn end_of_change(cluster: &Cluster, state: &State) -> Option<Term> {
+    let before = cluster.bounds.change.voters();
+    state.history.committed.iter().find_map(|(entry, term)| {
+        let configuration = entry.configuration()?;
+        (!configuration.is_joint() && configuration.voters() != before).then_some(*term)
+    })
 }
 
 /// Each term has at most one leader.

@@ -4,9 +4,11 @@ use std::collections::VecDeque;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 use flotilla::raft::{
-    Body, Configuration, Effect, HardState, Input, LogIndex, Message, Node, NodeId, NodeSet,
-    Output, Persistent, Role, Settings, Term, Time, WriteSeq,
+    Body, Configuration, Effect, HardState, Input, LogIndex, Message, Node, NodeId, Output,
+    Persistent, Role, Term, Time, WriteSeq,
 };
+
+use crate::cluster::Bounds;
 
 /// A command is its number, from 1.
 pub type Command = u8;
@@ -40,14 +42,19 @@ pub fn fingerprint(value: &impl Hash) -> u64 {
 }
 
 impl Server {
-    pub fn new(id: NodeId, settings: Settings) -> Self {
-        let mut server = Self::start(id, settings, Persistent::default(), 0);
+    pub fn new(id: NodeId, bounds: &Bounds) -> Self {
+        let mut server = Self::start(id, bounds, Persistent::default(), 0);
         server.seal();
         server
     }
 
-    fn start(id: NodeId, settings: Settings, durable: Persistent<Command>, restarts: u8) -> Self {
-        let configuration = Configuration::new(NodeSet::first(NODES));
+    fn start(id: NodeId, bounds: &Bounds, durable: Persistent<Command>, restarts: u8) -> Self {
+        let (settings, voters) = (bounds.settings(), bounds.change.voters());
+        let configuration = if voters.contains(id) {
+            Configuration::new(voters)
+        } else {
+            Configuration::default()
+        };
         let mut out = Output::default();
         let (disk, nothing) = (durable.clone(), LogIndex::ZERO);
         Self {
@@ -95,9 +102,9 @@ impl Server {
     }
 
     /// Crashes, and restarts from the durable state.
-    pub fn restarts_with(&mut self, settings: Settings) {
+    pub fn restarts_with(&mut self, bounds: &Bounds) {
         let durable = std::mem::take(&mut self.durable);
-        *self = Self::start(self.node.id(), settings, durable, self.restarts + 1);
+        *self = Self::start(self.node.id(), bounds, durable, self.restarts + 1);
         self.seal();
     }
 
