@@ -101,7 +101,13 @@ impl Monitor {
             return false;
         }
         let mut findings = Findings::new(world);
-        self.unhealthy = liveness::judge(world, &mut findings).err();
+        let mut violated = self.violations.iter().map(|violation| violation.property);
+        let is_safe = violated.all(|property| property == Property::Liveness);
+        let verdict = liveness::judge(world, is_safe);
+        if let Ok(Some(wrong)) = &verdict {
+            findings.add(Property::Liveness, wrong.clone());
+        }
+        self.unhealthy = verdict.err();
         self.take(world, findings)
     }
 

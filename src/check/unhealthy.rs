@@ -8,8 +8,18 @@ catalogue! {
     pub enum Unhealthy {
         Chaos: "the chaos is not over", "el caos no ha terminado", "o caos não terminou";
         Load: "the load is not over", "la carga no ha terminado", "a carga não terminou";
-        Down(node: NodeId): "{node} is down", "{node} está caído", "{node} está caído";
-        Paused(node: NodeId): "{node} is paused", "{node} está en pausa", "{node} está em pausa";
+        Down(node: NodeId):
+            "{node} is down, and the others cannot elect a leader",
+            "{node} está caído, y los demás no pueden elegir un líder",
+            "{node} está caído, e os outros não conseguem eleger um líder";
+        Paused(node: NodeId):
+            "{node} is paused, and the others cannot elect a leader",
+            "{node} está en pausa, y los demás no pueden elegir un líder",
+            "{node} está em pausa, e os outros não conseguem eleger um líder";
+        Unsafe:
+            "safety is violated, and not all servers run and reach each other",
+            "se ha violado la seguridad, y no todos los servidores funcionan y se comunican",
+            "a segurança foi violada, e nem todos os servidores funcionam e se comunicam";
         DiskHangs(node: NodeId):
             "the disk of {node} hangs", "el disco de {node} está colgado", "o disco de {node} está travado";
         Cut(from: NodeId, to: NodeId):

@@ -9,11 +9,13 @@
 //! | `setting`, `past` | draw the cluster's settings and its initial logs |
 //! | `bias`, `verbs` | draw single steps and the pauses between them |
 //! | `plot` | draws sequences of steps that aim at known weak spots |
+//! | `ending` | draws the last steps, after which Raft promises that the cluster works |
 //! | `schedule` | runs a schedule |
 //! | `replay` | runs a scenario again, and skips steps that have become impossible |
 //! | `shrink`, `simpler` | make a scenario smaller while it keeps its violation |
 
 mod bias;
+mod ending;
 mod past;
 mod plot;
 mod replay;

@@ -1,15 +1,16 @@
-//! Runs a schedule: draws steps while the cluster runs, then repairs everything and lets it recover.
+//! Runs a schedule: draws steps while the cluster runs, then lets it recover.
 
 use std::sync::Arc;
 
 use crate::raft::{MessageKind, Rule, Span, Time};
-use crate::scenario::{Advance, Run, Scenario, Selector, Step, Verb};
-use crate::sim::{ClockRate, Happening, Probability, Server, Stream, World};
+use crate::scenario::{Advance, Run, Scenario, Step, Verb};
+use crate::sim::{Happening, Stream, World};
 
 use super::bias::{self, Bias, Pause};
+use super::ending::Ending;
 use super::plot::Plot;
 use super::setting::percent;
-use super::verbs::{VerbSource, difference, is_contested};
+use super::verbs::{VerbSource, is_contested};
 use super::{Hunt, first_violation, setting, up_to};
 
 /// The quiet time at the end, in longest election timeouts. It is long enough for the check of liveness.
@@ -29,7 +30,9 @@ pub(super) fn run(hunt: &Hunt, seed: u64) -> Run {
     let calm = bias::end_of_faults(&mut random);
     let verbs = VerbSource::new(config.network);
     let title = format!("Found by hunting, seed {seed}");
-    let until = calm + config.raft.election_timeout.high() * REST_ELECTION_TIMEOUTS;
+    let ending = Ending::new(seed);
+    let timeouts = ending.election_timeouts() + REST_ELECTION_TIMEOUTS;
+    let until = calm + config.raft.election_timeout.high() * timeouts;
     let scenario = Scenario::empty(&title, config, seed, until);
     let mut schedule = Schedule {
         run: Run::new(Arc::new(scenario), seed),
@@ -40,7 +43,9 @@ pub(super) fn run(hunt: &Hunt, seed: u64) -> Run {
         is_critical_moment: false,
     };
     schedule.trouble(calm);
-    schedule.mend(calm);
+    if up_to(&mut schedule.run, calm) {
+        ending.play(&mut schedule.run);
+    }
     schedule.finish();
     schedule.run
 }
@@ -156,36 +161,6 @@ impl Schedule {
         end
     }
 
-    /// Repairs all links, nodes, clocks and network conditions.
-    fn mend(&mut self, calm: Time) {
-        if first_violation(&self.run).is_some() || !up_to(&mut self.run, calm) {
-            return;
-        }
-        let world = self.run.world();
-        let those = |fits: fn(&Server) -> bool| {
-            let fitting = world.servers().iter().filter(|server| fits(server));
-            let nodes: Selector = fitting.map(Server::id).collect();
-            (!nodes.0.is_empty()).then_some(nodes)
-        };
-        let mut network = world.config().network;
-        network.loss = Probability::NEVER;
-        let change = difference(world.network(), network);
-        let mending = [
-            Some(Verb::Heal(None)),
-            those(|server| !server.is_up()).map(Verb::Restart),
-            those(Server::is_paused).map(Verb::Resume),
-            those(|server| server.clock_rate() != ClockRate::TRUE).map(|nodes| Verb::Clock {
-                nodes,
-                rate: ClockRate::TRUE,
-            }),
-            (world.network() != network).then_some(Verb::Network(change)),
-        ];
-        for verb in mending.into_iter().flatten() {
-            let mended = self.run.improvise(verb);
-            debug_assert_eq!(mended, Ok(()), "what is broken can be mended");
-        }
-    }
-
     /// Runs to the end, or to a violation.
     fn finish(&mut self) {
         let end = self.run.scenario().until;
@@ -208,19 +183,4 @@ fn rules(world: &World) -> impl Iterator<Item = Rule> {
 fn pick_begin(random: &mut Stream) -> Span {
     let millis = setting::pick(random, &[0, 150, 300, 500]);
     Span(millis * 1_000 + random.below(100_000))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::super::verbs::runs;
-    use super::*;
-
-    #[test]
-    fn a_schedule_ends_with_everything_mended() {
-        for seed in 1..=20 {
-            let run = run(&Hunt::default(), seed);
-            assert!(run.world().servers().iter().all(runs), "seed {seed}");
-            assert!(run.has_ended(), "seed {seed}");
-        }
-    }
 }

@@ -106,13 +106,9 @@ impl VerbSource {
             VerbKey::Drop => Verb::Drop(in_flight(world, random)?),
             VerbKey::Deliver => Verb::Deliver(in_flight(world, random)?),
             VerbKey::Clock => clock(world, random)?,
-            VerbKey::Add => Verb::Add(NodeSelector::Node(old_or_new(world, random)?)),
-            VerbKey::AddLearner => Verb::AddLearner(NodeSelector::Node(old_or_new(world, random)?)),
-            VerbKey::Remove => Verb::Remove(NodeSelector::Node(a_node(world, random, |_| true)?)),
-            VerbKey::Members => Verb::Members(members(world, random)?),
             VerbKey::Snapshot => Verb::Snapshot(of_those(random, Server::can_snapshot)?),
             VerbKey::Network => Verb::Network(self.network_change(world, random)),
-            _ => return None,
+            _ => membership_change(kind, world, random)?,
         })
     }
 
@@ -274,6 +270,17 @@ fn some_links(world: &World, random: &mut Stream) -> Option<Links> {
             from: others,
             to: node.into(),
         },
+    })
+}
+
+/// Returns `None` for other verbs, and if the cluster cannot grow.
+pub(super) fn membership_change(kind: VerbKey, world: &World, random: &mut Stream) -> Option<Verb> {
+    Some(match kind {
+        VerbKey::Add => Verb::Add(NodeSelector::Node(old_or_new(world, random)?)),
+        VerbKey::AddLearner => Verb::AddLearner(NodeSelector::Node(old_or_new(world, random)?)),
+        VerbKey::Remove => Verb::Remove(NodeSelector::Node(a_node(world, random, |_| true)?)),
+        VerbKey::Members => Verb::Members(members(world, random)?),
+        _ => return None,
     })
 }
 

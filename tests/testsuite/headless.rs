@@ -225,8 +225,8 @@ fn what_a_run_could_not_check_is_told_with_the_reason() {
              the load is not over",
         ),
         (
-            "[[step]]\nat = \"1s\"\ncrash = \"S2\"",
-            "seed 1; liveness not judged: S2 is down",
+            "[[step]]\nat = \"1s\"\ncrash = [\"S2\", \"S3\", \"S4\"]",
+            "seed 1; liveness not judged: S2 is down, and the others cannot elect a leader",
         ),
     ] {
         let folder = Folder::new().with("t.toml", format!("title = \"t\"\n{rest}"));
@@ -1023,7 +1023,7 @@ expect = { safe = true }
     assert_eq!(ran.status, Some(OK));
     assert_eq!(
         ran.out,
-        "The leader is cut off: ok (seed 1; liveness not judged: the link from S1 to S2 is cut)\n  entry 2 of S1: never to be committed: it is of term 1, \
+        "The leader is cut off: ok (seed 1)\n  entry 2 of S1: never to be committed: it is of term 1, \
          and S2 knows that an entry of term 2 was committed in its place; this one is removed when a leader sends that one \
          (§5.3)\n  operation 1, on key `x`: unknown: 1 of 1 tries got no answer in time; it was not \
          done and will not be: in place of its entry 2 of S1 another was committed by S5, who led term 2, at \
