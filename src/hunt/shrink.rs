@@ -69,6 +69,9 @@ impl Shrinker<'_> {
             self.each_of(simpler::verbs);
             self.without_pairs();
             self.each_of(simpler::times);
+            if self.best.scenario == before {
+                self.each_of(simpler::delayed);
+            }
             if self.best.scenario == before || self.is_exhausted() {
                 break;
             }

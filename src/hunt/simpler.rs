@@ -2,7 +2,7 @@
 //! terminates. The caller checks if the violation remains.
 
 use crate::kv::{ClientId, Operation};
-use crate::raft::{LogIndex, NodeId, NodeSet, Time};
+use crate::raft::{LogIndex, NodeId, NodeSet, Span, Time};
 use crate::scenario::settings::{SETTINGS, Setting, SettingKind, TABLES, of_table};
 use crate::scenario::{
     InFlight, Links, NodeSelector, NodeWord, Scenario, Selector, Step, Target, Verb,
@@ -13,6 +13,10 @@ use crate::sim::{Config, ReadMode, StartState};
 const GRIDS: [u64; 8] = [
     1_000_000, 500_000, 100_000, 50_000, 10_000, 5_000, 1_000, 100,
 ];
+
+/// Shorter scenarios are easy to read as they are.
+const SHORT_STEPS: usize = 10;
+const DELAYS_MS: [u64; 6] = [5, 10, 20, 50, 100, 200];
 
 /// Resets a whole table of settings, the initial state, or one setting.
 pub(super) fn settings(scenario: &Scenario) -> Vec<Scenario> {
@@ -110,6 +114,27 @@ fn renumbered(mut verb: Verb, renumber: impl Fn(NodeId) -> Option<NodeId>) -> Op
         Target::Nobody => true,
     };
     is_left.then_some(verb)
+}
+
+/// Removes one step and delays the later ones. A step can be needed only because it shifts the random latencies and
+/// timeouts; with another timing, the violation may return without it.
+pub(super) fn delayed(scenario: &Scenario) -> Vec<Scenario> {
+    if scenario.steps.len() <= SHORT_STEPS {
+        return Vec::new();
+    }
+    let mut candidates = Vec::new();
+    for place in 0..scenario.steps.len() {
+        for delay in DELAYS_MS.map(Span::from_millis) {
+            let mut candidate = scenario.clone();
+            candidate.steps.remove(place);
+            for step in &mut candidate.steps[place..] {
+                step.at = step.at + delay;
+            }
+            candidate.until = candidate.until + delay;
+            candidates.push(candidate);
+        }
+    }
+    candidates
 }
 
 /// Merges two steps that do the same to different nodes, at the time of either.
