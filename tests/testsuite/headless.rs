@@ -413,7 +413,8 @@ fn typed(object: &Value, keys: &[&str], is_right: fn(&Value) -> bool) {
 #[test]
 fn a_report_has_the_keys_of_the_contract_and_no_others() {
     let text = format!(
-        "{WRITE}[[step]]\ncrash = \"follower\"\n[[step]]\nexpect = {{ leader = \"none\" }}"
+        "{WRITE}[[step]]\ncrash = \"follower\"\n[[step]]\nnetwork = {{ loss = 0.01 }}\n\
+         [[step]]\nexpect = {{ leader = \"none\" }}"
     );
     let folder = Folder::new().with("report.toml", text);
     let report = &folder.reports(["report.toml"])[0];
@@ -941,9 +942,9 @@ fn files_of_one_cluster_are_played_as_one() {
 #[test]
 fn what_is_no_trace_is_refused_with_its_line() {
     let folder = Folder::new()
-        .with("two.ndjson", format!("{TWO_LEADERS}{{\"nid\":\n"))
+        .with("two.ndjson", "hello\n\n{\"nid\":}\n")
         .with("write.toml", WRITE);
-    let wrong = "two.ndjson:3:7: this event is not JSON: EOF while parsing a value";
+    let wrong = "two.ndjson:3:8: this event is not JSON: expected value";
     folder.command("trace", ["two.ndjson"]).refused(&[wrong]);
     let several = "a trace is of one run: give one file and no more than one seed";
     let arguments = ["--trace", "out", "--seeds", "1..2", "write.toml"];
@@ -1027,7 +1028,7 @@ expect = { safe = true }
          and S2 knows that an entry of term 2 was committed in its place; this one is removed when a leader sends that one \
          (§5.3)\n  operation 1, on key `x`: unknown: 1 of 1 tries got no answer in time; it was not \
          done and will not be: in place of its entry 2 of S1 another was committed by S5, who led term 2, at \
-         1.201373 s (§5.3)\n"
+         1.201 s (§5.3)\n"
     );
 
     let joins = r#"title = "S4 is to join, and is down"
