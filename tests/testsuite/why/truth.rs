@@ -172,6 +172,7 @@ fn action(run: &mut Run, random: &mut Random) -> Action {
                 .collect(),
         ),
         (13..=15, _) => Action::Heal(Heal::All),
+        (22, _) => Action::Heal(Heal::Links(vec![(victim, any), (any, victim)])),
         (16 | 17, _) => Action::ChangeMembers(MembershipChange::Members(some)),
         (18, _) => Action::ChangeMembers(match random.below(3) {
             0 => MembershipChange::Remove(victim),

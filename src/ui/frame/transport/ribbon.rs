@@ -153,7 +153,10 @@ fn use_playhead(page: &Page, ribbon: &Rc<Ribbon>, axis: Time) {
         if ribbon.drag.get().is_none() && !session.timeline(|timeline| timeline.is_under_way()) {
             ribbon.sought.set(None);
         }
-        let at = ribbon.sought.get().map_or(session.clock(), |at| at.0 as f64);
+        let at = ribbon
+            .sought
+            .get()
+            .map_or(session.clock(), |at| at.0 as f64);
         let drawn = (at / axis.0 as f64 * 1e4).min(1e4).round();
         if ribbon.drawn.replace(drawn) != drawn {
             let to = format!("translateX({}%)", Decimal(drawn / 100.0));
