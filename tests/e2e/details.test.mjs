@@ -148,9 +148,9 @@ walk("a recorded run has its own names in every view, and no guessed replies", a
   await hasNames(region(page, "Server db-2"));
 
   const network = await openTab(page, words.networkPanel);
-  const message = button(network, /^(AppendEntries|RequestVote)/).first();
-  while (!(await message.count())) await button(page, words.stepBack).click();
-  await message.click();
+  // The first RequestVote is in flight.
+  await seek(page, 301_500);
+  await button(network, "RequestVote").first().click();
   await reads(page.locator(".caption"), /the trace does not say which messages belong together/);
   await hasNames(page.locator(".caption"));
   await hasNames(network);

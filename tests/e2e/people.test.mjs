@@ -6,8 +6,8 @@ import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import { isInSight } from "./layout.mjs";
 import {
-  allAgree, becomes, button, clock, dropFiles, everywhere, fromMenu, goes, hasFocus, inClock, moment, newLeader, node,
-  openTab, pressUntil, region, seek, stand, state, tabTo, words,
+  allAgree, becomes, button, choose, clock, dropFiles, everywhere, fromMenu, goes, hasFocus, inClock, moment, newLeader,
+  node, openTab, pressUntil, region, seek, stand, state, tabTo, words,
 } from "./user.mjs";
 
 const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
@@ -145,6 +145,7 @@ walk("at 200 % zoom and on a phone one sees the cluster, what is told and the bu
     await write.click();
     await node(page, "S1").click();
     await becomes(page, "S1", "down");
+    await choose(page, "S1", words.askWhy);
     // What is said of it covers neither.
     await areInSight(`${where}, with a node selected`, page.locator(".caption"), write, partition);
     await partition.click();

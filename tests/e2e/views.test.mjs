@@ -95,8 +95,8 @@ walk("the logs follow their head at 10,000 entries, and mark what differs", asyn
   const logs = region(page, words.logs);
   const entry = (index) => button(logs, new RegExp(`^index ${index}, `));
   await counts(entry(10_000), 3);
-  const differ = await entry(10_000).evaluateAll((all) => all.map((one) => /differs$/.test(one.title)));
-  assert.deepEqual(differ, [false, false, true]);
+  // Without a leader or a commit, no copy of the last entries is the wrong one: only their indices are marked.
+  await eventually(async () => assert.deepEqual(await logs.locator(".log-index.differs").allInnerTexts(), ["9999", "10000"]));
   assert((await logs.getByRole("button").count()) < 200, "only what is in view is there");
   await button(logs, "9998").click();
   await hasFocus(logs.getByRole("spinbutton", { name: words.goToIndex }));
