@@ -97,9 +97,9 @@ walk("the pointer reads what it rests on, and presses entries and links; the arr
   const tip = page.locator(".stage-tip");
   await node(page, "S2").hover();
   await reads(tip, /^Press: crash S2$/);
-  // The second of five slots is left of the tray's middle.
+  // The second of six columns is left of the disc.
   const { x, y, width, height } = await node(page, "S2").boundingBox();
-  await page.mouse.move(x + 0.05 * width, y + 1.25 * height);
+  await page.mouse.move(x - 0.7 * width, y + 1.25 * height);
   await reads(tip, /^Entry 2, term 1: committed/);
 
   await stand(page, 399_000);
@@ -186,9 +186,9 @@ walk("the stage marks a retry, and the place of a violation", async (page) => {
 
   await stand(page, 60_000_000, await readFile(path.join(ROOT, "tests/scenarios/mutants/commit-prior-term.toml"), "utf8"));
   await seek(page, (await state(page)).violations[0].at_us);
-  await reads(page.locator(".picture-key"), /the place of the violation/);
+  await reads(page.locator(".picture-key"), /the place in question/);
   assert((await pixels(page, RED)) > 1_000);
-  assert((await page.locator("[data-node][aria-description*='The violation concerns it']").count()) > 0);
+  assert((await page.locator("[data-node][aria-description*='It is in question']").count()) > 0);
 }, WIDE);
 
 walk("a server's button tells its timer, its side of a cut, and what Enter does", async (page) => {

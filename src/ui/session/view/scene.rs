@@ -10,8 +10,8 @@ use crate::sim::SpanRange;
 use crate::ui::widgets::by_address::ByAddress;
 pub use label::Label;
 
-/// A tray shows at most five entries, and a sixth while it slides out.
-pub const CHIPS_MAX: u64 = 6;
+/// A tray shows at most six entries, and a seventh while it slides out.
+pub const CHIPS_MAX: u64 = 7;
 
 #[derive(Clone)]
 pub struct Scene {
@@ -44,12 +44,6 @@ pub struct Scene {
 }
 
 impl Scene {
-    /// Returns the letters of the longest chip in any tray.
-    pub fn letters(&self) -> usize {
-        let chips = self.servers.iter().flat_map(|server| &server.chips);
-        chips.map(Chip::letters).max().unwrap_or_default()
-    }
-
     /// Returns the part of its way at which a flight is drawn. While time stands, messages that have just left keep a
     /// distance from their sender: otherwise four requests for votes would look like one.
     pub fn progress(&self, flight: &FlightView) -> f64 {
@@ -72,7 +66,7 @@ pub struct SceneServer {
     pub followers: NodeSet,
     /// `true` for a leader that cannot exchange messages with a majority.
     pub is_stranded: bool,
-    /// `true` if the violation that is shown concerns this server.
+    /// `true` if the violation or finding that is shown concerns this server.
     pub is_suspect: bool,
     /// A candidate's votes, or the copies of a leader's newest entry while it is not committed.
     pub count: Option<Quorums>,
@@ -144,7 +138,7 @@ pub struct Chip {
     pub differs: bool,
     /// `true` if a wrong rule has erased a committed entry of another term at this index.
     pub replaces_committed: bool,
-    /// `true` if the violation that is shown concerns this entry.
+    /// `true` if the violation or finding that is shown concerns this entry.
     pub is_suspect: bool,
     /// `true` if an earlier entry of the same log has the same request.
     pub is_retry: bool,

@@ -14,8 +14,8 @@ use crate::timeline::{Branch, Kind, LaneChange, LaneState, Mark};
 use crate::ui::session::names::ServerNames;
 use crate::ui::session::selection::Selection;
 use crate::ui::session::view::Freight;
-use crate::ui::session::view::Label;
 use crate::ui::views::chart::{AXIS, NAMES, Viewport, cross, wedge};
+use crate::ui::views::stage::ribbon::lane_names;
 use crate::ui::views::stage::{Brush, LegendSign, Sizes, event_mark};
 use crate::ui::widgets::pen::{Anchor, Font, Pen};
 use crate::ui::widgets::point::Point;
@@ -114,10 +114,12 @@ impl<'a> DiagramPainter<'a> {
 
     fn names(&self, names: &ServerNames) {
         let (theme, texts) = (self.pen.theme, SpaceTimeTexts::new(self.view.lang));
-        let servers = self.lanes.nodes.iter().map(|node| {
+        let names = Vec::from_iter(self.lanes.nodes.iter().map(|node| names.of(node)));
+        let names = self.lanes.nodes.iter().zip(lane_names(names, NAME_LETTERS));
+        let servers = names.map(|(node, name)| {
             let is_selected = self.view.selected.and_then(Selection::node) == Some(node);
             (
-                Label::new(&[&names.of(node)]).fitted(NAME_LETTERS),
+                name,
                 if is_selected {
                     &theme.accent
                 } else {
@@ -294,7 +296,8 @@ impl<'a> DiagramPainter<'a> {
         let brush = Brush {
             pen: self.pen,
             sizes: Sizes {
-                chip: (0.0, 20.0),
+                chip: (36.0, 20.0),
+                room: 5.0,
                 ..Sizes::with_text(0.8)
             },
         };

@@ -1,5 +1,6 @@
 //! One function, [`Frame::draw`], draws the whole stage. The page, saved pictures and print all use it.
 
+use super::columns::Columns;
 use super::layout::{Curve, FEW_SERVERS, Layout, group_of};
 use super::marks::Brush;
 use super::motion::{MotionOrigin, Motions, Mover, ease};
@@ -92,8 +93,8 @@ impl Frame<'_> {
                 server.outline(&theme.muted, 1.0);
             }
         }
-        let last = self.motions.towards(Mover::Logs, scene.last_index as f64);
-        servers.iter().for_each(|server| server.log(last));
+        let columns = self.columns();
+        servers.iter().for_each(|server| server.tray(&columns));
         servers.iter().for_each(ServerBrush::disc);
         servers.iter().for_each(|server| server.words(true));
         servers.iter().for_each(|server| server.words(false));
@@ -107,6 +108,12 @@ impl Frame<'_> {
         self.flights(brush);
         // Requests slide out from behind the pill.
         self.client(pen);
+    }
+
+    pub fn columns(&self) -> Columns {
+        let last = self.scene.last_index as f64;
+        let last = self.motions.towards(Mover::Logs, last);
+        Columns::new(self.scene, self.layout.sizes, last)
     }
 
     fn size(&self, place: LegEnd) -> f64 {
@@ -356,13 +363,16 @@ impl Frame<'_> {
         };
         let halves = (0..24).map(|step| narrow / 2.0 + 12.0 * f64::from(step));
         let widest = 2.0 * halves.take_while(is_free).last().unwrap_or(narrow / 2.0);
-        let (title, state, is_good) = client_lines(client, self.lang);
+        let (room, mut lines) = (widest - height / 2.0, client_lines(client, true, self.lang));
+        if pen.measure(&lines.0, Font::Bold(small + 2.0)) > room {
+            lines = client_lines(client, false, self.lang);
+        }
+        let (title, state, is_good) = lines;
         let lines = [
             (title, Font::Bold(small + 2.0)),
             (state, Font::Plain(small)),
         ];
-        let lines =
-            lines.map(|(text, font)| (shortened(pen, text, font, widest - height / 2.0), font));
+        let lines = lines.map(|(text, font)| (shortened(pen, text, font, room), font));
         let width = lines
             .iter()
             .map(|((_, width), _)| width + 0.7 * height)

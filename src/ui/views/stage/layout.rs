@@ -10,7 +10,6 @@ use super::river::{self, Rivers};
 use super::sizes::Sizes;
 use crate::raft::NodeSet;
 use crate::sim::LegEnd;
-use crate::ui::session::view::Scene;
 use crate::ui::widgets::point::Point;
 
 /// A larger stage is drawn at this size and magnified, so that lines and text grow with it.
@@ -54,10 +53,6 @@ pub(super) struct Layout {
 }
 
 impl Layout {
-    pub fn of(scene: &Scene, size: (f64, f64)) -> Self {
-        Self::fit(scene.servers.len(), size, &scene.groups).holding(scene.letters())
-    }
-
     /// Takes the largest sizes at which nothing touches. The groups do not change the sizes.
     pub fn fit(count: usize, (width, height): (f64, f64), groups: &[NodeSet]) -> Self {
         let scale = (width / LARGEST.0).min(height / LARGEST.1).max(1.0);
@@ -91,18 +86,6 @@ impl Layout {
             layout = smaller;
         }
         layout
-    }
-
-    /// Returns this layout with chips of so many letters. Seats and rivers stay where they are.
-    pub fn holding(self, letters: usize) -> Self {
-        let sizes = self.sizes.holding(letters);
-        if sizes == self.sizes {
-            return self;
-        }
-        Self {
-            sizes,
-            ..self.reseated(self.seats.clone())
-        }
     }
 
     /// Places the seats clockwise from the client.

@@ -27,7 +27,7 @@ const DIAMOND: [(f64, f64); 4] = [(0.0, -1.0), (1.0, 0.0), (0.0, 1.0), (-1.0, 0.
 /// Parts the term from the command on a committed chip.
 const TAB_LINE: &str = "rgba(27,31,36,0.4)";
 /// A chip in flight grows to so many letters, even if those in the trays have fewer.
-const FLYING_LETTERS: usize = 8;
+const FLYING_LETTERS: usize = 6;
 
 #[derive(Clone, Copy)]
 pub(crate) struct Brush<'a> {
@@ -93,7 +93,7 @@ impl Brush<'_> {
         }
         self.chip_words(at.moved(-tip / 3.0, 0.0), chip, filled > 0.5);
         if chip.is_retry && sizes.chip_text != ChipText::Nothing {
-            self.retry(at.moved(width / 2.0 - 0.3 * sizes.text, -0.55 * height));
+            self.retry(at.moved(width / 2.0 - 0.35 * sizes.text, 0.68 * height));
         }
     }
 
@@ -130,8 +130,8 @@ impl Brush<'_> {
 
     /// Draws ↻, which the fonts of the page lack.
     pub fn retry(&self, at: Point) {
-        let (pen, theme, radius) = (self.pen, self.pen.theme, 0.33 * self.sizes.text);
-        pen.circle(at, 1.75 * radius).fill(&theme.ink);
+        let (pen, theme, radius) = (self.pen, self.pen.theme, 0.36 * self.sizes.text);
+        pen.circle(at, 1.7 * radius).fill(&theme.ink);
         pen.arc(at, radius, 0.22, 1.0)
             .stroke(&theme.paper, 0.36 * radius);
         let head = [(-0.1, -1.6), (0.85, -0.95), (-0.1, -0.3)];
@@ -140,7 +140,7 @@ impl Brush<'_> {
 
     /// Returns the brush for a chip in flight.
     fn around(&self, letters: usize) -> Self {
-        let most = self.sizes.letters().max(FLYING_LETTERS);
+        let most = self.sizes.letters_max().max(FLYING_LETTERS);
         let sizes = self.sizes.around(letters.min(most));
         Self { sizes, ..*self }
     }

@@ -5,6 +5,7 @@
 //! `motion`s, and `frame` draws it on one canvas, at the places of the `layout`. Transparent buttons
 //! over the canvas serve hands, keys and screen readers.
 
+mod columns;
 mod frame;
 mod gestures;
 mod headline;
@@ -22,6 +23,7 @@ mod sizes;
 mod still;
 mod target;
 mod texts;
+mod tray;
 
 use yew::prelude::*;
 

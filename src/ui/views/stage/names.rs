@@ -100,11 +100,13 @@ impl<'a> Frame<'a> {
         );
         let progress = self.scene.progress(flight);
         let direction = self.way(flight.from, flight.to).direction(0.5);
-        let aside = if direction.x.abs() > 0.5 {
-            Point::new(0.0, (sizes.chip.1 + size.1) / 2.0 + 2.0)
-        } else {
-            Point::new((sizes.chip.0 + size.0) / 2.0 + 6.0, 0.0)
-        };
+        let down = (sizes.chip.1 + size.1) / 2.0 + 2.0;
+        let right = (sizes.chip.0 + size.0) / 2.0 + 6.0;
+        let mut sides = [(0.0, -down), (0.0, down), (right, 0.0), (-right, 0.0)];
+        if direction.x.abs() < 0.5 {
+            // Across its way, the name leaves the message's wake free.
+            sides.reverse();
+        }
         let is_clear = |name: &BurstName| {
             let along = [-0.5, -0.25, 0.0, 0.25, 0.5].map(|it| name.middle.moved(it * size.0, 0.0));
             let is_off_servers = along.into_iter().all(|point| {
@@ -125,7 +127,7 @@ impl<'a> Frame<'a> {
         let further = (1..=5).map(|step| half_way.towards(layout.centre, f64::from(step) / 5.0));
         let places = spots
             .chain(further)
-            .flat_map(|spot| [-1.0, 1.0].map(|side| spot.moved(side * aside.x, side * aside.y)));
+            .flat_map(|spot| sides.map(|(right, down)| spot.moved(right, down)));
         let names = places.map(|middle| BurstName {
             flight,
             text,

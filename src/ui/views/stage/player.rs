@@ -111,9 +111,9 @@ impl Player {
         let layout = layout.unwrap_or_else(|| Layout::fit(count, setting.size, &groups));
         let shown = Shown {
             setting: setting.clone(),
-            layout: layout.holding(scene.letters()),
             scene,
             groups,
+            layout,
         };
         let frame = shown.frame(&shown.layout, &self.motions, &setting.attention);
         let ends = Vec::from_iter(shown.scene.lost.iter().map(|lost| frame.end_of(lost)));
@@ -169,8 +169,10 @@ impl Player {
         Some(Overlay {
             buttons: shown.buttons(),
             client: scene.client.as_ref().map(|client| {
-                let ((title, state, _), (width, height)) =
-                    (client_lines(client, setting.lang), layout.sizes.pill());
+                let ((title, state, _), (width, height)) = (
+                    client_lines(client, true, setting.lang),
+                    layout.sizes.pill(),
+                );
                 // The number of waiting clients changes in every frame of a load.
                 let is_steady = client.newest.is_some() || !setting.session.is_playing();
                 let text = if is_steady {

@@ -21,7 +21,7 @@ pub(super) fn draw(pen: &Pen, setting: &PlayerInputs) {
     let (session, lang) = (&setting.session, setting.lang);
     let mut scene = session.scene(None);
     scene.lost.clear();
-    let layout = &Layout::of(&scene, setting.size);
+    let layout = &Layout::fit(scene.servers.len(), setting.size, &scene.groups);
     let (width, height) = layout.size;
     pen.magnify(layout.scale);
     sentence(pen, &session.view().narration, width, lang);

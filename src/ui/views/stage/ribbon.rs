@@ -4,22 +4,40 @@
 use crate::catalogue::Lang;
 use crate::raft::{NodeId, Term, Time};
 use crate::timeline::{Branch, Kind, LaneChange, LaneState, Timeline};
-use crate::ui::session::view::Label;
 use crate::ui::widgets::pen::{Font, Pen};
 use crate::ui::widgets::point::Point;
 
 /// The width of the column of the servers' names; the style sheet has the same.
 pub(super) const NAMES: f64 = 26.0;
 /// The height of the row of episodes.
-pub(super) const EPISODES: f64 = 20.0;
+pub(super) const EPISODES: f64 = 15.0;
 /// The height of the row of marks, and the least distance between two marks.
-const MARKS: f64 = 8.0;
+const MARKS: f64 = 7.0;
 /// The least distance between two names of servers above each other.
-const NAME_HEIGHT: f64 = 10.0;
+const NAME_HEIGHT: f64 = 11.0;
 /// The letters of a name that fit in its column.
 const NAME_LETTERS: usize = 3;
 /// A lower ribbon leaves out the episodes.
 const LOW: f64 = 60.0;
+
+/// Shortens the names of servers. Names that begin alike, such as `node-a` and `node-b`, keep their ends.
+pub(crate) fn lane_names(names: Vec<String>, letters: usize) -> Vec<String> {
+    let initial = |name: &String| name.chars().next();
+    let begin_alike = names
+        .windows(2)
+        .any(|it| initial(&it[0]) == initial(&it[1]));
+    let shortened = |name: String| {
+        let (all, count) = (name.chars(), name.chars().count());
+        if count <= letters {
+            name
+        } else if begin_alike {
+            "…".chars().chain(all.skip(count + 1 - letters)).collect()
+        } else {
+            all.take(letters - 1).chain(['…']).collect()
+        }
+    };
+    names.into_iter().map(shortened).collect()
+}
 
 pub(crate) struct RibbonPicture {
     pub size: (f64, f64),
@@ -51,10 +69,10 @@ impl RibbonPicture {
             let width = pen.measure(name, font);
             let left = x.min(self.size.0 - width);
             if left >= free {
-                pen.block(Point::new(x, bottom), (1.0, 4.0), &pen.theme.muted);
+                pen.block(Point::new(x, bottom), (1.0, 3.0), &pen.theme.muted);
                 pen.write(
                     name,
-                    Point::new(left + width / 2.0, bottom + 12.0),
+                    Point::new(left + width / 2.0, bottom + 8.5),
                     font,
                     &pen.theme.muted,
                 );
@@ -80,13 +98,15 @@ impl RibbonPicture {
         let top = |node: NodeId| bottom - (count - node.index().min(count - 1)) as f64 * pitch;
         // Low lanes share a name.
         let step = (NAME_HEIGHT / pitch).ceil().max(1.0) as usize;
-        for node in branch.nodes().iter().step_by(step) {
+        let name = |node| {
+            world
+                .recorded_name(node)
+                .map_or(node.to_string(), str::to_owned)
+        };
+        let names = lane_names(branch.nodes().iter().map(name).collect(), NAME_LETTERS);
+        for (node, name) in branch.nodes().iter().zip(names).step_by(step) {
             let y = (top(node) + height / 2.0).min(self.size.1 - 4.0);
             let at = Point::new(NAMES / 2.0 - 2.0, y);
-            let own = world.recorded_name(node);
-            let name = own.map_or(node.to_string(), |it| {
-                Label::new(&[it]).fitted(NAME_LETTERS)
-            });
             pen.write(&name, at, Font::Plain(12.0), &theme.muted);
         }
         let stretch = |lane: &LaneChange, until: Time| {

@@ -1,11 +1,10 @@
-//! Draws one server: a disc that stands on the tray of its log.
+//! Draws one server: a disc that stands on the `tray` of its log.
 
 use js_sys::Math::atan2;
 
 use super::layout::FEW_SERVERS;
 use super::marks::{Brush, Token};
 use super::motion::{MotionOrigin, Motions, Mover, ease};
-use super::sizes::{ChipText, MONO_WIDTH};
 use super::texts::SceneTexts;
 use crate::catalogue::Lang;
 use crate::raft::{Configuration, NodeId, NodeSet};
@@ -32,7 +31,7 @@ pub(super) struct ServerBrush<'a> {
 }
 
 impl ServerBrush<'_> {
-    fn id(&self) -> NodeId {
+    pub fn id(&self) -> NodeId {
         self.server.node.id
     }
 
@@ -50,7 +49,7 @@ impl ServerBrush<'_> {
             .disc(self.seat, self.motions.size(self.server))
     }
 
-    fn arrival(&self, sender: Option<NodeId>) -> Point {
+    pub fn arrival(&self, sender: Option<NodeId>) -> Point {
         match sender == Some(self.id()) {
             true => self.centre(),
             false => (self.arrival)(self.id(), sender),
@@ -69,129 +68,6 @@ impl ServerBrush<'_> {
             }
             pen.rounded(middle, tray, 7.0 * sizes.unit)
                 .stroke(colour, width);
-        }
-    }
-
-    /// Draws the tray. All trays end with index `last`, so a missing entry is a gap in the same place.
-    pub fn log(&self, last: f64) {
-        let (Brush { pen, sizes }, server) = (self.brush, self.server);
-        let (theme, id, slots) = (pen.theme, self.id(), sizes.slots as f64);
-        let middle = self.seat.moved(0.0, sizes.tray().1 / 2.0);
-        let tray = pen
-            .rounded(middle, sizes.tray(), 7.0 * sizes.unit)
-            .fill(&theme.panel);
-        match server.node.disk.hangs {
-            true => tray.dashed(&theme.bad, 1.5, [4.0, 4.0]),
-            false => tray.stroke(&theme.hairline, 1.0),
-        };
-        let first = (last - slots).max(0.0) + 1.0;
-        let slot = |index: f64| sizes.slot(self.seat, index - first);
-        // Entries fade as they slide out of the tray.
-        let alpha = |index: f64| (1.0 + 2.0 * (index - first)).min(2.0 * (first + slots - index));
-        let lid = server.lid.as_ref().map(|lid| {
-            (
-                lid,
-                self.motions.towards(Mover::Lid(id), lid.last_index as f64),
-            )
-        });
-        let covered = lid.map_or(0.0, |(_, end)| end);
-        for chip in server
-            .chips
-            .iter()
-            .filter(|chip| chip.index as f64 > covered)
-        {
-            let mut at = slot(chip.index as f64).moved(
-                0.0,
-                if chip.is_pending {
-                    -4.0 * sizes.unit
-                } else {
-                    0.0
-                },
-            );
-            let mut alpha = alpha(chip.index as f64);
-            if let Some((&MotionOrigin::Sender(sender), progress)) =
-                self.motions.get(Mover::Landing(id, chip.index))
-            {
-                at = self.arrival(sender).towards(at, ease(progress));
-                alpha = if (chip.index as f64) < first {
-                    alpha
-                } else {
-                    1.0
-                };
-            }
-            let filled =
-                f64::from(chip.is_committed) * self.motions.eased(Mover::Filling(id, chip.index));
-            pen.faint(alpha, &|| self.brush.chip(at, chip, filled));
-        }
-        for (mover, origin, progress) in self.motions.iter() {
-            if let (Mover::Removal(owner, index), MotionOrigin::Chip(chip)) = (mover, origin)
-                && owner == id
-            {
-                // The entry is struck out, rests, and drops.
-                let (strike, drop) = ((4.0 * progress).min(1.0), (3.0 * progress - 2.0).max(0.0));
-                let at = slot(index as f64).moved(0.0, 14.0 * drop);
-                pen.faint(alpha(index as f64).min(1.0 - drop), &|| {
-                    self.brush.chip(at, chip, chip.is_committed.into());
-                    self.brush.strike(at, strike);
-                });
-            }
-        }
-        if let Some((lid, end)) = lid.filter(|&(_, end)| end > first - 0.7) {
-            let (left, right) = (
-                slot(first).x - sizes.chip.0 / 2.0,
-                slot(end.min(last)).x + sizes.chip.0 / 2.0,
-            );
-            self.brush.lid(
-                Point::new(left.midpoint(right), slot(first).y),
-                right - left,
-                lid.term,
-                &lid.pairs,
-            );
-        } else if first > 1.5 && server.last_index > 0 {
-            self.more_entries(-1.0);
-        }
-        if server.last_index as f64 > last + 1.5 {
-            self.more_entries(1.0);
-        }
-        if sizes.chip_text != ChipText::Nothing {
-            self.indices(first);
-        }
-    }
-
-    /// Draws three dots on the left of the tray (-1) or on its right (1).
-    fn more_entries(&self, side: f64) {
-        let Brush { pen, sizes } = self.brush;
-        let (dot, y) = ((4.0 * sizes.unit).min(4.5), sizes.slot(self.seat, 0.0).y);
-        for place in [1.0, 2.0, 3.0] {
-            let x = self.seat.x + side * (sizes.tray().0 / 2.0 + place * dot);
-            pen.block(Point::new(x - 1.0, y - 1.0), (2.0, 2.0), &pen.theme.muted);
-        }
-    }
-
-    /// Writes the index under each entry; under a lid, and where numbers would touch, only the last one. `first` is
-    /// the index of the leftmost slot.
-    fn indices(&self, first: f64) {
-        let (Brush { pen, sizes }, server) = (self.brush, self.server);
-        let (leftmost, muted) = (first.round() as u64, &pen.theme.muted);
-        let last = server.last_index.min(leftmost + sizes.slots - 1);
-        if last < leftmost {
-            if last > 0 && sizes.has_commands() {
-                let middle = self.seat.moved(0.0, sizes.tray().1 / 2.0);
-                let text = SceneTexts::new(self.lang).ends_at(last);
-                pen.write(&text, middle, Font::Plain(sizes.text), muted);
-            }
-            return;
-        }
-        let covered = server.lid.as_ref().map_or(0, |lid| lid.last_index);
-        let width = f64::from(last.ilog10() + 1) * MONO_WIDTH * sizes.text;
-        let from = if width + 4.0 < sizes.pitch() {
-            covered.clamp(leftmost, last)
-        } else {
-            last
-        };
-        for index in from..=last {
-            let at = sizes.index(sizes.slot(self.seat, index as f64 - first));
-            pen.write(&index.to_string(), at, Font::Mono(sizes.text), muted);
         }
     }
 

@@ -44,7 +44,7 @@ catalogue! {
         Joint: "a decision needs a majority of the old and of the new members",
             "una decisión necesita una mayoría de los miembros antiguos (old) y de los nuevos (new)",
             "uma decisão precisa de uma maioria dos membros antigos (old) e dos novos (new)";
-        Suspect: "the place of the violation", "el lugar de la violación", "o lugar da violação";
+        Suspect: "the place in question", "el lugar en cuestión", "o lugar em questão";
         Numbers: "an entry: its term, its command, and below them its index",
             "una entrada: su mandato, su comando y, debajo, su índice",
             "uma entrada: o seu mandato, o seu comando e, abaixo, o seu índice";
@@ -89,9 +89,9 @@ catalogue! {
             "una parte de una instantánea (InstallSnapshot)", "uma parte de um instantâneo (InstallSnapshot)";
         Request: "a client's request", "una petición de un cliente", "um pedido de um cliente";
         Done: "done, says the answer to the client", "hecho, dice la respuesta al cliente", "feito, diz a resposta ao cliente";
-        Declined: "not done here; the proxy may ask another server",
-            "no se hizo aquí; el proxy puede preguntar a otro servidor",
-            "não foi feito aqui; o proxy pode perguntar a outro servidor";
+        Declined: "not done here; another server may be asked",
+            "no se hizo aquí; se puede preguntar a otro servidor",
+            "não foi feito aqui; pode-se perguntar a outro servidor";
     }
 }
 

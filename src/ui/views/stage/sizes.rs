@@ -12,8 +12,8 @@ pub(super) const MONO_WIDTH: f64 = 0.6;
 const CHIP_PADDING: f64 = 1.15;
 /// The letters of a usual chip: its term and `x=1`.
 const USUAL_LETTERS: usize = 4;
-const SLOTS_MIN: u64 = 3;
-const SLOTS_MAX: u64 = 5;
+/// A tray shows at least so many entries, however long their commands are.
+const CHIPS_MIN: f64 = 3.0;
 /// The room for three commands such as `name=alice`, in usual chips.
 const WIDE: f64 = 6.4;
 
@@ -30,19 +30,17 @@ pub(crate) struct Sizes {
     pub unit: f64,
     /// The font size of everything but the servers' names.
     pub text: f64,
-    /// Number of entries in a tray.
-    pub slots: u64,
-    /// Width and height of an entry.
+    /// Width and height of a usual entry.
     pub chip: (f64, f64),
     pub chip_text: ChipText,
-    /// The width that a tray may take for long commands, in usual chips.
+    /// The width of a tray in usual chips.
     pub room: f64,
 }
 
 impl Sizes {
     /// Chips stay legible when the discs shrink, because readers follow the command.
     pub fn with_text(unit: f64) -> Self {
-        Self::with_commands(unit, TEXT, SLOTS_MAX as f64)
+        Self::with_commands(unit, TEXT, WIDE)
     }
 
     fn with_commands(unit: f64, text_min: f64, room: f64) -> Self {
@@ -54,7 +52,7 @@ impl Sizes {
             room,
             ..Self::without_text(unit, 0)
         };
-        sizes.holding(usize::MAX)
+        sizes.around(USUAL_LETTERS)
     }
 
     fn with_terms(unit: f64, slots: u64) -> Self {
@@ -69,14 +67,13 @@ impl Sizes {
         Self {
             unit,
             text: 10.0,
-            slots,
             chip: (20.0 * unit, 18.0 * unit),
             chip_text: ChipText::Nothing,
-            room: 0.0,
+            room: slots as f64,
         }
     }
 
-    /// Returns all sizes that the stage may have, the best first. Their trays take all their room.
+    /// Returns all sizes that the stage may have, the best first.
     pub fn candidates() -> impl Iterator<Item = Self> {
         let units = |from: u32, to: u32| (to..=from).rev().map(|steps| f64::from(steps) * 0.05);
         let narrowing = |text| {
@@ -92,26 +89,7 @@ impl Sizes {
         with_commands.chain(terms).chain(mute)
     }
 
-    /// Returns these sizes for chips of so many letters. A tray first grows, then shows fewer entries.
-    pub fn holding(self, letters: usize) -> Self {
-        if !self.has_commands() {
-            return self;
-        }
-        let pitch = |letters| self.chip_width(letters) + self.gap();
-        let (room, wanted) = (
-            self.room * pitch(USUAL_LETTERS),
-            pitch(letters.max(USUAL_LETTERS)),
-        );
-        let slots = ((room / wanted + 1e-6) as u64).clamp(SLOTS_MIN, SLOTS_MAX);
-        let width = wanted.min(room / slots as f64) - self.gap();
-        Self {
-            slots,
-            chip: (width, self.chip.1),
-            ..self
-        }
-    }
-
-    /// Returns these sizes for a chip outside a tray, which is as wide as its letters.
+    /// Returns these sizes with a chip that is as wide as so many letters.
     pub fn around(self, letters: usize) -> Self {
         if !self.has_commands() {
             return self;
@@ -130,7 +108,16 @@ impl Sizes {
 
     /// Number of letters that a chip has room for.
     pub fn letters(&self) -> usize {
-        ((self.chip.0 / self.text - CHIP_PADDING) / MONO_WIDTH + 1e-6) as usize
+        self.letters_in(self.chip.0)
+    }
+
+    /// Number of letters in the widest chip of a tray.
+    pub fn letters_max(&self) -> usize {
+        self.letters_in(self.room * self.pitch() / CHIPS_MIN - self.gap())
+    }
+
+    fn letters_in(&self, width: f64) -> usize {
+        ((width / self.text - CHIP_PADDING) / MONO_WIDTH + 1e-6) as usize
     }
 
     /// `size` is 0 for a follower and 1 for a leader, here and below.
@@ -168,7 +155,7 @@ impl Sizes {
 
     /// A tray has a row of chips, and their indices below them.
     pub fn tray(&self) -> (f64, f64) {
-        let width = self.slots as f64 * self.pitch() + 5.0 * self.unit;
+        let width = self.room * self.pitch() + 5.0 * self.unit;
         let below = match self.chip_text {
             ChipText::Nothing => 4.0 * self.unit,
             ChipText::Term | ChipText::TermAndCommand => 1.4 * self.text,
@@ -176,11 +163,9 @@ impl Sizes {
         (width, 4.0 * self.unit + self.chip.1 + below)
     }
 
-    /// Returns the middle of a slot's chip; slot 0 is the leftmost.
-    pub fn slot(&self, seat: Point, slot: f64) -> Point {
-        let from_middle = slot - (self.slots - 1) as f64 / 2.0;
-        let down = 4.0 * self.unit + self.chip.1 / 2.0;
-        seat.moved(from_middle * self.pitch(), down)
+    /// The distance from a tray's upper edge to the middle of its chips.
+    pub fn chip_depth(&self) -> f64 {
+        4.0 * self.unit + self.chip.1 / 2.0
     }
 
     /// Returns the middle of the index under a chip.

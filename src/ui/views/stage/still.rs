@@ -36,7 +36,7 @@ impl StillSubject {
     fn draw(&self, pen: &Pen, size: (f64, f64), lang: Lang) {
         match self {
             Self::Scene(scene) | Self::Fitted(scene) => {
-                let layout = Layout::of(scene, size);
+                let layout = Layout::fit(scene.servers.len(), size, &scene.groups);
                 pen.transformed(Point::default(), 0.0, &|| {
                     pen.clip_to(size);
                     pen.magnify(layout.scale);

@@ -94,8 +94,14 @@ impl Frame<'_> {
                     LegendSign::Leader
                 }))
             } else {
-                let slot = ((point.x - sizes.slot(seat, 0.0).x) / sizes.pitch()).round() as u64;
-                let index = self.scene.last_index.saturating_sub(sizes.slots) + 1 + slot;
+                let columns = self.columns();
+                let is_here = |&index: &u64| {
+                    let (middle, sizes) = columns.chip(seat, index);
+                    (point.x - middle.x).abs() <= sizes.pitch() / 2.0
+                };
+                let Some(index) = columns.indices().find(is_here) else {
+                    return Some(HitTarget::Log(id));
+                };
                 if server
                     .lid
                     .as_ref()

@@ -69,7 +69,7 @@ catalogue! {
             "Its election timer runs out in {0} ms.",
             "Su temporizador de elección vence en {0} ms.",
             "O seu temporizador de eleição vence em {0} ms.";
-        suspect: "The violation concerns it.", "La violación le concierne.", "A violação diz respeito a ele.";
+        suspect: "It is in question.", "Está en cuestión.", "Está em questão.";
         joint(old: NodeSet, new: NodeSet):
             "A decision needs a majority of {0} and a majority of {1}.",
             "Una decisión necesita una mayoría de {0} y una mayoría de {1}.",
@@ -155,8 +155,13 @@ impl SceneTexts {
     }
 }
 
-/// Returns the two lines in the client's pill, and `true` if the second reports a success.
-pub(super) fn client_lines(client: &SceneClient, lang: Lang) -> (String, String, bool) {
+/// Returns the two lines in the client's pill, and `true` if the second reports a success. `explains` adds the
+/// reason for waiting.
+pub(super) fn client_lines(
+    client: &SceneClient,
+    explains: bool,
+    lang: Lang,
+) -> (String, String, bool) {
     let texts = SceneTexts::new(lang);
     let Some(newest) = &client.newest else {
         return match (client.clients, client.pending) {
@@ -173,7 +178,7 @@ pub(super) fn client_lines(client: &SceneClient, lang: Lang) -> (String, String,
     let others = client
         .pending
         .saturating_sub((newest.record.outcome == Outcome::Pending).into());
-    match &newest.wait {
+    match newest.wait.as_ref().filter(|_| explains) {
         Some(wait) => {
             let reasons = [wait.reason(lang)].into_iter().chain(wait.proxy_next(lang));
             (

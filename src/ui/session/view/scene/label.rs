@@ -93,7 +93,7 @@ fn fitted(text: &str, letters: usize) -> String {
     format!("{key}{sign}{value}")
 }
 
-/// Numbered texts differ in their last digits, and words in their first letters.
+/// Numbered texts differ in their last digits, and words in their first letters. A change keeps its sign.
 fn shortened(text: &str, letters: usize) -> String {
     let (all, ellipsis) = (text.chars(), std::iter::once('…'));
     let count = all.clone().count();
@@ -101,7 +101,7 @@ fn shortened(text: &str, letters: usize) -> String {
         text.to_owned()
     } else if letters == 0 {
         String::new()
-    } else if text.ends_with(|letter: char| letter.is_ascii_digit()) {
+    } else if text.ends_with(|it: char| it.is_ascii_digit()) && !text.starts_with(['+', '−']) {
         ellipsis.chain(all.skip(count + 1 - letters)).collect()
     } else {
         all.take(letters - 1).chain(ellipsis).collect()
@@ -123,7 +123,8 @@ mod tests {
             ("name=bob", 4, "=bob"),
             ("x=12345", 5, "x=…45"),
             ("key12=7", 5, "…12=7"),
-            ("a very long key of a city=Buenos Aires", 9, "=Buenos …"),
+            ("a very long key of a city=Buenos Aires", 9, "…=Buenos…"),
+            ("+S4,S5", 4, "+S4…"),
             ("9651", 3, "…51"),
             ("x=1", 0, ""),
         ] {
