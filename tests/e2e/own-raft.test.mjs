@@ -35,7 +35,7 @@ const elected = [
 async function hasOnlyOwnNames(page) {
   const texts = await page.locator("#app").evaluate((app) => {
     const labelled = [...app.querySelectorAll("[aria-label], [title]")];
-    return [app.innerText, ...labelled.flatMap((it) => [it.ariaLabel, it.title])];
+    return [document.title, app.innerText, ...labelled.flatMap((it) => [it.ariaLabel, it.title])];
   });
   assert.equal(texts.join("\n").match(/.*\bS\d\b.*/g), null);
 }
@@ -45,7 +45,7 @@ walk("a student goes from the function to the line that caused the violation", a
   await page.getByText("The function that prints the log").click();
   await reads(page.locator("pre"), /^\/\/.*\nfunc \(rf \*Raft\) trace/);
   await page.getByRole("link", { name: "Try an example" }).click();
-  await reads(findings(page), /line 16\s+leader-completeness: Lost write: x=1/);
+  await reads(findings(page), /line 16\s+leader-completeness is violated: Lost write: x=1/);
 
   const log = ["=== RUN   TestAgree", ...fine, "--- PASS: TestAgree", "=== RUN   TestRejoin", ...lines];
   await dropFiles(page, ["run.log", log.join("\n")]);
@@ -118,7 +118,7 @@ walk("the page shows the entries that differ, and the stall of a failed test", a
   ];
   // Old programs end their lines with CR, and Windows begins a file with a byte order mark.
   await dropFiles(page, ["stalls.log", `\ufeff${stalled.join("\r")}`]);
-  await button(page, /^✕ no violation, but the test failed/).waitFor();
+  await button(page, /^✕ the test failed, without a violation/).waitFor();
   await reads(headline(page), /^Server 2 has/);
   await button(page, "line 13").click();
   await reads(ownLines(page).locator("[aria-current]"), /^13\s+config.go:605: one\(101\) failed/);

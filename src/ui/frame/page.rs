@@ -78,6 +78,7 @@ impl Page {
     pub(super) fn title(&self) -> String {
         let lesson = self.lessons.title(self.lang).filter(|_| self.is_lesson);
         let words = lesson.unwrap_or_else(|| self.view.narration.line.say(self.lang).to_string());
+        let words = self.session.names().in_sentence(&words, self.lang);
         let first = [". ", ": ", ", "]
             .iter()
             .filter_map(|stop| words.find(stop))

@@ -113,20 +113,21 @@ impl VerdictView {
     fn finding(&self, place: usize, finding: &Finding) -> Html {
         let FindingWords { label, fact, more } = self.words(finding);
         let is_told = self.is_shown(finding) || matches!(finding.kind, FindingKind::Failure(_));
-        let fact = (!is_told || more.is_empty()).then_some(fact);
-        let said = fact.iter().chain(&more);
-        let lesson = match &finding.kind {
-            FindingKind::Violation(breach) => {
-                Some(to_lesson(breach.violation.property.name(), self.lang))
-            }
-            _ => None,
+        let said = Vec::from_iter((!is_told).then_some(fact).into_iter().chain(more));
+        let stop = if said.is_empty() { " " } else { ": " };
+        let (label, lesson) = match &finding.kind {
+            FindingKind::Violation(breach) => (
+                html! { <strong>{ self.texts.violated(label) }{ stop }</strong> },
+                Some(to_lesson(breach.violation.property.name(), self.lang)),
+            ),
+            _ => (html! { <b>{ label }{ stop }</b> }, None),
         };
         html! {
             <p>
                 { self.jump(place) }
                 <span>
-                    if lesson.is_some() { <strong>{ label }{ ": " }</strong> } else { <b>{ label }{ ": " }</b> }
-                    { for said.map(|text| html! { <>{ self.full_sentence(text) }{ " " }</> }) }
+                    { label }
+                    { for said.iter().map(|text| html! { <>{ self.full_sentence(text) }{ " " }</> }) }
                     { lesson }
                 </span>
             </p>

@@ -117,7 +117,7 @@ pub(super) fn LogLines(LogLinesProps { run, event }: &LogLinesProps) -> Html {
     };
     let controls = html! {
         <>
-            <span class="log-file">{ file.name.clone() }</span>
+            if run.log.files.len() > 1 { <span class="log-file">{ file.name.clone() }</span> }
             <button type="button" class="quiet" aria-pressed={is_verbatim.to_string()} title={texts.verbatim_hint()}
                 onclick={move |_| is_verbatim.set(!*is_verbatim)}>{ texts.verbatim() }</button>
         </>

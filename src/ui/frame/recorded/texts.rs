@@ -26,8 +26,8 @@ catalogue! {
         tester: "Failed test", "Prueba fallida", "Teste que falhou";
         test_failed: "the test failed", "la prueba falló", "o teste falhou";
         failed_without_violation:
-            "no violation, but the test failed", "ninguna violación, pero la prueba falló",
-            "nenhuma violação, mas o teste falhou";
+            "the test failed, without a violation", "la prueba falló, sin violación",
+            "o teste falhou, sem violação";
         stall: "Stall", "Atasco", "Bloqueio";
         at_the_end: "At the end", "Al final", "No fim";
         suspects(causes: &str): "suspects: {0}", "sospechas: {0}", "suspeitas: {0}";
