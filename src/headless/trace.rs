@@ -7,7 +7,9 @@ use serde::Serialize;
 
 use flotilla::catalogue::Lang::English;
 use flotilla::scenario::{self, Report, Run};
-use flotilla::trace::{self, MAX_TRACE_BYTES, SourceLine, Split, Trace, TraceFile, Verdict};
+use flotilla::trace::{
+    self, MAX_TRACE_BYTES, RemarkText, SourceLine, Split, Trace, TraceFile, Verdict,
+};
 
 use super::files;
 use super::record::{self, Record, RecordFormat};
@@ -319,13 +321,18 @@ impl TraceInput {
             (failed, 0) => format!("{failed} failed"),
             (failed, _) => format!("{failed} failed; {tests} failed without a violation"),
         };
-        if result == "ok" && runs.iter().any(Trace::starts_anew) {
+        let mut remarks = self.content.remarks.iter();
+        let has_other = remarks.any(|remark| matches!(remark.text, RemarkText::OtherFailure(..)));
+        if result == "ok" && has_other {
+            result = "no violation, but a test failed; see the note".to_owned();
+        } else if result == "ok" && runs.iter().any(Trace::starts_anew) {
             result += ", unless the servers forgot their term in a restart";
         }
         if tally.warned > 0 {
             result += &format!("; {} with warnings", tally.warned);
         }
         match runs.len() {
+            1 if has_other => writeln!(out, "{name}: 1 run: {result}"),
             1 => Ok(()),
             all => writeln!(out, "{name}: {all} runs: {result}"),
         }

@@ -26,8 +26,8 @@ pub(super) struct TraceEvent {
     pub(super) commit: Option<u64>,
     pub(super) applied: Option<u64>,
     pub(super) role: Option<ObservedRole>,
-    /// The role, if the line gives it as a number.
-    pub(super) role_number: Option<u32>,
+    /// The role, if the line gives a number or an unknown word: its position among these labels.
+    pub(super) role_label: Option<u8>,
     pub(super) log: Option<PrintedLog>,
     pub(super) members: Option<PrintedMembers>,
     pub(super) message: Option<PrintedMessage>,

@@ -5,43 +5,66 @@ use std::collections::{BTreeMap, HashMap};
 use crate::joined::joined;
 use crate::raft::ObservedRole;
 
+use super::commands::quote;
 use super::error;
 use super::event::{EventName, PrintedLog, TraceEvent};
+use super::fields::MAX_ROLE_LABELS;
 use super::problems::{Problems, RemarkText};
 
 /// The index -1, until [`count_from_one`] has run.
 pub(super) const MINUS_ONE: u64 = u64::MAX;
 
-/// Gives each line whose role is a number its role.
-pub(super) fn name_roles(events: &mut [TraceEvent], problems: &mut Problems) {
-    let Some(first) = events.iter().find(|event| event.role_number.is_some()) else {
+/// Gives each line whose role is one of these `labels` its role.
+pub(super) fn name_roles(events: &mut [TraceEvent], labels: &[String], problems: &mut Problems) {
+    let is_unnamed = |event: &&TraceEvent| event.role.is_none() && event.role_label.is_some();
+    let Some(line) = events.iter().find(is_unnamed).map(|event| event.line) else {
         return;
     };
-    let line = first.line;
-    let Some(roles) = roles(events) else {
-        let message = "`role` is a number, and the lines do not show which role it means. Print a name, as with \
-                       `[]string{\"Follower\", \"Candidate\", \"Leader\"}[rf.role]` in Go or `self.role.name` in Python";
+    let is_number = |label: &String| label.parse::<i64>().is_ok();
+    let fits = |&(key, role): &(u8, ObservedRole)| {
+        usize::from(key) < MAX_ROLE_LABELS || key == key_of(role)
+    };
+    // A single unknown word, such as "running", may be no role at all.
+    let roles = roles(events).filter(|roles| roles.len() > 1 || labels.iter().all(is_number));
+    let Some(roles) = roles.filter(|roles| roles.iter().all(fits)) else {
+        let message = "`role` of `event` must be \"Follower\", \"Candidate\" or \"Leader\": the lines do not show which one it means. Print a name, \
+                       as with `[]string{\"Follower\", \"Candidate\", \"Leader\"}[rf.role]` in Go or `self.role.name` in Python";
         return problems.error(error(line, message.to_owned()));
     };
     for event in events {
-        let role = roles.iter().find(|(it, _)| event.role_number == Some(*it));
-        event.role = event.role.or(role.map(|&(_, role)| role));
+        let role = roles.iter().find(|(it, _)| key(event) == Some(*it));
+        event.role = role.map(|&(_, role)| role);
     }
-    let pairs = roles
-        .iter()
-        .map(|(number, role)| format!("`{number}` = `{role:?}`"));
-    problems.remark(line, RemarkText::Roles(joined(pairs, ", ")));
+    let pair = |(key, role): &(u8, _)| {
+        Some(format!(
+            "{} = `{role:?}`",
+            quote(labels.get(usize::from(*key))?)
+        ))
+    };
+    problems.remark(
+        line,
+        RemarkText::Roles(joined(roles.iter().filter_map(pair), ", ")),
+    );
+}
+
+/// Numbers the labels, and after them the roles that are known by name.
+fn key(event: &TraceEvent) -> Option<u8> {
+    event.role.map(key_of).or(event.role_label)
+}
+
+const fn key_of(role: ObservedRole) -> u8 {
+    MAX_ROLE_LABELS as u8 + role as u8
 }
 
 /// A server starts as a follower, becomes a candidate, and only then leads.
-fn roles(events: &[TraceEvent]) -> Option<Vec<(u32, ObservedRole)>> {
+fn roles(events: &[TraceEvent]) -> Option<Vec<(u8, ObservedRole)>> {
     let starts = |event: &TraceEvent| event.name == EventName::InitState;
     let follower = most_frequent(events, starts)
         .or_else(|| most_frequent(events, |event| event.term == Some(0)))?;
-    let mut changes: BTreeMap<(u32, u32), usize> = BTreeMap::new();
+    let mut changes: BTreeMap<(u8, u8), usize> = BTreeMap::new();
     let (mut last, mut others) = (HashMap::new(), Vec::new());
     for event in events {
-        let Some(number) = event.role_number else {
+        let Some(number) = key(event) else {
             continue;
         };
         let before = last.insert(event.node, number).unwrap_or(follower);
@@ -70,10 +93,10 @@ fn roles(events: &[TraceEvent]) -> Option<Vec<(u32, ObservedRole)>> {
     )
 }
 
-fn most_frequent(events: &[TraceEvent], counts: impl Fn(&TraceEvent) -> bool) -> Option<u32> {
-    let mut all: BTreeMap<u32, usize> = BTreeMap::new();
+fn most_frequent(events: &[TraceEvent], counts: impl Fn(&TraceEvent) -> bool) -> Option<u8> {
+    let mut all: BTreeMap<u8, usize> = BTreeMap::new();
     let lines = events.iter().filter(|event| counts(event));
-    for number in lines.filter_map(|event| event.role_number) {
+    for number in lines.filter_map(key) {
         *all.entry(number).or_default() += 1;
     }
     let (number, _) = all.into_iter().max_by_key(|&(_, count)| count)?;
@@ -82,8 +105,8 @@ fn most_frequent(events: &[TraceEvent], counts: impl Fn(&TraceEvent) -> bool) ->
 
 /// `true` if the first server in this role takes it before another server has reached its term.
 /// A leader needs the votes of others first.
-fn campaigns(events: &[TraceEvent], number: u32) -> bool {
-    let Some(position) = events.iter().position(|it| it.role_number == Some(number)) else {
+fn campaigns(events: &[TraceEvent], number: u8) -> bool {
+    let Some(position) = events.iter().position(|it| key(it) == Some(number)) else {
         return false;
     };
     let first = &events[position];

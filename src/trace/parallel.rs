@@ -23,13 +23,13 @@ pub(super) fn remove_mixed(
     };
     let (mut first, mut mixed) = (None, HashSet::new());
     for together in events.chunk_by(are_together) {
-        let Signs { twins, jumps } = Signs::of(together);
+        let signs = Signs::of(together);
         let (line, text) = match batch(&together[0]) {
-            Some(batch) if twins > 0 || jumps > 0 => {
+            Some(batch) if signs.has_twin || signs.jumps => {
                 (batch.line, RemarkText::Parallel(batch.option))
             }
             // Without the runner's word, one sign may be the program's own mistake.
-            None if twins > 1 && jumps > 1 => (together[0].line, RemarkText::Mixed),
+            None if signs.twins_clash => (together[0].line, RemarkText::Mixed),
             _ => continue,
         };
         first.get_or_insert_with(|| error(line, text.to_string()));
@@ -43,10 +43,12 @@ pub(super) fn remove_mixed(
 /// The signs of a second cluster.
 #[derive(Default)]
 struct Signs {
-    /// Number of servers that start again before the cluster has begun to work.
-    twins: usize,
-    /// Number of lines that go back to an earlier state, after a server has started anew.
-    jumps: usize,
+    /// A server starts again before the cluster has begun to work.
+    has_twin: bool,
+    /// A server goes back to an earlier state, after one has started anew.
+    jumps: bool,
+    /// Several servers have twins, and then one goes back, or a term has two leaders.
+    twins_clash: bool,
 }
 
 impl Signs {
@@ -56,19 +58,30 @@ impl Signs {
         let mut last: HashMap<u64, &TraceEvent> = HashMap::new();
         // The servers that have started since the last line in a term above 0.
         let mut started = HashSet::new();
-        for event in events {
+        // These count from the first of those starts.
+        let (mut twins, mut led) = (0, HashSet::new());
+        for (position, event) in events.iter().enumerate() {
             let before = last.insert(event.node, event);
             if event.name == EventName::InitState && event.is_blank() {
+                if started.is_empty() {
+                    (twins, led) = (0, HashSet::new());
+                }
                 // etcd prints each start in term 0, and only its last index.
-                signs.twins += usize::from(!started.insert(event.node) && event.has_terms());
+                let is_twin = !started.insert(event.node) && event.has_terms();
+                signs.has_twin |= is_twin;
+                // One server may print its start twice in a row.
+                twins += usize::from(is_twin && events[position - 1].node != event.node);
                 has_second |= before.is_some();
-            } else if event.term > Some(0) {
+            } else if event.term > Some(0) && !event.name.is_power() {
                 started.clear();
                 let falls = |of: fn(&TraceEvent) -> Option<u64>| {
                     of(event).is_some() && of(event) < before.and_then(of)
                 };
                 let jumps = falls(|it| it.term) || falls(|it| it.commit) && falls(TraceEvent::last);
-                signs.jumps += usize::from(has_second && jumps && !event.name.is_power());
+                let is_elected = event.leads() && !before.is_some_and(TraceEvent::leads);
+                let is_second = is_elected && !led.insert(event.term);
+                signs.jumps |= has_second && jumps;
+                signs.twins_clash |= twins > 1 && (jumps || is_second);
             }
         }
         signs

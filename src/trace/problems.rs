@@ -39,9 +39,9 @@ catalogue! {
             "la última línea está incompleta y se ignoró",
             "a última linha está incompleta e foi ignorada";
         Roles(pairs: String):
-            "the roles are numbers. The starts and elections show that {pairs}",
-            "los roles son números. Los arranques y las elecciones muestran que {pairs}",
-            "os papéis são números. Os inícios e as eleições mostram que {pairs}";
+            "the roles are numbers or unknown words. The starts and elections show that {pairs}",
+            "los roles son números o palabras desconocidas. Los arranques y las elecciones muestran que {pairs}",
+            "os papéis são números ou palavras desconhecidas. Os inícios e as eleições mostram que {pairs}";
         FromZero:
             "the commit index is -1, so this program counts its entries from 0. The findings use its numbers; the tables and events count from 1",
             "el índice confirmado es -1, así que este programa cuenta sus entradas desde 0. Los hallazgos usan sus números; las tablas y los eventos cuentan desde 1",
@@ -63,9 +63,9 @@ catalogue! {
             "varios clústeres imprimen a la vez y con los mismos nombres, así que no tienen veredicto. Ejecuta una prueba cada vez, y deja que imprima un solo clúster",
             "vários clusters imprimem ao mesmo tempo e com os mesmos nomes, então não têm veredito. Execute um teste de cada vez, e deixe só um cluster imprimir";
         OtherFailure(quote: String, count: usize):
-            "a test failed that belongs to no run of this log (such tests: {count}): `{quote}`",
-            "falló una prueba que no pertenece a ninguna ejecución de este archivo (pruebas así: {count}): `{quote}`",
-            "falhou um teste que não pertence a nenhuma execução deste arquivo (testes assim: {count}): `{quote}`";
+            "a test failed that belongs to no run of this log (such tests: {count}): `{quote}`. If it printed events, run it with `-v`, so that its beginning is marked",
+            "falló una prueba que no pertenece a ninguna ejecución de este archivo (pruebas así: {count}): `{quote}`. Si imprimió eventos, ejecútala con `-v`, para que se marque su comienzo",
+            "falhou um teste que não pertence a nenhuma execução deste arquivo (testes assim: {count}): `{quote}`. Se imprimiu eventos, execute-o com `-v`, para que o seu começo seja marcado";
         Restart:
             "the commit index falls back to the start of the log, which counts as a restart. To be sure, print a line named `InitState` whenever a server starts",
             "el índice confirmado vuelve al principio del registro, lo que cuenta como un reinicio. Para estar seguro, imprime una línea llamada `InitState` cada vez que arranque un servidor",

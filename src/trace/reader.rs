@@ -65,6 +65,7 @@ pub async fn read_with_pauses(
     let FieldReader {
         names,
         mut problems,
+        role_labels,
         ..
     } = fields;
     for event in &mut events {
@@ -72,7 +73,7 @@ pub async fn read_with_pauses(
             event.vote = Some(names.zero());
         }
     }
-    numbering::name_roles(&mut events, &mut problems);
+    numbering::name_roles(&mut events, &role_labels, &mut problems);
     let counts_from_zero = numbering::count_from_one(&mut events, &mut problems);
     if problems.error_count() > 0 {
         return Err(problems.into_errors());

@@ -317,7 +317,7 @@ fn a_wrong_field_gets_one_message_for_all_its_lines() {
     let line = |nid| {
         format!(
             "{}\n",
-            json!({"nid": nid % 3, "role": "King", "term": 1, "commit": -2})
+            json!({"nid": nid % 3, "role": true, "term": 1, "commit": -2})
         )
     };
     let errors = trace::parse(&(0..500).map(line).collect::<String>()).expect_err("it is wrong");

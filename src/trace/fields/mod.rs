@@ -21,6 +21,7 @@ use super::{MAX_NUMBER, SourceLine, error};
 
 pub(super) type Object = Map<String, Value>;
 
+pub(super) const MAX_ROLE_LABELS: usize = 8;
 const NUMBER: &str = "a whole number from 0 to 2⁵³";
 const INDEX: &str = "a whole number from -1 to 2⁵³";
 const NODE: &str = "the number or the name of a node, such as 1 or \"node-a\"";
@@ -75,7 +76,7 @@ fn list<T>(value: &Value, read: impl FnMut(&Value) -> Option<T>) -> Option<Vec<T
     value.as_array()?.iter().map(read).collect()
 }
 
-/// Accepts `Leader`, `L`, `StateLeader`, `Role.LEADER` and `Leader { next: [1, 1] }`.
+/// Accepts `Leader`, `L`, `lead`, `StateLeader`, `Role.LEADER` and `Leader { next: [1, 1] }`.
 fn role(value: &Value) -> Option<ObservedRole> {
     use ObservedRole::{Candidate, Follower, Leader, PreCandidate};
     let name = plain(value.as_str()?.trim());
@@ -91,7 +92,8 @@ fn role(value: &Value) -> Option<ObservedRole> {
         ("shutdown", Follower),
         ("stopped", Follower),
     ];
-    let place = |word: &str| name.find(word).or((word[..1] == *name).then_some(0));
+    let is_start = |word: &str| !name.is_empty() && word.starts_with(&*name);
+    let place = |word: &str| name.find(word).or(is_start(word).then_some(0));
     let found = words
         .into_iter()
         .filter_map(|(word, role)| Some((place(word)?, role)));
@@ -120,6 +122,8 @@ pub(super) struct FieldReader {
     pub(super) line: SourceLine,
     pub(super) names: NodeNames,
     pub(super) problems: Problems,
+    /// The numbers and unknown words that stand for roles.
+    pub(super) role_labels: Vec<String>,
     /// Every line repeats the commands of its log, so they share one copy.
     commands: HashMap<String, RecordedCommand>,
 }
@@ -175,15 +179,33 @@ impl FieldReader {
                 }
             }
             "role" | "state" => {
-                event.role_number = number(field.value).and_then(|it| u32::try_from(it).ok());
-                if event.role_number.is_none() {
-                    let right = "\"Follower\", \"PreCandidate\", \"Candidate\" or \"Leader\"";
-                    event.role = self.read(field, right, role).or(event.role);
+                event.role = role(field.value).or(event.role);
+                if role(field.value).is_none() && !field.value.is_null() {
+                    event.role_label = self.role_label(field);
                 }
             }
             "log" => event.log = self.log(field),
             _ => self.unknown(field),
         }
+    }
+
+    fn role_label(&mut self, field: JsonField<'_>) -> Option<u8> {
+        let text = field.value.as_str().map(|text| text.trim().to_owned());
+        let label = text.or_else(|| Some(field.value.as_i64()?.to_string()));
+        let labels = &mut self.role_labels;
+        let place = label.and_then(|label| {
+            let known = labels.iter().position(|known| *known == label);
+            let place = known.or((labels.len() < MAX_ROLE_LABELS).then_some(labels.len()))?;
+            labels.extend(known.is_none().then_some(label));
+            Some(place as u8)
+        });
+        if place.is_none() {
+            self.wrong(
+                field,
+                "\"Follower\", \"PreCandidate\", \"Candidate\" or \"Leader\"",
+            );
+        }
+        place
     }
 
     fn name(&mut self, name: &str, event: &mut TraceEvent) {

@@ -26,9 +26,9 @@ catalogue! {
             "una mayoría vota por un candidato, y este no lidera. Puede que espere todas las respuestas, pregunte a un servidor tras otro, olvide su propio voto, o agote su plazo antes de que lleguen las respuestas. En Go, los campos de una respuesta deben empezar con mayúscula",
             "uma maioria vota num candidato, e ele não lidera. Talvez espere todas as respostas, pergunte a um servidor após o outro, esqueça o próprio voto, ou esgote o prazo antes de as respostas chegarem. Em Go, os campos de uma resposta devem começar com maiúscula";
         VotesRefused:
-            "the candidates get no majority. A higher term may not clear votedFor, the comparison of logs may be wrong, or a refused RequestVote may reset the timer, so that the best log never campaigns. The tester may also have cut them off",
-            "los candidatos no consiguen mayoría. Puede que un mandato mayor no borre votedFor, que la comparación de registros esté mal, o que un RequestVote rechazado reinicie el temporizador, y el mejor registro nunca se presente. También puede que la prueba los haya aislado",
-            "os candidatos não conseguem maioria. Talvez um mandato maior não apague votedFor, a comparação de registros esteja errada, ou um RequestVote recusado reinicie o temporizador, e o melhor registro nunca se candidate. O teste também pode tê-los isolado";
+            "the candidates get no majority. A voter may not take the higher term when it refuses, or not clear votedFor with it; the comparison of logs may be wrong, or a refused RequestVote may reset the timer, so that the best log never campaigns. The tester may also have cut them off",
+            "los candidatos no consiguen mayoría. Puede que un votante no tome el mandato mayor cuando rechaza, o no borre votedFor con él; que la comparación de registros esté mal, o que un RequestVote rechazado reinicie el temporizador, y el mejor registro nunca se presente. También puede que la prueba los haya aislado",
+            "os candidatos não conseguem maioria. Talvez um votante não assuma o mandato maior quando recusa, ou não apague votedFor com ele; a comparação de registros esteja errada, ou um RequestVote recusado reinicie o temporizador, e o melhor registro nunca se candidate. O teste também pode tê-los isolado";
         TermsApart:
             "the servers do not take each other's terms. A request or a reply with a higher term may be ignored, or RequestVote may wait for a server that is cut off, or for a lock. The tester may also have cut them off",
             "los servidores no toman los mandatos de los demás. Puede que se ignore una petición o respuesta con un mandato mayor, o que RequestVote espere a un servidor aislado, o a un cerrojo. También puede que la prueba los haya aislado",
@@ -176,9 +176,9 @@ impl Stall {
                 let role = say_roles(&[server], lang);
                 say!(
                     lang,
-                    "{role}, and has not followed the leader {wait}; its role is that of line {line}; {leader} leads term {led}",
-                    "{role}, y no sigue al líder {wait}; su rol es el de la línea {line}; {leader} lidera el mandato {led}",
-                    "{role}, e não segue o líder {wait}; o seu papel é o da linha {line}; {leader} lidera o mandato {led}"
+                    "{node} has not joined the leader's term {wait} (see line {line}): {role}, and {leader} leads term {led}",
+                    "{node} no se une al mandato del líder {wait} (ver la línea {line}): {role}, y {leader} lidera el mandato {led}",
+                    "{node} não entra no mandato do líder {wait} (veja a linha {line}): {role}, e {leader} lidera o mandato {led}"
                 )
             }
             Pattern::Uncommitted { commit, stored } => {

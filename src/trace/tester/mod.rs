@@ -100,6 +100,8 @@ pub(super) struct Tester {
     by_name: HashMap<String, usize>,
     /// The failed tests that wait for a report to name them.
     nameless: VecDeque<usize>,
+    /// The tests that have left `nameless`.
+    claimed: Vec<usize>,
     /// The test that a reason is about. Runners may give it after the result.
     subject: usize,
     batch: Option<Batch>,
@@ -223,11 +225,12 @@ impl Tester {
     fn report(&mut self, name: &str, outcome: Outcome, line: &str) {
         let named = self.by_name.get(name).copied();
         let has_failed = outcome == Outcome::Failed;
-        let known = named.or_else(|| self.nameless.pop_front_if(|_| has_failed));
+        let known = named.or_else(|| has_failed.then(|| self.claim()).flatten());
         let current = self.current();
+        let is_open = self.is_in_unnamed() && self.tests[current].outcome.is_none();
         let test = match known {
             Some(test) => test,
-            None if has_failed && self.is_in_unnamed() && self.tests[current].has_events => {
+            None if has_failed && is_open && self.tests[current].has_events => {
                 self.tests[current].is_guessed = true;
                 current
             }
@@ -238,6 +241,26 @@ impl Tester {
         self.tests[test].stands_alone = true;
         self.batch = None;
         self.begin_section(test, true);
+    }
+
+    /// Takes the next failed test without a name. If there is none, other output has hidden a mark,
+    /// and the earlier reports may belong to other tests than they were given to.
+    fn claim(&mut self) -> Option<usize> {
+        let next = self.nameless.pop_front();
+        self.claimed.extend(next);
+        if next.is_none() {
+            for claimed in std::mem::take(&mut self.claimed) {
+                let unplaced = self.add_test();
+                let name = self.tests[claimed].name.take().unwrap_or_default();
+                self.tests[unplaced] = Test {
+                    outcome: Some(Outcome::Failed),
+                    reason: self.tests[claimed].reason.take(),
+                    ..Test::default()
+                };
+                self.name(unplaced, &name);
+            }
+        }
+        next
     }
 
     /// The program has failed. Without a failed test, it has ended in the middle of one.

@@ -78,7 +78,7 @@ impl Tester {
             Some(Weight::Fatal)
         } else if CRASHES.iter().any(|start| line.starts_with(start)) {
             Some(Weight::Crash)
-        } else if !self.tests[self.subject].is_announced && is_verdict_of_script(line) {
+        } else if self.by_name.is_empty() && is_verdict_of_script(line) {
             Some(Weight::Fatal)
         } else {
             is_logged_by_test(line).then_some(Weight::Logged)

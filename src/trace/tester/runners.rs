@@ -6,6 +6,8 @@ use crate::raft::Span;
 use super::reasons::Weight;
 use super::{Batch, Outcome, Tester};
 
+const MAX_NAMELESS: usize = 1_000;
+
 /// The first word after `mark`, and the rest. The mark may follow the prefix of a logger.
 fn after<'l>(line: &'l str, mark: &str) -> Option<(&'l str, &'l str)> {
     let rest = line.split_once(mark)?.1.trim_start();
@@ -250,6 +252,11 @@ impl Tester {
         }
         for mark in marks.chars() {
             let (test, has_failed) = (self.current(), "FE".contains(mark));
+            // A long row of these characters is no row of tests, and must not fill the memory.
+            if !self.tests[test].has_events && (!has_failed || self.nameless.len() >= MAX_NAMELESS)
+            {
+                continue;
+            }
             self.tests[test].stands_alone = true;
             // The reports on errors come before those on failures.
             let is_error = |test: &usize| {
@@ -287,6 +294,9 @@ impl Tester {
             self.end_announced(result, line);
         } else if line.starts_with("FAILED (") {
             self.exit(line);
+        } else if line == "Stdout:" && self.tests[self.subject].outcome.is_some() {
+            // With `-b`, the output of a test follows its result.
+            self.begin_section(self.subject, true);
         } else if line == "OK" {
             self.pass_unnamed(line);
         } else {

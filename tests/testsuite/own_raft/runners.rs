@@ -28,7 +28,7 @@ fn go_test() {
     let quiet = "@  ... Passed --   3.1  3   60   16040    0\n@--- FAIL: TestB (2.00s)\n    config.go:9: no leader
 @  ... Passed --   3.1  3   60   16040    0\nFAIL\nexit status 1\nFAIL\traft\t9.1s\n";
     assert_eq!(runs(quiet), ["-", "TestB: config.go:9: no leader", "-"]);
-    let unmarked = "@@--- FAIL: TestB (2.00s)\n";
+    let unmarked = "@@--- FAIL: TestB (2.00s)\nFAIL\n";
     assert_eq!(runs(unmarked), ["-", "TestB: --- FAIL: TestB (2.00s)"]);
 }
 
@@ -107,6 +107,8 @@ fn unittest() {
         "test_a (t.Raft.test_a)\nElects a leader ... @ok\ntest_b (t.Raft.test_b) ... @FAIL\n";
     assert_eq!(runs(&format!("{verbose}{report}")), ["test_a", failed]);
     assert_eq!(runs(&format!("@F@.\n{report}")), [failed, "-"]);
+    let buffered = format!("test_b (t.Raft.test_b) ... FAIL\n\nStdout:\n@{report}");
+    assert_eq!(runs(&buffered), [failed]);
 }
 
 #[test]
@@ -169,4 +171,24 @@ fn clusters_of_one_test_get_no_verdict() {
     let said = runs(&format!("=== RUN   TestA\n{mixed}=== RUN   TestB\n@"));
     assert_eq!(said[0], "TestB");
     assert!(said[1].starts_with("several clusters"), "{said:?}");
+}
+
+#[test]
+fn two_leaders_after_twin_starts_get_no_verdict() {
+    let leaders = "State 0 leader 1 0 0 []\nState 1 leader 1 1 0 []";
+    let text = log(&format!("{START}{START}\n{leaders}"));
+    let errors = trace::read(&[&text], Split::AtTests).expect_err("the clusters are mixed");
+    assert!(errors[0].1.message.starts_with("several clusters"));
+    let doubled = START.lines().map(|line| format!("{line}\n{line}\n"));
+    let text = log(&(doubled.collect::<String>() + leaders));
+    assert_eq!(breaches(&verdict(&text)), [("election-safety", 8)]);
+}
+
+#[test]
+fn a_report_is_not_given_to_a_run_by_guess() {
+    // The first `F` is hidden by the next test's output.
+    let reports = "=== FAILURES ===\n___ test_a ___\nE   first\n___ test_b ___\nE   second\n";
+    let said = runs(&format!("t.py @Fhello\n@F\n{reports}"));
+    assert_eq!(said[..2], ["-", "-: F"]);
+    assert!(said[2].contains("such tests: 2"), "{said:?}");
 }

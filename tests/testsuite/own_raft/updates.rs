@@ -236,6 +236,8 @@ fn roles_may_have_any_numbers() {
     for roles in [
         ["0", "1", "2"],
         ["2", "1", "0"],
+        ["\"foll\"", "\"candi\"", "\"lead\""],
+        ["\"Seguidor\"", "\"Candidate\"", "\"Master\""],
         ["\"2\"", "\"3\"", "\"1\""],
         ["\"F\"", "\"C\"", "\"Leader { next: [1] }\""],
     ] {
