@@ -26,8 +26,6 @@ const STAR: [(f64, f64); 10] = [
 const DIAMOND: [(f64, f64); 4] = [(0.0, -1.0), (1.0, 0.0), (0.0, 1.0), (-1.0, 0.0)];
 /// Parts the term from the command on a committed chip.
 const TAB_LINE: &str = "rgba(27,31,36,0.4)";
-/// A chip in flight grows to so many letters, even if those in the trays have fewer.
-const FLYING_LETTERS: usize = 6;
 
 #[derive(Clone, Copy)]
 pub(crate) struct Brush<'a> {
@@ -140,8 +138,7 @@ impl Brush<'_> {
 
     /// Returns the brush for a chip in flight.
     fn around(&self, letters: usize) -> Self {
-        let most = self.sizes.letters_max().max(FLYING_LETTERS);
-        let sizes = self.sizes.around(letters.min(most));
+        let sizes = self.sizes.flying(letters);
         Self { sizes, ..*self }
     }
 

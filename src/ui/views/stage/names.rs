@@ -101,7 +101,12 @@ impl<'a> Frame<'a> {
         let progress = self.scene.progress(flight);
         let direction = self.way(flight.from, flight.to).direction(0.5);
         let down = (sizes.chip.1 + size.1) / 2.0 + 2.0;
-        let right = (sizes.chip.0 + size.0) / 2.0 + 6.0;
+        let front = match &flight.freight {
+            Freight::Entries { chips, .. } => chips.iter().flatten().last(),
+            _ => None,
+        };
+        let mark = front.map_or(sizes.chip.1, |chip| sizes.flying(chip.letters()).chip.0);
+        let right = (mark + size.0) / 2.0 + 6.0;
         let mut sides = [(0.0, -down), (0.0, down), (right, 0.0), (-right, 0.0)];
         if direction.x.abs() < 0.5 {
             // Across its way, the name leaves the message's wake free.
@@ -117,7 +122,11 @@ impl<'a> Frame<'a> {
         };
         let messages = self.scene.flights.iter().filter(|it| !it.is_routine);
         let messages = Vec::from_iter(messages.map(|it| self.spot(it, self.scene.progress(it))));
-        let covers_none = |name: &BurstName| messages.iter().all(|&it| !name.meets(it, sizes.chip));
+        let covers_none = |name: &BurstName| {
+            messages
+                .iter()
+                .all(|&it| !name.meets(it, (mark.min(sizes.chip.0), sizes.chip.1)))
+        };
 
         // It makes way towards the middle of the way, and from there towards the centre of the ring.
         let steps = (0..=((progress - 0.5).abs() / STEP) as u32).map(f64::from);

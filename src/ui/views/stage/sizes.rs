@@ -12,6 +12,8 @@ pub(super) const MONO_WIDTH: f64 = 0.6;
 const CHIP_PADDING: f64 = 1.15;
 /// The letters of a usual chip: its term and `x=1`.
 const USUAL_LETTERS: usize = 4;
+/// A chip in flight grows to so many letters, even if those in the trays have fewer.
+const FLYING_LETTERS: usize = 6;
 /// A tray shows at least so many entries, however long their commands are.
 const CHIPS_MIN: f64 = 3.0;
 /// The room for three commands such as `name=alice`, in usual chips.
@@ -96,6 +98,11 @@ impl Sizes {
         }
         let chip = (self.chip_width(letters), self.chip.1);
         Self { chip, ..self }
+    }
+
+    /// Like [`Self::around`], within the limit for a chip in flight.
+    pub fn flying(self, letters: usize) -> Self {
+        self.around(letters.min(self.letters_max().max(FLYING_LETTERS)))
     }
 
     pub fn has_commands(&self) -> bool {
