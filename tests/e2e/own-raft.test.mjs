@@ -31,6 +31,14 @@ const elected = [
   state(0.4, 0, "Leader"),
 ];
 
+function isInView(locator) {
+  const isOnTop = (element) => {
+    const { x, y, width, height } = element.getBoundingClientRect();
+    return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+  };
+  return eventually(async () => assert(await locator.evaluate(isOnTop), `${locator} is in view`));
+}
+
 /** Fails if a text or a label of the page has a name such as S3. */
 async function hasOnlyOwnNames(page) {
   const texts = await page.locator("#app").evaluate((app) => {
@@ -96,10 +104,7 @@ walk("the page shows the entries that differ, and the stall of a failed test", a
   await reads(findings(page), /log-matching/);
   const marked = page.locator(".panel-logs td.suspect, .panel-logs td .suspect");
   await counts(marked, 2);
-  await eventually(async () => assert(await marked.first().evaluate((cell) => {
-    const { x, y, width, height } = cell.getBoundingClientRect();
-    return cell.contains(document.elementFromPoint(x + width / 2, y + height / 2));
-  }), "the marked entry is in view"));
+  await isInView(marked.first());
   await reads(ownLines(page), /9\s+appending <b>again<\/b>\s+10\s+server 1: follower, term 1, vote 0, last index 2/);
   // The ribbon has the run after the violation, too.
   assert.match(await page.getByRole("slider").getAttribute("aria-valuetext"), /\b9(\.0+)? s/);
@@ -112,6 +117,7 @@ walk("the page shows the entries that differ, and the stall of a failed test", a
     state(0.5, 0, "Leader", ["x"]),
     state(0.6, 1, "Follower", ["x"]),
     state(0.7, 0, "Leader", ["x"], 1),
+    ...Array.from({ length: 400 }, (_, beat) => `heartbeat ${beat}`),
     state(10.7, 1, "Follower", ["x"], 1),
     "    config.go:605: one(101) failed to reach agreement",
     "--- FAIL: TestAgree (10.70s)",
@@ -120,6 +126,10 @@ walk("the page shows the entries that differ, and the stall of a failed test", a
   await dropFiles(page, ["stalls.log", `\ufeff${stalled.join("\r")}`]);
   await button(page, /^✕ the test failed, without a violation/).waitFor();
   await reads(headline(page), /^Server 2 has/);
-  await button(page, "line 13").click();
-  await reads(ownLines(page).locator("[aria-current]"), /^13\s+config.go:605: one\(101\) failed/);
+  await button(page, "line 413").click();
+  await reads(ownLines(page).locator("[aria-current]"), /^413\s+config.go:605: one\(101\) failed/);
+  const top = ownLines(page).getByText("heartbeat 341", { exact: true });
+  await button(ownLines(page), "Earlier lines").click();
+  await reads(ownLines(page), /heartbeat 100\b/);
+  await isInView(top);
 }, LAPTOP);

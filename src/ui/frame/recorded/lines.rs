@@ -97,6 +97,11 @@ pub(super) fn LogLines(LogLinesProps { run, event }: &LogLinesProps) -> Html {
         let scroller = scroller.clone();
         move |_| scroll_to_current(&scroller)
     });
+    let keep_place = use_place_from_end(&scroller, first);
+    let ask_earlier = ask(first.saturating_sub(MORE)..=last).reform(move |event| {
+        keep_place.emit(());
+        event
+    });
     let rows = Rows {
         run,
         events: &events,
@@ -108,7 +113,7 @@ pub(super) fn LogLines(LogLinesProps { run, event }: &LogLinesProps) -> Html {
     let row = |line| Some(rows.row(SourceLine { line, ..current }, file.line(line)?));
     let content = html! {
         <div class="scroller" ref={scroller} tabindex="0" role="group" aria-label={file.name.clone()}>
-            if first > 1 { { button("quiet", texts.earlier_lines(), ask(first.saturating_sub(MORE)..=last)) } }
+            if first > 1 { { button("quiet", texts.earlier_lines(), ask_earlier) } }
             <ol class="mono" style={format!("--digits: {}", last.to_string().len())}>
                 { for (first..=last).filter_map(row) }
             </ol>
@@ -123,6 +128,25 @@ pub(super) fn LogLines(LogLinesProps { run, event }: &LogLinesProps) -> Html {
         </>
     };
     panel("panel-lines", texts.lines(), controls, content)
+}
+
+/// After a call of the result, the lines in view stay there when the `first` line changes.
+#[hook]
+fn use_place_from_end(scroller: &NodeRef, first: u32) -> Callback<()> {
+    let from_end = use_mut_ref(|| None::<i32>);
+    use_effect_with(first, {
+        let (scroller, from_end) = (scroller.clone(), from_end.clone());
+        move |_| {
+            if let Some((scroller, from_end)) = scroller.cast::<Element>().zip(from_end.take()) {
+                scroller.set_scroll_top(scroller.scroll_height() - from_end);
+            }
+        }
+    });
+    let scroller = scroller.clone();
+    Callback::from(move |()| {
+        let scroller = scroller.cast::<Element>();
+        from_end.replace(scroller.map(|it| it.scroll_height() - it.scroll_top()));
+    })
 }
 
 /// Leaves more room for the lines that lead to the current one than for those after it.
