@@ -125,7 +125,7 @@ impl Checks {
                 html! { <span data-term="linearizable">{ texts.linearizable() }</span> },
             ),
             Linearizability::Undecided { key, at } => {
-                line("", "?", texts.undecided(key, *at).into())
+                line("", "?", texts.undecided(key, &at.rounded()).into())
             }
             Linearizability::Broken(_) => Html::default(),
         };

@@ -1,7 +1,6 @@
 //! The texts of the header, the regions and the notices.
 
 use crate::catalogue::catalogue;
-use crate::raft::Time;
 
 catalogue! {
     pub(crate) ShellTexts {
@@ -35,7 +34,7 @@ catalogue! {
         linearizable: "linearizable", "linealizable", "linearizável";
         not_linearizable(at: &str): "not linearizable since {0}",
             "no linealizable desde {0}", "não linearizável desde {0}";
-        undecided(key: &str, at: Time):
+        undecided(key: &str, at: &str):
             "linearizable or not: undecided since {1}, too much was done to {0} at once",
             "linealizable o no: sin decidir desde {1}, demasiado a la vez sobre {0}",
             "linearizável ou não: por decidir desde {1}, demasiado ao mesmo tempo sobre {0}";

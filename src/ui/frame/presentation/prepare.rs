@@ -16,6 +16,7 @@ use crate::ui::session::act::Act;
 use crate::ui::widgets::button::{button, named_button};
 use crate::ui::widgets::choice::choice;
 use crate::ui::widgets::hooks::focus_new;
+use crate::why::Rounded;
 
 /// The id of the button that puts a deleted stop back.
 const PUT_BACK: &str = "put-back";
@@ -60,7 +61,7 @@ impl Page {
                 if of.stops.is_empty() { <p class="hint">{ texts.no_stops() }</p> }
                 <div class="buttons">
                     if of.stops.len() < MAX_STOPS {
-                        { button("", &texts.add(self.view.now), self.on_row(0, |page, _| page.add_stop())) }
+                        { button("", &texts.add(&self.view.now.rounded()), self.on_row(0, |page, _| page.add_stop())) }
                         if self.can_put_back() {
                             <button type="button" id={PUT_BACK} onclick={self.on_row(0, |page, _| page.put_back())}>
                                 { texts.put_back() }
@@ -96,8 +97,8 @@ impl Page {
         html! {
             // Without keys, Yew matches rows from the end, and a new stop would shift the focus to another caption.
             <li key={place}>
-                <button type="button" class="quiet" title={texts.go(number, at)}
-                    onclick={self.on_act.reform(move |_| Act::GoToStop(place))}>{ at.to_string() }</button>
+                <button type="button" class="quiet" title={texts.go(number, &at.rounded())}
+                    onclick={self.on_act.reform(move |_| Act::GoToStop(place))}>{ at.rounded() }</button>
                 if place > 0 { { named_button(texts.earlier(number), "↑", on_earlier) } }
                 if !self.run.is_trace { { named_button(texts.link(number), RunTexts::new(self.lang).link(), self.on_link(place)) } }
                 { named_button(texts.delete(number), "×", self.on_row(place, Self::delete_stop)) }

@@ -1,7 +1,6 @@
 //! The texts of presentations.
 
 use crate::catalogue::catalogue;
-use crate::raft::Time;
 
 catalogue! {
     pub(crate) PresentationTexts {
@@ -20,8 +19,8 @@ catalogue! {
         no_stops: "Go to a moment that you want to explain, and add a stop.",
             "Ve a un momento que quieras explicar y añade una parada.",
             "Vá a um momento que você queira explicar e adicione uma parada.";
-        add(at: Time): "Add a stop at {0}", "Añadir una parada en {0}", "Adicionar uma parada em {0}";
-        go(number: usize, at: Time): "Go to stop {0}, {1}", "Ir a la parada {0}, {1}", "Ir para a parada {0}, {1}";
+        add(at: &str): "Add a stop at {0}", "Añadir una parada en {0}", "Adicionar uma parada em {0}";
+        go(number: usize, at: &str): "Go to stop {0}, {1}", "Ir a la parada {0}, {1}", "Ir para a parada {0}, {1}";
         caption(number: usize): "Caption of stop {0}", "Texto de la parada {0}", "Legenda da parada {0}";
         caption_hint: "What the audience reads", "Lo que lee el público", "O que o público lê";
         earlier(number: usize): "Move stop {0} up", "Subir la parada {0}", "Subir a parada {0}";

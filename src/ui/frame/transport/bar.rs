@@ -23,6 +23,7 @@ use crate::ui::widgets::hooks::{BRANCHES, Loaded};
 use crate::ui::widgets::icon::{self, icon};
 use crate::ui::widgets::popover::{Dropdown, close_around};
 use crate::ui::widgets::text::Decimal;
+use crate::why::Rounded;
 
 /// A shorter journey shows no progress.
 const SHORT_MS: u32 = 150;
@@ -152,7 +153,11 @@ impl Page {
     fn moments(&self) -> Html {
         let title = TransportTexts::new(self.lang).moments();
         let moment = |episode: &Episode| {
-            let name = format!("{} · {}", episode.topic.get(self.lang), episode.at);
+            let name = format!(
+                "{} · {}",
+                episode.topic.get(self.lang),
+                episode.at.rounded()
+            );
             let onclick = self
                 .acts(Act::Seek(episode.at))
                 .reform(|event: MouseEvent| {

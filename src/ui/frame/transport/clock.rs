@@ -6,6 +6,7 @@ use super::texts::TransportTexts;
 use crate::raft::Time;
 use crate::ui::frame::page::Page;
 use crate::ui::widgets::hooks::{After, use_frames_while};
+use crate::why::Rounded;
 
 /// The clock changes in every frame, so it edits its text node directly. Replacing the node would
 /// make the browser recompute styles.
@@ -14,10 +15,11 @@ pub(super) fn use_clock(page: &Page, is_shown: bool, has_micros: bool) -> Html {
     let node = use_node_ref();
     let inputs = (node.clone(), page.session.clone(), has_micros);
     let draw = use_callback(inputs, |_, (node, session, has_micros)| {
-        let now = session.clock().max(0.0) as u64;
-        let text = match has_micros {
-            true => Time(now).to_string(),
-            false => format!("{}.{:03} s", now / 1_000_000, now / 1_000 % 1_000),
+        let now = Time(session.clock().max(0.0) as u64);
+        let text = if *has_micros {
+            now.to_string()
+        } else {
+            now.rounded()
         };
         if let Some(written) = node.get().and_then(|node| node.first_child())
             && written.node_value().as_deref() != Some(text.as_str())

@@ -19,6 +19,7 @@ use crate::ui::widgets::hooks::{After, use_frames, use_size};
 use crate::ui::widgets::pen::{Pen, canvas_context};
 use crate::ui::widgets::text::Decimal;
 use crate::ui::widgets::theme::use_theme;
+use crate::why::Rounded;
 
 #[derive(Default)]
 struct Ribbon {
@@ -55,7 +56,7 @@ pub(super) fn use_ribbon(page: &ByAddress<Page>) -> Html {
     html! {
         <div class="ribbon" role="slider" tabindex="0" aria-label={texts.playhead()}
             aria-valuemin="0" aria-valuemax={axis.0.to_string()} aria-valuenow={time.now.0.to_string()}
-            aria-valuetext={texts.at(time.now, time.end)} {onkeydown}
+            aria-valuetext={texts.at(&time.now.rounded(), &time.end.rounded())} {onkeydown}
             onpointerdown={on(Ribbon::grab)} onpointermove={on(Ribbon::follow)} onlostpointercapture={on(Ribbon::release)}>
             <canvas ref={&ribbon.canvas}></canvas>
             <div ref={&ribbon.track} class="ribbon-track">
@@ -105,7 +106,7 @@ impl Ribbon {
         let part = part.clamp(0.0, 1.0);
         let axis = drag.map_or(page.time.axis(), |(axis, _)| axis);
         let there = Time((part * axis.0 as f64) as u64);
-        tip.set_text_content(Some(&there.to_string()));
+        tip.set_text_content(Some(&there.rounded()));
         set_style(&self.tip, "left", &format!("{}%", Decimal(part * 100.0)));
         if drag.is_some() && self.sought.replace(Some(there)) != Some(there) {
             page.on_act.emit(Act::Seek(there));

@@ -2,11 +2,11 @@
 
 use crate::catalogue::catalogue;
 use crate::kv::Operation;
-use crate::raft::Time;
 use crate::scenario::Verb;
 use crate::ui::session::view::{Remark, UndoTarget};
 use crate::ui::views::cluster::menu_text::item;
 use crate::ui::widgets::text::count_text;
+use crate::why::Rounded;
 
 catalogue! {
     pub(crate) TransportTexts {
@@ -20,7 +20,7 @@ catalogue! {
         previous_event: "Previous event that matters", "Evento importante anterior", "Evento importante anterior";
         next_event: "Next event that matters", "Evento importante siguiente", "Evento importante seguinte";
         playhead: "Playhead", "Cabezal", "Cursor do tempo";
-        at(now: Time, end: Time): "{0} of {1}", "{0} de {1}", "{0} de {1}";
+        at(now: &str, end: &str): "{0} of {1}", "{0} de {1}", "{0} de {1}";
         until: "Run until…", "Avanzar hasta…", "Avançar até…";
         until_leader: "a leader is elected", "se elige un líder", "um líder é eleito";
         until_commit: "an entry is committed", "se confirma una entrada", "uma entrada é confirmada";
@@ -61,7 +61,7 @@ catalogue! {
             "No has hecho nada después de este momento.", "Você não fez nada depois deste momento.";
         not_before: "There is no such event before this moment.",
             "No hay tal evento antes de este momento.", "Não há tal evento antes deste momento.";
-        not_by(at: Time): "Nothing of the kind happens until {0}.",
+        not_by(at: &str): "Nothing of the kind happens until {0}.",
             "No pasa nada de eso hasta {0}.", "Nada disso acontece até {0}.";
         branched(act: &str):
             "“{0}” began a branch; the old future is kept.",
@@ -77,7 +77,7 @@ catalogue! {
             "In this task you can only use: {0}.",
             "En esta tarea solo puedes usar: {0}.",
             "Nesta tarefa você só pode usar: {0}.";
-        before_task(at: Time):
+        before_task(at: &str):
             "The task begins at {0}. Go there first.",
             "La tarea empieza en {0}. Ve primero allí.",
             "A tarefa começa em {0}. Vá até lá primeiro.";
@@ -180,14 +180,14 @@ impl TransportTexts {
             Remark::NothingToUndo => self.nothing_to_undo().to_owned(),
             Remark::NothingToRedo => self.nothing_to_redo().to_owned(),
             Remark::NotBefore => self.not_before().to_owned(),
-            Remark::NotBy(at) => self.not_by(*at),
+            Remark::NotBy(at) => self.not_by(&at.rounded()),
             Remark::Branched(act, _) => self.branched(&act.text(self.lang())),
             Remark::NotInCard(allowed) if allowed.is_empty() => self.only_watch().to_owned(),
             Remark::NotInCard(allowed) => {
                 let names = allowed.iter().map(|verb| item(verb, self.lang()));
                 self.only_these(&names.collect::<Vec<_>>().join(", "))
             }
-            Remark::BeforeTask(at) => self.before_task(*at),
+            Remark::BeforeTask(at) => self.before_task(&at.rounded()),
             Remark::Forbidden(verb) => self.forbidden(item(verb, self.lang())),
             Remark::TimeWaits => self.time_waits().to_owned(),
             Remark::LessonGoesOn => self.lesson_goes_on().to_owned(),

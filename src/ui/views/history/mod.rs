@@ -22,6 +22,7 @@ use crate::ui::session::view::MomentKey;
 use crate::ui::widgets::axis::sign_button;
 use crate::ui::widgets::panel::panel;
 use crate::ui::widgets::text::use_lang;
+use crate::why::Rounded;
 use intervals::Intervals;
 use paint::{LANE, clients};
 use texts::HistoryTexts;
@@ -83,7 +84,9 @@ impl HistoryControls {
             Linearizability::Broken(it) => {
                 fill(texts.broken(), &[&it.detail.say(texts.lang()), &it.at])
             }
-            Linearizability::Undecided { key, at } => fill(texts.undecided(), &[at, key]),
+            Linearizability::Undecided { key, at } => {
+                fill(texts.undecided(), &[&at.rounded(), key])
+            }
         };
         let stale = match run.monitor().stale_reads().size() {
             0 => None,

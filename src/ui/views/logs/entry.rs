@@ -4,12 +4,13 @@ use yew::prelude::*;
 
 use super::entries::{EntryPlace, name};
 use crate::kv::SharedCommand;
-use crate::raft::{Configuration, Entry, LogIndex, NodeId, NodeSet, Payload, Term};
+use crate::raft::{Configuration, Entry, LogIndex, Payload, Term};
 use crate::ui::session::view::{Label, LogView};
 use crate::ui::views::logs::texts::EntryState;
 use crate::ui::views::logs::texts::LogsTexts;
 use crate::ui::widgets::text::command_text;
 use crate::ui::widgets::theme::term_colour;
+use crate::why::Group;
 
 /// A longer command gets smaller letters, and takes two lines.
 const SHORT_CHARS: usize = 4;
@@ -109,32 +110,14 @@ pub(crate) fn payload_text(entry: &Entry<SharedCommand>) -> String {
 
 /// Formats the voters, both sets in a joint configuration, and the learners in brackets.
 pub(crate) fn members_text(members: &Configuration) -> String {
-    let mut text = match members.is_joint() {
-        true => format!(
-            "{} → {}",
-            nodes_text(members.outgoing()),
-            nodes_text(members.voters())
-        ),
-        false => nodes_text(members.voters()),
-    };
+    let mut text = Group(members.voters()).to_string();
+    if members.is_joint() {
+        text = format!("{} → {text}", Group(members.outgoing()));
+    }
     if !members.learners().is_empty() {
-        text.push_str(&format!(" ({})", nodes_text(members.learners())));
+        text.push_str(&format!(" ({})", Group(members.learners())));
     }
     text
-}
-
-/// Writes three or more consecutive servers as a range: `S1–S4, S6`.
-pub(crate) fn nodes_text(nodes: NodeSet) -> String {
-    let nodes: Vec<NodeId> = nodes.iter().collect();
-    let runs = nodes.chunk_by(|one, next| one.number() + 1 == next.number());
-    let texts = runs.map(|run| match run {
-        [first, _, .., last] => format!("{first}–{last}"),
-        few => {
-            let few: Vec<String> = few.iter().map(ToString::to_string).collect();
-            few.join(", ")
-        }
-    });
-    texts.collect::<Vec<_>>().join(", ")
 }
 
 /// A cell renders again only when these change.
@@ -203,24 +186,4 @@ pub(crate) fn EntryCell(props: &EntryCellProps) -> Html {
 pub(crate) fn snapshot_mark(term: Term, words: String) -> Html {
     let style = term_style(term);
     html! { <span class="snapshot-mark" {style}>{ words }</span> }
-}
-
-#[cfg(test)]
-mod tests {
-    use wasm_bindgen_test::wasm_bindgen_test as test;
-
-    use super::*;
-
-    #[test]
-    fn nodes_that_follow_each_other_are_a_range() {
-        for (nodes, text) in [
-            ([1, 2, 3, 4].as_slice(), "S1–S4"),
-            (&[1, 2], "S1, S2"),
-            (&[1, 3, 4, 5, 7], "S1, S3–S5, S7"),
-            (&[], ""),
-        ] {
-            let nodes = nodes.iter().copied().filter_map(NodeId::new).collect();
-            assert_eq!(nodes_text(nodes), text);
-        }
-    }
 }
