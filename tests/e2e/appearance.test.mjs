@@ -235,19 +235,17 @@ walk("the cluster is the page: it has room, few controls surround it, and nine l
   await region(page, words.metrics).waitFor();
 }, { viewport: { width: 1440, height: 900 } });
 
-/** Half of the way of the first RequestVote: S5 asks S1. */
+/** Half of the way of the first RequestVote: S5 asks S2. */
 const HALF_WAY_US = 264_000;
 const SLOW = 'title = "T"\nseed = 1\n[network]\nlatency = "100ms"';
 
-/** Presses the message that is half way from S5 to S1. The way ends at the receiver's log, so its half is before the
- * middle of the curve. */
-const pressMessage = async (page) => page.mouse.click(...(await between(page, "S5", "S1", 0.36)));
+const pressMessage = async (page) => page.mouse.click(...(await between(page, "S5", "S2")));
 
 walk("a message has a card with its actions, and a menu where there is no card", async (page) => {
   await stand(page, HALF_WAY_US, SLOW);
   await pressMessage(page);
   const caption = page.locator(".caption");
-  await reads(caption, /^RequestVote RPC[^]*S5 → S1[^]*candidateId\s*S5[^]*Drop\s*Duplicate\s*More/);
+  await reads(caption, /^RequestVote RPC[^]*S5 → S2[^]*candidateId\s*S5[^]*Drop\s*Duplicate\s*More/);
   await button(caption, /^More/).click();
   await reads(page.getByRole("menu"), /Delay by 100\sms\s*Deliver now/);
   await page.keyboard.press("Escape");
@@ -263,10 +261,10 @@ walk("a message has a card with its actions, and a menu where there is no card",
   await drawn(page);
   await pressMessage(page);
   const menu = page.locator(".stage-menu");
-  await reads(menu, /S5 .* S1/);
+  await reads(menu, /S5 .* S2/);
   await pick(page, words.deliverNow);
   await goes(menu);
-  assert.equal((await stateOf(page, "S1")).term, 1);
+  assert.equal((await stateOf(page, "S2")).term, 1);
 });
 
 walk("terms on the cluster are explained, and the keyboard goes on where it was", async (page) => {
@@ -294,7 +292,8 @@ walk("terms on the cluster are explained, and the keyboard goes on where it was"
 });
 
 walk("fields and tabs show what is so now", async (page) => {
-  await stand(page, 1_000_000, 'title = "T"');
+  // No message is in flight, so a press on the stage finds the link.
+  await stand(page, 1_020_000, 'title = "T"');
   await fromMore(page, words.setUpNetwork);
   const [low, high] = [2, 3].map((place) => dialog(page).getByRole("spinbutton").nth(place));
   // Typing the old value again makes browsers send no `change` event.
