@@ -1,7 +1,8 @@
 //! Checks that every client operation takes effect exactly once.
 
 use crate::kv::{ClientId, SharedCommand};
-use crate::raft::{Entry, LogIndex, NodeId, Payload, RecentVec, Term};
+use crate::raft::{Entry, LogIndex, NodeId, Payload, Term};
+use crate::recent_vec::RecentVec;
 
 use super::detail::Detail;
 use super::node_map::NodeMap;

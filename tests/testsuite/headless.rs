@@ -413,8 +413,7 @@ fn typed(object: &Value, keys: &[&str], is_right: fn(&Value) -> bool) {
 #[test]
 fn a_report_has_the_keys_of_the_contract_and_no_others() {
     let text = format!(
-        "{WRITE}[[step]]\ncrash = \"follower\"\n[[step]]\nnetwork = {{ loss = 0.01 }}\n\
-         [[step]]\nexpect = {{ leader = \"none\" }}"
+        "{WRITE}[[step]]\nnetwork = {{ loss = 0.01 }}\n[[step]]\nexpect = {{ leader = \"none\" }}"
     );
     let folder = Folder::new().with("report.toml", text);
     let report = &folder.reports(["report.toml"])[0];
