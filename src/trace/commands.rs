@@ -101,6 +101,9 @@ impl ClusterCommands {
         if *owner != node {
             self.prints_alike.get_or_insert(first == printed);
         }
+        if first == printed {
+            return first.clone();
+        }
         // The text of another entry shows that the node has put an entry in the wrong place.
         let is_misplaced = self.texts.contains(printed);
         let has_other_form =

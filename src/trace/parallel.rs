@@ -8,7 +8,7 @@ use super::problems::{Problems, RemarkText};
 use super::tester::Section;
 use super::{FileError, error};
 
-/// Removes the events of each section, and of each batch of tests, whose clusters are mixed.
+/// Removes the events of each test, and of each batch of tests, whose clusters are mixed.
 ///
 /// # Errors
 /// If no event is left.
@@ -19,7 +19,11 @@ pub(super) fn remove_mixed(
 ) -> Result<(), FileError> {
     let batch = |event: &TraceEvent| sections[event.section as usize].batch;
     let are_together = |one: &TraceEvent, next: &TraceEvent| {
-        one.section == next.section || batch(one).is_some() && batch(one) == batch(next)
+        // The result of one test may stand among the lines of the others.
+        let goes_on =
+            next.name != EventName::InitState && !sections[next.section as usize].is_apart;
+        let is_batch = batch(one).is_some();
+        batch(one) == batch(next) && (one.section == next.section || is_batch || goes_on)
     };
     let (mut first, mut mixed) = (None, HashSet::new());
     for together in events.chunk_by(are_together) {

@@ -175,13 +175,13 @@ fn clusters_of_one_test_get_no_verdict() {
 
 #[test]
 fn two_leaders_after_twin_starts_get_no_verdict() {
-    let leaders = "State 0 leader 1 0 0 []\nState 1 leader 1 1 0 []";
+    let leaders = "State 0 leader 1 0 0 []\n--- FAIL: TestA (0.1s)\nState 1 leader 1 1 0 []";
     let text = log(&format!("{START}{START}\n{leaders}"));
     let errors = trace::read(&[&text], Split::AtTests).expect_err("the clusters are mixed");
     assert!(errors[0].1.message.starts_with("several clusters"));
     let doubled = START.lines().map(|line| format!("{line}\n{line}\n"));
     let text = log(&(doubled.collect::<String>() + leaders));
-    assert_eq!(breaches(&verdict(&text)), [("election-safety", 8)]);
+    assert_eq!(breaches(&verdict(&text)), [("election-safety", 9)]);
 }
 
 #[test]
