@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import {
-  button, counts, goes, hasFocus, moment, openTab, reads, region, runUntil, seek, stand, state, stateOf, tab, tabTo,
+  button, counts, goes, hasFocus, moment, openTab, reads, region, runUntil, seek, stand, state, stateOf, tabTo,
   words,
 } from "./user.mjs";
 
