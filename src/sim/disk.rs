@@ -83,6 +83,14 @@ impl Disk {
         written
     }
 
+    /// The first pending write of a vote that another write up to `seq` replaces.
+    pub(super) fn replaced_vote(&self, seq: WriteSeq) -> Option<WriteSeq> {
+        let writes = self.pending.iter().take_while(|write| write.seq <= seq);
+        let mut states = writes.filter_map(|write| Some((write.seq, write.hard_state?)));
+        let (vote, _) = states.find(|(_, state)| state.voted_for.is_some())?;
+        states.next().map(|_| vote)
+    }
+
     pub(super) fn wipe(&mut self) {
         self.hard_state = HardState::default();
         self.pending.clear();

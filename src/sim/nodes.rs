@@ -67,6 +67,10 @@ impl World {
     }
 
     fn write_is_durable(&mut self, node: NodeId, seq: WriteSeq) {
+        // A write without latency also completes earlier ones. The safety checks must see each vote.
+        while let Some(vote) = self.servers[node].disk.replaced_vote(seq) {
+            self.write_is_durable(node, vote);
+        }
         let hard_state = self.servers[node].disk.complete(seq);
         self.emit(Happening::Durable {
             node,
