@@ -3,7 +3,8 @@
 use std::sync::Arc;
 
 use crate::kv::SharedCommand;
-use crate::raft::{Entry, LogIndex, NodeId, RecentVec, Term};
+use crate::raft::{Entry, LogIndex, NodeId, Term};
+use crate::recent_vec::RecentVec;
 use crate::sim::World;
 
 use super::detail::Detail;

@@ -6,7 +6,8 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use crate::kv::{ClientId, Operation, Response};
-use crate::raft::{NodeId, RecentVec, Span, Time};
+use crate::raft::{NodeId, Span, Time};
+use crate::recent_vec::RecentVec;
 
 /// The outcome of an operation as its client knows it.
 #[derive(Clone, PartialEq, Eq, Debug)]

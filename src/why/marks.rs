@@ -64,8 +64,12 @@ pub fn filled_index(world: &World, witness: &Witness, server: &Server) -> LogInd
 }
 
 /// The votes of a candidate, or the copies that a leader counts of its newest entry while that is uncommitted.
-pub fn counted(server: &Server) -> Option<Count> {
+pub fn counted(world: &World, server: &Server) -> Option<Count> {
     let node = server.node()?;
+    // A recorded run has no match indices, and may lack votes.
+    if (world.sight()).is_some_and(|sight| node.is_leader() || !sight.votes) {
+        return None;
+    }
     if !node.is_leader() {
         return Some(Count::new(node.votes()?, *node.configuration()));
     }
@@ -77,8 +81,15 @@ pub fn counted(server: &Server) -> Option<Count> {
 
 /// `true` for a leader that cannot exchange messages with a majority. Its star is hollow.
 pub fn is_stranded(world: &World, server: &Server) -> bool {
-    let answering = || trial::in_reach(world, server.id());
-    server.is_leader() && !world.configuration_of(server).is_quorum(answering())
+    if !server.is_leader() {
+        return false;
+    }
+    let term = |server: &Server| server.hard_state().current_term;
+    // A recorded run does not show its network. There, a later term shows that a server no longer hears this leader.
+    let is_gone = |other: &&Server| world.sight().is_some() && term(other) > term(server);
+    let gone = world.servers().iter().filter(is_gone).map(Server::id);
+    let answering = trial::in_reach(world, server.id()).difference(gone.collect());
+    !world.configuration_of(server).is_quorum(answering)
 }
 
 /// For a leader, the running servers of its term that it can send to.

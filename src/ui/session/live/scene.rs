@@ -122,7 +122,7 @@ fn without_log(node: NodeView, server: &Server, world: &World) -> SceneServer {
         leader: server.node().and_then(|node| node.leader()),
         followers: marks::followers(world, server),
         is_stranded: marks::is_stranded(world, server),
-        count: marks::counted(server).map(|count| Quorums {
+        count: marks::counted(world, server).map(|count| Quorums {
             counted: count.nodes(),
             voters: count.of().voters(),
             outgoing: count.of().outgoing(),

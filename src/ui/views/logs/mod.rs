@@ -297,7 +297,7 @@ impl LogTable<'_> {
             <th key={id.number()} {scope} {class}>
                 <button type="button" aria-pressed={is_selected.to_string()} title={self.texts.about(&name)}
                     onclick={self.props.on_select.reform(select)}>
-                    <bdi>{ &*name }</bdi>
+                    <span class="own-name"><bdi>{ &*name }</bdi></span>
                     if log.leads && !log.down {
                         <span class={classes!(log.is_stranded.then_some("hollow"))} aria-hidden="true">{ "★" }</span>
                     }

@@ -44,7 +44,7 @@ pub fn check(run: &Run, at: &Moment, verdicts: &mut Verdicts) {
             "lines to followers",
             is_subset(marks::followers(world, server), follows),
         );
-        if let Some(count) = marks::counted(server) {
+        if let Some(count) = marks::counted(world, server) {
             let is_true = *count.of() == at.members(id)
                 && is_subset(count.nodes(), countable(server, log.last_index(), at));
             claim("count of votes or copies", is_true);
@@ -66,4 +66,27 @@ fn countable(server: &Server, last: LogIndex, at: &Moment) -> NodeSet {
         // A PreVote leaves no trace in the voter.
         at.members(id).electorate()
     }
+}
+
+#[test]
+fn recorded_run_has_no_marks_for_unknown_facts() {
+    let state = |id: u8, role: &str, term: u8, terms: &str| {
+        format!(
+            r#"{{"name": "State", "nid": {id}, "role": "{role}", "term": {term}, "log": {{"from": 1, "terms": [{terms}]}}}}"#
+        )
+    };
+    let lines = [
+        state(1, "Leader", 1, ""),
+        state(2, "Leader", 2, "2"),
+        state(3, "Follower", 2, "2"),
+    ];
+    let mut run = Run::of_trace(&flotilla::trace::parse(&lines.join("\n")).unwrap());
+    run.run_to(flotilla::raft::Time(1_000_000));
+    let world = run.world();
+    let [outdated, leader, _] = world.servers() else {
+        panic!("the trace has three servers");
+    };
+    assert!(marks::is_stranded(world, outdated));
+    assert!(!marks::is_stranded(world, leader));
+    assert!(marks::counted(world, leader).is_none());
 }
