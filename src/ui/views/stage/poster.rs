@@ -6,11 +6,12 @@ use super::layout::Layout;
 use super::marks::Brush;
 use super::player::PlayerInputs;
 use super::ribbon::{self, RibbonPicture};
-use super::sizes::Sizes;
+use super::sizes::{ChipText, Sizes};
 use crate::catalogue::Lang;
 use crate::ui::session::view::{Chip, Label};
 use crate::ui::widgets::pen::{Anchor, Font, Pen};
 use crate::ui::widgets::point::Point;
+use crate::ui::widgets::theme::ON_TERM;
 use crate::words::narration::{EntryFate, Narration};
 
 const RIBBON_HEIGHT: f64 = 84.0;
@@ -55,15 +56,13 @@ fn sentence(pen: &Pen, narration: &Narration, width: f64, lang: Lang) {
         .line
         .entry()
         .filter(|(text, _)| Label::new(&[text]).text() == *text);
-    let chip = Chip {
-        term: narration.term,
-        label: Label::new(&[entry.map_or("", |(text, _)| text)]),
-        ..Chip::default()
+    let letters = entry.map_or(0, |(text, _)| text.chars().count());
+    // As in the page, the chip in a sentence has no tab for its term.
+    let sizes = Sizes {
+        chip_text: ChipText::Nothing,
+        ..Sizes::with_text(size / 22.0).around(letters)
     };
-    let brush = Brush {
-        pen,
-        sizes: Sizes::with_text(size / 22.0).around(chip.letters()),
-    };
+    let brush = Brush { pen, sizes };
     let (before, after) = entry
         .and_then(|(entry, _)| text.split_once(entry))
         .unwrap_or((&text, ""));
@@ -86,9 +85,20 @@ fn sentence(pen: &Pen, narration: &Narration, width: f64, lang: Lang) {
         let start = start.moved(0.0, -at.y - size / 2.0 - GAP);
         match (run, entry) {
             (Some(run), _) => pen.write_at(Anchor::Start, &run, start, font, &pen.theme.ink),
-            (None, Some((_, fate))) => {
+            (None, Some((text, fate))) => {
+                let chip = Chip {
+                    term: narration.term,
+                    ..Chip::default()
+                };
+                let is_committed = fate == EntryFate::Committed;
+                let ink = if is_committed {
+                    ON_TERM
+                } else {
+                    &pen.theme.ink
+                };
                 let middle = start.moved(brush.sizes.pitch() / 2.0, 0.0);
-                brush.chip(middle, &chip, (fate == EntryFate::Committed).into());
+                brush.chip(middle, &chip, is_committed.into());
+                pen.write(text, middle, Font::Mono(sizes.text), ink);
                 brush.strike(middle, (fate == EntryFate::Removed).into());
             }
             (None, None) => {}
