@@ -305,6 +305,8 @@ impl World {
     fn persist(&mut self, id: NodeId, write: Write<SharedCommand>) -> Option<WriteSeq> {
         let seq = write.seq;
         let hides_no_entry = self.has_only_taken_snapshots();
+        let is_snapshot = |it: &Happening| matches!(it, Happening::WroteSnapshot { .. });
+        let follows_snapshot = self.happenings().iter().any(is_snapshot);
         self.emit(Happening::Wrote {
             node: id,
             seq,
@@ -325,9 +327,9 @@ impl World {
         let done = server.disk.write(write, now, config);
         // Without latency, this write and all earlier ones are durable now. A snapshot removes log
         // entries, though. If this event has other happenings, the snapshot becomes durable in a
-        // later event: the safety checks then see the entries first.
+        // later event, and so do the writes after it: the safety checks then see the entries first.
         let at_once = config.sync == SpanRange::exactly(Span::ZERO) && !server.disk_hangs();
-        if at_once && (hides_no_entry || new_snapshot.is_none()) {
+        if at_once && (hides_no_entry || new_snapshot.is_none() && !follows_snapshot) {
             return Some(seq);
         }
         self.schedule(
