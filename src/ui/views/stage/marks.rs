@@ -24,8 +24,6 @@ const STAR: [(f64, f64); 10] = [
     (-2.9, -3.6),
 ];
 const DIAMOND: [(f64, f64); 4] = [(0.0, -1.0), (1.0, 0.0), (0.0, 1.0), (-1.0, 0.0)];
-/// Parts the term from the command on a committed chip.
-const TAB_LINE: &str = "rgba(27,31,36,0.4)";
 
 #[derive(Clone, Copy)]
 pub(crate) struct Brush<'a> {
@@ -114,7 +112,7 @@ impl Brush<'_> {
             pen.write(&chip.term.to_string(), middle, font, ON_TERM);
             if is_filled {
                 let top = left.moved(tab, -sizes.chip.1 / 2.0);
-                pen.block(top, (1.0, sizes.chip.1), TAB_LINE);
+                pen.block(top, (0.6, sizes.chip.1), ON_TERM);
             }
         } else if chip.term != Term::ZERO {
             return pen.write(&chip.term.to_string(), at, font, ink);
@@ -343,13 +341,18 @@ impl Brush<'_> {
         };
         if count > 3 {
             front.label = Label::new(&["×", &count.to_string()]);
-            front.opens_term = false;
         }
         let brush = self.around(front.letters().max(2));
         let step = 0.55 * self.sizes.chip.1;
         for (place, chip) in chips.iter().enumerate() {
             let right = (place as f64 - (chips.len() - 1) as f64 / 2.0) * step;
-            brush.chip(at.moved(right, 0.0), chip, chip.is_committed.into());
+            // A narrow chip would vanish behind the others.
+            let opens_term = chip.opens_term && count == 1;
+            let chip = Chip {
+                opens_term,
+                ..*chip
+            };
+            brush.chip(at.moved(right, 0.0), &chip, chip.is_committed.into());
         }
     }
 
