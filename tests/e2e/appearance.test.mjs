@@ -315,11 +315,11 @@ walk("fields and tabs show what is so now", async (page) => {
   await form.getByRole("checkbox").check();
   await button(form, words.set).click();
   await cell("S2 to S1").waitFor();
-  await page.mouse.click(...(await between(page, "S3", "S4")));
+  await page.mouse.click(...(await between(page, "S2", "S3")));
   await pick(page, words.setUpLink);
   await dialog(page).getByRole("spinbutton", { name: words.lossShare }).fill("30");
   await page.keyboard.press("Escape");
-  for (const link of ["S3 to S4", "S4 to S3"]) await button(network, new RegExp(`^${link}: .*loses 30 %`)).waitFor();
+  for (const link of ["S2 to S3", "S3 to S2"]) await button(network, new RegExp(`^${link}: .*loses 30 %`)).waitFor();
 
   await fromMenu(page, words.prepare);
   await seek(page, 500_000);

@@ -106,7 +106,7 @@ walk("a picture of each view is drawn alike by other programs", async (page) => 
     ["Logs", [AMBER, VIOLET, INK], "x=1"],
     ["History", [INK], "c1"],
     ["Space-time diagram", [VIOLET, INK], "proxy"],
-    ["Comparison", [AMBER, VIOLET, INK], "S1"],
+    ["Comparison", [VIOLET, INK], "S1"],
   ];
   for (const [name, colours, text] of views) {
     if (name === "History") await openTab(page, name);

@@ -104,7 +104,7 @@ walk("the logs follow their head at 10,000 entries, and mark what differs", asyn
   await page.keyboard.press("Enter");
   await counts(entry(5_000), 3);
   await button(logs, "S2").click();
-  await reads(logs.locator("tfoot"), /^commit\s*Index\s+5000\b/);
+  await reads(logs.locator("tfoot"), /^commit\s+5000\b/);
   await counts(entry(10_000), 0);
   await button(logs, "5000").click();
   await button(logs.locator(":popover-open"), words.jumpToHead).click();
@@ -129,7 +129,7 @@ walk("nine logs show whole writes, and a selected leader marks its beliefs in al
   const cut = await logs.locator(".entry *").evaluateAll((all) => all.filter((it) => it.scrollWidth > it.clientWidth).length);
   assert.equal(cut, 0);
   await button(logs, / leader$/).click();
-  await reads(logs.locator("tfoot"), /^commit\s*Index(\s+\d+){9}\s+match\s*Index(\s+\d+){8}\s+next\s*Index(\s+\d+){8}\s*$/);
+  await reads(logs.locator("tfoot"), /^commit(\s+\d+){9}\s+match(\s+\d+){8}\s+next(\s+\d+){8}\s*$/);
 });
 
 walk("Figure 2 counts what fires and goes there, and has the state of each node", async (page) => {

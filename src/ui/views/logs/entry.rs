@@ -45,6 +45,7 @@ enum ChipBody {
 
 /// An entry as the stage draws it: open while it is only stored, full once the server knows that it is committed.
 fn chip(term: Term, state: EntryState, body: ChipBody) -> Html {
+    let outline = matches!(body, ChipBody::Noop).then(pointed_outline);
     let (shape, command) = match body {
         ChipBody::Noop => ("noop", Html::default()),
         ChipBody::Nothing => ("bare", Html::default()),
@@ -61,7 +62,17 @@ fn chip(term: Term, state: EntryState, body: ChipBody) -> Html {
         state.applied.then_some("applied"),
     );
     let style = term_style(term);
-    html! { <span {class} {style} aria-hidden="true"><b>{ term.0 }</b>{ command }</span> }
+    html! { <span {class} {style} aria-hidden="true">{ outline }<b>{ term.0 }</b>{ command }</span> }
+}
+
+/// A border cannot follow a point. The inner path opens the chip.
+fn pointed_outline() -> Html {
+    html! {
+        <svg viewBox="0 0 36 26" preserveAspectRatio="none">
+            <path d="M0.5,0.5 28,0.5 35.5,13 28,25.5 0.5,25.5 0.5,0.5" />
+            <path d="M3.5,3.5 26.5,3.5 32,13 26.5,22.5 3.5,22.5 3.5,3.5" />
+        </svg>
+    }
 }
 
 fn term_style(term: Term) -> Option<String> {
@@ -165,7 +176,6 @@ pub(crate) fn EntryCell(props: &EntryCellProps) -> Html {
         "entry",
         props.differs.then_some("differs"),
         props.is_suspect.then_some("suspect"),
-        props.is_retry.then_some("retry"),
     );
     // The text is too short to be read aloud: the title is the button's name.
     html! {
@@ -177,6 +187,7 @@ pub(crate) fn EntryCell(props: &EntryCellProps) -> Html {
                 } else {
                     { entry_chip_of(place.1, entry, state) }
                 }
+                if props.is_retry { <span class="retry" aria-hidden="true">{ "↻" }</span> }
             </button>
         </td>
     }

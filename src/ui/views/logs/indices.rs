@@ -43,8 +43,8 @@ pub(super) fn variables(logs: &[LogView], selected: Option<NodeId>) -> Vec<Index
 impl IndexVariable {
     pub(super) fn heading(&self, scope: &'static str) -> Html {
         html! {
-            <th {scope} class="log-variable" data-term={self.term}>
-                { self.name }<span class="visually-hidden">{ "Index" }</span>
+            <th {scope} class="log-variable" data-term={self.term} aria-label={format!("{}Index", self.name)}>
+                { self.name }
             </th>
         }
     }

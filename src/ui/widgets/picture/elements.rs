@@ -90,12 +90,14 @@ impl ElementPainter<'_> {
         {
             return;
         }
+        let is_in_view = (visible.min.y..=visible.max.y).contains(&place.middle().y);
         self.pen
             .faint(style.number("opacity"), &|| match &*element.local_name() {
                 "canvas" => {
                     (self.pen).transformed(place.min, 0.0, &|| draw_canvas(element, self.pen))
                 }
-                "path" => _ = self.plot(element, &style, visible),
+                "path" if is_in_view => _ = self.path(element, &style, visible),
+                "path" => {}
                 _ => {
                     self.decoration(&style, visible.intersection(place));
                     match style.is("overflow-x", "visible") {
@@ -130,8 +132,8 @@ impl ElementPainter<'_> {
         }
     }
 
-    /// Draws the line of a plot. Its path data are points such as `3,4`, and an `M` before one begins a new line.
-    fn plot(&self, path: &Element, style: &ComputedStyle, visible: Rectangle) -> Option<()> {
+    /// Draws the line of a plot, or the shape of a chip. The path data are points such as `3,4`, and an `M` before one begins a new line.
+    fn path(&self, path: &Element, style: &ComputedStyle, visible: Rectangle) -> Option<()> {
         let matrix = path.dyn_ref::<SvgGraphicsElement>()?.get_screen_ctm()?;
         let [across, down, left, top] =
             [matrix.a(), matrix.d(), matrix.e(), matrix.f()].map(f64::from);
@@ -148,10 +150,17 @@ impl ElementPainter<'_> {
             let line = self
                 .pen
                 .line(&Vec::from_iter(line.split(' ').filter_map(point)));
-            match style.is("stroke-dasharray", "none") {
-                true => line.stroke(&colour, width),
-                false => line.dashed(&colour, width, [2.0, 3.0]),
-            };
+            if !style.is("fill", "none") {
+                line.fill(&style.get("fill"));
+            }
+            if style.is("stroke", "none") {
+                continue;
+            }
+            if style.is("stroke-dasharray", "none") {
+                line.stroke(&colour, width);
+            } else {
+                line.dashed(&colour, width, [2.0, 3.0]);
+            }
         }
         Some(())
     }
@@ -206,10 +215,12 @@ impl ElementPainter<'_> {
         match style.get("content").split('"').nth(1) {
             None => {}
             Some("") => {
-                let size = 2.0 * style.number("border-right-width");
-                let corner = [(0.0, -1.0), (0.0, 0.0), (-1.0, 0.0)];
-                let corner = self.pen.shape(place.max.moved(-1.0, -1.0), size, corner);
-                corner.close().fill(&style.get("border-right-color"));
+                let size = 2.0 * style.number("border-left-width");
+                let at = Point::new(place.min.x + 1.0, place.max.y - 1.0);
+                let corner = self
+                    .pen
+                    .shape(at, size, [(0.0, -1.0), (0.0, 0.0), (1.0, 0.0)]);
+                corner.close().fill(&style.get("border-left-color"));
             }
             Some(text) => (self.pen).write(text, place.middle(), style.font(), &style.get("color")),
         }

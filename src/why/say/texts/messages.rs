@@ -46,9 +46,9 @@ catalogue! {
             "qué resulta de él está aún por ver",
             "o que resulta dela ainda está por ver";
         arrives:
-            "at {0} it reaches a node of term {1}, which then {2}",
-            "a los {0} llega a un nodo del mandato {1}, que entonces {2}",
-            "aos {0} chega a um nó do mandato {1}, que então {2}";
+            "at {0} it reaches a server of term {1}, which then {2}",
+            "a los {0} llega a un servidor del mandato {1}, que entonces {2}",
+            "aos {0} chega a um servidor do mandato {1}, que então {2}";
         resets_timer:
             "starts its election timer anew",
             "reinicia su plazo de elección",
