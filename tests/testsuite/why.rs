@@ -327,7 +327,7 @@ fn a_message_tells_what_it_is_for_what_it_will_do_and_why_it_was_lost() {
         &run,
         Subject::Message(id),
         "S1 asks S2 for its vote, to lead term 1; the log of S1 ends with entry 0 of term 0; at 0.020 s \
-         it reaches a node of term 0, which then moves to term 1, as S1 is in it (§5.1), votes for S1 in \
+         it reaches a server of term 0, which then moves to term 1, as S1 is in it (§5.1), votes for S1 in \
          term 1 (§5.2, §5.4.1), starts its election timer anew, sends one message (Figure 2, RequestVote RPC)",
     );
     run.act(Action::Crash(s(2))).expect("it is up");
