@@ -153,7 +153,7 @@ pub(super) fn without_addresses(text: &str) -> String {
         let mut parts = text.split(mark).peekable();
         let mut plain = parts.next().unwrap_or_default().to_owned();
         while let Some(part) = parts.next() {
-            let rest = part.trim_start_matches(|c| matches!(c, '0'..='9' | 'a'..='f' | 'A'..='F'));
+            let rest = part.trim_start_matches(|c: char| c.is_ascii_hexdigit());
             let is_whole = digits.contains(&(part.len() - rest.len()))
                 && !rest.starts_with(char::is_alphanumeric);
             let is_last = is_cut && rest.is_empty() && parts.peek().is_none();

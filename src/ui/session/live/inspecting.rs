@@ -32,8 +32,8 @@ pub(crate) struct Inspecting {
 
 /// The way of an entry or the past of a message. Both need a replay.
 enum Followed {
-    Way(Way),
-    Past(Past),
+    Way(Box<Way>),
+    Past(Box<Past>),
 }
 
 impl Followed {
@@ -102,9 +102,9 @@ impl Inspecting {
         if !self.followed.as_ref().is_some_and(is_known) {
             self.has_caught_up = false;
             self.followed = match subject {
-                Subject::Message(id) => Some(Followed::Past(Past::new(timeline, id))),
+                Subject::Message(id) => Some(Followed::Past(Box::new(Past::new(timeline, id)))),
                 subject => entry_of(timeline.run(), subject)
-                    .map(|(index, term)| Followed::Way(Way::new(timeline, index, term))),
+                    .map(|(index, term)| Followed::Way(Box::new(Way::new(timeline, index, term)))),
             };
         }
         self.asked |= self.followed.is_some();

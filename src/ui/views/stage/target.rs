@@ -20,7 +20,7 @@ pub(super) enum HitTarget {
     /// A tray beside its entries.
     Log(NodeId),
     /// A flight and its place.
-    Flight(FlightView, Point),
+    Flight(Box<FlightView>, Point),
     /// The server with the lower number comes first.
     Link(NodeId, NodeId),
     /// A mark that only explains itself.
@@ -32,8 +32,9 @@ impl Frame<'_> {
     pub fn target(&self, point: Point, reach: f64) -> Option<HitTarget> {
         let named = self.burst_names().into_iter().find(|it| it.contains(point));
         let flight = self.on_flight(point, reach).or(named.map(|it| it.flight));
-        let flight =
-            flight.map(|it| HitTarget::Flight(it.clone(), self.spot(it, self.scene.progress(it))));
+        let flight = flight.map(|it| {
+            HitTarget::Flight(Box::new(it.clone()), self.spot(it, self.scene.progress(it)))
+        });
         let mut water = self.layout.rivers.courses.iter().flatten();
         let is_river = water.any(|it| it.distance(point) < self.layout.rivers.width / 2.0 + 4.0);
         let on_client = self.layout.distance(self.layout.seats.len(), point, 0.0) == 0.0;
