@@ -13,7 +13,7 @@ import {
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
-const WINDOWS = [[1920, 1080], [1366, 768], [820, 1180], [1024, 768], [390, 844]];
+const WINDOWS = [[1920, 1080], [1366, 650], [820, 1180], [1024, 768], [390, 844]];
 /** A dialog or a menu that fits into those with the least room fits into the others. */
 const SMALL = WINDOWS.slice(-2);
 const DIALOG = "[role=dialog]:visible, dialog:visible, [role=menu]:visible";

@@ -58,7 +58,7 @@ walk("who waits reads why and whom the proxy asks next, and the next event that 
     await button(page, words.step).click();
     assert.match(await waits(), new RegExp(`${leader} is down · the client asks S\\d next`));
   });
-  // The node that crashed is selected, and what comes of it is a new leader.
+  // The crash leads to a new leader.
   await button(page, words.next).click();
   await reads(line, /^S\d has 3 of 5 votes: it leads term 2\.$/);
 });
@@ -119,7 +119,7 @@ walk("one writes, crashes the leader and restarts it, and nothing is lost", asyn
   await write(page, "x", "1");
   await everywhere(page, "x", "1");
   await button(page, words.crashLeader).click();
-  await button(page, `${words.restart}: ${first}`).waitFor();
+  await becomes(page, first, "down");
   await newLeader(page, [first]);
   await page.keyboard.press("Control+z");
 

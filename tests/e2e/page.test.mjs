@@ -19,7 +19,7 @@ at = "1s"
 put = { key = "x", value = "1" }`;
 
 const CLOCK = /^Simulated time/;
-const TABS = ["Inspector", "Figure 2", "History", "Metrics", "Network", "Events", "Operations"];
+const TABS = ["Inspector", "Figure 2", "Network", "Events", "Clients", "Run"];
 const SETTINGS = ["Seed", "Another", "Start", "Usual settings", "Open a run or a Raft log…"];
 const OTHER_WRITES = ["Write to S1", "Delete"];
 const OTHER_READS = ["Read from S1", "from followers"];
@@ -30,7 +30,7 @@ const ANYWHERE = [
   [[], ["Key", "Value", "Write", "Read", /^Crash (the )?leader/, "Cut the network", "Heal", "Undo the cut", "Play", "Playhead"]],
   [["Lessons"], ["Find a lesson", "Add from a file"]],
   [["Menu"], [
-    "Present full screen", "Prepare a presentation", "Copy link", "Branches", "Comparison", "Go back to the last run",
+    "Present full screen", "Prepare a presentation", "Copy link", "Branches", "Go back to the last run",
     "Open a file…", "Save as a scenario", "Edit the scenario", "Repeat with 200 seeds", "Export events (JSON lines)",
     "Export for ShiViz", "Save a picture…", "Dark", "Español",
   ]],
@@ -38,7 +38,7 @@ const ANYWHERE = [
   [["More", "Set up the clients…"], ["Operations a second"]],
   [["More", "Set up the faults…"], ["Begin"]],
   [["More", "Slow or lossy network…"], [/^Loss/]],
-  [["More", "Break a rule…"], [/^forget-vote/]],
+  [["More", "Break a rule…"], [/^Crashes and snapshots/]],
   [[CLOCK], ["Speed", "Automatic", "To the start", "To the end", "Step", "Step back", "a leader is elected"]],
   [[CLOCK, "a message is sent…"], ["RequestVote"]],
   [["Cut the network"], [/^Cut off /, "Three parts", "One link only…"]],
@@ -50,6 +50,8 @@ const ON_A_DESKTOP = [
   [["Other ways to write"], OTHER_WRITES],
   [["Other ways to read"], OTHER_READS],
   [["Details"], TABS],
+  [["Details", "Clients"], ["Operations", "History"]],
+  [["Details", "Run"], ["Metrics", "Branches", "Scenario", "200 seeds", "Presentation"]],
   [["New run…"], SETTINGS],
   [["New run…", /^Elections/], [/^PreVote/]],
   [[/^1$/], ["Go to index"]],
@@ -58,7 +60,8 @@ const ON_A_PHONE = [
   [[CLOCK], ["Next event that matters", "Previous event that matters", "Show every message"]],
   [["More"], [...OTHER_WRITES, ...OTHER_READS]],
   [["Menu", "Help"], ["Keys", "Legend", "Glossary"]],
-  [["Menu", "Details"], [...TABS, "Logs", "State"]],
+  [["Menu", "Details"], [...TABS, "Tables"]],
+  [["Menu", "Details", "Tables"], ["Logs", "State"]],
   [["Menu", "New run…"], SETTINGS],
   [["Menu", "New run…", /^Elections/], [/^PreVote/]],
 ];
