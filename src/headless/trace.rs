@@ -290,10 +290,13 @@ impl TraceInput {
         }
         let mut tally = Tally::default();
         tally.add(verdict);
-        let result = match tally.failed {
+        let mut result = match tally.failed {
             0 => tally.without_violation("the test"),
             _ => "failed".to_owned(),
         };
+        if result == "ok" && trace.may_have_failed() {
+            result = "no violation, but some test failed, perhaps this one".to_owned();
+        }
         write!(out, "{label}: {result} ({} events; ", run.world().events())?;
         for (id, name) in trace.renamed() {
             write!(out, "{id} is {}; ", name.escape_debug())?;

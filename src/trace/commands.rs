@@ -150,6 +150,9 @@ pub(super) fn without_addresses(text: &str) -> String {
     let is_cut = text.chars().count() == CUT_CHARACTERS;
     let mut text = text.to_owned();
     for (mark, digits) in [("0x", 9..=16), ("@", 6..=8)] {
+        if !text.contains(mark) {
+            continue;
+        }
         let mut parts = text.split(mark).peekable();
         let mut plain = parts.next().unwrap_or_default().to_owned();
         while let Some(part) = parts.next() {

@@ -226,6 +226,11 @@ impl Trace {
         self.origin.starts_anew
     }
 
+    /// `true` if a test of the file has failed, and it may be that of this run.
+    pub const fn may_have_failed(&self) -> bool {
+        self.origin.may_have_failed
+    }
+
     /// The line of an event. Events count from 1, and 0 is the start.
     pub fn line_of(&self, event: u64) -> SourceLine {
         let line = event

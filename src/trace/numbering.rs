@@ -59,14 +59,21 @@ const fn key_of(role: ObservedRole) -> u8 {
 /// A server starts as a follower, becomes a candidate, and only then leads.
 fn roles(events: &[TraceEvent]) -> Option<Vec<(u8, ObservedRole)>> {
     let starts = |event: &TraceEvent| event.name == EventName::InitState;
-    let follower = most_frequent(events, starts)
-        .or_else(|| most_frequent(events, |event| event.term == Some(0)))?;
+    let is_early = |event: &TraceEvent| starts(event) || event.term == Some(0);
+    let at_start = most_frequent(events.iter().filter(|event| starts(event)))
+        .or_else(|| most_frequent(events.iter().filter(|event| is_early(event))))?;
+    // The role may not be set yet at the start. The servers that grant votes show that.
+    let grants = grants(events);
+    let follower = most_frequent(grants.iter().copied())
+        .filter(|_| grants.iter().all(|event| key(event) != Some(at_start)))
+        .unwrap_or(at_start);
     let mut changes: BTreeMap<(u8, u8), usize> = BTreeMap::new();
     let (mut last, mut others) = (HashMap::new(), Vec::new());
     for event in events {
         let Some(number) = key(event) else {
             continue;
         };
+        let number = if is_early(event) { follower } else { number };
         let before = last.insert(event.node, number).unwrap_or(follower);
         *changes.entry((before, number)).or_default() += 1;
         if number != follower && !others.contains(&number) && others.len() < 3 {
@@ -93,9 +100,20 @@ fn roles(events: &[TraceEvent]) -> Option<Vec<(u8, ObservedRole)>> {
     )
 }
 
-fn most_frequent(events: &[TraceEvent], counts: impl Fn(&TraceEvent) -> bool) -> Option<u8> {
+/// The lines in which a server's vote changes to another server.
+fn grants(events: &[TraceEvent]) -> Vec<&TraceEvent> {
+    let mut votes = HashMap::new();
+    let grants = |event: &&TraceEvent| {
+        let is_new =
+            event.vote.is_some() && votes.insert(event.node, event.vote) != Some(event.vote);
+        let is_for_other = event.vote > Some(0) && event.vote != Some(event.node);
+        is_new && is_for_other && event.term > Some(0) && !event.name.is_power()
+    };
+    events.iter().filter(grants).collect()
+}
+
+fn most_frequent<'e>(lines: impl Iterator<Item = &'e TraceEvent>) -> Option<u8> {
     let mut all: BTreeMap<u8, usize> = BTreeMap::new();
-    let lines = events.iter().filter(|event| counts(event));
     for number in lines.filter_map(key) {
         *all.entry(number).or_default() += 1;
     }

@@ -66,6 +66,10 @@ catalogue! {
             "a test failed that belongs to no run of this log (such tests: {count}): `{quote}`. If it printed events, run it with `-v`, so that its beginning is marked",
             "falló una prueba que no pertenece a ninguna ejecución de este archivo (pruebas así: {count}): `{quote}`. Si imprimió eventos, ejecútala con `-v`, para que se marque su comienzo",
             "falhou um teste que não pertence a nenhuma execução deste arquivo (testes assim: {count}): `{quote}`. Se imprimiu eventos, execute-o com `-v`, para que o seu começo seja marcado";
+        LeadsInTermZero:
+            "a server leads in term 0. That term has no election, so the server counts as a follower there",
+            "un servidor lidera en el mandato 0. Ese mandato no tiene elección, así que ahí el servidor cuenta como seguidor",
+            "um servidor lidera no mandato 0. Esse mandato não tem eleição, então ali o servidor conta como seguidor";
         Restart:
             "the commit index falls back to the start of the log, which counts as a restart. To be sure, print a line named `InitState` whenever a server starts",
             "el índice confirmado vuelve al principio del registro, lo que cuenta como un reinicio. Para estar seguro, imprime una línea llamada `InitState` cada vez que arranque un servidor",

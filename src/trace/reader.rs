@@ -83,6 +83,9 @@ pub async fn read_with_pauses(
     let mut runs = Vec::new();
     let parts = split::runs(events, &testers, split, &mut problems).map_err(|error| vec![error])?;
     for (origin, mut events) in parts {
+        if let Some(line) = repair::drop_unelected(&mut events) {
+            problems.remark(line, RemarkText::LeadsInTermZero);
+        }
         if let Some(line) = repair::infer_restarts(&mut events) {
             problems.remark(line, RemarkText::Restart);
         }

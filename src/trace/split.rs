@@ -33,6 +33,8 @@ pub(super) struct Origin {
     pub(super) fails_after: Option<Span>,
     /// `true` if the test ended at once, and did not wait for the cluster.
     pub(super) has_crashed: bool,
+    /// `true` if a test of the file has failed, and the output does not show which one.
+    pub(super) may_have_failed: bool,
 }
 
 /// Sections in a row that share a cluster.
@@ -90,12 +92,14 @@ pub(super) fn runs(
         .iter()
         .filter_map(|(origin, _)| origin.failure.as_ref());
     let placed: HashSet<SourceLine> = placed.map(|failure| failure.line).collect();
-    let failures = testers
-        .iter()
-        .flat_map(|it| &it.tests)
-        .filter_map(Test::failure);
-    let mut others = failures.filter(|failure| !placed.contains(&failure.line));
-    if let Some(first) = others.next() {
+    let tests = testers.iter().flat_map(|it| &it.tests);
+    let failed = tests.filter_map(|test| Some((test, test.failure()?)));
+    let mut others = failed.filter(|(_, failure)| !placed.contains(&failure.line));
+    let is_unknown = others.clone().any(|(test, _)| !test.is_announced);
+    for (origin, _) in &mut runs {
+        origin.may_have_failed = is_unknown;
+    }
+    if let Some((_, first)) = others.next() {
         let text = RemarkText::OtherFailure(first.text.replace('`', "'"), 1 + others.count());
         problems.remark(first.line, text);
     }
@@ -139,12 +143,13 @@ impl Group<'_> {
         let mut are_new: HashMap<u64, bool> = HashMap::new();
         for event in section {
             let (known, term) = (self.terms.get(&event.node).copied(), event.term);
-            let is_new = are_new.entry(event.node).or_insert_with(|| {
-                let is_early = !marks_starts && term <= Some(1);
-                known.is_none() || term.is_some() && term < known || is_early
-            });
             // A server that restarts has the term that it had.
             let starts = event.name == EventName::InitState;
+            let is_new = are_new.entry(event.node).or_insert_with(|| {
+                let is_early = !marks_starts && term <= Some(1);
+                let is_other = term.is_some() && term < known || starts && term != known;
+                known.is_none() || is_other || is_early
+            });
             *is_new |= starts && (term == Some(0) || term < known);
         }
         let new = are_new.values().filter(|is_new| **is_new).count();
@@ -185,6 +190,7 @@ impl Group<'_> {
                 failure: failed.and_then(|test| test.failure().cloned()),
                 fails_after: failed.filter(begins_run).and_then(|test| test.duration),
                 has_crashed: failed.is_some_and(|test| test.has_crashed()),
+                may_have_failed: false,
             };
             runs.push((origin, events));
         }

@@ -79,7 +79,7 @@ fn list<T>(value: &Value, read: impl FnMut(&Value) -> Option<T>) -> Option<Vec<T
 /// Accepts `Leader`, `L`, `lead`, `StateLeader`, `Role.LEADER` and `Leader { next: [1, 1] }`.
 fn role(value: &Value) -> Option<ObservedRole> {
     use ObservedRole::{Candidate, Follower, Leader, PreCandidate};
-    let name = plain(value.as_str()?.trim());
+    let text = value.as_str()?.trim();
     let words = [
         ("follower", Follower),
         ("candidate", Candidate),
@@ -92,6 +92,14 @@ fn role(value: &Value) -> Option<ObservedRole> {
         ("shutdown", Follower),
         ("stopped", Follower),
     ];
+    // Nearly every line has a plain name, and the search below is slow.
+    if let Some(&(_, role)) = words
+        .iter()
+        .find(|(word, _)| word.eq_ignore_ascii_case(text))
+    {
+        return Some(role);
+    }
+    let name = plain(text);
     let is_start = |word: &str| !name.is_empty() && word.starts_with(&*name);
     let place = |word: &str| name.find(word).or(is_start(word).then_some(0));
     let found = words
@@ -179,8 +187,9 @@ impl FieldReader {
                 }
             }
             "role" | "state" => {
-                event.role = role(field.value).or(event.role);
-                if role(field.value).is_none() && !field.value.is_null() {
+                let named = role(field.value);
+                event.role = named.or(event.role);
+                if named.is_none() && !field.value.is_null() {
                     event.role_label = self.role_label(field);
                 }
             }

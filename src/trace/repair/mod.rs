@@ -8,6 +8,7 @@ mod logs;
 mod restarts;
 mod rewrites;
 mod roles;
+mod snapshots;
 mod votes;
 
 use std::collections::BTreeMap;
@@ -19,6 +20,7 @@ use crate::raft::ObservedRole;
 use super::event::TraceEvent;
 
 pub(super) use restarts::infer_restarts;
+pub(super) use roles::drop_unelected;
 
 /// The most lines that one update takes after its first.
 pub(super) const UPDATE_LINES: usize = 6;
@@ -47,6 +49,7 @@ pub(super) enum Doubt {
 /// Replaces each mix of two states by one of them.
 pub(super) fn complete_updates(events: &mut [TraceEvent]) {
     let by_node = lines_by_node(events);
+    snapshots::complete(events, &by_node);
     roles::drop_stale(events, &by_node);
     votes::drop_carried(events, &by_node);
     votes::drop_early(events, &by_node);

@@ -1,11 +1,44 @@
-//! Finds the lines in which a server still has the role of a leader, and has stopped leading.
+//! Finds the lines in which a server has the role of a leader, and does not lead.
 
 use std::collections::HashMap;
 
 use crate::raft::ObservedRole;
+use crate::trace::SourceLine;
 use crate::trace::event::{EventName, TraceEvent};
 
-use super::{Doubt, Standing, UPDATE_LINES, UPDATE_MICROS, following, is_same_handler, standings};
+use super::{
+    Doubt, Standing, UPDATE_LINES, UPDATE_MICROS, following, is_same_handler, lines_by_node,
+    standings,
+};
+
+/// Makes a follower of a leader in term 0, and of one that only starts as leader: a role that is not
+/// set yet may have the number of a leader. Returns the first such line that is no part of a start.
+pub(in crate::trace) fn drop_unelected(events: &mut [TraceEvent]) -> Option<SourceLine> {
+    for own in lines_by_node(events) {
+        for (place, &position) in own.iter().enumerate() {
+            let start = &events[position];
+            if start.name != EventName::InitState || !start.leads() {
+                continue;
+            }
+            let leading = following(events, &own, place).take_while(|&next| events[next].leads());
+            let leading: Vec<usize> = leading.collect();
+            let is_setup = |&next: &usize| is_same_handler(start, &events[next]);
+            if leading.iter().all(is_setup) {
+                for position in leading.into_iter().chain([position]) {
+                    events[position].role = Some(ObservedRole::Follower);
+                }
+            }
+        }
+    }
+    let mut first = None;
+    for event in events {
+        if event.leads() && event.term == Some(0) {
+            event.role = Some(ObservedRole::Follower);
+            first = first.or(Some(event.line));
+        }
+    }
+    first
+}
 
 /// A leader may take a higher term, or the entries of its successor, before it changes its role.
 pub(super) fn drop_stale(events: &mut [TraceEvent], by_node: &[Vec<usize>]) {
@@ -42,9 +75,7 @@ pub(super) fn drop_stale(events: &mut [TraceEvent], by_node: &[Vec<usize>]) {
                     || event.last_term() == Some(term) && !has_leader
             };
             let keeps_role = has_risen && steps_down && !stale.iter().any(acts);
-            // A role that is not set yet may have the number of a leader.
-            let is_unset = term == 0 && next.is_some();
-            if !keeps_role && !is_unset && !follows_early(events, &states, own, place) {
+            if !keeps_role && !follows_early(events, &states, own, place) {
                 continue;
             }
             for &position in stale {

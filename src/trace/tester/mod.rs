@@ -113,6 +113,8 @@ pub(super) struct Tester {
     heading: Option<String>,
     /// `true` if a test of this program has failed.
     has_failed: bool,
+    /// `true` if a character of pytest or unittest has ended a test of this program.
+    has_marks: bool,
     expected: Expected,
     at: SourceLine,
     /// The line before, if it may be that of Go's `log.Fatal`.
@@ -227,7 +229,9 @@ impl Tester {
         let has_failed = outcome == Outcome::Failed;
         let known = named.or_else(|| has_failed.then(|| self.claim()).flatten());
         let current = self.current();
-        let is_open = self.is_in_unnamed() && self.tests[current].outcome.is_none();
+        // An earlier test may be the failed one, if other output has hidden its mark.
+        let is_open =
+            self.is_in_unnamed() && self.tests[current].outcome.is_none() && !self.has_marks;
         let test = match known {
             Some(test) => test,
             None if has_failed && is_open && self.tests[current].has_events => {

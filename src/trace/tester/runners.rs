@@ -1,6 +1,8 @@
 //! The lines with which `go test`, `cargo test`, pytest and unittest begin and end a test. Each
 //! function returns `true` for a line of its runner.
 
+use std::num::NonZeroU32;
+
 use crate::raft::Span;
 
 use super::reasons::Weight;
@@ -41,6 +43,16 @@ fn pytest_name(line: &str) -> Option<(String, &str)> {
     let parameters = rest[..word].contains('[').then(|| rest.find(']')).flatten();
     let (name, rest) = rest.split_at(parameters.map_or(word, |end| word.max(end + 1)));
     (!file.contains(' ')).then(|| (name.replace("::", "."), rest.trim_start()))
+}
+
+/// Accepts pytest's last line if it counts a failure: `1 failed, 2 passed in 3.00s`.
+fn is_pytest_failure(line: &str) -> bool {
+    let Some((count, rest)) = line.split_once(" failed") else {
+        return false;
+    };
+    let time = rest.split_once(" in ").map_or("", |(_, time)| time);
+    let seconds = time.split_once('s').map_or("", |(seconds, _)| seconds);
+    count.parse::<NonZeroU32>().is_ok() && seconds.parse::<f64>().is_ok()
 }
 
 /// Splits `test_a (module.Class.test_a) rest` into the name and the rest.
@@ -136,6 +148,7 @@ impl Tester {
 
     fn end_program(&mut self) {
         (self.has_failed, self.running, self.batch) = (false, 0, None);
+        self.has_marks = false;
         self.begin_unnamed(true);
     }
 
@@ -219,6 +232,11 @@ impl Tester {
         } else if let Some((name, _)) = summary.and_then(pytest_name) {
             self.report(&name, Outcome::Failed, line);
             self.explain(Weight::Logged, self.quote(line));
+        } else if is_pytest_failure(title('=').unwrap_or(line)) {
+            if !self.has_failed {
+                let unknown = self.add_test();
+                self.set_outcome(unknown, Outcome::Failed, line);
+            }
         } else if let Some((name, rest)) = pytest_name(line).filter(|_| self.heading.is_none()) {
             self.begin(&name, false);
             self.end_announced(rest, line);
@@ -257,7 +275,7 @@ impl Tester {
             {
                 continue;
             }
-            self.tests[test].stands_alone = true;
+            (self.tests[test].stands_alone, self.has_marks) = (true, true);
             // The reports on errors come before those on failures.
             let is_error = |test: &usize| {
                 let result = self.tests[*test].result.as_ref();

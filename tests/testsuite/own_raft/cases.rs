@@ -118,3 +118,11 @@ fn lost_lines_are_counted() {
     let parts = ["but 7 lines are lost", "journalctl --all"];
     check("journal-drops-long-lines.json", 0, &parts);
 }
+
+#[test]
+fn no_run_is_ok_if_an_unknown_test_failed() {
+    for file in ["pytest-hidden-mark.log", "pytest-only-total.log"] {
+        let text = check(file, 0, &["run 1: no violation, but some test failed"]);
+        assert!(!text.contains(": ok"), "{text}");
+    }
+}

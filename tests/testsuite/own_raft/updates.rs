@@ -319,3 +319,56 @@ fn a_command_in_another_form_is_one_command() {
         assert_eq!(copies(leader, follower), 1, "{leader}");
     }
 }
+
+#[test]
+fn a_role_may_be_set_after_the_start() {
+    let rows = format!("{START}{COMMIT}\nInitState 1 follower 1 0 0 [1]");
+    let unset = |row: &str| match row.split_once("InitState") {
+        Some((_, state)) => format!("{}\nState{state}\n", row.replace("follower", "leader")),
+        None => format!("{row}\n"),
+    };
+    let named = log(&rows.lines().map(unset).collect::<String>());
+    assert_eq!(breaches(&verdict(&named)), []);
+    let numbers = [("leader", "0"), ("follower", "1"), ("candidate", "2")];
+    let number = |text: String, (name, number)| text.replace(name, number);
+    let numbered = numbers.into_iter().fold(named.clone(), number);
+    assert_eq!(read(&numbered).runs, read(&named).runs);
+
+    let goes_on = "InitState 1 leader 1 0 0 [1]\nState 1 leader 1 0 0 [1,1]";
+    assert_eq!(findings(10.0, goes_on).0[0], ("election-safety", 9));
+}
+
+#[test]
+fn a_leader_in_term_0_is_noted() {
+    let file = read(&log(&format!("{START}\nState 0 leader 0 -1 0 []")));
+    assert_eq!(breaches(&judge(&file.runs[0])), []);
+    assert!(file.remarks[0].text.to_string().contains("leads in term 0"));
+}
+
+#[test]
+fn a_snapshot_may_take_several_assignments() {
+    // Each row is role, commit index, `from`, `before` and terms. Server 0 leads, and 2 lags.
+    let violated = |rows: &[(&str, u64, u64, u64, &str)]| {
+        let row = |&(role, commit, from, before, terms): &(&str, u64, u64, u64, &str)| {
+            let node = if role == "leader" { 0 } else { 2 };
+            let log = format!(r#"{{"from":{from},"before":{before},"terms":{terms}}}"#);
+            format!("State {node} {role} 1 0 {commit} {log}\n")
+        };
+        let start = "State 0 leader 1 0 1 [1,1,1]\nState 1 follower 1 0 1 [1,1,1]
+            State 0 leader 1 0 3 [1,1,1]\nState 2 follower 1 0 1 [1]\n";
+        let rows: String = rows.iter().map(row).collect();
+        !findings(0.1, &format!("{start}{rows}")).0.is_empty()
+    };
+    let (cut, done) = (("leader", 3, 1, 0, "[1]"), ("leader", 3, 3, 1, "[1]"));
+    assert!(!violated(&[cut, done]));
+    assert!(!violated(&[("leader", 3, 1, 0, "[]"), cut, done]));
+    assert!(!violated(&[("leader", 3, 3, 1, "[1,1,1]"), done]));
+    assert!(!violated(&[("leader", 3, 3, 0, "[1]"), done]));
+    assert!(!violated(&[cut, done, ("leader", 3, 3, 1, "[]")]));
+    let installed = ("follower", 3, 4, 1, "[]");
+    assert!(!violated(&[("follower", 3, 1, 0, "[]"), installed]));
+    assert!(!violated(&[("follower", 3, 4, 1, "[1]"), installed]));
+
+    assert!(violated(&[cut]));
+    assert!(violated(&[cut, ("leader", 3, 2, 1, "[1]")]));
+}
