@@ -110,6 +110,10 @@ catalogue! {
             "{node} has a snapshot up to entry {snapshot}, and its commit index is {commit}. Raise commitIndex and lastApplied to the snapshot's last index when you install or load it (§7)",
             "{node} tiene una instantánea hasta la entrada {snapshot}, y su índice confirmado es {commit}. Sube commitIndex y lastApplied al último índice de la instantánea cuando la instales o la cargues (§7)",
             "{node} tem um instantâneo até a entrada {snapshot}, e o seu índice confirmado é {commit}. Suba commitIndex e lastApplied para o último índice do instantâneo ao instalá-lo ou carregá-lo (§7)";
+        WrongSnapshotTerm(node: NodeId, index: LogIndex, told: Term, term: Term):
+            "{node} has a snapshot up to entry {index} with the last term {told}, and that entry has the term {term}. Set lastIncludedTerm with every snapshot that you take, install or load, and print it as `before` (§7)",
+            "{node} tiene una instantánea hasta la entrada {index} con el último mandato {told}, y esa entrada tiene el mandato {term}. Asigna lastIncludedTerm con cada instantánea que tomes, instales o leas, e imprímelo como `before` (§7)",
+            "{node} tem um instantâneo até a entrada {index} com o último mandato {told}, e essa entrada tem o mandato {term}. Defina lastIncludedTerm a cada instantâneo que tirar, instalar ou carregar, e imprima-o como `before` (§7)";
         PrintedOtherwise(node: NodeId, index: LogIndex, own: String, other: NodeId, others: String):
             "{node} prints entry {index} as {own}, and {other} as {others}. They count as one command. Commands must print alike on every server, or they cannot be compared",
             "{node} imprime la entrada {index} como {own}, y {other} como {others}. Cuentan como un solo comando. Los comandos deben imprimirse igual en todos los servidores, o no se pueden comparar",
@@ -147,6 +151,7 @@ impl ClueText {
             | Self::CommittedEarly(_, index)
             | Self::Rewrote(_, index)
             | Self::CommitBelowSnapshot(_, index, _)
+            | Self::WrongSnapshotTerm(_, index, ..)
             | Self::PrintedOtherwise(_, index, ..) => Some(index),
             _ => None,
         }

@@ -9,6 +9,7 @@ use crate::sorted::sort_by_key;
 
 use super::event::{EventName, MessageType, PrintedLog, PrintedMessage, TraceEvent};
 use super::gaps::{Gaps, Need};
+use super::repair::Doubt;
 use super::spans::TermSpans;
 use super::{
     FileError, MAX_EARLIER_ENTRIES, MAX_GIVEN_ENTRIES, MAX_TRACE_ENTRIES, SourceLine, error,
@@ -166,6 +167,8 @@ pub(super) struct ClusterLogs {
     /// The position of each crash that may have undone a replacement, with the replies that confirmed
     /// it. If one of them arrived, the new entries were on the disk.
     pub(super) doubts: Vec<(usize, Vec<u64>)>,
+    /// Set when the last line gave its snapshot a wrong term.
+    pub(super) doubt: Option<Doubt>,
     pub(super) gaps: Gaps,
 }
 
@@ -263,7 +266,8 @@ impl ClusterLogs {
                 ..
             }) => {
                 entries.told = true;
-                self.compare_with_assumed(*first, *before, &[]);
+                let before = before.map(|told| self.checked_term(entries, *first, Term(told)).0);
+                self.compare_with_assumed(*first, before, &[]);
                 let before = before.or_else(|| self.snapshot_term(entries, *first, terms));
                 let filled = self.before(entries, *first, before, line)?;
                 let printed = entries.printed.replace((*first, terms.clone()));
@@ -286,6 +290,27 @@ impl ClusterLogs {
                     .map(|end| end.or(change))
             }
         }
+    }
+
+    /// Returns the term of the entry before `first`, for which the line gives `told`. If the node has
+    /// no such entry, it has a snapshot, and that holds the committed one.
+    fn checked_term(&mut self, entries: &NodeLog, first: u64, told: Term) -> Term {
+        let last = first - 1;
+        let place = last.checked_sub(1).and_then(|it| usize::try_from(it).ok());
+        let Some(&(term, true)) = place.and_then(|place| self.agreed.get(place)) else {
+            return told;
+        };
+        if term == told || entries.at(last) == Some(told) || entries.counted {
+            return told;
+        }
+        if entries
+            .printed
+            .as_ref()
+            .is_none_or(|(old, _)| *old != first)
+        {
+            self.doubt = Some(Doubt::SnapshotTerm(last, told, term));
+        }
+        term
     }
 
     /// A node that always prints its entries, and now has none after a committed one, has a snapshot.

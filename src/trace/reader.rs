@@ -83,13 +83,13 @@ pub async fn read_with_pauses(
     let mut runs = Vec::new();
     let parts = split::runs(events, &testers, split, &mut problems).map_err(|error| vec![error])?;
     for (origin, mut events) in parts {
-        if let Some(line) = repair::drop_unelected(&mut events) {
-            problems.remark(line, RemarkText::LeadsInTermZero);
-        }
         if let Some(line) = repair::infer_restarts(&mut events) {
             problems.remark(line, RemarkText::Restart);
         }
         repair::complete_updates(&mut events);
+        if let Some(line) = repair::drop_unelected(&mut events) {
+            problems.remark(line, RemarkText::LeadsInTermZero);
+        }
         let mut resolver = Resolver::new(&events, &names).map_err(|error| vec![error])?;
         for slice in events[resolver.prelude()..].chunks(SLICE_EVENTS) {
             let taken = slice.iter().try_for_each(|event| resolver.take(event));

@@ -187,7 +187,8 @@ impl Resolver {
         // Later lines may still cast doubt on this one.
         let certain = Coverage::ALL;
         self.events.push(Observation { at, what, certain });
-        let doubt = event.doubt.and_then(|doubt| self.say(id, doubt));
+        let doubt = self.logs.doubt.take().or(event.doubt);
+        let doubt = doubt.and_then(|doubt| self.say(id, doubt));
         let doubts = doubt.into_iter().chain(self.commands.doubt.take());
         self.doubts.extend(doubts.map(|text| (place, id, text)));
         Ok(())
@@ -201,6 +202,9 @@ impl Resolver {
             Doubt::NotedLeader(leader) => ClueText::NotedLeader(id, self.nodes.id(leader)?, term),
             Doubt::EarlyCommit(index) => ClueText::CommittedEarly(id, LogIndex(index)),
             Doubt::Rewritten(first) => ClueText::Rewrote(id, LogIndex(first)),
+            Doubt::SnapshotTerm(last, told, term) => {
+                ClueText::WrongSnapshotTerm(id, LogIndex(last), told, term)
+            }
             Doubt::BelowSnapshot(last) => {
                 ClueText::CommitBelowSnapshot(id, LogIndex(last), LogIndex(track.commit))
             }
@@ -418,7 +422,7 @@ impl Resolver {
         let is_counted = |line: &TraceEvent| matches!(line.log, Some(PrintedLog::Last(1..)));
         let prints_entries = with_terms == printing && !lines.iter().any(is_counted);
         let lacks_answers = self.commits && !self.answers && !prints_entries;
-        let is_refuted = self.logs.is_refuted();
+        let is_refuted = self.logs.is_refuted() || prelude::is_prepared(lines);
         let gaps = &mut self.logs.gaps;
         for (is_lacking, need) in [
             (is_refuted, Need::EarlierEntries),

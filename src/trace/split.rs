@@ -44,8 +44,8 @@ struct Group<'t> {
     /// The tests with events of their own.
     tests: Vec<&'t Test>,
     silent_tests: Vec<&'t Test>,
-    /// The last term of each node.
-    terms: HashMap<u64, u64>,
+    /// The last term of each node, with its last index then.
+    ends: HashMap<u64, (u64, Option<u64>)>,
 }
 
 /// Returns the events of each run in order of time. Lines with the same time keep their order.
@@ -125,10 +125,8 @@ fn groups(events: Vec<TraceEvent>, testers: &[Tester]) -> Vec<Group<'_>> {
         } else {
             group.tests.extend(tests);
         }
-        let terms = own
-            .iter()
-            .filter_map(|event| Some((event.node, event.term?)));
-        group.terms.extend(terms);
+        let end = |event: &TraceEvent| Some((event.node, (event.term?, event.last())));
+        group.ends.extend(own.iter().filter_map(end));
         let count = own.len();
         group.events.extend(events.by_ref().take(count));
     }
@@ -142,13 +140,14 @@ impl Group<'_> {
     fn is_left_by(&self, section: &[TraceEvent], marks_starts: bool) -> bool {
         let mut are_new: HashMap<u64, bool> = HashMap::new();
         for event in section {
-            let (known, term) = (self.terms.get(&event.node).copied(), event.term);
-            // A server that restarts has the term that it had.
+            let (known, last) = self.ends.get(&event.node).copied().unzip();
+            let term = event.term;
+            // A server that restarts has the term and the log that it had.
             let starts = event.name == EventName::InitState;
             let is_new = are_new.entry(event.node).or_insert_with(|| {
                 let is_early = !marks_starts && term <= Some(1);
-                let is_other = term.is_some() && term < known || starts && term != known;
-                known.is_none() || is_other || is_early
+                let differs = starts && (term, event.last()) != (known, last.flatten());
+                known.is_none() || term.is_some() && term < known || differs || is_early
             });
             *is_new |= starts && (term == Some(0) || term < known);
         }

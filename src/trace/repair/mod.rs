@@ -15,7 +15,7 @@ use std::collections::BTreeMap;
 use std::iter::Copied;
 use std::slice::Iter;
 
-use crate::raft::ObservedRole;
+use crate::raft::{ObservedRole, Term};
 
 use super::event::TraceEvent;
 
@@ -44,6 +44,8 @@ pub(super) enum Doubt {
     Rewritten(u64),
     /// The commit index stays below the snapshot, which ends at this index.
     BelowSnapshot(u64),
+    /// The snapshot ends at this committed entry, and gives the first term in place of the second.
+    SnapshotTerm(u64, Term, Term),
 }
 
 /// Replaces each mix of two states by one of them.
@@ -51,6 +53,9 @@ pub(super) fn complete_updates(events: &mut [TraceEvent]) {
     let by_node = lines_by_node(events);
     snapshots::complete(events, &by_node);
     roles::drop_stale(events, &by_node);
+    for own in &by_node {
+        roles::drop_unset(events, own);
+    }
     votes::drop_carried(events, &by_node);
     votes::drop_early(events, &by_node);
     let has_losses = events.iter().any(|event| event.lost.is_some());

@@ -6,30 +6,29 @@ use crate::raft::ObservedRole;
 use crate::trace::SourceLine;
 use crate::trace::event::{EventName, TraceEvent};
 
-use super::{
-    Doubt, Standing, UPDATE_LINES, UPDATE_MICROS, following, is_same_handler, lines_by_node,
-    standings,
-};
+use super::{Doubt, Standing, UPDATE_LINES, UPDATE_MICROS, following, is_same_handler, standings};
 
-/// Makes a follower of a leader in term 0, and of one that only starts as leader: a role that is not
-/// set yet may have the number of a leader. Returns the first such line that is no part of a start.
-pub(in crate::trace) fn drop_unelected(events: &mut [TraceEvent]) -> Option<SourceLine> {
-    for own in lines_by_node(events) {
-        for (place, &position) in own.iter().enumerate() {
-            let start = &events[position];
-            if start.name != EventName::InitState || !start.leads() {
-                continue;
-            }
-            let leading = following(events, &own, place).take_while(|&next| events[next].leads());
-            let leading: Vec<usize> = leading.collect();
-            let is_setup = |&next: &usize| is_same_handler(start, &events[next]);
-            if leading.iter().all(is_setup) {
-                for position in leading.into_iter().chain([position]) {
-                    events[position].role = Some(ObservedRole::Follower);
-                }
+/// A role that is not set yet at the start may have the number of a leader. `own` has the positions
+/// of one node's lines.
+pub(super) fn drop_unset(events: &mut [TraceEvent], own: &[usize]) {
+    for (place, &position) in own.iter().enumerate() {
+        let start = &events[position];
+        if start.name != EventName::InitState || !start.leads() {
+            continue;
+        }
+        let leading = following(events, own, place).take_while(|&next| events[next].leads());
+        let leading: Vec<usize> = leading.collect();
+        let is_setup = |&next: &usize| is_same_handler(start, &events[next]);
+        if leading.iter().all(is_setup) {
+            for position in leading.into_iter().chain([position]) {
+                events[position].role = Some(ObservedRole::Follower);
             }
         }
     }
+}
+
+/// Makes a follower of each leader in term 0, which has no election. Returns the first such line.
+pub(in crate::trace) fn drop_unelected(events: &mut [TraceEvent]) -> Option<SourceLine> {
     let mut first = None;
     for event in events {
         if event.leads() && event.term == Some(0) {

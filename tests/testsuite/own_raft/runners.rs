@@ -195,7 +195,9 @@ fn a_report_is_not_given_to_a_run_by_guess() {
 
 #[test]
 fn a_test_may_start_its_servers_from_a_prepared_state() {
-    let prepared = log("InitState 0 follower 9 -1 0 [7]");
-    let output = format!("t.py::test_a @PASSED\nt.py::test_b {prepared}PASSED\n");
-    assert_eq!(runs(&output), ["test_a", "test_b"]);
+    for state in ["9 -1 0 [7]", "1 -1 0 []"] {
+        let prepared = log(&format!("InitState 0 follower {state}"));
+        let output = format!("t.py::test_a @PASSED\nt.py::test_b {prepared}PASSED\n");
+        assert_eq!(runs(&output), ["test_a", "test_b"]);
+    }
 }

@@ -340,7 +340,9 @@ fn a_role_may_be_set_after_the_start() {
 
 #[test]
 fn a_leader_in_term_0_is_noted() {
-    let file = read(&log(&format!("{START}\nState 0 leader 0 -1 0 []")));
+    let rows = "State 0 leader 0 -1 0 []\nState 1 candidate 1 1 0 []
+        State 0 leader 1 -1 0 []\nState 0 follower 1 1 0 []\nState 1 leader 1 1 0 []";
+    let file = read(&log(&format!("{START}\n{rows}")));
     assert_eq!(breaches(&judge(&file.runs[0])), []);
     assert!(file.remarks[0].text.to_string().contains("leads in term 0"));
 }
@@ -371,4 +373,20 @@ fn a_snapshot_may_take_several_assignments() {
 
     assert!(violated(&[cut]));
     assert!(violated(&[cut, ("leader", 3, 2, 1, "[1]")]));
+}
+
+#[test]
+fn a_snapshot_with_a_wrong_term_is_a_warning() {
+    let installed = r#"State 2 follower 1 0 1 {"from":2,"before":0,"terms":[]}"#;
+    let (breaches, warnings) = findings(10.0, &format!("{installed}\n{installed}"));
+    assert_eq!(breaches, []);
+    assert!(warnings.contains("the last term 0"), "{warnings}");
+}
+
+#[test]
+fn logs_that_a_test_prepares_are_not_judged() {
+    let rows = "State 0 leader 3 -1 2 [1,2]\nState 1 follower 3 -1 2 [1,2]";
+    let verdict = verdict(&log(&format!("{START}\n{rows}")));
+    assert_eq!(breaches(&verdict), []);
+    assert!(verdict.not_judged.contains(&Property::CommitStability));
 }
