@@ -93,7 +93,7 @@ test("on a host that other projects use, only their workers and caches stay", OP
   site.files.set(`${pathname}other/sw.js`, "// Does nothing.");
   const context = await browser.newContext({ locale: "en-US" });
   const page = await open(context, site.url);
-  await card(page).locator(".ask").waitFor();
+  await openCard(page, LESSON);
   const left = () =>
     page.evaluate(async () => {
       const registrations = await navigator.serviceWorker.getRegistrations();
@@ -200,7 +200,7 @@ test("the archive serves the site where there is no Rust", OPTIONS, async () => 
     const [url] = said.match(/http:\S+\d/);
     assert.notEqual(new URL(url).port, `${port}`);
     const page = await open(await browser.newContext(), url);
-    await card(page).locator(".ask").waitFor();
+    await openCard(page, LESSON);
   } finally {
     process.kill(-program.pid);
     busy.close();

@@ -47,6 +47,8 @@ export async function serveSite({ compressed = false, host = "127.0.0.1" } = {})
     response.writeHead(200, { "content-type": type, vary: "Origin", ...encoding }).end(body);
   });
   await new Promise((listening) => server.listen(0, "127.0.0.1", listening));
+  // A test that fails before it closes the server must still end.
+  server.unref();
   const url = `http://${host}:${server.address().port}${SUB_PATH}`;
   const close = () => {
     server.close();

@@ -13,8 +13,6 @@ const SLOWED = [1, 4];
  * its button says something else than before. */
 function clickFirst() {
   const told = (window.told = {});
-  // A first visit opens a lesson, where a click crashes no server.
-  localStorage.setItem("flotilla-lessons", "");
   const clicked = new MutationObserver(() => {
     const node = document.querySelector("[data-node]");
     if (!node) return;
