@@ -96,7 +96,7 @@ fn setup_lines(events: &mut [TraceEvent], own: &[usize]) -> Vec<usize> {
         };
         let near = (0..place).rev().take(UPDATE_LINES).take_while(is_near);
         let is_first = |first: &usize| match first.checked_sub(1) {
-            Some(before) => is_reset(line(before), line(*first)),
+            Some(before) => is_reset(line(before), line(*first), start),
             None => (0..place).all(|place| line(place).is_blank()),
         };
         early.extend(&own[near.filter(is_first).last().unwrap_or(place)..place]);
@@ -116,10 +116,12 @@ fn setup_lines(events: &mut [TraceEvent], own: &[usize]) -> Vec<usize> {
     early
 }
 
-/// `true` if a part of the state is back at its initial value.
-fn is_reset(before: &TraceEvent, event: &TraceEvent) -> bool {
-    let is_zero = |of: fn(&TraceEvent) -> Option<u64>| of(event) == Some(0) && of(before) > Some(0);
-    is_zero(|it| it.term) || is_zero(|it| it.commit)
+/// `true` if a part of the state falls back to 0, or to its value at the `start` that follows.
+fn is_reset(before: &TraceEvent, event: &TraceEvent, start: &TraceEvent) -> bool {
+    let falls_back = |of: fn(&TraceEvent) -> Option<u64>| {
+        of(event).is_some_and(|now| Some(now) < of(before) && (now == 0 || Some(now) == of(start)))
+    };
+    falls_back(|it| it.term) || falls_back(|it| it.commit)
 }
 
 /// Keeps the count of the lost lines after the removed events.

@@ -48,7 +48,11 @@ fn extent(event: &TraceEvent) -> Option<(u64, u64)> {
 fn update<'o>(events: &[TraceEvent], own: &'o [usize], place: usize) -> Option<Update<'o>> {
     let line = |place: usize| &events[own[place]];
     let ((old_first, had), (first, has)) = (extent(line(place - 1))?, extent(line(place))?);
-    let is_cut = first == old_first && has < had;
+    // A placeholder of term 0 may stand for the snapshot.
+    let is_short = |event: &TraceEvent| {
+        event.last() < line(place - 1).last() || event.term_at(first) == Some(0)
+    };
+    let is_cut = first == old_first && is_short(line(place));
     let is_shifted = first > old_first && has == had;
     if !(is_cut || is_shifted) || line(place).name.is_power() {
         return None;
@@ -57,20 +61,22 @@ fn update<'o>(events: &[TraceEvent], own: &'o [usize], place: usize) -> Option<U
         extent(&events[next]).is_some_and(|(from, count)| from == first && (is_cut || count == has))
     };
     let end = place + 1 + following(events, own, place).take_while(waits).count();
-    let (lines, (_, kept)) = (&own[place..end], extent(line(end - 1))?);
-    if end == own.len() || line(end).name.is_power() {
-        return (is_cut && kept < had).then_some(Update::Open(lines));
+    let lines = &own[place..end];
+    if is_cut && !is_short(line(end - 1)) {
+        return None;
     }
-    // A snapshot replaces the whole log, or leaves its end where it was.
-    let fits = |first: u64, count: u64| count == 0 || first + count == old_first + had;
+    if end == own.len() || line(end).name.is_power() {
+        return is_cut.then_some(Update::Open(lines));
+    }
     let (next_first, next_has) = extent(line(end))?;
     let is_completed = if is_cut {
-        next_first > first && fits(next_first, kept)
+        next_first > first
     } else {
-        let is_at_once = is_same_handler(line(end - 1), line(end));
-        next_first == first && next_has < has && fits(first, next_has) && is_at_once
+        next_first == first && next_has < has && is_same_handler(line(end - 1), line(end))
     };
-    is_completed.then_some(Update::Completed(lines))
+    // A snapshot replaces the whole log, or loses nothing at its end.
+    let fits = next_has == 0 || line(end).last() >= line(place - 1).last();
+    (is_completed && fits).then_some(Update::Completed(lines))
 }
 
 /// A snapshot has one last term. If its lines give several, the term was set apart from the index.

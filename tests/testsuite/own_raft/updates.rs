@@ -367,8 +367,11 @@ fn a_snapshot_may_take_several_assignments() {
     assert!(!violated(&[("leader", 3, 3, 1, "[1,1,1]"), done]));
     assert!(!violated(&[("leader", 3, 3, 0, "[1]"), done]));
     assert!(!violated(&[cut, done, ("leader", 3, 3, 1, "[]")]));
+    // The first snapshot may add a placeholder to the entries.
+    assert!(!violated(&[("leader", 3, 1, 0, "[1,1]"), done]));
     let installed = ("follower", 3, 4, 1, "[]");
     assert!(!violated(&[("follower", 3, 1, 0, "[]"), installed]));
+    assert!(!violated(&[("follower", 1, 1, 0, "[0]"), installed]));
     assert!(!violated(&[("follower", 3, 4, 1, "[1]"), installed]));
 
     assert!(violated(&[cut]));
@@ -389,4 +392,12 @@ fn logs_that_a_test_prepares_are_not_judged() {
     let verdict = verdict(&log(&format!("{START}\n{rows}")));
     assert_eq!(breaches(&verdict), []);
     assert!(verdict.not_judged.contains(&Property::CommitStability));
+}
+
+#[test]
+fn a_server_may_print_while_it_reads_its_snapshot() {
+    let saved = r#"1 follower 1 0 1 {"from":2,"before":1,"terms":[1]}"#;
+    let commits = "State 0 leader 1 0 1 [1,1]\nState 1 follower 1 0 2 [1,1]";
+    let rows = format!("{commits}\nState {saved}\nInitState {saved}");
+    assert_eq!(findings(0.1, &rows).0, []);
 }
