@@ -74,7 +74,7 @@ pub(super) fn RecordedBar(RecordedBarProps { run }: &RecordedBarProps) -> Html {
         match run.outcome() {
             Outcome::Violation(property) => format!("✕ {name}: {}", property.title(texts.lang())),
             Outcome::FailedTest => format!("✕ {name}: {}", texts.test_failed()),
-            Outcome::Warning => format!("⚠ {name}"),
+            Outcome::MayHaveFailed | Outcome::Warning => format!("⚠ {name}"),
             Outcome::Ok => format!("✓ {name}"),
         }
     };
@@ -110,6 +110,7 @@ impl VerdictView {
                 ("bad", format!("✕ {}", texts.violated(property.title(lang))))
             }
             Outcome::FailedTest => ("bad", format!("✕ {}", texts.failed_without_violation())),
+            Outcome::MayHaveFailed => ("warned", format!("⚠ {}", texts.may_have_failed())),
             Outcome::Warning => ("warned", format!("⚠ {}", texts.only_warnings())),
             Outcome::Ok => ("good", format!("✓ {}", texts.no_violation())),
         };

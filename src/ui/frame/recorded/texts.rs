@@ -25,6 +25,9 @@ catalogue! {
         note: "Note", "Nota", "Nota";
         tester: "Failed test", "Prueba fallida", "Teste que falhou";
         test_failed: "the test failed", "la prueba falló", "o teste falhou";
+        may_have_failed:
+            "no violation, but some test failed", "ninguna violación, pero alguna prueba falló",
+            "nenhuma violação, mas algum teste falhou";
         failed_without_violation:
             "the test failed, without a violation", "la prueba falló, sin violación",
             "o teste falhou, sem violação";

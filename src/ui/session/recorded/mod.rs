@@ -66,6 +66,8 @@ impl CheckedRun {
             Outcome::Violation(first.violation.property)
         } else if self.verdict.failure.is_some() {
             Outcome::FailedTest
+        } else if self.trace.may_have_failed() {
+            Outcome::MayHaveFailed
         } else if !self.findings.is_empty() {
             Outcome::Warning
         } else {
@@ -79,6 +81,8 @@ pub enum Outcome {
     /// The first property that is violated.
     Violation(Property),
     FailedTest,
+    /// A test of the log has failed, and the log does not show which one.
+    MayHaveFailed,
     Warning,
     Ok,
 }
@@ -93,7 +97,7 @@ impl Outcome {
         match self {
             Self::Violation(_) => 0,
             Self::FailedTest => 1,
-            Self::Warning => 2,
+            Self::MayHaveFailed | Self::Warning => 2,
             Self::Ok => 3,
         }
     }
