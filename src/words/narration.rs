@@ -113,51 +113,65 @@ impl Narration {
         if world.happenings().iter().any(changes_connectivity) {
             self.shown = AlreadyShown::default();
         }
-        let erased = (!is_safe).then(|| erased_commit(world, witness)).flatten();
-        let harm = erased.map(|(node, index, term)| {
-            self.erased = Some((index, term));
-            (Line::ErasedCommitted(node, index), term)
-        });
-        let caught_up = self
-            .catches_up(world, witness)
-            .map(|line| (line, Term::ZERO));
-        let lines = world.happenings().iter().rev();
-        let lines = lines.filter_map(|happening| match *happening {
-            Happening::Crashed(node) => {
-                Some((crashed(node, self.leader == Some(node), world), Term::ZERO))
-            }
-            Happening::Rule(node, ref rule) if world.sight().is_some() => {
-                let line =
-                    of_recorded(node, rule, world).or_else(|| of_rule(node, rule, world, witness));
-                Some((line?, Term::ZERO))
-            }
-            _ => of_entry(happening, world, witness)
-                .or_else(|| Some((of_happening(happening, world, witness)?, Term::ZERO))),
-        });
-        // A snapshot often follows a commit in the same event, and the commit matters more.
-        let snapshots = world
-            .happenings()
-            .iter()
-            .filter_map(|happening| match *happening {
-                Happening::Rule(node, Rule::CompactLog { .. }) if !world.under_load() => {
-                    Some((Line::Snapshot(node), Term::ZERO))
-                }
-                _ => None,
-            });
-        let mut lines = harm
-            .into_iter()
-            .chain(lines)
-            .chain(caught_up)
-            .chain(snapshots);
-        if let Some((line, term)) =
-            lines.find_map(|(line, term)| Some((self.shown.filter(line, world)?, term)))
-        {
+        if let Some((line, term)) = self.next_line(world, witness, is_safe) {
             self.term = term;
             self.line = Arc::new(line);
             self.at = world.now();
             self.event = world.events();
         }
         self.leader = world.leader();
+    }
+
+    /// The most important line of the last event that is no repetition, with the term of the entry that it names.
+    fn next_line(
+        &mut self,
+        world: &World,
+        witness: &Witness,
+        is_safe: bool,
+    ) -> Option<(Line, Term)> {
+        let caught_up = self.catches_up(world, witness);
+        if !is_safe && let Some((node, index, term)) = erased_commit(world, witness) {
+            self.erased = Some((index, term));
+            let line = Line::ErasedCommitted(node, index);
+            return Some((self.shown.filter(line, world)?, term));
+        }
+        for happening in world.happenings().iter().rev() {
+            // Most happenings are messages, which have no line.
+            if !matches!(happening, Happening::Sent(_) | Happening::Delivered(_))
+                && let Some((line, term)) = self.line_of(happening, world, witness)
+                && let Some(line) = self.shown.filter(line, world)
+            {
+                return Some((line, term));
+            }
+        }
+        if let Some(line) = caught_up.and_then(|line| self.shown.filter(line, world)) {
+            return Some((line, Term::ZERO));
+        }
+        // A snapshot often follows a commit in the same event, and the commit matters more.
+        let node = world.happenings().iter().find_map(|it| match *it {
+            Happening::Rule(node, Rule::CompactLog { .. }) if !world.under_load() => Some(node),
+            _ => None,
+        })?;
+        Some((Line::Snapshot(node), Term::ZERO))
+    }
+
+    fn line_of(
+        &self,
+        happening: &Happening,
+        world: &World,
+        witness: &Witness,
+    ) -> Option<(Line, Term)> {
+        let line = match *happening {
+            Happening::Crashed(node) => crashed(node, self.leader == Some(node), world),
+            Happening::Rule(node, ref rule) if world.sight().is_some() => {
+                of_recorded(node, rule, world).or_else(|| of_rule(node, rule, world, witness))?
+            }
+            _ => match of_entry(happening, world, witness) {
+                Some(with_term) => return Some(with_term),
+                None => of_happening(happening, world, witness)?,
+            },
+        };
+        Some((line, Term::ZERO))
     }
 
     /// Notes the servers that come back without a committed entry, and returns a line when one gets what it lacks.
