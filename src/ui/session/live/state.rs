@@ -265,11 +265,14 @@ impl SessionState {
         let target = self.stop.map_or(target, |stop| target.min(stop.0 as f64));
         let speed = (target - from) / (wall * 1e6);
         self.hurries = self.speed == AUTOMATIC && speed > FAST;
-        let mut played = Played::Part;
-        while played == Played::Part && !deadline.has_passed() {
+        // Every frame plays a slice, so that a busy machine still advances.
+        let played = loop {
             let observe = &mut |run: &Run| self.watch.observe(run);
-            played = self.timeline.play(Time(target as u64), PLAY_SLICE, observe);
-        }
+            let played = self.timeline.play(Time(target as u64), PLAY_SLICE, observe);
+            if played != Played::Part || deadline.has_passed() {
+                break played;
+            }
+        };
         self.played(played);
         let has_ended = self.timeline.run().has_ended();
         if played == Played::All && !has_ended {
