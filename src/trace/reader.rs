@@ -27,7 +27,7 @@ const MAX_FILE_ENTRIES: u64 = 16 * MAX_TRACE_ENTRIES;
 /// Reads a log file, or the files of one cluster. The lines of several files are merged by time.
 ///
 /// # Errors
-/// Every mistake in the texts, up to [`MAX_ERRORS`].
+/// Every mistake in the texts, up to [`MAX_ERRORS`](crate::scenario::MAX_ERRORS).
 pub fn read(texts: &[&str], split: Split) -> Result<TraceFile, Vec<FileError>> {
     let reading = pin!(read_with_pauses(texts, split, async |_| ()));
     match reading.poll(&mut Context::from_waker(Waker::noop())) {

@@ -117,7 +117,7 @@ pub(crate) fn Logs(props: &LogsProps) -> Html {
     let content = html! {
         <>
             { scroller(&scroll, texts.title(), content) }
-            if !scroll.follows { <div class="logs-foot">{ jump(&scroll, texts) }</div> }
+            if !scroll.follows && extent > scroll.extent { <div class="logs-foot">{ jump(&scroll, texts) }</div> }
             { travel(&scroll, &travelling, span, size, texts) }
         </>
     };
