@@ -54,6 +54,14 @@ fn plain(name: &str) -> Cow<'_, str> {
     }
 }
 
+/// Reads a vote such as `{"Term": 2, "CandidateId": 1}`.
+fn vote_with_term(value: &Value) -> Option<(&Value, u64)> {
+    let object = value.as_object().filter(|object| object.len() == 2)?;
+    let (_, term) = fields("vote", object).find(|(name, _)| name == "term")?;
+    let (_, candidate) = fields("vote", object).find(|(name, _)| name != "term")?;
+    Some((candidate.value, number(term.value)?))
+}
+
 /// Accepts `2`, `2.0` and `"2"`.
 fn number(value: &Value) -> Option<u64> {
     let number = match value {
@@ -132,6 +140,8 @@ pub(super) struct FieldReader {
     pub(super) problems: Problems,
     /// The numbers and unknown words that stand for roles.
     pub(super) role_labels: Vec<String>,
+    /// The term that the vote in this line gives for itself.
+    vote_term: Option<u64>,
     /// Every line repeats the commands of its log, so they share one copy.
     commands: HashMap<String, RecordedCommand>,
 }
@@ -168,6 +178,12 @@ impl FieldReader {
                 _ => self.state(&key, field, &mut event),
             }
         }
+        // A vote with its own term is never cleared, and may be set before the current term.
+        match self.vote_term.take().zip(event.term) {
+            Some((of_vote, term)) if of_vote < term => event.vote = Some(0),
+            Some((of_vote, term)) if of_vote > term => event.vote = None,
+            _ => {}
+        }
         event.members = conf.and_then(|conf| self.members(conf, learners));
         self.name(name, &mut event);
         self.check_direction(&event);
@@ -181,7 +197,9 @@ impl FieldReader {
             "commit" | "commitindex" => event.commit = self.read(field, INDEX, index),
             "applied" | "lastapplied" => event.applied = self.read(field, INDEX, index),
             "vote" | "votedfor" => {
-                event.vote = self.names.vote(field.value);
+                let (candidate, term) = vote_with_term(field.value).unzip();
+                self.vote_term = term;
+                event.vote = self.names.vote(candidate.unwrap_or(field.value));
                 if event.vote.is_none() {
                     self.wrong(field, &format!("{NODE}, or -1 or null for no vote"));
                 }

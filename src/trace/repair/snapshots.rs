@@ -2,6 +2,7 @@
 //! index of the snapshot and its term change one after another, and a line in between puts entries
 //! at the wrong indices.
 
+use crate::sim::RecordedCommand;
 use crate::trace::event::{PrintedLog, TraceEvent};
 
 use super::{following, is_same_handler};
@@ -44,6 +45,13 @@ fn extent(event: &TraceEvent) -> Option<(u64, u64)> {
     Some((first, event.last()? + 1 - first))
 }
 
+fn commands(event: &TraceEvent) -> &[Option<RecordedCommand>] {
+    match &event.log {
+        Some(PrintedLog::From { commands, .. }) => commands,
+        _ => &[],
+    }
+}
+
 /// Finds an update that begins in the node's line `place`.
 fn update<'o>(events: &[TraceEvent], own: &'o [usize], place: usize) -> Option<Update<'o>> {
     let line = |place: usize| &events[own[place]];
@@ -52,8 +60,13 @@ fn update<'o>(events: &[TraceEvent], own: &'o [usize], place: usize) -> Option<U
     let is_short = |event: &TraceEvent| {
         event.last() < line(place - 1).last() || event.term_at(first) == Some(0)
     };
-    let is_cut = first == old_first && is_short(line(place));
+    // A placeholder that holds the index of the snapshot starts with 0.
+    let is_cut = (first == old_first || first == 1) && is_short(line(place));
     let is_shifted = first > old_first && has == had;
+    // The same commands at other indices are proof enough, however long the next line takes.
+    let old_commands = commands(line(place - 1));
+    let is_moved =
+        old_commands.iter().any(Option::is_some) && old_commands == commands(line(place));
     if !(is_cut || is_shifted) || line(place).name.is_power() {
         return None;
     }
@@ -66,13 +79,20 @@ fn update<'o>(events: &[TraceEvent], own: &'o [usize], place: usize) -> Option<U
         return None;
     }
     if end == own.len() || line(end).name.is_power() {
-        return is_cut.then_some(Update::Open(lines));
+        return (is_cut || is_moved).then_some(Update::Open(lines));
     }
     let (next_first, next_has) = extent(line(end))?;
     let is_completed = if is_cut {
-        next_first > first
+        // A program that prints only what changes goes on after the entries that it has replaced.
+        let (cut, old_term) = (line(end - 1), line(place - 1).last_term());
+        let is_new = cut
+            .last_term()
+            .is_some_and(|term| term > 0 && Some(term) != old_term);
+        let is_replaced = is_new && cut.last() == Some(next_first - 1);
+        next_first > old_first && !is_replaced
     } else {
-        next_first == first && next_has < has && is_same_handler(line(end - 1), line(end))
+        let is_same_update = is_moved || is_same_handler(line(end - 1), line(end));
+        next_first == first && next_has < has && is_same_update
     };
     // A snapshot replaces the whole log, or loses nothing at its end.
     let fits = next_has == 0 || line(end).last() >= line(place - 1).last();

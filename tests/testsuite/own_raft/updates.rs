@@ -373,9 +373,51 @@ fn a_snapshot_may_take_several_assignments() {
     assert!(!violated(&[("follower", 3, 1, 0, "[]"), installed]));
     assert!(!violated(&[("follower", 1, 1, 0, "[0]"), installed]));
     assert!(!violated(&[("follower", 3, 4, 1, "[1]"), installed]));
+    // A new placeholder has the index 0 at first.
+    let reset = ("leader", 3, 1, 0, "[]");
+    assert!(!violated(&[done, reset, ("leader", 3, 4, 1, "[]")]));
 
+    assert!(violated(&[done, reset]));
     assert!(violated(&[cut]));
     assert!(violated(&[cut, ("leader", 3, 2, 1, "[1]")]));
+}
+
+#[test]
+fn a_server_may_pause_before_it_cuts_the_entries_of_a_snapshot() {
+    let rows = r#"State 0 leader 1 0 1 {"from":2,"terms":[1,1],"commands":["a","b"]}
+        State 1 follower 1 0 1 {"from":2,"terms":[1,1],"commands":["a","b"]}
+        State 0 leader 1 0 2 {"from":2,"terms":[1,1],"commands":["a","b"]}
+        State 1 follower 1 0 2 {"from":3,"terms":[1,1],"commands":["a","b"]}"#;
+    let cut = r#"State 1 follower 1 0 2 {"from":3,"terms":[1],"commands":["b"]}"#;
+    let paused = findings(10.0, &format!("{rows}\n{cut}"));
+    assert_eq!(paused, (vec![], String::new()));
+    assert_ne!(findings(10.0, rows).0, []);
+}
+
+#[test]
+fn a_line_with_only_the_changed_entries_is_no_snapshot() {
+    let rows = r#"State 0 leader 1 0 1 {"from":2,"terms":[1,1]}
+        State 1 candidate 2 1 0 [1]
+        State 2 follower 2 1 0 []
+        State 1 leader 2 1 0 [1,2]
+        State 0 follower 2 -1 1 {"from":2,"terms":[2]}
+        State 0 follower 2 -1 1 {"from":3,"terms":[]}
+        State 1 leader 2 1 2 [1,2]"#;
+    assert_eq!(findings(10.0, rows), (vec![], String::new()));
+}
+
+#[test]
+fn a_vote_may_have_its_own_term() {
+    let rows = |term: u64| {
+        format!(
+            r#"State 1 candidate 2 {{"Term":2,"CandidateId":1}} 0 [1]
+            State 2 follower 2 {{"Term":{term},"CandidateId":0}} 0 []
+            wait 500
+            State 2 follower 2 {{"Term":2,"CandidateId":1}} 0 []"#
+        )
+    };
+    assert_eq!(findings(10.0, &rows(1)), (vec![], String::new()));
+    assert_ne!(findings(10.0, &rows(2)), (vec![], String::new()));
 }
 
 #[test]
