@@ -85,7 +85,11 @@ fn two_lines(command: &str) -> Html {
         .find(['=', ' ', '+', ','])
         .map_or(command.len(), |at| at + 1);
     let (key, value) = command.split_at(key_end);
-    html! { <bdi><span>{ key }</span><span>{ value }</span></bdi> }
+    let line = |text: &str| {
+        let class = (text.chars().count() >= SHORT_CHARS).then_some("may-not-fit");
+        html! { <span {class}>{ text }</span> }
+    };
+    html! { <bdi>{ line(key) }{ line(value) }</bdi> }
 }
 
 pub(crate) fn entry_state(log: &LogView, index: LogIndex) -> EntryState {
