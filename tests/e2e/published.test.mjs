@@ -172,7 +172,8 @@ walk("the page runs no scripts but its own, and shows the texts of strangers as 
   assert.deepEqual(attacks, { refused: ["script-src-elem", "script-src-attr"], hacked: undefined });
 
   const isText = async () => {
-    await page.getByText(MARKUP).first().waitFor();
+    // Tabs that are no longer shown keep their content.
+    await page.getByText(MARKUP).filter({ visible: true }).first().waitFor();
     assert.equal(await page.locator("img").count(), 0);
   };
   await stand(page, 2_000_000, `title = "${MARKUP}"\n[[step]]\nat = "1s"\nput = { key = "${MARKUP}", value = "${MARKUP}" }`);
@@ -184,6 +185,7 @@ walk("the page runs no scripts but its own, and shows the texts of strangers as 
   await isText();
   const trace = readFileSync(path.join(ROOT, "tests/traces/etcd.ndjson"), "utf8");
   await dropFiles(page, ["trace.ndjson", trace.replaceAll('"nid":"1"', `"nid":"${MARKUP}"`)]);
+  await page.locator(".recorded-bar").waitFor();
   await isText();
 }, { mayComplain: true });
 
