@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import {
-  button, counts, dropFiles, fromMenu, fromMore, goes, openCard, openTab, pick, reads, region, seek, stand, tab,
+  button, counts, dropFiles, fromMenu, fromMore, goes, hasFocus, openCard, openTab, pick, reads, region, seek, stand, tab,
   words,
 } from "./user.mjs";
 
@@ -60,6 +60,7 @@ walk("a message's card has the arguments and the reply of its RPC", async (page)
   await button(card, /^Drop/).click();
   await says(reply, /S\d → S1, lost term 1 success true$/);
   await says(request, written);
+  await hasFocus(card);
 }, LAPTOP);
 
 walk("the tabs and a card's actions fit in one row in every language", async (page) => {

@@ -63,10 +63,12 @@ pub(crate) fn is_attended(selector: &str) -> bool {
 /// focuses the first available of `ids`.
 #[hook]
 pub(crate) fn use_kept_focus(element: &NodeRef, ids: &'static [&'static str]) {
-    let had_focus = has_focus(element);
+    // Yew may render twice before it runs the effect, and the second render no longer sees the focus.
+    let had_focus = use_mut_ref(|| false);
+    *had_focus.borrow_mut() |= has_focus(element);
     let element = element.clone();
     use_effect(move || {
-        if !had_focus || has_focus(&element) {
+        if !had_focus.take() || has_focus(&element) {
             return;
         }
         match element.cast::<HtmlElement>() {
