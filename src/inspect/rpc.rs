@@ -61,7 +61,7 @@ const KINDS: [(MessageKind, MessageKind); 5] = [
 ];
 
 impl Rpc {
-    /// The RPC of which only this message is known.
+    /// An RPC that has only this message so far.
     pub(super) fn of_one(known: RpcMessage, other: Missing) -> Self {
         let (kind, from, to) = (known.message.kind(), known.message.from, known.message.to);
         match KINDS.into_iter().find(|&(_, reply)| reply == kind) {

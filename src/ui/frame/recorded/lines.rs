@@ -213,7 +213,7 @@ impl Rows<'_> {
         plain
     }
 
-    /// Returns `None` for a message, of which the line tells more than the state does.
+    /// Returns `None` for a message, because its line says more than the state.
     fn state(&self, event: &EventOfLine) -> Option<String> {
         let (texts, names) = (self.texts, ServerNames(Some(self.run.clone())));
         let observed = &self.run.trace().recording().events[event.number as usize - 1];

@@ -1,4 +1,4 @@
-//! Judges the sentence above the stage, at the event that it tells of.
+//! Judges each headline at the event that it describes.
 
 use flotilla::raft::{LogIndex, NodeId, NodeSet, Role, Term};
 use flotilla::sim::{Outcome, Server};

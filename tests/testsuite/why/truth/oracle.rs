@@ -154,7 +154,7 @@ impl Moment<'_> {
                 .is_some_and(|term| self.is_committed(index, term))
     }
 
-    /// The servers of which a leader knows that their disks have its log up to `index`.
+    /// The servers that have acknowledged the log of a leader up to `index`.
     pub fn acknowledged(&self, leader: NodeId, index: LogIndex) -> NodeSet {
         let node = self.server(leader).node().unwrap();
         self.those(|it| {
