@@ -16,6 +16,10 @@ const LAYERS: &[(&str, &str)] = &[
         "util i18n sim check metrics log_model explain scenario timeline share export trace exam course batch",
     ),
     (
+        "crates/cli/src",
+        "terminal values xml files event_files why run trace record hunt grade logs measure",
+    ),
+    (
         "crates/app/src",
         "by_address host storage session screen route note job effect context details file_name files sources editor memory talk your_raft exam grading learn composer app",
     ),

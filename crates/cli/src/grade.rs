@@ -15,7 +15,8 @@ use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use rayon::prelude::*;
 use unicode_normalization::UnicodeNormalization;
 
-use super::{FAILED, OK, UNREADABLE, files, print_to_stderr, progress, unreadable};
+use super::files;
+use super::terminal::{FAILED, OK, UNREADABLE, print_to_stderr, progress, unreadable};
 
 const DECODERS: Decoders = Decoders {
     windows_1252: |bytes| {

@@ -15,10 +15,11 @@ use flotilla_raft::{Mutant, Policy};
 use indicatif::ProgressBar;
 use serde::Serialize;
 
-use super::{
-    FAILED, OK, count, files, print_to_stderr, progress, progress_style, seeds, stopped_by_hand,
-    threads, time, unreadable,
+use super::files;
+use super::terminal::{
+    FAILED, OK, print_to_stderr, progress, progress_style, stopped_by_hand, unreadable,
 };
+use super::values::{count, seeds, threads, time};
 
 #[derive(clap::Args)]
 #[command(group = ArgGroup::new("end").args(["seeds", "time"]).required(true).multiple(true))]

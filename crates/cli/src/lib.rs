@@ -12,23 +12,17 @@ mod logs;
 mod measure;
 mod record;
 mod run;
+mod terminal;
 mod trace;
+mod values;
 mod why;
 mod xml;
 
-use std::fmt::Display;
 use std::io::{self, Write};
-use std::ops::RangeInclusive;
 use std::process::ExitCode;
-use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
-use std::time::Duration;
 
 use clap::{CommandFactory, Parser, Subcommand};
 use clap_complete::Shell;
-use indicatif::{ProgressBar, ProgressStyle};
-#[cfg(unix)]
-use nix::sys::signal::{SigSet, Signal};
 
 use self::grade::GradeArguments;
 use self::hunt::HuntArguments;
@@ -36,20 +30,12 @@ use self::logs::LogsArguments;
 use self::measure::{MeasureArguments, MergeArguments};
 use self::record::RecordArguments;
 use self::run::RunArguments;
+use self::terminal::UNREAD;
+pub use self::terminal::{
+    FAILED, INTERRUPTED, OK, STOPPED, UNREADABLE, is_unread, print_to_stderr,
+};
 use self::trace::TraceArguments;
-use self::xml::Escaped;
-
-/// Exit status: all expectations held; nothing was found.
-pub const OK: u8 = 0;
-/// Exit status: an expectation did not hold, or a safety property was violated.
-pub const FAILED: u8 = 1;
-/// Exit status: a file could not be read, or is not a scenario; nothing was run.
-pub const UNREADABLE: u8 = 2;
-/// Exit status: the reader of the output stopped early. Shells use it for a program that SIGPIPE ended.
-const UNREAD: u8 = 128 + 13;
-/// Exit status: somebody ended the program with Ctrl+C. Shells use the same one.
-pub const INTERRUPTED: u8 = 128 + 2;
-pub const STOPPED: &str = "interrupted; the results cover only the runs that had finished";
+pub use self::values::seeds;
 
 /// Simulates Raft clusters, checks the logs of real ones, and grades homework.
 #[derive(Parser)]
@@ -127,124 +113,6 @@ enum ProgramCommand {
     ///
     /// The exit status is that of the tests, and 2 if they pass but nothing can be recorded.
     Record(RecordArguments),
-}
-
-/// The seed that `text` means.
-fn seed(text: &str) -> Result<u64, String> {
-    text.parse().map_err(|_| {
-        let most = u64::MAX;
-        format!(
-            "`{text}` is not a seed; write a whole number from 0 to {most}. The same seed always gives the same run"
-        )
-    })
-}
-
-/// The number of threads that `text` means.
-fn threads(text: &str) -> Result<usize, String> {
-    count(text, 1..=1024, "threads")
-}
-
-/// The number that `text` means.
-///
-/// # Errors
-/// When it is no number of `range`.
-fn count(text: &str, range: RangeInclusive<usize>, of: &str) -> Result<usize, String> {
-    let number = text.parse().ok().filter(|number| range.contains(number));
-    let (least, most) = range.into_inner();
-    number.ok_or_else(|| {
-        format!(
-            "`{text}` is not a valid number of {of}; write a whole number from {least} to {most}"
-        )
-    })
-}
-
-/// The seeds that `text` means, such as `1..50`, both ends included.
-pub fn seeds(text: &str) -> Result<RangeInclusive<u64>, String> {
-    let wrong = || {
-        format!(
-            "`{text}` is not a range of seeds; write the first and the last seed, such as `1..50`"
-        )
-    };
-    let (first, last) = text.split_once("..").ok_or_else(wrong)?;
-    let number = |text: &str| text.parse::<u64>().map_err(|_| wrong());
-    let range = number(first)?..=number(last)?;
-    if range.is_empty() {
-        return Err(format!(
-            "the range `{text}` is reversed; write `{last}..{first}`"
-        ));
-    }
-    Ok(range)
-}
-
-/// The time that `text` means, such as `10m`.
-fn time(text: &str) -> Result<Duration, String> {
-    let units = [
-        ("us", 1e-6),
-        ("ms", 1e-3),
-        ("s", 1.0),
-        ("m", 60.0),
-        ("h", 3_600.0),
-    ];
-    let seconds = units.iter().find_map(|(unit, seconds)| {
-        let number: f64 = text.strip_suffix(unit)?.parse().ok()?;
-        Some(number * seconds)
-    });
-    let time = seconds.and_then(|seconds| Duration::try_from_secs_f64(seconds).ok());
-    time.ok_or_else(|| {
-        format!(
-            "`{text}` is not a duration; write a number and a unit, such as `30s`, `10m` or `1.5h`"
-        )
-    })
-}
-
-/// Gives a flag that becomes `true` when somebody presses Ctrl+C, or a scheduler ends the program. A second Ctrl+C ends
-/// it at once. All other threads must begin after this.
-fn stopped_by_hand() -> io::Result<Arc<AtomicBool>> {
-    let stopped = Arc::new(AtomicBool::new(false));
-    let stop = stopped.clone();
-    let handler = move || {
-        if stop.swap(true, Ordering::Relaxed) {
-            std::process::exit(INTERRUPTED.into());
-        }
-    };
-    // `ctrlc` could do this too, but would then also end what `nohup` keeps alive. `timeout` sends the signal twice, so
-    // the second one does nothing.
-    #[cfg(unix)]
-    {
-        let (ends, stop) = (SigSet::from(Signal::SIGTERM), stopped.clone());
-        ends.thread_block()?;
-        std::thread::spawn(move || stop.store(ends.wait().is_ok(), Ordering::Relaxed));
-    }
-    ctrlc::set_handler(handler).map_err(io::Error::other)?;
-    Ok(stopped)
-}
-
-/// A progress bar for `count` things, which `unit` names. Only a terminal shows it.
-fn progress(count: u64, unit: &str) -> ProgressBar {
-    let template =
-        format!("{{bar:30}} {{human_pos}}/{{human_len}} {unit}, {{per_sec}}, {{eta}} to go");
-    ProgressBar::new(count).with_style(progress_style(&template))
-}
-
-fn progress_style(template: &str) -> ProgressStyle {
-    ProgressStyle::with_template(template).expect("the template is well formed")
-}
-
-/// Writes a line to the standard error, if it is open.
-pub fn print_to_stderr(what: impl Display) {
-    // This error cannot be told anywhere.
-    let _ = writeln!(io::stderr(), "{what}");
-}
-
-/// Says why nothing is done, and returns the exit status for that.
-fn unreadable(errors: impl IntoIterator<Item: Display>) -> io::Result<u8> {
-    errors.into_iter().for_each(print_to_stderr);
-    Ok(UNREADABLE)
-}
-
-/// `true` if the reader of the output has stopped.
-pub fn is_unread(told: &io::Result<()>) -> bool {
-    matches!(told, Err(error) if error.kind() == io::ErrorKind::BrokenPipe)
 }
 
 /// Prints the manual page of a command; without one, the pages of the program and of all its commands.

@@ -12,7 +12,8 @@ use flotilla_lab::util::joined::joined;
 use flotilla_raft::{NodeId, Term};
 use serde_json::{Value, json};
 
-use super::{OK, files, print_to_stderr, unreadable};
+use super::files;
+use super::terminal::{OK, print_to_stderr, unreadable};
 
 const LANG: Lang = Lang::English;
 

@@ -19,11 +19,12 @@ use rayon::prelude::*;
 use serde_json::json;
 
 use super::event_files::{self, Record, RecordFormat};
-use super::xml::{self, TestCase};
-use super::{
-    FAILED, INTERRUPTED, OK, STOPPED, is_unread, print_to_stderr, progress, seed, seeds,
-    stopped_by_hand, unreadable,
+use super::terminal::{
+    FAILED, INTERRUPTED, OK, STOPPED, is_unread, print_to_stderr, progress, stopped_by_hand,
+    unreadable,
 };
+use super::values::{seed, seeds};
+use super::xml::{self, TestCase};
 use super::{files, why};
 
 /// Number of runs that are done side by side before their results are printed.

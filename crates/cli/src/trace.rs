@@ -14,7 +14,7 @@ use serde::Serialize;
 
 use super::event_files::{self, Record, RecordFormat};
 use super::files;
-use super::{FAILED, OK, is_unread, print_to_stderr, unreadable};
+use super::terminal::{FAILED, OK, is_unread, print_to_stderr, unreadable};
 
 const QUESTION: &str = "All servers return to their initial state here, so Flotilla treats them as a new cluster. If \
                         it is the same cluster, and the servers forgot their terms in a restart, add --same-cluster.";

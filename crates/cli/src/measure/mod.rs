@@ -19,11 +19,12 @@ use rayon::prelude::*;
 
 use self::measurement::Measurement;
 use self::vary::{Variation, variants};
+use super::files;
 use super::run::cut_short;
-use super::{
-    FAILED, OK, STOPPED, files, print_to_stderr, progress, seeds, stopped_by_hand, threads,
-    unreadable,
+use super::terminal::{
+    FAILED, OK, STOPPED, print_to_stderr, progress, stopped_by_hand, unreadable,
 };
+use super::values::{seeds, threads};
 
 /// The address of the page under `trunk serve`.
 const LOCAL: &str = "http://127.0.0.1:8080/";

@@ -4,7 +4,7 @@ use std::fmt::{self, Write};
 
 use super::measurement::{Measured, Measurement};
 use super::table::{numbers, tables, value_text};
-use crate::Escaped;
+use crate::xml::Escaped;
 
 /// Size of the area that a plot's curves fill, in SVG units.
 const WIDTH: f64 = 460.0;

@@ -15,8 +15,9 @@ use flotilla_lab::trace::{
     self, CheckOutcome, CheckedRun, Evidence, FindingKind, MAX_TRACE_BYTES, Split, TraceFile,
 };
 
+use super::files;
+use super::terminal::{INTERRUPTED, OK, UNREADABLE, print_to_stderr};
 use super::trace::{message, with_names};
-use super::{INTERRUPTED, OK, UNREADABLE, files, print_to_stderr};
 
 #[derive(clap::Args)]
 pub struct RecordArguments {
