@@ -192,7 +192,8 @@ fn wasm() -> Result<()> {
 /// The tests compare the page with the `flotilla` program, which `cargo test` has built.
 fn in_browsers() -> Result<()> {
     tools::npm_packages()?;
-    run(command("cargo").args(["build", "--bin", "flotilla"]))?;
+    // With a test among the targets, the dependencies have the features of the stage `native`, so nothing is built again.
+    run(command("cargo").args(["build", "--workspace", "--bin=flotilla", "--test=program"]))?;
     let program = target_dir().join(format!("debug/flotilla{EXE_SUFFIX}"));
     run(command("npm")
         .args(["test"])
