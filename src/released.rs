@@ -65,9 +65,9 @@ pub mod scenario {
         pub use flotilla_lab::{
             course::*,
             course::{
-                CourseLesson as Volume, OpenCard as Open, RecapPoint as Point,
-                SettledQuestion as Settled, Similarity as Likeness, lesson_about as about,
-                reseed as deal, similarity as likeness,
+                COURSE_WITH_REPLACED as COURSE, CourseLesson as Volume, OpenCard as Open,
+                RecapPoint as Point, SettledQuestion as Settled, Similarity as Likeness,
+                lesson_about as about, reseed as deal, similarity as likeness,
             },
             scenario::lesson::{AllowedVerbs as May, Placeholders as Names},
         };

@@ -75,18 +75,12 @@ fn order() -> Result<String, Box<dyn Error>> {
     writeln!(
         code,
         "pub static TOUR: CourseLesson = {};",
-        lesson(&order.tour, "")?
+        lesson(&order.tour, &order.tour, "")?
     )?;
     code += "/// The lessons by chapter, in the order of the course.\n";
-    code += "pub static COURSE: &[&[CourseLesson]] = &[\n";
-    for chapter in order.chapter {
-        code += "&[\n";
-        for Lesson { id, about } in chapter.lessons {
-            writeln!(code, "{},", lesson(&id, &about)?)?;
-        }
-        code += "],\n";
-    }
-    code += "];\n";
+    code += &chapters("COURSE", &order.chapter, &BTreeMap::new())?;
+    code += "/// [`COURSE`], in which each lesson also appears under the ids of those that it has replaced.\n";
+    code += &chapters("COURSE_WITH_REPLACED", &order.chapter, &order.replaced)?;
 
     let path: Vec<_> = order.path.iter().map(|it| (&it.id, it.minutes)).collect();
     let count = path.len();
@@ -97,10 +91,29 @@ fn order() -> Result<String, Box<dyn Error>> {
     Ok(code)
 }
 
-fn lesson(id: &str, about: &str) -> Result<String, Box<dyn Error>> {
-    let text = read(&format!("lessons/{id}.toml"))?;
+fn chapters(
+    name: &str,
+    chapters: &[Chapter],
+    replaced: &BTreeMap<String, String>,
+) -> Result<String, Box<dyn Error>> {
+    let mut code = format!("pub static {name}: &[&[CourseLesson]] = &[\n");
+    for chapter in chapters {
+        code += "&[\n";
+        for Lesson { id, about } in &chapter.lessons {
+            writeln!(code, "{},", lesson(id, id, about)?)?;
+            for (old, _) in replaced.iter().filter(|&(_, new)| new == id) {
+                writeln!(code, "{},", lesson(old, id, "")?)?;
+            }
+        }
+        code += "],\n";
+    }
+    Ok(code + "];\n")
+}
+
+fn lesson(id: &str, file_name: &str, about: &str) -> Result<String, Box<dyn Error>> {
+    let text = read(&format!("lessons/{file_name}.toml"))?;
     let file: LessonFile =
-        toml::from_str(&text).map_err(|error| format!("lesson {id}: {error}"))?;
+        toml::from_str(&text).map_err(|error| format!("lesson {file_name}: {error}"))?;
     let cards = file.lesson.card.len();
     let asked = file.lesson.card.iter().filter(|card| card.ask.is_some());
     let asked = Vec::from_iter(asked.map(|card| &card.id));

@@ -25,6 +25,8 @@ mod students_copy;
 pub use check::{check, right_answers};
 pub use departure::Departure;
 pub use grade::{Answered, Graded, grade, grade_link};
+#[doc(hidden)]
+pub use order::COURSE_WITH_REPLACED;
 pub use order::{COURSE, CourseLesson, PATH, Part, TOUR, lesson_about, replacement};
 pub use play::{
     OpenCard, SettledQuestion, achieved, feedback, open, play_what_if, reached, settle, solve,

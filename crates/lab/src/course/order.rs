@@ -13,7 +13,7 @@ pub struct CourseLesson {
     pub hash: u32,
 }
 
-// Defines `TOUR`, `COURSE`, `PATH` and `REPLACED`.
+// Defines `TOUR`, `COURSE`, `COURSE_WITH_REPLACED`, `PATH` and `REPLACED`.
 include!(concat!(env!("OUT_DIR"), "/order.rs"));
 
 /// A sequence of lessons that ends with a recap.

@@ -102,6 +102,10 @@ impl PartialEq for Translated {
 
 impl Eq for Translated {}
 
+// The function only puts words together, so a panic leaves nothing half done.
+impl std::panic::UnwindSafe for Translated {}
+impl std::panic::RefUnwindSafe for Translated {}
+
 impl fmt::Debug for Translated {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         fmt::Debug::fmt(&self.get(Lang::English), f)

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use flotilla_lab::course::{
-    COURSE, CardMoment, Keywords, PATH, Part, Query, Recaps, feedback, open, reached, replacement,
-    solve,
+    COURSE, COURSE_WITH_REPLACED, CardMoment, Keywords, PATH, Part, Query, Recaps, feedback, open,
+    reached, replacement, solve,
 };
 use flotilla_lab::i18n::Lang;
 use flotilla_lab::scenario::lesson::Task;
@@ -169,6 +169,8 @@ fn published_addresses_lead_to_a_card() {
     };
     for line in include_str!("../../../../tests/data/published-cards.txt").lines() {
         let (id, cards) = line.split_once(' ').expect("a lesson has cards");
+        let mut released = COURSE_WITH_REPLACED.iter().copied().flatten();
+        assert!(released.any(|lesson| lesson.id == id), "{id}");
         let cards = cards.split(' ').map(|card| format!("{id}/{card}"));
         for address in cards.chain([id.to_owned()]) {
             let now = replacement(&address).unwrap_or(&address);
