@@ -1,4 +1,4 @@
-//! What all commands share with the terminal: exit statuses, the standard error, progress bars and Ctrl+C.
+//! Exit statuses, the standard error, progress bars and Ctrl+C, for all commands.
 
 use std::fmt::Display;
 use std::io::{self, Write};
@@ -35,7 +35,8 @@ pub fn stopped_by_hand() -> io::Result<Arc<AtomicBool>> {
     // the second one does nothing.
     #[cfg(unix)]
     {
-        let (ends, stop) = (SigSet::from(Signal::SIGTERM), stopped.clone());
+        let ends = SigSet::from(Signal::SIGTERM);
+        let stop = stopped.clone();
         ends.thread_block()?;
         std::thread::spawn(move || stop.store(ends.wait().is_ok(), Ordering::Relaxed));
     }

@@ -18,10 +18,7 @@ pub fn threads(text: &str) -> Result<usize, String> {
     count(text, 1..=1024, "threads")
 }
 
-/// The number that `text` means.
-///
-/// # Errors
-/// When it is no number of `range`.
+/// The number that `text` means, which must be in `range`.
 pub fn count(text: &str, range: RangeInclusive<usize>, of: &str) -> Result<usize, String> {
     let number = text.parse().ok().filter(|number| range.contains(number));
     let (least, most) = range.into_inner();
