@@ -264,6 +264,9 @@ impl RecordingReader {
         for meaning in &reading.refuted {
             self.note(line, RemarkText::RefutedField(meaning));
         }
+        if reading.lacks_snapshot_index {
+            self.note(line, RemarkText::LacksField("snapshotIndex"));
+        }
         let unknown = rpcs.values().filter(|rpc| match rpc.request.body {
             Body::Other => true,
             Body::Snapshot(..) => false,

@@ -81,6 +81,8 @@ pub(super) struct Reading<'r> {
     pub(super) trust: Trust,
     /// The meanings of the fields that exist, and disagree with the messages.
     pub(super) refuted: Vec<&'static str>,
+    /// `true` if a snapshot may have emptied a log, and no field says at which index that log ends.
+    pub(super) lacks_snapshot_index: bool,
     pub(super) leader: Option<&'r str>,
     candidate: Option<&'r str>,
     /// `true` if any server persists anything. The first parts of the lab do not.
@@ -149,6 +151,8 @@ struct Witness<'r> {
     votes_seen: HashSet<(NodeId, Term, i64)>,
     commit: Tally,
     matched: Tally,
+    /// `true` if a server had no entries left although it had committed some.
+    has_emptied_log: bool,
     /// The shapes of the logs of candidates, with the last index that they sent.
     candidates_logs: Vec<(LogShape, i64)>,
     leaders: RoleCounts<'r>,
@@ -199,7 +203,10 @@ impl<'r> Witness<'r> {
             ServerEvent::Start(_) => *fields = Fields::default(),
             ServerEvent::State(update) => {
                 let had_state = fields.term.is_some();
+                let had_entries = fields.shape.length > 0;
                 fields.update(update);
+                let has_committed = fields.commit.map_or(had_entries, |commit| commit > 0);
+                self.has_emptied_log |= has_committed && fields.terms == Some(Vec::new());
                 let term = fields.term.unwrap_or_default();
                 self.terms_seen.insert((server, term));
                 self.votes_seen
@@ -305,9 +312,11 @@ pub(super) fn read<'r>(lines: &'r [Line<'r>], rpcs: &Rpcs<'r>) -> Reading<'r> {
     };
     let term = judge("term", new.term.is_some(), terms.holds(4));
     let vote = judge("vote", term && new.vote.is_some(), votes.holds(3));
+    let lacks_snapshot_index =
+        witness.has_emptied_log && first.is_some_and(|update| update.snapshot.is_none());
     let log = judge(
         "log",
-        term && new.terms.is_some(),
+        term && new.terms.is_some() && !lacks_snapshot_index,
         has_log && empty.length <= 1,
     );
     let commit = judge(
@@ -343,6 +352,7 @@ pub(super) fn read<'r>(lines: &'r [Line<'r>], rpcs: &Rpcs<'r>) -> Reading<'r> {
         numbering,
         trust,
         refuted,
+        lacks_snapshot_index,
         leader,
         candidate: witness
             .candidates

@@ -34,3 +34,27 @@ fn every_line_has_words() {
         assert_eq!(words + &place, expected);
     }
 }
+
+#[test]
+fn an_emptied_log_is_judged_only_with_the_index_of_its_snapshot() {
+    let recording = |snapshot_field: &str| {
+        format!(
+            "flotilla-recording 1
+0 test | TestSnapshot
+1 start s=0 ends=a
+2 state s=0 term=0 vote=-1 commit=0 {snapshot_field}lastIndex=0 keep=0 add=
+3 state s=0 g=1 at=Start@raft.go:5 term=1 commit=2 lastIndex=2 keep=0 add=1x2
+4 state s=0 g=1 at=Snapshot@raft.go:9 lastIndex=0 keep=0 add=
+5 passed"
+        )
+    };
+    let without_field = recording("");
+    assert_eq!(breaches(&verdict(&without_field)), []);
+    let remarks = format!("{:?}", read(&without_field).remarks);
+    assert!(
+        remarks.contains("LacksField(\"snapshotIndex\")"),
+        "{remarks}"
+    );
+    // The field says that no snapshot has replaced the entries.
+    assert_ne!(breaches(&verdict(&recording("snapshot=0 "))), []);
+}
