@@ -68,7 +68,7 @@ pub(super) struct Rules {
     votes: HashMap<(NodeId, Term), NodeId>,
     /// For each running handler, the term that its server had shown before.
     floors: HashMap<i64, Term>,
-    /// The highest index that any server has committed, and the terms of the entries that are known.
+    /// The highest index that any server may have committed, and the terms of the entries that are known.
     highest_commit: u64,
     committed: HashMap<u64, Term>,
     commands: HashMap<i64, (NodeId, String)>,
@@ -349,6 +349,13 @@ impl Rules {
         let told = rpc.reply.and_then(|reply| reply.matched).map_or(0, index);
         let known = mandate.acknowledged.entry(request.to).or_default();
         *known = acknowledged.max(told).max(*known);
+        // Without its states, the leader may commit unseen whatever a majority has acknowledged.
+        if !cluster.reading.trust.commit {
+            let all = mandate.acknowledged.values().copied();
+            let copies = |index: u64| 1 + all.clone().filter(|&other| other >= index).count();
+            let on_majority = all.clone().filter(|&it| cluster.is_majority(copies(it)));
+            self.highest_commit = on_majority.fold(self.highest_commit, u64::max);
+        }
     }
 
     fn acknowledged(&self, leader: NodeId, term: Term, follower: NodeId) -> u64 {

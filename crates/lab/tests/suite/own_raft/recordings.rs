@@ -58,3 +58,34 @@ fn an_emptied_log_is_judged_only_with_the_index_of_its_snapshot() {
     // The field says that no snapshot has replaced the entries.
     assert_ne!(breaches(&verdict(&recording("snapshot=0 "))), []);
 }
+
+#[test]
+fn a_leader_may_announce_a_commit_only_in_its_next_term() {
+    // The recording has only messages. S1 wins the terms 1 and 2.
+    let recording = |is_acknowledged: u8| {
+        format!(
+            "flotilla-recording 1
+0 test | TestCommit
+1 start s=0 ends=a,b,c
+1 start s=1 ends=d,e,f
+1 start s=2 ends=g,h,i
+2 call s=0 id=1 to=1 method=RequestVote term=1 last=0 lastTerm=0
+2 begin s=1 id=1 g=1
+2 end s=1 id=1 term=1 granted=1
+2 reply s=0 id=1 g=2
+3 call s=0 id=2 to=1 method=AppendEntries term=1 prev=0 prevTerm=0 commit=0 entries=1x1
+3 begin s=1 id=2 g=1
+3 end s=1 id=2 term=1 ok={is_acknowledged}
+3 reply s=0 id=2 g=2
+4 call s=0 id=3 to=1 method=RequestVote term=2 last=1 lastTerm=1
+4 begin s=1 id=3 g=1
+4 end s=1 id=3 term=2 granted=1
+4 reply s=0 id=3 g=2
+5 call s=0 id=4 to=1 method=AppendEntries term=2 prev=1 prevTerm=1 commit=1 entries=
+6 passed"
+        )
+    };
+    let is_blamed = |text: String| report(&text).1.concat().contains("but only 1 of 3 servers");
+    assert!(!is_blamed(recording(1)));
+    assert!(is_blamed(recording(0)));
+}
