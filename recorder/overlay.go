@@ -207,7 +207,7 @@ func probeFunctions(s *source) (hasMake bool) {
 			list := s.text[parameters.Opening : parameters.Closing-1]
 			s.tail += fmt.Sprintf(makeWrapper, list, s.of(function.Type.Results.List[0].Type), strings.Join(names, ", "))
 			hasMake = true
-		case name == "Persister.Save" || name == "Persister.SaveRaftState" || name == "Persister.SaveStateAndSnapshot":
+		case name == "Persister.Save" || strings.HasPrefix(name, "Persister.") && len(names) > 0 && s.assigns(function, names[0]+".raftstate"):
 			s.begin(function.Body, fmt.Sprintf("defer flotilla.ProbeSave(%s)", names[0]))
 		case strings.HasPrefix(name, "Test") && function.Recv == nil && len(names) == 1 && s.of(parameters.List[0].Type) == "*testing.T" && names[0] != "_":
 			s.begin(function.Body, fmt.Sprintf("defer flotilla.ProbeTest(%s)()", names[0]))

@@ -77,6 +77,19 @@ func variables(function *ast.FuncDecl) (names []string) {
 	return names
 }
 
+// assigns returns true if the function has an assignment to the target, such as "a.b".
+func (s *source) assigns(function *ast.FuncDecl, target string) (found bool) {
+	ast.Inspect(function.Body, func(node ast.Node) bool {
+		if assignment, ok := node.(*ast.AssignStmt); ok {
+			for _, left := range assignment.Lhs {
+				found = found || s.of(left) == target
+			}
+		}
+		return !found
+	})
+	return found
+}
+
 // selected gives "b" for the expression a.b.
 func selected(node ast.Node) string {
 	if selector, ok := node.(*ast.SelectorExpr); ok {

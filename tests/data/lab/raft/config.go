@@ -5,13 +5,16 @@ import (
 	"lab/labrpc"
 )
 
-type Persister struct {
+type saved struct {
 	term, vote int
 	log        []Entry
 }
 
-func (p *Persister) Save(term, vote int, log []Entry) {
-	p.term, p.vote, p.log = term, vote, append([]Entry{}, log...)
+type Persister struct{ raftstate saved }
+
+// Store has a name of its own, like the methods that students add.
+func (p *Persister) Store(term, vote int, log []Entry) {
+	p.raftstate = saved{term, vote, append([]Entry{}, log...)}
 }
 
 type config struct {
@@ -23,7 +26,7 @@ type config struct {
 func makeConfig() *config {
 	cfg := &config{net: labrpc.MakeNetwork()}
 	for i := range cfg.rafts {
-		cfg.disks[i] = Persister{0, -1, []Entry{{}}}
+		cfg.disks[i] = Persister{saved{0, -1, []Entry{{}}}}
 		cfg.start(i)
 	}
 	cfg.isolate(-1)

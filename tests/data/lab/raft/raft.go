@@ -45,14 +45,14 @@ type Reply struct {
 
 func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg) *Raft {
 	rf := &Raft{peers: peers, me: me, persister: persister, applyCh: applyCh, role: "follower"}
-	rf.currentTerm, rf.votedFor, rf.log = persister.term, persister.vote, append([]Entry{}, persister.log...)
+	rf.currentTerm, rf.votedFor, rf.log = persister.raftstate.term, persister.raftstate.vote, append([]Entry{}, persister.raftstate.log...)
 	if bug == "ForgetsVote" {
 		rf.votedFor = -1
 	}
 	return rf
 }
 
-func (rf *Raft) persist() { rf.persister.Save(rf.currentTerm, rf.votedFor, rf.log) }
+func (rf *Raft) persist() { rf.persister.Store(rf.currentTerm, rf.votedFor, rf.log) }
 
 func (rf *Raft) adopt(term int) {
 	if term > rf.currentTerm {

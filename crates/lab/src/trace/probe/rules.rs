@@ -192,7 +192,10 @@ impl Rules {
                 }
             }
         }
-        if let Some(commit) = commit.filter(|_| !cluster.reading.trust.commit) {
+        if let Some(commit) = commit
+            && cluster.reading.trust.leader_commit
+            && !cluster.reading.trust.commit
+        {
             let index = cluster.reading.numbering.index(commit);
             if let Some(rule) = self.leader_commits(cluster, id, request.term, index) {
                 self.report(cluster, rule, None, Some(number));
@@ -319,7 +322,8 @@ impl Rules {
                 None => AcceptedAfterGap(id, *own, numbering.own(states[0].log.last())),
             });
         }
-        let last_term = entries.last_term()?;
+        // No leader has the term 0, so such an entry is a placeholder.
+        let last_term = entries.last_term().filter(|it| *it > Term(0))?;
         let last = previous + entries.len() as u64;
         if !states.iter().any(|it| it.log.covers(last, last_term)) {
             return Some(Unstored(id, numbering.own(last), last_term));

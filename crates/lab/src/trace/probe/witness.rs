@@ -70,6 +70,8 @@ pub(super) struct Trust {
     pub(super) matched: bool,
     /// `lastLogIndex` in `RequestVote`.
     pub(super) last_index: bool,
+    /// `leaderCommit` in `AppendEntries`.
+    pub(super) leader_commit: bool,
     /// `true` if every reply that grants a vote, or that acknowledges entries, can be recognised.
     pub(super) grants: bool,
     pub(super) successes: bool,
@@ -305,7 +307,13 @@ pub(super) fn read<'r>(lines: &'r [Line<'r>], rpcs: &Rpcs<'r>) -> Reading<'r> {
     for (shape, sent) in &witness.candidates_logs {
         last_indices.add(numbering.last(*shape) == numbering.index(*sent));
     }
-    let mut refuted = Vec::new();
+    // Nothing is committed before the first `AppendEntries`. A program that says so counts in another way.
+    let first_commit = server_events(lines).find_map(|(_, event)| match event {
+        ServerEvent::Call(_, request) if let Body::Append { commit, .. } = request.body => commit,
+        _ => None,
+    });
+    let leader_commit = first_commit.is_none_or(|commit| numbering.index(commit) == 0);
+    let mut refuted = Vec::from_iter((!leader_commit).then_some("leaderCommit"));
     let mut judge = |meaning, exists: bool, holds: bool| {
         refuted.extend((exists && !holds).then_some(meaning));
         exists && holds
@@ -322,7 +330,7 @@ pub(super) fn read<'r>(lines: &'r [Line<'r>], rpcs: &Rpcs<'r>) -> Reading<'r> {
     let commit = judge(
         "commit",
         log && new.commit.is_some(),
-        witness.commit.holds(10),
+        leader_commit && witness.commit.holds(10),
     );
     let leader = witness.leaders.usual([None; 2]);
     let has_role = judge("role", term && new.role.is_some(), leader != new.role);
@@ -345,6 +353,7 @@ pub(super) fn read<'r>(lines: &'r [Line<'r>], rpcs: &Rpcs<'r>) -> Reading<'r> {
         vote,
         log,
         commit,
+        leader_commit,
         matched: log && witness.matched.holds(10),
         last_index: log && last_indices.holds(10),
     };

@@ -89,3 +89,32 @@ fn a_leader_may_announce_a_commit_only_in_its_next_term() {
     assert!(!is_blamed(recording(1)));
     assert!(is_blamed(recording(0)));
 }
+
+#[test]
+fn unusual_heartbeats_break_no_rule() {
+    // A placeholder in place of no entries, and a commit index that points past the committed entries.
+    for (commit, entries) in [(0, "-1x1"), (1, "")] {
+        let recording = format!(
+            "flotilla-recording 1
+0 test | TestHeartbeat
+1 start s=0 ends=a,b
+1 state s=0 term=0 vote=-1 commit={commit} keep=0 add=0x1
+1 start s=1 ends=c,d
+1 state s=1 term=0 vote=-1 commit={commit} keep=0 add=0x1
+2 state s=0 g=2 at=tick@raft.go:5 term=1 vote=0
+2 call s=0 id=1 to=1 method=RequestVote term=1 last=0 lastTerm=0
+2 begin s=1 id=1 g=1
+2 state s=1 g=1 at=RequestVote@raft.go:7 term=1 vote=0
+2 end s=1 id=1 term=1 granted=1
+2 reply s=0 id=1 g=2
+3 call s=0 id=2 to=1 method=AppendEntries term=1 prev=0 prevTerm=0 commit={commit} entries={entries}
+3 begin s=1 id=2 g=1
+3 state s=1 g=1 at=AppendEntries@raft.go:9
+3 end s=1 id=2 term=1 ok=1
+3 reply s=0 id=2 g=2
+4 state s=0 g=2 at=Start@raft.go:11 keep=1 add=1x1
+5 passed"
+        );
+        assert_eq!(report(&recording).1, [""; 0], "{commit} {entries}");
+    }
+}
