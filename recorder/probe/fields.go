@@ -31,8 +31,8 @@ var probePatterns = map[string][]string{
 	"lastIncludedIndex": {".*inclu.*(index|idx)", ".*snap.*(index|idx)"},
 	"lastIncludedTerm":  {".*inclu.*term", ".*snap.*term"},
 	"preVote":           {"(is)?pre(vote)?"},
-	"success":           {"(is|append)?(suc+es+(ful)?|succ|succeed(ed)?|ok|accept(ed)?)"},
-	"voteGranted":       {".*grant.*", "(is)?voted?|suc+es+|ok|agreed?|accept(ed)?"},
+	"success":           {"(is|append)?(suc+es+(ful)?|succ|succeed(ed)?)", "(is|append)?(ok|accept(ed)?)"},
+	"voteGranted":       {".*grant.*", "(is)?voted?|agreed?"},
 	"conflict":          {"(is|has)?conflict"},
 	"matched":           {"match(ed)?(index|idx)"},
 }

@@ -40,9 +40,6 @@ func probeLayOut(typ reflect.Type, isReply bool) *probeMessage {
 		if strings.Contains(" preVote ok granted conflict ", " "+pair[1]+" ") {
 			fits = probeIsBool
 		}
-		if pair[1] == "granted" && strings.Contains(strings.Join(m.found, " "), "success=") {
-			continue
-		}
 		if field := m.match(pair[0], fits); field != nil {
 			message.keys, message.fields = append(message.keys, pair[1]), append(message.fields, field)
 		}

@@ -288,9 +288,10 @@ impl<'r> Follower<'r> {
             handler.states.extend([old.clone(), new.clone()]);
             handler.place = update.place;
         }
-        let is_asked = step
-            .handles
-            .is_some_and(|rpc| matches!(cluster.rpcs[&rpc].request.body, Body::Vote(_)));
+        let handled = step.handles.map(|rpc| &cluster.rpcs[&rpc]);
+        let is_asked = handled.is_some_and(|rpc| {
+            matches!(rpc.request.body, Body::Vote(_)) && new.vote == Some(rpc.from)
+        });
         cluster.event = picture.state(cluster, id, is_asked);
         if is_first {
             rules.first_state(cluster, id);

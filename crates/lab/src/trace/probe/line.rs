@@ -188,6 +188,8 @@ pub(super) struct Reply {
     pub(super) term: Term,
     /// `success` or `voteGranted`.
     pub(super) agrees: Option<bool>,
+    /// `voteGranted` alone. It decides the reply to a `RequestVote` that also has a `success`.
+    pub(super) granted: Option<bool>,
     pub(super) matched: Option<i64>,
 }
 
@@ -321,6 +323,7 @@ impl<'t> Pairs<'t> {
         Ok(Reply {
             term: self.term("term")?,
             agrees: agrees.map(|it| it != "0" && self.word("conflict") != Some("1")),
+            granted: self.word("granted").map(|it| it != "0"),
             matched: self.index("matched")?,
         })
     }

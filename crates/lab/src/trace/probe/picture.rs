@@ -229,14 +229,16 @@ impl Picture {
         })
     }
 
-    /// `is_asked` is `true` while the server handles a `RequestVote`.
+    /// `is_asked` is `true` while the server handles a `RequestVote` of the candidate that its vote names.
     pub(super) fn state(&mut self, cluster: &Cluster<'_>, node: NodeId, is_asked: bool) -> u64 {
         let new = &cluster.server(node).state;
         let log = self.change_log(node, &new.log);
         let shown = &mut self.servers[node.index()];
         let was_up = shown.is_up.replace(true);
         let old = shown.state.hard_state;
-        let is_cast = is_asked || new.vote == Some(node) || was_up != Some(true);
+        // A follower's vote for itself may be the 0 that stands for no vote.
+        let campaigns = new.vote == Some(node) && new.role != ObservedRole::Follower;
+        let is_cast = is_asked || campaigns || was_up != Some(true);
         let kept = old.voted_for.filter(|_| old.current_term == new.term);
         let hard_state = HardState {
             current_term: new.term,
@@ -314,12 +316,17 @@ impl Picture {
             return self.count();
         }
         self.messages += 1;
-        let replied = rpc.reply.filter(|_| key.1).map(|reply| reply.term);
+        // A vote belongs to the term of its request, even if the reply still has the voter's earlier term.
+        let is_vote = says == MessageSummary::RequestVoteReply { granted: true };
+        let term = match rpc.reply {
+            Some(reply) if key.1 && !is_vote => reply.term,
+            _ => request.term,
+        };
         let message = ObservedMessage {
             number: self.messages,
             from,
             to,
-            term: replied.unwrap_or(request.term),
+            term,
             says,
             terms,
             arrives: arrives.unwrap_or(cluster.now + LOST_AFTER),

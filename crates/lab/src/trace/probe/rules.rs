@@ -247,7 +247,8 @@ impl Rules {
                 Some(AcceptedOldTerm(id, own_term, rpc.from, request.term))
             }
             Body::Vote(last) => self.grants(cluster, number, last),
-            _ if trust.log => self.accepts(cluster, number),
+            // If another goroutine works for the handler, its state may be recorded only after the reply.
+            _ if trust.log && handler.place.is_some() => self.accepts(cluster, number),
             _ => None,
         };
         if let Some(rule) = rule {

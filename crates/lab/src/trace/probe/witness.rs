@@ -49,7 +49,13 @@ pub(super) fn rpcs<'r>(lines: &'r [Line<'r>]) -> Rpcs<'r> {
                 rpc.arrives = Some(line.time);
             }
             ServerEvent::End(id, reply) if let Some(rpc) = rpcs.get_mut(id) => {
-                rpc.reply = Some(*reply);
+                let is_vote = matches!(rpc.request.body, Body::Vote(_) | Body::PreVote(_));
+                let agrees = if is_vote {
+                    reply.granted.or(reply.agrees)
+                } else {
+                    reply.agrees
+                };
+                rpc.reply = Some(Reply { agrees, ..*reply });
             }
             ServerEvent::Reply { id, .. } if let Some(rpc) = rpcs.get_mut(id) => {
                 rpc.returns = Some(line.time);

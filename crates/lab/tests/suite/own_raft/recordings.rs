@@ -118,3 +118,55 @@ fn unusual_heartbeats_break_no_rule() {
         assert_eq!(report(&recording).1, [""; 0], "{commit} {entries}");
     }
 }
+
+#[test]
+fn unusual_handlers_break_no_rule() {
+    let runs = [
+        // The reply to a `RequestVote` has a second flag.
+        "2 end s=1 id=1 term=1 ok=1 granted=0
+3 call s=2 id=2 to=1 method=RequestVote term=1 last=0 lastTerm=0
+3 begin s=1 id=2 g=1
+3 state s=1 g=1 at=RequestVote@raft.go:7 term=1 vote=2
+3 end s=1 id=2 term=1 ok=1 granted=1",
+        // 0 stands for no vote, and the handler releases the lock before it votes.
+        "2 end s=1 id=1 term=1 granted=0
+3 state s=2 g=2 at=tick@raft.go:5 term=2 vote=2
+3 call s=2 id=2 to=1 method=RequestVote term=2 last=0 lastTerm=0
+3 begin s=1 id=2 g=1
+3 state s=1 g=1 at=stepDown@raft.go:6 term=2 vote=0
+3 state s=1 g=1 at=RequestVote@raft.go:7 vote=2
+3 end s=1 id=2 term=2 granted=1",
+        // The reply has the term from before the request.
+        "2 state s=1 g=1 at=RequestVote@raft.go:7 term=1 vote=0
+2 end s=1 id=1 term=0 granted=1
+3 state s=2 g=2 at=tick@raft.go:5 term=2 vote=2
+3 call s=2 id=2 to=1 method=RequestVote term=2 last=0 lastTerm=0
+3 begin s=1 id=2 g=1
+3 state s=1 term=2 vote=2
+3 end s=1 id=2 term=1 granted=1",
+        // Another goroutine does the work, and releases the lock only after the reply.
+        "2 state s=1 g=1 at=RequestVote@raft.go:7 term=1 vote=0
+2 end s=1 id=1 term=1 granted=1
+2 reply s=0 id=1 g=2
+3 state s=0 g=2 at=Start@raft.go:11 keep=1 add=1x1
+3 call s=0 id=2 to=1 method=AppendEntries term=1 prev=0 prevTerm=0 commit=0 entries=1x1
+3 begin s=1 id=2 g=1
+3 end s=1 id=2 term=1 ok=1
+3 state s=1 g=9 at=loop@raft.go:13 keep=1 add=1x1",
+    ];
+    let judged = runs.map(|rest| {
+        let start = |id| format!("1 start s={id} ends=a{id},b{id},c{id}\n1 state s={id} term=0 vote=0 commit=0 keep=0 add=0x1\n");
+        let starts = [0, 1, 2].map(start).concat();
+        let recording = format!(
+            "flotilla-recording 1
+0 test | TestHandler
+{starts}2 state s=0 g=2 at=tick@raft.go:5 term=1 vote=0
+2 call s=0 id=1 to=1 method=RequestVote term=1 last=0 lastTerm=0
+2 begin s=1 id=1 g=1
+{rest}
+5 passed"
+        );
+        report(&recording).1.concat()
+    });
+    assert_eq!(judged, [""; 4]);
+}
