@@ -18,6 +18,7 @@ catalogue! {
         OnlyAppend: "A leader only appends to its log. Step down before you accept an `AppendEntries`, and reject one from an earlier term (§5.3).";
         CheckPrevious: "Reply false if the log has no entry at `prevLogIndex` with `prevLogTerm`, also for a heartbeat (Figure 2).";
         StoreEntries: "Before you reply true, store each entry at its own index after `prevLogIndex`, and overwrite conflicting entries (Figure 2).";
+        SendAfterPrevious: "Send the entries from `nextIndex` on, and set `prevLogIndex` to the index before the first of them (Figure 2).";
         TruncateAtConflict: "Truncate the log only at a conflict, because a heartbeat or an old `AppendEntries` may arrive late (§5.3).";
         SetMatchIndex: "Set `matchIndex` to `prevLogIndex` plus the number of entries in the request that succeeded, and ignore replies to requests of earlier terms (Figure 2).";
         CommitWithMajority: "Commit an entry only if a majority of `matchIndex` has reached it. Reset `matchIndex` in each election, and compute it from the request that succeeded (Figure 2).";

@@ -56,6 +56,7 @@ catalogue! {
         LongMessages: "The messages carry so many entries that the picture leaves out the later long ones. The rules saw them all.";
         EarlyFailure: "A test failed before it started a server.";
         NoServers(test: String): "`{test}` started no server that Flotilla could record. Since 2026 the servers are a program of their own, so record `make`, which rebuilds it.";
+        TermsFromZero: "Your first election has the term 0, but the paper's has the term 1. So the report and the picture show each term one higher.";
     }
 }
 

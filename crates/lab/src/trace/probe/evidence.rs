@@ -222,6 +222,7 @@ const fn subject(rule: &BrokenRule) -> (NodeId, Option<i64>) {
         | AcceptedAfterOther(node, index, ..)
         | AcceptedAfterGap(node, index, _)
         | Unstored(node, index, _)
+        | SentUnlogged(node, index, _)
         | Truncated(node, index, _)
         | LeaderRemoved(node, index)
         | Unacknowledged(node, _, index)

@@ -193,11 +193,16 @@ pub(super) struct Reply {
     pub(super) matched: Option<i64>,
 }
 
-struct Pairs<'t>(Vec<(&'t str, &'t str)>);
+struct Pairs<'t> {
+    pairs: Vec<(&'t str, &'t str)>,
+    /// Added to each term.
+    term_shift: i64,
+}
 
 impl<'t> Pairs<'t> {
     fn word(&self, key: &str) -> Option<&'t str> {
-        self.0.iter().find(|pair| pair.0 == key).map(|pair| pair.1)
+        let pair = self.pairs.iter().find(|pair| pair.0 == key);
+        pair.map(|pair| pair.1)
     }
 
     fn needed_word(&self, key: &str) -> Result<&'t str, String> {
@@ -219,8 +224,20 @@ impl<'t> Pairs<'t> {
         Ok(self.number(key)?.map(|index| index.clamp(-limit, limit)))
     }
 
+    fn shifted(&self, term: i64) -> i64 {
+        term.min(1 << 53) + self.term_shift
+    }
+
     fn term(&self, key: &str) -> Result<Term, String> {
-        Ok(term(self.number(key)?.unwrap_or(0).min(1 << 53)))
+        Ok(term(self.number(key)?.map_or(0, |it| self.shifted(it))))
+    }
+
+    fn terms(&self, key: &str) -> Result<Option<Spans>, String> {
+        let mut spans = self.spans(key)?;
+        for (term, _) in spans.iter_mut().flat_map(|spans| &mut spans.0) {
+            *term = self.shifted(*term);
+        }
+        Ok(spans)
     }
 
     fn server(&self, key: &str) -> Result<NodeId, String> {
@@ -260,13 +277,13 @@ impl<'t> Pairs<'t> {
         Ok(Update {
             goroutine: self.number("g")?,
             place: self.place("at"),
-            term: self.number("term")?.map(|term| term.min(1 << 53)),
+            term: self.number("term")?.map(|term| self.shifted(term)),
             vote: self.number("vote")?,
             role: self.word("role"),
             commit: self.index("commit")?,
             snapshot: self.index("snapshot")?,
             last_index: self.index("lastIndex")?,
-            log: keep.zip(self.spans("add")?),
+            log: keep.zip(self.terms("add")?),
             matched: self.spans("match")?,
         })
     }
@@ -293,7 +310,7 @@ impl<'t> Pairs<'t> {
         let last = last.filter(|_| self.word("lastTerm").is_some());
         let body = if self.word("term").is_none() {
             Body::Other
-        } else if let Some((previous, entries)) = self.index("prev")?.zip(self.spans("entries")?) {
+        } else if let Some((previous, entries)) = self.index("prev")?.zip(self.terms("entries")?) {
             Body::Append {
                 previous: (previous, self.term("prevTerm")?),
                 entries,
@@ -356,8 +373,26 @@ impl<'t> Pairs<'t> {
     }
 }
 
+/// Returns 1 if the program's first election has the term 0, because a new server has the term -1.
+/// The first state or `RequestVote` shows that.
+pub(super) fn term_shift<'t>(mut lines: impl Iterator<Item = &'t str>) -> i64 {
+    let is_early = lines.find_map(|line| {
+        let Event::Server(_, event) = parse(SourceLine::default(), line, 0).ok()?.event else {
+            return None;
+        };
+        match event {
+            ServerEvent::State(update) => Some(update.term? == -1),
+            ServerEvent::Call(_, it) if matches!(it.body, Body::Vote(_)) => {
+                Some(it.term == Term(0))
+            }
+            _ => None,
+        }
+    });
+    i64::from(is_early == Some(true))
+}
+
 /// Returns what is wrong with the line.
-pub(super) fn parse(at: SourceLine, line: &str) -> Result<Line<'_>, String> {
+pub(super) fn parse(at: SourceLine, line: &str, term_shift: i64) -> Result<Line<'_>, String> {
     let (head, text) = line.split_once(" |").unwrap_or((line, ""));
     let text = text.trim();
     let mut words = head.split_whitespace();
@@ -366,7 +401,10 @@ pub(super) fn parse(at: SourceLine, line: &str) -> Result<Line<'_>, String> {
     let time = Time(micros.ok_or("it does not begin with a time")?);
     let kind = words.next().unwrap_or_default();
     let pairs = words.map(|word| word.split_once('=').ok_or("a field lacks its `=`"));
-    let pairs = Pairs(pairs.collect::<Result<_, _>>()?);
+    let pairs = Pairs {
+        pairs: pairs.collect::<Result<_, _>>()?,
+        term_shift,
+    };
     let event = match kind {
         "exit" => {
             let omitted = [

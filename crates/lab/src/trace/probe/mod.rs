@@ -84,14 +84,18 @@ pub(super) async fn read(
         return Err(error(at(1), message));
     }
     let mut reader = RecordingReader::default();
+    let term_shift = line::term_shift(lines(text));
+    if term_shift > 0 {
+        reader.note(at(1), RemarkText::TermsFromZero);
+    }
     let mut run: Vec<Line<'_>> = Vec::new();
     let mut has_network = false;
     let mut done = 0;
     for (number, source) in numbered.filter(|(_, source)| !source.trim().is_empty()) {
         let damaged =
             |why| format!("this line of the recording is damaged: {why}; record it again");
-        let line =
-            line::parse(at(number), source).map_err(|why| error(at(number), damaged(why)))?;
+        let line = line::parse(at(number), source, term_shift)
+            .map_err(|why| error(at(number), damaged(why)))?;
         let is_network = matches!(line.event, Event::Network);
         let is_test = matches!(line.event, Event::Test(_));
         let progress = done as f64 / text.len() as f64;

@@ -252,7 +252,11 @@ impl Rules {
             _ => None,
         };
         if let Some(rule) = rule {
-            let evidence = cluster.broken(rule, Some(number)).at(handler.place);
+            let place = match rule {
+                SentUnlogged(..) => request.place,
+                _ => handler.place,
+            };
+            let evidence = cluster.broken(rule, Some(number)).at(place);
             self.keep((handler.first, false), evidence);
         }
     }
@@ -304,7 +308,8 @@ impl Rules {
     }
 
     fn accepts(&self, cluster: &Cluster<'_>, number: i64) -> Option<BrokenRule> {
-        let request = cluster.rpcs[&number].request;
+        let rpc = &cluster.rpcs[&number];
+        let request = rpc.request;
         let Body::Append {
             previous: (own, term),
             entries,
@@ -327,7 +332,15 @@ impl Rules {
         let last_term = entries.last_term().filter(|it| *it > Term(0))?;
         let last = previous + entries.len() as u64;
         if !states.iter().any(|it| it.log.covers(last, last_term)) {
-            return Some(Unstored(id, numbering.own(last), last_term));
+            // Within its term, a leader keeps each entry that it has sent.
+            let leader = &cluster.server(rpc.from).state;
+            let is_leaders_fault =
+                leader.term == request.term && !leader.log.covers(last, last_term);
+            return Some(if is_leaders_fault {
+                SentUnlogged(rpc.from, numbering.own(last), last_term)
+            } else {
+                Unstored(id, numbering.own(last), last_term)
+            });
         }
         let disk = self.servers[id.index()].disk;
         let is_unsaved = disk.last < last || disk.last_term < last_term && disk.last_term > Term(0);

@@ -58,6 +58,8 @@ catalogue! {
         AppliedBeforeSnapshot(node: NodeId): "{node} restarted with a snapshot, but began to apply entries at index 1.";
         AppliedOther(node: NodeId, index: i64, own: String, other: NodeId, others: String):
             "{node} applied `{own}` at index {index}, where {other} applied `{others}`.";
+        SentUnlogged(node: NodeId, index: i64, term: Term):
+            "{node} sent an entry of term {term} for index {index}, but its own log does not have that entry.";
     }
 }
 
@@ -74,6 +76,7 @@ impl BrokenRule {
             Self::SentAsOtherLeader(..) => Advice::StepDown,
             Self::AcceptedAfterOther(..) | Self::AcceptedAfterGap(..) => Advice::CheckPrevious,
             Self::Unstored(..) => Advice::StoreEntries,
+            Self::SentUnlogged(..) => Advice::SendAfterPrevious,
             Self::Truncated(..) => Advice::TruncateAtConflict,
             Self::LeaderRemoved(..) => Advice::OnlyAppend,
             Self::Unacknowledged(..) => Advice::SetMatchIndex,

@@ -52,7 +52,7 @@ impl Trace {
                 .get(end)
                 .map_or(printable(end), |(from, to)| format!("{from} → {to}"))
         };
-        let event = line::parse(SourceLine::default(), line).ok()?.event;
+        let event = line::parse(SourceLine::default(), line, 0).ok()?.event;
         let place = match &event {
             Event::Server(_, ServerEvent::State(update)) => update.place,
             Event::Server(_, ServerEvent::Call(_, request)) => request.place,

@@ -170,3 +170,50 @@ fn unusual_handlers_break_no_rule() {
     });
     assert_eq!(judged, [""; 4]);
 }
+
+/// S1 wins the first election, appends one entry, and sends it to S2 twice.
+fn first_term(term: i64, second_previous: &str) -> String {
+    let before = term - 1;
+    format!(
+        "flotilla-recording 1
+0 test | TestFirstTerm
+1 start s=0 ends=a,b
+1 state s=0 term={before} vote=-1 commit=0 keep=0 add={before}x1
+1 start s=1 ends=c,d
+1 state s=1 term={before} vote=-1 commit=0 keep=0 add={before}x1
+2 state s=0 g=2 at=tick@raft.go:5 term={term} vote=0
+2 call s=0 id=1 to=1 method=RequestVote term={term} last=0 lastTerm={before}
+2 begin s=1 id=1 g=1
+2 state s=1 g=1 at=RequestVote@raft.go:7 term={term} vote=0
+2 end s=1 id=1 term={term} granted=1
+2 reply s=0 id=1 g=2
+3 state s=0 g=2 at=Start@raft.go:11 keep=1 add={term}x1
+3 call s=0 id=2 to=1 method=AppendEntries term={term} prev=0 prevTerm={before} commit=0 entries={term}x1
+3 begin s=1 id=2 g=1
+3 state s=1 g=1 at=AppendEntries@raft.go:9 keep=1 add={term}x1
+3 end s=1 id=2 term={term} ok=1
+3 reply s=0 id=2 g=2
+4 call s=0 id=3 to=1 method=AppendEntries at=send@raft.go:13 term={term} {second_previous} commit=0 entries={term}x1
+4 begin s=1 id=3 g=1
+4 state s=1 g=1 at=AppendEntries@raft.go:9
+4 end s=1 id=3 term={term} ok=1
+5 passed"
+    )
+}
+
+#[test]
+fn terms_may_start_at_minus_one() {
+    for (term, is_shifted) in [(0, true), (1, false)] {
+        let recording = first_term(term, &format!("prev=0 prevTerm={}", term - 1));
+        assert_eq!(report(&recording).1, [""; 0], "{term}");
+        let remarks = format!("{:?}", read(&recording).remarks);
+        assert_eq!(remarks.contains("TermsFromZero"), is_shifted, "{remarks}");
+    }
+}
+
+#[test]
+fn an_entry_under_the_wrong_index_is_the_fault_of_the_leader() {
+    let findings = report(&first_term(1, "prev=1 prevTerm=1")).1;
+    let expected = "In `send` (`raft.go:13`), S1 sent an entry of term 1 for index 2";
+    assert!(findings[0].contains(expected), "{findings:?}");
+}
