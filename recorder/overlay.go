@@ -192,7 +192,7 @@ func isTester(s *source) bool {
 
 const makeWrapper = `func flotillaMake(%s) %s {
 	started := flotilla.ProbeStart(%s)
-	made := Make(%[3]s)
+	made := Make(%s)
 	started(made)
 	return made
 }
@@ -203,9 +203,13 @@ func probeFunctions(s *source) (hasMake bool) {
 	for _, function := range s.functions() {
 		names, parameters := variables(function), function.Type.Params
 		switch name := s.name(function); {
-		case name == "Make" && len(names) == 4 && function.Type.Results != nil:
+		case name == "Make" && len(names) >= 4 && function.Type.Results != nil:
 			list := s.text[parameters.Opening : parameters.Closing-1]
-			s.tail += fmt.Sprintf(makeWrapper, list, s.of(function.Type.Results.List[0].Type), strings.Join(names, ", "))
+			arguments := strings.Join(names, ", ")
+			if _, isVariadic := parameters.List[len(parameters.List)-1].Type.(*ast.Ellipsis); isVariadic {
+				arguments += "..."
+			}
+			s.tail += fmt.Sprintf(makeWrapper, list, s.of(function.Type.Results.List[0].Type), strings.Join(names[:4], ", "), arguments)
 			hasMake = true
 		case name == "Persister.Save" || strings.HasPrefix(name, "Persister.") && len(names) > 0 && s.assigns(function, names[0]+".raftstate"):
 			s.begin(function.Body, fmt.Sprintf("defer flotilla.ProbeSave(%s)", names[0]))

@@ -2,6 +2,7 @@ package probe
 
 import (
 	"reflect"
+	"regexp"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -127,6 +128,12 @@ func (l *probeLife) bind(raft interface{}) {
 	}
 }
 
+// These match a word in the name of a second lock. One that only wakes a goroutine protects no state.
+var (
+	probeOfState  = regexp.MustCompile("(^|[._])(log|term|vote|state|role|commit)|Log|Term|Vote|State|Role|Commit")
+	probeOfWaking = regexp.MustCompile("(?i)apply|cond")
+)
+
 func probeWhyNoStates(fields []*probeField, layout probeLayout, field *probeField, lock probeLock) string {
 	if lock == nil {
 		return "The Raft struct has no sync.Mutex or sync.RWMutex, so there is no safe moment to read it."
@@ -136,11 +143,9 @@ func probeWhyNoStates(fields []*probeField, layout probeLayout, field *probeFiel
 	}
 	_, isChosen := probeCorrection("lock")
 	for _, other := range fields {
-		for _, part := range []string{"log", "term", "vote", "state", "role", "commit"} {
-			if !isChosen && other != field && probeIsLock(other.typ) && strings.Contains(strings.ToLower(other.path), part) {
-				return "The locks " + field.path + " and " + other.path + " seem to share the state. If one of them " +
-					"protects the term, the vote and the log, name it with --field lock=NAME."
-			}
+		if !isChosen && other != field && probeIsLock(other.typ) && probeOfState.MatchString(other.path) && !probeOfWaking.MatchString(other.path) {
+			return "The locks " + field.path + " and " + other.path + " seem to share the state. If one of them " +
+				"protects the term, the vote and the log, name it with --field lock=NAME."
 		}
 	}
 	return ""

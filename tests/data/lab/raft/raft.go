@@ -29,6 +29,8 @@ type Raft struct {
 	commitIndex, lastApplied int
 	nextIndex, matchIndex    []int
 	steps                    int
+	// Other locks, which must not keep the recorder from reading the state.
+	applyLogMu, persisterMu sync.Mutex
 }
 
 type VoteArgs struct{ Term, Candidate, LastLogIndex, LastLogTerm int }
@@ -43,11 +45,14 @@ type Reply struct {
 	Success bool
 }
 
-func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg) *Raft {
+func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg, options ...func(*Raft)) *Raft {
 	rf := &Raft{peers: peers, me: me, persister: persister, applyCh: applyCh, role: "follower"}
 	rf.currentTerm, rf.votedFor, rf.log = persister.raftstate.term, persister.raftstate.vote, append([]Entry{}, persister.raftstate.log...)
 	if bug == "ForgetsVote" {
 		rf.votedFor = -1
+	}
+	for _, option := range options {
+		option(rf)
 	}
 	return rf
 }

@@ -166,7 +166,7 @@ impl<'r> Follower<'r> {
                     ..Server::default()
                 };
                 cluster.handlers.retain(|rpc, _| rpcs[rpc].request.to != id);
-                rules.start(id);
+                rules.start(id, state.term);
                 signs.start(cluster, id);
                 if !cluster.reading.trust.term {
                     cluster.servers[id.index()].state.term = state.term;

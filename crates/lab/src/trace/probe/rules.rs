@@ -109,8 +109,15 @@ impl Rules {
         self.keep((cluster.line, true), evidence);
     }
 
-    pub(super) fn start(&mut self, id: NodeId) {
+    /// `last` is the server's last term before the crash.
+    pub(super) fn start(&mut self, id: NodeId, last: Term) {
         let server = &mut self.servers[id.index()];
+        // A term that others have seen must survive, even if the server never saved it.
+        let shown = server.term.max(server.campaign.unwrap_or_default());
+        if shown.min(last) > server.disk.term {
+            server.disk.term = shown.min(last);
+            server.disk.vote = None;
+        }
         *server = Promises {
             disk: server.disk,
             ..Promises::default()

@@ -217,3 +217,26 @@ fn an_entry_under_the_wrong_index_is_the_fault_of_the_leader() {
     let expected = "In `send` (`raft.go:13`), S1 sent an entry of term 1 for index 2";
     assert!(findings[0].contains(expected), "{findings:?}");
 }
+
+#[test]
+fn a_candidate_must_remember_its_term() {
+    let recording = |restored: u8| {
+        format!(
+            "flotilla-recording 1
+0 test | TestRestart
+1 start s=0 ends=a,b
+1 state s=0 term=1 vote=-1
+1 save s=0 term={restored} vote=0
+2 state s=0 g=2 at=tick@raft.go:5 term=2 vote=0
+2 call s=0 id=1 to=1 method=RequestVote term=2 last=0 lastTerm=0
+3 crash s=0
+3 start s=0 ends=c,d
+3 state s=0 term={restored} vote=0
+4 passed"
+        )
+    };
+    let findings = report(&recording(1)).1;
+    let expected = "rule: S1 was in term 2, but restarted in term 1.";
+    assert!(findings[0].contains(expected), "{findings:?}");
+    assert_eq!(report(&recording(2)).1, [""; 0]);
+}
