@@ -39,7 +39,7 @@ func (c *corrections) Set(value string) error {
 	return errors.New("write MEANING=NAME, such as term=myTerm. The meanings are " + meanings)
 }
 
-const meanings = "term vote role log commit snapshotIndex matchIndex lock entryTerm entryIndex rpcTerm " +
+const meanings = "term vote role log commit snapshotIndex logEnd matchIndex lock entryTerm entryIndex rpcTerm " +
 	"prevLogIndex prevLogTerm entries leaderCommit lastLogIndex lastLogTerm lastIncludedIndex lastIncludedTerm " +
 	"preVote success voteGranted"
 

@@ -17,6 +17,7 @@ var probePatterns = map[string][]string{
 	"log":               {"(raft)?logs?", "(log)?entr(ies|ys?)", ".*log.*", ".*"},
 	"commit":            {"commit(ted|ed)?(index|idx|id)", ".*commit(ted|ed)?(log)?(index|idx)", "(last)?commit(ted|ed)?"},
 	"snapshotIndex":     {".*lastinclu(ded?|sive)(log)?(index|idx)", "(last)?(snap|snapshot|ss)(ted|ed)?(last)?(log)?(index|idx)", "(log)?(base|offset|start|first)(log)?(index|idx)?|index0"},
+	"logEnd":            {"last(log|entry)?(index|idx)"},
 	"matchIndex":        {"match(ed)?(index|idx|indexes|indexs|indices)?"},
 	"lock":              {"mu", "(rw)?(mutex|mu|mtx|lock)", ".*"},
 	"entryTerm":         {"term", ".*term.*"},

@@ -31,14 +31,14 @@ type probeLife struct {
 
 // probeLayout has nil for a field that the Raft struct lacks.
 type probeLayout struct {
-	term, vote, role, commit, snapshot, match *probeField
-	log                                       *probeEntries
+	term, vote, role, commit, snapshot, end, match *probeField
+	log                                            *probeEntries
 }
 
 type probeState struct {
-	term, vote, commit, snapshot, lastIndex int64
-	role                                    string
-	terms, match                            []int64
+	term, vote, commit, snapshot, end, lastIndex int64
+	role                                         string
+	terms, match                                 []int64
 }
 
 func (l *probeLife) event(kind string) probeLine { return probeEvent(kind).number("s", l.me) }
@@ -102,6 +102,7 @@ func (l *probeLife) bind(raft interface{}) {
 		log:      m.entries("log"),
 		commit:   m.match("commit", probeIsInteger),
 		snapshot: m.match("snapshotIndex", probeIsInteger),
+		end:      m.match("logEnd", probeIsInteger),
 		match:    m.match("matchIndex", func(typ reflect.Type) bool { return typ.Kind() == reflect.Slice && probeIsInteger(typ.Elem()) }),
 	}
 	field := m.match("lock", probeIsLock)
@@ -156,7 +157,7 @@ func (l *probeLife) read() probeState {
 	layout, base := &l.layout, l.base
 	state := probeState{
 		term: layout.term.number(base), vote: layout.vote.number(base), role: layout.role.word(base),
-		commit: layout.commit.number(base), snapshot: layout.snapshot.number(base),
+		commit: layout.commit.number(base), snapshot: layout.snapshot.number(base), end: layout.end.number(base),
 		terms: l.spare.terms[:0], match: l.spare.match[:0],
 	}
 	if log := layout.log; log != nil {
@@ -195,6 +196,7 @@ func (l *probeLife) changes() (line probeLine) {
 	add("vote", l.layout.vote, old.vote, now.vote)
 	add("commit", l.layout.commit, old.commit, now.commit)
 	add("snapshot", l.layout.snapshot, old.snapshot, now.snapshot)
+	add("logEnd", l.layout.end, old.end, now.end)
 	if l.layout.role != nil && (isFirst || old.role != now.role) {
 		line = line.word("role", strings.Join(strings.Fields(now.role), "_"))
 	}

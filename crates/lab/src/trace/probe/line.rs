@@ -113,6 +113,8 @@ pub(super) struct Update<'t> {
     pub(super) snapshot: Option<i64>,
     /// The index that the last entry has as a field.
     pub(super) last_index: Option<i64>,
+    /// The program's own note of its last index, beside the slice.
+    pub(super) log_end: Option<i64>,
     /// Number of elements of the slice that stay, and the terms of those that follow.
     pub(super) log: Option<(usize, Spans)>,
     pub(super) matched: Option<Spans>,
@@ -283,6 +285,7 @@ impl<'t> Pairs<'t> {
             commit: self.index("commit")?,
             snapshot: self.index("snapshot")?,
             last_index: self.index("lastIndex")?,
+            log_end: self.index("logEnd")?,
             log: keep.zip(self.terms("add")?),
             matched: self.spans("match")?,
         })
@@ -316,7 +319,7 @@ impl<'t> Pairs<'t> {
                 entries,
                 commit: self.index("commit")?,
             }
-        } else if let Some(index) = self.index("snapshot")? {
+        } else if let Some(index) = self.index("snapshot")?.filter(|it| *it >= 0) {
             Body::Snapshot(index, self.term("snapshotTerm")?)
         } else if self.word("preVote") == Some("1") || name.contains("prevote") {
             Body::PreVote(last)

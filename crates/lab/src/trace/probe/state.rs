@@ -15,6 +15,7 @@ pub(super) struct Fields<'t> {
     pub(super) commit: Option<i64>,
     pub(super) shape: LogShape,
     pub(super) terms: Option<Vec<Term>>,
+    pub(super) log_end: Option<i64>,
     pub(super) matched: Vec<i64>,
 }
 
@@ -25,6 +26,7 @@ impl<'t> Fields<'t> {
         self.vote = update.vote.or(self.vote);
         self.role = update.role.or(self.role);
         self.commit = update.commit.or(self.commit);
+        self.log_end = update.log_end.or(self.log_end);
         self.shape.snapshot = update.snapshot.unwrap_or(self.shape.snapshot);
         self.shape.last_index = update.last_index.unwrap_or(self.shape.last_index);
         if let Some((keep, added)) = &update.log {

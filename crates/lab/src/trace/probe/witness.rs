@@ -161,6 +161,10 @@ struct Witness<'r> {
     matched: Tally,
     /// `true` if a server had no entries left although it had committed some.
     has_emptied_log: bool,
+    /// `true` if a server has shortened its log only by a field, so that the slice keeps dead entries.
+    has_dead_entries: bool,
+    /// The changes of logs that were made under the lock. The others are recorded late.
+    locked_changes: Tally,
     /// The shapes of the logs of candidates, with the last index that they sent.
     candidates_logs: Vec<(LogShape, i64)>,
     leaders: RoleCounts<'r>,
@@ -212,7 +216,13 @@ impl<'r> Witness<'r> {
             ServerEvent::State(update) => {
                 let had_state = fields.term.is_some();
                 let had_entries = fields.shape.length > 0;
+                let old_length = fields.shape.length;
+                let is_shorter = update.log_end.is_some_and(|it| Some(it) < fields.log_end);
                 fields.update(update);
+                self.has_dead_entries |= is_shorter && fields.shape.length >= old_length;
+                if had_state && update.log.is_some() {
+                    self.locked_changes.add(update.goroutine.is_some());
+                }
                 let has_committed = fields.commit.map_or(had_entries, |commit| commit > 0);
                 self.has_emptied_log |= has_committed && fields.terms == Some(Vec::new());
                 let term = fields.term.unwrap_or_default();
@@ -331,7 +341,10 @@ pub(super) fn read<'r>(lines: &'r [Line<'r>], rpcs: &Rpcs<'r>) -> Reading<'r> {
     let log = judge(
         "log",
         term && new.terms.is_some() && !lacks_snapshot_index,
-        has_log && empty.length <= 1,
+        has_log
+            && empty.length <= 1
+            && !witness.has_dead_entries
+            && witness.locked_changes.holds(4),
     );
     let commit = judge(
         "commit",

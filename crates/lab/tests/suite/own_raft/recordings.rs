@@ -240,3 +240,26 @@ fn a_candidate_must_remember_its_term() {
     assert!(findings[0].contains(expected), "{findings:?}");
     assert_eq!(report(&recording(2)).1, [""; 0]);
 }
+
+#[test]
+fn a_slice_that_is_not_the_log_is_not_judged() {
+    // The slice of a server has a committed entry of term 1, and then loses it.
+    let recording = |holder: &str, end: u8| {
+        format!(
+            "flotilla-recording 1
+0 test | TestSlice
+1 start s=0 ends=a
+2 state s=0 term=0 vote=-1 commit=0 logEnd=0 keep=0 add=0x1
+3 state s=0 {holder} term=1 commit=2 logEnd=2 keep=1 add=1x2
+4 state s=0 {holder} term=2 logEnd={end} keep=1 add=2x1,1x1
+5 passed"
+        )
+    };
+    let locked = "g=1 at=Append@raft.go:5";
+    assert_ne!(breaches(&verdict(&recording(locked, 2))), []);
+    for text in [recording(locked, 1), recording("", 2)] {
+        assert_eq!(breaches(&verdict(&text)), [], "{text}");
+        let remarks = format!("{:?}", read(&text).remarks);
+        assert!(remarks.contains("RefutedField(\"log\")"), "{remarks}");
+    }
+}
