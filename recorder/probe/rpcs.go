@@ -103,7 +103,7 @@ func probeCall(end *ClientEnd, method string, args interface{}) probeRPC {
 		// The tester of 2025 delivers the requests of servers that it has killed.
 		line = line.number("killed", 1)
 	}
-	run.write(line.message(run, reflect.ValueOf(args), false))
+	run.write(rpc.from.ownTerm(line).message(run, reflect.ValueOf(args), false))
 	return rpc
 }
 

@@ -174,6 +174,16 @@ func (l *probeLife) read() probeState {
 	return state
 }
 
+// ownTerm appends the term that the server has right now.
+func (l *probeLife) ownTerm(line probeLine) probeLine {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.base == nil {
+		return line
+	}
+	return line.number("ownTerm", l.layout.term.number(l.base))
+}
+
 // probeShared returns the length of the common start, and true if that is all of both.
 func probeShared(one, other []int64) (int, bool) {
 	shared := 0

@@ -255,14 +255,24 @@ impl<'r> Follower<'r> {
         let has_new_log = server.fields.update(update) && reading.trust.log;
         let fields = &server.fields;
         let commit = fields.commit.filter(|_| reading.trust.commit);
+        let named = reading.role(fields.role);
+        let is_same_term = fields.term == Some(old.term);
+        let role = if reading.leader.is_none() && old.leads() && is_same_term {
+            old.role
+        } else if named == ObservedRole::Leader && update.role.is_none() {
+            // A leader may adopt a later term first, and step down under the next lock.
+            if is_same_term {
+                old.role
+            } else {
+                ObservedRole::Follower
+            }
+        } else {
+            named
+        };
         let new = State {
             term: fields.term.unwrap_or_default(),
             vote: reading.vote(fields.term.unwrap_or_default(), fields.vote, count),
-            role: if reading.leader.is_none() && old.leads() && fields.term == Some(old.term) {
-                old.role
-            } else {
-                reading.role(fields.role)
-            },
+            role,
             commit: commit.map_or(0, |commit| reading.numbering.index(commit)),
             log: if has_new_log {
                 Rc::new(reading.numbering.log(fields))
@@ -305,7 +315,8 @@ impl<'r> Follower<'r> {
 /// Without the field for the term or the role, the messages show as much as they can.
 fn infer(cluster: &mut Cluster<'_>, id: NodeId, rpc: &Rpc<'_>) {
     let reading = cluster.reading;
-    let state = &mut cluster.servers[id.index()].state;
+    let Server { state, fields, .. } = &mut cluster.servers[id.index()];
+    let may_lead = reading.leader.is_none() || reading.leader == fields.role;
     let request = rpc.request;
     let role = match request.body {
         Body::PreVote(_) | Body::Other => return,
@@ -318,8 +329,7 @@ fn infer(cluster: &mut Cluster<'_>, id: NodeId, rpc: &Rpc<'_>) {
     if !reading.trust.term && is_news && request.term > state.term {
         state.term = request.term;
         state.role = role;
-    } else if reading.leader.is_none() && role == ObservedRole::Leader && request.term == state.term
-    {
+    } else if may_lead && role == ObservedRole::Leader && request.term == state.term {
         state.role = role;
     }
 }

@@ -144,6 +144,8 @@ pub(super) struct Request<'t> {
     pub(super) body: Body,
     /// `true` if the tester has replaced the sender.
     pub(super) is_of_killed: bool,
+    /// `true` if the sender has not yet reached the term of its request.
+    pub(super) is_ahead: bool,
 }
 
 impl Request<'_> {
@@ -311,7 +313,10 @@ impl<'t> Pairs<'t> {
         let last_term = self.term("lastTerm")?;
         let last = self.index("last")?.map(|last| (last_term, last));
         let last = last.filter(|_| self.word("lastTerm").is_some());
-        let body = if self.word("term").is_none() {
+        let snapshot = self.index("snapshot")?.filter(|it| *it >= 0);
+        // The indices of an `AppendEntries` that names a snapshot may count from that snapshot.
+        let is_mixed = snapshot > Some(0) && self.word("prev").and(self.word("entries")).is_some();
+        let body = if self.word("term").is_none() || is_mixed {
             Body::Other
         } else if let Some((previous, entries)) = self.index("prev")?.zip(self.terms("entries")?) {
             Body::Append {
@@ -319,7 +324,7 @@ impl<'t> Pairs<'t> {
                 entries,
                 commit: self.index("commit")?,
             }
-        } else if let Some(index) = self.index("snapshot")?.filter(|it| *it >= 0) {
+        } else if let Some(index) = snapshot {
             Body::Snapshot(index, self.term("snapshotTerm")?)
         } else if self.word("preVote") == Some("1") || name.contains("prevote") {
             Body::PreVote(last)
@@ -335,6 +340,8 @@ impl<'t> Pairs<'t> {
             term: self.term("term")?,
             body,
             is_of_killed: self.word("killed").is_some(),
+            is_ahead: self.word("ownTerm").is_some()
+                && self.term("ownTerm")? < self.term("term")?,
         })
     }
 

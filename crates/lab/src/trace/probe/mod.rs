@@ -10,6 +10,7 @@ mod evidence;
 mod line;
 mod outcome;
 mod picture;
+mod pre_votes;
 mod rules;
 mod signs;
 mod state;
@@ -100,7 +101,7 @@ pub(super) async fn read(
         let is_test = matches!(line.event, Event::Test(_));
         let progress = done as f64 / text.len() as f64;
         if is_test || is_network && has_network {
-            reader.take(&run, is_test, progress, pause).await?;
+            reader.take(&mut run, is_test, progress, pause).await?;
             run.clear();
         }
         has_network = is_network || has_network && !is_test;
@@ -110,7 +111,7 @@ pub(super) async fn read(
             pause(progress).await;
         }
     }
-    reader.take(&run, true, 1.0, pause).await?;
+    reader.take(&mut run, true, 1.0, pause).await?;
     reader.finish()
 }
 
@@ -122,11 +123,13 @@ impl RecordingReader {
     /// Takes the lines of one cluster. Only the last cluster of a test has its result.
     async fn take(
         &mut self,
-        lines: &[Line<'_>],
+        lines: &mut [Line<'_>],
         is_last: bool,
         progress: f64,
         pause: &mut impl AsyncFnMut(f64),
     ) -> Result<(), FileError> {
+        pre_votes::mark(lines);
+        let lines = &*lines;
         lines.iter().for_each(|line| self.take_note(line));
         let Some(first) = lines
             .first()

@@ -231,7 +231,12 @@ impl Picture {
 
     /// `is_asked` is `true` while the server handles a `RequestVote` of the candidate that its vote names.
     pub(super) fn state(&mut self, cluster: &Cluster<'_>, node: NodeId, is_asked: bool) -> u64 {
-        let new = &cluster.server(node).state;
+        let server = cluster.server(node);
+        // A restarted server may apply entries before its first state is read.
+        if cluster.reading.trust.term && server.fields.term.is_none() {
+            return self.count();
+        }
+        let new = &server.state;
         let log = self.change_log(node, &new.log);
         let shown = &mut self.servers[node.index()];
         let was_up = shown.is_up.replace(true);
@@ -319,6 +324,8 @@ impl Picture {
         // A vote belongs to the term of its request, even if the reply still has the voter's earlier term.
         let is_vote = says == MessageSummary::RequestVoteReply { granted: true };
         let term = match rpc.reply {
+            // A PreVote names a term that nobody has to keep.
+            _ if matches!(request.body, Body::PreVote(_)) => cluster.server(from).state.term,
             Some(reply) if key.1 && !is_vote => reply.term,
             _ => request.term,
         };

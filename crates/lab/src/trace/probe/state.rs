@@ -83,8 +83,13 @@ impl Numbering {
         let (first, is_placeholder) = match self.layout {
             Layout::Indexed if shape.length == 0 => (snapshot + 1, false),
             Layout::Indexed => {
-                let first = (shape.last_index + self.shift - shape.length + 1).max(snapshot);
-                (first, first == snapshot || !has_snapshot && has_placeholder)
+                let first = shape.last_index + self.shift - shape.length + 1;
+                // The slice may keep entries that the snapshot covers, until a later lock trims it.
+                if has_snapshot && first <= snapshot {
+                    let covered = (snapshot - first + 1).min(shape.length).max(0);
+                    return (snapshot as u64, covered as usize);
+                }
+                (first.max(0), first <= 0 || !has_snapshot && has_placeholder)
             }
             Layout::Offset(_) if !has_snapshot => (i64::from(!has_placeholder), has_placeholder),
             // A field that starts at 1 has the first index, and not that of the snapshot.

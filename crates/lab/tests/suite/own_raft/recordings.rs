@@ -263,3 +263,71 @@ fn a_slice_that_is_not_the_log_is_not_judged() {
         assert!(remarks.contains("RefutedField(\"log\")"), "{remarks}");
     }
 }
+
+#[test]
+fn unusual_steps_break_no_rule() {
+    let runs = [
+        // The first state of a restarted server is read after it applies an entry.
+        "4 save s=0 term=1 vote=0 length=3 lastTerm=1 lastIndex=2
+4 crash s=0
+4 start s=0 ends=e,f
+4 apply s=0 index=1 | x
+4 state s=0 term=1 vote=0 role=F snapshot=0 lastIndex=2 keep=0 add=0x1,1x2",
+        // The old leader adopts the term of the new one, and steps down under the next lock.
+        "4 state s=1 g=3 at=tick@raft.go:5 term=2 vote=1 role=L
+4 state s=0 g=2 at=setTerm@raft.go:15 term=2 vote=-1
+4 state s=0 g=2 at=setRole@raft.go:17 role=F",
+        // Both servers ask for a PreVote with `RequestVote`. One request is sent late.
+        "4 call s=0 id=3 to=1 method=RequestVote ownTerm=1 term=2 last=2 lastTerm=1
+4 call s=1 id=4 to=0 method=RequestVote ownTerm=1 term=2 last=0 lastTerm=0
+4 begin s=1 id=3 g=1
+4 state s=1 g=1 at=RequestVote@raft.go:7
+4 end s=1 id=3 term=1 granted=1
+4 state s=0 g=2 at=tick@raft.go:5 term=2 role=C
+4 call s=0 id=6 to=1 method=RequestVote ownTerm=2 term=2 last=2 lastTerm=1
+4 begin s=1 id=6 g=1
+4 state s=1 g=1 at=RequestVote@raft.go:7
+4 end s=1 id=6 term=1 granted=1
+4 call s=0 id=5 to=1 method=RequestVote term=2 last=2 lastTerm=1
+4 begin s=1 id=5 g=1
+4 state s=1 g=1 at=RequestVote@raft.go:7 term=2
+4 save s=1 term=2 vote=0
+4 end s=1 id=5 term=2 granted=1",
+        // The index of the snapshot rises first, and the slice is trimmed under the next lock.
+        "3 begin s=1 id=2 g=1
+3 save s=1 term=1 vote=0 length=3 lastTerm=1 lastIndex=2
+3 state s=1 g=1 at=AppendEntries@raft.go:9 lastIndex=2 keep=1 add=1x2
+3 end s=1 id=2 term=1 ok=1
+4 state s=0 g=2 at=install@raft.go:19 snapshot=1
+4 state s=0 g=2 at=trim@raft.go:21 keep=0 add=1x2",
+        // The indices of a request count from the snapshot that it names.
+        "4 call s=0 id=3 to=1 method=AppendEntries term=1 prev=1 prevTerm=1 snapshot=1 entries=
+4 begin s=1 id=3 g=1
+4 state s=1 g=1 at=AppendEntries@raft.go:9
+4 end s=1 id=3 term=1 ok=1",
+    ];
+    let judged = runs.map(|rest| {
+        let start = |id| {
+            let state = "term=0 vote=-1 role=F snapshot=0 lastIndex=0 keep=0 add=0x1";
+            format!("1 start s={id} ends=a{id},b{id}\n1 state s={id} {state}\n")
+        };
+        let starts = [0, 1].map(start).concat();
+        let recording = format!(
+            "flotilla-recording 1
+0 test | TestSteps
+{starts}2 state s=0 g=2 at=tick@raft.go:5 term=1 vote=0 role=C
+2 call s=0 id=1 to=1 method=RequestVote term=1 last=0 lastTerm=0
+2 begin s=1 id=1 g=1
+2 state s=1 g=1 at=RequestVote@raft.go:7 term=1 vote=0
+2 save s=1 term=1 vote=0
+2 end s=1 id=1 term=1 granted=1
+2 reply s=0 id=1 g=2
+3 state s=0 g=2 at=Start@raft.go:11 role=L lastIndex=2 keep=1 add=1x2
+3 call s=0 id=2 to=1 method=AppendEntries term=1 prev=0 prevTerm=0 entries=1x2
+{rest}
+5 passed",
+        );
+        report(&recording).1.concat()
+    });
+    assert_eq!(judged, [""; 5]);
+}
