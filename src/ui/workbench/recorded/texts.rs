@@ -41,7 +41,7 @@ catalogue! {
         same_cluster: "Treat this point as a restart";
         run: "Choose a run from the log";
         run_name(number: usize): "run {number}";
-        failed_runs(failed: usize, all: usize): "{failed} of {all} runs failed";
+        failed_runs(failed: usize, all: usize): "Problems in {failed} of {all} runs";
         lines: "Your log";
         earlier_lines: "Earlier lines";
         later_lines: "Later lines";
