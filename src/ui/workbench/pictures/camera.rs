@@ -126,13 +126,19 @@ impl Camera {
         Ok(())
     }
 
+    /// The number of events so far. The view's number can lag while the run plays.
+    fn events(&self) -> u64 {
+        self.session
+            .timeline(|timeline| timeline.run().world().events())
+    }
+
     /// Returns the shots and their times, then moves the playhead back.
     async fn series(
         &self,
         settings: &PictureSettings,
         goes_on: &dyn Fn(usize) -> bool,
     ) -> Result<(Vec<Shot>, Vec<Time>), JsValue> {
-        let (began, event) = (self.session.time().now, self.session.view().events);
+        let (began, event) = (self.session.time().now, self.events());
         let (mut shots, mut times, mut last) = (Vec::new(), Vec::new(), (event, began));
         loop {
             // Another moment may render another element.
@@ -154,7 +160,7 @@ impl Camera {
                 Moments::One | Moments::Events => jump(false),
             };
             self.go(next).await;
-            let now = (self.session.view().events, self.session.time().now);
+            let now = (self.events(), self.session.time().now);
             let has_ended = match settings.moments {
                 Moments::Every => now.1 == last.1,
                 // No important event follows.

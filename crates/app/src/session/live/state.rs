@@ -293,6 +293,7 @@ impl SessionState {
         if renders {
             self.unrendered = 0.0;
             self.rendered_news = news;
+            self.watch.views.pass_turn();
         }
         touched || refilled || renders
     }

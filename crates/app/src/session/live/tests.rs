@@ -439,3 +439,33 @@ fn scripted_presented_and_busy_runs_continue() {
         assert!(session.is_playing());
     }
 }
+
+#[test]
+fn one_rendering_of_a_busy_run_rebuilds_one_table() {
+    let session = at(1);
+    session.act(Act::Play).unwrap();
+    let mut before = session.view();
+    let mut rebuilt = [0; 4];
+    for _ in 0..40 {
+        session.run_until(before.now + Span::from_millis(200));
+        session.act(Act::Play).unwrap();
+        session.tick(0.1);
+        // The page and the inspector both ask.
+        session.view();
+        let after = session.view();
+        let changes = [
+            !Rc::ptr_eq(&before.logs, &after.logs),
+            !Rc::ptr_eq(&before.states, &after.states),
+            !Rc::ptr_eq(&before.operations, &after.operations),
+            before.lines != after.lines,
+        ];
+        if !session.state.borrow().is_calm() {
+            assert!(changes.iter().filter(|&&changed| changed).count() <= 1);
+            for (count, changed) in rebuilt.iter_mut().zip(changes) {
+                *count += u32::from(changed);
+            }
+        }
+        before = after;
+    }
+    assert!(rebuilt.iter().all(|&count| count > 0), "{rebuilt:?}");
+}

@@ -16,9 +16,9 @@ const TABLES: u8 = 4;
 #[derive(Default)]
 pub(super) struct ViewCache {
     view: View,
-    /// The table that was rebuilt last. `None` after a jump: the next view rebuilds them all.
+    /// The table that a view may rebuild. `None` after a jump: the next view rebuilds them all.
     turn: Option<u8>,
-    /// Number of views until every table shows the last event.
+    /// Number of turns until every table shows the last event.
     pub(super) turns_due: u8,
     has_operations: bool,
 }
@@ -38,20 +38,30 @@ impl ViewCache {
         self.has_operations &= !changes;
     }
 
+    /// Passes the turn to the next table. One rendering has one turn, however many of its components ask for the view.
+    pub(super) fn pass_turn(&mut self) {
+        self.turn = self.turn.map(|turn| (turn + 1) % TABLES);
+        self.turns_due = self.turns_due.saturating_sub(1);
+    }
+
     /// `lines` is the end of the event log. `in_turns` rebuilds only one table, so the others lag by a few frames.
     pub(super) fn view(&mut self, run: &Run, lines: u64, in_turns: bool) -> View {
         let (world, view) = (run.world(), &mut self.view);
-        (view.now, view.events) = (world.now(), world.events());
         view.narration = run.narration().clone();
         replace(&mut view.nodes, nodes(world));
         replace(&mut view.groups, world.groups().iter().copied());
         replace(&mut view.cuts, cuts(world));
         replace(&mut view.own, own_conditions(world));
         renew_safety(&mut view.safety, run);
-        let turn = self.turn.filter(|_| in_turns).map(|it| (it + 1) % TABLES);
+        let turn = if in_turns { self.turn } else { None };
         let is_due = |table| turn.is_none_or(|turn| turn == table);
         if is_due(0) {
             renew_logs(&mut view.logs, run);
+        }
+        // The views in Details render with each new moment. They leave the turn of the logs to the logs.
+        if turn != Some(0) {
+            view.now = world.now();
+            view.events = world.events();
         }
         if is_due(1) {
             renew_states(&mut view.states, world);
@@ -62,8 +72,10 @@ impl ViewCache {
         if is_due(3) {
             view.lines = lines;
         }
-        self.turn = turn.or(Some(0));
-        self.turns_due = turn.map_or(0, |_| self.turns_due.saturating_sub(1));
+        if turn.is_none() {
+            self.turn = Some(0);
+            self.turns_due = 0;
+        }
         view.clone()
     }
 }
