@@ -8,6 +8,7 @@ use flotilla_app::session::view::{RowTerms, table_columns};
 use flotilla_lab::i18n::labelled;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
+use yew::virtual_dom::Key;
 
 use super::entry::{fold_mark, snapshot_mark};
 use super::texts::LogsTexts;
@@ -196,7 +197,7 @@ impl FoldedTable<'_> {
             self.emphasis(column)
         );
         html! {
-            <th key={first} scope="col" {class}>
+            <th scope="col" {class}>
                 if first == last {
                     <span class="number">{ numbers }</span>
                     if differs { <span class="visually-hidden">{ " " }{ self.texts.differs() }</span> }
@@ -224,18 +225,26 @@ impl FoldedTable<'_> {
                         <span class="visually-hidden">{ self.texts.snapshot() }</span>
                     </td>
                 }
-                <>{ for self.columns[covered..].iter().map(|column| self.cell(place, row, column)) }</>
+                <>{ for (covered..self.columns.len()).map(|position| self.cell(place, row, position)) }</>
                 { row.notes.clone() }
             </tr>
         }
     }
 
-    fn cell(&self, place: usize, row: &TableRow, column: &RangeInclusive<u64>) -> Html {
+    /// An entry keeps its element, and so the focus, while the columns move. The other cells keep their position,
+    /// which is cheaper than replacing them.
+    fn cell(&self, place: usize, row: &TableRow, position: usize) -> Html {
+        let column = &self.columns[position];
+        let position_key = -1 - position as i64;
         let (first, last) = column.clone().into_inner();
         let is_next = row.next_index.is_some_and(|index| column.contains(&index));
         let class = classes!(is_next.then_some("is-next"), self.emphasis(column));
         if first == last {
-            return html! { <td key={first} {class}>{ (self.content.entry)(place, first) }</td> };
+            let key = match row.terms.at(first) {
+                Some(_) => Key::from(first),
+                None => Key::from(position_key),
+            };
+            return html! { <td {key} {class}>{ (self.content.entry)(place, first) }</td> };
         }
         let mark = row.terms.within(column).map(|(indices, [lowest, highest])| {
             let numbers = self.numbers(&indices);
@@ -251,7 +260,7 @@ impl FoldedTable<'_> {
                 </span>
             }
         });
-        html! { <td key={first} {class} onclick={self.opener(column)}>{ for mark }</td> }
+        html! { <td key={position_key} {class} onclick={self.opener(column)}>{ for mark }</td> }
     }
 
     /// The ways to an index, and back to the ends of the logs.
