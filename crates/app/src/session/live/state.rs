@@ -261,6 +261,9 @@ impl SessionState {
     /// Lets `wall` seconds pass. Returns `true` if a view has changed.
     pub(super) fn tick(&mut self, wall: f64) -> bool {
         let changed = self.pass(wall);
+        if changed {
+            self.watch.views.pass_turn();
+        }
         if changed || !self.is_calm() {
             self.clock_time = self.drawn;
         }
@@ -293,7 +296,6 @@ impl SessionState {
         if renders {
             self.unrendered = 0.0;
             self.rendered_news = news;
-            self.watch.views.pass_turn();
         }
         touched || refilled || renders
     }
