@@ -1,5 +1,11 @@
 //! `flotilla`: the command line natively, the page in the browser.
 
+#[cfg(target_arch = "wasm32")]
+mod ui;
+
+#[cfg(all(test, target_arch = "wasm32"))]
+wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);
+
 #[cfg(not(target_arch = "wasm32"))]
 fn main() -> std::process::ExitCode {
     flotilla_cli::main()
@@ -12,5 +18,5 @@ static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_all
 
 #[cfg(target_arch = "wasm32")]
 fn main() {
-    flotilla::ui::start();
+    ui::start();
 }

@@ -110,12 +110,17 @@ fn lint() -> Result<()> {
     tools::component("clippy", "clippy")?;
     tools::wasm_target()?;
     let level = lint_level()?;
-    run(command("cargo")
-        .args(["clippy", "--workspace", "--all-targets", "--"])
-        .args(level))?;
-    run(command("cargo")
-        .args(["clippy", "--target", WASM, "--lib", "--bins", "--"])
-        .args(level))?;
+    let clippy = |arguments: &[&str]| {
+        run(command("cargo")
+            .arg("clippy")
+            .args(arguments)
+            .arg("--")
+            .args(level))
+    };
+    clippy(&["--workspace", "--all-targets"])?;
+    clippy(&["--target", WASM, "--lib", "--bins"])?;
+    // The page's unit tests.
+    clippy(&["--target", WASM, "--bins", "--profile", "test"])?;
     let doc = |arguments: &[&str]| {
         run(command("cargo")
             .args(["doc", "--no-deps"])
@@ -124,7 +129,14 @@ fn lint() -> Result<()> {
     };
     doc(&["--workspace", "--exclude", "flotilla"])?;
     // Only the browser target includes the page.
-    doc(&["--target", WASM, "--package", "flotilla", "--lib"])?;
+    doc(&[
+        "--target",
+        WASM,
+        "--package",
+        "flotilla",
+        "--bin",
+        "flotilla",
+    ])?;
     tools::other_languages()?;
     run(command("go")
         .args(["vet", "./..."])
@@ -177,7 +189,7 @@ fn wasm() -> Result<()> {
             // In seconds, for all tests together. The default of 20 is short for a busy machine.
             .env("WASM_BINDGEN_TEST_TIMEOUT", "300"))
     };
-    test(&["--package", "flotilla", "--lib"])?;
+    test(&["--package", "flotilla", "--bin", "flotilla"])?;
     // With the page among the packages, the dependencies keep their features, and the lab is not built again.
     test(&[
         "--package",

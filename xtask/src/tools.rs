@@ -78,14 +78,14 @@ pub fn wasm_bindgen() -> Result<()> {
     let lock = fs::read_to_string(root().join("Cargo.lock")).context("cannot read Cargo.lock")?;
     let version = locked(&lock, "wasm-bindgen").context("Cargo.lock has no wasm-bindgen")?;
     let is_same = |found: &str, wanted: &str| found == wanted;
-    // It reads the whole program after each change, so it needs some optimisation.
+    // It rewrites the whole program after each change, so it needs optimisation.
     cargo_tool(
         "wasm-bindgen-cli",
         "wasm-bindgen",
         version,
         is_same,
         &[],
-        "1",
+        "2",
     )
 }
 
