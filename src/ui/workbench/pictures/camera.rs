@@ -138,8 +138,11 @@ impl Camera {
         settings: &PictureSettings,
         goes_on: &dyn Fn(usize) -> bool,
     ) -> Result<(Vec<Shot>, Vec<Time>), JsValue> {
-        let (began, event) = (self.session.time().now, self.events());
-        let (mut shots, mut times, mut last) = (Vec::new(), Vec::new(), (event, began));
+        let began = self.session.time().now;
+        let event = self.events();
+        let mut shots = Vec::new();
+        let mut times = Vec::new();
+        let mut last = (event, began);
         loop {
             // Another moment may render another element.
             let part = PagePart::all()
