@@ -15,7 +15,7 @@ use super::text::quote;
 use super::words;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Clue {
+enum ClueStrength {
     Weak,
     Strong,
 }
@@ -34,14 +34,16 @@ pub(super) fn check(
 ) -> Result<(), Unreadable> {
     let rivals = |clue| {
         let finders = [word_before, word_after, gap, numbering, axis].into_iter();
-        finders.filter_map(move |find: fn(&TypedTable, Clue) -> Option<Rival>| find(table, clue))
+        finders.filter_map(
+            move |find: fn(&TypedTable, ClueStrength) -> Option<Rival>| find(table, clue),
+        )
     };
     let is_better = |rival: &Rival| {
         let mut others = rival.others.iter();
         can_occur(table) == Some(false) && others.any(|other| can_occur(&other.1) == Some(true))
     };
-    let strong = rivals(Clue::Strong).next();
-    let Some(rival) = strong.or_else(|| rivals(Clue::Weak).find(is_better)) else {
+    let strong = rivals(ClueStrength::Strong).next();
+    let Some(rival) = strong.or_else(|| rivals(ClueStrength::Weak).find(is_better)) else {
         return Ok(());
     };
     let readings = rival.others.iter().chain([&rival.own]);
@@ -79,16 +81,16 @@ const fn is_plain(entry: &TypedEntry) -> bool {
 }
 
 /// A word that the reader drops is a strong clue, unless it is known to take no number.
-fn clue_of(word: &str) -> Clue {
+fn clue_of(word: &str) -> ClueStrength {
     if words::takes_no_number(word) {
-        Clue::Weak
+        ClueStrength::Weak
     } else {
-        Clue::Strong
+        ClueStrength::Strong
     }
 }
 
 /// `leader for term 5 1 1 4` or `Log 2 1 1`: the first number may belong to the name.
-fn word_before(table: &TypedTable, least: Clue) -> Option<Rival> {
+fn word_before(table: &TypedTable, least: ClueStrength) -> Option<Rival> {
     let bare_label = |row: &TypedRow| {
         let name = row.name();
         let may_have_number = words::is_about_rows(name) || words::has_role(name);
@@ -107,8 +109,8 @@ fn word_before(table: &TypedTable, least: Clue) -> Option<Rival> {
         let first = row.entries.first().filter(|entry| is_plain(entry))?;
         let (word, clue) = match first.word_before() {
             Some(word) => (word, clue_of(word)),
-            None if is_one_of_logs(row) && are_numbered => (row.name(), Clue::Strong),
-            None => (bare_label(row).then(|| row.name())?, Clue::Weak),
+            None if is_one_of_logs(row) && are_numbered => (row.name(), ClueStrength::Strong),
+            None => (bare_label(row).then(|| row.name())?, ClueStrength::Weak),
         };
         (clue >= least).then(|| format!("{word} {}", first.typed))
     };
@@ -123,7 +125,7 @@ fn word_before(table: &TypedTable, least: Clue) -> Option<Rival> {
 }
 
 /// `1 1 2 3 entries`: the last number may count something.
-fn word_after(table: &TypedTable, least: Clue) -> Option<Rival> {
+fn word_after(table: &TypedTable, least: ClueStrength) -> Option<Rival> {
     // In a cell, or after every entry, a word is a command.
     let has_commands = table.rows.iter().any(|row| row.with_strays.is_some());
     let word = |row: &TypedRow| {
@@ -175,7 +177,7 @@ fn spread(numbers: impl Iterator<Item = usize> + Clone) -> usize {
 }
 
 /// `2 2      2 2 3`: a gap that is wider than the others may part two things.
-fn gap(table: &TypedTable, least: Clue) -> Option<Rival> {
+fn gap(table: &TypedTable, least: ClueStrength) -> Option<Rival> {
     // The cells of a table have any width.
     let rows = || logs(table).filter(|row| !row.has_cells());
     let all = Vec::from_iter(rows().flat_map(joints));
@@ -186,8 +188,8 @@ fn gap(table: &TypedTable, least: Clue) -> Option<Rival> {
     // Aligned columns pad their short entries.
     let padded = usual + spread(all.iter().map(|joint| joint.entry_width)).max(spread(widths));
     let is_wide = |joint: &Joint| match least {
-        Clue::Weak => joint.gap_width > padded,
-        Clue::Strong => joint.has_colon || joint.gap_width > (padded + 1).max(2 * usual),
+        ClueStrength::Weak => joint.gap_width > padded,
+        ClueStrength::Strong => joint.has_colon || joint.gap_width > (padded + 1).max(2 * usual),
     };
     // The places of the entries that follow a wide gap.
     let places = |row: &TypedRow| {
@@ -222,7 +224,7 @@ fn gap(table: &TypedTable, least: Clue) -> Option<Rival> {
 }
 
 /// Lines without names whose first numbers count up.
-fn numbering(table: &TypedTable, least: Clue) -> Option<Rival> {
+fn numbering(table: &TypedTable, least: ClueStrength) -> Option<Rival> {
     let first = |row: &TypedRow| {
         let entry = row.entries.first().filter(|entry| entry.numbers.len() == 1);
         entry
@@ -232,10 +234,10 @@ fn numbering(table: &TypedTable, least: Clue) -> Option<Rival> {
     let numbers: Vec<u64> = table.rows.iter().map(first).collect::<Option<_>>()?;
     let falls = |row: &TypedRow| matches!(row.terms()[..], [first, second, ..] if second < first);
     let clue = if table.rows.iter().any(falls) {
-        Clue::Strong
+        ClueStrength::Strong
     } else {
         let is_table = numbers.len() > 2 && table.rows.iter().any(|row| row.entries.len() > 2);
-        is_table.then_some(Clue::Weak)?
+        is_table.then_some(ClueStrength::Weak)?
     };
     if clue < least
         || table.has_labels()
@@ -257,7 +259,7 @@ fn numbering(table: &TypedTable, least: Clue) -> Option<Rival> {
 }
 
 /// A first or last row that counts up may be the indices, above all if it looks unlike the others.
-fn axis(table: &TypedTable, least: Clue) -> Option<Rival> {
+fn axis(table: &TypedTable, least: ClueStrength) -> Option<Rival> {
     let last = table.rows.len().checked_sub(1).filter(|&last| last > 1)?;
     let is_axis = |&place: &usize| {
         let row = &table.rows[place];
@@ -267,9 +269,9 @@ fn axis(table: &TypedTable, least: Clue) -> Option<Rival> {
             |other: &TypedRow| other.has_brackets || !other.entries.first().is_some_and(is_plain);
         let clue = match &row.label {
             None if table.has_labels() => None,
-            None if others().all(looks_different) => Some(Clue::Strong),
-            None => (row.entries.len() > 2).then_some(Clue::Weak),
-            Some(name) => is_lone_letter(name, others()).then_some(Clue::Strong),
+            None if others().all(looks_different) => Some(ClueStrength::Strong),
+            None => (row.entries.len() > 2).then_some(ClueStrength::Weak),
+            Some(name) => is_lone_letter(name, others()).then_some(ClueStrength::Strong),
         };
         let is_row_of_indices =
             row.entries.len() > 1 && row.counts_up() && row.entries.iter().all(is_plain);
