@@ -1,9 +1,7 @@
 //! One function, [`Frame::draw`], draws the whole stage. The page, saved pictures and print all use it.
 
 use flotilla_app::session::selection::Selection;
-use flotilla_app::session::view::{
-    FlightContent, FlightView, LostFlight, NewestOperation, Scene, SceneServer,
-};
+use flotilla_app::session::view::{FlightView, LostFlight, NewestOperation, Scene, SceneServer};
 use flotilla_raft::{NodeId, NodeSet};
 use flotilla_simulator::scenario::lesson::PicturePart;
 use flotilla_simulator::sim::{LegEnd, Outcome};
@@ -11,15 +9,13 @@ use flotilla_text::i18n::Lang;
 
 use super::layout::{Curve, FEW_SERVERS, Layout, group_of};
 use super::marks::Brush;
-use super::motion::{MotionOrigin, Motions, Mover, ease};
+use super::motion::{MotionOrigin, Motions, Mover};
 use super::server::ServerBrush;
 use super::spotlight::StageThing;
 use super::texts::client_lines;
 use crate::ui::widgets::pen::{Font, Pen};
 use crate::ui::widgets::point::Point;
 
-/// With more flights, each is a plain dot: nobody could read them, and the frame stays cheap.
-pub(super) const DETAILED_FLIGHTS_MAX: usize = 48;
 /// With more links that have their own latency, only the hovered link names it.
 const LATENCIES_MAX: usize = 3;
 /// The bar of a cut link stands at this part of the link, from the server that cannot send.
@@ -254,96 +250,6 @@ impl Frame<'_> {
                 .stroke(&pen.theme.panel, 8.0)
                 .stroke(&pen.theme.bad, 4.0);
         }
-    }
-
-    fn flights(&self, brush: Brush) {
-        let (pen, scene, unit) = (brush.pen, self.scene, brush.sizes.unit);
-        let doomed = scene
-            .lost
-            .iter()
-            .map(|lost| &lost.flight)
-            .filter(|it| !self.motions.has_broken(it.id));
-        let doomed = doomed.map(|it| (it, it.progress(scene.now)));
-        let flights = scene.flights.iter().map(|it| (it, scene.progress(it)));
-        let flights = Vec::from_iter(flights.chain(doomed));
-        if flights.len() > DETAILED_FLIGHTS_MAX {
-            self.dots(brush, &flights);
-        } else {
-            pen.faint(0.5, &|| {
-                for &(flight, progress) in &flights {
-                    self.lit(brush, StageThing::Flight(flight), &|| {
-                        self.wake(brush, flight, progress)
-                    });
-                }
-            });
-            for &(flight, progress) in &flights {
-                self.lit(brush, StageThing::Flight(flight), &|| {
-                    brush.freight(self.spot(flight, progress), &flight.freight, flight.term)
-                });
-            }
-            for name in self.burst_names() {
-                self.lit(brush, StageThing::Flight(name.flight), &|| {
-                    name.draw(pen, brush.sizes.text)
-                });
-            }
-        }
-        if let Some(&(flight, progress)) = flights
-            .iter()
-            .find(|it| Some(it.0.selection()) == self.attention.selected)
-        {
-            pen.circle(self.spot(flight, progress), brush.sizes.chip.1 + 3.0 * unit)
-                .stroke(&pen.theme.accent, 2.5);
-        }
-        for (_, origin, progress) in self.motions.iter() {
-            if let MotionOrigin::Flight(flight, end) = origin {
-                brush.broken(
-                    self.spot(flight, *end),
-                    &flight.freight,
-                    flight.term,
-                    ease(progress),
-                );
-            }
-        }
-    }
-
-    /// Entries are large squares and everything else is small. Squares of one term share a path, and all
-    /// ways end as at a leader, because both save time in every frame.
-    fn dots(&self, brush: Brush, flights: &[(&FlightView, f64)]) {
-        let (layout, theme) = (self.layout, brush.pen.theme);
-        let dot = |&(flight, progress): &(&FlightView, f64)| {
-            let (from, to) = (layout.position(flight.from), layout.position(flight.to));
-            let has_entries = matches!(flight.freight, FlightContent::Entries { .. });
-            let side = if has_entries { 10.0 } else { 5.0 };
-            (layout.way(from, to, (1.0, 1.0)).at(progress), side)
-        };
-        for run in flights.chunk_by(|one, other| one.0.term == other.0.term) {
-            let squares = brush.pen.squares(run.iter().map(dot));
-            squares
-                .stroke(theme.deep(run[0].0.term), 2.0)
-                .fill(theme.term(run[0].0.term));
-        }
-    }
-
-    /// Draws a wedge behind a flight, so that a still picture shows its direction.
-    fn wake(&self, brush: Brush, flight: &FlightView, progress: f64) {
-        let (unit, way) = (brush.sizes.unit, self.way(flight.from, flight.to));
-        let tail = progress - 56.0 * unit / way.at(0.0).distance(way.at(1.0)).max(1.0);
-        let (tail, head) = (
-            self.spot(flight, tail.max(0.0)),
-            self.spot(flight, progress),
-        );
-        let side = |side: f64| head.along(tail.direction(head), 0.0, side * 4.0 * unit);
-        let colour = match flight.freight {
-            FlightContent::Operation {
-                answer: Some(true), ..
-            } => &brush.pen.theme.good,
-            _ => brush.colour(flight.term),
-        };
-        brush
-            .pen
-            .line(&[tail, side(1.0), side(-1.0)])
-            .close()
-            .fill(colour);
     }
 
     /// The pill grows with its text. Of the ways to say it, it takes the first that fits the stage.

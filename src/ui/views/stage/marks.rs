@@ -322,7 +322,7 @@ impl Brush<'_> {
             front.label = Label::new(&["×", &count.to_string()]);
         }
         let brush = self.around(front.letters().max(2));
-        let step = 0.55 * self.sizes.chip.1;
+        let step = self.sizes.stack_step();
         for (place, chip) in chips.iter().enumerate() {
             let right = (place as f64 - (chips.len() - 1) as f64 / 2.0) * step;
             brush.chip(at.moved(right, 0.0), chip);

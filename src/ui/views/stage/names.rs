@@ -6,7 +6,8 @@ use flotilla_simulator::scenario::lesson::PicturePart;
 use flotilla_simulator::sim::LegEnd;
 use flotilla_text::i18n::width_in_letters;
 
-use super::frame::{DETAILED_FLIGHTS_MAX, Frame};
+use super::flights::DETAILED_FLIGHTS_MAX;
+use super::frame::Frame;
 use super::signs::LegendSign;
 use super::sizes::LETTER_WIDTH;
 use super::texts::SceneTexts;
@@ -135,11 +136,7 @@ impl<'a> Frame<'a> {
         let progress = self.scene.progress(flight);
         let direction = self.way(flight.from, flight.to).direction(0.5);
         let down = (sizes.chip.1 + size.1) / 2.0 + 2.0;
-        let front = match &flight.freight {
-            FlightContent::Entries { chips, .. } => chips.iter().flatten().last(),
-            _ => None,
-        };
-        let mark = front.map_or(sizes.chip.1, |chip| sizes.around(chip.letters()).chip.0);
+        let mark = sizes.freight_width(&flight.freight).unwrap_or(sizes.chip.1);
         let right = (mark + size.0) / 2.0 + 6.0;
         let mut sides = [(0.0, -down), (0.0, down), (right, 0.0), (-right, 0.0)];
         if direction.x.abs() < 0.5 {

@@ -196,7 +196,8 @@ impl ServerBrush<'_> {
         } else {
             Anchor::Start
         };
-        let x = self.centre.x + side * (self.radius() + 8.0 * sizes.unit);
+        // The gap has room for an outline around the disc.
+        let x = self.centre.x + side * (self.radius() + 8.0 * sizes.unit.max(1.0));
         // Lines after the third go downwards, because the button of the menu stands above.
         let top = self.label.y - 0.65 * sizes.text * (lines.len() as f64 - 1.0).min(2.0);
         for (place, (text, font, colour)) in lines.iter().enumerate() {

@@ -1,5 +1,7 @@
 //! The sizes of everything on the stage, in pixels. They follow from one unit and the size of the text.
 
+use flotilla_app::session::view::FlightContent;
+
 /// The smallest text that is meant to be read.
 const TEXT_MIN: f64 = 12.0;
 /// The width of a character of the mono font at size 1.
@@ -81,6 +83,40 @@ impl Sizes {
         Self {
             chip: (width, self.chip.1),
             ..self
+        }
+    }
+
+    /// Returns these sizes with a chip that has room for its term only.
+    pub fn narrow(self) -> Self {
+        if !self.has_commands() {
+            return self;
+        }
+        let side = 1.6 * self.text;
+        Self {
+            chip: (side, side),
+            chip_text: ChipText::Term,
+            ..self
+        }
+    }
+
+    /// How far each chip of a stack stands to the right of the one behind it.
+    pub fn stack_step(&self) -> f64 {
+        0.55 * self.chip.1
+    }
+
+    /// The width of a flight's mark, if that is a chip or a stack of them.
+    pub fn freight_width(&self, freight: &FlightContent) -> Option<f64> {
+        match freight {
+            FlightContent::Entries { chips, .. } => {
+                let (behind, front) = chips.iter().flatten().enumerate().last()?;
+                Some(self.around(front.letters()).chip.0 + behind as f64 * self.stack_step())
+            }
+            FlightContent::Operation {
+                label,
+                answer: None,
+                ..
+            } => Some(self.around(label.letters()).chip.0),
+            _ => None,
         }
     }
 

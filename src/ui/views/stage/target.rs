@@ -5,7 +5,8 @@ use flotilla_raft::NodeId;
 use flotilla_simulator::sim::LegEnd;
 use flotilla_text::i18n::labelled;
 
-use super::frame::{DETAILED_FLIGHTS_MAX, Frame};
+use super::flights::DETAILED_FLIGHTS_MAX;
+use super::frame::Frame;
 use super::signs::LegendSign;
 use super::texts::SceneTexts;
 use crate::ui::widgets::point::Point;
