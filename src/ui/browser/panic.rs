@@ -44,7 +44,7 @@ fn show(info: &PanicHookInfo<'_>) -> Result<(), JsValue> {
 fn notice(document: &Document, texts: PageTexts, why: &str) -> Result<Element, JsValue> {
     let notice = document.create_element("div")?;
     notice.set_id(NOTICE);
-    notice.set_class_name("notice panic");
+    notice.set_class_name("notice panic row-wraps apart");
     notice.set_attribute("role", "alert")?;
     for (name, text) in [("p", texts.stopped()), ("pre", why)] {
         let element = document.create_element(name)?;

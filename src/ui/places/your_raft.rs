@@ -104,7 +104,7 @@ pub(super) fn LogEntrance(props: &LogEntranceProps) -> Html {
                 <h2>{ texts.entrance() }</h2>
                 <p>{ texts.promise() }</p>
             </header>
-            <section class="drop-zone waiting" aria-label={texts.drop_log()}>
+            <section class="drop-zone waiting row-wraps" aria-label={texts.drop_log()}>
                 <h3>{ texts.drop_log() }</h3>
                 <div class="buttons">
                     { button("primary", texts.open(), Callback::from(|_| choose_files())) }
@@ -113,22 +113,22 @@ pub(super) fn LogEntrance(props: &LogEntranceProps) -> Html {
                 if let Some(files) = &props.report { { link("", &texts.back_to_report(files), &Route::Report) } }
             </section>
             <ExampleReport />
-            <section aria-label={texts.record_lab()}>
+            <section class="stack-top" aria-label={texts.record_lab()}>
                 <h3>{ texts.record_lab() }</h3>
                 <p>{ texts.record_download() }</p>
                 <a class="button" href="record.go" download="record.go">{ texts.download_recorder() }</a>
                 <p>{ texts.record_run() }</p>
-                <pre class="mono" tabindex="0">{ RECORD }</pre>
+                <pre class="mono subcard" tabindex="0">{ RECORD }</pre>
                 <p>{ texts.record_drop() }</p>
                 <p>{ texts.record_delete() }</p>
             </section>
-            <section aria-label={texts.get_log()}>
+            <section class="stack-top" aria-label={texts.get_log()}>
                 <h3>{ texts.get_log() }</h3>
                 <p>{ texts.function() }</p>
                 <details>
                     <summary>{ EntranceTexts::new(texts.lang()).show_function() }</summary>
                     <span class="field">{ languages }</span>
-                    <pre class="mono" tabindex="0">{ code }</pre>
+                    <pre class="mono subcard" tabindex="0">{ code }</pre>
                     <p>{ texts.calls() }</p>
                 </details>
                 { manual::link(ManualTopic::OwnRaft, texts.lang()) }

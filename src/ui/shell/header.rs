@@ -20,7 +20,7 @@ use crate::ui::workbench::actions::undo_button;
 use crate::ui::workbench::details::DETAILS;
 
 pub(super) fn header(bench: &Rc<Workbench>, preferences: &Preferences) -> Html {
-    let class = classes!("page-head", bench.is_presented().then_some("away"));
+    let class = classes!("page-head", "row", bench.is_presented().then_some("away"));
     if bench.loaded == Loaded::Stage {
         return html! { <header {class}><h1>{ "Flotilla" }</h1></header> };
     }
@@ -44,7 +44,7 @@ pub(super) fn header(bench: &Rc<Workbench>, preferences: &Preferences) -> Html {
             }
             if bench.screen == Screen::Lab { { learn::invitation(app) }{ learn::from_lab(app) } }
             if bench.is_card() { { learn::to_composer(app) } }
-            <div class="page-tools">
+            <div class="page-tools row-flush">
                 { tools(bench) }
                 <div class="run-menu">{ menu::menu(bench, preferences) }{ notes::notes(bench) }</div>
             </div>
@@ -74,7 +74,7 @@ fn links(app: &AppHandle, texts: PageTexts) -> Html {
     let link = |place: Place| {
         let is_current = place == state.screen().place();
         html! {
-            <a href={format!("#{}", state.route_to(place))} aria-current={is_current.then_some("page")} tabindex="0">
+            <a class="row" href={format!("#{}", state.route_to(place))} aria-current={is_current.then_some("page")} tabindex="0">
                 { texts.place(place) }if place == Place::Learn { { learn::due_count(app) } }
             </a>
         }

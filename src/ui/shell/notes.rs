@@ -45,7 +45,7 @@ pub(super) fn notes(bench: &Workbench) -> Html {
     };
     // The live regions always exist, so that screen readers announce new content.
     html! {
-        <div class="run-notes">
+        <div class="run-notes stack">
             <div role="status">{ for jobs.filter_map(|job| job_note(app, job, texts)) }</div>
             <div role="status">if bench.screen == Screen::Submission { { verdict_note(app) } }</div>
             <div role="status">{ state.arrival().map(|arrival| arrival_note(bench, arrival, texts)) }{ note(false) }</div>
@@ -73,8 +73,8 @@ fn job_note(app: &AppHandle, job: &Job, texts: RunTexts) -> Option<Html> {
         JobKind::Export => texts.exporting(&job.file),
     };
     Some(html! {
-        <div class="run-note">
-            <label class="job"><span>{ title }</span><progress {value} /></label>
+        <div class="run-note row-lines apart">
+            <label class="job stack-dense"><span>{ title }</span><progress {value} /></label>
             { button("", texts.stop(), leave(app, move || Msg::EndJob(kind))) }
         </div>
     })
@@ -94,7 +94,7 @@ pub(super) fn start_anew(bench: &Workbench) -> impl Fn() -> Msg + 'static {
 
 fn arrival_note(bench: &Workbench, arrival: Arrival, texts: RunTexts) -> Html {
     html! {
-        <div class="run-note">
+        <div class="run-note row-lines apart">
             if arrival == Arrival::Restored {
                 <p>{ texts.restored() }</p>
                 { button("", bench.texts().start_new_run(), leave(&bench.app, start_anew(bench))) }
@@ -130,7 +130,7 @@ fn ShownNote(ShownNoteProps { app, note }: &ShownNoteProps) -> Html {
         }
     });
     html! {
-        <div class={classes!("run-note", (note.kind() == NoteKind::Problem).then_some("bad"))}>
+        <div class={classes!("run-note", "row-lines", "apart", (note.kind() == NoteKind::Problem).then_some("bad"))}>
             { content(note, app, texts) }
             { button("quiet", texts.dismiss(), dismiss.reform(|_| ())) }
         </div>

@@ -22,7 +22,7 @@ pub(super) fn notice(bench: &Workbench, language: &LanguageChoice) -> Html {
     html! {
         <div role="alert">
             if let Some(failure) = failure {
-                <div class="notice">
+                <div class="notice row-wraps apart">
                     <p><strong>{ texts.failed() }</strong>{ " " }{ failure }</p>
                     <div class="buttons">
                         if bench.screen.has_own_run() { { closing("", texts.start_new_run(), &bench.app.on(move |()| again())) } }
@@ -31,7 +31,7 @@ pub(super) fn notice(bench: &Workbench, language: &LanguageChoice) -> Html {
                 </div>
             }
             if let Some(lang) = *language.failed {
-                <div class="notice">
+                <div class="notice row-wraps apart">
                     <p>{ texts.language_failed(lang.name()) }</p>
                     <div class="buttons">
                         { button("", texts.try_again(), language.on_choose.reform(move |_| lang)) }

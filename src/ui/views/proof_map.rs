@@ -56,7 +56,7 @@ pub(crate) fn ProofMap(props: &ProofMapProps) -> Html {
     };
     html! {
         <section class="proof-map" aria-label={texts.title()}>
-            <ol>{ for THEOREMS.iter().enumerate().map(|(place, theorem)| map.row(place, theorem)) }</ol>
+            <ol class="stack">{ for THEOREMS.iter().enumerate().map(|(place, theorem)| map.row(place, theorem)) }</ol>
             <p role="status">{ note }</p>
         </section>
     }

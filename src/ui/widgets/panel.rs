@@ -12,8 +12,8 @@ pub(crate) fn panel(
     content: Html,
 ) -> Html {
     html! {
-        <section class={classes!("panel", class)} aria-label={title}>
-            <header class="panel-head">
+        <section class={classes!("panel", "column-fills", class)} aria-label={title}>
+            <header class="panel-head row-lines">
                 <h2>{ title }</h2>
                 { controls }
             </header>

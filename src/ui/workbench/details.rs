@@ -159,7 +159,7 @@ pub(crate) fn Details(props: &DetailsProps) -> Html {
     };
     let onclick = props.controls.on_close();
     html! {
-        <div ref={node} class="details">
+        <div ref={node} class="details column-fills">
             { tabs }
             <button type="button" class="quiet icon-button details-close" aria-label={texts.close_details()}
                 title={texts.close_details()} {onclick}>{ "✕" }</button>

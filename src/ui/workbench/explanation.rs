@@ -52,7 +52,7 @@ impl Workbench {
         };
         html! {
             <ExplanationPanel name={name.clone()}>
-                <header>
+                <header class="row-flush">
                     <h2 title={name.clone()}><bdi>{ name }</bdi></h2>
                     <button type="button" class="quiet"
                         onclick={self.arrangement.details.on_tab.reform(|_| Panel::Inspector.name())}>{ texts.inspect() }</button>
@@ -138,6 +138,6 @@ fn ExplanationPanel(props: &ExplanationPanelProps) -> Html {
     let node = use_node_ref();
     use_kept_focus(&node, &[CLUSTER]);
     html! {
-        <section ref={node} class="caption" tabindex="-1" aria-label={props.name.clone()}>{ props.children.clone() }</section>
+        <section ref={node} class="caption subcard" tabindex="-1" aria-label={props.name.clone()}>{ props.children.clone() }</section>
     }
 }

@@ -19,7 +19,7 @@ impl Workbench {
             html! { <button type="button" aria-disabled={is_busy.then_some("true")} {onclick}>{ name }</button> }
         };
         html! {
-            <div class="exports">
+            <div class="exports column-fills">
                 <p class="hint">{ if is_busy { texts.is_exporting() } else { texts.export_hint() } }</p>
                 <div class="buttons">
                     { button(texts.export_lines(), Format::JsonLines) }{ button(texts.export_shiviz(), Format::ShiViz) }

@@ -161,7 +161,7 @@ impl Workbench {
         );
         html! {
             <main key={self.screen.place() as usize} {class} aria-busy={(!is_ready).then_some("true")} style={self.style()}>
-                <div class="words">{ for self.verdict().and_then(|verdict| verdict.complaint()) }{ self.headline() }{ self.why_nobody_leads() }</div>
+                <div class="words row">{ for self.verdict().and_then(|verdict| verdict.complaint()) }{ self.headline() }{ self.why_nobody_leads() }</div>
                 if let Some(verdict) = self.verdict() { { verdict.findings() } } else { { warnings(self) } }
                 { self.remark() }
                 <div class="deck" style={details.style()}>
@@ -325,7 +325,7 @@ impl Workbench {
                 .shown_card()
                 .is_some_and(|it| it.is_in_story());
         html! {
-            <div class="act">
+            <div class="act row">
                 if let Some(groups) = &arrangement.cut {
                     { self.cutting(groups) }
                 } else if self.loaded >= Loaded::Controls {

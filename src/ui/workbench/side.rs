@@ -67,7 +67,7 @@ impl Workbench {
             }
         };
         html! {
-            <div class="side-foot">
+            <div class="side-foot row-flush">
                 { self.key() }
                 { switch(SidePane::State, StateTexts::new(self.lang).title()) }
                 if !self.run.is_trace { { switch(SidePane::Clients, OperationsTexts::new(self.lang).clients()) } }

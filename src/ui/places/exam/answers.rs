@@ -15,7 +15,7 @@ impl ExamView<'_> {
         let is_impossible = answers.possibility.verdict() == Some(false);
         html! {
             <>
-                <section class={classes!(is_impossible.then_some("is-impossible"))} aria-label={texts.can_occur()}>
+                <section class={classes!("stack", is_impossible.then_some("is-impossible"))} aria-label={texts.can_occur()}>
                     <p class="exam-aside">{ self.named(&answered.logs.say_cluster(texts.lang())) }</p>
                     { self.possibility(answered) }
                     if let Possibility::Possible(history) = &answers.possibility && !history.is_empty() {
@@ -26,12 +26,12 @@ impl ExamView<'_> {
                     }
                     if is_impossible { <p class="exam-aside">{ texts.nevertheless() }</p> }
                 </section>
-                <section aria-label={texts.who_wins()}>{ self.elections(answered) }</section>
+                <section class="stack" aria-label={texts.who_wins()}>{ self.elections(answered) }</section>
                 if answered.logs.partial().is_empty() {
-                    <section aria-label={texts.what_is_safe()}>{ self.fates(answered) }</section>
+                    <section class="stack" aria-label={texts.what_is_safe()}>{ self.fates(answered) }</section>
                 }
                 if answered.can_run && answered.logs.all().len() > 1 {
-                    <section aria-label={texts.repair()}>{ self.repair(answered) }</section>
+                    <section class="stack" aria-label={texts.repair()}>{ self.repair(answered) }</section>
                 }
                 <p class="exam-aside">{ texts.assumptions() }</p>
             </>
@@ -74,7 +74,7 @@ impl ExamView<'_> {
             <>
                 <p class="exam-verdict" role="status">{ self.named(&answered.answers.say_electable(texts.lang())) }</p>
                 <p class="exam-aside">{ self.named(&answered.logs.say_ranking(texts.lang())) }</p>
-                <div class="exam-servers" {onkeydown}>{ for answered.logs.order().iter().filter_map(|&id| answered.election(id)).map(server) }</div>
+                <div class="exam-servers row-dense" {onkeydown}>{ for answered.logs.order().iter().filter_map(|&id| answered.election(id)).map(server) }</div>
                 <div aria-live="polite">{ chosen.map_or_else(hint, |election| self.election(election)) }</div>
             </>
         }
@@ -119,8 +119,8 @@ impl ExamView<'_> {
             let buttons = Vec::from_iter(of_fate.map(|group| self.group(group, *group == chosen)));
             html! {
                 <>
-                    <dt>{ fate_sign(fate) }{ texts.fate(fate) }</dt>
-                    <dd>if buttons.is_empty() { <small>{ texts.no_entry() }</small> } else { { for buttons } }</dd>
+                    <dt class="row-dense">{ fate_sign(fate) }{ texts.fate(fate) }</dt>
+                    <dd class="row-dense">if buttons.is_empty() { <small>{ texts.no_entry() }</small> } else { { for buttons } }</dd>
                 </>
             }
         };

@@ -33,11 +33,11 @@ pub(in crate::ui::places) fn homework_exercise(bench: &Workbench) -> Html {
     let [asked, board, answered] = view.exercise(attempt);
     html! {
         <main key="exam" class="exam is-practice" id={CLUSTER} tabindex="-1">
-            <div class="exam-head">
+            <div class="exam-head row-lines apart">
                 <h2 id={TITLE} tabindex="-1">{ attempt.exercise.id.kind.title(bench.lang) }</h2>
                 { worth(reading, texts) }
             </div>
-            <div class="exam-asked"><p>{ reading.say(&reading.card().text, bench.lang) }</p>{ asked }</div>
+            <div class="exam-asked stack-top"><p>{ reading.say(&reading.card().text, bench.lang) }</p>{ asked }</div>
             { board }
             <div class="exam-answers">{ answered }</div>
         </main>

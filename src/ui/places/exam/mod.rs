@@ -110,7 +110,7 @@ pub(super) fn screen(bench: &Workbench) -> Html {
     let print = Callback::from(|_| _ = web_sys::window().map(|window| window.print()));
     html! {
         <main key="exam" {class} id={CLUSTER} tabindex="-1">
-            <div class="exam-head">
+            <div class="exam-head row-lines apart">
                 <h2 id={TITLE} tabindex="-1">{ title(view.screen, texts.lang()) }</h2>
                 <div class="buttons">
                     { button("quiet", texts.copy_link(), app.on(|_| Msg::CopyLink)) }
@@ -119,7 +119,7 @@ pub(super) fn screen(bench: &Workbench) -> Html {
                 </div>
                 <p class="exam-note" role="status">{ for problem }</p>
             </div>
-            <div class="exam-asked">{ asked }</div>
+            <div class="exam-asked stack-top">{ asked }</div>
             { board }
             <div class="exam-answers">{ answered }</div>
         </main>
@@ -148,7 +148,7 @@ pub(super) fn proof_bar(bench: &Workbench) -> Html {
     let on_act = bench.on_act.clone();
     let jump = Callback::from(move |_| acts.iter().for_each(|act| on_act.emit(act.clone())));
     html! {
-        <section class="exam-proof" aria-label={texts.proof()}>
+        <section class="exam-proof row" aria-label={texts.proof()}>
             <a class="button" href={format!("#{}", proof.of)}><span aria-hidden="true">{ "‹" }</span>{ back }</a>
             <p>{ &proof.claim }<small>{ paragraph(&proof.story, bench.lang) }</small></p>
             { button("quiet", name, jump) }

@@ -55,8 +55,8 @@ impl ExamView<'_> {
         };
         let form = html! {
             <>
-                <form key={exercise.id.to_string()} {onsubmit}>
-                    <fieldset disabled={is_checked}>{ self.controls(attempt) }</fieldset>
+                <form class="stack" key={exercise.id.to_string()} {onsubmit}>
+                    <fieldset class="stack" disabled={is_checked}>{ self.controls(attempt) }</fieldset>
                     <p class="exam-problem" role="status">{ gap }</p>
                     if !is_checked {
                         <div class="buttons">
@@ -125,7 +125,7 @@ impl ExamView<'_> {
                 let onchange = self.on(move |_| ExamMsg::Say(value));
                 option("radio", name, attempt.says_yes == Some(value), onchange)
             };
-            html! { <><legend>{ legend }</legend><div class="exam-options">{ for [(true, yes), (false, no)].map(option) }</div></> }
+            html! { <><legend>{ legend }</legend><div class="exam-options row-wraps">{ for [(true, yes), (false, no)].map(option) }</div></> }
         };
         match attempt.exercise.id.kind {
             Kind::Electable => {
@@ -139,7 +139,7 @@ impl ExamView<'_> {
                     )
                 };
                 let servers = attempt.exercise.logs.servers().iter().map(server);
-                html! { <><legend>{ texts.who_wins() }</legend><div class="exam-options">{ for servers }</div></> }
+                html! { <><legend>{ texts.who_wins() }</legend><div class="exam-options row-wraps">{ for servers }</div></> }
             }
             Kind::Safe => html! {
                 <>
@@ -155,7 +155,7 @@ impl ExamView<'_> {
                 html! {
                     <>
                         { yes_or_no(texts.reply(), "success = true", "success = false") }
-                        <label class="exam-log">
+                        <label class="exam-log stack">
                             { texts.log_afterwards() }
                             <input class="mono" value={attempt.log.clone()} {oninput} autocomplete="off" spellcheck="false" />
                         </label>
@@ -182,7 +182,7 @@ impl ExamView<'_> {
             .then(|| self.proof_button(texts.show_request(), Proven::Reply));
         let question = Route::Exam(ExamRoute::Question(Some(exercise.logs.to_string())));
         html! {
-            <section class="exam-result" id={EXERCISE_RESULT} tabindex="-1" aria-label={texts.result()}>
+            <section class="exam-result stack" id={EXERCISE_RESULT} tabindex="-1" aria-label={texts.result()}>
                 <p class="exam-verdict"><span {class}>{ verdict }</span></p>
                 <ul>{ for mistakes.iter().map(mistake) }</ul>
                 if !self.is_homework() {
@@ -199,5 +199,5 @@ impl ExamView<'_> {
 }
 
 fn option(kind: &'static str, name: &str, checked: bool, onchange: Callback<Event>) -> Html {
-    html! { <label><input type={kind} name="answer" {checked} {onchange} />{ name }</label> }
+    html! { <label class="row subcard"><input type={kind} name="answer" {checked} {onchange} />{ name }</label> }
 }

@@ -72,7 +72,7 @@ impl ExamView<'_> {
         let rows = question.text.split('\n').count().clamp(5, 9);
         html! {
             <>
-                <div class="exam-label">
+                <div class="exam-label row apart">
                     <label for={FIELD}>{ texts.field() }{ " " }<small>{ texts.field_hint() }</small></label>
                     <Dropdown id="exam-examples" class="quiet" panel={self.examples()}>
                         { texts.examples() }<span aria-hidden="true">{ "▾" }</span>

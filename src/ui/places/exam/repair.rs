@@ -18,7 +18,7 @@ impl ExamView<'_> {
         let Some((chosen, repair)) = &self.exam.repair else {
             let start = first_choice(answered);
             let onclick = self.on(move |_| ExamMsg::ChooseRepair(Some(start)));
-            return html! { <div class="exam-repair"><button type="button" aria-expanded="false" {onclick}>{ texts.repair() }</button></div> };
+            return html! { <div class="exam-repair row-lines"><button type="button" aria-expanded="false" {onclick}>{ texts.repair() }</button></div> };
         };
         let chosen = *chosen;
         let server = |label: &'static str,
@@ -29,7 +29,7 @@ impl ExamView<'_> {
             let place = order.iter().position(|&id| id == own).unwrap_or_default();
             let on_choose = self
                 .on(move |place: usize| ExamMsg::ChooseRepair(Some(with(chosen, order[place]))));
-            html! { <label>{ label }{ choice(Some(label), names, place, on_choose) }</label> }
+            html! { <label class="row-lines">{ label }{ choice(Some(label), names, place, on_choose) }</label> }
         };
         let has_shortcut = !chosen.has_shortcut;
         let onchange = self.on(move |_| {
@@ -39,11 +39,11 @@ impl ExamView<'_> {
             }))
         });
         html! {
-            <div class="exam-repair">
+            <div class="exam-repair row-lines">
                 <button type="button" aria-expanded="true" onclick={self.on(|_| ExamMsg::ChooseRepair(None))}>{ texts.repair() }</button>
                 { server(texts.leader(), chosen.leader, |it, leader| RepairChoice { leader, ..it }) }
                 { server(texts.follower(), chosen.follower, |it, follower| RepairChoice { follower, ..it }) }
-                <label><input type="checkbox" checked={chosen.has_shortcut} {onchange} />{ texts.shortcut() }</label>
+                <label class="row-lines"><input type="checkbox" checked={chosen.has_shortcut} {onchange} />{ texts.shortcut() }</label>
                 {
                     match repair {
                         Ok(repair) => self.steps(logs, chosen, repair),

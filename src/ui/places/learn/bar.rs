@@ -44,12 +44,12 @@ pub(in crate::ui::places) fn bar(bench: &Rc<Workbench>) -> Html {
         && !learn.shows_exercise()
         && !reading.awaits_graded_answer();
     html! {
-        <nav class="lesson-bar" aria-label={texts.cards()}>
+        <nav class="lesson-bar foot-bar" aria-label={texts.cards()}>
             <progress aria-hidden="true" value={(reading.place + 1).to_string()} max={reading.lesson.cards.len().to_string()} />
             <button type="button" id={BACK} aria-disabled={back.is_none().then_some("true")} onclick={back}>
                 { icon(icon::NEXT) }{ texts.back() }
             </button>
-            <div class="lesson-run">
+            <div class="lesson-run row">
                 if has_ribbon || bench.is_task() && !learn.hides(PicturePart::Ribbon) { { bench.transport() } }
                 if is_caption && reading.until.is_some() {
                     { button("quiet", texts.again(), press(app, || LearnMsg::Card(CardMsg::PlayAgain))) }

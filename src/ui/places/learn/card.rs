@@ -166,7 +166,7 @@ impl CardView<'_> {
                 if !departures.is_empty() {
                     <p class="departures">{ paragraph(departures.iter().map(|it| it.get(self.texts.lang())), self.texts.lang()) }</p>
                 }
-                <div class="turn">
+                <div class="turn with-button">
                     { room_below }
                     <div class="explanation" aria-live="polite">{ for below }</div>
                     <ul class="answers">{ self.answers() }</ul>

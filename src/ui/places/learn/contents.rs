@@ -61,7 +61,7 @@ pub(in crate::ui::places) fn contents(app: &AppHandle) -> Html {
     });
     let query = Query::new(&learn.search);
     html! {
-        <main key="contents" class={classes!("place", "contents", query.is_some().then_some("is-searching"))} id={CLUSTER} tabindex="-1">
+        <main key="contents" class={classes!("place", "stack-top", "contents", query.is_some().then_some("is-searching"))} id={CLUSTER} tabindex="-1">
             <header class="tile">
                 <div>
                     <h2>{ texts.learn() }</h2>
@@ -71,8 +71,8 @@ pub(in crate::ui::places) fn contents(app: &AppHandle) -> Html {
                 <div class="cover"><CoverImage of={TWO_LEADERS} /></div>
             </header>
             { page.path() }
-            <section class="all-lessons" aria-label={texts.lessons()}>
-                <header>
+            <section class="all-lessons stack" aria-label={texts.lessons()}>
+                <header class="row-lines">
                     <h3>{ texts.every_topic() }</h3>
                     <input type="search" placeholder={texts.find_examples()} aria-label={texts.find()} value={learn.search.clone()} {oninput} />
                 </header>
@@ -164,8 +164,8 @@ impl Contents<'_> {
             }
         };
         html! {
-            <section class="path" aria-label={texts.path()}>
-                <header>
+            <section class="path stack" aria-label={texts.path()}>
+                <header class="row-lines">
                     <h3>{ texts.path() }</h3>
                     <p>{ if done == 0 { texts.path_is(PATH.iter().map(|(_, minutes)| minutes).sum()) } else { texts.lessons_done(done, PATH.len()) } }</p>
                     { link("", texts.recap(), &Route::Recap(Part::Path)) }

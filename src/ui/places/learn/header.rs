@@ -20,7 +20,7 @@ pub(crate) fn position(app: &AppHandle) -> Html {
     let texts = LessonTexts::new(state.lang());
     let count = card.lesson.cards.len();
     html! {
-        <p class="lesson-position">
+        <p class="lesson-position row">
             <strong>{ card.lesson.title.get(texts.lang()) }</strong>
 
             <span class="card-place">{ texts.place(card.place + 1, count) }</span>
@@ -57,7 +57,7 @@ pub(crate) fn invitation(app: &AppHandle) -> Html {
         LearnMsg::DismissInvitation
     });
     html! {
-        <p class="invitation">
+        <p class="invitation row">
             { texts.new_to_raft() }{ button("link", texts.take_tour(), press(app, || LearnMsg::Follow(Part::Path, TOUR.id))) }
             <button type="button" class="quiet icon-button" aria-label={texts.dismiss()} title={texts.dismiss()}
                 onclick={dismiss}>{ "✕" }</button>

@@ -40,7 +40,7 @@ pub(super) fn student_question(app: &AppHandle, learn: &Learn, texts: LessonText
     html! {
         <article class="card asks" aria-label={learn.reading.as_ref().map(|card| card.lesson.title.get(texts.lang()).to_owned())}>
             <div class="words"><h2 class="ask" aria-live="polite">{ texts.who_goes_on() }</h2><p class="worth">{ texts.restart_is_told() }</p></div>
-            <div class="turn"><ul class="answers">{ for students.iter().map(Some).chain([None]).map(answer) }</ul></div>
+            <div class="turn with-button"><ul class="answers">{ for students.iter().map(Some).chain([None]).map(answer) }</ul></div>
         </article>
     }
 }
@@ -102,7 +102,7 @@ pub(in crate::ui::places) fn name_form(
         Msg::Learn(LearnMsg::Card(msg(name.unwrap_or_default())))
     });
     html! {
-        <form class="name-form" {onsubmit}>
+        <form class="name-form row-wraps" {onsubmit}>
             <label class="field">
                 <span>{ texts.name() }</span>
                 <input name="student" required=true pattern=".*\\S.*" maxlength="100" autocomplete="name"

@@ -85,7 +85,7 @@ fn side(bench: &Workbench) -> Html {
                 } else if has_logs {
                     { sketched_logs(sketch, !learn.hides(PicturePart::Indices), bench.lang) }
                 }
-                if has_key { <div class="side-foot">{ bench.key() }</div> }
+                if has_key { <div class="side-foot row-flush">{ bench.key() }</div> }
             </div>
         }
     }

@@ -47,7 +47,7 @@ pub(in crate::ui::places) fn recap(app: &AppHandle, part: Part) -> Html {
     };
     html! {
         <main key="recap" class="place recap" id={CLUSTER} tabindex="-1" aria-label={texts.recap()}>
-            <header>
+            <header class="row-lines apart">
                 <div>
                     <h2>{ name.unwrap_or(texts.recap()) }</h2>
                     <p class="hint">{ texts.recap_is() }</p>
@@ -71,7 +71,7 @@ pub(in crate::ui::places) fn recap(app: &AppHandle, part: Part) -> Html {
 fn map(texts: LessonTexts) -> Html {
     html! {
         <main key="map" class="place map-recap" id={CLUSTER} tabindex="-1" aria-label={texts.recap()}>
-            <header>
+            <header class="row-lines apart">
                 <div>
                     <h2>{ texts.proof() }</h2>
                     <p>{ texts.map_is() }</p>
@@ -112,7 +112,7 @@ fn print() {
 
 fn tile(app: &AppHandle, place: usize, tile: &Tile, texts: LessonTexts) -> Html {
     html! {
-        <li class={classes!(tile.missed.as_ref().map(|_| "missed"))}>
+        <li class={classes!("subcard", tile.missed.as_ref().map(|_| "missed"))}>
             { button("link", tile.card.lesson.title.get(texts.lang()), press(app, move || LearnMsg::OpenTile(place))) }
             <StillPicture of={StillSubject::Scene(ByAddress::new(&tile.scene))} />
             <p>{ tile.point.sentence.get(texts.lang()) }</p>

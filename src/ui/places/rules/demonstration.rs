@@ -53,7 +53,7 @@ pub(in crate::ui::places) fn demonstration(bench: &Workbench) -> Option<Html> {
     let is_fork = twins.demonstration.forks_at(stop) && !playback.is_playing();
     Some(html! {
         <main key="demonstration" class="place demonstration" id={CLUSTER} tabindex="-1" style={bench.style()}>
-            <header aria-live="polite">
+            <header class="row-lines apart" aria-live="polite">
                 <h2>
                     <small>{ texts.step(playback.stop + 1) }</small>{ " " }
                     <span>{ stop.label(lang).unwrap_or_else(|| texts.goes_on().to_owned()) }</span>
@@ -64,7 +64,7 @@ pub(in crate::ui::places) fn demonstration(bench: &Workbench) -> Option<Html> {
             <ContextProvider<TwinRun> context={TwinRun}>
                 { twins.side(texts.with_raft(), "", &playback.twin, [&stop.twin, &stop.changed], twin_note) }
             </ContextProvider<TwinRun>>
-            <footer>
+            <footer class="row-lines apart foot-bar">
                 { link("button quiet", texts.to_verdict(), &state.way_back()?) }
                 { twins.controls() }
                 { present(&bench.app, texts) }
@@ -108,7 +108,7 @@ impl Twins<'_> {
                     <div class="stage-slot">{ bench.cluster() }</div>
                     <div class="side">{ bench.logs() }</div>
                 </div>
-                <div class="told" role="log" aria-label={name} tabindex="0">
+                <div class="transcript" role="log" aria-label={name} tabindex="0">
                     <p key={self.playback.stop}>
                         { for sentences(so_far, is_own, lang).into_iter().map(sentence) }
                         if is_silent { <mark>{ self.texts.nothing_happens() }</mark>{ between_sentences(lang) } }
@@ -142,7 +142,7 @@ impl Twins<'_> {
         };
         html! {
             <div class="buttons">
-                <div class="numbers" role="group" aria-label={texts.steps()}>
+                <div class="numbers row-dense" role="group" aria-label={texts.steps()}>
                     { for playback.judged.stops.iter().enumerate().map(number) }
                 </div>
                 <button type="button" aria-disabled={(playback.stop == 0).then_some("true")} onclick={act(Act::StepBack)}>

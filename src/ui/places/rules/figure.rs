@@ -139,10 +139,10 @@ impl ClauseBoxes {
                     } else {
                         <span>{ with_subject(clause, old) }</span>
                     }
-                    <span class="change-count" role="img" aria-label={texts.changes(count)}>{ count }{ icon(icon::DOWN) }</span>
+                    <span class="change-count row-flush" role="img" aria-label={texts.changes(count)}>{ count }{ icon(icon::DOWN) }</span>
                 </button>
                 if is_open {
-                    <ul class="changes">
+                    <ul class="changes stack-dense">
                         for change in changes_of(clause) { <li>{ self.offer(change, chosen) }</li> }
                         if chosen.is_some() {
                             <li>

@@ -24,11 +24,11 @@ pub(super) fn screen(app: &AppHandle) -> Html {
     let texts = RulesTexts::new(state.lang());
     let switch = |label: &'static str, is_on: bool, msg: fn(bool) -> RulesMsg| {
         let onchange = app.on(move |_| Msg::Rules(msg(!is_on)));
-        html! { <label class="check"><input type="checkbox" checked={is_on} {onchange} />{ label }</label> }
+        html! { <label class="check row"><input type="checkbox" checked={is_on} {onchange} />{ label }</label> }
     };
     html! {
         <main key="rules" class="place rules" id={CLUSTER} tabindex="-1">
-            <header>
+            <header class="row-lines apart">
                 <h2>{ texts.title() }</h2>
                 <span class="sub" aria-hidden="true">{ texts.subtitle() }</span>
                 <div class="buttons">

@@ -118,7 +118,7 @@ impl VerdictCard<'_> {
             let change = rule.change;
             let restore = self.send(move || RulesMsg::Restore(change));
             html! {
-                <li>
+                <li class="with-button">
                     <b>{ &rule.title }</b>
                     { named_button(texts.restore(&rule.title), "✕", restore) }
                     if has_wording { { old_and_new(rule.old, &rule.new, texts) } }
@@ -126,7 +126,7 @@ impl VerdictCard<'_> {
             }
         };
         let rows = self.rules.changed(texts.lang()).into_iter().map(row);
-        html! { <ul class={classes!("chosen-rules", has_wording.then_some("with-wording"))}>{ for rows }</ul> }
+        html! { <ul class={classes!("chosen-rules", "row-dense", has_wording.then_some("with-wording"))}>{ for rows }</ul> }
     }
 
     fn question(&self) -> Html {
@@ -143,7 +143,7 @@ impl VerdictCard<'_> {
             <>
                 { self.changes(true) }
                 <h3>{ texts.question() }</h3>
-                <div class="predictions">{ for PredictedVerdict::ALL.map(answer) }</div>
+                <div class="predictions stack">{ for PredictedVerdict::ALL.map(answer) }</div>
                 <div class="buttons">
                     { button("", texts.skip(), self.send(|| RulesMsg::Predict(None))) }
                     { self.try_it("quiet") }
@@ -169,7 +169,7 @@ impl VerdictCard<'_> {
             <>
                 { self.changes(false) }
                 <div role="status"><h3>{ texts.searching() }</h3></div>
-                <label class="search">{ label }<progress value={Decimal(progress.done(search.runs)).to_string()} /></label>
+                <label class="search stack">{ label }<progress value={Decimal(progress.done(search.runs)).to_string()} /></label>
                 <div class="buttons">{ button("", RunTexts::new(texts.lang()).stop(), stop) }</div>
             </>
         }

@@ -74,7 +74,7 @@ impl Workbench {
             })
         };
         html! {
-            <div class="lecture" role="group" aria-label={texts.lecture()}>
+            <div class="lecture stack" role="group" aria-label={texts.lecture()}>
                 <h3>{ texts.lecture() }</h3>
                 if count == 0 { <p class="hint">{ texts.lecture_hint() }</p> } else { <div class="field">{ title }</div> }
                 <ol>{ for lecture.runs.iter().enumerate().map(row) }</ol>

@@ -65,7 +65,7 @@ pub(super) fn overview(app: &AppHandle) -> Html {
     });
     let task = |picture: Html, title: &'static str, about: &'static str, ways: Vec<Html>| {
         html! {
-            <section class="tile" aria-label={title}>
+            <section class="tile column" aria-label={title}>
                 <div class="cover" aria-hidden="true">{ picture }</div>
                 <h3>{ title }</h3>
                 <p>{ about }</p>

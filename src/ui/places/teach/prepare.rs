@@ -52,10 +52,10 @@ impl Workbench {
             },
         );
         html! {
-            <div class="scroller prepare">
+            <div class="scroller prepare stack-top">
                 <label class="field"><span>{ texts.title() }</span>{ title }</label>
                 <label class="field"><span>{ texts.beside() }</span>{ choice(None, titles, chosen, on_view) }</label>
-                <ol aria-label={texts.stops()}>
+                <ol class="stack" aria-label={texts.stops()}>
                     { for of.stops.iter().enumerate().map(|(place, stop)| self.stop_row(place, stop, texts)) }
                 </ol>
                 if of.stops.is_empty() { <p class="hint">{ texts.no_stops() }</p> }
@@ -96,7 +96,7 @@ impl Workbench {
         );
         html! {
             // Without keys, Yew matches rows from the end, and a new stop would shift the focus to another caption.
-            <li key={place}>
+            <li class="row-dense" key={place}>
                 <button type="button" class="quiet" title={texts.go(number, &at.rounded())}
                     onclick={self.on_act.reform(move |_| Act::GoToStop(place))}>{ at.rounded() }</button>
                 if place > 0 { { named_button(texts.earlier(number), "↑", on_earlier) } }

@@ -55,7 +55,7 @@ pub(in crate::ui::places) fn presentation(bench: &Rc<Workbench>) -> Html {
             } else {
                 <h1>{ of.title.clone() }</h1>
             }
-            <div class={classes!("words", is_long.then_some("long"))}>
+            <div class={classes!("words", "row", is_long.then_some("long"))}>
                 if let Some(caption) = bench.session.caption() {
                     <p class="narration" role="status">{ caption }</p>
                 } else {

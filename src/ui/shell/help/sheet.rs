@@ -39,7 +39,7 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
     html! {
         <Dialog title={texts.title()} class="help" on_close={&props.on_close}>
             <Tabs label={texts.title()} {tabs} chosen={*chosen} on_choose={move |tab| chosen.set(tab)} />
-            <footer>
+            <footer class="row apart">
                 { manual::link(ManualTopic::Start, lang) }
                 <small>{ concat!("Flotilla ", env!("CARGO_PKG_VERSION")) }</small>
             </footer>
@@ -50,7 +50,7 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
 fn checkbox(switch: &Switch, label: &str) -> Html {
     let onchange = (switch.on_switch)
         .reform(|event: Event| event.target_unchecked_into::<HtmlInputElement>().checked());
-    html! { <label class="check"><input type="checkbox" checked={switch.is_on} {onchange} /><span>{ label }</span></label> }
+    html! { <label class="check row"><input type="checkbox" checked={switch.is_on} {onchange} /><span>{ label }</span></label> }
 }
 
 fn signs(props: &HelpProps, lang: Lang) -> Html {

@@ -32,7 +32,7 @@ pub(crate) fn comparison(
     let swap = Act::Show(other.branch);
     html! {
         <section id={COMPARISON} class="comparison" tabindex="-1" aria-label={texts.comparison()}>
-            <header>
+            <header class="row">
                 <p>
                     { parting(&view.parted, on_act, texts) }
                     if !view.there { { " " }{ texts.on_its_way() } } else if is_same { { " " }{ texts.nothing() } }
@@ -74,7 +74,7 @@ fn stage(side: &SideView, is_shown: bool, texts: BranchesTexts) -> Html {
     });
     let values = list(values, lang);
     html! {
-        <figure class={classes!(is_shown.then_some("shown"))} aria-label={name.clone()}>
+        <figure class={classes!("subcard", is_shown.then_some("shown"))} aria-label={name.clone()}>
             <figcaption>
                 <b title={name.clone()}><bdi>{ name }</bdi></b>
                 <p title={values.clone()}>

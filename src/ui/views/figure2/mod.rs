@@ -121,7 +121,7 @@ fn figure(node: Option<NodeId>, run: &Run, [whose, state]: [Html; 2], texts: Fig
     };
     let part = |part: FigureBox| {
         html! {
-            <section class="figure-box" aria-label={texts.part(part)}>
+            <section class="figure-box subcard" aria-label={texts.part(part)}>
                 <h3><span data-term={term(part)}>{ texts.part(part) }</span>{ " " }<small>{ sections(part) }</small></h3>
                 <ul>{ for lines(part).map(row) }</ul>
             </section>
@@ -133,7 +133,7 @@ fn figure(node: Option<NodeId>, run: &Run, [whose, state]: [Html; 2], texts: Fig
             for rule in further { <p class="figure-changed">{ texts.changed(&rule.new) }</p> }
             <div class="figure-boxes" onfocusin={|event| _ = keep_tab_stop(&event, BOXES, LINES)}>
                 { for PARTS.into_iter().map(part) }
-                <section class="figure-box" aria-label={texts.state()}><h3>{ texts.state() }</h3>{ state }</section>
+                <section class="figure-box subcard" aria-label={texts.state()}><h3>{ texts.state() }</h3>{ state }</section>
             </div>
             <p class="hint">{ texts.hint() }</p>
         </div>

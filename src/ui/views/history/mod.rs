@@ -53,14 +53,14 @@ pub(crate) fn History(props: &HistoryProps) -> Html {
         let height = AXIS + clients(world).count() as f64 * LANE;
         let field = controls.key_field(world, texts);
         html! {
-            <div class="history">
+            <div class="history column-fills">
                 if is_empty {
                     <p class="empty">{ texts.nothing() }</p>
                 } else {
                     { controls.verdict(run, texts) }
                 }
                 // Always render this, so that its size is known as soon as it appears.
-                <div class="chart" hidden={is_empty}>
+                <div class="chart column-fills" hidden={is_empty}>
                     { controls.chart.html("history-caption", texts.intervals(), height, field) }
                 </div>
             </div>
@@ -107,7 +107,7 @@ impl HistoryControls {
             <div class={classes!("history-verdict", misfit(run).map(|_| "broken-history"))}>
                 <p role="status"><span data-term="linearizable">{ said }</span>{ " " }{ stale.clone() }</p>
                 if stale.is_some() {
-                    <span class="stale-steps" role="group" aria-label={texts.stale_reads()}>
+                    <span class="stale-steps row" role="group" aria-label={texts.stale_reads()}>
                         <span aria-hidden="true">{ texts.stale_reads() }</span>
                         { sign_button(texts.stale_before(), "‹", step(true)) }
                         { sign_button(texts.stale_after(), "›", step(false)) }

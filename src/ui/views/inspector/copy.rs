@@ -44,7 +44,7 @@ pub(crate) fn Copy(props: &CopyProps) -> Html {
         }
     };
     html! {
-        <div class="copy">
+        <div class="copy row-lines">
             <button type="button" class="quiet" {onclick}>{ texts.copy() }</button>
             <span class="sub" role="status">
                 if *copied == Copied::Done { { texts.copied() } }

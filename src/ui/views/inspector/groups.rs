@@ -46,7 +46,7 @@ impl ValueRenderer {
         let name = parent.map_or(field.name.to_owned(), |parent| {
             format!("{}.{}", parent.name, field.name)
         });
-        html! { <div><dt data-term={term_of(field.name)}>{ name }</dt><dd>{ self.value(&field.value) }</dd></div> }
+        html! { <div class="row"><dt data-term={term_of(field.name)}>{ name }</dt><dd>{ self.value(&field.value) }</dd></div> }
     }
 
     fn fields_by_server(
@@ -126,7 +126,7 @@ impl ValueRenderer {
         };
         let columns = vec![(texts.before(), ""), (texts.after(), "")];
         html! {
-            <section class="group changes">
+            <section class="group differences">
                 <h4>{ title }</h4>
                 if all.is_empty() {
                     <p class="sub">{ texts.nothing_changed() }</p>

@@ -105,7 +105,7 @@ fn head(renderer: &ValueRenderer, title: &str, shown: Option<NodeId>) -> Html {
             .reform(move |_| Some(Selection::Node(id)))
     };
     html! {
-        <div class="inspector-head">
+        <div class="inspector-head row-lines">
             <h3><bdi>{ title }</bdi></h3>
             <span class="sub">{ for server.map(|server| role(server.role, renderer.lang)) }</span>
             <div class="pills" role="group" aria-label={renderer.texts().choose_server()}>

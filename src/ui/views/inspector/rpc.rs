@@ -20,7 +20,7 @@ impl ValueRenderer {
     pub(crate) fn rpc(&self, rpc: &Rpc, selected: u64) -> Html {
         let texts = self.texts();
         html! {
-            <div class="rpc">
+            <div class="rpc stack-dense">
                 { self.rpc_part(texts.arguments(), rpc.request.as_ref(), selected) }
                 { self.rpc_part(texts.reply(), rpc.reply.as_ref(), selected) }
             </div>

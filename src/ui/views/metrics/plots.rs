@@ -47,7 +47,7 @@ impl MetricPlot {
     pub(crate) fn html(self) -> Html {
         html! {
             <div class="plot">
-                <p class="plot-head">
+                <p class="plot-head row-lines apart">
                     <span><span data-term={self.term}>{ self.name }</span><span class="plot-range">{ self.range }</span></span>
                     <span>
                         for ((key, value), style) in self.reading.into_iter().zip(STYLES) {

@@ -27,7 +27,7 @@ pub(crate) fn totals(
     let total = |(total, count): (Total, &u64)| row(texts.total(total), &[count_text(*count)]);
     html! {
         <section class="metrics-totals" aria-label={title.clone()}>
-            <header>
+            <header class="row">
                 <h3>{ title }</h3>
                 <span role="status" class="sub">
                     { copied.map_or("", |done| if done { texts.copied() } else { texts.not_copied() }) }

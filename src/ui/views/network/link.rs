@@ -68,7 +68,7 @@ pub(crate) fn LinkForm(
     });
     let name = texts.link(&from.to_string(), &to.to_string());
     let content = html! {
-        <fieldset>
+        <fieldset class="stack-dense">
             <legend>{ name }</legend>
             { rows(&fields(&mut { shown }, &mut { *both }, texts), texts.lang()) }
             <div class="buttons">

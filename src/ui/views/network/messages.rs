@@ -171,7 +171,7 @@ fn MessageRow(props: &MessageRowProps) -> Html {
     let it = InFlight::default;
     let select = (props.on_select).reform(move |_: MouseEvent| Some(Selection::Message(id)));
     html! {
-        <li class={classes!(props.is_selected.then_some("selected"))}>
+        <li class={classes!("row-lines", props.is_selected.then_some("selected"))}>
             <button type="button" class="link mono" aria-pressed={props.is_selected.to_string()} onclick={select}
                 data-term={term_of(message.kind.name())}>
                 { message.kind.name() }
@@ -179,7 +179,7 @@ fn MessageRow(props: &MessageRowProps) -> Html {
             <span>{ link }</span>
             <span class="sub">{ texts.arrives(message.arrives) }</span>
             if props.has_acts {
-                <span class="acts">
+                <span class="acts row-flush">
                     { button(texts.deliver(), Verb::Deliver(it())) }
                     { button(texts.delay(), Verb::Delay(it(), props.delay)) }
                     { button(texts.duplicate(), Verb::Duplicate(it())) }

@@ -161,7 +161,7 @@ impl OperationForm {
         });
         let rows = rows(&fields(&mut self.typed.borrow_mut(), lang), lang);
         form(
-            "operation-form",
+            "operation-form row",
             on_event,
             [rows].into_iter().chain(buttons).collect(),
             lang,

@@ -39,7 +39,7 @@ pub(crate) fn SpaceTimeDiagram(props: &SpaceTimeDiagramProps) -> Html {
     diagram.borrow_mut().names = names;
     let chart = use_chart(diagram, &props.inputs, Framing::FollowsPlayhead);
     html! {
-        <section class="spacetime chart" aria-label={name}>
+        <section class="spacetime chart column-fills" aria-label={name}>
             { chart.html("spacetime-caption", name, 0.0, Html::default()) }
         </section>
     }

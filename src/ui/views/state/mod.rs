@@ -214,7 +214,7 @@ fn in_full(
         });
     html! {
         <div class="in-full">
-            <div class="in-full-head">
+            <div class="in-full-head row apart">
                 <bdi class="key">{ &**key }</bdi>
                 <button type="button" class="quiet" onclick={close}>{ texts.close() }</button>
             </div>

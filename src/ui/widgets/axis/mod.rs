@@ -36,7 +36,7 @@ pub(crate) fn tools(
         Callback::from(move |_| _ = on_gesture.emit(gesture))
     };
     html! {
-        <div class="axis-tools" role="group" aria-label={texts.tools()}>
+        <div class="axis-tools row-dense" role="group" aria-label={texts.tools()}>
             { sign_button(texts.zoom_out(), "−", on(Gesture::Zoom(1.0 / ZOOM, None))) }
             { sign_button(texts.zoom_in(), "+", on(Gesture::Zoom(ZOOM, None))) }
             { sign_button(texts.earlier(), "‹", on(Gesture::Pan(-PAN))) }

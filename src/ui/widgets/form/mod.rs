@@ -161,7 +161,7 @@ impl FormField<'_> {
         html! {
             <@{tag} key={name} class="setting" title={self.hint}>
                 <span>{ label }</span>
-                <span class="control">{ control }<small>{ unit }</small></span>
+                <span class="control row">{ control }<small>{ unit }</small></span>
             </@>
         }
     }

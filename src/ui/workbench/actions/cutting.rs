@@ -46,7 +46,7 @@ impl Workbench {
             ))
         });
         html! {
-            <div class="cutting" role="group" aria-label={texts.cut()}>
+            <div class="cutting row" role="group" aria-label={texts.cut()}>
                 <p role="status">{ hint }</p>
                 <button type="button" id={CONFIRM} class="primary" disabled={is_whole} onclick={then(None, cut)}>{ name }</button>
                 if groups.all().len() > 2 {

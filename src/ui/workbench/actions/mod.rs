@@ -61,7 +61,7 @@ pub(crate) fn Actions(props: &ActionsProps) -> Html {
     html! {
         <>
             if allows("put") || allows("get") || allows("delete") { { props.operation_form() } }
-            <div class="faults" role="group" aria-label={StageText::Faults.get(menus.lang)}>
+            <div class="faults row" role="group" aria-label={StageText::Faults.get(menus.lang)}>
                 if allows("crash") { { props.crash_button() } }
                 if allows("partition") { { props.cut_button() } }
                 if allows("heal") && !menus.cuts.is_empty() {

@@ -42,7 +42,7 @@ impl Workbench {
             event.prevent_default();
         };
         html! {
-            <div class="editor" {onkeydown}>
+            <div class="editor column-fills" {onkeydown}>
                 <ScenarioEditor app={self.app.clone()} {draft} {has_other} version={(state.acts(), self.run.id)} />
             </div>
         }
@@ -145,7 +145,7 @@ pub(crate) fn code_field(
         .map(|line| format!("{line}\n"))
         .collect();
     html! {
-        <div class="code mono">
+        <div class="code mono subcard">
             <div class="gutter" aria-hidden="true">
                 { numbers }
                 { for errors.iter().map(|error| html! { <i style={format!("--row:{}", error.line.saturating_sub(1))} /> }) }

@@ -113,7 +113,7 @@ impl VerdictView {
         let mut neighbours = log.runs.iter().skip(self.run.place).take(2);
         let anew = neighbours.find(|run| run.trace.starts_anew());
         html! {
-            <div class="warnings findings">
+            <div class="warnings findings stack-dense">
                 { for findings.filter(|(_, finding)| !is_failure(finding)).map(row) }
                 if let Some(run) = anew {
                     <p>

@@ -98,7 +98,7 @@ pub(crate) fn RecordedBar(RecordedBarProps { run }: &RecordedBarProps) -> Html {
         .reform(move |row: usize| Act::OpenTrace(RecordedRun::new(log.clone(), listed[row])));
     let failed = runs.iter().filter(|run| run.outcome().is_failure());
     html! {
-        <div class="act recorded-bar">
+        <div class="act recorded-bar row">
             <b>{ file_names(&run.log.files) }</b>
             if runs.len() > 1 {
                 <span class="field">{ choice(Some(texts.run()), options, chosen.unwrap_or(0), on_choose) }</span>

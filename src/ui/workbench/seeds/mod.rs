@@ -48,7 +48,7 @@ impl Workbench {
             })));
         });
         html! {
-            <div class="seeds">
+            <div class="seeds column-fills">
                 if let Some(of) = &*self.repetition { <SeedsTable of={ByAddress::new(of)} /> }
                 { button("", if self.repetition.is_some() { texts.again() } else { texts.repeat() }, repeat) }
                 <p class="hint">{ texts.hint() }</p>

@@ -105,7 +105,7 @@ pub(crate) fn Setup(props: &SetupProps) -> Html {
         <>
             <div class="setup-fields">
                 { servers(shown.config.nodes.len().min(NODES_MAX), texts) }
-                <div class="setup-line">
+                <div class="setup-line row-lines">
                     { rows(&shown.seed_field(texts), lang) }
                     { button("", texts.random_seed(), roll) }
                     <small data-term="seed">{ texts.seed_hint() }</small>
@@ -113,7 +113,7 @@ pub(crate) fn Setup(props: &SetupProps) -> Html {
                 { rules::kept_rules(&shown.config, texts) }
                 { for sections }
             </div>
-            <footer class="buttons">
+            <footer class="buttons apart">
                 <button type="submit" class="primary" autofocus=true>{ texts.start() }</button>
                 <button type="reset" class="quiet" onclick={restore}>{ texts.defaults() }</button>
             </footer>
@@ -121,7 +121,7 @@ pub(crate) fn Setup(props: &SetupProps) -> Html {
     };
     html! {
         <Dialog title={texts.new_run()} class="sheet" on_close={&props.on_close}>
-            { form("setup", on_event, content, lang) }
+            { form("setup column-fills", on_event, content, lang) }
         </Dialog>
     }
 }
@@ -135,7 +135,7 @@ fn servers(chosen: usize, texts: SetupTexts) -> Html {
         }
     };
     html! {
-        <div class="setup-line" role="radiogroup" aria-label={texts.nodes()}>
+        <div class="setup-line row-lines" role="radiogroup" aria-label={texts.nodes()}>
             <span aria-hidden="true">{ texts.nodes() }</span>
             <div class="segments">{ for (1..=NODES_MAX).map(choice) }</div>
         </div>

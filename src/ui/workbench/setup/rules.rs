@@ -11,5 +11,5 @@ use super::texts::SetupTexts;
 pub(super) fn kept_rules(config: &Config, texts: SetupTexts) -> Html {
     let rules = ChangedRule::all(config.raft.policy, config.nodes.len(), texts.lang());
     let titles = list(rules.iter().map(|rule| &rule.title), texts.lang());
-    html! { if !rules.is_empty() { <p class="setup-line">{ texts.kept_rules(&titles) }</p> } }
+    html! { if !rules.is_empty() { <p class="setup-line row-lines">{ texts.kept_rules(&titles) }</p> } }
 }

@@ -68,7 +68,7 @@ fn TransportBar(TransportBarProps { bench }: &TransportBarProps) -> Html {
             <button type="button" class="primary play" aria-label={name} title={name} onclick={bench.acts(toggle)}>
                 { icon(path) }
             </button>
-            <div class="steps">{ steps }</div>
+            <div class="steps row-flush">{ steps }</div>
             <div class="ribbon-slot">{ ribbon }</div>
             if bench.is_presented() && bench.has_stops() { { bench.stop_counter() } }
             if has_clock {
@@ -117,7 +117,7 @@ impl Workbench {
     }
 
     fn transport_class(&self) -> Classes {
-        classes!("transport", self.has_tools().then_some("full"))
+        classes!("transport", "foot-bar", self.has_tools().then_some("full"))
     }
 
     fn has_single_steps(&self) -> bool {
@@ -135,9 +135,9 @@ impl Workbench {
             self.arrangement.window.is_phone,
         );
         html! {
-            <div class="clock-panel" role="dialog" aria-label={texts.time()}>
+            <div class="clock-panel stack" role="dialog" aria-label={texts.time()}>
                 { speed(&self.run, &self.on_act, texts) }
-                <div class="steps">
+                <div class="steps row-flush">
                     { self.step(true, texts.start(), "Home", icon::END, Act::Seek(Time::ZERO)) }
                     { self.event_steps(is_phone, !self.has_single_steps()) }
                     { self.step(false, texts.end(), "End", icon::END, Act::SeekEnd) }

@@ -64,7 +64,7 @@ pub(crate) fn use_ribbon(bench: &ByAddress<Workbench>) -> Html {
             <canvas ref={&ribbon.canvas}></canvas>
             <div ref={&ribbon.track} class="ribbon-track">
                 <div class="ribbon-view"><div ref={&ribbon.head} class="ribbon-head"></div></div>
-                <span ref={&ribbon.tip} class="ribbon-tip" aria-hidden="true"></span>
+                <span ref={&ribbon.tip} class="ribbon-tip subcard" aria-hidden="true"></span>
                 <div>{ bench.stop_marks(axis) }</div>
             </div>
         </div>

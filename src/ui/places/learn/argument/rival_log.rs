@@ -89,11 +89,11 @@ pub(super) fn RivalLogPuzzle(props: &RivalLogProps) -> Html {
     let (verdict, reason) = rival.say(texts.lang());
     html! {
         <div class="tile">
-            <div class="rival-log">
+            <div class="rival-log column">
                 { table(rival, texts) }
                 <div class="buttons">
                     <span>{ texts.append(rival.candidate) }</span>
-                    <span class="terms">{ for rival.terms().map(append) }</span>
+                    <span class="terms row-dense">{ for rival.terms().map(append) }</span>
                     { remove }
                 </div>
             </div>

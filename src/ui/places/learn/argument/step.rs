@@ -80,7 +80,7 @@ impl StepView<'_> {
                         <p class="told" aria-live="polite">{ self.told(shown) }</p>
                     </div>
                 </div>
-                <div class="turn">
+                <div class="turn with-button">
                     if let Some(shown) = shown { { self.change(shown) } } else { { self.attacks() } }
                 </div>
             </article>

@@ -21,19 +21,19 @@ impl ComposerView<'_> {
     pub(super) fn adding(&self) -> Html {
         let texts = self.texts;
         if self.composer.room() == 0 {
-            return html! { <div class="adding"><p>{ texts.is_full() }</p></div> };
+            return html! { <div class="adding stack-top"><p>{ texts.is_full() }</p></div> };
         }
         let choices = self.composer.choices;
         let count = choices.count.min(self.composer.room());
         let numbers = |last: usize| (1..=last).map(|number| number.to_string()).collect();
         let kinds = Kind::ALL.map(|kind| kind.title(texts.lang()).to_owned());
         html! {
-            <div class="adding">
-                <section aria-label={texts.from_course()}>
+            <div class="adding stack-top">
+                <section class="stack-top" aria-label={texts.from_course()}>
                     <h3>{ texts.from_course() }</h3>
                     { self.course(&self.app.state().learn().library) }
                 </section>
-                <section aria-label={texts.exercises()}>
+                <section class="stack-top" aria-label={texts.exercises()}>
                     <h3>{ texts.exercises() }{ " " }<small>{ texts.exercises_are() }</small></h3>
                     <div class="buttons">
                         { self.choice(texts.kind(), kinds.into(), choices.kind as usize, |it, place| it.kind = Kind::ALL[place]) }
@@ -42,7 +42,7 @@ impl ComposerView<'_> {
                         { button("", &texts.add_exercises(count), self.press(|| ComposerMsg::AddExercises)) }
                     </div>
                 </section>
-                <section aria-label={texts.own()}>
+                <section class="stack-top" aria-label={texts.own()}>
                     <h3>{ texts.own() }</h3>
                     <div class="buttons">{ button("", texts.add_own(), self.press(|| ComposerMsg::AddOwnTask)) }</div>
                     <p class="hint">{ texts.own_is(self.app.state().lab_session().time().now) }{ " " }{ link("", texts.to_lab(), &Route::Lab) }</p>
@@ -93,7 +93,7 @@ impl ComposerView<'_> {
         let finds_nothing = offers.is_empty() && !search.trim().is_empty() && !library.is_loading();
         html! {
             <>
-                <div class="finding">
+                <div class="finder stack">
                     <input type="search" aria-label={texts.find()} placeholder={texts.find()} value={search.clone()}
                         oninput={self.on_type(ComposerMsg::Search)} />
                     { choice(Some(texts.lesson()), titles, place.unwrap_or(0), self.on_choice(move |choices, place| choices.lesson = ids[place])) }
@@ -124,7 +124,7 @@ impl ComposerView<'_> {
         let preview = self.composer.preview.as_ref();
         let preview = preview.filter(|preview| preview.lesson == lesson && preview.place == place);
         html! {
-            <li>
+            <li class="with-button">
                 <button type="button" class="quiet offer" aria-expanded={preview.is_some().to_string()}
                     onclick={self.press(move || ComposerMsg::Preview(lesson, place))}>
                     <span><small>{ kind }</small>{ " " }{ ask }</span>
@@ -149,7 +149,7 @@ impl ComposerView<'_> {
             .unwrap_or_default();
         let route = Route::Card(CardRoute::of_course(preview.lesson, card));
         html! {
-            <div class="preview">
+            <div class="preview stack-dense">
                 <p>{ for text(ItemField::Text) }</p>
                 for (place, answer) in answers.iter().enumerate() {
                     <p class={classes!("previewed-answer", answer.is_right.then_some("right"))}>

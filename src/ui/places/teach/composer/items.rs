@@ -21,7 +21,7 @@ impl ComposerView<'_> {
         let points: Points = points.filter_map(|(_, text)| Points::parse(&text)).sum();
         html! {
             <>
-                <ol aria-label={texts.items()}>{ for items.iter().enumerate().map(|(place, item)| self.item(place, item)) }</ol>
+                <ol class="stack-top" aria-label={texts.items()}>{ for items.iter().enumerate().map(|(place, item)| self.item(place, item)) }</ol>
                 <p class="hint" role="status">{ texts.total(items.len(), &points.to_string()) }</p>
             </>
         }
@@ -44,7 +44,7 @@ impl ComposerView<'_> {
         };
         html! {
             if !shelf.is_empty() {
-                <section class="shelf" aria-label={texts.shelf()}>
+                <section class="shelf stack" aria-label={texts.shelf()}>
                     <h3>{ texts.shelf() }</h3>
                     <div class="buttons">{ for shelf.iter().enumerate().map(reopen) }</div>
                 </section>
@@ -122,11 +122,11 @@ impl ComposerView<'_> {
         });
         let errors = self.errors(Some(place));
         html! {
-            <li id={draft_item(place)} tabindex="-1" class={classes!((!errors.is_empty()).then_some("mistaken"))}>
-                <div class="item-head">
+            <li id={draft_item(place)} tabindex="-1" class={classes!("stack-top", "subcard", (!errors.is_empty()).then_some("mistaken"))}>
+                <div class="item-head row-dense">
                     <h3>{ number }{ ". " }{ name }</h3>
                     { points }
-                    <div class="item-tools">
+                    <div class="item-tools row-dense">
                         { named_button(texts.edit(number), texts.edit_short(), self.press(move || ComposerMsg::Edit(Some(place)))) }
                         { swap(texts.up(number), "↑", place, place.saturating_sub(1)) }
                         { swap(texts.down(number), "↓", number, number) }

@@ -80,7 +80,7 @@ impl ComposerView<'_> {
         }
         html! {
             <main key="composer" class="place composer" id={CLUSTER} tabindex="-1" aria-label={texts.title()}>
-                <header>
+                <header class="row-lines apart">
                     <h2>{ texts.title() }</h2>
                     <div class="buttons">
                         <button type="button" class="quiet" id={UNDO} aria-disabled={(!composer.can_undo()).then_some("true")}
@@ -89,7 +89,7 @@ impl ComposerView<'_> {
                         { button("quiet", texts.start_anew(), self.press(|| ComposerMsg::StartAnew)) }
                     </div>
                 </header>
-                <div class="draft">
+                <div class="draft stack-top">
                     <label class="field">
                         <span>{ texts.homework_title() }</span>
                         <input value={composer.draft.title.clone()} maxlength={MAX_CAPTION_CHARS.to_string()}
@@ -99,7 +99,7 @@ impl ComposerView<'_> {
                     { self.shelf() }
                 </div>
                 { self.adding() }
-                <footer>
+                <footer class="stack-dense">
                     <div class="problem" role="alert">for problem in problems { <p>{ problem }</p> }</div>
                     <div class="buttons">
                         { self.use_button("", texts.try_it(), HomeworkUse::Try) }
@@ -130,7 +130,7 @@ impl ComposerView<'_> {
             }
         };
         html! {
-            <main key="item" class="place editor item-editor" id={CLUSTER} tabindex="-1" {onkeydown}>
+            <main key="item" class="place editor item-editor column-fills" id={CLUSTER} tabindex="-1" {onkeydown}>
                 <header><h2>{ texts.edit(place + 1) }</h2><p>{ texts.editor_is() }</p></header>
                 { code_field(text, &errors, None, self.on_type(ComposerMsg::Type), lang) }
                 <div role="status">

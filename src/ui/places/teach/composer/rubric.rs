@@ -62,13 +62,13 @@ impl ComposerView<'_> {
         };
         let (servers, at) = rubric.start();
         html! {
-            <div class="rubric">
+            <div class="rubric stack-dense stack-top">
                 { self.goal(rubric) }
                 <p class="hint">{ texts.goal_decides() }{ " " }{ texts.begins(at, servers) }</p>
                 <label class="wording"><span>{ texts.choose_goal() }</span>{ choice(None, options, chosen, on_choose) }</label>
                 <div class="wording" role="group" aria-label={texts.allowed()}>
                     <span aria-hidden="true">{ texts.allowed() }</span>
-                    <div class="verbs">
+                    <div class="verbs row-lines">
                         { for rubric.listed_verbs().into_iter().map(action) }
                         if matches!(allowed, AllowedVerbs::Not(_)) { <span>{ texts.other_actions() }</span> }
                     </div>

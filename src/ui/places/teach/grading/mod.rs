@@ -59,10 +59,10 @@ pub(in crate::ui::places) fn screen(app: &AppHandle) -> Html {
         }
     };
     html! {
-        <main key="grading" class="place grading" id={CLUSTER} tabindex="-1" aria-label={texts.title()} {onpaste}>
+        <main key="grading" class="place grading column" id={CLUSTER} tabindex="-1" aria-label={texts.title()} {onpaste}>
             <header><h2>{ texts.title() }</h2>{ view.assignment() }</header>
             { view.drop_zone() }
-            <div role="status" class="grading-status">{ view.status() }</div>
+            <div role="status" class="grading-status row-lines apart">{ view.status() }</div>
             if let Some(grades) = grading.grades.as_ref().filter(|it| !it.rows.is_empty()) {
                 <GradeTable app={app.clone()} grades={ByAddress::new(grades)} points={grading.points().unwrap_or_default()}
                     shows_only_problems={grading.shows_only_problems} />
@@ -112,7 +112,7 @@ impl GradingView<'_> {
                 count => texts.files(count),
             };
             let remove = self.once(move || GradingMsg::RemoveInput(place));
-            html! { <li><span title={name.clone()}>{ &name }</span>{ named_button(texts.remove(&name), "✕", remove) }</li> }
+            html! { <li class="row-flush"><span title={name.clone()}>{ &name }</span>{ named_button(texts.remove(&name), "✕", remove) }</li> }
         };
         let on_paste = self.on(GradingMsg::Paste);
         // A phone's keyboard inserts the clipboard without the event `paste`.
@@ -129,10 +129,10 @@ impl GradingView<'_> {
             (texts.drop_assignment(), texts.paste_assignment())
         };
         html! {
-            <div class={classes!("drop-zone", is_waiting.then_some("waiting"))}>
+            <div class={classes!("drop-zone", "row-wraps", is_waiting.then_some("waiting"))}>
                 if is_waiting { <h3>{ heading }</h3> }
                 if is_waiting && has_assignment { <p>{ texts.kinds_of_work() }</p> }
-                <ul class="inputs">{ for grading.inputs.iter().map(|it| it.names()).enumerate().map(input) }</ul>
+                <ul class="inputs row-wraps">{ for grading.inputs.iter().map(|it| it.names()).enumerate().map(input) }</ul>
                 <div class="buttons">
                     <button type="button" id={CHOOSE} class={classes!(is_waiting.then_some("primary"))}
                         onclick={|_| choose_files()}>{ texts.choose_files() }</button>

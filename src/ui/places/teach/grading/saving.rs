@@ -30,9 +30,9 @@ impl GradingView<'_> {
             _ => self.list(grades, place, texts.save_named_list(&list.path)),
         };
         html! {
-            <div class="saving">
-                <div class="line">
-                    <div class="points">
+            <div class="saving stack-dense stack-top">
+                <div class="line row-lines apart">
+                    <div class="points row-lines">
                         { self.point_fields(grades, maximum) }
                         <p class="problem trouble" role="alert">if !has_numbers { { texts.no_number() } }</p>
                     </div>
@@ -72,9 +72,9 @@ impl GradingView<'_> {
                 .describe_list(position, choices, lang)
         });
         html! {
-            <div class="line">
+            <div class="line row-lines apart">
                 <div class="destination">
-                    <div class="points">{ self.choice_fields(list, position, choices) }{ self.scale_field(list, position) }</div>
+                    <div class="points row-lines">{ self.choice_fields(list, position, choices) }{ self.scale_field(list, position) }</div>
                     <div role="status">for warning in warnings { <p class="warning">{ warning }</p> }</div>
                     <p id={description_id(position)} class={classes!((!is_ready).then_some("trouble"))} role="status">
                         if typed.is_some() { { description } }

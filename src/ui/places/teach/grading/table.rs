@@ -35,7 +35,7 @@ pub(super) fn GradeTable(props: &GradeTableProps) -> Html {
     let rows =
         rows.filter(|(_, row)| !props.shows_only_problems || row.problems().next().is_some());
     html! {
-        <div class="grades" tabindex="0" role="region" aria-label={texts.grades()}>
+        <div class="grades subcard" tabindex="0" role="region" aria-label={texts.grades()}>
             <table>
                 <thead>
                     <tr>

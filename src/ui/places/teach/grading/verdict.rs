@@ -26,7 +26,7 @@ pub(crate) fn verdict_note(app: &AppHandle) -> Option<Html> {
         let task = &tasks[place];
         let onclick = app.on(move |_| Msg::Grading(GradingMsg::WatchTask(place)));
         html! {
-            <li>
+            <li class="row-lines apart">
                 if graded.answered.is_none() {
                     <button type="button" class="link" title={texts.watch(&task.ask(texts.lang()))} {onclick}>{ texts.item(task.place + 1) }</button>
                 } else {
@@ -41,7 +41,7 @@ pub(crate) fn verdict_note(app: &AppHandle) -> Option<Html> {
         Msg::Grading(GradingMsg::DismissVerdict)
     });
     Some(html! {
-        <div class={classes!("run-note", "verdict-note", state.session().is_playing().then_some("playing"))}>
+        <div class={classes!("run-note", "row-lines", "apart", "verdict-note", state.session().is_playing().then_some("playing"))}>
             <p><strong>
                 if work.graded.is_empty() {
                     { texts.not_graded(name(work)) }
