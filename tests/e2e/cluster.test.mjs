@@ -19,7 +19,7 @@ walk("the narration leaves time to read", async (page) => {
   const leader = await newLeader(page);
   await node(page, leader).click();
   await button(page, words.write).click();
-  await reads(line, /^x=1 has reached a majority, 3 of 5 servers: committed\.$/);
+  await reads(line, /^The leader learns that x=1 is on a majority, 3 of 5 servers: committed\.$/);
   const { simulated_us: committed } = await state(page);
   // Nothing more is to come: time passes faster, and the page says so.
   await reads(clock(page), /Speed: fast/);
@@ -48,7 +48,7 @@ walk("a waiting request shows its reason and next server", async (page) => {
   const { leader } = await state(page);
   await button(page, words.write).click();
   await page.keyboard.press("n");
-  await reads(line, /^x=1 has reached a majority, 3 of 5 servers: committed\.$/);
+  await reads(line, /^The leader learns that x=1 is on a majority, 3 of 5 servers: committed\.$/);
   await page.keyboard.press("n");
   await eventually(async () => assert.match(await waits(), /ok \d+ ms/));
   await node(page, leader).click();

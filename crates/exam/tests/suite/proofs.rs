@@ -175,7 +175,7 @@ fn proofs_end_with_a_sentence_about_their_claim() {
     assert!(last(Claim::Lost(entry(2, 2))).contains(" overwrites "));
     assert_eq!(
         last(Claim::Committed(entry(2, 2))),
-        "x=5 has reached a majority, 3 of 5 servers: committed, and so is everything before it."
+        "The leader learns that x=5 is on a majority, 3 of 5 servers: committed, and so is everything before it."
     );
 }
 

@@ -6,7 +6,7 @@ mod servers;
 
 use std::sync::Arc;
 
-use entries::{erased_commit, of_entry, short_form};
+use entries::{erased_commit, of_entry, short_form, unnoticed_commit};
 use flotilla_raft::{LogIndex, NodeId, NodeSet, Rule, Term, Time};
 use flotilla_text::i18n::{Translated, list};
 use flotilla_text::util::joined::joined;
@@ -34,6 +34,8 @@ pub struct Narration {
     behind: NodeSet,
     /// The leader after the last event: a server that has crashed no longer knows that it led.
     leader: Option<NodeId>,
+    /// The last index that was committed in fact after the last event.
+    committed: LogIndex,
 }
 
 /// Lines that would repeat. Each is shown once, until a server or a link fails or recovers.
@@ -105,6 +107,7 @@ impl Default for Narration {
             shown: AlreadyShown::default(),
             behind: NodeSet::EMPTY,
             leader: None,
+            committed: LogIndex::ZERO,
         }
     }
 }
@@ -122,6 +125,7 @@ impl Narration {
             self.event = world.events();
         }
         self.leader = world.leader();
+        self.committed = witness.committed_index();
     }
 
     /// The most important line of the last event that is no repetition, with the term of the entry that it names.
@@ -149,6 +153,11 @@ impl Narration {
             {
                 return Some((line, term));
             }
+        }
+        if witness.committed_index() > self.committed
+            && let Some(with_term) = unnoticed_commit(world, witness)
+        {
+            return Some(with_term);
         }
         if let Some(line) = caught_up.and_then(|line| self.shown.filter(line, world)) {
             return Some((line, Term::ZERO));

@@ -146,8 +146,27 @@ fn removed(
     told.unwrap_or((Line::Removed(node, last.0 - first.0 + 1), Term::ZERO))
 }
 
-/// The line for the last command that the cluster has just committed. It skips commands that an earlier leader
-/// committed, and retries that the log already has.
+/// The line for a command that is committed in fact, while the replies that show it are still to come.
+pub(super) fn unnoticed_commit(world: &World, witness: &Witness) -> Option<(Line, Term)> {
+    let index = witness.committed_index();
+    let mut servers = world.servers().iter();
+    if world.under_load() || servers.clone().any(|it| it.commit_index() >= index) {
+        return None;
+    }
+    let (server, entry) = servers.find_map(|server| {
+        let entry = server.log().get(index)?;
+        (witness.is_committed(index, entry.term)).then_some((server, entry))
+    })?;
+    let is_known = witness.commit(index).is_some();
+    if is_known || is_starting_entry(index, entry) || server.retry_of(index).is_some() {
+        return None;
+    }
+    let name = entry_name(index, entry, &command(entry)?.operation, world);
+    Some((Line::CommittedUnnoticed(name), entry.term))
+}
+
+/// The line for the last command that the leader has just declared committed. It skips commands that an earlier
+/// leader committed, and retries that the log already has.
 fn committed(
     leader: &Server,
     (old, new): (LogIndex, LogIndex),

@@ -57,13 +57,15 @@ catalogue! {
         StaysOpenJoint(entry: EntryName, needs: Translated, reach: ServerGroup):
             "{entry} stays uncommitted: it must be stored on {needs}, but can reach only {reach}.";
         Snapshot(server: NodeId): "{server} replaces old entries with a snapshot of the current values.";
+        CommittedUnnoticed(entry: EntryName):
+            "{entry} has reached a majority, so it is committed. No server knows that yet.";
         Committed(entry: EntryName, count: usize, members: usize):
-            "{entry} has reached a majority, {count} of {members} servers: committed.";
+            "The leader learns that {entry} is on a majority, {count} of {members} servers: committed.";
         /// Under a changed rule, a leader declares an entry committed that is not.
         CommittedByFew(entry: EntryName, count: usize, members: usize):
             "{entry} is on {count} of {members} servers, and the leader only declares it committed.";
         CommittedWithEarlier(entry: EntryName, count: usize, members: usize):
-            "{entry} has reached a majority, {count} of {members} servers: committed, and so is everything before it.";
+            "The leader learns that {entry} is on a majority, {count} of {members} servers: committed, and so is everything before it.";
         CommittedJoint(entry: EntryName, count: Translated): "{entry} is on {count}: committed.";
         CommittedWith(entry: EntryName, server: NodeId, term: Term):
             "{entry} is committed too: a majority stores an entry from {server}'s own term {term}.";
@@ -186,6 +188,7 @@ impl Line {
             Self::Appends(_, what) => (what, EntryFate::Stored),
             Self::StaysOpen(entry, ..)
             | Self::StaysOpenJoint(entry, ..)
+            | Self::CommittedUnnoticed(entry)
             | Self::Lost(entry, ..) => (&entry.command, EntryFate::Stored),
             Self::Committed(entry, ..)
             | Self::CommittedByFew(entry, ..)

@@ -144,7 +144,11 @@ fn entries(said: &str, colour: Term, at: &Moment) -> Verdict {
             let log = at.server(id(node)).log();
             at.leads(id(node), colour) && writes(log, name).contains(&(log.last_index(), colour)) && at.members(id(node)).members() != ids(node)
         };
-        "{} has reached a majority, {} servers: committed.", [name, count] => named(name).is_some_and(|(index, term)| {
+        "{} has reached a majority, so it is committed. No server knows that yet.", [name] =>
+            named(name).is_some_and(|(index, term)| {
+                at.is_on_majority(index, term) && at.those(|it| it.commit_index() >= index).is_empty()
+            });
+        "The leader learns that {} is on a majority, {} servers: committed.", [name, count] => named(name).is_some_and(|(index, term)| {
             let members = at.commit(index).map(|it| at.members(it.leader));
             at.is_committed(index, term) && members.is_some_and(|it| {
                 let voters = it.voters().len();
