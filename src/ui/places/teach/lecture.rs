@@ -41,7 +41,7 @@ impl Workbench {
                 },
             );
             html! {
-                <li key={place} aria-current={(lecture.shown == Some(place)).then_some("true")}>
+                <li class="row" key={place} aria-current={(lecture.shown == Some(place)).then_some("true")}>
                     { named_button(texts.show_run(number), &number.to_string(), on(LectureAct::Show(place), None)) }
                     <div class="field">{ title }</div>
                     <small>{ texts.count_of_stops(*stops) }</small>
@@ -77,7 +77,7 @@ impl Workbench {
             <div class="lecture stack" role="group" aria-label={texts.lecture()}>
                 <h3>{ texts.lecture() }</h3>
                 if count == 0 { <p class="hint">{ texts.lecture_hint() }</p> } else { <div class="field">{ title }</div> }
-                <ol>{ for lecture.runs.iter().enumerate().map(row) }</ol>
+                <ol class="stack">{ for lecture.runs.iter().enumerate().map(row) }</ol>
                 <div class="buttons">
                     if lecture.can_undo {
                         <button type="button" id={UNDO} onclick={on(LectureAct::Undo, Some(UNDO.into()))}>
