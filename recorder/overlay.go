@@ -72,6 +72,7 @@ func probeNetwork(s *source) error {
 	if found != 5 {
 		return errors.New("labrpc.go lacks the usual MakeNetwork, Call, dispatch, Enable or DeleteServer")
 	}
+	probeFatals(s, "", true)
 	return appendProbe(s)
 }
 
@@ -168,6 +169,7 @@ func probeRaft(lab lab, withStates bool) (changed []*source, err error) {
 		if isTester(s) {
 			probeTester(s)
 		}
+		probeFatals(s, "flotilla.", !isTester(s))
 		if withStates && filepath.Dir(path) == lab.raft {
 			probeLocks(s)
 			countLocks(s, locks)
@@ -252,24 +254,36 @@ func probeSubmit(s *source, start *ast.FuncDecl, names []string) {
 	}
 }
 
-// probeTester reports the servers that the tester makes, the entries that it receives, and why it fails a test.
+// probeTester reports the servers that the tester makes, and the entries that it receives.
 func probeTester(s *source) {
 	ast.Inspect(s.tree, func(node ast.Node) bool {
 		if loop, ok := node.(*ast.RangeStmt); ok && s.of(loop.X) == "applyCh" && loop.Key != nil {
 			s.begin(loop.Body, fmt.Sprintf("flotilla.ProbeApply(applyCh, %s)", s.of(loop.Key)))
 		}
+		if call, ok := node.(*ast.CallExpr); ok && len(call.Args) > 0 && s.of(call.Fun) == "Make" {
+			s.replace(call.Pos(), call.Lparen, "flotillaMake")
+		}
+		return true
+	})
+}
+
+// probeFatals reports why the tester fails a test. In other files, only Go's package log is known to end the program.
+func probeFatals(s *source, qualifier string, onlyLog bool) {
+	hasLog := false
+	for _, spec := range s.tree.Imports {
+		hasLog = hasLog || s.of(spec) == "\"log\""
+	}
+	ast.Inspect(s.tree, func(node ast.Node) bool {
 		call, ok := node.(*ast.CallExpr)
-		if !ok || len(call.Args) == 0 {
+		if !ok || len(call.Args) == 0 || onlyLog && !(hasLog && s.of(call.Fun) == "log."+selected(call.Fun)) {
 			return true
 		}
-		switch {
-		case s.of(call.Fun) == "Make":
-			s.replace(call.Pos(), call.Lparen, "flotillaMake")
-		case selected(call.Fun) == "Fatalf":
-			s.insert(call.Lparen+1, "\"%s\", flotilla.ProbeFatalf(")
+		switch selected(call.Fun) {
+		case "Fatalf":
+			s.insert(call.Lparen+1, "\"%s\", "+qualifier+"ProbeFatalf(")
 			s.insert(call.Rparen, ")")
-		case selected(call.Fun) == "Fatal":
-			s.insert(call.Lparen+1, "flotilla.ProbeFatal(")
+		case "Fatal":
+			s.insert(call.Lparen+1, qualifier+"ProbeFatal(")
 			s.insert(call.Rparen, ")")
 		}
 		return true

@@ -236,6 +236,7 @@ func ProbeFatalf(format string, values ...interface{}) string {
 func ProbeFatal(values ...interface{}) string {
 	text := strings.TrimSuffix(fmt.Sprintln(values...), "\n")
 	probeCurrent().writeEnd(probeEvent("fatal").text(text))
+	probeCurrent().writeWaits()
 	return text
 }
 

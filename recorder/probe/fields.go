@@ -13,10 +13,10 @@ import (
 var probePatterns = map[string][]string{
 	"term":              {"cur(r|rent)?term(id|num)?", "(my)?term(id|num|number)?", "(cur|now|latest|local|own).*term"},
 	"vote":              {"voted?(for|to)(id|peer)?", "voted?"},
-	"role":              {"(cur|curr|current|raft|server|node|peer|my)?(role|state|status|identity)(type)?", "isleader"},
+	"role":              {"(cur|curr|current|raft|server|node|peer|my)?(role|state|status|identity)(type)?", "isleader", ".*(role|state|status)|phase|mode"},
 	"log":               {"(raft)?logs?", "(log)?entr(ies|ys?)", ".*log.*", ".*"},
 	"commit":            {"commit(ted|ed)?(index|idx|id)", ".*commit(ted|ed)?(log)?(index|idx)", "(last)?commit(ted|ed)?"},
-	"snapshotIndex":     {".*lastinclu(ded?|sive)(log)?(index|idx)", "(last)?(snap|snapshot|ss)(ted|ed)?(last)?(log)?(index|idx)", "(log)?(base|offset|start|first)(log)?(index|idx)?|index0"},
+	"snapshotIndex":     {".*lastinclu(ded?|sive)(log)?(index|idx)", "(last)?(snap|snapshot|ss)(ted|ed)?(last)?(log)?(index|idx)", "(log)?(base|offset|start|first)(log)?(index|idx)?|index0", "(log|snap|snapshot)offset"},
 	"logEnd":            {"last(log|entry)?(index|idx)"},
 	"matchIndex":        {"match(ed)?(index|idx|indexes|indexs|indices)?"},
 	"nextIndex":         {"next(index|idx|indexes|indexs|indices)?"},
@@ -24,7 +24,7 @@ var probePatterns = map[string][]string{
 	"lock":              {"mu", "(rw)?(mutex|mu|mtx|lock)", ".*"},
 	"entryTerm":         {"term", ".*term.*"},
 	"entryIndex":        {"(log|entry)?(index|idx)", "(command|cmd)(index|idx)"},
-	"rpcTerm":           {"term", "(leader|candidate|follower|cur|curr|current|my|reply|sender|peer|request|vote|voter)s?term"},
+	"rpcTerm":           {"term", "(leader|candidate|follower|cur|curr|current|my|reply|resp|response|sender|peer|request|vote|voter)s?term"},
 	"prevLogIndex":      {".*pre(v|vious)?(log|entry)?(index|idx|id)", "(index|idx)before.*"},
 	"prevLogTerm":       {".*pre(v|vious)?(log|entry)?term", "termbefore.*"},
 	"entries":           {"(log)?entries|logs?", ".*"},
@@ -35,7 +35,7 @@ var probePatterns = map[string][]string{
 	"lastIncludedTerm":  {".*inclu.*term", ".*snap.*term"},
 	"preVote":           {"(is)?pre(vote)?"},
 	"success":           {"(is|append)?(suc+es+(ful)?|succ|succeed(ed)?)", "(is|append)?(ok|accept(ed)?)"},
-	"voteGranted":       {".*grant.*", "(is)?voted?|agreed?"},
+	"voteGranted":       {".*grant.*", "(is)?voted?(for)?|agreed?"},
 	"conflict":          {"(is|has)?conflict"},
 	"matched":           {"match(ed)?(index|idx)"},
 }
@@ -269,8 +269,8 @@ func probeLength(slice reflect.Value) int64 {
 
 // probeEntries reads a slice of log entries.
 type probeEntries struct {
-	list, term, index *probeField
-	size              uintptr
+	list, term, index, command *probeField
+	size                       uintptr
 }
 
 func probeEntryMatcher(list reflect.Type) *probeMatcher {
@@ -336,7 +336,12 @@ func (m *probeMatcher) entries(meaning string, sent map[reflect.Type]bool) *prob
 		return nil
 	}
 	entry := probeEntryMatcher(list.typ)
-	entries := &probeEntries{list, entry.entryTerm(), entry.match("entryIndex", probeIsInteger), list.typ.Elem().Size()}
+	entries := &probeEntries{list, entry.entryTerm(), entry.match("entryIndex", probeIsInteger), nil, list.typ.Elem().Size()}
+	for _, field := range entry.fields {
+		if entries.command == nil && field.typ.Kind() == reflect.Interface && field.typ.NumMethod() == 0 {
+			entries.command = field
+		}
+	}
 	if meaning == "log" {
 		m.found = append(m.found, entry.found...)
 	}
@@ -350,6 +355,19 @@ func (e *probeEntries) terms(base unsafe.Pointer, terms []int64) []int64 {
 		terms = append(terms, e.term.number(list.element(i, e.size)))
 	}
 	return terms
+}
+
+// firstCommand returns false without an entry, or without a field for its command.
+//
+//go:norace
+//go:nocheckptr
+func (e *probeEntries) firstCommand(base unsafe.Pointer) (interface{}, bool) {
+	if list := e.list.slice(base); list.length > 0 {
+		if at := e.command.at(list.data); at != nil {
+			return *(*interface{})(at), true
+		}
+	}
+	return nil, false
 }
 
 // spans writes the terms 1 1 1 2 as "1x3,2x1".

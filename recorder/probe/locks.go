@@ -64,7 +64,9 @@ func probeLockAt(field *probeField, base unsafe.Pointer) probeLock {
 type probeWait struct {
 	since      time.Time // zero if the lock is free
 	stack      probeStack
-	id         int64 // of the handler's RPC
+	id         int64  // of the handler's RPC
+	entry      string // the place at which the handler begins
+	steps      int    // the server's steps before the handler began
 	isReported bool
 }
 
@@ -82,10 +84,32 @@ func (w *probeWatch) locked() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.holder = probeWait{since: time.Now(), stack: probeCallers()}
-	// These are the first state, and changes that were made without the lock. The next function is not to blame.
-	if changes := l.changes(); len(changes) > 0 {
-		l.write(append(l.event("state"), changes...))
+	l.writeUnlocked()
+}
+
+// writeUnlocked needs l.mu. It writes the first state, and changes that were made without the lock. Only a handler is
+// blamed for them, because the state was read when it began.
+func (l *probeLife) writeUnlocked() {
+	changes := l.changes()
+	if len(changes) == 0 {
+		return
 	}
+	l.steps++
+	line, goroutine := l.event("state"), probeGoroutine()
+	if handler := l.handlers[goroutine]; handler != nil {
+		line = line.number("g", goroutine).word("at", handler.entry)
+	}
+	l.write(append(line.number("unlocked", 1), changes...))
+}
+
+// look needs l.mu. It brings the recorded state up to date, for a program that does not always take its lock. It returns
+// false while the lock is held, because the state may then be half changed.
+func (l *probeLife) look() bool {
+	isFree := l.hasState && l.holder.since.IsZero()
+	if isFree {
+		l.writeUnlocked()
+	}
+	return isFree
 }
 
 func (w *probeWatch) unlocking() {
@@ -105,6 +129,7 @@ func (w *probeWatch) unlocking() {
 	}
 	// A handler that changes nothing still shows the state on which it has decided.
 	if goroutine := probeGoroutine(); len(changes) > 0 || l.handlers[goroutine] != nil {
+		l.steps++
 		l.write(append(l.event("state").number("g", goroutine).word("at", probeCallers().place()), changes...))
 	}
 }

@@ -1,7 +1,10 @@
 package probe
 
 import (
+	"bytes"
 	"encoding/binary"
+	"encoding/gob"
+	"encoding/json"
 	"reflect"
 	"strings"
 	"sync"
@@ -15,6 +18,7 @@ type probeMessage struct {
 	keys    []string
 	fields  []*probeField
 	entries *probeEntries
+	encoded *probeField // the entries as bytes
 	found   probeLine
 }
 
@@ -47,13 +51,25 @@ func probeLayOut(typ reflect.Type, isReply bool) *probeMessage {
 	if !isReply {
 		message.entries = m.entries("entries", nil)
 	}
+	if !isReply && message.entries == nil && strings.Contains(strings.Join(m.found, " "), "prevLogIndex=") {
+		message.encoded = m.match("entries", func(typ reflect.Type) bool { return typ == reflect.TypeOf([]byte{}) })
+	}
+	fields := m.fields
+	if message.entries != nil {
+		fields = append(fields, probeEntryMatcher(message.entries.list.typ).fields...)
+	}
+	for _, field := range fields {
+		if name := field.path[strings.LastIndex(field.path, ".")+1:]; 'a' <= name[0] && name[0] <= 'z' {
+			m.found = append(m.found, "unexported="+field.path)
+		}
+	}
 	message.found = probeEvent("fields").word("of", typ.Name()).text(strings.Join(m.found, " "))
 	probeMessages.Store(typ, message)
 	return message
 }
 
 // message appends the fields of a request or a reply.
-func (l probeLine) message(run *probeRun, value reflect.Value, isReply bool) probeLine {
+func (l probeLine) message(life *probeLife, value reflect.Value, isReply bool) probeLine {
 	if value.Kind() == reflect.Struct {
 		copied := reflect.New(value.Type())
 		copied.Elem().Set(value)
@@ -63,14 +79,43 @@ func (l probeLine) message(run *probeRun, value reflect.Value, isReply bool) pro
 		return l
 	}
 	message, base := probeLayOut(value.Type().Elem(), isReply), unsafe.Pointer(value.Pointer())
-	run.writeOnce(message.found)
+	life.run.writeOnce(message.found)
 	for i, field := range message.fields {
 		l = l.number(message.keys[i], field.number(base))
 	}
 	if message.entries != nil {
-		l = l.spans("entries", message.entries.terms(base, nil))
+		return l.entries(message.entries, base)
+	}
+	if decoded := life.decode(message.encoded, base); decoded.IsValid() {
+		return l.entries(probeLayOut(decoded.Type().Elem(), false).entries, unsafe.Pointer(decoded.Pointer()))
 	}
 	return l
+}
+
+// entries appends the terms of the entries, and ends the line with the first command.
+func (l probeLine) entries(entries *probeEntries, base unsafe.Pointer) probeLine {
+	l = l.spans("entries", entries.terms(base, nil))
+	if command, exists := entries.firstCommand(base); exists {
+		return l.text(probeCommand(command))
+	}
+	return l
+}
+
+// decode reads entries that are sent as bytes. It returns a pointer to a struct with them, or else the zero Value.
+func (l *probeLife) decode(encoded *probeField, base unsafe.Pointer) reflect.Value {
+	l.mu.Lock()
+	log := l.layout.log
+	l.mu.Unlock()
+	if log == nil || encoded.at(base) == nil {
+		return reflect.Value{}
+	}
+	decoded := reflect.New(reflect.StructOf([]reflect.StructField{{Name: "Entries", Type: log.list.typ}}))
+	entries, data := decoded.Elem().Field(0).Addr().Interface(), *(*[]byte)(encoded.at(base))
+	isRead := len(data) == 0 || gob.NewDecoder(bytes.NewReader(data)).Decode(entries) == nil || json.Unmarshal(data, entries) == nil
+	if !isRead || probeLayOut(decoded.Type().Elem(), false).entries == nil {
+		return reflect.Value{}
+	}
+	return decoded
 }
 
 // probeRPC is a call from one recorded server to another. The zero value is any other call.
@@ -103,7 +148,7 @@ func probeCall(end *ClientEnd, method string, args interface{}) probeRPC {
 		// The tester of 2025 delivers the requests of servers that it has killed.
 		line = line.number("killed", 1)
 	}
-	run.write(rpc.from.ownTerm(line).message(run, reflect.ValueOf(args), false))
+	run.write(rpc.from.ownTerm(line).message(rpc.from, reflect.ValueOf(args), false))
 	return rpc
 }
 
@@ -131,13 +176,20 @@ func probeHandle(encoded []byte, handler reflect.Value, arguments []reflect.Valu
 		return
 	}
 	id, goroutine := int64(binary.LittleEndian.Uint64(encoded[len(encoded)-8:])), probeGoroutine()
+	entry := probeEntry(handler)
 	l.mu.Lock()
-	l.handlers[goroutine] = &probeWait{since: time.Now(), id: id}
+	l.look()
+	running := &probeWait{since: time.Now(), id: id, entry: entry, steps: l.steps}
+	l.handlers[goroutine] = running
 	l.mu.Unlock()
 	l.write(l.event("begin").number("id", id).number("g", goroutine))
 	handler.Call(arguments)
-	l.write(l.event("end").number("id", id).message(l.run, arguments[2], true))
 	l.mu.Lock()
+	// A handler that takes no lock and changes nothing has decided on the recorded state.
+	if l.look() && l.steps == running.steps {
+		l.write(l.event("state").number("g", goroutine).word("at", entry))
+	}
 	delete(l.handlers, goroutine)
 	l.mu.Unlock()
+	l.write(l.event("end").number("id", id).message(l, arguments[2], true))
 }

@@ -1,7 +1,9 @@
 package probe
 
 import (
+	"fmt"
 	"path/filepath"
+	"reflect"
 	"regexp"
 	"runtime"
 	"strconv"
@@ -44,12 +46,23 @@ func (s probeStack) place() string {
 		var frame runtime.Frame
 		frame, more = frames.Next()
 		if function := probeFunction(frame.Function); function != "" {
-			place = function + "@" + strings.ReplaceAll(filepath.Base(frame.File), " ", "_") + ":" + strconv.Itoa(frame.Line)
+			place = probePlace(function, frame.File, frame.Line)
 			more = more && wrapper.MatchString(function) && (strings.Contains(strings.ToLower(function), "lock") || probeIsShort(frame))
 		}
 	}
 	probePlaces.Store(s, place)
 	return place
+}
+
+// probeEntry gives the place at which a function begins.
+func probeEntry(function reflect.Value) string {
+	found := runtime.FuncForPC(function.Pointer())
+	file, line := found.FileLine(found.Entry())
+	return probePlace(probeFunction(found.Name()), file, line)
+}
+
+func probePlace(function, file string, line int) string {
+	return function + "@" + strings.ReplaceAll(filepath.Base(file), " ", "_") + ":" + strconv.Itoa(line)
 }
 
 // probeIsShort is true if the call is in the first lines of its function, as in the lab's sendRequestVote.
@@ -84,6 +97,7 @@ type probeBlocked struct {
 	goroutine string
 	why       string   // such as "chan send"
 	places    []string // in the student's code, the innermost first
+	stack     string
 }
 
 func probeDump() (all []probeBlocked) {
@@ -94,11 +108,13 @@ func probeDump() (all []probeBlocked) {
 		if len(head) < 2 {
 			continue
 		}
-		blocked := probeBlocked{goroutine: strings.TrimSpace(head[0]), why: head[1]}
+		blocked := probeBlocked{goroutine: strings.TrimSpace(head[0]), why: head[1], stack: text}
 		if strings.Contains(text, "Mutex).Lock(") || strings.Contains(text, "Mutex).RLock(") {
 			blocked.why = "Lock"
 		} else if strings.Contains(text, "(*ClientEnd).Call(") {
 			blocked.why = "Call"
+		} else if strings.Contains(text, "(*WaitGroup).Wait(") {
+			blocked.why = "WaitGroup"
 		}
 		for i := 1; i+1 < len(lines) && !strings.HasPrefix(lines[i], "created by "); i += 2 {
 			if arguments := strings.LastIndex(lines[i], "("); arguments > 0 && probeFunction(lines[i][:arguments]) != "" {
@@ -111,6 +127,21 @@ func probeDump() (all []probeBlocked) {
 		}
 	}
 	return all
+}
+
+// writeWaits says where the goroutines of each server wait. A stack shows its server as an argument.
+func (r *probeRun) writeWaits() {
+	if r == nil {
+		return
+	}
+	for _, blocked := range probeDump() {
+		l := r.find(func(life *probeLife) bool {
+			return life.raft != nil && strings.Contains(blocked.stack, fmt.Sprintf("(%p", life.raft))
+		})
+		if l != nil {
+			l.write(l.event("waits").word("g", strings.TrimPrefix(blocked.goroutine, "goroutine ")).word("waits", blocked.places[0]).text(blocked.why))
+		}
+	}
 }
 
 func probeDescribeGoroutine(line probeLine, goroutine int64) probeLine {

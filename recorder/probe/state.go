@@ -23,6 +23,7 @@ type probeLife struct {
 	base     unsafe.Pointer // the Raft struct; nil if its state cannot be read
 	layout   probeLayout
 	hasState bool
+	steps    int // the number of recorded states
 	state    probeState
 	spare    probeState // lends its memory to the next reading
 	holder   probeWait
@@ -160,13 +161,14 @@ func (l *probeLife) read() probeState {
 	return state
 }
 
-// ownTerm appends the term that the server has right now.
+// ownTerm appends the term that the server has right now, and writes the changes that were made without the lock.
 func (l *probeLife) ownTerm(line probeLine) probeLine {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.base == nil {
 		return line
 	}
+	l.look()
 	return line.number("ownTerm", l.layout.term.number(l.base))
 }
 
@@ -245,6 +247,9 @@ func ProbeSave(persister interface{}) {
 func ProbeSubmit(raft, command interface{}, index *int, isLeader *bool) {
 	l := probeCurrent().find(func(life *probeLife) bool { return life.raft == raft })
 	if l != nil && *isLeader {
+		l.mu.Lock()
+		l.look()
+		l.mu.Unlock()
 		l.write(l.event("submit").number("index", int64(*index)).text(probeCommand(command)))
 	}
 }

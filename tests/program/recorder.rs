@@ -101,7 +101,7 @@ fn names_each_bug_and_its_function() {
         "--- FAIL: TestNoBackOff",
         "failure: no agreement on entry 4",
         "term = `currentTerm`",
-        "no broken rule in 1 run",
+        "no broken rule in 2 runs",
     ] {
         assert!(report.contains(part), "{part:?} is not in {report}");
     }
@@ -125,7 +125,16 @@ fn names_each_bug_and_its_function() {
             "{test}: {message}"
         );
     }
-    survives_damage(&fs::read_to_string(out).expect("it is written"));
+    let recording = fs::read_to_string(out).expect("it is written");
+    for words in [
+        ["method=AppendBytes", "entries=4x1 | 77"],
+        ["at=AppendBytes@raft.go:", "unlocked=1 applied=1"],
+        ["waits s=1", "| chan send"],
+    ] {
+        let has_both = |line: &str| words.iter().all(|word| line.contains(word));
+        assert!(recording.lines().any(has_both), "no line has {words:?}");
+    }
+    survives_damage(&recording);
 }
 
 /// Drops, moves or spoils one line of the recording of a run at a time.

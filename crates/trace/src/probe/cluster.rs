@@ -63,6 +63,7 @@ pub(super) struct StateChange<'s, 'r> {
     pub(super) new: &'s RecordedState,
     pub(super) old_matched: &'s [i64],
     pub(super) place: Option<CallSite<'r>>,
+    pub(super) goroutine: Option<i64>,
     /// The RPC that the goroutine handles, or whose reply it has received.
     pub(super) handles: Option<i64>,
     pub(super) replied: Option<i64>,
@@ -87,6 +88,15 @@ impl<'r> Cluster<'r> {
 
     pub(super) const fn is_majority(&self, count: usize) -> bool {
         2 * count > self.servers.len()
+    }
+
+    /// The end of a candidate's log, while it is in the term of its campaign.
+    pub(super) fn log_end(&self, id: NodeId, term: Term) -> Option<(Term, u64)> {
+        let state = &self.server(id).state;
+        state
+            .log
+            .end()
+            .filter(|_| self.reading.trust.log && state.term == term)
     }
 
     fn carries(&self, from: NodeId, to: NodeId) -> bool {
@@ -188,7 +198,7 @@ impl<'r> Follower<'r> {
                     ..RecordedServer::default()
                 };
                 cluster.handlers.retain(|rpc, _| rpcs[rpc].request.to != id);
-                rules.start(cluster, id, &state);
+                rules.start(id, &state);
                 if !cluster.reading.trust.term {
                     cluster.servers[id.index()].state.term = state.term;
                     picture.state(cluster, id, false);
@@ -303,6 +313,7 @@ impl<'r> Follower<'r> {
             new: &new,
             old_matched: &old_matched,
             place: update.place,
+            goroutine: update.goroutine,
             handles: of_goroutine(&server.handling),
             replied: of_goroutine(&server.replied),
         };
@@ -337,7 +348,9 @@ fn infer(cluster: &mut Cluster<'_>, id: NodeId, rpc: &RecordedRpc<'_>) {
         LineContent::PreVote(_) | LineContent::Other => return,
         _ if id != rpc.from => ObservedRole::Follower,
         LineContent::Vote(_) => ObservedRole::Candidate,
-        LineContent::Append { .. } | LineContent::Snapshot(..) => ObservedRole::Leader,
+        LineContent::Append { .. } | LineContent::Snapshot(..) | LineContent::Heartbeat => {
+            ObservedRole::Leader
+        }
     };
     let replied = rpc.reply.map_or(Term(0), |reply| reply.term);
     let is_news = id == rpc.from || rpc.agrees() == Some(true) || replied > state.term;

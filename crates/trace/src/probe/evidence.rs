@@ -5,6 +5,7 @@ use std::mem::discriminant;
 use flotilla_raft::{LogIndex, NodeId};
 use flotilla_simulator::check::Suspects;
 use flotilla_text::i18n::Lang;
+use flotilla_text::util::joined::joined;
 
 use super::cluster::{Cluster, RunPoint};
 use super::line::{CallSite, LineContent, Wait};
@@ -114,8 +115,10 @@ impl ShownRpc {
             _ => "success",
         };
         if let Some(reply) = rpc.reply {
-            fields += &format!(" → term {}", reply.term);
-            fields.extend(reply.agrees.map(|agrees| format!(", {agreement} {agrees}")));
+            let term = reply.has_term.then(|| format!("term {}", reply.term));
+            let agrees = reply.agrees.map(|agrees| format!("{agreement} {agrees}"));
+            let answer = joined(term.into_iter().chain(agrees), ", ");
+            fields.extend((!answer.is_empty()).then(|| format!(" → {answer}")));
         }
         Self {
             line: rpc.line,
@@ -226,6 +229,7 @@ impl Evidence {
             sentences.push(match why.as_str() {
                 "Lock" => texts.waits_for_lock(function, source),
                 "Call" => texts.waits_for_reply(function, source),
+                "WaitGroup" => texts.waits_for_group(function, source),
                 "chan send" => texts.waits_to_send(function, source),
                 _ => texts.waits(function, source, why),
             });
@@ -277,6 +281,7 @@ pub(super) const fn subject(rule: &BrokenRule) -> (NodeId, Option<i64>) {
         | AcceptedAfterGap(node, index, _)
         | Unstored(node, index, _)
         | SentUnlogged(node, index, _)
+        | StoredSurplus(node, _, index)
         | Truncated(node, index, _)
         | LeaderRemoved(node, index)
         | Unacknowledged(node, _, index)

@@ -31,15 +31,30 @@ pub(super) struct Handled<'r> {
     pub(super) log_end: Option<(Term, u64)>,
 }
 
-/// The first `RequestVote` of a candidate in a term.
+/// A server raises its term by itself, or first asks for votes in it.
 #[derive(Clone, Copy)]
-pub(super) struct ElectionStart {
+pub(super) struct ElectionStart<'r> {
     pub(super) at: RunPoint,
     pub(super) candidate: NodeId,
     pub(super) term: Term,
-    pub(super) rpc: i64,
+    pub(super) place: Option<CallSite<'r>>,
+    /// Its first `RequestVote`, and the end of its log at that time.
+    pub(super) rpc: Option<i64>,
+    pub(super) log_end: Option<(Term, u64)>,
     /// The leader that the candidate could reach, with its term.
     pub(super) leader: Option<(NodeId, Term)>,
+}
+
+/// A command that `Start` has accepted.
+#[derive(Clone, Copy)]
+pub(super) struct Submission<'r> {
+    pub(super) at: RunPoint,
+    pub(super) server: NodeId,
+    /// The index that `Start` has returned.
+    pub(super) index: i64,
+    pub(super) command: &'r str,
+    /// `true` if the server has not been the leader of its term, or of the one before.
+    pub(super) is_of_follower: bool,
 }
 
 /// A server since its last start.
@@ -68,6 +83,16 @@ pub(super) struct Life<'r> {
     pub(super) saved: Option<(i64, Option<CallSite<'r>>)>,
     /// The last step that changed `nextIndex`.
     pub(super) next_set_in: Option<CallSite<'r>>,
+    /// The highest term in the messages that have reached it.
+    heard: Term,
+    /// The server that each goroutine has called first.
+    callees: HashMap<i64, NodeId>,
+    /// The time at which it last changed its term or its role.
+    pub(super) took_role: Time,
+    /// The last step in which it gave up the lead without a higher term, with the RPC that led to it.
+    pub(super) abdication: Option<(RunPoint, Term, Option<CallSite<'r>>, Option<i64>)>,
+    /// The goroutines that last changed its term and its role.
+    pub(super) drivers: [Option<i64>; 2],
     /// The place at which it took a lock that it still holds, and the place at which it waits.
     pub(super) held: Option<(RunPoint, Option<CallSite<'r>>, Option<Wait<'r>>)>,
 }
@@ -76,12 +101,15 @@ pub(super) struct Life<'r> {
 pub(super) struct ServerHistories<'r> {
     lives: Vec<Life<'r>>,
     pub(super) handled: HashMap<i64, Handled<'r>>,
-    pub(super) campaigns: Vec<ElectionStart>,
+    pub(super) campaigns: Vec<ElectionStart<'r>>,
     /// The servers that have led each term, and the time at which the first began.
     pub(super) leaders: HashMap<Term, (NodeSet, Time)>,
-    /// Each command that `Start` has accepted, with the server and the index that it returned.
-    pub(super) submitted: Vec<(RunPoint, NodeId, i64, &'r str)>,
+    pub(super) submitted: Vec<Submission<'r>>,
     pub(super) blocked: Vec<(RunPoint, i64, Option<Wait<'r>>)>,
+    /// The term and the first index of each step that has removed entries from the end of a log.
+    pub(super) removals: Vec<(Term, u64)>,
+    /// `true` if a goroutine has called several servers. All servers run the same code.
+    pub(super) calls_in_turn: bool,
     /// The servers for which each goroutine has worked.
     pub(super) goroutines: HashMap<i64, NodeSet>,
 }
@@ -135,7 +163,19 @@ impl<'r> ServerHistories<'r> {
             ServerEvent::Made(address) => life.address = Some(address),
             ServerEvent::Apply(index, command) => deliver(index, Some(command), false),
             ServerEvent::Restore(index, bytes) => deliver(index, None, bytes == Some(0)),
-            ServerEvent::Submit(index, command) => self.submitted.push((at, id, index, command)),
+            ServerEvent::Submit(index, command) => {
+                let term = cluster.server(id).state.term;
+                let has_led = [term, Term(term.0.saturating_sub(1))]
+                    .into_iter()
+                    .any(|term| self.leaders_of(term).contains(id));
+                self.submitted.push(Submission {
+                    at,
+                    server: id,
+                    index,
+                    command,
+                    is_of_follower: cluster.reading.leader.is_some() && !has_led,
+                });
+            }
             ServerEvent::Held(place, wait) => life.held = Some((at, place, wait)),
             ServerEvent::Save(saved, place) => life.saved = saved.bytes.map(|bytes| (bytes, place)),
             ServerEvent::Released => life.held = None,
@@ -148,9 +188,23 @@ impl<'r> ServerHistories<'r> {
                 goroutine,
             } if cluster.handlers.contains_key(&number) => {
                 life.received.push(number);
+                let request = cluster.rpcs[&number].request;
+                life.heard = life.heard.max(request.term);
                 self.works_for(goroutine, id);
             }
-            ServerEvent::Reply { goroutine, .. } => self.works_for(goroutine, id),
+            ServerEvent::Reply {
+                id: number,
+                goroutine,
+            } => {
+                if let Some(rpc) = cluster.rpcs.get(&number) {
+                    let to = rpc.request.to;
+                    life.heard = life
+                        .heard
+                        .max(rpc.reply.map_or(Term(0), |reply| reply.term));
+                    self.calls_in_turn |= *life.callees.entry(goroutine).or_insert(to) != to;
+                }
+                self.works_for(goroutine, id);
+            }
             ServerEvent::State(ref update) => {
                 if update.next.is_some() {
                     life.next_set_in = update.place;
@@ -162,6 +216,7 @@ impl<'r> ServerHistories<'r> {
             ServerEvent::Crash
             | ServerEvent::Call(..)
             | ServerEvent::Begin { .. }
+            | ServerEvent::Waits(..)
             | ServerEvent::End(..) => {}
         }
         self.lives[id.index()].last_step = at;
@@ -176,37 +231,52 @@ impl<'r> ServerHistories<'r> {
         leaders.insert(id);
     }
 
-    fn call(&mut self, cluster: &Cluster<'_>, number: i64) {
+    fn call(&mut self, cluster: &Cluster<'r>, number: i64) {
         let rpc = &cluster.rpcs[&number];
-        let candidate = rpc.from;
-        let term = rpc.request.term;
-        self.lives[candidate.index()].sent.push(number);
-        match rpc.request.body {
-            LineContent::Append { .. } | LineContent::Snapshot(..) => {
-                self.leads(rpc.from, term, cluster.now)
+        let request = rpc.request;
+        self.lives[rpc.from.index()].sent.push(number);
+        if request.body.is_of_leader() {
+            self.leads(rpc.from, request.term, cluster.now);
+        } else if matches!(request.body, LineContent::Vote(_)) {
+            let campaign = self.campaign(cluster, rpc.from, request.term, request.place);
+            if campaign.term == request.term && campaign.rpc.is_none() {
+                campaign.rpc = Some(number);
+                campaign.log_end = cluster.log_end(rpc.from, request.term);
             }
-            LineContent::Vote(_) => {
-                let mut campaigns = self.campaigns.iter().rev();
-                let last = campaigns.find(|campaign| campaign.candidate == candidate);
-                if last.is_some_and(|campaign| campaign.term >= term) {
-                    return;
-                }
-                let leader = cluster.reach(candidate).iter().find_map(|other| {
-                    let state = &cluster.server(other).state;
-                    let is_leader =
-                        other != candidate && state.leads() && state.term.next() == term;
-                    is_leader.then_some((other, state.term))
-                });
-                self.campaigns.push(ElectionStart {
-                    at: cluster.point(),
-                    candidate,
-                    term,
-                    rpc: number,
-                    leader,
-                });
-            }
-            LineContent::PreVote(_) | LineContent::Other => {}
         }
+    }
+
+    /// Returns the last campaign of the candidate. It begins one if the term is new.
+    fn campaign(
+        &mut self,
+        cluster: &Cluster<'_>,
+        candidate: NodeId,
+        term: Term,
+        place: Option<CallSite<'r>>,
+    ) -> &mut ElectionStart<'r> {
+        let last = self
+            .campaigns
+            .iter()
+            .rposition(|campaign| campaign.candidate == candidate);
+        let known = last.filter(|last| self.campaigns[*last].term >= term);
+        let position = known.unwrap_or(self.campaigns.len());
+        if known.is_none() {
+            let leader = cluster.reach(candidate).iter().find_map(|other| {
+                let state = &cluster.server(other).state;
+                let is_leader = other != candidate && state.leads() && state.term.next() == term;
+                is_leader.then_some((other, state.term))
+            });
+            self.campaigns.push(ElectionStart {
+                at: cluster.point(),
+                candidate,
+                term,
+                place,
+                rpc: None,
+                log_end: None,
+                leader,
+            });
+        }
+        &mut self.campaigns[position]
     }
 
     pub(super) fn end(&mut self, cluster: &Cluster<'r>, number: i64) {
@@ -226,14 +296,7 @@ impl<'r> ServerHistories<'r> {
             }
             _ => false,
         };
-        let last_term = log
-            .terms
-            .last()
-            .copied()
-            .or((log.base == 0).then_some(Term(0)));
-        let log_end = last_term
-            .filter(|_| trust.last_index)
-            .map(|term| (term, log.last()));
+        let log_end = log.end().filter(|_| trust.log);
         let handled = Handled {
             at: cluster.point(),
             place: handler.place,
@@ -262,6 +325,38 @@ impl<'r> ServerHistories<'r> {
         }
         if new.commit > old.commit {
             life.committed = cluster.point();
+        }
+        if old.leads() && !new.leads() && new.term.max(life.heard) == old.term {
+            life.abdication = Some((
+                cluster.point(),
+                old.term,
+                step.place,
+                step.handles.or(step.replied),
+            ));
+        }
+        let differs = |index: &u64| new.log.at(*index) != old.log.at(*index);
+        if differs(&old.log.last()) {
+            let first = (new.log.base + 1..=old.log.last()).find(differs);
+            self.removals.extend(first.map(|first| (new.term, first)));
+        }
+        if (new.term, new.role) != (old.term, old.role) {
+            life.took_role = cluster.now;
+        }
+        if step.handles.is_none() && !is_first {
+            for (driver, has_changed) in life
+                .drivers
+                .iter_mut()
+                .zip([new.term != old.term, new.role != old.role])
+            {
+                *driver = step.goroutine.filter(|_| has_changed).or(*driver);
+            }
+            // A reply that Flotilla does not understand may have brought the term.
+            if new.term > old.term.max(life.heard)
+                && new.term == old.term.next()
+                && cluster.reading.trust.grants
+            {
+                self.campaign(cluster, id, new.term, step.place);
+            }
         }
         if new.leads() {
             self.leads(id, new.term, cluster.now);

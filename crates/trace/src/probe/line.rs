@@ -64,6 +64,8 @@ pub(super) enum ServerEvent<'t> {
     Held(Option<CallSite<'t>>, Option<Wait<'t>>),
     Released,
     Blocked(i64, Option<Wait<'t>>),
+    /// A goroutine of the server, at the moment at which the tester gives up.
+    Waits(i64, Option<Wait<'t>>),
 }
 
 /// `function@file:line`.
@@ -111,7 +113,9 @@ pub(super) const fn term(number: i64) -> Term {
 
 /// The fields of the Raft struct that have changed, with the program's own numbers.
 pub(super) struct Update<'t> {
-    /// These two are `None` for a change that was made without the lock.
+    /// `true` if the change was made without the lock, and recorded before the server's next message.
+    pub(super) is_unlocked: bool,
+    /// These two are `None` for a change that was made without the lock, unless a handler has made it.
     pub(super) goroutine: Option<i64>,
     pub(super) place: Option<CallSite<'t>>,
     pub(super) term: Option<i64>,
@@ -154,6 +158,8 @@ pub(super) struct RecordedRequest<'t> {
     pub(super) place: Option<CallSite<'t>>,
     pub(super) term: Term,
     pub(super) body: LineContent,
+    /// The command of the first entry. Empty if it is not recorded.
+    pub(super) command: &'t str,
     /// `true` if the tester has replaced the sender.
     pub(super) is_of_killed: bool,
     /// `true` if the sender has not yet reached the term of its request.
@@ -179,9 +185,10 @@ impl RecordedRequest<'_> {
             LineContent::Snapshot(last, term) => {
                 format!(", lastIncludedIndex {last}, lastIncludedTerm {term}")
             }
-            LineContent::Vote(None) | LineContent::PreVote(None) | LineContent::Other => {
-                String::new()
-            }
+            LineContent::Vote(None)
+            | LineContent::PreVote(None)
+            | LineContent::Heartbeat
+            | LineContent::Other => String::new(),
         };
         format!("term {}{rest}", self.term)
     }
@@ -198,12 +205,33 @@ pub(super) enum LineContent {
         commit: Option<i64>,
     },
     Snapshot(i64, Term),
+    /// A leader's request that has no entries, or none that Flotilla can place.
+    Heartbeat,
     Other,
+}
+
+impl LineContent {
+    pub(super) const fn is_vote(&self) -> bool {
+        matches!(self, Self::Vote(_) | Self::PreVote(_))
+    }
+
+    pub(super) const fn is_of_leader(&self) -> bool {
+        matches!(
+            self,
+            Self::Append { .. } | Self::Snapshot(..) | Self::Heartbeat
+        )
+    }
+
+    /// `true` if the receiver must adopt the term.
+    pub(super) const fn spreads_term(&self) -> bool {
+        self.is_of_leader() || matches!(self, Self::Vote(_))
+    }
 }
 
 #[derive(Clone, Copy)]
 pub(super) struct Reply {
     pub(super) term: Term,
+    pub(super) has_term: bool,
     /// `success` or `voteGranted`.
     pub(super) agrees: Option<bool>,
     /// `voteGranted` alone. It decides the reply to a `RequestVote` that also has a `success`.
@@ -293,6 +321,7 @@ impl<'t> Pairs<'t> {
     fn update(&self) -> Result<Update<'t>, String> {
         let keep = self.index("keep")?.map(|keep| keep.max(0) as usize);
         Ok(Update {
+            is_unlocked: self.word("unlocked").is_some(),
             goroutine: self.number("g")?,
             place: self.place("at"),
             term: self.number("term")?.map(|term| self.shifted(term)),
@@ -323,8 +352,8 @@ impl<'t> Pairs<'t> {
         })
     }
 
-    /// The fields say what a request is. Only PreVote may show in nothing but the method's name.
-    fn request(&self) -> Result<RecordedRequest<'t>, String> {
+    /// The fields say what a request is. Where they leave it open, the method's name does.
+    fn request(&self, command: &'t str) -> Result<RecordedRequest<'t>, String> {
         let method = self.needed_word("method")?;
         let name = method.to_ascii_lowercase();
         let last_term = self.term("lastTerm")?;
@@ -333,8 +362,10 @@ impl<'t> Pairs<'t> {
         let snapshot = self.index("snapshot")?.filter(|it| *it >= 0);
         // The indices of an `AppendEntries` that names a snapshot may count from that snapshot.
         let is_mixed = snapshot > Some(0) && self.word("prev").and(self.word("entries")).is_some();
-        let body = if self.word("term").is_none() || is_mixed {
+        let body = if self.word("term").is_none() {
             LineContent::Other
+        } else if is_mixed {
+            LineContent::Heartbeat
         } else if let Some((previous, entries)) = self.index("prev")?.zip(self.terms("entries")?) {
             LineContent::Append {
                 previous: (previous, self.term("prevTerm")?),
@@ -343,9 +374,21 @@ impl<'t> Pairs<'t> {
             }
         } else if let Some(index) = snapshot {
             LineContent::Snapshot(index, self.term("snapshotTerm")?)
+        } else if let Some((term, index)) = last.filter(|_| name.contains("snap")) {
+            LineContent::Snapshot(index, term)
         } else if self.word("preVote") == Some("1") || name.contains("prevote") {
             LineContent::PreVote(last)
-        } else if name.contains("vote") || last.is_some() && self.word("commit").is_none() {
+        } else if name.contains("vote") {
+            LineContent::Vote(last)
+        } else if ["append", "heartbeat"]
+            .iter()
+            .any(|word| name.contains(word))
+            || ["prev", "entries", "commit"]
+                .iter()
+                .any(|key| self.word(key).is_some())
+        {
+            LineContent::Heartbeat
+        } else if last.is_some() {
             LineContent::Vote(last)
         } else {
             LineContent::Other
@@ -356,6 +399,7 @@ impl<'t> Pairs<'t> {
             place: self.place("at"),
             term: self.term("term")?,
             body,
+            command,
             is_of_killed: self.word("killed").is_some(),
             is_ahead: self.word("ownTerm").is_some()
                 && self.term("ownTerm")? < self.term("term")?,
@@ -365,6 +409,7 @@ impl<'t> Pairs<'t> {
     fn reply(&self) -> Result<Reply, String> {
         let agrees = self.word("ok").or(self.word("granted"));
         Ok(Reply {
+            has_term: self.word("term").is_some(),
             term: self.term("term")?,
             agrees: agrees.map(|it| it != "0" && self.word("conflict") != Some("1")),
             granted: self.word("granted").map(|it| it != "0"),
@@ -382,7 +427,7 @@ impl<'t> Pairs<'t> {
             "save" => ServerEvent::Save(self.saved()?, self.place("at")),
             "made" => ServerEvent::Made(self.needed_word("raft")?),
             "submit" => ServerEvent::Submit(index()?, text),
-            "call" => ServerEvent::Call(self.needed("id")?, Box::new(self.request()?)),
+            "call" => ServerEvent::Call(self.needed("id")?, Box::new(self.request(text)?)),
             "begin" => ServerEvent::Begin {
                 id: self.needed("id")?,
                 goroutine: self.needed("g")?,
@@ -397,6 +442,7 @@ impl<'t> Pairs<'t> {
             "held" => ServerEvent::Held(self.place("at"), wait),
             "released" => ServerEvent::Released,
             "blocked" => ServerEvent::Blocked(self.needed("id")?, wait),
+            "waits" => ServerEvent::Waits(self.needed("g")?, wait),
             _ => return Err("its kind of event is unknown".to_owned()),
         })
     }

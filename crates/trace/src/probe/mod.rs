@@ -165,8 +165,14 @@ impl RecordingReader {
             return Ok(());
         };
         let rpcs = witness::rpcs(followed);
-        let reading = witness::read(followed, &rpcs);
-        self.note_reading(first.at, &reading, &rpcs);
+        let reading = witness::read(followed, &rpcs, failure.is_some());
+        let has_commands = followed.iter().any(|line| {
+            matches!(
+                line.event,
+                Event::Server(_, ServerEvent::Submit(..) | ServerEvent::Apply(..))
+            )
+        });
+        self.note_reading(first.at, &reading, &rpcs, has_commands);
         let picture = RunPicture::new(servers, reading.trust.log, self.effort);
         let mut follower = Follower::new(servers, &reading, &rpcs, picture);
         for slice in followed.chunks(SLICE_LINES) {
@@ -203,6 +209,7 @@ impl RecordingReader {
             history: &history,
             breaks: &breaks,
             output: &output,
+            lines,
         };
         let explaining = failure
             .as_ref()
@@ -276,7 +283,13 @@ impl RecordingReader {
         self.note(line.at, note);
     }
 
-    fn note_reading(&mut self, line: SourceLine, reading: &FieldMeanings<'_>, rpcs: &Rpcs<'_>) {
+    fn note_reading(
+        &mut self,
+        line: SourceLine,
+        reading: &FieldMeanings<'_>,
+        rpcs: &Rpcs<'_>,
+        has_commands: bool,
+    ) {
         for meaning in &reading.refuted {
             self.note(line, RemarkText::RefutedField(meaning));
         }
@@ -288,6 +301,7 @@ impl RecordingReader {
         }
         let unknown = rpcs.values().filter(|rpc| match rpc.request.body {
             LineContent::Other => true,
+            LineContent::Heartbeat => has_commands,
             LineContent::Snapshot(..) => false,
             _ => rpc.reply.is_some() && rpc.agrees().is_none(),
         });

@@ -400,7 +400,7 @@ impl RunPicture {
                     done: true,
                 }
             }
-            LineContent::Other => return self.count(),
+            LineContent::Heartbeat | LineContent::Other => return self.count(),
         };
         self.send(cluster, (id, false), says, terms)
     }
@@ -482,6 +482,6 @@ fn summarize_reply(cluster: &Cluster<'_>, rpc: &RecordedRpc<'_>) -> Option<Messa
             };
             MessageSummary::InstallSnapshotReply { last_index, result }
         }
-        LineContent::Other => return None,
+        LineContent::Heartbeat | LineContent::Other => return None,
     })
 }

@@ -22,7 +22,9 @@ pub(super) fn mark(lines: &mut [RecordingLine<'_>]) {
             }
             ServerEvent::Call(id, request) => match request.body {
                 LineContent::Vote(last) => votes.push((*id, last, request)),
-                LineContent::Append { .. } => leaders_term = leaders_term.or(Some(request.term)),
+                LineContent::Append { .. } | LineContent::Heartbeat => {
+                    leaders_term = leaders_term.or(Some(request.term))
+                }
                 _ => {}
             },
             _ => {}

@@ -144,6 +144,16 @@ impl RecordedLog {
         self.base + self.terms.len() as u64
     }
 
+    /// The term and the index of the last entry. `None` if only the snapshot has that entry.
+    pub(super) fn end(&self) -> Option<(Term, u64)> {
+        let term = self
+            .terms
+            .last()
+            .copied()
+            .or((self.base == 0).then_some(Term(0)))?;
+        Some((term, self.last()))
+    }
+
     /// `None` also for an entry in the snapshot.
     pub(super) fn at(&self, index: u64) -> Option<Term> {
         let place = index.checked_sub(self.base + 1)?;

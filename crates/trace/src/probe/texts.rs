@@ -62,6 +62,8 @@ catalogue! {
             "{node} sent an entry of term {term} for index {index}, but its own log does not have that entry.";
         IgnoredTerm(node: NodeId, term: Term, own: Term): "{node} saw term {term}, but stayed in term {own}.";
         SavedWithoutSnapshot(node: NodeId): "{node} persisted its state without its snapshot, and so erased that snapshot.";
+        StoredSurplus(node: NodeId, sent: i64, last: i64):
+            "{node} handled a request that ends at index {sent}, but its log grew to index {last}.";
     }
 }
 
@@ -76,7 +78,7 @@ impl BrokenRule {
             Self::LedWithoutVotes(..) => PaperRule::CountVotes,
             Self::SentAsOtherLeader(..) => PaperRule::StepDown,
             Self::AcceptedAfterOther(..) | Self::AcceptedAfterGap(..) => PaperRule::CheckPrevious,
-            Self::Unstored(..) => PaperRule::StoreEntries,
+            Self::Unstored(..) | Self::StoredSurplus(..) => PaperRule::StoreEntries,
             Self::SentUnlogged(..) => PaperRule::SendAfterPrevious,
             Self::Truncated(..) => PaperRule::TruncateAtConflict,
             Self::LeaderRemoved(..) => PaperRule::OnlyAppend,
@@ -235,6 +237,36 @@ catalogue! {
             "{node} trimmed its log for a snapshot up to entry {snapshot}, and then applied the command of entry {index} at index {applied}. Each entry after the snapshot must keep its index (§7).";
         CommittedUnreplaced(node: NodeId, index: i64, leader: NodeId):
             "{node} applied its own entry {index} from an earlier term after a request from {leader}, which had not sent that entry. Check `prevLogIndex` and `prevLogTerm` before you raise `commitIndex`, and commit only what the request covers (Figure 2).";
+        Unexported(field: String, message: String):
+            "The field `{field}` in `{message}` begins with a lower-case letter, so no RPC carries it. Begin each field of a request, a reply and an entry with a capital letter.";
+        HidTerm(node: NodeId, own: Term, other: NodeId, told: Term):
+            "{node} was in term {own}, but replied to {other} with term {told}, so that server stayed in its old term. Put `currentTerm` into every reply, also into a refusal (Figure 2).";
+        WaitsForCall(node: NodeId, other: NodeId):
+            "{node} waits for its call to {other}, which it cannot reach, before it goes on. Make each call in its own goroutine, and handle each reply as it arrives, because a call may take seconds (§5.2).";
+        MisstatedLog(node: NodeId, index: i64, term: Term, own_index: i64, own_term: Term):
+            "{node} asked for votes with `lastLogIndex` {index} and `lastLogTerm` {term}, but its log ends with entry {own_index} of term {own_term}. Send the index and the term of the last entry (Figure 2).";
+        SentShifted(node: NodeId, index: i64, sent: i64):
+            "{node} sent the command of entry {index} as entry {sent}. Send the entries from `nextIndex` on, and set `prevLogIndex` to the index before the first of them (Figure 2).";
+        AcceptedAsFollower(node: NodeId, command: String):
+            "`Start` of {node} accepted `{command}`, although that server was not the leader. Return `false` on every other server.";
+        AppliedUnsubmitted(node: NodeId, applied: String, index: i64, command: String):
+            "{node} applied `{applied}` at index {index}, but `Start` had accepted `{command}` for that index. Send the entry's own command on `applyCh`, and not the entry or its neighbour.";
+        UnshiftedIndex(node: NodeId, index: i64, snapshot: i64):
+            "{node} probably used the index {index} as a position in its slice of entries, although it has a snapshot up to entry {snapshot}. Subtract the snapshot's index at every access to the slice (§7).";
+        EmptyLog(node: NodeId):
+            "{node} has an empty slice of entries, so it has no last entry to read. Take the index and the term from the snapshot in that case, or keep a placeholder as the first element.";
+        NeverCampaigns(node: NodeId, wait: Span):
+            "{node} has run for {wait}, and no server has ever started an election. Start the election timer's goroutine in `Make`, and check the condition under which it sends `RequestVote` (§5.2).";
+        NegativeIndex(node: NodeId, index: i64, command: String):
+            "`Start` of {node} accepted `{command}`, but returned index {index}. On the leader, append the command and return its index. Return `false` on every other server.";
+        AppliedUncommitted(node: NodeId, index: i64, commit: i64):
+            "{node} applied entry {index}, although its commit index is only {commit}. Apply only the entries up to `commitIndex` (Figure 2).";
+        MisreportedState:
+            "The terms and roles of the servers do not show what the tester complains of. Check what `GetState` returns.";
+        Abdicated(node: NodeId, term: Term):
+            "{node} gave up the lead of term {term}, although it had seen no higher term. A leader steps down only for a higher term, and not for a refusal or a late reply (Figure 2).";
+        SnapshotRefused(node: NodeId, snapshot: i64):
+            "{node} delivered a snapshot up to entry {snapshot} and went on after it, but the service did not take that snapshot. If your server has installed a snapshot, `CondInstallSnapshot` must return `true` for it.";
         NoCause:
             "Flotilla found no step that explains this failure.";
         Leader(node: NodeId, term: Term): "At the end, {node} is the leader of term {term}.";
@@ -251,6 +283,7 @@ catalogue! {
         waits_for_lock(function: &str, source: &str): "It waits for a lock in `{function}` (`{source}`).";
         waits_for_reply(function: &str, source: &str): "It waits for the reply to an RPC in `{function}` (`{source}`).";
         waits_to_send(function: &str, source: &str): "It waits to send on a channel in `{function}` (`{source}`).";
+        waits_for_group(function: &str, source: &str): "It waits for other goroutines in `{function}` (`{source}`).";
         waits(function: &str, source: &str, reason: &str): "It is in `{function}` (`{source}`), and Go calls its state `{reason}`.";
         apart: "Also wrong, but not the cause";
         unlinked: "Also wrong, but with no known link to the failure";

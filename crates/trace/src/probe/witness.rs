@@ -53,11 +53,7 @@ pub(super) fn rpcs<'r>(lines: &'r [RecordingLine<'r>]) -> Rpcs<'r> {
                 rpc.arrives = Some(line.time);
             }
             ServerEvent::End(id, reply) if let Some(rpc) = rpcs.get_mut(id) => {
-                let is_vote = matches!(
-                    rpc.request.body,
-                    LineContent::Vote(_) | LineContent::PreVote(_)
-                );
-                let agrees = if is_vote {
+                let agrees = if rpc.request.body.is_vote() {
                     reply.granted.or(reply.agrees)
                 } else {
                     reply.agrees
@@ -190,7 +186,9 @@ struct Witness<'r> {
     has_emptied_log: bool,
     /// `true` if a server has shortened its log only by a field, so that the slice keeps dead entries.
     has_dead_entries: bool,
-    /// The changes of logs and votes that were made under the lock. The others are recorded late.
+    /// A change without the lock may be seen half done. That is too doubtful to blame a test that passes.
+    has_failed: bool,
+    /// The changes of logs and votes that can be relied on.
     locked_changes: Tally,
     locked_votes: Tally,
     /// The shapes of the logs of candidates, with the last index that they sent.
@@ -253,11 +251,16 @@ impl<'r> Witness<'r> {
                 let is_shorter = update.log_end.is_some_and(|it| Some(it) < fields.log_end);
                 fields.update(update);
                 self.has_dead_entries |= is_shorter && fields.shape.length >= old_length;
+                let is_reliable = if update.is_unlocked {
+                    self.has_failed
+                } else {
+                    update.goroutine.is_some()
+                };
                 if had_state && update.log.is_some() {
-                    self.locked_changes.add(update.goroutine.is_some());
+                    self.locked_changes.add(is_reliable);
                 }
                 if had_state && update.vote.is_some() {
-                    self.locked_votes.add(update.goroutine.is_some());
+                    self.locked_votes.add(is_reliable);
                 }
                 let has_committed = fields.commit.map_or(had_entries, |commit| commit > 0);
                 self.has_emptied_log |= has_committed && fields.terms == Some(Vec::new());
@@ -280,7 +283,9 @@ impl<'r> Witness<'r> {
             }
             ServerEvent::Call(_, request) if fields.term == Some(request.term) => {
                 match request.body {
-                    LineContent::Append { .. } => self.leaders.add(fields.role),
+                    LineContent::Append { .. } | LineContent::Heartbeat => {
+                        self.leaders.add(fields.role)
+                    }
                     LineContent::Vote(_) => self.candidates.add(fields.role),
                     _ => {}
                 }
@@ -334,7 +339,11 @@ fn server_events<'r>(
     })
 }
 
-pub(super) fn read<'r>(lines: &'r [RecordingLine<'r>], rpcs: &Rpcs<'r>) -> FieldMeanings<'r> {
+pub(super) fn read<'r>(
+    lines: &'r [RecordingLine<'r>],
+    rpcs: &Rpcs<'r>,
+    has_failed: bool,
+) -> FieldMeanings<'r> {
     let mut new = Fields::default();
     let mut seen = HashSet::new();
     let firsts = server_events(lines).filter_map(|(server, event)| match event {
@@ -364,6 +373,7 @@ pub(super) fn read<'r>(lines: &'r [RecordingLine<'r>], rpcs: &Rpcs<'r>) -> Field
     });
     let mut witness = Witness {
         numberings: numberings.collect(),
+        has_failed,
         ..Witness::default()
     };
     server_events(lines).for_each(|(server, event)| witness.take(server, event, rpcs));
@@ -379,7 +389,7 @@ pub(super) fn read<'r>(lines: &'r [RecordingLine<'r>], rpcs: &Rpcs<'r>) -> Field
         let request = rpc.request;
         if matches!(
             request.body,
-            LineContent::Vote(_) | LineContent::Append { .. }
+            LineContent::Vote(_) | LineContent::Append { .. } | LineContent::Heartbeat
         ) {
             terms.add(witness.terms_seen.contains(&(rpc.from, request.term)));
         }
@@ -444,6 +454,7 @@ pub(super) fn read<'r>(lines: &'r [RecordingLine<'r>], rpcs: &Rpcs<'r>) -> Field
         rpcs.values().any(|rpc| match rpc.request.body {
             LineContent::Vote(_) => is_vote && rpc.reply.is_some() && rpc.agrees().is_none(),
             LineContent::Append { .. } => !is_vote && rpc.reply.is_some() && rpc.agrees().is_none(),
+            LineContent::Heartbeat => !is_vote,
             LineContent::Other => !is_vote || !rpcs_have_votes,
             LineContent::PreVote(_) | LineContent::Snapshot(..) => false,
         })

@@ -37,6 +37,7 @@ catalogue! {
         Submit(node: NodeId, index: i64, command: String): "{node} accepts a command for index {index}: {command}";
         Held(node: NodeId): "{node} has held its lock for over a second";
         Released(node: NodeId): "{node} releases its lock at last";
+        Waits(node: NodeId, reason: String): "At the end, a goroutine of {node} is in the state “{reason}”";
         Blocked(node: NodeId): "A handler of {node} has run for over a second";
     }
 }
@@ -59,6 +60,7 @@ impl Trace {
             Event::Server(_, ServerEvent::State(update)) => update.place,
             Event::Server(_, ServerEvent::Call(_, request)) => request.place,
             Event::Server(_, ServerEvent::Held(place, _)) => *place,
+            Event::Server(_, ServerEvent::Waits(_, wait)) => wait.map(|wait| wait.0),
             _ => None,
         };
         let text = match event {
@@ -107,6 +109,9 @@ fn of_server(node: NodeId, event: &ServerEvent<'_>) -> LineText {
         ServerEvent::Held(..) => LineText::Held(node),
         ServerEvent::Released => LineText::Released(node),
         ServerEvent::Blocked(..) => LineText::Blocked(node),
+        ServerEvent::Waits(_, wait) => {
+            LineText::Waits(node, printable(wait.map_or("", |wait| wait.1)))
+        }
     }
 }
 

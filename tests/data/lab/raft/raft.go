@@ -14,7 +14,10 @@ type ApplyMsg struct {
 	CommandIndex int
 }
 
-type Entry struct{ Term, Command int }
+type Entry struct {
+	Term    int
+	Command interface{}
+}
 
 type Raft struct {
 	mu        sync.Mutex
@@ -115,6 +118,14 @@ func (rf *Raft) AppendEntries(args *AppendArgs, reply *Reply) {
 	}
 	reply.Success = true
 }
+
+type BytesArgs struct {
+	Term, PrevLogIndex, PrevLogTerm int
+	Entries                         []byte
+}
+
+// AppendBytes takes no lock.
+func (rf *Raft) AppendBytes(args *BytesArgs, reply *Reply) { rf.lastApplied = 1 }
 
 func (rf *Raft) campaign() {
 	rf.mu.Lock()

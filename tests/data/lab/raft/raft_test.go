@@ -1,6 +1,8 @@
 package raft
 
 import (
+	"bytes"
+	"encoding/gob"
 	"testing"
 	"time"
 )
@@ -62,6 +64,14 @@ func TestDeadlock(t *testing.T) {
 	go rf.apply()
 	time.Sleep(2 * time.Second)
 	t.Fatal("nothing is applied")
+}
+
+func TestBytes(t *testing.T) {
+	var entries bytes.Buffer
+	if err := gob.NewEncoder(&entries).Encode([]Entry{{4, 77}}); err != nil {
+		t.Fatal(err)
+	}
+	play(t).rafts[1].peers[2].Call("Raft.AppendBytes", &BytesArgs{Term: 4, Entries: entries.Bytes()}, &Reply{})
 }
 
 func TestPanic(t *testing.T) { play(t) }

@@ -5,7 +5,9 @@
 use flotilla_raft::{NodeId, Span, Term};
 
 use super::super::evidence::Evidence;
+use super::super::history::Submission;
 use super::super::line::LineContent;
+use super::super::printable;
 use super::super::state::RecordedState;
 use super::super::texts::{BrokenRule, FailureSign};
 use super::{FailedRun, LAST_WAIT, Numbered, PATIENCE, rounded};
@@ -25,17 +27,14 @@ pub(super) struct Way<'i, 'r> {
 impl<'i, 'r> FailedRun<'i, 'r> {
     /// `command` is the one that the tester waits for.
     pub(super) fn agreement(self, command: Option<&str>) -> Vec<Evidence> {
-        if let Some(misplaced) = command.and_then(|command| self.misplaced(command)) {
+        // Without any RPC, the election is the first step that is missing.
+        if !self.cluster.rpcs.is_empty()
+            && let Some(misplaced) = command.and_then(|command| self.misplaced(command))
+        {
             return vec![misplaced];
         }
-        let Some(leader) = self.leader() else {
+        let Some(way) = self.way() else {
             return Vec::from_iter(self.election());
-        };
-        let way = Way {
-            run: self,
-            leader,
-            state: &self.cluster.server(leader).state,
-            target: self.target(leader),
         };
         let since = self.history.leaders.get(&way.state.term);
         let is_new = since.is_some_and(|(_, since)| self.age(*since) < PATIENCE);
@@ -50,9 +49,20 @@ impl<'i, 'r> FailedRun<'i, 'r> {
         if steps.is_empty()
             && let Some(command) = command
         {
-            return self.lost(leader, command);
+            return self.lost(way.leader, command);
         }
         steps
+    }
+
+    /// `None` without a leader.
+    pub(super) fn way(self) -> Option<Way<'i, 'r>> {
+        let leader = self.leader()?;
+        Some(Way {
+            run: self,
+            leader,
+            state: &self.cluster.server(leader).state,
+            target: self.target(leader),
+        })
     }
 
     /// The last entry of the leader that has had time to arrive.
@@ -72,8 +82,8 @@ impl<'i, 'r> FailedRun<'i, 'r> {
             .history
             .submitted
             .last()
-            .filter(|(_, id, ..)| *id == leader);
-        let submitted = submitted.map(|&(_, _, index, _)| self.index(index));
+            .filter(|submission| submission.server == leader);
+        let submitted = submitted.map(|submission| self.index(submission.index));
         sent.filter_map(|rpc| self.last_sent(rpc))
             .chain(submitted)
             .max()
@@ -87,44 +97,47 @@ impl<'i, 'r> FailedRun<'i, 'r> {
                 previous, entries, ..
             } => Some(self.index(previous.0) + entries.len() as u64),
             LineContent::Snapshot(last, _) => Some(self.index(*last)),
-            LineContent::Vote(_) | LineContent::PreVote(_) | LineContent::Other => None,
+            LineContent::Vote(_)
+            | LineContent::PreVote(_)
+            | LineContent::Heartbeat
+            | LineContent::Other => None,
         }
     }
 
     /// The leader's whole log is applied, so the command is not in it.
     fn lost(self, leader: NodeId, command: &str) -> Vec<Evidence> {
-        let mut submitted = self.history.submitted.iter().rev();
-        let submitted = submitted.find(|(.., own)| *own == command);
-        let is_applied = self
+        if self
             .cluster
             .ids()
-            .any(|id| self.applied_at(id, command).is_some());
-        if is_applied {
+            .any(|id| self.applied_at(id, command).is_some())
+        {
             return Vec::new();
         }
-        let dropped = submitted.map(|&(at, id, index, _)| {
-            self.sign(
-                FailureSign::NeverApplied(id, super::super::printable(command), index),
-                id,
-            )
-            .when(at)
-        });
-        let removal = self.recent_break(|rule| matches!(rule, BrokenRule::LeaderRemoved(..)));
-        let causes = Vec::from_iter(
-            removal
-                .or_else(|| self.deposition())
-                .into_iter()
-                .chain(dropped),
+        let submission = self.submissions(command).next_back();
+        let dropped = submission.map(
+            |&Submission {
+                 at, server, index, ..
+             }| {
+                self.sign(
+                    FailureSign::NeverApplied(server, printable(command), index),
+                    server,
+                )
+                .when(at)
+            },
         );
-        let log_ends = &self.history.life(leader).log_ends;
-        let has_grown = log_ends
-            .iter()
-            .skip(1)
-            .any(|(at, _)| self.age(*at) <= LAST_WAIT);
-        if causes.is_empty() && self.cluster.reading.trust.log && !has_grown {
-            return vec![self.sign(FailureSign::NotAppended(leader), leader)];
-        }
-        causes
+        let mut log_ends = self.history.life(leader).log_ends.iter().skip(1);
+        let is_unappended = self.cluster.reading.trust.log
+            && submission.is_none_or(|submission| submission.server == leader)
+            && !log_ends.any(|(at, _)| self.age(*at) <= LAST_WAIT);
+        let cause = self
+            .recent_break(|rule| matches!(rule, BrokenRule::LeaderRemoved(..)))
+            .or_else(|| is_unappended.then(|| self.sign(FailureSign::NotAppended(leader), leader)))
+            .or_else(|| {
+                let first = self.submissions(command).next();
+                self.deposition()
+                    .filter(|deposed| first.is_none_or(|first| deposed.line > first.at.line))
+            });
+        cause.into_iter().chain(dropped).collect()
     }
 }
 
@@ -161,11 +174,7 @@ impl<'r> Way<'_, 'r> {
             .sent_by(self.leader)
             .take_while(move |(_, rpc)| run.age(rpc.sent) <= LAST_WAIT);
         recent.filter(move |(_, rpc)| {
-            let is_vote = matches!(
-                rpc.request.body,
-                LineContent::Vote(_) | LineContent::PreVote(_)
-            );
-            rpc.request.to == follower && rpc.request.term == term && !is_vote
+            rpc.request.to == follower && rpc.request.term == term && !rpc.request.body.is_vote()
         })
     }
 
@@ -279,8 +288,13 @@ impl<'r> Way<'_, 'r> {
             return followers.find_map(|id| self.silence(id).or_else(|| self.rejection(id)));
         }
         let matched = &run.cluster.server(self.leader).fields.matched;
+        // A leader that has committed without `matchIndex` counts in another way.
+        let is_used = self.state.log.at(self.state.commit) != Some(self.state.term)
+            || matched.iter().any(|value| *value > 0);
         let uncounted = acknowledged.iter().filter_map(|&(id, number)| {
-            let value = *matched.get(id.index()).filter(|value| **value < target)?;
+            let value = *matched
+                .get(id.index())
+                .filter(|value| is_used && **value < target)?;
             Some(run.of_sender(
                 FailureSign::NotCounted(self.leader, id, target, value),
                 number,
@@ -359,7 +373,16 @@ impl<'r> Way<'_, 'r> {
                 |rule| matches!(*rule, BrokenRule::AppliedOutOfOrder(server, ..) if server == id),
             )
         };
-        if let Some(cause) = run.undelivered_snapshot(id).or_else(disorder) {
+        let has_field = run.cluster.server(id).fields.applied.is_some();
+        let stray = || {
+            run.stray_applied(id)
+                .filter(|_| has_field && run.cluster.reading.trust.log)
+        };
+        if let Some(cause) = run
+            .undelivered_snapshot(id)
+            .or_else(disorder)
+            .or_else(stray)
+        {
             return Some(cause);
         }
         let sign =

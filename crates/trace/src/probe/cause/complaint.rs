@@ -31,8 +31,10 @@ pub(super) enum Complaint<'t> {
 
 impl<'t> Complaint<'t> {
     pub(super) fn read(text: &'t str, servers: usize) -> Self {
-        let has = |words| text.contains(words);
-        let numbers = |words| text.split(words).skip(1).filter_map(leading_number);
+        // Some students edit the tester's messages.
+        let lower = text.to_lowercase();
+        let has = |words| lower.contains(words);
+        let numbers = |words| lower.split(words).skip(1).filter_map(leading_number);
         let number = |words| numbers(words).next();
         let server = |number: i64| {
             let index = usize::try_from(number)
@@ -54,7 +56,7 @@ impl<'t> Complaint<'t> {
             .or(number("committed for index "))
         {
             Self::Diverged(index, numbers("server=").filter_map(server).collect())
-        } else if has("snapshot") || has("Snapshot") {
+        } else if has("snapshot") {
             Self::BadSnapshot
         } else if let Some((got, expected)) = number("got index ")
             .zip(number("but expected "))
@@ -67,22 +69,23 @@ impl<'t> Complaint<'t> {
             Self::ExtraLeader(None)
         } else if has("expected one leader") || has("should be at least 1") {
             Self::NoLeader
-        } else if has("disagree on term") || has("term changed too often") || has("rejected Start")
+        } else if has("disagree on term") || has("term changed too often") || has("rejected start")
         {
             Self::TermsDiffer
         } else if has("but no majority") {
             Self::CommitWithoutMajority
         } else if has("index decreased") {
             Self::LostEntries
-        } else if has("too many RPC bytes") {
+        } else if has("too many rpc bytes") {
             Self::TooManyBytes
-        } else if has("too many") && has("RPCs") {
+        } else if has("too many") && has("rpcs") {
             Self::TooManyRpcs
         } else if has("size too large") {
             Self::LogTooLarge
         } else if [
             "agreement",
             "decided for index",
+            "missing in",
             "timed out",
             "longer than",
             "interrupted",

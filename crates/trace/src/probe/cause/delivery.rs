@@ -4,12 +4,16 @@
 use flotilla_raft::NodeId;
 
 use super::super::evidence::Evidence;
+use super::super::history::Submission;
 use super::super::line::LineContent;
 use super::super::printable;
 use super::super::texts::{BrokenRule, FailureSign};
 use super::FailedRun;
 
-impl FailedRun<'_, '_> {
+/// A long run has many requests, and a command that has moved is soon applied.
+const MAX_REQUESTS: usize = 200;
+
+impl<'i, 'r> FailedRun<'i, 'r> {
     /// The last index that the service of a server has, counted from 1. After a restart, the tester loads the snapshot itself.
     pub(super) fn delivered(self, id: NodeId) -> i64 {
         let life = self.history.life(id);
@@ -41,30 +45,116 @@ impl FailedRun<'_, '_> {
         (is_installed && self.delivered(id) < index).then(|| self.of_handler(sign, number))
     }
 
-    /// The command is applied, but not where the tester looks for it.
-    pub(super) fn misplaced(self, command: &str) -> Option<Evidence> {
-        let mut submitted = self
+    /// The times that `Start` has accepted a command.
+    pub(super) fn submissions(
+        self,
+        command: &str,
+    ) -> impl DoubleEndedIterator<Item = &'i Submission<'r>> + Clone {
+        self.history
+            .submitted
+            .iter()
+            .filter(move |submission| submission.command == command)
+    }
+
+    /// The command as the recording has it. The recorder keeps only the start of a long one, and adds a hash.
+    pub(super) fn recorded<'c>(self, command: &'c str) -> &'c str
+    where
+        'r: 'c,
+    {
+        let mut commands = self
             .history
             .submitted
             .iter()
-            .filter(|(.., own)| *own == command);
-        if let Some(&(at, id, ..)) = submitted.clone().find(|(_, _, index, _)| *index == 0) {
-            return Some(self.sign(FailureSign::CountsFromZero(id), id).when(at));
-        }
-        let (id, applied) = self
-            .running()
-            .find_map(|id| Some((id, self.applied_at(id, command)?)))?;
-        let Some(&(at, leader, returned, _)) = submitted.clone().next_back() else {
-            return (applied == 0).then(|| self.sign(FailureSign::CountsFromZero(id), id));
-        };
-        if submitted.any(|(_, _, index, _)| *index == applied) {
-            return None;
-        }
-        let sign = FailureSign::OtherIndex(leader, printable(command), returned, id, applied);
-        Some(self.sign(sign, leader).when(at))
+            .map(|submission| submission.command);
+        let shortened = commands.rfind(|own| {
+            own.rsplit_once('#')
+                .is_some_and(|(start, _)| command.starts_with(start))
+        });
+        shortened.unwrap_or(command)
     }
 
-    /// A server has applied a command at this index, for which `Start` has returned another one.
+    /// A server has applied this entry, which it has not committed.
+    pub(super) fn uncommitted(self, index: i64) -> Option<Evidence> {
+        self.running()
+            .filter(|_| self.cluster.reading.trust.commit)
+            .find_map(|id| {
+                let commit = self.cluster.server(id).state.commit;
+                let entry = self
+                    .history
+                    .life(id)
+                    .deliveries
+                    .iter()
+                    .rfind(|delivery| delivery.index == index && delivery.command.is_some())?;
+                let sign = FailureSign::AppliedUncommitted(id, index, self.own(commit));
+                ((commit as i64) < index).then(|| self.sign(sign, id).when(entry.at))
+            })
+    }
+
+    /// The index that `Start` has returned for a command, if it has never returned this one.
+    fn other_index(self, command: &str, index: i64) -> Option<&'i Submission<'r>> {
+        let mut submissions = self.submissions(command);
+        let is_right = submissions
+            .clone()
+            .any(|submission| submission.index == index);
+        submissions.next_back().filter(|_| !is_right)
+    }
+
+    /// The tester looks for the command at the index that `Start` has returned, and cannot find it there.
+    pub(super) fn misplaced(self, command: &str) -> Option<Evidence> {
+        let wrong_result = self.submissions(command).find_map(
+            |&Submission {
+                 at,
+                 server,
+                 index,
+                 is_of_follower,
+                 ..
+             }| {
+                let sign = match index {
+                    ..0 => FailureSign::NegativeIndex(server, index, printable(command)),
+                    _ if is_of_follower => {
+                        FailureSign::AcceptedAsFollower(server, printable(command))
+                    }
+                    0 => FailureSign::CountsFromZero(server),
+                    _ => return None,
+                };
+                Some(self.sign(sign, server).when(at))
+            },
+        );
+        if wrong_result.is_some() {
+            return wrong_result;
+        }
+        let last = self.submissions(command).next_back();
+        self.running()
+            .find_map(|id| {
+                let applied = self.applied_at(id, command)?;
+                let is_zero = applied == 0 && last.is_none();
+                is_zero
+                    .then(|| self.sign(FailureSign::CountsFromZero(id), id))
+                    .or_else(|| self.shifted(applied))
+            })
+            .or_else(|| self.replaced(last?))
+    }
+
+    /// The server that has accepted a command applies something at its index that nobody has submitted.
+    fn replaced(self, submission: &Submission<'_>) -> Option<Evidence> {
+        let Submission {
+            server,
+            index,
+            command,
+            ..
+        } = *submission;
+        let mut deliveries = self.history.life(server).deliveries.iter();
+        let entry = deliveries.rfind(|delivery| delivery.index == index)?;
+        let applied = entry.command.filter(|applied| *applied != command)?;
+        let sign =
+            FailureSign::AppliedUnsubmitted(server, printable(applied), index, printable(command));
+        let is_unknown = self.submissions(applied).next().is_none();
+        self.shifted(index)
+            .or_else(|| is_unknown.then(|| self.sign(sign, server).when(entry.at)))
+    }
+
+    /// A server has applied a command at this index, for which `Start` has returned another one. Finds the step at
+    /// which the command has moved: the leader's request, the follower's handler, or a snapshot.
     pub(super) fn shifted(self, index: i64) -> Option<Evidence> {
         self.running().find_map(|id| {
             let life = self.history.life(id);
@@ -73,31 +163,65 @@ impl FailedRun<'_, '_> {
                 .iter()
                 .rfind(|delivery| delivery.index == index)?;
             let command = entry.command?;
-            let mut submitted = self
-                .history
-                .submitted
-                .iter()
-                .filter(|(.., own)| *own == command);
-            let &(_, leader, returned, _) = submitted.clone().next_back()?;
-            if submitted.any(|(_, _, returned, _)| *returned == index) {
-                return None;
-            }
+            let submission = self.other_index(command, index)?;
+            let returned = submission.index;
             let base = self.own(self.cluster.server(id).state.log.base);
-            let evidence = if life.trimmed_in.is_some() && base < index {
-                let sign = FailureSign::ShiftedBySnapshot(id, base, returned, index);
-                self.sign(sign, id).at(life.trimmed_in)
-            } else {
-                self.sign(
-                    FailureSign::OtherIndex(leader, printable(command), returned, id, index),
-                    id,
-                )
+            let sign =
+                FailureSign::OtherIndex(submission.server, printable(command), returned, id, index);
+            let moved = || {
+                self.missent(id).or_else(|| {
+                    self.breaks.iter().find_map(|broken| match broken.rule {
+                        BrokenRule::StoredSurplus(server, ..) if server == id => {
+                            Some(broken.evidence.clone())
+                        }
+                        _ => None,
+                    })
+                })
             };
-            Some(evidence.when(entry.at))
+            // The leader's own log needs no request.
+            let evidence = if id != submission.server
+                && let Some(cause) = moved()
+            {
+                cause
+            } else if life.trimmed_in.is_some() && base < index {
+                let sign = FailureSign::ShiftedBySnapshot(id, base, returned, index);
+                self.sign(sign, id).at(life.trimmed_in).when(entry.at)
+            } else {
+                self.sign(sign, id).when(entry.at)
+            };
+            Some(evidence)
         })
     }
 
+    /// A leader has sent a command to the follower under another index than the one at which it has applied it.
+    fn missent(self, follower: NodeId) -> Option<Evidence> {
+        let wrong = self
+            .received_by(follower)
+            .take(MAX_REQUESTS)
+            .filter_map(|(number, rpc)| {
+                let LineContent::Append { previous, .. } = rpc.request.body else {
+                    return None;
+                };
+                let sent = self.index(previous.0) as i64 + 1;
+                let command = rpc.request.command;
+                let index = self.other_index(command, sent)?.index;
+                let is_confirmed = rpc.agrees() == Some(true)
+                    && self
+                        .applied_at(rpc.from, command)
+                        .is_none_or(|applied| applied == index);
+                is_confirmed.then_some((number, FailureSign::SentShifted(rpc.from, index, sent)))
+            });
+        wrong
+            .last()
+            .map(|(number, sign)| self.of_sender(sign, number))
+    }
+
     pub(super) fn wrong_index(self, got: i64, expected: i64) -> Option<Evidence> {
-        let submitter = self.history.submitted.last().map(|(_, id, ..)| *id);
+        let submitter = self
+            .history
+            .submitted
+            .last()
+            .map(|submission| submission.server);
         let leader = submitter.or(self.leader())?;
         let sign = if got == 0 {
             FailureSign::CountsFromZero(leader)
@@ -124,9 +248,12 @@ impl FailedRun<'_, '_> {
         let last = expected
             .map(|next| next - 1)
             .or(before.map(|delivery| delivery.index));
-        let overtaken = self
-            .last_snapshot(id)
-            .filter(|&(_, snapshot)| (last.unwrap_or(base) + 1..index).contains(&snapshot));
+        let is_delivered = |snapshot| {
+            before.is_some_and(|before| before.command.is_none() && before.index == snapshot)
+        };
+        let overtaken = self.last_snapshot(id).filter(|&(_, snapshot)| {
+            !is_delivered(snapshot) && (last.unwrap_or(base) + 1..index).contains(&snapshot)
+        });
         let sign = match before {
             _ if index <= 0 => FailureSign::CountsFromZero(id),
             _ if let Some((number, snapshot)) = overtaken => {
@@ -154,7 +281,11 @@ impl FailedRun<'_, '_> {
                     let rule = BrokenRule::RestoredOlder(id, snapshot.index, applied);
                     return vec![self.cluster.broken(rule, None).when(snapshot.at)];
                 }
-                FailureSign::WrongEntryAfterSnapshot(id, index, snapshot.index)
+                if index == snapshot.index + 1 {
+                    FailureSign::SnapshotRefused(id, snapshot.index)
+                } else {
+                    FailureSign::WrongEntryAfterSnapshot(id, index, snapshot.index)
+                }
             }
             None | Some(_) => {
                 let rule = BrokenRule::AppliedOutOfOrder(id, index, last.unwrap_or(0));

@@ -1,20 +1,18 @@
 //! Follows an election along its way, and names the first step that never happened. A server times out, and asks the
 //! others in a new term. They grant their votes. It counts them, leads, and keeps the others from timing out.
 
-use flotilla_raft::{NodeId, NodeSet, ObservedRole, Span, Time};
+use flotilla_raft::{NodeId, NodeSet, Span, Term, Time};
 
 use super::super::evidence::Evidence;
 use super::super::history::ElectionStart;
 use super::super::line::LineContent;
-use super::super::texts::{BrokenRule, FailureSign};
-use super::{FailedRun, LAST_WAIT, Numbered, PATIENCE, rounded};
+use super::super::texts::FailureSign;
+use super::{FailedRun, LAST_WAIT, Numbered, PATIENCE, REACTION, rounded};
 
 /// The lab demands a leader within 5 s, so no election timeout is this long.
 const LONGEST_TIMEOUT: Span = Span::from_millis(2_500);
 /// The lab allows 10 heartbeats a second, so no election timeout is this short.
 const SHORTEST_TIMEOUT: Span = Span::from_millis(100);
-/// A candidate needs less time than this to send its requests, or to count a vote.
-const REACTION: Span = Span::from_millis(50);
 /// A server without a timeout starts thousands of elections, and the last ones show as much as all.
 const MAX_CAMPAIGNS: usize = 200;
 
@@ -25,12 +23,12 @@ impl<'i, 'r> FailedRun<'i, 'r> {
         let is_unrest = last_leader
             .is_some_and(|since| since >= self.settled() && self.age(since) <= LAST_WAIT);
         self.wrong_term()
+            .or_else(|| self.kept_role())
             .or_else(|| {
                 self.campaigns()
                     .find_map(|campaign| self.ignored_votes(campaign))
             })
             .or_else(|| self.refused_vote())
-            .or_else(|| self.kept_role())
             .or_else(|| self.deposition().filter(|_| is_unrest))
             .or_else(|| self.campaigns().find_map(|campaign| self.unasked(campaign)))
             .or_else(|| self.repeated_term())
@@ -48,7 +46,7 @@ impl<'i, 'r> FailedRun<'i, 'r> {
     }
 
     /// The campaigns of connected servers since then, the latest first.
-    fn campaigns(self) -> impl Iterator<Item = &'i ElectionStart> {
+    fn campaigns(self) -> impl Iterator<Item = &'i ElectionStart<'r>> {
         let settled = self.settled();
         let connected = self.connected();
         let campaigns = self.history.campaigns.iter().rev();
@@ -60,7 +58,7 @@ impl<'i, 'r> FailedRun<'i, 'r> {
             .filter(move |campaign| connected.contains(campaign.candidate))
     }
 
-    fn requests(self, campaign: &ElectionStart) -> impl Iterator<Item = Numbered<'r>> {
+    fn requests(self, campaign: &ElectionStart<'_>) -> impl Iterator<Item = Numbered<'r>> {
         let ElectionStart {
             candidate,
             term,
@@ -76,42 +74,12 @@ impl<'i, 'r> FailedRun<'i, 'r> {
     }
 
     /// The time at which a later term began, or the run ended.
-    fn end_of(self, campaign: &ElectionStart) -> Time {
+    fn end_of(self, campaign: &ElectionStart<'_>) -> Time {
         let later = self.campaigns().filter(|other| other.term > campaign.term);
         later
             .map(|other| other.at.time)
             .min()
             .unwrap_or(self.cluster.now)
-    }
-
-    /// A connected server has ignored a higher term, or has lowered its own.
-    pub(super) fn wrong_term(self) -> Option<Evidence> {
-        let connected = self.connected();
-        self.recent_break(
-            |rule| matches!(*rule, BrokenRule::IgnoredTerm(id, ..) | BrokenRule::LoweredTerm(id, ..) if connected.contains(id)),
-        )
-    }
-
-    /// A server has agreed to a rival of its current term, and is still a candidate or a leader.
-    pub(super) fn kept_role(self) -> Option<Evidence> {
-        self.running().find_map(|id| {
-            let server = self.cluster.server(id);
-            if self.cluster.reading.role(server.fields.role) == ObservedRole::Follower {
-                return None;
-            }
-            let (number, rpc) = self.received_by(id).find(|(_, rpc)| {
-                let is_real = matches!(
-                    rpc.request.body,
-                    LineContent::Vote(_) | LineContent::Append { .. }
-                );
-                let is_rival = rpc.from != id && rpc.request.term == server.state.term;
-                is_real && is_rival && rpc.agrees() == Some(true) && self.age(rpc.sent) > REACTION
-            })?;
-            Some(self.of_handler(
-                FailureSign::KeptRole(id, rpc.from, rpc.request.term),
-                number,
-            ))
-        })
     }
 
     /// The tester finds no leader, although one has led for a while.
@@ -124,7 +92,7 @@ impl<'i, 'r> FailedRun<'i, 'r> {
         (wait > PATIENCE).then(|| self.sign(sign, leader))
     }
 
-    fn ignored_votes(self, campaign: &ElectionStart) -> Option<Evidence> {
+    fn ignored_votes(self, campaign: &ElectionStart<'_>) -> Option<Evidence> {
         let ElectionStart {
             candidate, term, ..
         } = *campaign;
@@ -152,17 +120,28 @@ impl<'i, 'r> FailedRun<'i, 'r> {
         ))
     }
 
-    /// The latest election against a leader that the candidate could reach.
+    /// Says why a connected leader has last lost its office.
     pub(super) fn deposition(self) -> Option<Evidence> {
+        let abdications = self.connected().iter().filter_map(|id| {
+            let (at, term, place, rpc) = self.history.life(id).abdication?;
+            let sign = self.cluster.sign(FailureSign::Abdicated(id, term), id, rpc);
+            // A leader may step down after it has been cut off for a while.
+            let is_connected = at.time >= self.settled() && self.age(at.time) <= LAST_WAIT;
+            is_connected.then(|| sign.when(at).at(place))
+        });
+        abdications
+            .chain(self.challenge())
+            .max_by_key(|cause| cause.line)
+    }
+
+    /// The latest election against a leader that the candidate could reach.
+    fn challenge(self) -> Option<Evidence> {
         self.campaigns().find_map(|campaign| {
             let ElectionStart { candidate, at, .. } = *campaign;
             let (leader, term) = campaign.leader?;
             let (_, elected) = *self.history.leaders.get(&term)?;
             let mut sent = self.sent_by(leader).filter(|(_, rpc)| {
-                let is_vote = matches!(
-                    rpc.request.body,
-                    LineContent::Vote(_) | LineContent::PreVote(_)
-                );
+                let is_vote = rpc.request.body.is_vote();
                 rpc.request.to == candidate
                     && rpc.request.term == term
                     && rpc.sent <= at.time
@@ -176,10 +155,13 @@ impl<'i, 'r> FailedRun<'i, 'r> {
             }
             let heard = last.and_then(|(number, _)| Some((number, self.handled(number)?.at.time)));
             let wait = at.time.since(since.min(at.time));
+            // The follower has sat through the pause before that request, so its timeout is longer.
+            let pause = sent
+                .next()
+                .map_or(Span(0), |(_, rpc)| since.since(rpc.sent.min(since)));
+            let shortest = pause.clamp(SHORTEST_TIMEOUT, Span(2 * SHORTEST_TIMEOUT.0));
             let evidence = match heard {
-                Some((number, heard))
-                    if heard <= at.time && at.time.since(heard) < SHORTEST_TIMEOUT =>
-                {
+                Some((number, heard)) if heard <= at.time && at.time.since(heard) < shortest => {
                     self.of_handler(
                         FailureSign::TimedOutEarly(candidate, rounded(at.time.since(heard))),
                         number,
@@ -209,8 +191,9 @@ impl<'i, 'r> FailedRun<'i, 'r> {
             LineContent::Vote(Some((term, last))) => Some((term, self.index(last))),
             _ => None,
         };
-        let mut requests = vain().flat_map(|campaign| self.requests(campaign));
-        requests.find_map(|(number, rpc)| {
+        let mut requests =
+            vain().flat_map(|campaign| self.requests(campaign).map(move |rpc| (campaign, rpc)));
+        requests.find_map(|(campaign, (number, rpc))| {
             let voter = rpc.request.to;
             let term = rpc.request.term;
             let handled = self.handled(number)?;
@@ -218,23 +201,60 @@ impl<'i, 'r> FailedRun<'i, 'r> {
                 return None;
             }
             let free = FailureSign::RefusedFreeVote(voter, rpc.from, term, handled.term);
-            let Some(theirs) = claimed_end(number) else {
+            let Some(theirs) = campaign.log_end.or_else(|| claimed_end(number)) else {
                 let has_no_log = self.cluster.server(voter).state.log.last() == 0;
                 return has_no_log.then(|| self.of_handler(free, number));
             };
             // Without a leader no log changes, so the voter's own campaign shows its log, too.
-            let campaign = || vain().find(|campaign| campaign.candidate == voter);
-            let own = handled.log_end.or_else(|| claimed_end(campaign()?.rpc))?;
+            let voters = || vain().find(|campaign| campaign.candidate == voter);
+            let own = handled.log_end.or_else(|| claimed_end(voters()?.rpc?))?;
             let sign = if theirs.1 < own.1 {
                 FailureSign::RefusedShorterLog(voter, rpc.from, theirs.0, own.0)
             } else {
                 free
             };
-            (theirs >= own).then(|| self.of_handler(sign, number))
+            (theirs >= own).then(|| {
+                self.misstated(campaign, own)
+                    .unwrap_or_else(|| self.of_handler(sign, number))
+            })
         })
     }
 
-    fn unasked(self, campaign: &ElectionStart) -> Option<Evidence> {
+    /// The candidate's requests describe another log than its own, and so mislead a voter whose log ends like this.
+    pub(super) fn misstated(
+        self,
+        campaign: &ElectionStart<'_>,
+        voters: (Term, u64),
+    ) -> Option<Evidence> {
+        let (term, last) = campaign.log_end?;
+        let number = campaign.rpc?;
+        let LineContent::Vote(Some(claimed)) = self.cluster.rpcs[&number].request.body else {
+            return None;
+        };
+        // Some programs send and compare the length of the log.
+        let is_right = claimed.0 == term && (last..=last + 1).contains(&self.index(claimed.1));
+        let sign = FailureSign::MisstatedLog(
+            campaign.candidate,
+            claimed.1,
+            claimed.0,
+            self.own(last),
+            term,
+        );
+        let misleads = ((claimed.0, self.index(claimed.1)) >= voters) != ((term, last) >= voters);
+        (misleads && !is_right).then(|| self.of_sender(sign, number))
+    }
+
+    fn of_campaign(self, sign: FailureSign, campaign: &ElectionStart<'_>) -> Evidence {
+        match campaign.rpc {
+            Some(number) => self.of_sender(sign, number),
+            None => self
+                .sign(sign, campaign.candidate)
+                .when(campaign.at)
+                .at(campaign.place),
+        }
+    }
+
+    fn unasked(self, campaign: &ElectionStart<'_>) -> Option<Evidence> {
         let ElectionStart {
             candidate,
             term,
@@ -254,7 +274,7 @@ impl<'i, 'r> FailedRun<'i, 'r> {
         let had_time = self.end_of(campaign).max(at.time).since(at.time) > REACTION;
         let is_lost = self.history.leaders_of(term).is_empty();
         let sign = FailureSign::NotAsked(candidate, unasked, term);
-        (had_time && is_lost).then(|| self.of_sender(sign, campaign.rpc))
+        (had_time && is_lost).then(|| self.of_campaign(sign, campaign))
     }
 
     /// A candidate that asks again and again in one term.
@@ -289,18 +309,26 @@ impl<'i, 'r> FailedRun<'i, 'r> {
                 .received_by(id)
                 .find(|(_, rpc)| match rpc.request.body {
                     LineContent::Vote(_) | LineContent::PreVote(_) => rpc.agrees() == Some(true),
-                    LineContent::Append { .. } | LineContent::Snapshot(..) | LineContent::Other => {
-                        rpc.reply
-                            .is_some_and(|reply| reply.term <= rpc.request.term)
-                    }
+                    LineContent::Append { .. }
+                    | LineContent::Snapshot(..)
+                    | LineContent::Heartbeat
+                    | LineContent::Other => rpc
+                        .reply
+                        .is_some_and(|reply| reply.term <= rpc.request.term),
                 });
             let busy = resets
                 .into_iter()
                 .chain(self.sent_by(id).next())
                 .map(|(_, rpc)| rpc.sent);
+            let campaign = self.campaigns().find(|campaign| campaign.candidate == id);
+            let busy = busy.chain(campaign.map(|campaign| campaign.at.time));
             let wait = self.age(busy.fold(self.settled(), Time::max));
-            (wait > LONGEST_TIMEOUT)
-                .then(|| self.sign(FailureSign::NeverTimesOut(id, rounded(wait)), id))
+            let sign = if self.cluster.rpcs.is_empty() {
+                FailureSign::NeverCampaigns(id, rounded(wait))
+            } else {
+                FailureSign::NeverTimesOut(id, rounded(wait))
+            };
+            (wait > LONGEST_TIMEOUT).then(|| self.sign(sign, id))
         })
     }
 
@@ -312,9 +340,9 @@ impl<'i, 'r> FailedRun<'i, 'r> {
         });
         let count = split.count();
         (count >= 3).then(|| {
-            self.of_sender(
+            self.of_campaign(
                 FailureSign::SplitVotes(campaigns[0].candidate, count),
-                campaigns[0].rpc,
+                campaigns[0],
             )
         })
     }

@@ -11,7 +11,9 @@ mod election;
 mod limits;
 mod panic;
 mod safety;
+mod terms;
 mod transfer;
+mod waits;
 
 use complaint::Complaint;
 use flotilla_raft::{NodeId, NodeSet, Span, Time};
@@ -20,7 +22,7 @@ use flotilla_text::util::joined::joined;
 use super::cluster::Cluster;
 use super::evidence::Evidence;
 use super::history::{Handled, ServerHistories};
-use super::line::LineContent;
+use super::line::{Event, LineContent, RecordingLine};
 use super::rules::Break;
 use super::texts::{BrokenRule, FailureSign};
 use super::witness::RecordedRpc;
@@ -28,6 +30,8 @@ use crate::SourceLine;
 
 /// A shorter wait is normal work.
 const PATIENCE: Span = Span::from_millis(1_000);
+/// A server needs less time than this to send its requests, or to handle a reply.
+const REACTION: Span = Span::from_millis(50);
 /// Testers wait about this long for an agreement.
 const LAST_WAIT: Span = Span::from_millis(10_000);
 
@@ -40,6 +44,8 @@ pub(super) struct FailedRun<'i, 'r> {
     pub(super) breaks: &'i [Break],
     /// Go's report of a panic.
     pub(super) output: &'i [(SourceLine, &'r str)],
+    /// All lines of the run, also those after the failure.
+    pub(super) lines: &'i [RecordingLine<'r>],
 }
 
 /// An RPC with its number.
@@ -57,7 +63,12 @@ impl<'i, 'r> FailedRun<'i, 'r> {
         let mut first = if is_cut {
             Vec::new()
         } else {
-            self.explain(complaint)
+            let causes = self.with_holdup(self.explain(complaint));
+            let is_explained = causes.first().is_some_and(|cause| !cause.fact.is_symptom());
+            self.unexported(is_explained)
+                .into_iter()
+                .chain(causes)
+                .collect()
         };
         // Go's own reports fail a test, too.
         let reports = evidence.extract_if(.., |other| !other.fact.is_rule());
@@ -82,29 +93,40 @@ impl<'i, 'r> FailedRun<'i, 'r> {
         let stuck_or =
             |walk: &dyn Fn() -> Vec<Evidence>| self.stuck().map_or_else(walk, |stuck| vec![stuck]);
         match Complaint::read(complaint, self.cluster.servers.len()) {
-            Complaint::Unknown => Vec::from_iter(self.stuck()),
+            Complaint::Unknown => stuck_or(&|| self.earlier_divergence()),
             Complaint::Panic => self.panic(),
             Complaint::NoAgreement(command) => {
-                let steps = stuck_or(&|| self.agreement(command));
-                if steps.is_empty() {
-                    self.earlier_divergence()
-                } else {
-                    steps
-                }
+                let steps =
+                    stuck_or(&|| self.agreement(command.map(|command| self.recorded(command))));
+                or_else(or_else(steps, || self.earlier_divergence()), || {
+                    self.rival_leaders()
+                })
             }
             Complaint::NoLeader => {
                 stuck_or(&|| Vec::from_iter(self.unreported_leader().or_else(|| self.election())))
             }
             Complaint::TermsDiffer => {
-                stuck_or(&|| Vec::from_iter(self.wrong_term().or_else(|| self.deposition())))
+                let steps = stuck_or(&|| Vec::from_iter(self.different_terms()));
+                or_else(steps, || self.rival_leaders())
             }
             Complaint::ExtraLeader(term) => {
-                let mut causes = self.extra_leader(term);
-                causes.extend(self.wrong_term());
-                if let Some(kept) = self.kept_role() {
-                    causes.insert(0, kept);
-                }
-                causes
+                let leaders = || {
+                    self.running()
+                        .filter(|id| self.cluster.server(*id).state.leads())
+                };
+                let stale = leaders().find_map(|id| self.stale_term(id, REACTION));
+                let mut causes = Vec::from_iter(self.kept_role());
+                causes.extend(self.extra_leader(term));
+                causes.extend(stale.or_else(|| self.wrong_term()));
+                let is_unfounded = leaders().count() <= usize::from(term.is_some());
+                or_else(causes, || {
+                    let silent = leaders().find_map(|id| self.silent_leader(id));
+                    Vec::from_iter(
+                        self.stuck()
+                            .or(silent)
+                            .or_else(|| self.misreported().filter(|_| is_unfounded)),
+                    )
+                })
             }
             Complaint::LostEntries => Vec::from_iter(
                 self.recent_break(|rule| matches!(rule, BrokenRule::ForgotEntries(..))),
@@ -120,40 +142,29 @@ impl<'i, 'r> FailedRun<'i, 'r> {
         }
     }
 
-    /// A lock that is never released, or a `Make` or a handler that never returns.
-    fn stuck(self) -> Option<Evidence> {
-        let held = self.running().find_map(|id| {
-            let (at, place, wait) = self.history.life(id).held?;
-            Some(
-                self.sign(FailureSign::HeldLock(id), id)
-                    .when(at)
-                    .at(place)
-                    .waiting(wait),
-            )
-        });
-        held.or_else(|| self.blocked_make()).or_else(|| {
-            self.history.blocked.iter().find_map(|&(at, number, wait)| {
-                self.cluster.handlers.get(&number)?;
-                let request = self.cluster.rpcs[&number].request;
-                let sign =
-                    FailureSign::BlockedHandler(request.to, super::printable(request.method));
-                let evidence = self.cluster.sign(sign, request.to, Some(number));
-                let is_up = self.cluster.server(request.to).is_up;
-                is_up.then(|| evidence.when(at).waiting(wait))
+    /// Go's RPCs leave out a field that is not exported, so the receiver never gets what the recording shows. A field
+    /// that is not the paper's may be unused, so it counts only where nothing else explains the failure.
+    fn unexported(self, is_explained: bool) -> Option<Evidence> {
+        self.lines.iter().find_map(|line| {
+            let Event::Fields(message, fields) = line.event else {
+                return None;
+            };
+            let pairs = || {
+                fields
+                    .split(' ')
+                    .take(64)
+                    .filter_map(|pair| pair.split_once('='))
+            };
+            let has_meaning = |field| pairs().filter(|pair| pair.1 == field).count() > 1;
+            let (_, field) = pairs().find(|&(meaning, field)| {
+                meaning == "unexported" && (!is_explained || has_meaning(field))
+            })?;
+            let sign = FailureSign::Unexported(super::printable(field), super::printable(message));
+            Some(Evidence {
+                line: line.at,
+                ..self.remark(sign)
             })
         })
-    }
-
-    fn blocked_make(self) -> Option<Evidence> {
-        let is_made = |id: &NodeId| {
-            self.history.life(*id).address.is_some()
-                || self.cluster.server(*id).fields.term.is_some()
-        };
-        // An old recording without states does not show the end of any `Make`.
-        self.running().find(is_made)?;
-        let id = self.running().find(|id| !is_made(id))?;
-        let started = self.history.life(id).started;
-        (self.age(started.time) > PATIENCE).then(|| self.sign(FailureSign::BlockedMake(id), id))
     }
 
     /// Describes the end: the leader, and the servers that the tester has taken away.
@@ -269,6 +280,10 @@ impl<'i, 'r> FailedRun<'i, 'r> {
             None => evidence,
         }
     }
+}
+
+fn or_else(causes: Vec<Evidence>, others: impl FnOnce() -> Vec<Evidence>) -> Vec<Evidence> {
+    if causes.is_empty() { others() } else { causes }
 }
 
 /// A wait for a sentence: in whole milliseconds, and from a second on in tenths of a second.

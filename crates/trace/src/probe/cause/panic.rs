@@ -9,14 +9,49 @@ use super::super::texts::FailureSign;
 use super::{FailedRun, rounded};
 use crate::goroutines::{is_panic, stack_of_panic};
 
+/// What the message of a panic says about an index.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum BadAccess {
+    /// Go names this position in a slice.
+    At(i64),
+    /// The program has raised the panic itself, perhaps after it has checked an index.
+    Unknown,
+}
+
+impl BadAccess {
+    /// Returns `None` for a panic that has nothing to do with an index.
+    fn read(message: &str) -> Option<Self> {
+        if let Some((_, rest)) = message.split_once("out of range [") {
+            let mut bounds = rest
+                .split([':', ']'])
+                .filter_map(|bound| bound.parse::<i32>().ok());
+            return Some(
+                bounds
+                    .next()
+                    .map_or(Self::Unknown, |bound| Self::At(bound.into())),
+            );
+        }
+        let is_gos = [
+            "runtime error",
+            "fatal error",
+            "channel",
+            "sync:",
+            "gob",
+            "reflect",
+            "nil map",
+            "interface conversion",
+        ];
+        (!is_gos.iter().any(|words| message.contains(words)) || message.contains("out of range"))
+            .then_some(Self::Unknown)
+    }
+}
+
 impl FailedRun<'_, '_> {
     pub(super) fn panic(self) -> Vec<Evidence> {
         let stack = stack_of_panic(self.output);
-        let is_index = self
-            .output
-            .iter()
-            .any(|(_, line)| is_panic(line) && line.contains("out of range"));
-        let stray_index = |id| self.stray_index(id, &stack).filter(|_| is_index);
+        let message = self.output.iter().find(|(_, line)| is_panic(line));
+        let access = message.and_then(|(_, line)| BadAccess::read(line));
+        let stray_index = |id| self.stray_index(id, &stack, access?);
         let known = self.panicked(&stack);
         let likeliest = self.running().max_by_key(|id| {
             (
@@ -85,7 +120,7 @@ impl FailedRun<'_, '_> {
     }
 
     /// The index outside the log that the goroutine has probably used.
-    fn stray_index(self, id: NodeId, stack: &[&str]) -> Option<Evidence> {
+    fn stray_index(self, id: NodeId, stack: &[&str], access: BadAccess) -> Option<Evidence> {
         if !self.cluster.reading.trust.log {
             return None;
         }
@@ -94,17 +129,37 @@ impl FailedRun<'_, '_> {
             handler.is_some_and(|handler| Some(handler.goroutine) == goroutine(stack))
         });
         // The frames of a stack name functions, and the frames of files begin with a path.
-        let innermost = stack
+        let mut functions = stack
             .iter()
             .filter(|line| line.contains("raft") && line.ends_with(')'));
-        let applies = innermost
-            .take(2)
-            .any(|line| line.to_lowercase().contains("appl"));
-        match handled {
+        let is_testers = |line: &str| line.contains("(*config)") || line.contains("(*rfsrv)");
+        let applies =
+            functions.any(|line| line.to_lowercase().contains("appl") && !is_testers(line));
+        let is_testers_call = stack.iter().any(|line| is_testers(line));
+        let stray = match handled {
             _ if applies => self.stray_applied(id),
-            Some((number, _)) => self.stray_request(id, number),
+            Some((number, _)) => self
+                .stray_request(id, number)
+                .or_else(|| self.commit_beyond_log(id)),
+            None if is_testers_call => None,
             None => self.stray_next(id).or_else(|| self.stray_applied(id)),
+        };
+        let BadAccess::At(position) = access else {
+            return stray;
+        };
+        let server = self.cluster.server(id);
+        let log = &server.state.log;
+        let is_unshifted = log.base > 0
+            && position >= server.fields.shape.length
+            && (log.base..=log.last() + 1).contains(&self.index(position));
+        if is_unshifted {
+            return Some(self.sign(
+                FailureSign::UnshiftedIndex(id, position, self.own(log.base)),
+                id,
+            ));
         }
+        let is_empty = position == -1 && server.fields.shape.length == 0;
+        stray.or_else(|| is_empty.then(|| self.sign(FailureSign::EmptyLog(id), id)))
     }
 
     fn stray_request(self, id: NodeId, number: i64) -> Option<Evidence> {
@@ -126,7 +181,7 @@ impl FailedRun<'_, '_> {
         Some(self.of_handler(sign, number))
     }
 
-    fn stray_applied(self, id: NodeId) -> Option<Evidence> {
+    pub(super) fn stray_applied(self, id: NodeId) -> Option<Evidence> {
         let server = self.cluster.server(id);
         let life = self.history.life(id);
         let log = &server.state.log;
@@ -141,6 +196,12 @@ impl FailedRun<'_, '_> {
             };
             return Some(self.sign(sign, id).at(life.trimmed_in));
         }
+        self.commit_beyond_log(id)
+    }
+
+    fn commit_beyond_log(self, id: NodeId) -> Option<Evidence> {
+        let server = self.cluster.server(id);
+        let log = &server.state.log;
         let sign =
             FailureSign::CommitBeyondLog(id, self.own(server.state.commit), self.own(log.last()));
         (server.state.commit > log.last()).then(|| self.sign(sign, id))

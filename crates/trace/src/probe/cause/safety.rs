@@ -1,12 +1,15 @@
 //! Finds the broken rules that led to a wrong entry or a second leader. A rule counts only if it concerns the index, the
 //! term or the server of the complaint.
 
+use std::collections::BTreeSet;
+
 use flotilla_raft::{NodeId, NodeSet, Term};
+use flotilla_text::util::sorted::sort_by_key;
 
 use super::super::evidence::Evidence;
 use super::super::line::LineContent;
 use super::super::rules::{Break, first_of_each_kind};
-use super::super::texts::BrokenRule::*;
+use super::super::texts::BrokenRule::{self, *};
 use super::super::texts::FailureSign;
 use super::FailedRun;
 
@@ -24,6 +27,13 @@ impl FailedRun<'_, '_> {
                 terms.extend([own, other]);
             }
         }
+        // The leaders that have removed the entry matter as much as those that have appended one.
+        let removals = self
+            .history
+            .removals
+            .iter()
+            .filter(|(_, first)| self.own(*first) <= index);
+        let removers = BTreeSet::from_iter(removals.map(|(term, _)| *term));
         let is_named = |id| servers.is_empty() || servers.contains(id);
         let concerns = |broken: &&Break| {
             // A step that helped to commit the index for the first time.
@@ -33,6 +43,7 @@ impl FailedRun<'_, '_> {
                 AcceptedAfterOther(id, at, ..)
                 | AcceptedAfterGap(id, at, _)
                 | Unstored(id, at, _) => at >= index && (was_open || is_named(id)),
+                StoredSurplus(id, _, last) => last >= index && (was_open || is_named(id)),
                 SentUnlogged(_, at, _) => at >= index,
                 Unacknowledged(.., at)
                 | CommittedWithoutMajority(_, at, ..)
@@ -55,15 +66,34 @@ impl FailedRun<'_, '_> {
                 }
                 LedWithoutVotes(id, ..) if !was_open && is_named(id) => true,
                 AppliedOther(_, at, ..) => at == testers_index,
-                _ => terms.iter().any(|term| self.gave_leader(broken, *term)),
+                _ => terms
+                    .iter()
+                    .chain(&removers)
+                    .any(|term| self.gave_leader(broken, *term)),
             }
         };
-        let mut causes = first_of_each_kind(self.breaks.iter().filter(concerns));
+        let mut linked = Vec::from_iter(self.breaks.iter().filter(concerns));
+        sort_by_key(&mut linked, |broken| distance(&broken.rule));
+        let mut causes = first_of_each_kind(linked.iter().copied());
+        let misstated = linked.iter().find_map(|broken| {
+            let VotedForOlderLog(_, candidate, _, _, last, last_term) = broken.rule else {
+                return None;
+            };
+            let mut campaigns = self.history.campaigns.iter();
+            self.misstated(
+                campaigns.find(|campaign| {
+                    (campaign.candidate, campaign.term) == (candidate, broken.term)
+                })?,
+                (last_term, self.index(last)),
+            )
+        });
+        causes.splice(..0, misstated);
         if causes.iter().all(|cause| cause.fact.is_symptom()) {
             causes.splice(
                 ..0,
                 self.shifted(testers_index)
-                    .or_else(|| self.unreplaced(testers_index)),
+                    .or_else(|| self.unreplaced(testers_index))
+                    .or_else(|| self.uncommitted(testers_index)),
             );
         }
         causes
@@ -92,13 +122,10 @@ impl FailedRun<'_, '_> {
             rpc.request.term == told.request.term && is_before && self.last_sent((number, rpc)) >= Some(index)
         });
         // The server may have the right entry from an earlier leader, unless it was itself the leader that appended it.
-        let is_own = self
-            .history
-            .submitted
-            .iter()
-            .any(|&(_, leader, at, command)| {
-                (leader, at) == (id, testers_index) && self.applied_at(id, command) == Some(at)
-            });
+        let is_own = self.history.submitted.iter().any(|own| {
+            (own.server, own.index) == (id, testers_index)
+                && self.applied_at(id, own.command) == Some(own.index)
+        });
         let sign = FailureSign::CommittedUnreplaced(id, self.own(index), told.from);
         (is_own && !has_sent).then(|| self.of_handler(sign, number))
     }
@@ -110,15 +137,20 @@ impl FailedRun<'_, '_> {
             let mut breaks = self.breaks.iter();
             has_two && breaks.any(|other| matches!(other.rule, VotedTwice(id, of, ..) if (id, of) == (voter, term)))
         };
+        let has_forgotten = |voter: NodeId| {
+            let mut breaks = self.breaks.iter();
+            breaks.any(|other| matches!(other.rule, ForgotVote(id, _, of) | ForgotTerm(id, of, _) if id == voter && of >= term))
+        };
         match broken.rule {
             LedWithoutVotes(_, of, ..) | SentAsOtherLeader(_, of) => of == term,
             VotedTwice(_, of, ..) => of == term && has_two,
-            ClearedVote(id, _, of)
-            | UnnotedVote(id, _, of)
-            | UnsavedVote(id, _, of)
-            | ForgotVote(id, _, of)
-            | ForgotTerm(id, of, _)
-            | LoweredTerm(id, of, _) => of == term && voted_twice(id),
+            // The restart explains the second vote if it has lost the first one. Otherwise the running server has.
+            ClearedVote(id, _, of) | UnnotedVote(id, _, of) | LoweredTerm(id, of, _) => {
+                of == term && voted_twice(id) && !has_forgotten(id)
+            }
+            UnsavedVote(id, _, of) | ForgotVote(id, _, of) | ForgotTerm(id, of, _) => {
+                of == term && voted_twice(id) && has_forgotten(id)
+            }
             _ => false,
         }
     }
@@ -131,6 +163,15 @@ impl FailedRun<'_, '_> {
         let gave_leader =
             |broken: &&Break| terms.iter().any(|term| self.gave_leader(broken, *term));
         first_of_each_kind(self.breaks.iter().filter(gave_leader))
+    }
+
+    /// The last term has had two leaders.
+    pub(super) fn rival_leaders(self) -> Vec<Evidence> {
+        let term = self
+            .leader()
+            .map(|leader| self.cluster.server(leader).state.term);
+        let term = term.filter(|term| self.history.leaders_of(*term).len() > 1);
+        term.map_or_else(Vec::new, |term| self.extra_leader(Some(term)))
     }
 
     /// The tester of 2025 may run on after servers have applied different commands, and then wait in vain.
@@ -146,5 +187,15 @@ impl FailedRun<'_, '_> {
     pub(super) fn early_commit(self) -> Vec<Evidence> {
         let applied = self.running().map(|id| self.delivered(id)).max();
         self.divergence(applied.unwrap_or(0), NodeSet::EMPTY)
+    }
+}
+
+/// A second vote may do no harm, so a step that has touched the entry itself comes before it. The result comes last.
+const fn distance(rule: &BrokenRule) -> u8 {
+    match rule {
+        VotedTwice(..) | ClearedVote(..) | UnnotedVote(..) | UnsavedVote(..) | ForgotVote(..)
+        | ForgotTerm(..) | LoweredTerm(..) => 1,
+        AppliedOther(..) => 2,
+        _ => 0,
     }
 }

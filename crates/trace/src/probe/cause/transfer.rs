@@ -14,13 +14,10 @@ impl Way<'_, '_> {
     /// Says why a follower lacks the target.
     pub(super) fn transfer(self, follower: NodeId) -> Option<Evidence> {
         let run = self.run;
-        let ignored = || {
-            run.recent_break(
-                |rule| matches!(*rule, BrokenRule::IgnoredTerm(id, ..) if id == self.leader),
-            )
-        };
         if run.cluster.server(follower).state.term > self.state.term {
-            return ignored();
+            return run
+                .stale_term(self.leader, UNDER_WAY)
+                .or_else(|| self.silence(follower));
         }
         self.silence(follower)
             .or_else(|| self.uninstalled(follower))
@@ -94,6 +91,7 @@ impl Way<'_, '_> {
             BrokenRule::AcceptedAfterOther(id, index, ..)
             | BrokenRule::AcceptedAfterGap(id, index, _)
             | BrokenRule::Unstored(id, index, _)
+            | BrokenRule::StoredSurplus(id, _, index)
             | BrokenRule::Truncated(id, _, index)
             | BrokenRule::ForgotEntries(id, _, index)
             | BrokenRule::DiscardedAfterSnapshot(id, .., index) => {
@@ -221,8 +219,8 @@ impl Way<'_, '_> {
             .requests(follower)
             .filter(|(_, rpc)| rpc.reply.is_some() && Some(rpc.sent) >= appended);
         let without =
-            arrived.take_while(|rpc| run.last_sent(*rpc).is_none_or(|last| last < lacking));
-        let (number, _) = without.clone().find(|rpc| run.last_sent(*rpc).is_some())?;
+            arrived.take_while(|rpc| run.last_sent(*rpc).is_some_and(|last| last < lacking));
+        let (number, _) = without.clone().next()?;
         let count = without.count();
         let sign = FailureSign::EntryNotSent(self.leader, follower, run.own(lacking), count);
         (count >= REPEATED).then(|| run.of_sender(sign, number))

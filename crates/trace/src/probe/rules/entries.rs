@@ -104,6 +104,21 @@ impl RuleChecker {
     }
 }
 
+/// A request lets the log grow only up to its last entry.
+pub(super) fn surplus(cluster: &Cluster<'_>, step: &StateChange<'_, '_>) -> Option<BrokenRule> {
+    let StateChange { id, old, new, .. } = *step;
+    let LineContent::Append {
+        previous, entries, ..
+    } = &cluster.rpcs[&step.handles?].request.body
+    else {
+        return None;
+    };
+    let numbering = cluster.reading.numbering;
+    let sent = numbering.index(previous.0) + entries.len() as u64;
+    let is_longer = new.log.last() > sent.max(old.log.last()) && new.log.base == old.log.base;
+    is_longer.then(|| StoredSurplus(id, numbering.own(sent), numbering.own(new.log.last())))
+}
+
 fn is_snapshot(cluster: &Cluster<'_>, step: &StateChange<'_, '_>) -> bool {
     step.handles
         .is_some_and(|rpc| matches!(cluster.rpcs[&rpc].request.body, LineContent::Snapshot(..)))

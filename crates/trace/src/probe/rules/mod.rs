@@ -95,6 +95,8 @@ struct Mandate {
     took_office: Option<Evidence>,
     /// The function that has asked for the votes.
     asked_in: Option<CodePlace>,
+    /// The end of the candidate's log, whatever its requests say.
+    log_end: Option<(Term, u64)>,
     has_sent: bool,
 }
 
@@ -174,11 +176,12 @@ impl RuleChecker {
             LineContent::Vote(_) => {
                 server.campaign = server.campaign.max(Some(request.term));
                 let mandate = self.mandates.entry((id, request.term)).or_default();
+                mandate.log_end = mandate.log_end.or(cluster.log_end(id, request.term));
                 mandate.asked_in = request.place.map(CallSite::to_code);
                 return;
             }
             LineContent::Append { commit, .. } => commit,
-            LineContent::Snapshot(..) => None,
+            LineContent::Snapshot(..) | LineContent::Heartbeat => None,
         };
         server.term = server.term.max(request.term);
         let mandate = self.mandates.entry((id, request.term)).or_default();
@@ -263,7 +266,7 @@ impl RuleChecker {
         if rpc.agrees() != Some(true)
             || !matches!(
                 request.body,
-                LineContent::Vote(_) | LineContent::Append { .. }
+                LineContent::Vote(_) | LineContent::Append { .. } | LineContent::Heartbeat
             )
         {
             return;
@@ -340,6 +343,7 @@ impl RuleChecker {
         let broken = [
             election(step),
             self.removal(cluster, step),
+            entries::surplus(cluster, step),
             self.match_index(cluster, step),
             self.commit(cluster, step),
         ];

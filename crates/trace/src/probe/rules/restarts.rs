@@ -10,17 +10,11 @@ use crate::probe::texts::BrokenRule::*;
 
 impl RuleChecker {
     /// `crashed` is the server's last state before the crash.
-    pub(in crate::probe) fn start(
-        &mut self,
-        cluster: &Cluster<'_>,
-        id: NodeId,
-        crashed: &RecordedState,
-    ) {
+    pub(in crate::probe) fn start(&mut self, id: NodeId, crashed: &RecordedState) {
         let server = &mut self.servers[id.index()];
         let last = crashed.term;
-        if !cluster.reading.persists {
-            server.disk.last = server.disk.last.max(crashed.commit.min(crashed.log.last()));
-        }
+        // A committed entry must survive, even if the server never saved it.
+        server.disk.last = server.disk.last.max(crashed.commit.min(crashed.log.last()));
         // A term that others have seen must survive, even if the server never saved it.
         let shown = server.term.max(server.campaign.unwrap_or_default());
         if shown.min(last) > server.disk.term {

@@ -5,8 +5,7 @@ use flotilla_raft::{NodeId, Span, Term, Time};
 use super::RuleChecker;
 use crate::probe::cluster::{Cluster, StateChange};
 use crate::probe::evidence::Evidence;
-use crate::probe::line::{CallSite, LineContent};
-use crate::probe::state::RecordedState;
+use crate::probe::line::CallSite;
 use crate::probe::texts::BrokenRule::{self, *};
 
 /// A server that works in several steps needs less time than this to adopt a term.
@@ -33,11 +32,13 @@ impl RuleChecker {
         place: Option<CallSite<'_>>,
         number: i64,
     ) {
-        let own = cluster.server(id).state.term;
-        let is_real = matches!(
-            cluster.rpcs[&number].request.body,
-            LineContent::Vote(_) | LineContent::Append { .. } | LineContent::Snapshot(..)
-        );
+        // A save shows the term even if the recorder has watched the wrong lock.
+        let own = cluster
+            .server(id)
+            .state
+            .term
+            .max(self.servers[id.index()].disk.term);
+        let is_real = cluster.rpcs[&number].request.body.spreads_term();
         let higher = &mut self.servers[id.index()].higher;
         higher.take_if(|first| first.term <= own);
         if term <= own || !is_real || !cluster.reading.trust.term {
@@ -75,23 +76,19 @@ impl RuleChecker {
             return Some(VotedTwice(id, term, first, rpc.from));
         }
         let states = &cluster.handlers[&number].states;
-        if let Some((last_term, last)) =
-            last.filter(|_| reading.trust.last_index && earlier.is_none())
+        let claimed = last.filter(|_| reading.trust.last_index);
+        let claimed = claimed.map(|(term, index)| (term, reading.numbering.index(index)));
+        let mandate = self.mandates.get(&(rpc.from, term));
+        let real = mandate.and_then(|mandate| mandate.log_end);
+        if let Some(theirs) = claimed.into_iter().chain(real).min()
+            && let Some(own) = states.iter().map(|state| state.log.end()).min().flatten()
+            && own > theirs
+            && earlier.is_none()
         {
-            let theirs = (last_term, reading.numbering.index(last));
-            let end = |state: &RecordedState| Some((*state.log.terms.last()?, state.log.last()));
-            if let Some(own) = states
-                .iter()
-                .map(end)
-                .min()
-                .flatten()
-                .filter(|own| *own > theirs)
-            {
-                let index = reading.numbering.own(own.1);
-                return Some(VotedForOlderLog(
-                    id, rpc.from, last, last_term, index, own.0,
-                ));
-            }
+            let [last, own_last] = [theirs.1, own.1].map(|index| reading.numbering.own(index));
+            return Some(VotedForOlderLog(
+                id, rpc.from, last, theirs.0, own_last, own.0,
+            ));
         }
         let disk = server.disk;
         let is_unsaved = disk.term < term || disk.term == term && disk.vote.is_none();

@@ -1,5 +1,7 @@
 //! Recordings of failed tests. Each has one missing or wrong step.
 
+mod steps;
+
 use super::*;
 
 const NO_AGREEMENT: &str = "one(7) failed to reach agreement";
@@ -173,7 +175,9 @@ impl Script {
         self
     }
 
-    /// The findings after the complaint, each as `label: sentences`, with the heading of those that stand apart.
+    /// Further lines of `complaint` follow it in the recording.
+    ///
+    /// Returns the findings after the complaint, each as `label: sentences`, with the heading of those that stand apart.
     #[track_caller]
     fn findings(&self, complaint: &str) -> Vec<String> {
         let mut script = self.clone();
@@ -182,7 +186,11 @@ impl Script {
                 script.line(&format!("output | {line}"));
             }
         } else {
-            script.line(&format!("fatal | {complaint}")).line("failed");
+            let mut lines = complaint.lines();
+            script.line(&format!("fatal | {}", lines.next().unwrap_or_default()));
+            for line in lines.chain(["failed"]) {
+                script.line(line);
+            }
         }
         survives_gaps(&script.text);
         let trace = &read(&script.text).runs[0];
@@ -368,8 +376,16 @@ fn checks_the_order_on_the_channel() {
 fn names_the_step_at_which_an_election_stops() {
     Script::new().wait(5_000).explains(
         NO_LEADER,
-        "S1 can reach a majority and has heard from no leader for 5 s",
+        "S1 has run for 5 s, and no server has ever started an election",
     );
+    Script::elected().line("crash s=0").wait(5_000).explains(
+        NO_LEADER,
+        "S2 can reach a majority and has heard from no leader for 5 s",
+    );
+    Script::new()
+        .campaign(0, 1)
+        .wait(1_000)
+        .explains(NO_LEADER, "In `campaign` (`raft.go:1`), S1 never asked S2");
     let elections = |round: fn(&mut Script, u32), words: &str| {
         let mut script = Script::new();
         for term in 1..6 {

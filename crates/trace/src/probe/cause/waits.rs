@@ -1,0 +1,116 @@
+//! Finds what a server waits for while it fails to take its next step.
+
+use flotilla_raft::NodeId;
+
+use super::super::evidence::Evidence;
+use super::super::line::{Event, ServerEvent, Wait};
+use super::super::printable;
+use super::super::texts::FailureSign;
+use super::{FailedRun, LAST_WAIT, PATIENCE, rounded};
+use crate::RecordedFact;
+
+impl<'r> FailedRun<'_, 'r> {
+    /// A lock that is never released, or a `Make` or a handler that never returns.
+    pub(super) fn stuck(self) -> Option<Evidence> {
+        let held = self.running().find_map(|id| {
+            let (at, place, wait) = self.history.life(id).held?;
+            Some(
+                self.sign(FailureSign::HeldLock(id), id)
+                    .when(at)
+                    .at(place)
+                    .waiting(wait),
+            )
+        });
+        held.or_else(|| self.blocked_make()).or_else(|| {
+            self.history.blocked.iter().find_map(|&(at, number, wait)| {
+                self.cluster.handlers.get(&number)?;
+                let request = self.cluster.rpcs[&number].request;
+                let sign = FailureSign::BlockedHandler(request.to, printable(request.method));
+                let evidence = self.cluster.sign(sign, request.to, Some(number));
+                let is_up = self.cluster.server(request.to).is_up;
+                is_up.then(|| evidence.when(at).waiting(wait))
+            })
+        })
+    }
+
+    fn blocked_make(self) -> Option<Evidence> {
+        let is_made = |id: &NodeId| {
+            self.history.life(*id).address.is_some()
+                || self.cluster.server(*id).fields.term.is_some()
+        };
+        // An old recording without states does not show the end of any `Make`.
+        self.running().find(is_made)?;
+        let id = self.running().find(|id| !is_made(id))?;
+        let started = self.history.life(id).started;
+        (self.age(started.time) > PATIENCE).then(|| self.sign(FailureSign::BlockedMake(id), id))
+    }
+
+    /// A leader that sends nothing cannot learn of a higher term.
+    pub(super) fn silent_leader(self, id: NodeId) -> Option<Evidence> {
+        let (number, rpc) = self.sent_by(id).next()?;
+        let wait = self.age(rpc.sent);
+        (wait > PATIENCE)
+            .then(|| self.of_sender(FailureSign::SilentLeader(id, rounded(wait)), number))
+    }
+
+    /// If the first cause is that a server does not act, this adds what holds it up.
+    pub(super) fn with_holdup(self, mut causes: Vec<Evidence>) -> Vec<Evidence> {
+        let Some((id, stall)) = causes
+            .first()
+            .and_then(|first| Some((idle(first)?, first.clone())))
+        else {
+            return causes;
+        };
+        let reach = self.cluster.reach(id);
+        let mut recent = self
+            .sent_by(id)
+            .take_while(|(_, rpc)| self.age(rpc.sent) <= LAST_WAIT);
+        let unanswered =
+            recent.find(|(_, rpc)| !reach.contains(rpc.request.to) && rpc.returns.is_none());
+        let for_replies = self.wait_of(id, &stall, "WaitGroup");
+        if let Some((number, rpc)) = unanswered
+            && (self.history.calls_in_turn || for_replies.is_some())
+        {
+            let sign = FailureSign::WaitsForCall(id, rpc.request.to);
+            causes.insert(0, self.of_sender(sign, number).waiting(for_replies));
+        } else if let Some(wait) = self.wait_of(id, &stall, "chan send") {
+            causes[0] = stall.waiting(Some(wait));
+        }
+        causes
+    }
+
+    /// A goroutine that waits for this reason, and that runs the server's elections or the function which has stalled.
+    fn wait_of(self, id: NodeId, stall: &Evidence, reason: &str) -> Option<Wait<'r>> {
+        let drivers = self.history.life(id).drivers;
+        let function = stall.place.as_ref().map(|place| &place.function);
+        self.lines.iter().rev().find_map(|line| match line.event {
+            Event::Server(server, ServerEvent::Waits(goroutine, Some(wait)))
+                if server == id && wait.1 == reason =>
+            {
+                let is_involved = drivers.contains(&Some(goroutine))
+                    || function == Some(&wait.0.to_code().function);
+                is_involved.then_some(wait)
+            }
+            _ => None,
+        })
+    }
+}
+
+/// The server that fails to send or to go on.
+const fn idle(evidence: &Evidence) -> Option<NodeId> {
+    use FailureSign::*;
+    match evidence.fact {
+        RecordedFact::Sign(
+            SilentLeader(id, _)
+            | NothingSent(id, ..)
+            | LeaderPaused(id, ..)
+            | NotAsked(id, ..)
+            | SameTerm(id, ..)
+            | NeverTimesOut(id, _)
+            | NeverCampaigns(id, _)
+            | IgnoredVotes(id, ..)
+            | Uncommitted(id, ..),
+        ) => Some(id),
+        _ => None,
+    }
+}

@@ -1,0 +1,290 @@
+//! Failures in which a request, a reply or a result of `Start` differs from the state of its server.
+
+use super::*;
+
+const TWO_LEADERS: &str = "term 2 has 2 (>1) leaders";
+const NO_MORE_LEADER: &str = "expected no leader, but 0 claims to be leader";
+const EMPTY: &str = "prev=0 prevTerm=0 commit=0 entries=";
+const TERMS_DIFFER: &str = "servers disagree on term";
+
+/// Server 1 leads term 2, and server 0 still leads term 1.
+fn deposed() -> Script {
+    let mut script = Script::elected();
+    script.append(1, EMPTY, "", 1);
+    script
+        .campaign(1, 2)
+        .ask(1, 2, 2, "term=2 vote=1", 1)
+        .set(1, "campaign", "role=L");
+    script
+}
+
+#[test]
+fn a_heartbeat_without_entries_is_a_leaders_request() {
+    deposed()
+        .rpc([1, 0], "Heartbeat term=2", "term=2", "term=2")
+        .rpc([0, 2], "Heartbeat term=2", "", "term=2")
+        .explains(TWO_LEADERS, "S1 sent a leader's request with term 2");
+}
+
+#[test]
+fn follows_a_term_along_its_way() {
+    let heartbeat = "AppendEntries term=1 prev=0 prevTerm=0 commit=0 entries=";
+    deposed()
+        .rpc([0, 2], heartbeat, "", "term=0 ok=0")
+        .wait(100)
+        .explains(
+            NO_MORE_LEADER,
+            "S3 was in term 2, but replied to S1 with term 0",
+        );
+    deposed()
+        .rpc([1, 0], "Heartbeat term=2", "", "term=1")
+        .wait(100)
+        .explains(
+            TERMS_DIFFER,
+            "In `Heartbeat` (`raft.go:3`), S1 saw term 2, but stayed in term 1",
+        );
+    deposed().wait(2_000).explains(
+        NO_MORE_LEADER,
+        "S1 is the leader, but has sent no heartbeat for 2 s",
+    );
+    for complaint in [TERMS_DIFFER, "term 1 has 3 (>1) leaders"] {
+        Script::elected()
+            .broadcast(EMPTY, 1)
+            .explains(complaint, "Check what `GetState` returns");
+    }
+}
+
+#[test]
+fn names_what_holds_a_server_up() {
+    let stalled = |goroutine: u8| {
+        let mut script = Script::submitted();
+        // In the script, one goroutine gets all replies.
+        script.text = script
+            .text
+            .replacen("id=1 g=9", &format!("id=1 g={goroutine}"), 1);
+        script
+            .line("cut end=0c")
+            .line("call s=0 id=99 to=2 at=send@raft.go:2 method=Heartbeat term=1")
+            .wait(3_000);
+        script
+    };
+    let waiting =
+        |reason| format!("{NO_AGREEMENT}\nwaits s=0 g=9 waits=campaign@raft.go:8 | {reason}");
+    stalled(9).explains(NO_AGREEMENT, "S1 waits for its call to S3");
+    stalled(8).explains(
+        &waiting("sleep"),
+        "S1 is the leader, but has sent no heartbeat",
+    );
+    stalled(8).explains(
+        &waiting("WaitGroup"),
+        "It waits for other goroutines in `campaign`",
+    );
+    stalled(8).explains(
+        &waiting("chan send"),
+        "It waits to send on a channel in `campaign`",
+    );
+}
+
+#[test]
+fn finds_the_step_at_which_a_command_moves() {
+    let moved = |request: &str, update: &str, words: &str| {
+        let mut script = Script::submitted();
+        script
+            .set(0, "Start", "lastIndex=2 keep=2 add=1x1")
+            .line("submit s=0 index=2 | 8");
+        script
+            .append(
+                1,
+                "prev=0 prevTerm=0 commit=0 entries=1x1 | 7",
+                "lastIndex=1 keep=1 add=1x1",
+                1,
+            )
+            .append(1, request, update, 1)
+            .line("apply s=1 index=2 | 7")
+            .explains(
+                "apply error: commit index=2 server=1 7 != server=0 8",
+                words,
+            );
+    };
+    let grows = "lastIndex=2 keep=2 add=1x1";
+    moved(
+        "prev=1 prevTerm=1 commit=0 entries=1x1 | 7",
+        grows,
+        "S1 sent the command of entry 1 as entry 2",
+    );
+    moved(
+        "prev=0 prevTerm=0 commit=0 entries=1x1 | 7",
+        grows,
+        "S2 handled a request that ends at index 1, but its log grew to index 2",
+    );
+}
+
+#[test]
+fn checks_the_results_of_start() {
+    Script::elected()
+        .line("submit s=0 index=-1 | 7")
+        .explains(NO_AGREEMENT, "accepted `7`, but returned index -1");
+    Script::elected()
+        .append(1, EMPTY, "", 1)
+        .line("submit s=1 index=1 | 7")
+        .explains(NO_AGREEMENT, "although that server was not the leader");
+    Script::submitted()
+        .line("apply s=0 index=1 | {1 7}")
+        .explains(NO_AGREEMENT, "S1 applied `{1 7}` at index 1");
+    Script::submitted().line("apply s=0 index=1 | 7").explains(
+        "1 committed but no majority",
+        "although its commit index is only 0",
+    );
+    Script::elected()
+        .line("submit s=0 index=-1 | abcdefghijkl#9z")
+        .explains(
+            "one(abcdefghijklmnopqrstuvwxyz) failed to reach agreement",
+            "returned index -1",
+        );
+}
+
+#[test]
+fn a_vote_is_judged_by_the_candidates_real_log() {
+    let mut script = Script::new();
+    for server in 0..2 {
+        script.set(server, "append", "term=1 lastIndex=1 keep=1 add=1x1");
+    }
+    script.campaign(0, 2).ask(0, 1, 2, "term=2", 0).explains(
+        NO_LEADER,
+        "S1 asked for votes with `lastLogIndex` 0 and `lastLogTerm` 0, but its log ends with entry 1",
+    );
+    let mut script = Script::new();
+    script
+        .set(1, "append", "term=1 lastIndex=1 keep=1 add=1x1")
+        .campaign(0, 2);
+    script
+        .rpc(
+            [0, 1],
+            "RequestVote term=2",
+            "term=2 vote=0",
+            "term=2 granted=1",
+        )
+        .line("passed");
+    assert!(report(&script.text).1[0].contains("S2 voted for S1, whose log ends with entry 0"));
+}
+
+#[test]
+fn a_field_must_be_exported() {
+    Script::new()
+        .line("fields of=VoteArgs | rpcTerm=Term unexported=spare")
+        .wait(5_000)
+        .explains(NO_LEADER, "no server has ever started an election");
+    Script::new()
+        .line("fields of=VoteArgs | rpcTerm=term unexported=term")
+        .explains(
+            NO_LEADER,
+            "The field `term` in `VoteArgs` begins with a lower-case letter",
+        );
+}
+
+#[test]
+fn a_log_without_the_lock_is_judged_in_a_failed_test() {
+    let mut script = Script::elected();
+    script
+        .set(0, "Start", "unlocked=1 lastIndex=1 keep=1 add=1x1")
+        .append(
+            1,
+            "prev=0 prevTerm=0 commit=0 entries=1x1",
+            "unlocked=1 lastIndex=2 keep=1 add=1x2",
+            1,
+        );
+    script.explains(DIVERGED, "its log grew to index 2");
+    assert_eq!(report(&script.line("passed").text).1, [""; 0]);
+}
+
+#[test]
+fn reads_the_index_of_a_panic() {
+    let panic = |message: &str, function: &str| {
+        format!(
+            "panic: {message}\ngoroutine 7 [running]:\nlab/raft.(*Raft).{function}(0xc0)\n/lab/raft/raft.go:40 +0x1d"
+        )
+    };
+    let range = |index| format!("runtime error: index out of range [{index}]");
+    Script::compacted().explains(
+        &panic(&range(3), "send"),
+        "S1 probably used the index 3 as a position",
+    );
+    Script::compacted()
+        .set(0, "Snapshot", "snapshot=3 applied=3 next=4x3 keep=0 add=")
+        .explains(
+            &panic(&range(-1), "lastTerm"),
+            "S1 has an empty slice of entries",
+        );
+    Script::compacted().explains(
+        &panic("no such entry", "applier"),
+        "but has applied only up to index 0",
+    );
+}
+
+#[test]
+fn a_leader_keeps_its_office_within_its_term() {
+    Script::elected()
+        .append(1, EMPTY, "", 1)
+        .set(0, "count", "role=F")
+        .wait(500)
+        .explains(
+            NO_LEADER,
+            "In `count` (`raft.go:1`), S1 gave up the lead of term 1",
+        );
+}
+
+#[test]
+fn a_false_leader_that_removes_an_entry_is_a_cause() {
+    let mut script = deposed();
+    script.set(1, "Start", "lastIndex=1 keep=1 add=2x1").set(
+        0,
+        "Start",
+        "lastIndex=1 keep=1 add=1x1",
+    );
+    script.campaign(2, 3).ask(2, 0, 3, "term=3", 0).rpc(
+        [0, 1],
+        "AppendEntries term=3 prev=0 prevTerm=0 commit=0 entries=1x1",
+        "term=3 role=F keep=1 add=1x1",
+        "term=3 ok=1",
+    );
+    script.explains(DIVERGED, "S1 sent a leader's request with term 3");
+}
+
+#[test]
+fn an_applier_that_is_behind_the_snapshot_stalls() {
+    let heartbeat = "prev=3 prevTerm=1 commit=3 entries=";
+    let mut script = Script::compacted();
+    script
+        .line("crash s=2")
+        .line("crash s=1")
+        .start(1, "term=1 vote=0 snapshot=2 lastIndex=3 add=1x2");
+    script
+        .repeat(|script| script.append(1, heartbeat, "commit=3", 1))
+        .explains(
+            NO_AGREEMENT,
+            "S2 restarted with a snapshot up to entry 2, but has applied only up to index 0",
+        );
+}
+
+#[test]
+fn a_leader_must_persist_what_it_commits() {
+    Script::submitted()
+        .line("save s=0 term=1 vote=0 length=1")
+        .replicate()
+        .set(0, "send", "match=1x3 commit=1")
+        .line("crash s=0")
+        .start(0, "term=1 vote=0 snapshot=0 lastIndex=0 add=0x1")
+        .explains(DIVERGED, "S1 restarted without its entries 1 to 1");
+}
+
+#[test]
+fn the_service_may_refuse_a_snapshot() {
+    Script::compacted()
+        .install("snapshot=2 lastIndex=2 commit=2 keep=0 add=1x1")
+        .line("restore s=2 index=2 bytes=9")
+        .line("apply s=2 index=3 | 7")
+        .explains(
+            "apply error: server 2 apply out of order 3",
+            "the service did not take that snapshot",
+        );
+}
