@@ -2,10 +2,13 @@
 
 use std::collections::HashMap;
 
-use flotilla_raft::{NodeId, NodeSet, Term, Time};
+use flotilla_raft::{NodeId, NodeSet, Span, Term, Time};
 
 use super::cluster::{Cluster, RunPoint, StateChange};
 use super::line::{CallSite, LineContent, ServerEvent, Wait};
+
+/// `Start` may return this long after it has seen that its server leads.
+const STEP_DOWN: Span = Span::from_millis(50);
 
 /// A message on `applyCh`, with the tester's index.
 #[derive(Clone, Copy)]
@@ -53,7 +56,7 @@ pub(super) struct Submission<'r> {
     /// The index that `Start` has returned.
     pub(super) index: i64,
     pub(super) command: &'r str,
-    /// `true` if the server has not been the leader of its term, or of the one before.
+    /// `true` if the server has not been the leader of its term.
     pub(super) is_of_follower: bool,
 }
 
@@ -165,15 +168,15 @@ impl<'r> ServerHistories<'r> {
             ServerEvent::Restore(index, bytes) => deliver(index, None, bytes == Some(0)),
             ServerEvent::Submit(index, command) => {
                 let term = cluster.server(id).state.term;
-                let has_led = [term, Term(term.0.saturating_sub(1))]
-                    .into_iter()
-                    .any(|term| self.leaders_of(term).contains(id));
+                let has_led = self.leaders_of(term).contains(id);
                 self.submitted.push(Submission {
                     at,
                     server: id,
                     index,
                     command,
-                    is_of_follower: cluster.reading.leader.is_some() && !has_led,
+                    is_of_follower: cluster.reading.leader.is_some()
+                        && !has_led
+                        && cluster.now.since(self.life(id).took_role) > STEP_DOWN,
                 });
             }
             ServerEvent::Held(place, wait) => life.held = Some((at, place, wait)),

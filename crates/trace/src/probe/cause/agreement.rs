@@ -5,7 +5,6 @@
 use flotilla_raft::{NodeId, Span, Term};
 
 use super::super::evidence::Evidence;
-use super::super::history::Submission;
 use super::super::line::LineContent;
 use super::super::printable;
 use super::super::state::RecordedState;
@@ -104,27 +103,22 @@ impl<'i, 'r> FailedRun<'i, 'r> {
         }
     }
 
-    /// The leader's whole log is applied, so the command is not in it.
+    /// No step is missing, so the command is not in the leader's log, or is an entry of an earlier term.
     fn lost(self, leader: NodeId, command: &str) -> Vec<Evidence> {
-        if self
-            .cluster
-            .ids()
-            .any(|id| self.applied_at(id, command).is_some())
-        {
-            return Vec::new();
+        let first = self.submissions(command).next();
+        let deposition = || {
+            self.deposition()
+                .filter(|deposed| first.is_none_or(|first| deposed.line > first.at.line))
+        };
+        let has_applied = |id| self.applied_at(id, command).is_some();
+        if self.cluster.ids().any(has_applied) {
+            return Vec::from_iter(deposition().filter(|_| !has_applied(leader)));
         }
         let submission = self.submissions(command).next_back();
-        let dropped = submission.map(
-            |&Submission {
-                 at, server, index, ..
-             }| {
-                self.sign(
-                    FailureSign::NeverApplied(server, printable(command), index),
-                    server,
-                )
-                .when(at)
-            },
-        );
+        let dropped = submission.map(|last| {
+            let sign = FailureSign::NeverApplied(last.server, printable(command), last.index);
+            self.sign(sign, last.server).when(last.at)
+        });
         let mut log_ends = self.history.life(leader).log_ends.iter().skip(1);
         let is_unappended = self.cluster.reading.trust.log
             && submission.is_none_or(|submission| submission.server == leader)
@@ -132,11 +126,7 @@ impl<'i, 'r> FailedRun<'i, 'r> {
         let cause = self
             .recent_break(|rule| matches!(rule, BrokenRule::LeaderRemoved(..)))
             .or_else(|| is_unappended.then(|| self.sign(FailureSign::NotAppended(leader), leader)))
-            .or_else(|| {
-                let first = self.submissions(command).next();
-                self.deposition()
-                    .filter(|deposed| first.is_none_or(|first| deposed.line > first.at.line))
-            });
+            .or_else(deposition);
         cause.into_iter().chain(dropped).collect()
     }
 }
@@ -228,7 +218,7 @@ impl<'r> Way<'_, 'r> {
         })
     }
 
-    /// The leader's commit index, from its state or else from its requests.
+    /// The leader's commit index, from its state, its requests, or what it has applied.
     fn commit_index(self) -> Option<u64> {
         let run = self.run;
         if run.cluster.reading.trust.commit {
@@ -241,6 +231,7 @@ impl<'r> Way<'_, 'r> {
             LineContent::Append { commit, .. } => commit.map(|own| run.index(own)),
             _ => None,
         })
+        .or((run.delivered(self.leader) >= self.target as i64).then_some(self.target))
     }
 
     /// The term of the target, from the leader's state or else from its requests.

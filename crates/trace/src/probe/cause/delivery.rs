@@ -101,29 +101,18 @@ impl<'i, 'r> FailedRun<'i, 'r> {
 
     /// The tester looks for the command at the index that `Start` has returned, and cannot find it there.
     pub(super) fn misplaced(self, command: &str) -> Option<Evidence> {
-        let wrong_result = self.submissions(command).find_map(
-            |&Submission {
-                 at,
-                 server,
-                 index,
-                 is_of_follower,
-                 ..
-             }| {
-                let sign = match index {
-                    ..0 => FailureSign::NegativeIndex(server, index, printable(command)),
-                    _ if is_of_follower => {
-                        FailureSign::AcceptedAsFollower(server, printable(command))
-                    }
-                    0 => FailureSign::CountsFromZero(server),
-                    _ => return None,
-                };
-                Some(self.sign(sign, server).when(at))
-            },
-        );
-        if wrong_result.is_some() {
-            return wrong_result;
-        }
         let last = self.submissions(command).next_back();
+        let too_low = self
+            .submissions(command)
+            .find(|submission| submission.index <= 0);
+        if let Some(wrong) = too_low.or(last.filter(|last| last.is_of_follower)) {
+            let sign = match wrong.index {
+                ..0 => FailureSign::NegativeIndex(wrong.server, wrong.index, printable(command)),
+                0 => FailureSign::CountsFromZero(wrong.server),
+                _ => FailureSign::AcceptedAsFollower(wrong.server, printable(command)),
+            };
+            return Some(self.sign(sign, wrong.server).when(wrong.at));
+        }
         self.running()
             .find_map(|id| {
                 let applied = self.applied_at(id, command)?;

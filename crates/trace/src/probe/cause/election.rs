@@ -149,10 +149,6 @@ impl<'i, 'r> FailedRun<'i, 'r> {
             });
             let last = sent.next();
             let since = last.map_or(elected, |(_, rpc)| rpc.sent);
-            // The tester may have kept the heartbeats away.
-            if since < self.history.life(candidate).reach_since {
-                return None;
-            }
             let heard = last.and_then(|(number, _)| Some((number, self.handled(number)?.at.time)));
             let wait = at.time.since(since.min(at.time));
             // The follower has sat through the pause before that request, so its timeout is longer.
@@ -167,7 +163,12 @@ impl<'i, 'r> FailedRun<'i, 'r> {
                         number,
                     )
                 }
-                _ if wait < SHORTEST_TIMEOUT => return None,
+                // The tester may have kept the heartbeats away.
+                _ if wait < SHORTEST_TIMEOUT
+                    || since < self.history.life(candidate).reach_since =>
+                {
+                    return None;
+                }
                 _ => {
                     let sign = FailureSign::LeaderPaused(leader, candidate, rounded(wait));
                     match last {

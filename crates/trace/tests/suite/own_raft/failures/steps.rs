@@ -126,6 +126,7 @@ fn checks_the_results_of_start() {
         .explains(NO_AGREEMENT, "accepted `7`, but returned index -1");
     Script::elected()
         .append(1, EMPTY, "", 1)
+        .wait(100)
         .line("submit s=1 index=1 | 7")
         .explains(NO_AGREEMENT, "although that server was not the leader");
     Script::submitted()
@@ -287,4 +288,41 @@ fn the_service_may_refuse_a_snapshot() {
             "apply error: server 2 apply out of order 3",
             "the service did not take that snapshot",
         );
+}
+
+#[test]
+fn an_election_may_strand_an_entry_that_only_the_old_leader_has_applied() {
+    let mut script = Script::submitted();
+    script
+        .replicate()
+        .set(0, "send", "match=1x3 commit=1")
+        .line("apply s=0 index=1 | 7")
+        .wait(10);
+    script
+        .line("cut end=0c")
+        .line("cut end=1c")
+        .wait(10)
+        .campaign(1, 2);
+    script.rpc(
+        [1, 0],
+        "RequestVote term=2 last=1 lastTerm=1",
+        "term=2 vote=1 role=F",
+        "term=2 granted=1",
+    );
+    let heartbeat = "AppendEntries term=2 prev=1 prevTerm=1 commit=0 entries=";
+    script
+        .set(1, "campaign", "role=L")
+        .repeat(|script| script.rpc([1, 0], heartbeat, "", "term=2 ok=1"))
+        .explains(NO_AGREEMENT, "S2 started an election only 20 ms after");
+}
+
+#[test]
+fn what_the_leader_has_applied_is_committed() {
+    let mut script = Script::submitted();
+    script
+        .replicate()
+        .line("apply s=0 index=1 | 7")
+        .broadcast("prev=1 prevTerm=1 entries=", 1);
+    script.text = script.text.replace(" commit=0", "");
+    script.explains(NO_AGREEMENT, "S2 has not applied entry 1");
 }
