@@ -1,6 +1,6 @@
 //! Remembers what each server has sent, handled and delivered. It judges nothing: `cause` asks it after a test fails.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use flotilla_raft::{NodeId, NodeSet, Span, Term, Time};
 
@@ -50,7 +50,7 @@ pub(super) struct ElectionStart<'r> {
 
 /// A command that `Start` has accepted.
 #[derive(Clone, Copy)]
-pub(super) struct Submission<'r> {
+pub(super) struct AcceptedCommand<'r> {
     pub(super) at: RunPoint,
     pub(super) server: NodeId,
     /// The index that `Start` has returned.
@@ -58,6 +58,16 @@ pub(super) struct Submission<'r> {
     pub(super) command: &'r str,
     /// `true` if the server has not been the leader of its term.
     pub(super) is_of_follower: bool,
+}
+
+/// A leader steps down without a higher term.
+#[derive(Clone, Copy)]
+pub(super) struct Abdication<'r> {
+    pub(super) at: RunPoint,
+    pub(super) term: Term,
+    pub(super) place: Option<CallSite<'r>>,
+    /// The request or the reply that it was handling.
+    pub(super) rpc: Option<i64>,
 }
 
 /// A server since its last start.
@@ -88,12 +98,11 @@ pub(super) struct Life<'r> {
     pub(super) next_set_in: Option<CallSite<'r>>,
     /// The highest term in the messages that have reached it.
     heard: Term,
-    /// The server that each goroutine has called first.
-    callees: HashMap<i64, NodeId>,
+    /// The server that each goroutine has called first with each method.
+    callees: HashMap<(i64, &'r str), NodeId>,
     /// The time at which it last changed its term or its role.
     pub(super) took_role: Time,
-    /// The last step in which it gave up the lead without a higher term, with the RPC that led to it.
-    pub(super) abdication: Option<(RunPoint, Term, Option<CallSite<'r>>, Option<i64>)>,
+    pub(super) abdication: Option<Abdication<'r>>,
     /// The goroutines that last changed its term and its role.
     pub(super) drivers: [Option<i64>; 2],
     /// The place at which it took a lock that it still holds, and the place at which it waits.
@@ -107,12 +116,12 @@ pub(super) struct ServerHistories<'r> {
     pub(super) campaigns: Vec<ElectionStart<'r>>,
     /// The servers that have led each term, and the time at which the first began.
     pub(super) leaders: HashMap<Term, (NodeSet, Time)>,
-    pub(super) submitted: Vec<Submission<'r>>,
+    pub(super) submitted: Vec<AcceptedCommand<'r>>,
     pub(super) blocked: Vec<(RunPoint, i64, Option<Wait<'r>>)>,
     /// The term and the first index of each step that has removed entries from the end of a log.
     pub(super) removals: Vec<(Term, u64)>,
-    /// `true` if a goroutine has called several servers. All servers run the same code.
-    pub(super) calls_in_turn: bool,
+    /// The methods that one goroutine has called on several servers. All servers run the same code.
+    pub(super) called_in_turn: HashSet<&'r str>,
     /// The servers for which each goroutine has worked.
     pub(super) goroutines: HashMap<i64, NodeSet>,
 }
@@ -169,7 +178,7 @@ impl<'r> ServerHistories<'r> {
             ServerEvent::Submit(index, command) => {
                 let term = cluster.server(id).state.term;
                 let has_led = self.leaders_of(term).contains(id);
-                self.submitted.push(Submission {
+                self.submitted.push(AcceptedCommand {
                     at,
                     server: id,
                     index,
@@ -204,7 +213,10 @@ impl<'r> ServerHistories<'r> {
                     life.heard = life
                         .heard
                         .max(rpc.reply.map_or(Term(0), |reply| reply.term));
-                    self.calls_in_turn |= *life.callees.entry(goroutine).or_insert(to) != to;
+                    let method = rpc.request.method;
+                    if *life.callees.entry((goroutine, method)).or_insert(to) != to {
+                        self.called_in_turn.insert(method);
+                    }
                 }
                 self.works_for(goroutine, id);
             }
@@ -330,12 +342,12 @@ impl<'r> ServerHistories<'r> {
             life.committed = cluster.point();
         }
         if old.leads() && !new.leads() && new.term.max(life.heard) == old.term {
-            life.abdication = Some((
-                cluster.point(),
-                old.term,
-                step.place,
-                step.handles.or(step.replied),
-            ));
+            life.abdication = Some(Abdication {
+                at: cluster.point(),
+                term: old.term,
+                place: step.place,
+                rpc: step.handles.or(step.replied),
+            });
         }
         let differs = |index: &u64| new.log.at(*index) != old.log.at(*index);
         if differs(&old.log.last()) {
@@ -354,9 +366,7 @@ impl<'r> ServerHistories<'r> {
                 *driver = step.goroutine.filter(|_| has_changed).or(*driver);
             }
             // A reply that Flotilla does not understand may have brought the term.
-            if new.term > old.term.max(life.heard)
-                && new.term == old.term.next()
-                && cluster.reading.trust.grants
+            if new.term > life.heard && new.term == old.term.next() && cluster.reading.trust.grants
             {
                 self.campaign(cluster, id, new.term, step.place);
             }

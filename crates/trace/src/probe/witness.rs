@@ -358,7 +358,11 @@ pub(super) fn read<'r>(
         LineContent::Append { previous, .. } => previous.0 == -1,
         _ => false,
     };
-    let shift = i64::from(new.shape.length == 0 && rpcs.values().any(is_before_zero));
+    // A program may write -1 for an empty log and still count from 1, so the requests with entries decide.
+    let has_entries = |rpc: &&RecordedRpc<'_>| matches!(&rpc.request.body, LineContent::Append { entries, .. } if entries.len() > 0);
+    let is_any_sent = rpcs.values().any(|rpc| has_entries(&rpc));
+    let mut telling = rpcs.values().filter(|rpc| !is_any_sent || has_entries(rpc));
+    let shift = i64::from(new.shape.length == 0 && telling.any(is_before_zero));
     let layouts = is_indexed.then_some(SliceLayout::Indexed).into_iter();
     let layouts = layouts.chain((0..=2).map(SliceLayout::Offset));
     let empty = new.shape;

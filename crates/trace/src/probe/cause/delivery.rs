@@ -4,7 +4,7 @@
 use flotilla_raft::NodeId;
 
 use super::super::evidence::Evidence;
-use super::super::history::Submission;
+use super::super::history::AcceptedCommand;
 use super::super::line::LineContent;
 use super::super::printable;
 use super::super::texts::{BrokenRule, FailureSign};
@@ -49,7 +49,7 @@ impl<'i, 'r> FailedRun<'i, 'r> {
     pub(super) fn submissions(
         self,
         command: &str,
-    ) -> impl DoubleEndedIterator<Item = &'i Submission<'r>> + Clone {
+    ) -> impl DoubleEndedIterator<Item = &'i AcceptedCommand<'r>> + Clone {
         self.history
             .submitted
             .iter()
@@ -91,7 +91,7 @@ impl<'i, 'r> FailedRun<'i, 'r> {
     }
 
     /// The index that `Start` has returned for a command, if it has never returned this one.
-    fn other_index(self, command: &str, index: i64) -> Option<&'i Submission<'r>> {
+    fn other_index(self, command: &str, index: i64) -> Option<&'i AcceptedCommand<'r>> {
         let mut submissions = self.submissions(command);
         let is_right = submissions
             .clone()
@@ -125,8 +125,8 @@ impl<'i, 'r> FailedRun<'i, 'r> {
     }
 
     /// The server that has accepted a command applies something at its index that nobody has submitted.
-    fn replaced(self, submission: &Submission<'_>) -> Option<Evidence> {
-        let Submission {
+    fn replaced(self, submission: &AcceptedCommand<'_>) -> Option<Evidence> {
+        let AcceptedCommand {
             server,
             index,
             command,

@@ -4,7 +4,7 @@
 use flotilla_raft::{NodeId, NodeSet, Span, Term, Time};
 
 use super::super::evidence::Evidence;
-use super::super::history::ElectionStart;
+use super::super::history::{Abdication, ElectionStart};
 use super::super::line::LineContent;
 use super::super::texts::FailureSign;
 use super::{FailedRun, LAST_WAIT, Numbered, PATIENCE, REACTION, rounded};
@@ -123,7 +123,12 @@ impl<'i, 'r> FailedRun<'i, 'r> {
     /// Says why a connected leader has last lost its office.
     pub(super) fn deposition(self) -> Option<Evidence> {
         let abdications = self.connected().iter().filter_map(|id| {
-            let (at, term, place, rpc) = self.history.life(id).abdication?;
+            let Abdication {
+                at,
+                term,
+                place,
+                rpc,
+            } = self.history.life(id).abdication?;
             let sign = self.cluster.sign(FailureSign::Abdicated(id, term), id, rpc);
             // A leader may step down after it has been cut off for a while.
             let is_connected = at.time >= self.settled() && self.age(at.time) <= LAST_WAIT;

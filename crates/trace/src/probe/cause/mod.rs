@@ -1,8 +1,9 @@
 //! Works back from the tester's complaint to the steps that explain it.
 //!
-//! If something never happened, `agreement` and `election` follow its way, and name the first step that is missing. If
-//! something wrong happened, `safety` finds the broken rules that led to it. `delivery` looks at `applyCh`, `panic` at
-//! the server that panicked, and `limits` at the tester's counts. No finding blames a server for being down or cut off.
+//! If something never happened, `agreement`, `election` and `terms` follow its way, and name the first step that is
+//! missing. `waits` says what holds that step up. If something wrong happened, `safety` finds the broken rules that led
+//! to it. `delivery` looks at `applyCh`, `panic` at the server that panicked, and `limits` at the tester's counts. No
+//! finding blames a server for being down or cut off.
 
 mod agreement;
 mod complaint;

@@ -69,7 +69,7 @@ impl<'r> FailedRun<'_, 'r> {
             recent.find(|(_, rpc)| !reach.contains(rpc.request.to) && rpc.returns.is_none());
         let for_replies = self.wait_of(id, &stall, "WaitGroup");
         if let Some((number, rpc)) = unanswered
-            && (self.history.calls_in_turn || for_replies.is_some())
+            && (self.history.called_in_turn.contains(rpc.request.method) || for_replies.is_some())
         {
             let sign = FailureSign::WaitsForCall(id, rpc.request.to);
             causes.insert(0, self.of_sender(sign, number).waiting(for_replies));

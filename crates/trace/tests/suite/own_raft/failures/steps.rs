@@ -58,13 +58,16 @@ fn follows_a_term_along_its_way() {
 fn names_what_holds_a_server_up() {
     let stalled = |goroutine: u8| {
         let mut script = Script::submitted();
-        // In the script, one goroutine gets all replies.
+        script.append(1, EMPTY, "", 1).append(2, EMPTY, "", 1);
+        // In the script, the goroutine 9 gets all replies.
         script.text = script
             .text
-            .replacen("id=1 g=9", &format!("id=1 g={goroutine}"), 1);
+            .replace("id=3 g=9", &format!("id=3 g={goroutine}"));
         script
             .line("cut end=0c")
-            .line("call s=0 id=99 to=2 at=send@raft.go:2 method=Heartbeat term=1")
+            .line(&format!(
+                "call s=0 id=99 to=2 at=send@raft.go:2 method=AppendEntries term=1 {EMPTY}"
+            ))
             .wait(3_000);
         script
     };
@@ -325,4 +328,22 @@ fn what_the_leader_has_applied_is_committed() {
         .broadcast("prev=1 prevTerm=1 entries=", 1);
     script.text = script.text.replace(" commit=0", "");
     script.explains(NO_AGREEMENT, "S2 has not applied entry 1");
+}
+
+#[test]
+fn the_entries_show_where_the_indices_begin() {
+    let mut script = Script::submitted();
+    script
+        .replicate()
+        .broadcast("prev=1 prevTerm=1 commit=0 entries=", 1);
+    // The log has no placeholder, and only `RequestVote` has -1 for its end.
+    script.text = script
+        .text
+        .replace("add=0x1", "add=")
+        .replace("keep=1", "keep=0")
+        .replace("last=0", "last=-1");
+    script.explains(
+        NO_AGREEMENT,
+        "S1 received the acknowledgement of entry 1 from",
+    );
 }
