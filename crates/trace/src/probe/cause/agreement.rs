@@ -76,12 +76,10 @@ impl<'i, 'r> FailedRun<'i, 'r> {
         }
         let sent = self
             .sent_by(leader)
-            .filter(|(_, rpc)| rpc.request.term == state.term);
-        let submitted = self
-            .history
-            .submitted
-            .last()
-            .filter(|submission| submission.server == leader);
+            .filter(|(_, rpc)| rpc.request.term == state.term && self.age(rpc.sent) >= UNDER_WAY);
+        let submitted = self.history.submitted.last().filter(|submission| {
+            submission.server == leader && self.age(submission.at.time) >= UNDER_WAY
+        });
         let submitted = submitted.map(|submission| self.index(submission.index));
         sent.filter_map(|rpc| self.last_sent(rpc))
             .chain(submitted)

@@ -347,3 +347,11 @@ fn the_entries_show_where_the_indices_begin() {
         "S1 received the acknowledgement of entry 1 from",
     );
 }
+
+#[test]
+fn an_entry_that_is_under_way_is_no_cause() {
+    Script::submitted()
+        .replicate()
+        .without_states()
+        .explains("panic: test timed out", "found no step");
+}
