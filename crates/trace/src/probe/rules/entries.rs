@@ -97,7 +97,7 @@ impl RuleChecker {
             None if new.log.base > old.log.base || is_snapshot(cluster, step) => {
                 DiscardedAfterSnapshot(id, own(new.log.base), own(first), own(old.log.last()))
             }
-            None if is_conflict(cluster, step, first) => return None,
+            None if is_conflict(cluster, step, first) || is_unknown(cluster, step) => return None,
             None => Truncated(id, own(first), own(old.log.last())),
         };
         Some(rule)
@@ -122,6 +122,12 @@ pub(super) fn surplus(cluster: &Cluster<'_>, step: &StateChange<'_, '_>) -> Opti
 fn is_snapshot(cluster: &Cluster<'_>, step: &StateChange<'_, '_>) -> bool {
     step.handles
         .is_some_and(|rpc| matches!(cluster.rpcs[&rpc].request.body, LineContent::Snapshot(..)))
+}
+
+/// A request that Flotilla does not understand may be a snapshot.
+fn is_unknown(cluster: &Cluster<'_>, step: &StateChange<'_, '_>) -> bool {
+    step.handles
+        .is_some_and(|rpc| matches!(cluster.rpcs[&rpc].request.body, LineContent::Other))
 }
 
 /// `true` if the request shows that the entry at `first` differs from the leader's.

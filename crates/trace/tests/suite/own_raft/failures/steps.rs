@@ -355,3 +355,16 @@ fn an_entry_that_is_under_way_is_no_cause() {
         .without_states()
         .explains("panic: test timed out", "found no step");
 }
+
+#[test]
+fn an_unknown_request_may_be_a_snapshot_that_empties_the_log() {
+    let is_blamed = |request: &str| {
+        let mut script = Script::submitted();
+        script.replicate();
+        script.rpc([0, 1], request, "lastIndex=0 keep=1 add=", "term=1");
+        let findings = script.findings("one(7) failed to reach agreement");
+        findings.iter().any(|it| it.contains("removed its entries"))
+    };
+    assert!(is_blamed("Heartbeat term=1"));
+    assert!(!is_blamed("Install term=1"));
+}
