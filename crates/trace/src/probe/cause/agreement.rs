@@ -232,6 +232,22 @@ impl<'r> Way<'_, 'r> {
         .or((run.delivered(self.leader) >= self.target as i64).then_some(self.target))
     }
 
+    /// `true` if the leader still sends the `leaderCommit` with which it first sent the target. That entry cannot be
+    /// committed then, however the program counts.
+    fn is_commit_unmoved(self) -> bool {
+        let run = self.run;
+        let covering = run.sent_by(self.leader).filter(|rpc| {
+            rpc.1.request.term == self.state.term && run.last_sent(*rpc) >= Some(self.target)
+        });
+        let mut commits = covering.filter_map(|(_, rpc)| match rpc.request.body {
+            LineContent::Append { commit, .. } => commit,
+            _ => None,
+        });
+        let own = run.cluster.server(self.leader).fields.commit;
+        let latest = commits.next();
+        latest.is_some() && commits.last() == latest && own.is_none_or(|own| Some(own) == latest)
+    }
+
     /// The term of the target, from the leader's state or else from its requests.
     fn target_term(self) -> Option<Term> {
         let run = self.run;
@@ -251,7 +267,11 @@ impl<'r> Way<'_, 'r> {
     fn commit(self, copies: usize) -> Option<Evidence> {
         let run = self.run;
         let is_earlier = self.target_term().is_none_or(|term| term < self.state.term);
-        if self.commit_index()? >= self.target || is_earlier {
+        let is_open = match self.commit_index() {
+            Some(commit) => commit < self.target,
+            None => self.is_commit_unmoved(),
+        };
+        if !is_open || is_earlier {
             return None;
         }
         let target = run.own(self.target);

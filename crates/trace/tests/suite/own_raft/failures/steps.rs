@@ -368,3 +368,20 @@ fn an_unknown_request_may_be_a_snapshot_that_empties_the_log() {
     assert!(is_blamed("Heartbeat term=1"));
     assert!(!is_blamed("Install term=1"));
 }
+
+#[test]
+fn finds_a_missing_commit_however_the_program_counts() {
+    let mut script = Script::submitted();
+    script.set(0, "send", "commit=1");
+    for to in 1..3 {
+        let fields = "prev=0 prevTerm=0 commit=1 entries=1x1";
+        script.append(to, fields, "lastIndex=1 keep=1 add=1x1", 1);
+    }
+    script
+        .set(0, "send", "match=0x1,2x2")
+        .broadcast("prev=1 prevTerm=1 commit=1 entries=", 1)
+        .explains(
+            "one(7) failed to reach agreement",
+            "but it does not commit that entry",
+        );
+}
