@@ -38,7 +38,9 @@ fn touches_another(extents: &[Extent], place: usize, height: f64) -> bool {
 
 impl Frame<'_> {
     pub fn flights(&self, brush: Brush) {
-        let (pen, scene, unit) = (brush.pen, self.scene, brush.sizes.unit);
+        let pen = brush.pen;
+        let scene = self.scene;
+        let unit = brush.sizes.unit;
         let doomed = scene
             .lost
             .iter()
@@ -118,9 +120,11 @@ impl Frame<'_> {
     /// Entries are large squares and everything else is small. Squares of one term share a path, and all
     /// ways end as at a leader, because both save time in every frame.
     fn dots(&self, brush: Brush, flights: &[(&FlightView, f64)]) {
-        let (layout, theme) = (self.layout, brush.pen.theme);
+        let layout = self.layout;
+        let theme = brush.pen.theme;
         let dot = |&(flight, progress): &(&FlightView, f64)| {
-            let (from, to) = (layout.position(flight.from), layout.position(flight.to));
+            let from = layout.position(flight.from);
+            let to = layout.position(flight.to);
             let has_entries = matches!(flight.freight, FlightContent::Entries { .. });
             let side = if has_entries { 10.0 } else { 5.0 };
             (layout.way(from, to, (1.0, 1.0)).at(progress), side)
@@ -135,12 +139,11 @@ impl Frame<'_> {
 
     /// Draws a wedge behind a flight, so that a still picture shows its direction.
     fn wake(&self, brush: Brush, flight: &FlightView, progress: f64) {
-        let (unit, way) = (brush.sizes.unit, self.way(flight.from, flight.to));
+        let unit = brush.sizes.unit;
+        let way = self.way(flight.from, flight.to);
         let tail = progress - 56.0 * unit / way.at(0.0).distance(way.at(1.0)).max(1.0);
-        let (tail, head) = (
-            self.spot(flight, tail.max(0.0)),
-            self.spot(flight, progress),
-        );
+        let tail = self.spot(flight, tail.max(0.0));
+        let head = self.spot(flight, progress);
         let side = |side: f64| head.along(tail.direction(head), 0.0, side * 4.0 * unit);
         let colour = match flight.freight {
             FlightContent::Operation {

@@ -99,7 +99,7 @@ impl Sizes {
         }
     }
 
-    /// How far each chip of a stack stands to the right of the one behind it.
+    /// The horizontal distance between two chips of a stack, in pixels.
     pub fn stack_step(&self) -> f64 {
         0.55 * self.chip.1
     }

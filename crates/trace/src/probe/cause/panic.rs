@@ -9,7 +9,7 @@ use super::super::texts::FailureSign;
 use super::{FailedRun, rounded};
 use crate::goroutines::{is_panic, stack_of_panic};
 
-/// What the message of a panic says about an index.
+/// The faulty access to a slice, as far as the message of a panic names it.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum BadAccess {
     /// Go names this position in a slice.

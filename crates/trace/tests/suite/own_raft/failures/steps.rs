@@ -294,7 +294,7 @@ fn the_service_may_refuse_a_snapshot() {
 }
 
 #[test]
-fn an_election_may_strand_an_entry_that_only_the_old_leader_has_applied() {
+fn blames_the_election_if_only_the_old_leader_applied_the_command() {
     let mut script = Script::submitted();
     script
         .replicate()
