@@ -19,6 +19,8 @@ var (
 	stacksFile string
 	//go:embed probe/state.go
 	stateFile string
+	//go:embed probe/trail.go
+	trailFile string
 
-	probeFiles = []string{eventsFile, fieldsFile, locksFile, rpcsFile, stacksFile, stateFile}
+	probeFiles = []string{eventsFile, fieldsFile, locksFile, rpcsFile, stacksFile, stateFile, trailFile}
 )

@@ -165,7 +165,8 @@ func workFolder() (string, error) {
 	return "", errors.New("set TMPDIR (TMP on Windows) to a writable folder without a space in its path")
 }
 
-// prepare writes the fullest overlay that compiles. It returns GOFLAGS, and the reason if states are left out.
+// prepare writes the fullest overlay that compiles. It returns GOFLAGS, and a line for the recording if it leaves
+// something out.
 func prepare(lab lab, work string) (flags, note string, err error) {
 	own, err := exec.Command("go", "env", "GOFLAGS").Output()
 	if err != nil {
@@ -178,14 +179,18 @@ func prepare(lab lab, work string) (flags, note string, err error) {
 	// A cached test runs nothing. A count on the command line takes precedence.
 	flags = "-count=1 " + plain + " -overlay=" + filepath.Join(work, "overlay.json")
 	var complaint string
-	for _, withStates := range []bool{true, false} {
-		if err = writeOverlay(lab, work, withStates); err != nil {
+	for reach := withStatements; reach >= withMessages; reach-- {
+		if err = writeOverlay(lab, work, reach); err != nil {
 			break
 		}
 		if complaint = lab.compile(flags); complaint == "" {
 			return flags, note, nil
 		}
-		note = "Your code does not compile with the recorder's mutex: " + complaint
+		if reach == withStatements {
+			note = "unmarked | " + complaint
+		} else {
+			note = "note | Your code does not compile with the recorder's mutex: " + complaint
+		}
 		err = errors.New(complaint)
 	}
 	if lab.compile(plain) != "" {

@@ -10,6 +10,15 @@ import (
 	"strings"
 )
 
+// depth says how far the overlay reaches into the student's code. Each depth includes those before it.
+type depth int
+
+const (
+	withMessages depth = iota
+	withStates
+	withStatements
+)
+
 func readSource(path string) (*source, error) {
 	text, err := os.ReadFile(path)
 	if err != nil {
@@ -19,7 +28,7 @@ func readSource(path string) (*source, error) {
 }
 
 // writeOverlay writes the changed copies of the lab's files, and the list that tells Go to use them.
-func writeOverlay(lab lab, work string, withStates bool) error {
+func writeOverlay(lab lab, work string, reach depth) error {
 	labrpc, err := readSource(filepath.Join(lab.root, "labrpc", "labrpc.go"))
 	if err != nil {
 		return err
@@ -27,7 +36,7 @@ func writeOverlay(lab lab, work string, withStates bool) error {
 	if err := probeNetwork(labrpc); err != nil {
 		return err
 	}
-	sources, err := probeRaft(lab, withStates)
+	sources, err := probeRaft(lab, reach)
 	if err != nil {
 		return err
 	}
@@ -137,7 +146,7 @@ func appendProbe(s *source) error {
 }
 
 // probeRaft returns the changed files of the student's package and of the tester.
-func probeRaft(lab lab, withStates bool) (changed []*source, err error) {
+func probeRaft(lab lab, reach depth) (changed []*source, err error) {
 	files, err := os.ReadDir(lab.raft)
 	if err != nil {
 		return nil, err
@@ -151,6 +160,7 @@ func probeRaft(lab lab, withStates bool) (changed []*source, err error) {
 	if persister := filepath.Join(lab.root, "tester1", "persister.go"); exists(persister) {
 		paths = append(paths, persister)
 	}
+	var all, own []*source
 	labrpc, hasMake, locks := "", false, map[string]int{}
 	for _, path := range paths {
 		s, err := readSource(path)
@@ -170,10 +180,19 @@ func probeRaft(lab lab, withStates bool) (changed []*source, err error) {
 			probeTester(s)
 		}
 		probeFatals(s, "flotilla.", !isTester(s))
-		if withStates && filepath.Dir(path) == lab.raft {
+		if reach >= withStates && filepath.Dir(path) == lab.raft {
 			probeLocks(s)
 			countLocks(s, locks)
 		}
+		all = append(all, s)
+		if !isTester(s) && filepath.Base(path) != "persister.go" {
+			own = append(own, s)
+		}
+	}
+	if reach >= withStatements {
+		probeStatements(own)
+	}
+	for _, s := range all {
 		if len(s.changes) > 0 || s.tail != "" {
 			changed = append(changed, s)
 		}
@@ -181,7 +200,7 @@ func probeRaft(lab lab, withStates bool) (changed []*source, err error) {
 	if labrpc == "" || !hasMake {
 		return nil, errors.New("the package has no function Make(peers, me, persister, applyCh) that uses labrpc")
 	}
-	changed[0].tail += fmt.Sprintf("func init() { flotilla.ProbeUsualLock = %q }\n", mostUsed(locks))
+	changed[0].tail += fmt.Sprintf("func init() { flotilla.ProbeUsualLock, flotilla.ProbeHasLocks = %q, %t }\n", mostUsed(locks), reach >= withStates)
 	for _, s := range changed {
 		s.addImport("flotilla " + labrpc)
 		s.tail += "var _ flotilla.Mutex\n"
@@ -205,12 +224,12 @@ const makeWrapper = `func flotillaMake(%s) %s {
 // probeFunctions reports tests and saves, and wraps Make. It returns true if the file has Make.
 func probeFunctions(s *source) (hasMake bool) {
 	for _, function := range s.functions() {
-		names, parameters := variables(function), function.Type.Params
+		names, declared := variables(function), function.Type.Params
 		switch name := s.name(function); {
 		case name == "Make" && len(names) >= 4 && function.Type.Results != nil:
-			list := s.text[parameters.Opening : parameters.Closing-1]
+			list := s.text[declared.Opening : declared.Closing-1]
 			arguments := strings.Join(names, ", ")
-			if _, isVariadic := parameters.List[len(parameters.List)-1].Type.(*ast.Ellipsis); isVariadic {
+			if _, isVariadic := declared.List[len(declared.List)-1].Type.(*ast.Ellipsis); isVariadic {
 				arguments += "..."
 			}
 			s.tail += fmt.Sprintf(makeWrapper, list, s.of(function.Type.Results.List[0].Type), strings.Join(names[:4], ", "), arguments)
@@ -219,7 +238,7 @@ func probeFunctions(s *source) (hasMake bool) {
 			s.begin(function.Body, fmt.Sprintf("defer flotilla.ProbeSave(%s)", names[0]))
 		case name == "Raft.Start" && len(names) == 2 && names[0] != "_" && names[1] != "_":
 			probeSubmit(s, function, names)
-		case strings.HasPrefix(name, "Test") && function.Recv == nil && len(names) == 1 && s.of(parameters.List[0].Type) == "*testing.T" && names[0] != "_":
+		case strings.HasPrefix(name, "Test") && function.Recv == nil && len(names) == 1 && s.of(declared.List[0].Type) == "*testing.T" && names[0] != "_":
 			s.begin(function.Body, fmt.Sprintf("defer flotilla.ProbeTest(%s)()", names[0]))
 		}
 	}

@@ -141,7 +141,7 @@ func (r *runStore) save(path string, status int, note string) error {
 	out := bufio.NewWriter(file)
 	fmt.Fprintf(out, "%s0 exit status=%d omittedPassed=%d omittedFailed=%d\n", header, status, r.omittedPassed, r.omittedFailed)
 	if note != "" {
-		fmt.Fprintf(out, "0 note | %s\n", note)
+		fmt.Fprintf(out, "0 %s\n", note)
 	}
 	for _, run := range runs {
 		lines, err := os.Open(run.path)

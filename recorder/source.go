@@ -12,6 +12,7 @@ import (
 type source struct {
 	path    string
 	text    string
+	files   *token.FileSet
 	tree    *ast.File
 	changes []change
 	// tail follows the last line.
@@ -25,8 +26,9 @@ type change struct {
 
 func parseSource(path, text string) (*source, error) {
 	// In a file set of its own, a position is the offset plus 1.
-	tree, err := parser.ParseFile(token.NewFileSet(), path, text, 0)
-	return &source{path: path, text: text, tree: tree}, err
+	files := token.NewFileSet()
+	tree, err := parser.ParseFile(files, path, text, 0)
+	return &source{path: path, text: text, files: files, tree: tree}, err
 }
 
 func (s *source) of(node ast.Node) string { return s.text[node.Pos()-1 : node.End()-1] }
@@ -61,17 +63,34 @@ func (s *source) name(function *ast.FuncDecl) string {
 	return strings.TrimPrefix(s.of(function.Recv.List[0].Type), "*") + "." + function.Name.Name
 }
 
+func (s *source) line(node ast.Node) int { return s.files.Position(node.Pos()).Line }
+
+// structFields is empty if the file does not declare that struct.
+func (s *source) structFields(name string) (fields []*ast.Field) {
+	ast.Inspect(s.tree, func(node ast.Node) bool {
+		if declared, ok := node.(*ast.TypeSpec); ok && declared.Name.Name == name {
+			if body, ok := declared.Type.(*ast.StructType); ok {
+				fields = body.Fields.List
+			}
+		}
+		return fields == nil
+	})
+	return fields
+}
+
+// parameters begins with the receiver.
+func parameters(function *ast.FuncDecl) (fields []*ast.Field) {
+	if function.Recv != nil {
+		fields = append(fields, function.Recv.List...)
+	}
+	return append(fields, function.Type.Params.List...)
+}
+
 // variables gives the names of the receiver and the parameters.
 func variables(function *ast.FuncDecl) (names []string) {
-	lists := []*ast.FieldList{function.Recv, function.Type.Params}
-	if function.Recv == nil {
-		lists = lists[1:]
-	}
-	for _, list := range lists {
-		for _, field := range list.List {
-			for _, name := range field.Names {
-				names = append(names, name.Name)
-			}
+	for _, field := range parameters(function) {
+		for _, name := range field.Names {
+			names = append(names, name.Name)
 		}
 	}
 	return names
@@ -96,6 +115,14 @@ func selected(node ast.Node) string {
 		return selector.Sel.Name
 	}
 	return ""
+}
+
+// lastName gives "b" for the expressions a.b and b.
+func lastName(node ast.Node) string {
+	if name, ok := node.(*ast.Ident); ok {
+		return name.Name
+	}
+	return selected(node)
 }
 
 func (s *source) changed() string {

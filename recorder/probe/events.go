@@ -13,12 +13,16 @@ import (
 	"time"
 )
 
-const probeMaxRunBytes = 32 << 20
+const (
+	probeMaxRunBytes   = 32 << 20
+	probeWatchInterval = 100 * time.Millisecond
+)
 
 // probeRun is the file of one test. Since 2026 each server is a process, and all append to it.
 type probeRun struct {
 	began   time.Time
 	hasTest bool
+	failure sync.Once
 
 	mu     sync.Mutex
 	file   *os.File // nil after the test
@@ -110,7 +114,9 @@ func (r *probeRun) writeUnless(line probeLine, mindsLimit bool) {
 	if r.file == nil || r.isFull && mindsLimit {
 		return
 	}
-	timed := strconv.AppendInt(make([]byte, 0, len(line)+16), r.micros(), 10)
+	micros := r.micros()
+	probeSetLineMicros(micros)
+	timed := strconv.AppendInt(make([]byte, 0, len(line)+16), micros, 10)
 	if _, err := r.file.Write(append(append(append(timed, ' '), line...), '\n')); err != nil && !r.isFull {
 		r.isFull = true
 		fmt.Fprintln(os.Stderr, "flotilla: the recording stops here:", err)
@@ -141,6 +147,17 @@ func (r *probeRun) find(is func(*probeLife) bool) *probeLife {
 	return nil
 }
 
+func (r *probeRun) servers() (lives []*probeLife) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for _, life := range r.lives {
+		if life != nil {
+			lives = append(lives, life)
+		}
+	}
+	return lives
+}
+
 // probeStopIfAsked ends the tests if the recorder asks for it, or has gone. A signal for "go test" or "make" does not
 // reach the program that they have started.
 func probeStopIfAsked() {
@@ -154,10 +171,10 @@ func probeStopIfAsked() {
 // watch limits the size of the file, and reports what waits for too long.
 func (r *probeRun) watch() {
 	for {
-		time.Sleep(100 * time.Millisecond)
+		time.Sleep(probeWatchInterval)
 		probeStopIfAsked()
 		r.mu.Lock()
-		file, wasFull, lives := r.file, r.isFull, append([]*probeLife(nil), r.lives...)
+		file, wasFull := r.file, r.isFull
 		r.mu.Unlock()
 		if file == nil {
 			return
@@ -170,10 +187,11 @@ func (r *probeRun) watch() {
 			r.mu.Unlock()
 			r.writeEnd(probeEvent("full"))
 		}
-		for _, life := range lives {
-			if life != nil {
-				life.reportWaits()
-			}
+		for _, life := range r.servers() {
+			life.reportWaits()
+		}
+		if _, err := os.Stat(r.failureFile()); err == nil {
+			r.failure.Do(r.describeServers)
 		}
 		// A cluster that hangs writes nothing else, so these lines show how long it hangs.
 		if micros := r.micros(); micros%500000 < 100000 {
@@ -236,8 +254,32 @@ func ProbeFatalf(format string, values ...interface{}) string {
 func ProbeFatal(values ...interface{}) string {
 	text := strings.TrimSuffix(fmt.Sprintln(values...), "\n")
 	probeCurrent().writeEnd(probeEvent("fatal").text(text))
-	probeCurrent().writeWaits()
+	probeCurrent().giveUp()
 	return text
+}
+
+// giveUp describes the servers at the failure. Servers in other processes learn of it from a file.
+func (r *probeRun) giveUp() {
+	if r == nil {
+		return
+	}
+	if r.find(func(*probeLife) bool { return true }) != nil {
+		r.failure.Do(r.describeServers)
+	} else if file, err := os.Create(r.failureFile()); err == nil {
+		file.Close()
+		time.Sleep(2 * probeWatchInterval)
+	}
+}
+
+func (r *probeRun) failureFile() string {
+	return filepath.Join(os.Getenv("FLOTILLA_RUNS"), fmt.Sprint("failure-", r.began.UnixNano()))
+}
+
+func (r *probeRun) describeServers() {
+	r.writeWaits()
+	for _, life := range r.servers() {
+		life.writeApproaches()
+	}
 }
 
 func probeHash(value interface{}) string {

@@ -43,6 +43,9 @@ var probePatterns = map[string][]string{
 // ProbeUsualLock is the field that the methods of Raft lock in the most places.
 var ProbeUsualLock string
 
+// ProbeHasLocks is false if the student's code keeps the mutexes of the package sync, which report nothing.
+var ProbeHasLocks bool
+
 // probeField is a field of a struct, or of a struct inside it.
 type probeField struct {
 	path string

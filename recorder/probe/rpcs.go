@@ -18,7 +18,8 @@ type probeMessage struct {
 	keys    []string
 	fields  []*probeField
 	entries *probeEntries
-	encoded *probeField // the entries as bytes
+	encoded *probeField   // the entries as bytes
+	hints   []*probeField // the other numbers of a reply
 	found   probeLine
 }
 
@@ -46,6 +47,11 @@ func probeLayOut(typ reflect.Type, isReply bool) *probeMessage {
 		}
 		if field := m.match(pair[0], fits); field != nil {
 			message.keys, message.fields = append(message.keys, pair[1]), append(message.fields, field)
+		}
+	}
+	for _, field := range m.fields {
+		if isReply && probeIsInteger(field.typ) && !strings.Contains(strings.Join(m.found, " ")+" ", "rpcTerm="+field.path+" ") {
+			message.hints = append(message.hints, field)
 		}
 	}
 	if !isReply {
@@ -82,6 +88,13 @@ func (l probeLine) message(life *probeLife, value reflect.Value, isReply bool) p
 	life.run.writeOnce(message.found)
 	for i, field := range message.fields {
 		l = l.number(message.keys[i], field.number(base))
+	}
+	if len(message.hints) > 0 {
+		var hints []string
+		for _, field := range message.hints {
+			hints = append(hints, field.path+" "+field.word(base))
+		}
+		return l.text(strings.Join(hints, ", "))
 	}
 	if message.entries != nil {
 		return l.entries(message.entries, base)

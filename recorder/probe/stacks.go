@@ -131,9 +131,6 @@ func probeDump() (all []probeBlocked) {
 
 // writeWaits says where the goroutines of each server wait. A stack shows its server as an argument.
 func (r *probeRun) writeWaits() {
-	if r == nil {
-		return
-	}
 	for _, blocked := range probeDump() {
 		l := r.find(func(life *probeLife) bool {
 			return life.raft != nil && strings.Contains(blocked.stack, fmt.Sprintf("(%p", life.raft))

@@ -28,12 +28,28 @@ type probeLife struct {
 	spare    probeState // lends its memory to the next reading
 	holder   probeWait
 	handlers map[int64]*probeWait // by goroutine
+
+	trail      *Trail
+	statements map[string][]int // by the step that they take
+	readAt     int64            // the trail's clock at the last reading
 }
 
 // probeLayout has nil for a field that the Raft struct lacks.
 type probeLayout struct {
 	term, vote, role, commit, applied, snapshot, end, match, next *probeField
 	log                                                           *probeEntries
+}
+
+// byKey has the fields whose assignments are recorded.
+func (l probeLayout) byKey() map[string]*probeField {
+	fields := map[string]*probeField{
+		"term": l.term, "vote": l.vote, "role": l.role, "commit": l.commit, "applied": l.applied,
+		"snapshot": l.snapshot, "match": l.match, "next": l.next,
+	}
+	if l.log != nil {
+		fields["log"] = l.log.list
+	}
+	return fields
 }
 
 type probeState struct {
@@ -111,13 +127,26 @@ func (l *probeLife) bind(raft interface{}) {
 		applied:  m.match("lastApplied", probeIsInteger),
 	}
 	lock := probeLockAt(m.match("lock", probeIsLock), base)
-	if why := probeWhyNoStates(layout, lock); why != "" {
-		l.run.writeOnce(probeEvent("note").text(why))
+	if lock == nil && !ProbeHasLocks {
+		return
+	}
+	if layout.term == nil {
+		l.run.writeOnce(probeEvent("note").text("No field of the Raft struct looks like currentTerm. Name it with --field term=NAME."))
 		return
 	}
 	l.run.writeOnce(probeEvent("fields").word("of", "Raft").text(strings.Join(m.found, " ")))
 	l.mu.Lock()
 	l.base, l.layout = base, layout
+	l.trail, l.statements = &Trail{}, probeSteps(layout.byKey())
+	if marks := value.Elem().FieldByName("flotillaMarks"); marks.IsValid() {
+		l.trail = (*Trail)(unsafe.Pointer(marks.UnsafeAddr()))
+	}
+	if lock == nil {
+		// One goroutine owns the state, so it is read only at the server's messages.
+		l.writeUnlocked()
+		l.mu.Unlock()
+		return
+	}
 	l.mu.Unlock()
 	lock.watch(l)
 	// The first state. Make must return even if the lock is held, since the tester reads applyCh only afterwards.
@@ -131,16 +160,6 @@ func (l *probeLife) bind(raft interface{}) {
 	case <-done:
 	case <-time.After(5 * time.Millisecond):
 	}
-}
-
-func probeWhyNoStates(layout probeLayout, lock probeLock) string {
-	if lock == nil {
-		return "The Raft struct has no sync.Mutex or sync.RWMutex, so there is no safe moment to read it."
-	}
-	if layout.term == nil {
-		return "No field of the Raft struct looks like currentTerm. Name it with --field term=NAME."
-	}
-	return ""
 }
 
 // read needs l.mu.
@@ -187,7 +206,7 @@ func (l *probeLife) changes() (line probeLine) {
 	l.state, l.spare, l.hasState = now, old, true
 	add := func(key string, field *probeField, before, after int64) {
 		if field != nil && (isFirst || before != after) {
-			line = line.number(key, after)
+			line = l.setBy(line.number(key, after), key)
 		}
 	}
 	add("term", l.layout.term, old.term, now.term)
@@ -197,20 +216,21 @@ func (l *probeLife) changes() (line probeLine) {
 	add("snapshot", l.layout.snapshot, old.snapshot, now.snapshot)
 	add("logEnd", l.layout.end, old.end, now.end)
 	if l.layout.role != nil && (isFirst || old.role != now.role) {
-		line = line.word("role", strings.Join(strings.Fields(now.role), "_"))
+		line = l.setBy(line.word("role", strings.Join(strings.Fields(now.role), "_")), "role")
 	}
 	if log := l.layout.log; log != nil {
 		add("lastIndex", log.index, old.lastIndex, now.lastIndex)
 		if kept, isSame := probeShared(old.terms, now.terms); isFirst || !isSame {
-			line = line.number("keep", int64(kept)).spans("add", now.terms[kept:])
+			line = l.setBy(line.number("keep", int64(kept)).spans("add", now.terms[kept:]), "log")
 		}
 	}
 	if _, isSame := probeShared(old.match, now.match); !isSame {
-		line = line.spans("match", now.match)
+		line = l.setBy(line.spans("match", now.match), "match")
 	}
 	if _, isSame := probeShared(old.next, now.next); !isSame {
-		line = line.spans("next", now.next)
+		line = l.setBy(line.spans("next", now.next), "next")
 	}
+	l.readAt = l.trail.now()
 	return line
 }
 

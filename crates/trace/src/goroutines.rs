@@ -36,6 +36,7 @@ pub(super) fn signs(output: &[(SourceLine, &str)]) -> Vec<Evidence> {
             suspects: Suspects::default(),
             place: Some(place),
             rpc: None,
+            statement: None,
             wait: None,
             count: 1,
         })

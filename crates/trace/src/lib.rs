@@ -66,7 +66,8 @@ pub use gaps::{Gap, MissingData};
 pub use losses::LostLines;
 pub use output::lines;
 pub use probe::{
-    BrokenRule, CodePlace, Evidence, FailureSign, RecordedFact, ShownRpc, is_recording,
+    BlamedStatement, BrokenRule, CodePlace, Evidence, FailureSign, RecordedFact, ShownRpc,
+    is_recording,
 };
 pub use problems::{RemarkText, TraceRemark};
 pub use reader::{read, read_with_pauses};

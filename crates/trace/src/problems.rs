@@ -60,6 +60,8 @@ catalogue! {
         EarlyFailure: "A test failed before it started a server.";
         NoServers(test: String): "`{test}` started no server that Flotilla could record. Since 2026 the servers are a program of their own, so record `make`, which rebuilds it.";
         TermsFromZero: "Your first election has the term 0, but the paper's has the term 1. So the report and the picture show each term one higher.";
+        /// `reason` is the compiler's message.
+        NoStatements(reason: String): "Flotilla names only functions and no statements, because your code does not compile with the recorder's marks: {reason}";
     }
 }
 

@@ -7,14 +7,24 @@ macro_rules! sources {
 }
 
 /// The first one describes the program.
-const DRIVER: [&str; 6] = sources!["main", "lab", "output", "overlay", "runs", "source"];
-const PROBE: [&str; 6] = sources![
+const DRIVER: [&str; 8] = sources![
+    "main",
+    "effects",
+    "lab",
+    "output",
+    "overlay",
+    "runs",
+    "source",
+    "statements"
+];
+const PROBE: [&str; 7] = sources![
     "probe/events",
     "probe/fields",
     "probe/locks",
     "probe/rpcs",
     "probe/stacks",
-    "probe/state"
+    "probe/state",
+    "probe/trail"
 ];
 
 /// The source of the recorder, for `go run`. Its build tag lets it lie in the folder of the lab.

@@ -235,7 +235,9 @@ impl<'r> Follower<'r> {
                 cluster.event = picture.receive(cluster, (*number, false));
                 rules.begin(cluster, *number);
             }
-            ServerEvent::End(number, _) if let Some(handler) = cluster.handlers.get_mut(number) => {
+            ServerEvent::End(number, ..)
+                if let Some(handler) = cluster.handlers.get_mut(number) =>
+            {
                 server.handling.remove(&handler.goroutine);
                 if handler.states.is_empty() {
                     handler.states.push(server.state.clone());

@@ -10,6 +10,7 @@ use flotilla_text::util::joined::joined;
 use super::cluster::{Cluster, RunPoint};
 use super::line::{CallSite, LineContent, Wait};
 use super::printable;
+use super::statements::BlamedStatement;
 use super::texts::{BrokenRule, EvidenceTexts, FailureSign};
 use super::witness::RecordedRpc;
 use crate::SourceLine;
@@ -117,7 +118,9 @@ impl ShownRpc {
         if let Some(reply) = rpc.reply {
             let term = reply.has_term.then(|| format!("term {}", reply.term));
             let agrees = reply.agrees.map(|agrees| format!("{agreement} {agrees}"));
-            let answer = joined(term.into_iter().chain(agrees), ", ");
+            let has_hints = reply.agrees != Some(true) && !rpc.hints.is_empty();
+            let hints = has_hints.then(|| printable(rpc.hints));
+            let answer = joined(term.into_iter().chain(agrees).chain(hints), ", ");
             fields.extend((!answer.is_empty()).then(|| format!(" → {answer}")));
         }
         Self {
@@ -143,6 +146,7 @@ pub struct Evidence {
     pub suspects: Suspects,
     pub place: Option<CodePlace>,
     pub rpc: Option<ShownRpc>,
+    pub statement: Option<BlamedStatement>,
     /// The place at which a goroutine is stuck, and Go's word for the reason.
     pub wait: Option<(CodePlace, String)>,
     /// Number of times that this happens in the run.
@@ -169,6 +173,7 @@ impl Cluster<'_> {
             },
             place: None,
             rpc,
+            statement: None,
             wait: None,
             count: 1,
         }
@@ -212,7 +217,7 @@ impl Evidence {
         Self { wait, ..self }
     }
 
-    /// What happened and where. Then the rule, and how often it is broken.
+    /// What happened and where. Then the rule, how often it is broken, and the statement to look at.
     pub fn sentences(&self, lang: Lang) -> Vec<String> {
         let texts = EvidenceTexts::new(lang);
         let fact = match &self.fact {
@@ -225,6 +230,15 @@ impl Evidence {
             None => fact.to_owned(),
         }];
         sentences.extend((!advice.is_empty()).then(|| advice.to_owned()));
+        if let RecordedFact::Rule(rule) = &self.fact {
+            sentences.push(rule.rule().get(lang).to_owned());
+        }
+        sentences.extend((self.count > 1).then(|| texts.times(self.count)));
+        sentences.extend(
+            self.statement
+                .iter()
+                .flat_map(|statement| statement.sentences(lang)),
+        );
         if let Some((CodePlace { function, source }, why)) = &self.wait {
             sentences.push(match why.as_str() {
                 "Lock" => texts.waits_for_lock(function, source),
@@ -234,10 +248,6 @@ impl Evidence {
                 _ => texts.waits(function, source, why),
             });
         }
-        if let RecordedFact::Rule(rule) = &self.fact {
-            sentences.push(rule.rule().get(lang).to_owned());
-        }
-        sentences.extend((self.count > 1).then(|| texts.times(self.count)));
         sentences
     }
 }

@@ -232,6 +232,7 @@ impl<'r> ServerHistories<'r> {
             | ServerEvent::Call(..)
             | ServerEvent::Begin { .. }
             | ServerEvent::Waits(..)
+            | ServerEvent::Approach(_)
             | ServerEvent::End(..) => {}
         }
         self.lives[id.index()].last_step = at;

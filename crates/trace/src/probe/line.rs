@@ -4,6 +4,7 @@ use flotilla_raft::{NodeId, Term, Time};
 use flotilla_simulator::scenario::MAX_DURATION;
 
 use super::CodePlace;
+use super::statements::{Approach, CodeStep};
 use crate::{SourceLine, goroutines};
 
 /// The limit for an index, and for the entries of one line.
@@ -19,6 +20,8 @@ pub(super) enum Event<'t> {
     /// The command's exit status, and the numbers of passed and failed runs that did not fit.
     Exit(i64, [i64; 2]),
     Note(&'t str),
+    /// The compiler's reason why no statements are recorded.
+    Unmarked(&'t str),
     /// The name of a struct, and its fields as `meaning=name`.
     Fields(&'t str, &'t str),
     Test(&'t str),
@@ -51,7 +54,8 @@ pub(super) enum ServerEvent<'t> {
         id: i64,
         goroutine: i64,
     },
-    End(i64, Reply),
+    /// The text has the other numbers of the reply, such as `XIndex 5`.
+    End(i64, Reply, &'t str),
     Reply {
         id: i64,
         goroutine: i64,
@@ -66,10 +70,11 @@ pub(super) enum ServerEvent<'t> {
     Blocked(i64, Option<Wait<'t>>),
     /// A goroutine of the server, at the moment at which the tester gives up.
     Waits(i64, Option<Wait<'t>>),
+    Approach(Box<Approach<'t>>),
 }
 
 /// `function@file:line`.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) struct CallSite<'t>(&'t str);
 
 impl CallSite<'_> {
@@ -132,6 +137,26 @@ pub(super) struct Update<'t> {
     pub(super) matched: Option<Spans>,
     pub(super) next: Option<Spans>,
     pub(super) applied: Option<i64>,
+    /// The line's pairs, which few findings need.
+    text: &'t str,
+}
+
+impl<'t> Update<'t> {
+    /// `None` if the field of this step stays as it is. Otherwise the statement that has set it, if that is known.
+    pub(super) fn assignment(&self, step: CodeStep) -> Option<Option<CallSite<'t>>> {
+        let mut pairs = self
+            .text
+            .split_whitespace()
+            .filter_map(|pair| pair.split_once('='));
+        let changed = if step == CodeStep::LOG {
+            "keep"
+        } else {
+            step.key
+        };
+        pairs.find(|(key, _)| *key == changed)?;
+        let statement = pairs.find(|(key, _)| key.strip_suffix("By") == Some(step.key));
+        Some(statement.map(|(_, place)| CallSite(place)))
+    }
 }
 
 #[derive(Clone, Copy)]
@@ -240,6 +265,7 @@ pub(super) struct Reply {
 }
 
 struct Pairs<'t> {
+    text: &'t str,
     pairs: Vec<(&'t str, &'t str)>,
     /// Added to each term.
     term_shift: i64,
@@ -335,6 +361,7 @@ impl<'t> Pairs<'t> {
             matched: self.spans("match")?,
             next: self.spans("next")?,
             applied: self.index("applied")?,
+            text: self.text,
         })
     }
 
@@ -417,6 +444,15 @@ impl<'t> Pairs<'t> {
         })
     }
 
+    fn approach(&self) -> Result<Approach<'t>, String> {
+        let ran = self.number("ran")?.map(|micros| Time(micros.max(0) as u64));
+        Ok(Approach {
+            step: self.needed_word("step")?,
+            goal: self.place("goal").ok_or("it lacks `goal`")?,
+            reached: self.place("at").zip(ran),
+        })
+    }
+
     fn of_server(&self, kind: &str, text: &'t str) -> Result<ServerEvent<'t>, String> {
         let wait = self.place("waits").map(|place| Wait(place, text));
         let index = || self.index("index")?.ok_or("it lacks `index`".to_owned());
@@ -432,7 +468,7 @@ impl<'t> Pairs<'t> {
                 id: self.needed("id")?,
                 goroutine: self.needed("g")?,
             },
-            "end" => ServerEvent::End(self.needed("id")?, self.reply()?),
+            "end" => ServerEvent::End(self.needed("id")?, self.reply()?, text),
             "reply" => ServerEvent::Reply {
                 id: self.needed("id")?,
                 goroutine: self.needed("g")?,
@@ -443,6 +479,7 @@ impl<'t> Pairs<'t> {
             "released" => ServerEvent::Released,
             "blocked" => ServerEvent::Blocked(self.needed("id")?, wait),
             "waits" => ServerEvent::Waits(self.needed("g")?, wait),
+            "approach" => ServerEvent::Approach(Box::new(self.approach()?)),
             _ => return Err("its kind of event is unknown".to_owned()),
         })
     }
@@ -483,6 +520,7 @@ pub(super) fn parse(
     let kind = words.next().unwrap_or_default();
     let pairs = words.map(|word| word.split_once('=').ok_or("a field lacks its `=`"));
     let pairs = Pairs {
+        text: head,
         pairs: pairs.collect::<Result<_, _>>()?,
         term_shift,
     };
@@ -495,6 +533,7 @@ pub(super) fn parse(
             Event::Exit(pairs.needed("status")?, omitted)
         }
         "note" => Event::Note(text),
+        "unmarked" => Event::Unmarked(text),
         "fields" => Event::Fields(pairs.needed_word("of")?, text),
         "test" => Event::Test(text),
         "network" => Event::Network,

@@ -15,6 +15,7 @@ mod picture;
 mod pre_votes;
 mod rules;
 mod state;
+mod statements;
 mod texts;
 mod witness;
 mod words;
@@ -29,6 +30,7 @@ use flotilla_raft::NodeSet;
 use flotilla_text::util::joined::joined;
 use line::{Event, LineContent, RecordingLine, ServerEvent};
 use picture::{Effort, RunPicture};
+pub use statements::BlamedStatement;
 pub(super) use texts::EvidenceTexts;
 pub use texts::{BrokenRule, FailureSign};
 use witness::{FieldMeanings, Rpcs};
@@ -214,6 +216,12 @@ impl RecordingReader {
         let explaining = failure
             .as_ref()
             .map(|failure| run.put_cause_first(&failure.text, is_cut, &mut evidence));
+        for finding in evidence
+            .iter_mut()
+            .filter(|finding| finding.statement.is_none())
+        {
+            finding.statement = statements::assignment(followed, finding);
+        }
         let ids = NodeSet::first(servers);
         let mut links = HashMap::new();
         for line in followed {
@@ -276,6 +284,7 @@ impl RecordingReader {
                 };
                 RemarkText::ReadFields(printable(name), joined(known.iter().map(quote), ", "))
             }
+            Event::Unmarked(reason) => RemarkText::NoStatements(printable(reason)),
             Event::Nested => RemarkText::NestedTest,
             Event::Full => RemarkText::LongRun,
             _ => return,

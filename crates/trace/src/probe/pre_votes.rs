@@ -17,7 +17,7 @@ pub(super) fn mark(lines: &mut [RecordingLine<'_>]) {
         };
         match event {
             ServerEvent::State(update) => terms.extend(update.term.map(|it| (*server, term(it)))),
-            ServerEvent::End(id, reply) if reply.granted.or(reply.agrees) == Some(true) => {
+            ServerEvent::End(id, reply, _) if reply.granted.or(reply.agrees) == Some(true) => {
                 voters_terms.extend(terms.get(server).map(|term| (*id, *term)));
             }
             ServerEvent::Call(id, request) => match request.body {

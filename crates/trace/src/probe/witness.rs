@@ -19,6 +19,8 @@ pub(super) struct RecordedRpc<'r> {
     pub(super) sent: Time,
     pub(super) arrives: Option<Time>,
     pub(super) reply: Option<Reply>,
+    /// The other numbers of the reply, such as `XTerm 2, XIndex 5`.
+    pub(super) hints: &'r str,
     pub(super) returns: Option<Time>,
 }
 
@@ -45,6 +47,7 @@ pub(super) fn rpcs<'r>(lines: &'r [RecordingLine<'r>]) -> Rpcs<'r> {
                     sent: line.time,
                     arrives: None,
                     reply: None,
+                    hints: "",
                     returns: None,
                 };
                 rpcs.insert(*id, rpc);
@@ -52,13 +55,14 @@ pub(super) fn rpcs<'r>(lines: &'r [RecordingLine<'r>]) -> Rpcs<'r> {
             ServerEvent::Begin { id, .. } if let Some(rpc) = rpcs.get_mut(id) => {
                 rpc.arrives = Some(line.time);
             }
-            ServerEvent::End(id, reply) if let Some(rpc) = rpcs.get_mut(id) => {
+            ServerEvent::End(id, reply, hints) if let Some(rpc) = rpcs.get_mut(id) => {
                 let agrees = if rpc.request.body.is_vote() {
                     reply.granted.or(reply.agrees)
                 } else {
                     reply.agrees
                 };
                 rpc.reply = Some(Reply { agrees, ..*reply });
+                rpc.hints = hints;
             }
             ServerEvent::Reply { id, .. } if let Some(rpc) = rpcs.get_mut(id) => {
                 rpc.returns = Some(line.time);

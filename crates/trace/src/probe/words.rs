@@ -38,6 +38,8 @@ catalogue! {
         Held(node: NodeId): "{node} has held its lock for over a second";
         Released(node: NodeId): "{node} releases its lock at last";
         Waits(node: NodeId, reason: String): "At the end, a goroutine of {node} is in the state “{reason}”";
+        /// `source` is a file and a line.
+        Approach(node: NodeId, source: String): "At the end, the recorder notes how near {node} has come to {source}";
         Blocked(node: NodeId): "A handler of {node} has run for over a second";
     }
 }
@@ -61,10 +63,15 @@ impl Trace {
             Event::Server(_, ServerEvent::Call(_, request)) => request.place,
             Event::Server(_, ServerEvent::Held(place, _)) => *place,
             Event::Server(_, ServerEvent::Waits(_, wait)) => wait.map(|wait| wait.0),
+            Event::Server(_, ServerEvent::Approach(approach)) => {
+                approach.reached.map(|(place, _)| place)
+            }
             _ => None,
         };
         let text = match event {
-            Event::Note(text) | Event::Output(text) => return Some((printable(text), None)),
+            Event::Note(text) | Event::Unmarked(text) | Event::Output(text) => {
+                return Some((printable(text), None));
+            }
             Event::Nested => return Some((RemarkText::NestedTest.say(lang), None)),
             Event::Full => return Some((RemarkText::LongRun.say(lang), None)),
             Event::Exit(status, _) => LineText::Exit(status),
@@ -107,6 +114,7 @@ fn of_server(node: NodeId, event: &ServerEvent<'_>) -> LineText {
         ServerEvent::Submit(index, command) => LineText::Submit(node, *index, printable(command)),
         ServerEvent::Restore(index, _) => LineText::Restore(node, *index),
         ServerEvent::Held(..) => LineText::Held(node),
+        ServerEvent::Approach(approach) => LineText::Approach(node, approach.goal.to_code().source),
         ServerEvent::Released => LineText::Released(node),
         ServerEvent::Blocked(..) => LineText::Blocked(node),
         ServerEvent::Waits(_, wait) => {

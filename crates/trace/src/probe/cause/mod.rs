@@ -1,11 +1,13 @@
 //! Works back from the tester's complaint to the steps that explain it.
 //!
 //! If something never happened, `agreement`, `election` and `terms` follow its way, and name the first step that is
-//! missing. `waits` says what holds that step up. If something wrong happened, `safety` finds the broken rules that led
+//! missing. `approach` finds the statement at which the server stops, and `waits` what holds it up.
+//! If something wrong happened, `safety` finds the broken rules that led
 //! to it. `delivery` looks at `applyCh`, `panic` at the server that panicked, and `limits` at the tester's counts. No
 //! finding blames a server for being down or cut off.
 
 mod agreement;
+mod approach;
 mod complaint;
 mod delivery;
 mod election;
@@ -68,7 +70,7 @@ impl<'i, 'r> FailedRun<'i, 'r> {
             let is_explained = causes.first().is_some_and(|cause| !cause.fact.is_symptom());
             self.unexported(is_explained)
                 .into_iter()
-                .chain(causes)
+                .chain(causes.into_iter().map(|cause| self.with_approach(cause)))
                 .collect()
         };
         // Go's own reports fail a test, too.

@@ -83,16 +83,25 @@ impl<'r> FailedRun<'_, 'r> {
     fn wait_of(self, id: NodeId, stall: &Evidence, reason: &str) -> Option<Wait<'r>> {
         let drivers = self.history.life(id).drivers;
         let function = stall.place.as_ref().map(|place| &place.function);
-        self.lines.iter().rev().find_map(|line| match line.event {
-            Event::Server(server, ServerEvent::Waits(goroutine, Some(wait)))
-                if server == id && wait.1 == reason =>
-            {
-                let is_involved = drivers.contains(&Some(goroutine))
-                    || function == Some(&wait.0.to_code().function);
-                is_involved.then_some(wait)
-            }
-            _ => None,
-        })
+        let found = self.waits(id).find(|(goroutine, wait)| {
+            let is_involved =
+                drivers.contains(&Some(*goroutine)) || function == Some(&wait.0.to_code().function);
+            is_involved && wait.1 == reason
+        });
+        found.map(|(_, wait)| wait)
+    }
+
+    /// The goroutines of a server at the failure.
+    pub(super) fn waits(self, id: NodeId) -> impl Iterator<Item = (i64, Wait<'r>)> {
+        self.lines
+            .iter()
+            .rev()
+            .filter_map(move |line| match line.event {
+                Event::Server(server, ServerEvent::Waits(goroutine, wait)) if server == id => {
+                    Some((goroutine, wait?))
+                }
+                _ => None,
+            })
     }
 }
 

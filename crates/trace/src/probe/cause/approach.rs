@@ -1,0 +1,120 @@
+//! Says how near a server has come to the statement that would take its missing step.
+
+use flotilla_raft::{NodeId, Span, Time};
+
+use super::super::evidence::{Evidence, RecordedFact};
+use super::super::line::{Event, ServerEvent};
+use super::super::statements::{BlamedStatement, CodeStep, Execution};
+use super::super::texts::{BrokenRule, FailureSign};
+use super::{FailedRun, REACTION};
+
+impl FailedRun<'_, '_> {
+    pub(super) fn with_approach(self, evidence: Evidence) -> Evidence {
+        let Some((server, step, due)) = self.missing(&evidence) else {
+            return evidence;
+        };
+        let approaches = Vec::from_iter(self.lines.iter().filter_map(|line| match &line.event {
+            Event::Server(id, ServerEvent::Approach(approach))
+                if *id == server && approach.step == step.key =>
+            {
+                Some(approach)
+            }
+            _ => None,
+        }));
+        let nearest = approaches.iter().find_map(|approach| {
+            let (stop, ran) = approach.reached?;
+            (ran >= due).then_some((approach.goal, stop))
+        });
+        let (goal, execution) = match (nearest, approaches.last()) {
+            (Some((goal, stop)), _) if goal == stop => (goal, Execution::Ran),
+            (Some((goal, stop)), _) => (goal, Execution::StoppedAt(stop.to_code())),
+            (None, Some(last)) => (last.goal, Execution::NotApproached),
+            (None, None) => return evidence,
+        };
+        // The server may have agreed to another request since.
+        if execution == Execution::Ran && [CodeStep::ACCEPT, CodeStep::GRANT].contains(&step) {
+            return evidence;
+        }
+        let stops = approaches
+            .iter()
+            .filter_map(|approach| Some(approach.reached?.0));
+        let functions = Vec::from_iter(stops.map(|stop| stop.to_code().function));
+        let drivers = self.history.life(server).drivers;
+        let wait = self.waits(server).find(|(goroutine, wait)| {
+            let is_on_way = functions.contains(&wait.0.to_code().function)
+                || step == CodeStep::REQUEST_VOTE && drivers.contains(&Some(*goroutine));
+            match &execution {
+                Execution::Ran => wait.0 == goal && wait.1 != "Call",
+                Execution::StoppedAt(stop) => wait.0.to_code() == *stop,
+                Execution::NotApproached => is_on_way,
+            }
+        });
+        let place = goal.to_code();
+        let statement = Some(BlamedStatement {
+            server,
+            step,
+            place,
+            execution,
+        });
+        let evidence = Evidence {
+            statement,
+            ..evidence
+        };
+        match wait {
+            Some((_, wait)) if evidence.wait.is_none() => evidence.waiting(Some(wait)),
+            _ => evidence,
+        }
+    }
+
+    /// The server that omits a step, that step, and the time from which it is due.
+    fn missing(self, evidence: &Evidence) -> Option<(NodeId, CodeStep, Time)> {
+        use FailureSign::*;
+        use RecordedFact::{Rule, Sign};
+        let sent = || {
+            let line = evidence.rpc.as_ref()?.line;
+            Some(self.lines.iter().find(|other| other.at == line)?.time)
+        };
+        // The server may have taken the step for the last time as the wait began.
+        let start_of = |wait: Span| Time(self.cluster.now.0.saturating_sub(wait.0) + REACTION.0);
+        let appended = |id, index| {
+            let mut ends = self.history.life(id).log_ends.iter();
+            ends.find(|(_, last)| *last >= self.index(index))
+                .map(|(at, _)| *at)
+                .or_else(sent)
+        };
+        Some(match evidence.fact {
+            Sign(NeverTimesOut(id, wait) | NeverCampaigns(id, wait)) => {
+                (id, CodeStep::REQUEST_VOTE, start_of(wait))
+            }
+            Sign(RefusedFreeVote(id, ..) | RefusedShorterLog(id, ..)) => {
+                (id, CodeStep::GRANT, sent()?)
+            }
+            Sign(IgnoredVotes(id, ..)) => (id, CodeStep::LEAD, sent()?),
+            Sign(KeptRole(id, ..)) => (id, CodeStep::ROLE, sent()?),
+            Rule(BrokenRule::IgnoredTerm(id, ..)) => (id, CodeStep::TERM, sent()?),
+            Sign(SilentLeader(id, wait)) => (id, CodeStep::APPEND_ENTRIES, start_of(wait)),
+            Sign(SnapshotNotSent(id, ..)) => (id, CodeStep::INSTALL_SNAPSHOT, sent()?),
+            Sign(SnapshotNotInstalled(id, ..)) => (id, CodeStep::LOG, sent()?),
+            Sign(SnapshotNotDelivered(id, _)) => (id, CodeStep::RESTORE, sent()?),
+            Sign(RejectedMatch(id, _) | RejectedInSnapshot(id, ..)) => {
+                (id, CodeStep::ACCEPT, sent()?)
+            }
+            Sign(NotCounted(id, _, index, _)) => (id, CodeStep::MATCH, appended(id, index)?),
+            Sign(Uncommitted(id, index, _)) => (id, CodeStep::COMMIT, appended(id, index)?),
+            Sign(CommitNotAdopted(id, ..)) => (id, CodeStep::COMMIT, sent()?),
+            Sign(NotApplied(id, ..)) => {
+                let life = self.history.life(id);
+                let delivered = life
+                    .deliveries
+                    .last()
+                    .map(|delivery| Time(delivery.at.time.0 + 1));
+                (
+                    id,
+                    CodeStep::APPLY,
+                    life.committed.time.max(delivered.unwrap_or_default()),
+                )
+            }
+            _ => return None,
+        })
+    }
+}

@@ -1,0 +1,119 @@
+package main
+
+import (
+	"go/ast"
+	"go/token"
+	"regexp"
+	"strings"
+)
+
+// effectReader says what a statement does. An effect is the name of a field of the server that the statement sets, or
+// "@" and another of the steps that docs/own-raft-recordings.md lists.
+type effectReader struct {
+	applyChannels map[string]bool
+	// The fields that each method of another type sets, such as the type of the log.
+	methods map[string][]string
+}
+
+// Assignments and the names of RPCs show these steps.
+var stepPatterns = []struct {
+	step    string
+	pattern *regexp.Regexp
+}{
+	{"@accept", regexp.MustCompile(`(?i)^\w+\.(is)?succ\w*=([^f]|f[^a])`)},
+	{"@grant", regexp.MustCompile(`(?i)^\w+\.\w*grant\w*=([^f]|f[^a])`)},
+	{"@lead", regexp.MustCompile(`(?i)\.\w*(role|state|status|identity)=["\w]*leader|\.isleader=true`)},
+	{"@restore", regexp.MustCompile(`SnapshotValid=true`)},
+	{"@requestVote", regexp.MustCompile(`(?i)^"Raft\.\w*vote`)},
+	{"@appendEntries", regexp.MustCompile(`(?i)^"Raft\.\w*(append|heartbeat)`)},
+	{"@installSnapshot", regexp.MustCompile(`(?i)^"Raft\.\w*snap`)},
+}
+
+var (
+	// The functions of sync/atomic and gob that change their argument or their receiver.
+	storingFunction = regexp.MustCompile("^((Store|Add|Swap|CompareAndSwap)((Ui|I)nt..)?|Decode)$")
+	leaderRole      = regexp.MustCompile(`^(?i:(state|role|status)_?)?(Leader|LEADER)(?i:_?(state|role|status))?$`)
+)
+
+func newEffectReader(sources []*source) effectReader {
+	reader := effectReader{map[string]bool{}, map[string][]string{}}
+	methods := map[string][]string{}
+	for _, s := range sources {
+		ast.Inspect(s.tree, func(node ast.Node) bool {
+			if field, ok := node.(*ast.Field); ok && strings.Contains(s.of(field.Type), "chan") && strings.HasSuffix(s.of(field.Type), "ApplyMsg") {
+				for _, name := range field.Names {
+					reader.applyChannels[name.Name] = true
+				}
+			}
+			return true
+		})
+		for _, function := range s.functions() {
+			if function.Recv == nil || function.Recv.List[0].Names == nil || strings.HasPrefix(s.name(function), "Raft.") {
+				continue
+			}
+			ast.Inspect(function.Body, func(node ast.Node) bool {
+				methods[function.Name.Name] = append(methods[function.Name.Name], reader.of(s, node, variables(function)[0])...)
+				return true
+			})
+		}
+	}
+	reader.methods = methods
+	return reader
+}
+
+// of does not look at the children of the node. `owner` is the variable whose fields count.
+func (r effectReader) of(s *source, node ast.Node, owner string) (effects []string) {
+	sets := func(target ast.Expr) {
+		text := strings.TrimPrefix(s.of(target), "&")
+		// A leader's own matchIndex says nothing about a follower.
+		if strings.HasPrefix(text, owner+".") && !strings.HasSuffix(text, ".me]") {
+			path := strings.Split(text, "[")[0]
+			effects = append(effects, path[strings.LastIndex(path, ".")+1:])
+		}
+	}
+	shows := func(text string) {
+		for _, known := range stepPatterns {
+			if known.pattern.MatchString(text) {
+				effects = append(effects, known.step)
+			}
+		}
+	}
+	switch part := node.(type) {
+	case *ast.AssignStmt:
+		for i, target := range part.Lhs {
+			sets(target)
+			shows(s.of(target) + "=" + s.of(part.Rhs[i%len(part.Rhs)]))
+		}
+	case *ast.IncDecStmt:
+		sets(part.X)
+	case *ast.KeyValueExpr:
+		if s.of(part.Value) == "true" {
+			shows(s.of(part.Key) + "=true")
+		}
+	case *ast.BasicLit:
+		if strings.HasPrefix(part.Value, `"Raft.`) {
+			shows(part.Value)
+		}
+	case *ast.SendStmt:
+		if r.applyChannels[lastName(part.Chan)] {
+			effects = append(effects, "@apply")
+		}
+	case *ast.ExprStmt:
+		if call, ok := part.X.(*ast.CallExpr); ok && len(call.Args) > 0 && leaderRole.MatchString(s.of(call.Args[0])) {
+			effects = append(effects, "@lead")
+		}
+	case *ast.CallExpr:
+		method, ok := part.Fun.(*ast.SelectorExpr)
+		if ok && strings.HasPrefix(s.of(method), owner+".") {
+			effects = append(effects, r.methods[method.Sel.Name]...)
+		}
+		if ok && storingFunction.MatchString(method.Sel.Name) && len(part.Args) > 0 {
+			if address, ok := part.Args[0].(*ast.UnaryExpr); ok && address.Op == token.AND {
+				sets(address)
+			} else {
+				sets(method.X)
+			}
+		}
+	}
+	return effects
+}
