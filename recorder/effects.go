@@ -20,10 +20,13 @@ var stepPatterns = []struct {
 	step    string
 	pattern *regexp.Regexp
 }{
-	{"@accept", regexp.MustCompile(`(?i)^\w+\.(is)?succ\w*=([^f]|f[^a])`)},
-	{"@grant", regexp.MustCompile(`(?i)^\w+\.\w*grant\w*=([^f]|f[^a])`)},
-	{"@lead", regexp.MustCompile(`(?i)\.\w*(role|state|status|identity)=["\w]*leader|\.isleader=true`)},
+	{"@accept", regexp.MustCompile(`(?i)^\w+\.(is)?succ\w*=`)},
+	{"@grant", regexp.MustCompile(`(?i)^\w+\.\w*grant\w*=`)},
 	{"@restore", regexp.MustCompile(`SnapshotValid=true`)},
+	{"@entries", regexp.MustCompile(`^\w+\.((Log)?Entries|Logs?)=`)},
+	{"@prevLogTerm", regexp.MustCompile(`^\w+\.Prev?(Log)?Term=`)},
+	{"@lastLogTerm", regexp.MustCompile(`^\w+\.Last(Log)?Term=`)},
+	{"@leaderCommit", regexp.MustCompile(`^\w+\.LeaderCommit\w*=`)},
 	{"@requestVote", regexp.MustCompile(`(?i)^"Raft\.\w*vote`)},
 	{"@appendEntries", regexp.MustCompile(`(?i)^"Raft\.\w*(append|heartbeat)`)},
 	{"@installSnapshot", regexp.MustCompile(`(?i)^"Raft\.\w*snap`)},
@@ -32,7 +35,9 @@ var stepPatterns = []struct {
 var (
 	// The functions of sync/atomic and gob that change their argument or their receiver.
 	storingFunction = regexp.MustCompile("^((Store|Add|Swap|CompareAndSwap)((Ui|I)nt..)?|Decode)$")
-	leaderRole      = regexp.MustCompile(`^(?i:(state|role|status)_?)?(Leader|LEADER)(?i:_?(state|role|status))?$`)
+	leaderRole      = regexp.MustCompile(`(?i)^"?(\w*(state|role|status)_?)?leader_?(state|role|status)?"?$`)
+	// Such a value only prepares a field of a message.
+	emptyValue = regexp.MustCompile(`=(false|nil|0|-1|\[\]\S*\{\}|make\(.*, 0\))$`)
 )
 
 func newEffectReader(sources []*source) effectReader {
@@ -73,7 +78,7 @@ func (r effectReader) of(s *source, node ast.Node, owner string) (effects []stri
 	}
 	shows := func(text string) {
 		for _, known := range stepPatterns {
-			if known.pattern.MatchString(text) {
+			if known.pattern.MatchString(text) && !emptyValue.MatchString(text) {
 				effects = append(effects, known.step)
 			}
 		}
@@ -82,14 +87,17 @@ func (r effectReader) of(s *source, node ast.Node, owner string) (effects []stri
 	case *ast.AssignStmt:
 		for i, target := range part.Lhs {
 			sets(target)
-			shows(s.of(target) + "=" + s.of(part.Rhs[i%len(part.Rhs)]))
+			value := s.of(part.Rhs[i%len(part.Rhs)])
+			if !strings.HasPrefix(s.of(target), owner+".") {
+				shows(s.of(target) + "=" + value)
+			} else if leaderRole.MatchString(value) {
+				effects = append(effects, "@lead")
+			}
 		}
 	case *ast.IncDecStmt:
 		sets(part.X)
 	case *ast.KeyValueExpr:
-		if s.of(part.Value) == "true" {
-			shows(s.of(part.Key) + "=true")
-		}
+		shows("message." + s.of(part.Key) + "=" + s.of(part.Value))
 	case *ast.BasicLit:
 		if strings.HasPrefix(part.Value, `"Raft.`) {
 			shows(part.Value)
@@ -99,7 +107,7 @@ func (r effectReader) of(s *source, node ast.Node, owner string) (effects []stri
 			effects = append(effects, "@apply")
 		}
 	case *ast.ExprStmt:
-		if call, ok := part.X.(*ast.CallExpr); ok && len(call.Args) > 0 && leaderRole.MatchString(s.of(call.Args[0])) {
+		if call, ok := part.X.(*ast.CallExpr); ok && len(call.Args) > 0 && strings.HasPrefix(s.of(call), owner+".") && leaderRole.MatchString(s.of(call.Args[0])) {
 			effects = append(effects, "@lead")
 		}
 	case *ast.CallExpr:

@@ -92,7 +92,7 @@ func probeSender(s *source, call *ast.FuncDecl, names []string) (found bool) {
 		return false
 	}
 	s.replace(results.Pos(), results.End(), "(probeOK bool)")
-	s.begin(call.Body, fmt.Sprintf("probed := probeCall(%s); defer probed.finish(&probeOK)", strings.Join(names[:3], ", ")))
+	s.begin(call.Body, fmt.Sprintf("probed := probeCall(%s); defer probed.finish(&probeOK, %s, %s)", strings.Join(names[:3], ", "), names[1], names[3]))
 	tag := func(bytes ast.Expr) {
 		s.insert(bytes.Pos(), "probed.tag(")
 		s.insert(bytes.End(), ")")

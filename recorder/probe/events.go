@@ -337,7 +337,9 @@ func ProbeApply(channel, message interface{}) {
 	if !index.IsValid() {
 		index, isCommand = value.FieldByName("Index"), !is("UseSnapshot")
 	}
-	if snapshot := value.FieldByName("SnapshotIndex"); is("SnapshotValid") && snapshot.Kind() == reflect.Int {
+	snapshot := value.FieldByName("SnapshotIndex")
+	// Some programs set both flags in the message for an entry.
+	if is("SnapshotValid") && snapshot.Kind() == reflect.Int && !(isCommand && snapshot.Int() <= 0) {
 		line := life.event("restore").number("index", snapshot.Int())
 		if data := value.FieldByName("Snapshot"); data.Kind() == reflect.Slice {
 			line = line.number("bytes", int64(data.Len()))

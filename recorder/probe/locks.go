@@ -123,6 +123,7 @@ func (w *probeWatch) unlocking() {
 		l.write(l.event("released"))
 	}
 	l.holder = probeWait{}
+	l.noteReaction()
 	changes := l.changes()
 	if len(changes) == 0 && len(l.handlers) == 0 {
 		return

@@ -6,6 +6,7 @@ import (
 	"encoding/gob"
 	"encoding/json"
 	"reflect"
+	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -19,7 +20,7 @@ type probeMessage struct {
 	fields  []*probeField
 	entries *probeEntries
 	encoded *probeField   // the entries as bytes
-	hints   []*probeField // the other numbers of a reply
+	hints   []*probeField // the other numbers and flags of a reply
 	found   probeLine
 }
 
@@ -50,7 +51,8 @@ func probeLayOut(typ reflect.Type, isReply bool) *probeMessage {
 		}
 	}
 	for _, field := range m.fields {
-		if isReply && probeIsInteger(field.typ) && !strings.Contains(strings.Join(m.found, " ")+" ", "rpcTerm="+field.path+" ") {
+		isMatched := strings.Contains(strings.Join(m.found, " ")+" ", "="+field.path+" ")
+		if isReply && !isMatched && (probeIsInteger(field.typ) || probeIsBool(field.typ)) {
 			message.hints = append(message.hints, field)
 		}
 	}
@@ -92,7 +94,11 @@ func (l probeLine) message(life *probeLife, value reflect.Value, isReply bool) p
 	if len(message.hints) > 0 {
 		var hints []string
 		for _, field := range message.hints {
-			hints = append(hints, field.path+" "+field.word(base))
+			value := field.word(base)
+			if probeIsBool(field.typ) {
+				value = strconv.FormatBool(value != "0")
+			}
+			hints = append(hints, field.path+" "+value)
 		}
 		return l.text(strings.Join(hints, ", "))
 	}
@@ -175,9 +181,22 @@ func (c probeRPC) tag(args []byte) []byte {
 	return append(args, id[:]...)
 }
 
-func (c probeRPC) finish(ok *bool) {
-	if c.from != nil && *ok {
-		c.from.write(c.from.event("reply").number("id", c.id).number("g", probeGoroutine()))
+func (c probeRPC) finish(ok *bool, method string, reply interface{}) {
+	if c.from == nil || !*ok {
+		return
+	}
+	l, goroutine := c.from, probeGoroutine()
+	l.write(l.event("reply").number("id", c.id).number("g", goroutine))
+	step := ""
+	if name := strings.ToLower(method); strings.Contains(name, "snap") {
+		step = "passSnapshot"
+	} else if !strings.Contains(name, "vote") && bytes.Contains(probeLine{}.message(l, reflect.ValueOf(reply), true), []byte(" ok=0")) {
+		step = "backOff"
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if step != "" || l.duty.goroutine == goroutine {
+		l.duty = probeDuty{step, goroutine, l.trail.now()}
 	}
 }
 

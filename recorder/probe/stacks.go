@@ -136,7 +136,8 @@ func (r *probeRun) writeWaits() {
 			return life.raft != nil && strings.Contains(blocked.stack, fmt.Sprintf("(%p", life.raft))
 		})
 		if l != nil {
-			l.write(l.event("waits").word("g", strings.TrimPrefix(blocked.goroutine, "goroutine ")).word("waits", blocked.places[0]).text(blocked.why))
+			line := l.event("waits").word("g", strings.TrimPrefix(blocked.goroutine, "goroutine "))
+			l.write(line.word("waits", blocked.places[0]).word("stack", strings.Join(blocked.places, ",")).text(blocked.why))
 		}
 	}
 }

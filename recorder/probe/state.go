@@ -32,6 +32,8 @@ type probeLife struct {
 	trail      *Trail
 	statements map[string][]int // by the step that they take
 	readAt     int64            // the trail's clock at the last reading
+	duty       probeDuty
+	reactions  map[string]probeApproach // the latest to each kind of duty
 }
 
 // probeLayout has nil for a field that the Raft struct lacks.
@@ -73,6 +75,7 @@ func ProbeStart(peers []*ClientEnd, me int, persister, applyCh interface{}) func
 		return func(interface{}) {}
 	}
 	life := &probeLife{run: run, me: int64(me), persister: persister, handlers: map[int64]*probeWait{}}
+	life.trail, life.reactions = &Trail{}, map[string]probeApproach{}
 	life.applyCh = reflect.ValueOf(applyCh).Pointer()
 	var ends []string
 	run.mu.Lock()
@@ -137,7 +140,7 @@ func (l *probeLife) bind(raft interface{}) {
 	l.run.writeOnce(probeEvent("fields").word("of", "Raft").text(strings.Join(m.found, " ")))
 	l.mu.Lock()
 	l.base, l.layout = base, layout
-	l.trail, l.statements = &Trail{}, probeSteps(layout.byKey())
+	l.statements = probeSteps(layout.byKey())
 	if marks := value.Elem().FieldByName("flotillaMarks"); marks.IsValid() {
 		l.trail = (*Trail)(unsafe.Pointer(marks.UnsafeAddr()))
 	}

@@ -101,27 +101,70 @@ func (l *probeLife) setBy(line probeLine, key string) probeLine {
 	return line.word(key+"By", ProbeStatements[statement].Place)
 }
 
-// writeApproaches says how near the server has come to each step. It goes back from the statements that take the step,
-// and writes each statement that has run later than all nearer ones.
+// probeApproach is a statement that a server has run on its way to a goal.
+type probeApproach struct {
+	goal, stop, distance int
+	mark                 probeMark
+}
+
+// approach goes back from the goals to the nearest statement that has run after the trail's clock showed this value.
+func (t *Trail) approach(goals []int, after int64) (nearest probeApproach, exists bool) {
+	goalOf := map[int]int{}
+	for _, goal := range goals {
+		goalOf[goal] = goal
+	}
+	for ring, distance := goals, 0; len(ring) > 0; ring, distance = probeBefore(ring, goalOf), distance+1 {
+		if stop, hasRun := t.latest(ring, after); hasRun {
+			return probeApproach{goalOf[stop], stop, distance, t.mark(stop)}, true
+		}
+	}
+	return nearest, false
+}
+
+// writeApproaches says how near the server has come to each step: ever, and then in ever shorter times before now.
 func (l *probeLife) writeApproaches() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for step, goals := range l.statements {
-		goalOf := map[int]int{}
-		for _, goal := range goals {
-			goalOf[goal] = goal
-		}
-		last := probeMark{micros: -1}
-		for ring := goals; len(ring) > 0; ring = probeBefore(ring, goalOf) {
-			if stop, hasRun := l.trail.latest(ring, last.clock); hasRun && l.trail.mark(stop).micros > last.micros {
-				last = l.trail.mark(stop)
-				line := l.event("approach").word("step", step).word("goal", ProbeStatements[goalOf[stop]].Place)
-				l.write(line.word("at", ProbeStatements[stop].Place).number("ran", last.micros))
-			}
-		}
-		if last.clock == 0 {
+		near, exists := l.trail.approach(goals, 0)
+		if !exists {
 			l.write(l.event("approach").word("step", step).word("goal", ProbeStatements[goals[0]].Place))
 		}
+		// The server runs on, so a statement that is no farther has only run again.
+		for distance := -1; exists && near.distance > distance; near, exists = l.trail.approach(goals, near.mark.clock) {
+			l.writeApproach(step, near)
+			distance = near.distance
+		}
+	}
+	for step, near := range l.reactions {
+		l.writeApproach(step, near)
+	}
+}
+
+func (l *probeLife) writeApproach(step string, near probeApproach) {
+	line := l.event("approach").word("step", step).word("goal", ProbeStatements[near.goal].Place)
+	l.write(line.word("at", ProbeStatements[near.stop].Place).number("ran", near.mark.micros))
+}
+
+// probeDuty is a reply after which the leader must move nextIndex. The replies of other followers move it all the
+// time, so only what the reply's own goroutine does under the lock counts.
+type probeDuty struct {
+	step             string // empty if there is no duty
+	goroutine, since int64
+}
+
+// noteReaction needs l.mu. Call it before the lock is released.
+func (l *probeLife) noteReaction() {
+	if l.duty.step == "" || l.duty.goroutine != probeGoroutine() {
+		return
+	}
+	known := l.reactions[l.duty.step]
+	near, exists := l.trail.approach(l.statements["next"], l.readAt)
+	if exists && (known.mark.clock <= l.duty.since || near.distance < known.distance) {
+		l.reactions[l.duty.step] = near
+	}
+	if exists && near.distance == 0 {
+		l.duty = probeDuty{}
 	}
 }
 

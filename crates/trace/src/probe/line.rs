@@ -54,7 +54,7 @@ pub(super) enum ServerEvent<'t> {
         id: i64,
         goroutine: i64,
     },
-    /// The text has the other numbers of the reply, such as `XIndex 5`.
+    /// The text has the other numbers and flags of the reply, such as `XIndex 5`.
     End(i64, Reply, &'t str),
     Reply {
         id: i64,
@@ -68,8 +68,8 @@ pub(super) enum ServerEvent<'t> {
     Held(Option<CallSite<'t>>, Option<Wait<'t>>),
     Released,
     Blocked(i64, Option<Wait<'t>>),
-    /// A goroutine of the server, at the moment at which the tester gives up.
-    Waits(i64, Option<Wait<'t>>),
+    /// A goroutine of the server, at the moment at which the tester gives up, with its calls.
+    Waits(i64, Option<Wait<'t>>, Vec<CallSite<'t>>),
     Approach(Box<Approach<'t>>),
 }
 
@@ -142,20 +142,27 @@ pub(super) struct Update<'t> {
 }
 
 impl<'t> Update<'t> {
-    /// `None` if the field of this step stays as it is. Otherwise the statement that has set it, if that is known.
-    pub(super) fn assignment(&self, step: CodeStep) -> Option<Option<CallSite<'t>>> {
-        let mut pairs = self
-            .text
+    fn pairs(&self) -> impl Iterator<Item = (&'t str, &'t str)> {
+        self.text
             .split_whitespace()
-            .filter_map(|pair| pair.split_once('='));
-        let changed = if step == CodeStep::LOG {
+            .filter_map(|pair| pair.split_once('='))
+    }
+
+    pub(super) fn changes(&self, field: CodeStep) -> bool {
+        let key = if field == CodeStep::LOG {
             "keep"
         } else {
-            step.key
+            field.key
         };
-        pairs.find(|(key, _)| *key == changed)?;
-        let statement = pairs.find(|(key, _)| key.strip_suffix("By") == Some(step.key));
-        Some(statement.map(|(_, place)| CallSite(place)))
+        self.pairs().any(|pair| pair.0 == key)
+    }
+
+    /// The statement that has set the field, if that is known.
+    pub(super) fn assignment(&self, field: CodeStep) -> Option<CallSite<'t>> {
+        let statement = self
+            .pairs()
+            .find(|(key, _)| key.strip_suffix("By") == Some(field.key));
+        statement.map(|(_, place)| CallSite(place))
     }
 }
 
@@ -478,7 +485,10 @@ impl<'t> Pairs<'t> {
             "held" => ServerEvent::Held(self.place("at"), wait),
             "released" => ServerEvent::Released,
             "blocked" => ServerEvent::Blocked(self.needed("id")?, wait),
-            "waits" => ServerEvent::Waits(self.needed("g")?, wait),
+            "waits" => {
+                let stack = self.word("stack").unwrap_or_default().split_terminator(',');
+                ServerEvent::Waits(self.needed("g")?, wait, stack.map(CallSite).collect())
+            }
             "approach" => ServerEvent::Approach(Box::new(self.approach()?)),
             _ => return Err("its kind of event is unknown".to_owned()),
         })

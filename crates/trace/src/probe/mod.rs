@@ -211,16 +211,14 @@ impl RecordingReader {
             history: &history,
             breaks: &breaks,
             output: &output,
+            event_lines: &event_lines,
             lines,
         };
         let explaining = failure
             .as_ref()
             .map(|failure| run.put_cause_first(&failure.text, is_cut, &mut evidence));
-        for finding in evidence
-            .iter_mut()
-            .filter(|finding| finding.statement.is_none())
-        {
-            finding.statement = statements::assignment(followed, finding);
+        for finding in &mut evidence {
+            statements::add_assignment(finding, followed);
         }
         let ids = NodeSet::first(servers);
         let mut links = HashMap::new();

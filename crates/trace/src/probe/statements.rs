@@ -5,8 +5,9 @@ use flotilla_raft::{NodeId, Time};
 use flotilla_text::i18n::{Lang, catalogue};
 
 use super::evidence::{CodePlace, Evidence, RecordedFact};
-use super::line::{CallSite, Event, RecordingLine, ServerEvent};
+use super::line::{CallSite, Event, RecordingLine, ServerEvent, Update};
 use super::texts::{BrokenRule, FailureSign};
+use crate::SourceLine;
 
 /// What a statement does: it sets a field, or sends a message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -14,7 +15,7 @@ pub(super) struct CodeStep {
     /// Its name in a recording.
     pub(super) key: &'static str,
     /// The paper's name for the field or the message.
-    name: &'static str,
+    pub(super) name: &'static str,
     is_message: bool,
 }
 
@@ -28,6 +29,12 @@ impl CodeStep {
     pub(super) const SNAPSHOT: Self = Self::sets("snapshot", "lastIncludedIndex");
     pub(super) const MATCH: Self = Self::sets("match", "matchIndex");
     pub(super) const NEXT: Self = Self::sets("next", "nextIndex");
+    pub(super) const BACK_OFF: Self = Self::sets("backOff", "nextIndex");
+    pub(super) const PASS_SNAPSHOT: Self = Self::sets("passSnapshot", "nextIndex");
+    pub(super) const ENTRIES: Self = Self::sets("entries", "entries");
+    pub(super) const PREV_LOG_TERM: Self = Self::sets("prevLogTerm", "prevLogTerm");
+    pub(super) const LAST_LOG_TERM: Self = Self::sets("lastLogTerm", "lastLogTerm");
+    pub(super) const LEADER_COMMIT: Self = Self::sets("leaderCommit", "leaderCommit");
     pub(super) const LEAD: Self = Self::sets("lead", "role");
     pub(super) const ACCEPT: Self = Self::sets("accept", "success");
     pub(super) const GRANT: Self = Self::sets("grant", "voteGranted");
@@ -83,8 +90,8 @@ pub(super) enum Execution {
 catalogue! {
     /// `source` is a file and a line. `name` is a field such as "commitIndex", or a message.
     StatementTexts {
-        set(node: NodeId, name: &str, function: &str, source: &str): "{node} last set `{name}` in `{function}` (`{source}`).";
-        sent(node: NodeId, name: &str, function: &str, source: &str): "{node} last sent `{name}` in `{function}` (`{source}`).";
+        set(node: NodeId, name: &str, function: &str, source: &str): "{node} set `{name}` in `{function}` (`{source}`).";
+        sent(node: NodeId, name: &str, function: &str, source: &str): "{node} sent `{name}` in `{function}` (`{source}`).";
         would_set(node: NodeId, name: &str, function: &str, source: &str): "{node} would set `{name}` in `{function}` (`{source}`).";
         would_send(node: NodeId, name: &str, function: &str, source: &str): "{node} would send `{name}` in `{function}` (`{source}`).";
         stopped(function: &str, source: &str): "On the way there, it does not get past `{source}` in `{function}`.";
@@ -93,6 +100,15 @@ catalogue! {
 }
 
 impl BlamedStatement {
+    pub(super) fn of_update(server: NodeId, field: CodeStep, update: &Update<'_>) -> Option<Self> {
+        Some(Self {
+            server,
+            step: field,
+            place: update.assignment(field)?.to_code(),
+            execution: Execution::Ran,
+        })
+    }
+
     pub(super) fn sentences(&self, lang: Lang) -> Vec<String> {
         let texts = StatementTexts::new(lang);
         let CodePlace { function, source } = &self.place;
@@ -116,27 +132,69 @@ impl BlamedStatement {
     }
 }
 
-/// The statement that has given a field the value of which the finding complains.
-pub(super) fn assignment(
-    lines: &[RecordingLine<'_>],
-    evidence: &Evidence,
-) -> Option<BlamedStatement> {
-    let (server, step) = wrong_field(&evidence.fact)?;
-    let earlier = lines
+/// The updates of a server up to this line, the latest first.
+pub(super) fn updates<'i, 'r>(
+    lines: &'i [RecordingLine<'r>],
+    server: NodeId,
+    end: SourceLine,
+) -> impl Iterator<Item = (SourceLine, &'i Update<'r>)> {
+    let earlier = &lines[..lines.partition_point(|line| line.at <= end)];
+    earlier
         .iter()
         .rev()
-        .skip_while(|line| line.at > evidence.line);
-    let mut changes = earlier.filter_map(|line| match &line.event {
-        Event::Server(id, ServerEvent::State(update)) if *id == server => update.assignment(step),
-        _ => None,
-    });
-    let place = changes.next()??.to_code();
-    Some(BlamedStatement {
-        server,
-        step,
-        place,
-        execution: Execution::Ran,
-    })
+        .filter_map(move |line| match &line.event {
+            Event::Server(id, ServerEvent::State(update)) if *id == server => {
+                Some((line.at, &**update))
+            }
+            _ => None,
+        })
+}
+
+/// Adds the statement that has given a field the value of which the finding complains.
+pub(super) fn add_assignment(evidence: &mut Evidence, lines: &[RecordingLine<'_>]) {
+    let Some(statement) = assignment(evidence, lines) else {
+        return;
+    };
+    match &mut evidence.place {
+        Some(place) if place.function == statement.place.function => *place = statement.place,
+        _ => evidence.statement = Some(statement),
+    }
+}
+
+fn assignment(evidence: &Evidence, lines: &[RecordingLine<'_>]) -> Option<BlamedStatement> {
+    use FailureSign::*;
+    use RecordedFact::{Rule, Sign};
+    match evidence.fact {
+        // The applier has moved on since `lastApplied` got its wrong value.
+        Sign(WrongFirstEntry(id, ..) | AppliedBehindRestart(id, ..))
+        | Rule(BrokenRule::AppliedBeforeSnapshot(id)) => {
+            let is_start = |line: &&RecordingLine<'_>| {
+                line.at <= evidence.line
+                    && matches!(line.event, Event::Server(server, ServerEvent::Start(_)) if server == id)
+            };
+            let started = lines.iter().rfind(is_start)?.at;
+            let (_, first) = updates(lines, id, evidence.line)
+                .take_while(|(line, _)| *line > started)
+                .last()?;
+            BlamedStatement::of_update(id, CodeStep::APPLIED, first)
+                .filter(|_| first.applied != first.snapshot)
+        }
+        Sign(WrongEntryAfterSnapshot(id, index, _))
+        | Rule(BrokenRule::AppliedOutOfOrder(id, index, _)) => {
+            let changes =
+                updates(lines, id, evidence.line).filter(|(_, update)| update.applied.is_some());
+            let (_, update) = changes
+                .take(3)
+                .find(|(_, update)| update.applied == Some(index - 1))?;
+            BlamedStatement::of_update(id, CodeStep::APPLIED, update)
+        }
+        _ => {
+            let (id, field) = wrong_field(&evidence.fact)?;
+            let (_, update) =
+                updates(lines, id, evidence.line).find(|(_, update)| update.changes(field))?;
+            BlamedStatement::of_update(id, field, update)
+        }
+    }
 }
 
 /// The server and the field, for a finding about a value that a statement has set.
@@ -145,19 +203,15 @@ const fn wrong_field(fact: &RecordedFact) -> Option<(NodeId, CodeStep)> {
     use FailureSign::*;
     use RecordedFact::{Rule, Sign};
     Some(match *fact {
-        Rule(LoweredTerm(id, ..) | ForgotTerm(id, ..) | SentAsOtherLeader(id, _)) => {
-            (id, CodeStep::TERM)
-        }
-        Rule(ClearedVote(id, ..) | ForgotVote(id, ..)) => (id, CodeStep::VOTE),
+        Rule(LoweredTerm(id, ..)) | Sign(StayedLeader(id, _)) => (id, CodeStep::TERM),
+        Rule(ClearedVote(id, ..)) => (id, CodeStep::VOTE),
         Rule(LedWithoutVotes(id, ..)) | Sign(Abdicated(id, _)) => (id, CodeStep::ROLE),
         Rule(
             Truncated(id, ..)
             | LeaderRemoved(id, _)
-            | ForgotEntries(id, ..)
             | DiscardedAfterSnapshot(id, ..)
             | StoredSurplus(id, ..),
-        )
-        | Sign(EmptyLog(id)) => (id, CodeStep::LOG),
+        ) => (id, CodeStep::LOG),
         Rule(
             CommittedWithoutMajority(id, ..)
             | CommittedPriorTerm(id, ..)

@@ -273,6 +273,20 @@ catalogue! {
         NoLeader: "At the end, no server that can reach a majority is the leader.";
         /// `servers` is a list such as "S1, S2".
         Away(servers: String): "The tester has crashed these servers, or cut them off from a majority: {servers}.";
+        /// `field` is a name such as "currentTerm".
+        Misloaded(node: NodeId, field: &'static str, saved: i64, loaded: i64):
+            "{node} persisted its state while `{field}` was {saved}, but restarted with {loaded}. `persist` and `readPersist` must handle the same fields in the same order, and `Make` must not reset them afterwards (Figure 2).";
+        NotPersisted(node: NodeId, field: &'static str):
+            "{node} changed `{field}`, and did not persist that change before it crashed. Call `persist` after each change of the term, the vote or the log (Figure 2).";
+        NeverPersists(node: NodeId):
+            "{node} restarted without its state, because no running server saves anything. Complete `persist` and `readPersist`, and call `persist` after each change of the term, the vote or the log (Figure 2).";
+        StayedLeader(node: NodeId, term: Term):
+            "{node} adopted term {term}, but remained the leader. Become a follower whenever you adopt a higher term (Figure 2).";
+        RefusalsDelayElection(node: NodeId, wait: Span, count: usize):
+            "{node} could win an election, but has started none for {wait}, in which it refused {count} votes. Check whether a refusal or its higher term resets the election timer. Only a granted vote or the current leader may do that (§5.2).";
+        /// `field` is the program's own name, such as "ConflictIndex".
+        UselessHint(node: NodeId, index: i64, field: String, hint: i64):
+            "{node} rejected `prevLogIndex` {index} with `{field}` {hint}, and that hint leads the leader to the same request again. Reply with the first index of the conflicting term, or with the length of a shorter log (§5.3).";
     }
 }
 

@@ -19,7 +19,7 @@ pub(super) struct RecordedRpc<'r> {
     pub(super) sent: Time,
     pub(super) arrives: Option<Time>,
     pub(super) reply: Option<Reply>,
-    /// The other numbers of the reply, such as `XTerm 2, XIndex 5`.
+    /// The other numbers and flags of the reply, such as `XTerm 2, XIndex 5`.
     pub(super) hints: &'r str,
     pub(super) returns: Option<Time>,
 }

@@ -62,7 +62,7 @@ impl Trace {
             Event::Server(_, ServerEvent::State(update)) => update.place,
             Event::Server(_, ServerEvent::Call(_, request)) => request.place,
             Event::Server(_, ServerEvent::Held(place, _)) => *place,
-            Event::Server(_, ServerEvent::Waits(_, wait)) => wait.map(|wait| wait.0),
+            Event::Server(_, ServerEvent::Waits(_, wait, _)) => wait.map(|wait| wait.0),
             Event::Server(_, ServerEvent::Approach(approach)) => {
                 approach.reached.map(|(place, _)| place)
             }
@@ -117,7 +117,7 @@ fn of_server(node: NodeId, event: &ServerEvent<'_>) -> LineText {
         ServerEvent::Approach(approach) => LineText::Approach(node, approach.goal.to_code().source),
         ServerEvent::Released => LineText::Released(node),
         ServerEvent::Blocked(..) => LineText::Blocked(node),
-        ServerEvent::Waits(_, wait) => {
+        ServerEvent::Waits(_, wait, _) => {
             LineText::Waits(node, printable(wait.map_or("", |wait| wait.1)))
         }
     }

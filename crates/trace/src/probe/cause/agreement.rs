@@ -277,9 +277,11 @@ impl<'r> Way<'_, 'r> {
         let target = run.own(self.target);
         let acknowledgement = |follower| {
             self.requests(follower).find(|&(number, rpc)| {
-                rpc.returns.is_some()
-                    && rpc.agrees() == Some(true)
-                    && run.last_sent((number, rpc)) >= Some(self.target)
+                // If Flotilla cannot read the entries of a request, the follower's log shows what has arrived.
+                let covers = run
+                    .last_sent((number, rpc))
+                    .map_or_else(|| self.has_target(follower), |last| last >= self.target);
+                rpc.returns.is_some() && rpc.agrees() == Some(true) && covers
             })
         };
         let acknowledged = Vec::from_iter(

@@ -6,7 +6,8 @@ use super::super::evidence::{Evidence, RecordedFact};
 use super::super::line::{Event, ServerEvent};
 use super::super::statements::{BlamedStatement, CodeStep, Execution};
 use super::super::texts::{BrokenRule, FailureSign};
-use super::{FailedRun, REACTION};
+use super::agreement::UNDER_WAY;
+use super::{FailedRun, LAST_WAIT, REACTION};
 
 impl FailedRun<'_, '_> {
     pub(super) fn with_approach(self, evidence: Evidence) -> Evidence {
@@ -25,11 +26,13 @@ impl FailedRun<'_, '_> {
             let (stop, ran) = approach.reached?;
             (ran >= due).then_some((approach.goal, stop))
         });
+        // The recorder misses a reaction to a reply that another goroutine handles.
+        let is_reaction = [CodeStep::BACK_OFF, CodeStep::PASS_SNAPSHOT].contains(&step);
         let (goal, execution) = match (nearest, approaches.last()) {
             (Some((goal, stop)), _) if goal == stop => (goal, Execution::Ran),
             (Some((goal, stop)), _) => (goal, Execution::StoppedAt(stop.to_code())),
-            (None, Some(last)) => (last.goal, Execution::NotApproached),
-            (None, None) => return evidence,
+            (None, Some(last)) if !is_reaction => (last.goal, Execution::NotApproached),
+            (None, _) => return evidence,
         };
         // The server may have agreed to another request since.
         if execution == Execution::Ran && [CodeStep::ACCEPT, CodeStep::GRANT].contains(&step) {
@@ -40,13 +43,15 @@ impl FailedRun<'_, '_> {
             .filter_map(|approach| Some(approach.reached?.0));
         let functions = Vec::from_iter(stops.map(|stop| stop.to_code().function));
         let drivers = self.history.life(server).drivers;
-        let wait = self.waits(server).find(|(goroutine, wait)| {
-            let is_on_way = functions.contains(&wait.0.to_code().function)
+        let wait = self.waits(server).find(|(goroutine, wait, stack)| {
+            let is_on_way = stack
+                .iter()
+                .any(|call| functions.contains(&call.to_code().function))
                 || step == CodeStep::REQUEST_VOTE && drivers.contains(&Some(*goroutine));
             match &execution {
                 Execution::Ran => wait.0 == goal && wait.1 != "Call",
-                Execution::StoppedAt(stop) => wait.0.to_code() == *stop,
-                Execution::NotApproached => is_on_way,
+                Execution::StoppedAt(stop) => stack.iter().any(|call| call.to_code() == *stop),
+                Execution::NotApproached => is_on_way && wait.1 != "Call",
             }
         });
         let place = goal.to_code();
@@ -61,12 +66,12 @@ impl FailedRun<'_, '_> {
             ..evidence
         };
         match wait {
-            Some((_, wait)) if evidence.wait.is_none() => evidence.waiting(Some(wait)),
+            Some((_, wait, _)) if evidence.wait.is_none() => evidence.waiting(Some(wait)),
             _ => evidence,
         }
     }
 
-    /// The server that omits a step, that step, and the time from which it is due.
+    /// The server that omits a step or takes it wrongly, that step, and the time from which it is due.
     fn missing(self, evidence: &Evidence) -> Option<(NodeId, CodeStep, Time)> {
         use FailureSign::*;
         use RecordedFact::{Rule, Sign};
@@ -74,6 +79,8 @@ impl FailedRun<'_, '_> {
             let line = evidence.rpc.as_ref()?.line;
             Some(self.lines.iter().find(|other| other.at == line)?.time)
         };
+        // A statement has the time of the last recorded line before it, and a run has a line twice a second.
+        let built = || Some(Time(sent()?.0.saturating_sub(UNDER_WAY.0)));
         // The server may have taken the step for the last time as the wait began.
         let start_of = |wait: Span| Time(self.cluster.now.0.saturating_sub(wait.0) + REACTION.0);
         let appended = |id, index| {
@@ -83,9 +90,11 @@ impl FailedRun<'_, '_> {
                 .or_else(sent)
         };
         Some(match evidence.fact {
-            Sign(NeverTimesOut(id, wait) | NeverCampaigns(id, wait)) => {
-                (id, CodeStep::REQUEST_VOTE, start_of(wait))
-            }
+            Sign(
+                NeverTimesOut(id, wait)
+                | RefusalsDelayElection(id, wait, _)
+                | NeverCampaigns(id, wait),
+            ) => (id, CodeStep::REQUEST_VOTE, start_of(wait)),
             Sign(RefusedFreeVote(id, ..) | RefusedShorterLog(id, ..)) => {
                 (id, CodeStep::GRANT, sent()?)
             }
@@ -93,7 +102,27 @@ impl FailedRun<'_, '_> {
             Sign(KeptRole(id, ..)) => (id, CodeStep::ROLE, sent()?),
             Rule(BrokenRule::IgnoredTerm(id, ..)) => (id, CodeStep::TERM, sent()?),
             Sign(SilentLeader(id, wait)) => (id, CodeStep::APPEND_ENTRIES, start_of(wait)),
-            Sign(SnapshotNotSent(id, ..)) => (id, CodeStep::INSTALL_SNAPSHOT, sent()?),
+            Sign(SameRejection(_, id, ..) | SlowBackOff(_, id, ..)) => {
+                (id, CodeStep::BACK_OFF, start_of(LAST_WAIT))
+            }
+            Sign(SnapshotResent(id, ..)) => (id, CodeStep::PASS_SNAPSHOT, start_of(LAST_WAIT)),
+            Sign(EntryNotSent(id, ..) | SentShifted(id, ..))
+            | Rule(BrokenRule::SentUnlogged(id, ..)) => (id, CodeStep::ENTRIES, built()?),
+            Sign(WrongPreviousTerm(id, ..) | RejectedAtSnapshot(id, ..)) => {
+                (id, CodeStep::PREV_LOG_TERM, built()?)
+            }
+            Sign(MisstatedLog(id, ..)) => (id, CodeStep::LAST_LOG_TERM, built()?),
+            Sign(CommitNotSent(id, ..)) => (id, CodeStep::LEADER_COMMIT, built()?),
+            Sign(
+                OtherIndex(.., id, _)
+                | AppliedUnsubmitted(id, ..)
+                | AppliedUncommitted(id, ..)
+                | OvertookSnapshot(id, ..),
+            )
+            | Rule(BrokenRule::AppliedOutOfOrder(id, ..)) => (id, CodeStep::APPLY, Time::ZERO),
+            Sign(EmptySnapshot(id, _) | OtherSnapshotIndex(id, ..))
+            | Rule(BrokenRule::RestoredOlder(id, ..)) => (id, CodeStep::RESTORE, Time::ZERO),
+            Sign(SnapshotNotSent(id, ..)) => (id, CodeStep::INSTALL_SNAPSHOT, built()?),
             Sign(SnapshotNotInstalled(id, ..)) => (id, CodeStep::LOG, sent()?),
             Sign(SnapshotNotDelivered(id, _)) => (id, CodeStep::RESTORE, sent()?),
             Sign(RejectedMatch(id, _) | RejectedInSnapshot(id, ..)) => {

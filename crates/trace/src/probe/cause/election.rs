@@ -329,6 +329,18 @@ impl<'i, 'r> FailedRun<'i, 'r> {
             let campaign = self.campaigns().find(|campaign| campaign.candidate == id);
             let busy = busy.chain(campaign.map(|campaign| campaign.at.time));
             let wait = self.age(busy.fold(self.settled(), Time::max));
+            let mut refusals = self
+                .received_by(id)
+                .take_while(|(_, rpc)| self.age(rpc.sent) < wait)
+                .filter(|(_, rpc)| rpc.request.body.is_vote() && rpc.agrees() == Some(false));
+            if let Some((number, last)) = refusals.next()
+                && wait > LONGEST_TIMEOUT
+                && self.age(last.sent) < PATIENCE
+            {
+                let sign =
+                    FailureSign::RefusalsDelayElection(id, rounded(wait), 1 + refusals.count());
+                return Some(self.of_handler(sign, number));
+            }
             let sign = if self.cluster.rpcs.is_empty() {
                 FailureSign::NeverCampaigns(id, rounded(wait))
             } else {

@@ -1,17 +1,19 @@
 //! Works back from the tester's complaint to the steps that explain it.
 //!
 //! If something never happened, `agreement`, `election` and `terms` follow its way, and name the first step that is
-//! missing. `approach` finds the statement at which the server stops, and `waits` what holds it up.
-//! If something wrong happened, `safety` finds the broken rules that led
-//! to it. `delivery` looks at `applyCh`, `panic` at the server that panicked, and `limits` at the tester's counts. No
-//! finding blames a server for being down or cut off.
+//! missing. `approach` finds the statement at which the server stops, and `waits` what holds it up. If something wrong
+//! happened, `safety` finds the broken rules that led to it. `delivery` looks at `applyCh`, `disk` at a restart, `panic` at
+//! the server that panicked, and `limits` at the tester's counts. `origin` then goes on from the cause to its own cause.
+//! No finding blames a server for being down or cut off.
 
 mod agreement;
 mod approach;
 mod complaint;
 mod delivery;
+mod disk;
 mod election;
 mod limits;
+mod origin;
 mod panic;
 mod safety;
 mod terms;
@@ -47,6 +49,8 @@ pub(super) struct FailedRun<'i, 'r> {
     pub(super) breaks: &'i [Break],
     /// Go's report of a panic.
     pub(super) output: &'i [(SourceLine, &'r str)],
+    /// The line of each event in the picture.
+    pub(super) event_lines: &'i [SourceLine],
     /// All lines of the run, also those after the failure.
     pub(super) lines: &'i [RecordingLine<'r>],
 }
@@ -66,7 +70,7 @@ impl<'i, 'r> FailedRun<'i, 'r> {
         let mut first = if is_cut {
             Vec::new()
         } else {
-            let causes = self.with_holdup(self.explain(complaint));
+            let causes = self.with_origins(self.with_holdup(self.explain(complaint)));
             let is_explained = causes.first().is_some_and(|cause| !cause.fact.is_symptom());
             self.unexported(is_explained)
                 .into_iter()
@@ -257,6 +261,15 @@ impl<'i, 'r> FailedRun<'i, 'r> {
 
     fn sign(self, sign: FailureSign, server: NodeId) -> Evidence {
         self.cluster.sign(sign, server, None)
+    }
+
+    fn at_line(self, evidence: Evidence, line: SourceLine) -> Evidence {
+        let event = self.event_lines.partition_point(|other| *other <= line) as u64;
+        Evidence {
+            event,
+            line,
+            ..evidence
+        }
     }
 
     /// A sign that suspects no server.

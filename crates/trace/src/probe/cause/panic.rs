@@ -3,7 +3,7 @@
 
 use flotilla_raft::NodeId;
 
-use super::super::evidence::Evidence;
+use super::super::evidence::{Evidence, RecordedFact};
 use super::super::line::LineContent;
 use super::super::texts::FailureSign;
 use super::{FailedRun, rounded};
@@ -41,7 +41,9 @@ impl BadAccess {
             "nil map",
             "interface conversion",
         ];
-        (!is_gos.iter().any(|words| message.contains(words)) || message.contains("out of range"))
+        // A function that looks up an entry may return nil for an index outside the log.
+        let may_be_index = message.contains("out of range") || message.contains("nil pointer");
+        (may_be_index || !is_gos.iter().any(|words| message.contains(words)))
             .then_some(Self::Unknown)
     }
 }
@@ -79,6 +81,21 @@ impl FailedRun<'_, '_> {
             )
         };
         let mut signs = Vec::from_iter(stray_index(id));
+        // These signs are about the access itself. The others are about an index that was set earlier.
+        for sign in &mut signs {
+            if matches!(
+                sign.fact,
+                RecordedFact::Sign(
+                    FailureSign::RequestBeyondLog(..)
+                        | FailureSign::RequestInSnapshot(..)
+                        | FailureSign::NextInSnapshot(..)
+                        | FailureSign::UnshiftedIndex(..)
+                        | FailureSign::EmptyLog(_)
+                )
+            ) {
+                sign.place.clone_from(&server.place);
+            }
+        }
         signs.push(server);
         signs.extend(self.cluster.reading.trust.log.then(|| self.bounds(id)));
         signs.extend(self.restart(id));

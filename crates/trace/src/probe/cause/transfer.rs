@@ -4,6 +4,7 @@ use flotilla_raft::NodeId;
 
 use super::super::evidence::Evidence;
 use super::super::line::LineContent;
+use super::super::printable;
 use super::super::texts::{BrokenRule, FailureSign};
 use super::agreement::{UNDER_WAY, Way};
 
@@ -195,7 +196,11 @@ impl Way<'_, '_> {
             .clone()
             .take_while(|other| *other == previous)
             .count();
-        let sign = if 2 * same > row.len() {
+        let is_stuck = 2 * same > row.len();
+        if is_stuck && let Some(hint) = self.useless_hint(follower, number, previous) {
+            return Some(hint);
+        }
+        let sign = if is_stuck {
             FailureSign::SameRejection(follower, self.leader, previous, same as u32)
         } else {
             FailureSign::SlowBackOff(
@@ -207,6 +212,21 @@ impl Way<'_, '_> {
             )
         };
         Some(run.of_sender(sign, number))
+    }
+
+    /// The only index in the rejection is the `nextIndex` that has just failed.
+    fn useless_hint(self, follower: NodeId, number: i64, previous: i64) -> Option<Evidence> {
+        let hints = self.run.cluster.rpcs[&number].hints.split(", ");
+        let mut indices = hints
+            .filter_map(|hint| hint.split_once(' '))
+            .filter(|(name, _)| {
+                let name = name.to_lowercase();
+                name.contains("ind") || name.contains("idx")
+            });
+        let (name, value) = indices.next()?;
+        let is_useless = value.parse() == Ok(previous + 1) && indices.next().is_none();
+        let sign = FailureSign::UselessHint(follower, previous, printable(name), previous + 1);
+        is_useless.then(|| self.run.of_handler(sign, number))
     }
 
     /// The follower gets requests, and none has the entry that it lacks.

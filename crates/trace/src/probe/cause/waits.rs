@@ -3,13 +3,13 @@
 use flotilla_raft::NodeId;
 
 use super::super::evidence::Evidence;
-use super::super::line::{Event, ServerEvent, Wait};
+use super::super::line::{CallSite, Event, ServerEvent, Wait};
 use super::super::printable;
 use super::super::texts::FailureSign;
 use super::{FailedRun, LAST_WAIT, PATIENCE, rounded};
 use crate::RecordedFact;
 
-impl<'r> FailedRun<'_, 'r> {
+impl<'i, 'r> FailedRun<'i, 'r> {
     /// A lock that is never released, or a `Make` or a handler that never returns.
     pub(super) fn stuck(self) -> Option<Evidence> {
         let held = self.running().find_map(|id| {
@@ -83,22 +83,27 @@ impl<'r> FailedRun<'_, 'r> {
     fn wait_of(self, id: NodeId, stall: &Evidence, reason: &str) -> Option<Wait<'r>> {
         let drivers = self.history.life(id).drivers;
         let function = stall.place.as_ref().map(|place| &place.function);
-        let found = self.waits(id).find(|(goroutine, wait)| {
+        let found = self.waits(id).find(|(goroutine, wait, _)| {
             let is_involved =
                 drivers.contains(&Some(*goroutine)) || function == Some(&wait.0.to_code().function);
             is_involved && wait.1 == reason
         });
-        found.map(|(_, wait)| wait)
+        found.map(|(_, wait, _)| wait)
     }
 
-    /// The goroutines of a server at the failure.
-    pub(super) fn waits(self, id: NodeId) -> impl Iterator<Item = (i64, Wait<'r>)> {
+    /// The goroutines of a server at the failure, each with its calls.
+    pub(super) fn waits(
+        self,
+        id: NodeId,
+    ) -> impl Iterator<Item = (i64, Wait<'r>, &'i [CallSite<'r>])> {
         self.lines
             .iter()
             .rev()
             .filter_map(move |line| match line.event {
-                Event::Server(server, ServerEvent::Waits(goroutine, wait)) if server == id => {
-                    Some((goroutine, wait?))
+                Event::Server(server, ServerEvent::Waits(goroutine, wait, ref stack))
+                    if server == id =>
+                {
+                    Some((goroutine, wait?, &stack[..]))
                 }
                 _ => None,
             })
@@ -116,6 +121,7 @@ const fn idle(evidence: &Evidence) -> Option<NodeId> {
             | NotAsked(id, ..)
             | SameTerm(id, ..)
             | NeverTimesOut(id, _)
+            | RefusalsDelayElection(id, ..)
             | NeverCampaigns(id, _)
             | IgnoredVotes(id, ..)
             | Uncommitted(id, ..),

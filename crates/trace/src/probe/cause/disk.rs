@@ -1,0 +1,125 @@
+//! Follows a field through a restart: the server changes it, persists it, and loads it again.
+
+use flotilla_raft::NodeId;
+
+use super::super::evidence::Evidence;
+use super::super::line::{CallSite, Event, Saved, ServerEvent, Update};
+use super::super::statements::{BlamedStatement, CodeStep, updates};
+use super::super::texts::FailureSign;
+use super::FailedRun;
+use crate::SourceLine;
+
+/// The two sides of a server's restart.
+struct Restart<'i, 'r> {
+    crashed: SourceLine,
+    /// The last save before the crash.
+    save: Option<(SourceLine, Saved)>,
+    /// The killed server runs on, and the tester may copy its disk after any of these.
+    late_saves: Vec<Saved>,
+    first_state: (SourceLine, &'i Update<'r>),
+}
+
+impl<'i, 'r> FailedRun<'i, 'r> {
+    /// The last restart of a server before this line.
+    fn restart_before(self, id: NodeId, end: SourceLine) -> Option<Restart<'i, 'r>> {
+        let mut events = self
+            .lines
+            .iter()
+            .rev()
+            .filter_map(|line| match &line.event {
+                Event::Server(server, event) if *server == id && line.at <= end => {
+                    Some((line.at, event))
+                }
+                _ => None,
+            });
+        let (started, _) = events.find(|(_, event)| matches!(event, ServerEvent::Start(_)))?;
+        let first_state = updates(self.lines, id, end)
+            .take_while(|(line, _)| *line > started)
+            .last()?;
+        let life = events
+            .clone()
+            .take_while(|(_, event)| !matches!(event, ServerEvent::Start(_)));
+        let crashes = life.filter(|(_, event)| matches!(event, ServerEvent::Crash));
+        let crashed = crashes.last().map_or(started, |(line, _)| line);
+        let mut saves = events.filter_map(|(line, event)| match event {
+            ServerEvent::Save(saved, place) if !place.is_some_and(CallSite::is_testers) => {
+                Some((line, *saved))
+            }
+            _ => None,
+        });
+        let late = saves.clone().take_while(|(line, _)| *line > crashed);
+        Some(Restart {
+            crashed,
+            late_saves: late.map(|(_, saved)| saved).collect(),
+            save: saves.find(|(line, _)| *line < crashed),
+            first_state,
+        })
+    }
+
+    /// The server has restarted with another term or log than it had at its last save.
+    pub(super) fn misloaded(self, id: NodeId, end: SourceLine) -> Option<Evidence> {
+        let restart = self.restart_before(id, end)?;
+        let fields = [CodeStep::TERM, CodeStep::SNAPSHOT, CodeStep::LOG];
+        fields
+            .into_iter()
+            .find_map(|field| self.misloaded_field(id, &restart, field))
+    }
+
+    fn misloaded_field(
+        self,
+        id: NodeId,
+        restart: &Restart<'_, '_>,
+        field: CodeStep,
+    ) -> Option<Evidence> {
+        let (line, state) = restart.first_state;
+        let length = state.log.as_ref().map(|(_, terms)| terms.len() as i64);
+        let values = |saved: &Saved| match field {
+            CodeStep::TERM => (saved.term.0 as i64, state.term),
+            CodeStep::VOTE => (saved.vote, state.vote),
+            CodeStep::SNAPSHOT => (saved.shape.snapshot, state.snapshot),
+            _ => (saved.shape.length, length),
+        };
+        let (saved, loaded) = values(&restart.save?.1);
+        let loaded = loaded?;
+        // A server may start an election before its first state is read.
+        let campaigns = field == CodeStep::TERM && loaded == saved + 1;
+        let is_late = restart
+            .late_saves
+            .iter()
+            .any(|late| values(late).0 == loaded);
+        if loaded == saved || campaigns || is_late || !self.cluster.reading.trust.term {
+            return None;
+        }
+        let name = if field == CodeStep::LOG {
+            "len(log)"
+        } else {
+            field.name
+        };
+        let sign = self.sign(FailureSign::Misloaded(id, name, saved, loaded), id);
+        let statement = BlamedStatement::of_update(id, field, state);
+        Some(Evidence {
+            statement,
+            ..self.at_line(sign, line)
+        })
+    }
+
+    /// Says why a field has not survived the restart before this line.
+    pub(super) fn loss(self, id: NodeId, field: CodeStep, end: SourceLine) -> Option<Evidence> {
+        let restart = self.restart_before(id, end)?;
+        if !self.cluster.reading.persists {
+            return Some(self.at_line(self.sign(FailureSign::NeverPersists(id), id), end));
+        }
+        self.misloaded(id, end)
+            .or_else(|| self.misloaded_field(id, &restart, field))
+            .or_else(|| {
+                // A save shows all that its server has, so the last change came after it.
+                let mut changes = updates(self.lines, id, restart.crashed);
+                let (line, update) = changes.find(|(_, update)| update.changes(field))?;
+                let sign = self.sign(FailureSign::NotPersisted(id, field.name), id);
+                Some(
+                    self.at_line(sign, line)
+                        .at(update.assignment(field).or(update.place)),
+                )
+            })
+    }
+}
