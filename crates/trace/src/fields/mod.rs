@@ -100,10 +100,11 @@ fn role(value: &Value) -> Option<ObservedRole> {
         ("shutdown", Follower),
         ("stopped", Follower),
     ];
-    // Nearly every line has a plain name, and the search below is slow.
+    // Nearly every line has a plain name or etcd's, and the search below is slow.
+    let usual = text.strip_prefix("State").unwrap_or(text);
     if let Some(&(_, role)) = words
         .iter()
-        .find(|(word, _)| word.eq_ignore_ascii_case(text))
+        .find(|(word, _)| word.eq_ignore_ascii_case(usual))
     {
         return Some(role);
     }

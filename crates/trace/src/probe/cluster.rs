@@ -41,6 +41,8 @@ pub(super) struct Cluster<'r> {
     pub(super) rpcs: &'r Rpcs<'r>,
     pub(super) servers: Vec<RecordedServer<'r>>,
     pub(super) handlers: HashMap<i64, Handler<'r>>,
+    /// The last index of each snapshot that a server has taken, with the term of that entry.
+    pub(super) snapshot_terms: HashMap<u64, Term>,
     connected: HashMap<&'r str, bool>,
     pub(super) line: SourceLine,
     pub(super) now: Time,
@@ -134,6 +136,7 @@ impl<'r> Follower<'r> {
                 .take(servers)
                 .collect(),
             handlers: HashMap::new(),
+            snapshot_terms: HashMap::new(),
             connected: HashMap::new(),
             line: SourceLine::default(),
             now: Time::ZERO,
@@ -302,7 +305,13 @@ impl<'r> Follower<'r> {
             role,
             commit: commit.map_or(0, |commit| reading.numbering.index(commit)),
             log: if has_new_log {
-                Rc::new(reading.numbering.log(fields))
+                let mut log = reading.numbering.log(fields);
+                // An entry that is not committed may be a conflicting one, which the snapshot replaces.
+                if let Some(term) = old.log.at(log.base).filter(|_| log.base <= old.commit) {
+                    cluster.snapshot_terms.entry(log.base).or_insert(term);
+                }
+                log.base_term = cluster.snapshot_terms.get(&log.base).copied();
+                Rc::new(log)
             } else {
                 old.log.clone()
             },

@@ -102,6 +102,8 @@ pub(super) struct Life<'r> {
     callees: HashMap<(i64, &'r str), NodeId>,
     /// The time at which it last changed its term or its role.
     pub(super) took_role: Time,
+    /// The first time that `Start` has appended an entry on a server that does not lead.
+    pub(super) stray_append: Option<(RunPoint, CallSite<'r>)>,
     pub(super) abdication: Option<Abdication<'r>>,
     /// The goroutines that last changed its term and its role.
     pub(super) drivers: [Option<i64>; 2],
@@ -120,6 +122,8 @@ pub(super) struct ServerHistories<'r> {
     pub(super) blocked: Vec<(RunPoint, i64, Option<Wait<'r>>)>,
     /// The term and the first index of each step that has removed entries from the end of a log.
     pub(super) removals: Vec<(Term, u64)>,
+    /// For each `InstallSnapshot`, the last index and term of the snapshot that its sender had.
+    pub(super) sent_snapshots: HashMap<i64, (u64, Term)>,
     /// The methods that one goroutine has called on several servers. All servers run the same code.
     pub(super) called_in_turn: HashSet<&'r str>,
     /// The servers for which each goroutine has worked.
@@ -251,6 +255,12 @@ impl<'r> ServerHistories<'r> {
         let rpc = &cluster.rpcs[&number];
         let request = rpc.request;
         self.lives[rpc.from.index()].sent.push(number);
+        let log = &cluster.server(rpc.from).state.log;
+        if let (LineContent::Snapshot(..), Some(term)) = (&request.body, log.base_term)
+            && request.has_snapshot_term
+        {
+            self.sent_snapshots.insert(number, (log.base, term));
+        }
         if request.body.is_of_leader() {
             self.leads(rpc.from, request.term, cluster.now);
         } else if matches!(request.body, LineContent::Vote(_)) {
@@ -338,6 +348,16 @@ impl<'r> ServerHistories<'r> {
         }
         if is_first || new.log.last() != old.log.last() {
             life.log_ends.push((cluster.now, new.log.last()));
+        }
+        if new.log.last() > old.log.last()
+            && !new.leads()
+            && cluster.reading.leader.is_some()
+            && life.stray_append.is_none()
+        {
+            let start = step
+                .place
+                .filter(|place| place.to_code().function == "Start");
+            life.stray_append = start.map(|place| (cluster.point(), place));
         }
         if new.commit > old.commit {
             life.committed = cluster.point();

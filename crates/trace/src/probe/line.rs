@@ -196,6 +196,8 @@ pub(super) struct RecordedRequest<'t> {
     pub(super) is_of_killed: bool,
     /// `true` if the sender has not yet reached the term of its request.
     pub(super) is_ahead: bool,
+    /// `false` if no field of the request is known to be `lastIncludedTerm`.
+    pub(super) has_snapshot_term: bool,
 }
 
 impl RecordedRequest<'_> {
@@ -434,6 +436,7 @@ impl<'t> Pairs<'t> {
             term: self.term("term")?,
             body,
             command,
+            has_snapshot_term: self.word("snapshotTerm").is_some(),
             is_of_killed: self.word("killed").is_some(),
             is_ahead: self.word("ownTerm").is_some()
                 && self.term("ownTerm")? < self.term("term")?,

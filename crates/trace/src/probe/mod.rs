@@ -218,7 +218,9 @@ impl RecordingReader {
             .as_ref()
             .map(|failure| run.put_cause_first(&failure.text, is_cut, &mut evidence));
         for finding in &mut evidence {
-            statements::add_assignment(finding, followed);
+            if let Some(statement) = statements::assignment(finding, followed) {
+                finding.blame(statement);
+            }
         }
         let ids = NodeSet::first(servers);
         let mut links = HashMap::new();

@@ -128,7 +128,11 @@ impl Numbering {
         let (base, skipped) = self.start(fields.shape);
         let terms = fields.terms.as_deref().unwrap_or_default();
         let terms = terms[skipped..].to_vec();
-        RecordedLog { base, terms }
+        RecordedLog {
+            base,
+            base_term: None,
+            terms,
+        }
     }
 }
 
@@ -136,6 +140,8 @@ impl Numbering {
 pub(super) struct RecordedLog {
     /// The last index in the snapshot.
     pub(super) base: u64,
+    /// The term of that entry, if a server has had it in its log.
+    pub(super) base_term: Option<Term>,
     pub(super) terms: Vec<Term>,
 }
 
@@ -144,12 +150,13 @@ impl RecordedLog {
         self.base + self.terms.len() as u64
     }
 
-    /// The term and the index of the last entry. `None` if only the snapshot has that entry.
+    /// The term and the index of the last entry. `None` if that term is unknown.
     pub(super) fn end(&self) -> Option<(Term, u64)> {
         let term = self
             .terms
             .last()
             .copied()
+            .or(self.base_term)
             .or((self.base == 0).then_some(Term(0)))?;
         Some((term, self.last()))
     }

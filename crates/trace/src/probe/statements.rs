@@ -94,7 +94,7 @@ catalogue! {
         sent(node: NodeId, name: &str, function: &str, source: &str): "{node} sent `{name}` in `{function}` (`{source}`).";
         would_set(node: NodeId, name: &str, function: &str, source: &str): "{node} would set `{name}` in `{function}` (`{source}`).";
         would_send(node: NodeId, name: &str, function: &str, source: &str): "{node} would send `{name}` in `{function}` (`{source}`).";
-        stopped(function: &str, source: &str): "On the way there, it does not get past `{source}` in `{function}`.";
+        stopped(source: &str): "On the way there, it gets only as far as `{source}`.";
         not_approached: "It runs none of the code that leads there.";
     }
 }
@@ -120,7 +120,7 @@ impl BlamedStatement {
                 return vec![texts.sent(self.server, name, function, source)];
             }
             Execution::Ran => return vec![texts.set(self.server, name, function, source)],
-            Execution::StoppedAt(stop) => texts.stopped(&stop.function, &stop.source),
+            Execution::StoppedAt(stop) => texts.stopped(&stop.source),
             Execution::NotApproached => texts.not_approached().to_owned(),
         };
         let step = if is_message {
@@ -150,18 +150,26 @@ pub(super) fn updates<'i, 'r>(
         })
 }
 
-/// Adds the statement that has given a field the value of which the finding complains.
-pub(super) fn add_assignment(evidence: &mut Evidence, lines: &[RecordingLine<'_>]) {
-    let Some(statement) = assignment(evidence, lines) else {
-        return;
-    };
-    match &mut evidence.place {
-        Some(place) if place.function == statement.place.function => *place = statement.place,
-        _ => evidence.statement = Some(statement),
+impl Evidence {
+    /// The finding's place moves to the statement that has decided, if that loses nothing.
+    pub(super) fn blame(&mut self, statement: BlamedStatement) {
+        match (&statement.execution, &mut self.place) {
+            (Execution::Ran, Some(place)) if place.function == statement.place.function => {
+                *place = statement.place;
+                return;
+            }
+            (Execution::StoppedAt(stop), _) => self.place = Some(stop.clone()),
+            (Execution::Ran | Execution::NotApproached, _) => {}
+        }
+        self.statement = Some(statement);
     }
 }
 
-fn assignment(evidence: &Evidence, lines: &[RecordingLine<'_>]) -> Option<BlamedStatement> {
+/// The statement that has given a field the value of which the finding complains.
+pub(super) fn assignment(
+    evidence: &Evidence,
+    lines: &[RecordingLine<'_>],
+) -> Option<BlamedStatement> {
     use FailureSign::*;
     use RecordedFact::{Rule, Sign};
     match evidence.fact {
@@ -219,6 +227,7 @@ const fn wrong_field(fact: &RecordedFact) -> Option<(NodeId, CodeStep)> {
             | CommittedAhead(id, ..),
         )
         | Sign(CommitBeyondLog(id, ..) | CommittedUnreplaced(id, ..)) => (id, CodeStep::COMMIT),
+        Sign(AppendedAsFollower(id)) => (id, CodeStep::LOG),
         Rule(Unacknowledged(id, ..)) => (id, CodeStep::MATCH),
         Rule(OlderSnapshot(id, ..))
         | Sign(AppliedBehindSnapshot(id, ..) | ShiftedBySnapshot(id, ..)) => {

@@ -280,6 +280,10 @@ catalogue! {
             "{node} changed `{field}`, and did not persist that change before it crashed. Call `persist` after each change of the term, the vote or the log (Figure 2).";
         NeverPersists(node: NodeId):
             "{node} restarted without its state, because no running server saves anything. Complete `persist` and `readPersist`, and call `persist` after each change of the term, the vote or the log (Figure 2).";
+        AppendedAsFollower(node: NodeId):
+            "{node} appended a command, although it was not the leader. Check the role under the same lock under which you append, and return `false` on every other server.";
+        MisstatedSnapshot(node: NodeId, index: i64, term: Term, own_index: i64, own_term: Term):
+            "{node} sent `lastIncludedIndex` {index} and `lastIncludedTerm` {term}, but its snapshot ends with entry {own_index} of term {own_term}. Note both values before you trim the log, persist them, and send them with the data (Figure 13).";
         StayedLeader(node: NodeId, term: Term):
             "{node} adopted term {term}, but remained the leader. Become a follower whenever you adopt a higher term (Figure 2).";
         RefusalsDelayElection(node: NodeId, wait: Span, count: usize):

@@ -274,11 +274,11 @@ fn log_ends_alone_raise_no_false_alarm() {
 fn trace_may_begin_mid_run() {
     for name in ["chaos_pre_vote", "lease", "stopped"] {
         let (text, ..) = recorded(&test_support::file(name), 1, |_| ());
-        let lines: Vec<&str> = text.lines().collect();
-        for eighth in 1..8 {
-            let rest = lines[lines.len() * eighth / 8..].join("\n");
-            for text in [&rest, &as_etcd_writes_it(&rest)] {
-                assert_eq!(violated(&played(text)), [""; 0], "{name} {eighth}");
+        for text in [&text, &as_etcd_writes_it(&text)] {
+            let lines: Vec<&str> = text.lines().collect();
+            for eighth in 1..8 {
+                let rest = lines[lines.len() * eighth / 8..].join("\n");
+                assert_eq!(violated(&played(&rest)), [""; 0], "{name} {eighth}");
             }
         }
     }

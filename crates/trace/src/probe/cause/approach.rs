@@ -10,7 +10,7 @@ use super::agreement::UNDER_WAY;
 use super::{FailedRun, LAST_WAIT, REACTION};
 
 impl FailedRun<'_, '_> {
-    pub(super) fn with_approach(self, evidence: Evidence) -> Evidence {
+    pub(super) fn with_approach(self, mut evidence: Evidence) -> Evidence {
         let Some((server, step, due)) = self.missing(&evidence) else {
             return evidence;
         };
@@ -55,16 +55,12 @@ impl FailedRun<'_, '_> {
             }
         });
         let place = goal.to_code();
-        let statement = Some(BlamedStatement {
+        evidence.blame(BlamedStatement {
             server,
             step,
             place,
             execution,
         });
-        let evidence = Evidence {
-            statement,
-            ..evidence
-        };
         match wait {
             Some((_, wait, _)) if evidence.wait.is_none() => evidence.waiting(Some(wait)),
             _ => evidence,
@@ -90,11 +86,9 @@ impl FailedRun<'_, '_> {
                 .or_else(sent)
         };
         Some(match evidence.fact {
-            Sign(
-                NeverTimesOut(id, wait)
-                | RefusalsDelayElection(id, wait, _)
-                | NeverCampaigns(id, wait),
-            ) => (id, CodeStep::REQUEST_VOTE, start_of(wait)),
+            Sign(NeverTimesOut(id, wait) | NeverCampaigns(id, wait)) => {
+                (id, CodeStep::REQUEST_VOTE, start_of(wait))
+            }
             Sign(RefusedFreeVote(id, ..) | RefusedShorterLog(id, ..)) => {
                 (id, CodeStep::GRANT, sent()?)
             }

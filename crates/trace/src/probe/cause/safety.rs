@@ -185,8 +185,15 @@ impl FailedRun<'_, '_> {
 
     /// A server has applied an entry that no majority has.
     pub(super) fn early_commit(self) -> Vec<Evidence> {
-        let applied = self.running().map(|id| self.delivered(id)).max();
-        self.divergence(applied.unwrap_or(0), NodeSet::EMPTY)
+        let applied = self
+            .running()
+            .map(|id| self.delivered(id))
+            .max()
+            .unwrap_or(0);
+        match self.uncommitted(applied) {
+            Some(cause) => vec![cause],
+            None => self.divergence(applied, NodeSet::EMPTY),
+        }
     }
 }
 

@@ -177,7 +177,11 @@ impl Way<'_, '_> {
         } = request.body
         {
             let index = run.index(previous);
-            if let Some(own) = self.state.log.at(index).filter(|own| *own != sent) {
+            let log = &self.state.log;
+            let own = log
+                .at(index)
+                .or(log.base_term.filter(|_| index == log.base));
+            if let Some(own) = own.filter(|own| *own != sent) {
                 return Some(run.of_sender(
                     FailureSign::WrongPreviousTerm(self.leader, previous, sent, own),
                     number,
