@@ -41,7 +41,7 @@ func (c *corrections) Set(value string) error {
 
 const meanings = "term vote role log commit snapshotIndex logEnd matchIndex nextIndex lastApplied lock " +
 	"entryTerm entryIndex rpcTerm prevLogIndex prevLogTerm entries leaderCommit lastLogIndex lastLogTerm " +
-	"lastIncludedIndex lastIncludedTerm preVote success voteGranted"
+	"lastIncludedIndex lastIncludedTerm data preVote success voteGranted conflict matched"
 
 func main() {
 	var fields corrections

@@ -238,6 +238,8 @@ func probeFunctions(s *source) (hasMake bool) {
 			s.begin(function.Body, fmt.Sprintf("defer flotilla.ProbeSave(%s)", names[0]))
 		case name == "Raft.Start" && len(names) == 2 && names[0] != "_" && names[1] != "_":
 			probeSubmit(s, function, names)
+		case name == "Raft.Snapshot" && len(names) == 3 && !strings.Contains(" "+strings.Join(names, " ")+" ", " _ "):
+			s.begin(function.Body, fmt.Sprintf("flotilla.ProbeSnapshot(%s)", strings.Join(names, ", ")))
 		case strings.HasPrefix(name, "Test") && function.Recv == nil && len(names) == 1 && s.of(declared.List[0].Type) == "*testing.T" && names[0] != "_":
 			s.begin(function.Body, fmt.Sprintf("defer flotilla.ProbeTest(%s)()", names[0]))
 		}

@@ -117,10 +117,13 @@ func selected(node ast.Node) string {
 	return ""
 }
 
-// lastName gives "b" for the expressions a.b and b.
+// lastName gives "b" for the expressions a.b, *a.b and b.
 func lastName(node ast.Node) string {
-	if name, ok := node.(*ast.Ident); ok {
-		return name.Name
+	switch part := node.(type) {
+	case *ast.Ident:
+		return part.Name
+	case *ast.StarExpr:
+		return lastName(part.X)
 	}
 	return selected(node)
 }

@@ -204,6 +204,7 @@ func (r *probeRun) watch() {
 func ProbeTest(t interface {
 	Name() string
 	Failed() bool
+	Deadline() (time.Time, bool)
 }) func() {
 	folder := os.Getenv("FLOTILLA_RUNS")
 	if folder == "" {
@@ -227,7 +228,13 @@ func ProbeTest(t interface {
 	}
 	run.hasTest = true
 	run.write(probeEvent("test").text(t.Name()))
+	// Go ends a test that times out without a warning.
+	timeout := time.NewTimer(0)
+	if deadline, exists := t.Deadline(); exists {
+		timeout = time.AfterFunc(time.Until(deadline)-5*probeWatchInterval, run.giveUp)
+	}
 	return func() {
+		timeout.Stop()
 		result := "passed"
 		if t.Failed() || probeIsPanicking() {
 			result = "failed"

@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"sync"
 	"unsafe"
 )
 
@@ -33,8 +34,9 @@ var probePatterns = map[string][]string{
 	"lastLogTerm":       {"(candidate)?last(log|entry)?term"},
 	"lastIncludedIndex": {".*inclu.*(index|idx|ind)", ".*snap.*(index|idx|ind)"},
 	"lastIncludedTerm":  {".*inclu.*term", ".*snap.*term"},
+	"data":              {".*snap.*", "data"},
 	"preVote":           {"(is)?pre(vote)?"},
-	"success":           {"(is|append)?(suc+es+(ful)?|succ|succeed(ed)?)", "(is|append)?(ok|accept(ed)?)"},
+	"success":           {"(is|append)?(su[cs]+es+(ful|ed)?|succ|succeed(ed)?)", "(is|append)?(ok|accept(ed)?|result)"},
 	"voteGranted":       {".*grant.*", "(is)?voted?(for)?|agreed?"},
 	"conflict":          {"(is|has)?conflict"},
 	"matched":           {"match(ed)?(index|idx|ind)"},
@@ -126,6 +128,18 @@ func probeCorrection(meaning string) (name string, isGiven bool) {
 	return name, isGiven
 }
 
+var probeCompiled sync.Map // from string to *regexp.Regexp
+
+// probeWholeName compiles each pattern once, because the tester waits while a server starts.
+func probeWholeName(pattern string) *regexp.Regexp {
+	if known, ok := probeCompiled.Load(pattern); ok {
+		return known.(*regexp.Regexp)
+	}
+	compiled := regexp.MustCompile("^(" + pattern + ")$")
+	probeCompiled.Store(pattern, compiled)
+	return compiled
+}
+
 // probeMatcher finds fields by their meanings, and remembers them for the report.
 type probeMatcher struct {
 	fields []*probeField
@@ -141,11 +155,18 @@ func (m *probeMatcher) match(meaning string, fits func(reflect.Type) bool) *prob
 		patterns = exactly(name)
 	} else if meaning == "lock" {
 		patterns = append(exactly(ProbeUsualLock), patterns...)
+	} else if meaning == "role" {
+		// A field of any name may get a constant such as Leader.
+		for _, statement := range ProbeStatements {
+			if len(statement.Effects) == 2 && statement.Effects[1] == "@lead" {
+				patterns = append(patterns, exactly(statement.Effects[0])...)
+			}
+		}
 	}
 	// The Term inside a struct of a message may be that of an entry, so a field such as LeaderTerm is better.
 	for _, mayBeInner := range []bool{meaning != "rpcTerm", true} {
 		for _, pattern := range patterns {
-			whole := regexp.MustCompile("^(" + pattern + ")$")
+			whole := probeWholeName(pattern)
 			for _, field := range m.fields {
 				path := strings.ToLower(field.path)
 				last := path[strings.LastIndex(path, ".")+1:]
@@ -167,6 +188,8 @@ func probeIsInteger(typ reflect.Type) bool {
 func probeIsIntegers(typ reflect.Type) bool {
 	return typ.Kind() == reflect.Slice && probeIsInteger(typ.Elem())
 }
+
+func probeIsBytes(typ reflect.Type) bool { return typ == reflect.TypeOf([]byte{}) }
 
 func probeIsBool(typ reflect.Type) bool { return typ.Kind() == reflect.Bool }
 

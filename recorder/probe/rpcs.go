@@ -20,6 +20,7 @@ type probeMessage struct {
 	fields  []*probeField
 	entries *probeEntries
 	encoded *probeField   // the entries as bytes
+	data    *probeField   // of a snapshot
 	hints   []*probeField // the other numbers and flags of a reply
 	found   probeLine
 }
@@ -60,7 +61,9 @@ func probeLayOut(typ reflect.Type, isReply bool) *probeMessage {
 		message.entries = m.entries("entries", nil)
 	}
 	if !isReply && message.entries == nil && strings.Contains(strings.Join(m.found, " "), "prevLogIndex=") {
-		message.encoded = m.match("entries", func(typ reflect.Type) bool { return typ == reflect.TypeOf([]byte{}) })
+		message.encoded = m.match("entries", probeIsBytes)
+	} else if !isReply {
+		message.data = m.match("data", probeIsBytes)
 	}
 	fields := m.fields
 	if message.entries != nil {
@@ -90,6 +93,9 @@ func (l probeLine) message(life *probeLife, value reflect.Value, isReply bool) p
 	life.run.writeOnce(message.found)
 	for i, field := range message.fields {
 		l = l.number(message.keys[i], field.number(base))
+	}
+	if message.data != nil {
+		l = l.number("bytes", int64(message.data.slice(base).length))
 	}
 	if len(message.hints) > 0 {
 		var hints []string

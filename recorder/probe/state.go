@@ -276,3 +276,13 @@ func ProbeSubmit(raft, command interface{}, index *int, isLeader *bool) {
 		l.write(l.event("submit").number("index", int64(*index)).text(probeCommand(command)))
 	}
 }
+
+// ProbeSnapshot notes the snapshot that the service hands to a server.
+func ProbeSnapshot(raft, index, data interface{}) {
+	l := probeCurrent().find(func(life *probeLife) bool { return life.raft == raft })
+	last, isIndex := index.(int)
+	content, isData := data.([]byte)
+	if l != nil && isIndex && isData {
+		l.write(l.event("snapshot").number("index", int64(last)).number("bytes", int64(len(content))))
+	}
+}

@@ -88,6 +88,14 @@ const FINDINGS: [(&str, &str); 15] = [
     ),
 ];
 
+/// The code at the line that a finding names.
+const STATEMENTS: [(&str, &str); 4] = [
+    ("Truncates", "rf.log = rf.log[:args.PrevLogIndex+1]"),
+    ("PriorTerm", "rf.setCommitIndex(last)"),
+    ("NoBackOff", "if bug != \"NoBackOff\""),
+    ("NeverCommits", "if bug == \"NeverCommits\""),
+];
+
 #[test]
 fn names_each_bug_and_its_function() {
     if !is_installed("go", "version") {
@@ -124,6 +132,14 @@ fn names_each_bug_and_its_function() {
             fits && message.is_empty() == expected.is_empty(),
             "{test}: {message}"
         );
+    }
+    for (test, code) in STATEMENTS {
+        let run = runs.iter().find(|run| run["test"] == format!("Test{test}"));
+        let findings = run.expect("the test has a run")["findings"].to_string();
+        let source = include_str!("../data/lab/raft/raft.go");
+        let before = &source[..source.find(code).expect("the lab has this code")];
+        let place = format!("(`raft.go:{}`), server", before.lines().count());
+        assert!(findings.contains(&place), "{test}: {place} is not in {findings}");
     }
     let recording = fs::read_to_string(out).expect("it is written");
     for words in [
@@ -197,6 +213,21 @@ fn keeps_the_function_of_a_panic_with_json_and_own_flags() {
         report.contains("sign: In `AppendEntries` (`raft.go:"),
         "{report}"
     );
+}
+
+#[cfg(unix)]
+#[test]
+fn reads_states_without_a_lock_and_without_marks() {
+    if !is_installed("go", "version") {
+        return;
+    }
+    let out = scratch("unmarked.txt");
+    let record = ["record", "--out", out.to_str().expect("it is text")];
+    let command = "--field lock= -- env GOFLAGS=-tags=unmarked go test -run NeverCommits".split(' ');
+    let (_, report) = flotilla(&Vec::from_iter(record.into_iter().chain(command)));
+    for part in ["names only functions and no statements", "term = `currentTerm`", "does not commit that entry"] {
+        assert!(report.contains(part), "{part:?} is not in {report}");
+    }
 }
 
 #[test]

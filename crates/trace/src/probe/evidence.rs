@@ -244,6 +244,7 @@ impl Evidence {
                 "Lock" => texts.waits_for_lock(function, source),
                 "Call" => texts.waits_for_reply(function, source),
                 "WaitGroup" => texts.waits_for_group(function, source),
+                "sync.Cond.Wait" => texts.waits_for_signal(function, source),
                 "chan send" => texts.waits_to_send(function, source),
                 _ => texts.waits(function, source, why),
             });

@@ -17,7 +17,7 @@ pub(super) struct ServiceMessage<'r> {
     pub(super) index: i64,
     /// `None` for a snapshot.
     pub(super) command: Option<&'r str>,
-    /// `true` for a snapshot without data.
+    /// `true` for a snapshot without data. Where the size is not recorded, the index decides.
     pub(super) is_empty: bool,
 }
 
@@ -30,6 +30,8 @@ pub(super) struct Handled<'r> {
     pub(super) term: Term,
     /// `true` for an `AppendEntries` that Figure 2 demands the server to accept.
     pub(super) must_accept: bool,
+    /// `true` if the server is known to have no vote after the request.
+    pub(super) has_free_vote: bool,
     /// The term and the index of the server's last entry, if its state shows them.
     pub(super) log_end: Option<(Term, u64)>,
 }
@@ -70,6 +72,16 @@ pub(super) struct Abdication<'r> {
     pub(super) rpc: Option<i64>,
 }
 
+/// `Start` appends an entry of a term that its server does not lead.
+#[derive(Clone, Copy)]
+pub(super) struct StrayAppend<'r> {
+    pub(super) at: RunPoint,
+    pub(super) place: CallSite<'r>,
+    pub(super) term: Term,
+    /// The term that it leads instead.
+    pub(super) led: Option<Term>,
+}
+
 /// A server since its last start.
 #[derive(Clone, Default)]
 pub(super) struct Life<'r> {
@@ -102,8 +114,7 @@ pub(super) struct Life<'r> {
     callees: HashMap<(i64, &'r str), NodeId>,
     /// The time at which it last changed its term or its role.
     pub(super) took_role: Time,
-    /// The first time that `Start` has appended an entry on a server that does not lead.
-    pub(super) stray_append: Option<(RunPoint, CallSite<'r>)>,
+    pub(super) stray_append: Option<StrayAppend<'r>>,
     pub(super) abdication: Option<Abdication<'r>>,
     /// The goroutines that last changed its term and its role.
     pub(super) drivers: [Option<i64>; 2],
@@ -178,7 +189,9 @@ impl<'r> ServerHistories<'r> {
             }
             ServerEvent::Made(address) => life.address = Some(address),
             ServerEvent::Apply(index, command) => deliver(index, Some(command), false),
-            ServerEvent::Restore(index, bytes) => deliver(index, None, bytes == Some(0)),
+            ServerEvent::Restore(index, bytes) => {
+                deliver(index, None, bytes.map_or(index <= 0, |bytes| bytes == 0))
+            }
             ServerEvent::Submit(index, command) => {
                 let term = cluster.server(id).state.term;
                 let has_led = self.leaders_of(term).contains(id);
@@ -236,6 +249,7 @@ impl<'r> ServerHistories<'r> {
             | ServerEvent::Call(..)
             | ServerEvent::Begin { .. }
             | ServerEvent::Waits(..)
+            | ServerEvent::Snapshot(..)
             | ServerEvent::Approach(_)
             | ServerEvent::End(..) => {}
         }
@@ -318,7 +332,8 @@ impl<'r> ServerHistories<'r> {
                 ..
             } if trust.log && request.term >= before.term => {
                 let index = cluster.reading.numbering.index(index);
-                index == log.base || log.at(index) == Some(term)
+                index == log.base && log.base_term.is_none_or(|own| own == term)
+                    || log.at(index) == Some(term)
             }
             _ => false,
         };
@@ -328,6 +343,11 @@ impl<'r> ServerHistories<'r> {
             place: handler.place,
             term: before.term,
             must_accept,
+            has_free_vote: trust.vote
+                && handler
+                    .states
+                    .last()
+                    .is_some_and(|after| after.vote.is_none()),
             log_end,
         };
         self.handled.insert(number, handled);
@@ -349,15 +369,21 @@ impl<'r> ServerHistories<'r> {
         if is_first || new.log.last() != old.log.last() {
             life.log_ends.push((cluster.now, new.log.last()));
         }
-        if new.log.last() > old.log.last()
-            && !new.leads()
-            && cluster.reading.leader.is_some()
-            && life.stray_append.is_none()
-        {
-            let start = step
-                .place
-                .filter(|place| place.to_code().function == "Start");
-            life.stray_append = start.map(|place| (cluster.point(), place));
+        if new.log.last() > old.log.last() && life.stray_append.is_none() {
+            let term = new.log.at(new.log.last()).unwrap_or(new.term);
+            let is_of_follower = !new.leads() && cluster.reading.leader.is_some();
+            if (is_of_follower || term < new.term)
+                && let Some(place) = step
+                    .place
+                    .filter(|place| place.to_code().function == "Start")
+            {
+                life.stray_append = Some(StrayAppend {
+                    at: cluster.point(),
+                    place,
+                    term,
+                    led: new.leads().then_some(new.term),
+                });
+            }
         }
         if new.commit > old.commit {
             life.committed = cluster.point();

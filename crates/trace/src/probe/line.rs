@@ -65,6 +65,8 @@ pub(super) enum ServerEvent<'t> {
     Submit(i64, &'t str),
     /// The service receives a snapshot up to this index, of this many bytes.
     Restore(i64, Option<i64>),
+    /// The service calls `Snapshot` with this index, and with this many bytes.
+    Snapshot(i64, i64),
     Held(Option<CallSite<'t>>, Option<Wait<'t>>),
     Released,
     Blocked(i64, Option<Wait<'t>>),
@@ -198,6 +200,8 @@ pub(super) struct RecordedRequest<'t> {
     pub(super) is_ahead: bool,
     /// `false` if no field of the request is known to be `lastIncludedTerm`.
     pub(super) has_snapshot_term: bool,
+    /// The size of its snapshot.
+    pub(super) bytes: Option<i64>,
 }
 
 impl RecordedRequest<'_> {
@@ -437,6 +441,7 @@ impl<'t> Pairs<'t> {
             body,
             command,
             has_snapshot_term: self.word("snapshotTerm").is_some(),
+            bytes: self.number("bytes")?,
             is_of_killed: self.word("killed").is_some(),
             is_ahead: self.word("ownTerm").is_some()
                 && self.term("ownTerm")? < self.term("term")?,
@@ -485,6 +490,7 @@ impl<'t> Pairs<'t> {
             },
             "apply" => ServerEvent::Apply(index()?, text),
             "restore" => ServerEvent::Restore(index()?, self.number("bytes")?),
+            "snapshot" => ServerEvent::Snapshot(index()?, self.needed("bytes")?),
             "held" => ServerEvent::Held(self.place("at"), wait),
             "released" => ServerEvent::Released,
             "blocked" => ServerEvent::Blocked(self.needed("id")?, wait),

@@ -227,12 +227,15 @@ const fn wrong_field(fact: &RecordedFact) -> Option<(NodeId, CodeStep)> {
             | CommittedAhead(id, ..),
         )
         | Sign(CommitBeyondLog(id, ..) | CommittedUnreplaced(id, ..)) => (id, CodeStep::COMMIT),
-        Sign(AppendedAsFollower(id)) => (id, CodeStep::LOG),
+        Sign(AppendedAsFollower(id) | AppendedOtherTerm(id, ..)) => (id, CodeStep::LOG),
         Rule(Unacknowledged(id, ..)) => (id, CodeStep::MATCH),
         Rule(OlderSnapshot(id, ..))
-        | Sign(AppliedBehindSnapshot(id, ..) | ShiftedBySnapshot(id, ..)) => {
-            (id, CodeStep::SNAPSHOT)
-        }
+        | Sign(
+            AppliedBehindSnapshot(id, ..)
+            | ShiftedBySnapshot(id, ..)
+            | RejectedSnapshotEnd(id, _)
+            | MisstatedSnapshot(id, ..),
+        ) => (id, CodeStep::SNAPSHOT),
         Sign(NextBeyondLog(id, ..) | NextBeforeLog(id, ..)) => (id, CodeStep::NEXT),
         _ => return None,
     })

@@ -284,6 +284,22 @@ catalogue! {
             "{node} appended a command, although it was not the leader. Check the role under the same lock under which you append, and return `false` on every other server.";
         MisstatedSnapshot(node: NodeId, index: i64, term: Term, own_index: i64, own_term: Term):
             "{node} sent `lastIncludedIndex` {index} and `lastIncludedTerm` {term}, but its snapshot ends with entry {own_index} of term {own_term}. Note both values before you trim the log, persist them, and send them with the data (Figure 13).";
+        RejectedSnapshotEnd(node: NodeId, index: i64):
+            "{node} rejected `prevLogIndex` {index}, which is the last entry of its snapshot. Compare `prevLogTerm` with `lastIncludedTerm` there, and set that term wherever you set `lastIncludedIndex` (§7).";
+        SavedOtherData(node: NodeId, index: i64, bytes: i64, taken: i64):
+            "{node} persisted {bytes} bytes for its snapshot up to entry {index}, which has {taken}. Keep the snapshot's data, and save them with the trimmed log (§7).";
+        DataNotLoaded(node: NodeId, index: i64):
+            "{node} restarted with a snapshot up to entry {index}, but its next save lacks the data. Load them in `Make` with `ReadSnapshot`, and pass them to each save (§7).";
+        SentOtherData(node: NodeId, index: i64, bytes: i64, taken: i64):
+            "{node} sent {bytes} bytes for the snapshot up to entry {index}, which has {taken}. Send the data that `ReadSnapshot` returns, also after a restart (Figure 13).";
+        DeliveredOtherData(node: NodeId, index: i64, bytes: i64, taken: i64):
+            "{node} delivered {bytes} bytes for the snapshot up to entry {index}, but had received {taken}. Send the request's data on `applyCh` (Figure 13).";
+        AppendedOtherTerm(node: NodeId, term: Term, own: Term):
+            "{node} appended an entry of term {term} as the leader of term {own}. Give each new entry `currentTerm` (Figure 2).";
+        RefusedGoodLog(node: NodeId, candidate: NodeId, index: i64, term: Term):
+            "{node} refused {candidate} its vote, although it had not voted, and its own log ends with entry {index} of term {term}. Grant the vote if the candidate's log is at least as up to date (§5.4.1).";
+        SlowApply(node: NodeId, count: usize, lacking: u64):
+            "{node} has {lacking} committed entries left to apply, but applied only {count} in the last second. Apply all of them before you wait again (Figure 2).";
         StayedLeader(node: NodeId, term: Term):
             "{node} adopted term {term}, but remained the leader. Become a follower whenever you adopt a higher term (Figure 2).";
         RefusalsDelayElection(node: NodeId, wait: Span, count: usize):
@@ -301,6 +317,7 @@ catalogue! {
         waits_for_lock(function: &str, source: &str): "It waits for a lock in `{function}` (`{source}`).";
         waits_for_reply(function: &str, source: &str): "It waits for the reply to an RPC in `{function}` (`{source}`).";
         waits_to_send(function: &str, source: &str): "It waits to send on a channel in `{function}` (`{source}`).";
+        waits_for_signal(function: &str, source: &str): "It waits on a condition variable in `{function}` (`{source}`). Check what should signal it.";
         waits_for_group(function: &str, source: &str): "It waits for other goroutines in `{function}` (`{source}`).";
         waits(function: &str, source: &str, reason: &str): "It is in `{function}` (`{source}`), and Go calls its state `{reason}`.";
         apart: "Also wrong, but not the cause";

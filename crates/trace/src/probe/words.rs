@@ -33,6 +33,7 @@ catalogue! {
         Reply(node: NodeId): "{node} receives a reply";
         Apply(node: NodeId, index: i64, command: String): "{node} applies entry {index}: {command}";
         Restore(node: NodeId, index: i64): "{node} delivers a snapshot up to entry {index}";
+        Snapshot(node: NodeId, index: i64): "The service hands {node} a snapshot up to entry {index}";
         Made(node: NodeId): "Make returns {node}";
         Submit(node: NodeId, index: i64, command: String): "{node} accepts a command for index {index}: {command}";
         Held(node: NodeId): "{node} has held its lock for over a second";
@@ -115,6 +116,7 @@ fn of_server(node: NodeId, event: &ServerEvent<'_>) -> LineText {
         ServerEvent::Restore(index, _) => LineText::Restore(node, *index),
         ServerEvent::Held(..) => LineText::Held(node),
         ServerEvent::Approach(approach) => LineText::Approach(node, approach.goal.to_code().source),
+        ServerEvent::Snapshot(index, _) => LineText::Snapshot(node, *index),
         ServerEvent::Released => LineText::Released(node),
         ServerEvent::Blocked(..) => LineText::Blocked(node),
         ServerEvent::Waits(_, wait, _) => {

@@ -180,10 +180,15 @@ func (rf *Raft) replicate(peer int) {
 	}
 	last := previous + len(args.Entries)
 	rf.nextIndex[peer], rf.matchIndex[peer] = last+1, last
+	if bug == "NeverCommits" && rf.currentTerm > 1 {
+		return
+	}
 	if last > rf.commitIndex && (rf.log[last].Term == rf.currentTerm || bug == "PriorTerm") {
-		rf.commitIndex = last
+		rf.setCommitIndex(last)
 	}
 }
+
+func (rf *Raft) setCommitIndex(index int) { rf.commitIndex = index }
 
 func (rf *Raft) apply() {
 	rf.mu.Lock()

@@ -58,6 +58,11 @@ func TestNoBackOff(t *testing.T) {
 	t.Fatalf("no agreement on entry %d", 4)
 }
 
+func TestNeverCommits(t *testing.T) {
+	play(t)
+	t.Fatal("no agreement")
+}
+
 func TestDeadlock(t *testing.T) {
 	rf := play(t).rafts[1]
 	rf.applyCh = make(chan ApplyMsg)

@@ -281,7 +281,7 @@ impl<'r> Way<'_, 'r> {
                 let covers = run
                     .last_sent((number, rpc))
                     .map_or_else(|| self.has_target(follower), |last| last >= self.target);
-                rpc.returns.is_some() && rpc.agrees() == Some(true) && covers
+                rpc.returns.is_some() && rpc.agrees() != Some(false) && covers
             })
         };
         let acknowledged = Vec::from_iter(
@@ -376,7 +376,7 @@ impl<'r> Way<'_, 'r> {
             .last()
             .map_or(life.started.time, |delivery| delivery.at.time);
         let wait = run.age(last.max(life.committed.time));
-        if delivered >= commit || run.age(last) < UNDER_WAY {
+        if delivered >= commit {
             return None;
         }
         let disorder = || {
@@ -384,6 +384,18 @@ impl<'r> Way<'_, 'r> {
                 |rule| matches!(*rule, BrokenRule::AppliedOutOfOrder(server, ..) if server == id),
             )
         };
+        if run.age(last) < UNDER_WAY {
+            let ages = life
+                .deliveries
+                .iter()
+                .rev()
+                .map(|delivery| run.age(delivery.at.time));
+            let count = ages.clone().take_while(|age| *age <= PATIENCE).count();
+            // An applier that has only just begun is not slow.
+            let is_slow = commit - delivered > 1 && ages.take(count).any(|age| age > UNDER_WAY);
+            let sign = FailureSign::SlowApply(id, count, commit - delivered);
+            return disorder().or_else(|| is_slow.then(|| run.sign(sign, id)));
+        }
         let has_field = run.cluster.server(id).fields.applied.is_some();
         let stray = || {
             run.stray_applied(id)

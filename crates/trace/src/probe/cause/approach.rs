@@ -7,7 +7,7 @@ use super::super::line::{Event, ServerEvent};
 use super::super::statements::{BlamedStatement, CodeStep, Execution};
 use super::super::texts::{BrokenRule, FailureSign};
 use super::agreement::UNDER_WAY;
-use super::{FailedRun, LAST_WAIT, REACTION};
+use super::{FailedRun, REACTION};
 
 impl FailedRun<'_, '_> {
     pub(super) fn with_approach(self, mut evidence: Evidence) -> Evidence {
@@ -26,13 +26,17 @@ impl FailedRun<'_, '_> {
             let (stop, ran) = approach.reached?;
             (ran >= due).then_some((approach.goal, stop))
         });
-        // The recorder misses a reaction to a reply that another goroutine handles.
+        // The recorder misses a reaction to a reply that another goroutine or function handles.
         let is_reaction = [CodeStep::BACK_OFF, CodeStep::PASS_SNAPSHOT].contains(&step);
         let (goal, execution) = match (nearest, approaches.last()) {
             (Some((goal, stop)), _) if goal == stop => (goal, Execution::Ran),
-            (Some((goal, stop)), _) => (goal, Execution::StoppedAt(stop.to_code())),
+            (Some((goal, stop)), _)
+                if !is_reaction || goal.to_code().function == stop.to_code().function =>
+            {
+                (goal, Execution::StoppedAt(stop.to_code()))
+            }
             (None, Some(last)) if !is_reaction => (last.goal, Execution::NotApproached),
-            (None, _) => return evidence,
+            _ => return evidence,
         };
         // The server may have agreed to another request since.
         if execution == Execution::Ran && [CodeStep::ACCEPT, CodeStep::GRANT].contains(&step) {
@@ -49,7 +53,14 @@ impl FailedRun<'_, '_> {
                 .any(|call| functions.contains(&call.to_code().function))
                 || step == CodeStep::REQUEST_VOTE && drivers.contains(&Some(*goroutine));
             match &execution {
-                Execution::Ran => wait.0 == goal && wait.1 != "Call",
+                // After its complaint, the tester no longer reads `applyCh`.
+                Execution::Ran => {
+                    wait.0 == goal
+                        && matches!(
+                            evidence.fact,
+                            RecordedFact::Sign(FailureSign::NotApplied(..))
+                        )
+                }
                 Execution::StoppedAt(stop) => stack.iter().any(|call| call.to_code() == *stop),
                 Execution::NotApproached => is_on_way && wait.1 != "Call",
             }
@@ -89,7 +100,7 @@ impl FailedRun<'_, '_> {
             Sign(NeverTimesOut(id, wait) | NeverCampaigns(id, wait)) => {
                 (id, CodeStep::REQUEST_VOTE, start_of(wait))
             }
-            Sign(RefusedFreeVote(id, ..) | RefusedShorterLog(id, ..)) => {
+            Sign(RefusedFreeVote(id, ..) | RefusedShorterLog(id, ..) | RefusedGoodLog(id, ..)) => {
                 (id, CodeStep::GRANT, sent()?)
             }
             Sign(IgnoredVotes(id, ..)) => (id, CodeStep::LEAD, sent()?),
@@ -97,9 +108,9 @@ impl FailedRun<'_, '_> {
             Rule(BrokenRule::IgnoredTerm(id, ..)) => (id, CodeStep::TERM, sent()?),
             Sign(SilentLeader(id, wait)) => (id, CodeStep::APPEND_ENTRIES, start_of(wait)),
             Sign(SameRejection(_, id, ..) | SlowBackOff(_, id, ..)) => {
-                (id, CodeStep::BACK_OFF, start_of(LAST_WAIT))
+                (id, CodeStep::BACK_OFF, built()?)
             }
-            Sign(SnapshotResent(id, ..)) => (id, CodeStep::PASS_SNAPSHOT, start_of(LAST_WAIT)),
+            Sign(SnapshotResent(id, ..)) => (id, CodeStep::PASS_SNAPSHOT, built()?),
             Sign(EntryNotSent(id, ..) | SentShifted(id, ..))
             | Rule(BrokenRule::SentUnlogged(id, ..)) => (id, CodeStep::ENTRIES, built()?),
             Sign(WrongPreviousTerm(id, ..) | RejectedAtSnapshot(id, ..)) => {
@@ -111,10 +122,13 @@ impl FailedRun<'_, '_> {
                 OtherIndex(.., id, _)
                 | AppliedUnsubmitted(id, ..)
                 | AppliedUncommitted(id, ..)
+                | SlowApply(id, ..)
                 | OvertookSnapshot(id, ..),
             )
             | Rule(BrokenRule::AppliedOutOfOrder(id, ..)) => (id, CodeStep::APPLY, Time::ZERO),
-            Sign(EmptySnapshot(id, _) | OtherSnapshotIndex(id, ..))
+            Sign(
+                EmptySnapshot(id, _) | DeliveredOtherData(id, ..) | OtherSnapshotIndex(id, ..),
+            )
             | Rule(BrokenRule::RestoredOlder(id, ..)) => (id, CodeStep::RESTORE, Time::ZERO),
             Sign(SnapshotNotSent(id, ..)) => (id, CodeStep::INSTALL_SNAPSHOT, built()?),
             Sign(SnapshotNotInstalled(id, ..)) => (id, CodeStep::LOG, sent()?),

@@ -47,6 +47,8 @@ impl<'t> Complaint<'t> {
             Self::Panic
         } else if let Some((_, rest)) = text.split_once("one(") {
             Self::NoAgreement(rest.split(") failed").next())
+        } else if let Some((start, _)) = text.split_once(" missing in") {
+            Self::NoAgreement(start.rsplit(' ').next())
         } else if has("out of order")
             && let Some(id) = number("server ").and_then(server)
         {
@@ -72,7 +74,7 @@ impl<'t> Complaint<'t> {
         } else if has("disagree on term") || has("term changed too often") || has("rejected start")
         {
             Self::TermsDiffer
-        } else if has("but no majority") {
+        } else if has("but no majority") || has("committed before start") {
             Self::CommitWithoutMajority
         } else if has("index decreased") {
             Self::LostEntries
@@ -85,7 +87,6 @@ impl<'t> Complaint<'t> {
         } else if [
             "agreement",
             "decided for index",
-            "missing in",
             "timed out",
             "longer than",
             "interrupted",

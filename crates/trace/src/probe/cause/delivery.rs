@@ -300,11 +300,16 @@ impl<'i, 'r> FailedRun<'i, 'r> {
             last.command.is_none().then_some((id, last))
         });
         let Some((id, snapshot)) = snapshots.max_by_key(|(_, snapshot)| snapshot.at.line) else {
-            return Vec::new();
+            // The tester also reads the persisted snapshot of a server that it restarts.
+            let mut crashed = self
+                .cluster
+                .ids()
+                .filter(|id| !self.cluster.server(*id).is_up);
+            return Vec::from_iter(crashed.find_map(|id| self.unkept_data(id, self.cluster.line)));
         };
         let index = snapshot.index;
         let Some((number, sent)) = self.last_snapshot(id) else {
-            let sign = if index <= 0 || snapshot.is_empty {
+            let sign = if snapshot.is_empty {
                 FailureSign::EmptySnapshot(id, index)
             } else {
                 FailureSign::MismatchedSnapshot(id, index)
@@ -316,14 +321,21 @@ impl<'i, 'r> FailedRun<'i, 'r> {
                 .collect();
         };
         let leader = self.cluster.rpcs[&number].from;
-        let evidence = if sent != index {
+        let is_same = index == sent || index == self.index(sent) as i64;
+        let evidence = if !is_same {
             self.of_handler(FailureSign::OtherSnapshotIndex(id, index, sent), number)
+        } else if let Some(altered) = self.altered_data(number) {
+            altered
         } else if snapshot.is_empty {
             self.of_sender(FailureSign::SnapshotWithoutData(id, index, leader), number)
         } else {
             self.of_sender(FailureSign::MismatchedSnapshot(id, index), number)
         };
-        let unsaved = self.unsaved_snapshot(leader).filter(|_| snapshot.is_empty);
+        let was_empty = self.cluster.rpcs[&number]
+            .request
+            .bytes
+            .map_or(snapshot.is_empty, |bytes| bytes == 0);
+        let unsaved = self.unsaved_snapshot(leader).filter(|_| was_empty);
         unsaved
             .into_iter()
             .chain([evidence.when(snapshot.at)])

@@ -3,7 +3,7 @@
 use flotilla_raft::NodeId;
 
 use super::super::evidence::Evidence;
-use super::super::line::{CallSite, Event, Saved, ServerEvent, Update};
+use super::super::line::{CallSite, Saved, ServerEvent, Update};
 use super::super::statements::{BlamedStatement, CodeStep, updates};
 use super::super::texts::FailureSign;
 use super::FailedRun;
@@ -22,16 +22,7 @@ struct Restart<'i, 'r> {
 impl<'i, 'r> FailedRun<'i, 'r> {
     /// The last restart of a server before this line.
     fn restart_before(self, id: NodeId, end: SourceLine) -> Option<Restart<'i, 'r>> {
-        let mut events = self
-            .lines
-            .iter()
-            .rev()
-            .filter_map(|line| match &line.event {
-                Event::Server(server, event) if *server == id && line.at <= end => {
-                    Some((line.at, event))
-                }
-                _ => None,
-            });
+        let mut events = self.events_of(id, end);
         let (started, _) = events.find(|(_, event)| matches!(event, ServerEvent::Start(_)))?;
         let first_state = updates(self.lines, id, end)
             .take_while(|(line, _)| *line > started)

@@ -216,6 +216,8 @@ impl<'i, 'r> FailedRun<'i, 'r> {
             let own = handled.log_end.or_else(|| claimed_end(voters()?.rpc?))?;
             let sign = if theirs.1 < own.1 {
                 FailureSign::RefusedShorterLog(voter, rpc.from, theirs.0, own.0)
+            } else if handled.has_free_vote {
+                FailureSign::RefusedGoodLog(voter, rpc.from, self.own(own.1), own.0)
             } else {
                 free
             };

@@ -16,6 +16,7 @@ mod limits;
 mod origin;
 mod panic;
 mod safety;
+mod snapshot_data;
 mod terms;
 mod transfer;
 mod waits;
@@ -27,7 +28,7 @@ use flotilla_text::util::joined::joined;
 use super::cluster::Cluster;
 use super::evidence::Evidence;
 use super::history::{Handled, ServerHistories};
-use super::line::{Event, LineContent, RecordingLine};
+use super::line::{Event, LineContent, RecordingLine, ServerEvent};
 use super::rules::Break;
 use super::texts::{BrokenRule, FailureSign};
 use super::witness::RecordedRpc;
@@ -242,6 +243,23 @@ impl<'i, 'r> FailedRun<'i, 'r> {
     fn received_by(self, id: NodeId) -> impl Iterator<Item = Numbered<'r>> {
         let received = self.history.life(id).received.iter().rev();
         received.map(move |number| (*number, &self.cluster.rpcs[number]))
+    }
+
+    /// The events of a server up to this line, in all its lives, the latest first.
+    fn events_of(
+        self,
+        id: NodeId,
+        end: SourceLine,
+    ) -> impl Iterator<Item = (SourceLine, &'i ServerEvent<'r>)> + Clone {
+        self.lines
+            .iter()
+            .rev()
+            .filter_map(move |line| match &line.event {
+                Event::Server(server, event) if *server == id && line.at <= end => {
+                    Some((line.at, event))
+                }
+                _ => None,
+            })
     }
 
     fn handled(self, number: i64) -> Option<&'i Handled<'r>> {

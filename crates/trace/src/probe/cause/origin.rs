@@ -5,21 +5,45 @@ use flotilla_raft::NodeId;
 
 use super::super::evidence::{Evidence, RecordedFact, subject};
 use super::super::line::{self, LineContent};
+use super::super::rules::first_of_each_kind;
 use super::super::statements::{CodeStep, updates};
 use super::super::texts::{BrokenRule, FailureSign};
 use super::FailedRun;
 use crate::SourceLine;
 
+/// No chain is longer, but a damaged recording could lead in a circle.
+const MAX_ORIGINS: usize = 4;
+
 impl FailedRun<'_, '_> {
     pub(super) fn with_origins(self, mut causes: Vec<Evidence>) -> Vec<Evidence> {
-        while let Some(origin) = self.origin(causes.first()) {
+        for _ in 0..MAX_ORIGINS {
+            let Some(origin) = self.origin(causes.first()) else {
+                break;
+            };
             causes.retain(|cause| !cause.fact.is_like(&origin.fact));
             causes.insert(0, origin);
+        }
+        // All that any restart has lost follows from such a fault.
+        if let Some(RecordedFact::Sign(
+            FailureSign::Misloaded(..) | FailureSign::NeverPersists(_),
+        )) = causes.first().map(|cause| &cause.fact)
+        {
+            let losses = self.breaks.iter().filter(|broken| {
+                matches!(
+                    broken.rule,
+                    BrokenRule::ForgotTerm(..)
+                        | BrokenRule::ForgotVote(..)
+                        | BrokenRule::ForgotEntries(..)
+                )
+            });
+            let mut losses = first_of_each_kind(losses);
+            losses.retain(|loss| !causes.iter().any(|cause| cause.fact.is_like(&loss.fact)));
+            causes.splice(1..1, losses);
         }
         causes
     }
 
-    /// An origin is earlier than its cause, or has no origin itself.
+    /// Without a cause, any damage counts.
     fn origin(self, cause: Option<&Evidence>) -> Option<Evidence> {
         use BrokenRule::*;
         use FailureSign::*;
@@ -36,6 +60,7 @@ impl FailedRun<'_, '_> {
                 | NeverPersists(_)
                 | StayedLeader(..)
                 | AppendedAsFollower(_)
+                | AppendedOtherTerm(..)
                 | MisstatedSnapshot(..),
             ) => None,
             Rule(ForgotEntries(id, ..)) => self.loss(id, CodeStep::LOG, cause.line),
@@ -47,21 +72,35 @@ impl FailedRun<'_, '_> {
             {
                 Some(shortened)
             }
+            Rule(SavedWithoutSnapshot(id))
+            | Sign(
+                SnapshotNotRestored(id, _) | WrongFirstEntry(id, ..) | MismatchedSnapshot(id, _),
+            ) if let Some(unkept) = self.unkept_data(id, cause.line) => Some(unkept),
+            Sign(TimedOutEarly(id, _)) if let Some(ignored) = self.uninstalled(id) => Some(ignored),
+            // Each new leader begins to back off anew.
+            Sign(SlowBackOff(id, ..))
+                if let Some(unrest) = self.deposition()
+                    && matches!(unrest.fact, Sign(TimedOutEarly(server, _)) if server == id) =>
+            {
+                Some(unrest)
+            }
             Sign(HeldLock(_) | BlockedHandler(..) | BlockedMake(_)) => None,
-            _ => cause
-                .suspects
-                .servers
-                .iter()
-                .find_map(|id| self.damage(id, cause.line)),
+            _ => {
+                // Each log comes from the leader.
+                let mut servers = cause.suspects.servers.iter().chain(self.leader());
+                servers.find_map(|id| self.damage(id, cause.line))
+            }
         }
     }
 
     /// A step before this line after which the server's state is not what the others take it for.
     fn damage(self, id: NodeId, end: SourceLine) -> Option<Evidence> {
-        let appended = self.history.life(id).stray_append.map(|(at, place)| {
-            self.sign(FailureSign::AppendedAsFollower(id), id)
-                .when(at)
-                .at(Some(place))
+        let appended = self.history.life(id).stray_append.map(|append| {
+            let sign = match append.led {
+                Some(led) => FailureSign::AppendedOtherTerm(id, append.term, led),
+                None => FailureSign::AppendedAsFollower(id),
+            };
+            self.sign(sign, id).when(append.at).at(Some(append.place))
         });
         let steps = [
             self.misloaded(id, end),

@@ -73,7 +73,12 @@ impl FailedRun<'_, '_> {
             }
         };
         let mut linked = Vec::from_iter(self.breaks.iter().filter(concerns));
-        sort_by_key(&mut linked, |broken| distance(&broken.rule));
+        sort_by_key(&mut linked, |broken| {
+            // A false leader without a rival has done no harm before the entry was committed.
+            let is_harmless = matches!(broken.rule, SentAsOtherLeader(_, term) if self.history.leaders_of(term).len() == 1)
+                && self.own(broken.committed) < index;
+            distance(&broken.rule).max(is_harmless.into())
+        });
         let mut causes = first_of_each_kind(linked.iter().copied());
         let misstated = linked.iter().find_map(|broken| {
             let VotedForOlderLog(_, candidate, _, _, last, last_term) = broken.rule else {

@@ -6,10 +6,31 @@ use super::super::evidence::Evidence;
 use super::super::line::LineContent;
 use super::super::printable;
 use super::super::texts::{BrokenRule, FailureSign};
+use super::FailedRun;
 use super::agreement::{UNDER_WAY, Way};
 
 /// Fewer repetitions are the normal work of an unreliable network.
 const REPEATED: usize = 3;
+
+impl FailedRun<'_, '_> {
+    /// The follower has answered a snapshot, perhaps of an earlier leader, and is still behind it.
+    pub(super) fn uninstalled(self, follower: NodeId) -> Option<Evidence> {
+        let end = self.cluster.server(follower).state.log.last();
+        let mut received = self
+            .received_by(follower)
+            .filter(|_| self.cluster.reading.trust.log);
+        received.find_map(|(number, rpc)| {
+            let LineContent::Snapshot(last, _) = rpc.request.body else {
+                return None;
+            };
+            let handled = self.handled(number)?;
+            // Until 2022, the service has a say before the server installs it.
+            let is_due = handled.term <= rpc.request.term && self.age(handled.at.time) >= UNDER_WAY;
+            let sign = FailureSign::SnapshotNotInstalled(follower, last, self.own(end));
+            (is_due && end < self.index(last)).then(|| self.of_handler(sign, number))
+        })
+    }
+}
 
 impl Way<'_, '_> {
     /// Says why a follower lacks the target.
@@ -21,32 +42,13 @@ impl Way<'_, '_> {
                 .or_else(|| self.silence(follower));
         }
         self.silence(follower)
-            .or_else(|| self.uninstalled(follower))
+            .or_else(|| run.uninstalled(follower))
             .or_else(|| self.wrong_rejection(follower))
             .or_else(|| self.snapshot(follower))
             .or_else(|| self.misstored(follower))
             .or_else(|| self.rejection(follower))
             .or_else(|| self.miscounted(follower))
             .or_else(|| self.omission(follower))
-    }
-
-    /// The follower has answered a snapshot, perhaps of an earlier leader, and is still behind it.
-    fn uninstalled(self, follower: NodeId) -> Option<Evidence> {
-        let run = self.run;
-        let end = run.cluster.server(follower).state.log.last();
-        let mut received = run
-            .received_by(follower)
-            .filter(|_| run.cluster.reading.trust.log);
-        received.find_map(|(number, rpc)| {
-            let LineContent::Snapshot(last, _) = rpc.request.body else {
-                return None;
-            };
-            let handled = run.handled(number)?;
-            // Until 2022, the service has a say before the server installs it.
-            let is_due = handled.term <= rpc.request.term && run.age(handled.at.time) >= UNDER_WAY;
-            let sign = FailureSign::SnapshotNotInstalled(follower, last, run.own(end));
-            (is_due && end < run.index(last)).then(|| run.of_handler(sign, number))
-        })
     }
 
     pub(super) fn snapshot(self, follower: NodeId) -> Option<Evidence> {
@@ -153,10 +155,15 @@ impl Way<'_, '_> {
             run.handled(*number)
                 .is_some_and(|handled| handled.must_accept)
         };
-        if let Some(&(number, previous)) = row.iter().find(is_wrong) {
-            return Some(run.of_handler(FailureSign::RejectedMatch(follower, previous), number));
-        }
         let base = run.cluster.server(follower).state.log.base;
+        if let Some(&(number, previous)) = row.iter().find(is_wrong) {
+            let sign = if base > 0 && run.index(previous) == base {
+                FailureSign::RejectedSnapshotEnd(follower, previous)
+            } else {
+                FailureSign::RejectedMatch(follower, previous)
+            };
+            return Some(run.of_handler(sign, number));
+        }
         let sign = FailureSign::RejectedInSnapshot(follower, previous, run.own(base));
         (run.index(previous) < base).then(|| run.of_handler(sign, number))
     }

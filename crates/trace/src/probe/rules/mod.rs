@@ -298,6 +298,10 @@ impl RuleChecker {
             };
             let evidence = cluster.broken(rule.clone(), Some(number)).at(place);
             self.keep(cluster, (handler.first, false), rule, evidence);
+            // The server may agree without adopting the term.
+            if let Some(broken) = self.found.last_mut() {
+                broken.term = broken.term.max(request.term);
+            }
         }
     }
 

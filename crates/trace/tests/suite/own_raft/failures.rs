@@ -1,5 +1,6 @@
 //! Recordings of failed tests. Each has one missing or wrong step.
 
+mod origins;
 mod steps;
 
 use super::*;
@@ -664,7 +665,10 @@ fn a_wrong_command_is_traced_to_its_step() {
         .set(0, "send", "match=1x3 commit=1")
         .line("crash s=0")
         .start(0, "term=0 vote=-1 snapshot=0 lastIndex=0 add=0x1")
-        .explains(DIVERGED, "S1 restarted without its entries 1 to 1");
+        .explains(
+            DIVERGED,
+            "S1 restarted without its state, because no running server saves anything",
+        );
     // The messages alone show that the old leader has kept its entry.
     let mut script = Script::submitted();
     script
@@ -698,7 +702,7 @@ fn a_tester_may_run_on_after_different_commands() {
         .line("apply s=1 index=1 | 8")
         .explains(
             "only 0 decided for index 2; wanted 3",
-            "S1 restarted without its entries 1 to 1",
+            "S1 restarted without its state, because no running server saves anything",
         );
 }
 

@@ -21,7 +21,7 @@ fn deposed() -> Script {
 #[test]
 fn a_heartbeat_without_entries_is_a_leaders_request() {
     deposed()
-        .rpc([1, 0], "Heartbeat term=2", "term=2", "term=2")
+        .rpc([1, 0], "Heartbeat term=2", "term=2 role=F", "term=2")
         .rpc([0, 2], "Heartbeat term=2", "", "term=2")
         .explains(TWO_LEADERS, "S1 sent a leader's request with term 2");
 }
@@ -251,7 +251,10 @@ fn a_false_leader_that_removes_an_entry_is_a_cause() {
         "term=3 role=F keep=1 add=1x1",
         "term=3 ok=1",
     );
-    script.explains(DIVERGED, "S1 sent a leader's request with term 3");
+    script.explains(
+        DIVERGED,
+        "In `RequestVote` (`raft.go:3`), S1 adopted term 3, but remained the leader",
+    );
 }
 
 #[test]
@@ -278,7 +281,10 @@ fn a_leader_must_persist_what_it_commits() {
         .set(0, "send", "match=1x3 commit=1")
         .line("crash s=0")
         .start(0, "term=1 vote=0 snapshot=0 lastIndex=0 add=0x1")
-        .explains(DIVERGED, "S1 restarted without its entries 1 to 1");
+        .explains(
+            DIVERGED,
+            "In `Start` (`raft.go:1`), S1 changed `log`, and did not persist",
+        );
 }
 
 #[test]

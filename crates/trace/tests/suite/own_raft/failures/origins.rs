@@ -1,0 +1,245 @@
+//! Failures whose first sign follows from an earlier step, and the statements behind findings.
+
+use super::*;
+
+const AT_SNAPSHOT: &str = "prev=2 prevTerm=1 commit=3 entries=1x1";
+const INSTALLED: &str = "snapshot=2 snapshotBy=trim@log.go:8 lastIndex=2 commit=2 keep=0 add=1x1";
+
+#[test]
+fn a_restart_must_load_what_was_saved() {
+    let restart = |after_crash: &str| {
+        Script::submitted()
+            .line("save s=0 term=1 vote=0 length=2 lastIndex=1 lastTerm=1")
+            .line("crash s=0")
+            .line(after_crash)
+            .start(
+                0,
+                "term=1 vote=0 snapshot=0 lastIndex=0 add=0x1 logBy=Make@raft.go:9",
+            )
+            .findings(DIVERGED)
+            .remove(0)
+    };
+    let finding = restart("time");
+    assert!(
+        finding.contains("while `len(log)` was 2, but restarted with 1"),
+        "{finding}"
+    );
+    assert!(
+        finding.ends_with("S1 set `log` in `Make` (`raft.go:9`)."),
+        "{finding}"
+    );
+    // The killed server may save once more.
+    let finding = restart("save s=0 term=1 vote=0 length=1");
+    assert!(!finding.contains("restarted with 1"), "{finding}");
+}
+
+#[test]
+fn a_panic_may_follow_from_an_entry_that_was_not_stored() {
+    let panic = "panic: runtime error: index out of range [1] with length 1
+goroutine 7 [running]:
+lab/raft.(*Raft).applier(0xc2)
+/lab/raft/raft.go:40 +0x1d";
+    let request = "AppendEntries term=1 prev=0 prevTerm=0 commit=1 entries=1x1";
+    let mut script = Script::submitted();
+    script
+        .append(
+            1,
+            "prev=0 prevTerm=0 commit=0 entries=1x1",
+            "lastIndex=1 keep=1 add=1x1",
+            1,
+        )
+        .set(0, "send", "commit=1");
+    script
+        .clone()
+        .rpc([0, 2], request, "commit=1", "term=1 ok=1")
+        .explains(panic, "S3 acknowledged entry 1 of term 1");
+    // A flag of the program's own may take the acknowledgement back.
+    script
+        .rpc([0, 2], request, "commit=1", "term=1 ok=1 | Retry true")
+        .explains(panic, "S3 has the commit index 1");
+}
+
+#[test]
+fn only_the_leader_appends_commands() {
+    Script::submitted()
+        .set(
+            1,
+            "Start",
+            "lastIndex=1 keep=1 add=1x1 logBy=Start@raft.go:7",
+        )
+        .replicate()
+        .line("apply s=0 index=1 | 7")
+        .set(0, "send", "commit=1")
+        .set(1, "apply", "commit=1")
+        .line("apply s=1 index=1 | 8")
+        .explains(DIVERGED, "In `Start` (`raft.go:7`), S2 appended a command");
+}
+
+#[test]
+fn the_trimmed_log_shows_the_term_of_a_snapshot() {
+    let rejected = |snapshot_term: u8, request: &str| {
+        let snapshot = format!("InstallSnapshot term=1 snapshot=2 snapshotTerm={snapshot_term}");
+        let mut script = Script::compacted();
+        script
+            .rpc([0, 2], &snapshot, INSTALLED, "term=1")
+            .repeat(|script| script.append(2, request, "", 0));
+        script
+    };
+    rejected(0, AT_SNAPSHOT).explains(
+        NO_AGREEMENT,
+        "`lastIncludedTerm` 0, but its snapshot ends with entry 2 of term 1",
+    );
+    rejected(1, AT_SNAPSHOT).explains(
+        NO_AGREEMENT,
+        "S3 set `lastIncludedIndex` in `trim` (`log.go:8`)",
+    );
+    rejected(1, "prev=2 prevTerm=0 commit=3 entries=1x1").explains(
+        NO_AGREEMENT,
+        "S1 sends `prevLogTerm` 0 with `prevLogIndex` 2",
+    );
+}
+
+#[test]
+fn a_hint_must_lead_the_leader_back() {
+    let request = "AppendEntries term=1 prev=1 prevTerm=1 commit=0 entries=";
+    for (hint, words) in [
+        (2, "S2 rejected `prevLogIndex` 1 with `XIndex` 2"),
+        (1, "the leader must lower `nextIndex`"),
+    ] {
+        let reply = format!("term=1 ok=0 | XTerm 2, XIndex {hint}");
+        Script::submitted()
+            .repeat(|script| script.rpc([0, 1], request, "", &reply))
+            .explains(NO_AGREEMENT, words);
+    }
+}
+
+#[test]
+fn refused_votes_may_keep_a_server_from_its_election() {
+    let mut script = Script::submitted();
+    script
+        .append(
+            1,
+            "prev=0 prevTerm=0 commit=0 entries=1x1",
+            "lastIndex=1 keep=1 add=1x1",
+            1,
+        )
+        .line("crash s=0");
+    for term in 2..12 {
+        script
+            .wait(400)
+            .campaign(2, term)
+            .ask(2, 1, term, &format!("term={term} vote=-1"), 0);
+    }
+    script.explains(NO_LEADER, "in which it refused 10 votes");
+}
+
+#[test]
+fn only_statements_since_a_step_was_due_count() {
+    let mut script = Script::elected();
+    script
+        .wait(100)
+        .set(0, "Start", "lastIndex=1 keep=1 add=1x1")
+        .replicate()
+        .set(0, "send", "match=1x3")
+        .broadcast("prev=1 prevTerm=1 commit=0 entries=", 1);
+    let approach = "approach s=0 step=commit goal=count@raft.go:30";
+    let early = format!("{NO_AGREEMENT}\n{approach} at=count@raft.go:29 ran=50");
+    script.explains(
+        &format!("{early}\n{approach} at=loop@raft.go:20 ran=900000"),
+        "In `loop` (`raft.go:20`), S1 is the leader",
+    );
+    script.explains(
+        &format!("{early}\nwaits s=0 g=4 waits=pause@raft.go:5 stack=pause@raft.go:5,count@raft.go:33 | select"),
+        "It runs none of the code that leads there. It is in `pause` (`raft.go:5`)",
+    );
+}
+
+#[test]
+fn follows_the_bytes_of_a_snapshot() {
+    let save = "save s=0 term=1 vote=0 length=2 snapshot=2 lastIndex=3 lastTerm=1";
+    for ([saved, sent, delivered], words) in [
+        (
+            [0, 0, 0],
+            "S1 persisted 0 bytes for its snapshot up to entry 2, which has 40",
+        ),
+        ([40, 9, 9], "In `send` (`raft.go:2`), S1 sent 9 bytes"),
+        (
+            [40, 40, 0],
+            "In `InstallSnapshot` (`raft.go:3`), S3 delivered 0 bytes",
+        ),
+    ] {
+        let request = format!("InstallSnapshot term=1 snapshot=2 snapshotTerm=1 bytes={sent}");
+        Script::compacted()
+            .line("snapshot s=0 index=2 bytes=40")
+            .line(&format!("{save} bytes={saved}"))
+            .rpc([0, 2], &request, INSTALLED, "term=1")
+            .line(&format!("restore s=2 index=2 bytes={delivered}"))
+            .explains("snapshot decode error", words);
+    }
+    let state = "term=1 vote=0 snapshot=2 lastIndex=3 add=1x2";
+    Script::compacted()
+        .line("snapshot s=0 index=2 bytes=40")
+        .line(&format!("{save} bytes=40"))
+        .start(0, state)
+        .line(&format!("{save} bytes=0"))
+        .start(0, state)
+        .line("apply s=0 index=3 | 7")
+        .explains(
+            "server 0 apply out of order, expected index 1, got 3",
+            "Load them in `Make`",
+        );
+}
+
+#[test]
+fn a_step_may_be_too_slow() {
+    let mut script = Script::elected();
+    script
+        .set(0, "Start", "lastIndex=20 keep=1 add=1x20")
+        .line("crash s=2");
+    let mut applying = script.clone();
+    applying
+        .append(
+            1,
+            "prev=0 prevTerm=0 commit=0 entries=1x20",
+            "lastIndex=20 keep=1 add=1x20",
+            1,
+        )
+        .set(0, "send", "commit=20");
+    for index in 1..10 {
+        let request = format!("prev={} prevTerm=1 commit=0 entries=1x1", index - 1);
+        script.wait(300).append(
+            1,
+            &request,
+            &format!("lastIndex={index} keep={index} add=1x1"),
+            1,
+        );
+        applying
+            .wait(300)
+            .line(&format!("apply s=0 index={index} | 1"));
+    }
+    script.explains(NO_AGREEMENT, "Send all entries from `nextIndex` on");
+    applying.explains(
+        NO_AGREEMENT,
+        "11 committed entries left to apply, but applied only 4",
+    );
+}
+
+#[test]
+fn a_new_entry_has_the_leaders_term() {
+    Script::elected()
+        .append(1, "prev=0 prevTerm=0 commit=0 entries=", "", 1)
+        .set(0, "Start", "lastIndex=1 keep=1 add=0x1")
+        .explains(
+            NO_AGREEMENT,
+            "S1 appended an entry of term 0 as the leader of term 1",
+        );
+}
+
+#[test]
+fn a_voter_that_has_cleared_its_vote_is_not_told_to_clear_it() {
+    Script::new()
+        .wait(1)
+        .campaign(0, 1)
+        .ask(0, 1, 1, "term=1", 0)
+        .explains(NO_LEADER, "although it had not voted");
+}
