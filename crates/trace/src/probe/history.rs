@@ -30,7 +30,7 @@ pub(super) struct Handled<'r> {
     pub(super) term: Term,
     /// `true` for an `AppendEntries` that Figure 2 demands the server to accept.
     pub(super) must_accept: bool,
-    /// `true` if the server is known to have no vote after the request.
+    /// `true` if the server is known to have no vote for another server after the request.
     pub(super) has_free_vote: bool,
     /// The term and the index of the server's last entry, if its state shows them.
     pub(super) log_end: Option<(Term, u64)>,
@@ -347,7 +347,7 @@ impl<'r> ServerHistories<'r> {
                 && handler
                     .states
                     .last()
-                    .is_some_and(|after| after.vote.is_none()),
+                    .is_some_and(|after| after.vote.is_none_or(|vote| vote == rpc.from)),
             log_end,
         };
         self.handled.insert(number, handled);

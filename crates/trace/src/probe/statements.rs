@@ -16,7 +16,7 @@ pub(super) struct CodeStep {
     pub(super) key: &'static str,
     /// The paper's name for the field or the message.
     pub(super) name: &'static str,
-    is_message: bool,
+    pub(super) is_message: bool,
 }
 
 impl CodeStep {
@@ -92,10 +92,10 @@ catalogue! {
     StatementTexts {
         set(node: NodeId, name: &str, function: &str, source: &str): "{node} set `{name}` in `{function}` (`{source}`).";
         sent(node: NodeId, name: &str, function: &str, source: &str): "{node} sent `{name}` in `{function}` (`{source}`).";
-        would_set(node: NodeId, name: &str, function: &str, source: &str): "{node} would set `{name}` in `{function}` (`{source}`).";
-        would_send(node: NodeId, name: &str, function: &str, source: &str): "{node} would send `{name}` in `{function}` (`{source}`).";
-        stopped(source: &str): "On the way there, it gets only as far as `{source}`.";
-        not_approached: "It runs none of the code that leads there.";
+        nearest_assignment(name: &str, function: &str, source: &str): "The nearest statement that sets `{name}` is in `{function}` (`{source}`).";
+        nearest_send(name: &str, function: &str, source: &str): "The nearest statement that sends `{name}` is in `{function}` (`{source}`).";
+        stopped(node: NodeId, source: &str): "On the way there, {node} gets only as far as `{source}`.";
+        not_approached(node: NodeId): "{node} runs none of the code that leads there.";
     }
 }
 
@@ -120,13 +120,13 @@ impl BlamedStatement {
                 return vec![texts.sent(self.server, name, function, source)];
             }
             Execution::Ran => return vec![texts.set(self.server, name, function, source)],
-            Execution::StoppedAt(stop) => texts.stopped(&stop.source),
-            Execution::NotApproached => texts.not_approached().to_owned(),
+            Execution::StoppedAt(stop) => texts.stopped(self.server, &stop.source),
+            Execution::NotApproached => texts.not_approached(self.server),
         };
         let step = if is_message {
-            texts.would_send(self.server, name, function, source)
+            texts.nearest_send(name, function, source)
         } else {
-            texts.would_set(self.server, name, function, source)
+            texts.nearest_assignment(name, function, source)
         };
         vec![step, hindrance]
     }

@@ -297,9 +297,11 @@ catalogue! {
         AppendedOtherTerm(node: NodeId, term: Term, own: Term):
             "{node} appended an entry of term {term} as the leader of term {own}. Give each new entry `currentTerm` (Figure 2).";
         RefusedGoodLog(node: NodeId, candidate: NodeId, index: i64, term: Term):
-            "{node} refused {candidate} its vote, although it had not voted, and its own log ends with entry {index} of term {term}. Grant the vote if the candidate's log is at least as up to date (§5.4.1).";
+            "{node} refused {candidate} its vote, although it had voted for no other server, and its own log ends with entry {index} of term {term}. Grant the vote if the candidate's log is at least as up to date (§5.4.1).";
         SlowApply(node: NodeId, count: usize, lacking: u64):
             "{node} has {lacking} committed entries left to apply, but applied only {count} in the last second. Apply all of them before you wait again (Figure 2).";
+        SentWithoutTerm(node: NodeId):
+            "{node} sent a leader's request with term 0, although it had been in a later term. Put `currentTerm` into every request (Figure 2).";
         StayedLeader(node: NodeId, term: Term):
             "{node} adopted term {term}, but remained the leader. Become a follower whenever you adopt a higher term (Figure 2).";
         RefusalsDelayElection(node: NodeId, wait: Span, count: usize):

@@ -65,6 +65,10 @@ impl FailedRun<'_, '_> {
                 Execution::NotApproached => is_on_way && wait.1 != "Call",
             }
         });
+        // Many functions set a field, and one that is idle may have nothing to do with this step.
+        if execution == Execution::NotApproached && wait.is_none() && !step.is_message {
+            return evidence;
+        }
         let place = goal.to_code();
         evidence.blame(BlamedStatement {
             server,

@@ -34,6 +34,7 @@ impl<'i, 'r> FailedRun<'i, 'r> {
             .or_else(|| self.repeated_term())
             .or_else(|| self.idle_server())
             .or_else(|| self.split_votes())
+            .or_else(|| self.deposition())
     }
 
     /// The time at which the tester last changed the links of a connected server.

@@ -1,7 +1,7 @@
 //! Asks of a cause whether it is itself a consequence. A server that acts on a damaged log or a lost term may follow every
 //! rule, so the step that has done the damage comes first.
 
-use flotilla_raft::NodeId;
+use flotilla_raft::{NodeId, Term};
 
 use super::super::evidence::{Evidence, RecordedFact, subject};
 use super::super::line::{self, LineContent};
@@ -61,7 +61,8 @@ impl FailedRun<'_, '_> {
                 | StayedLeader(..)
                 | AppendedAsFollower(_)
                 | AppendedOtherTerm(..)
-                | MisstatedSnapshot(..),
+                | MisstatedSnapshot(..)
+                | SentWithoutTerm(_),
             ) => None,
             Rule(ForgotEntries(id, ..)) => self.loss(id, CodeStep::LOG, cause.line),
             Rule(ForgotTerm(id, ..)) => self.loss(id, CodeStep::TERM, cause.line),
@@ -83,6 +84,9 @@ impl FailedRun<'_, '_> {
                     && matches!(unrest.fact, Sign(TimedOutEarly(server, _)) if server == id) =>
             {
                 Some(unrest)
+            }
+            Sign(IgnoredVotes(id, ..)) if let Some(request) = self.termless_request(id) => {
+                Some(request)
             }
             Sign(HeldLock(_) | BlockedHandler(..) | BlockedMake(_)) => None,
             _ => {
@@ -106,12 +110,29 @@ impl FailedRun<'_, '_> {
             self.misloaded(id, end),
             appended,
             self.misstated_snapshot(id),
+            self.termless_request(id),
         ];
         steps
             .into_iter()
             .flatten()
             .filter(|step| step.line <= end)
             .min_by_key(|step| step.line)
+    }
+
+    /// The server's first request as a leader that has Go's zero value for its term, and is refused for that.
+    fn termless_request(self, id: NodeId) -> Option<Evidence> {
+        let mut campaigns = self.history.campaigns.iter();
+        let campaign = campaigns.find(|campaign| campaign.candidate == id)?;
+        let termless = self.sent_by(id).filter(|(_, rpc)| {
+            rpc.request.body.is_of_leader()
+                && rpc.request.term == Term(0)
+                && rpc.line > campaign.at.line
+                && rpc.agrees() != Some(true)
+                && rpc.reply.is_some_and(|reply| reply.term > Term(0))
+        });
+        let (number, _) = termless.last()?;
+        let has_term = self.cluster.server(id).state.term > Term(0);
+        has_term.then(|| self.of_sender(FailureSign::SentWithoutTerm(id), number))
     }
 
     /// The last `InstallSnapshot` for this server describes a snapshot that nobody has taken.

@@ -398,7 +398,7 @@ fn names_the_step_at_which_an_election_stops() {
     elections(
         |script, term| {
             for voter in 1..3 {
-                script.ask(0, voter, term, &format!("term={term}"), 0);
+                script.ask(0, voter, term, &format!("term={term} vote={voter}"), 0);
             }
         },
         "S3 refused S1 its vote in term 5",

@@ -150,7 +150,7 @@ fn only_statements_since_a_step_was_due_count() {
     );
     script.explains(
         &format!("{early}\nwaits s=0 g=4 waits=pause@raft.go:5 stack=pause@raft.go:5,count@raft.go:33 | select"),
-        "It runs none of the code that leads there. It is in `pause` (`raft.go:5`)",
+        "S1 runs none of the code that leads there. It is in `pause` (`raft.go:5`)",
     );
 }
 
@@ -241,5 +241,13 @@ fn a_voter_that_has_cleared_its_vote_is_not_told_to_clear_it() {
         .wait(1)
         .campaign(0, 1)
         .ask(0, 1, 1, "term=1", 0)
-        .explains(NO_LEADER, "although it had not voted");
+        .explains(NO_LEADER, "although it had voted for no other server");
+}
+
+#[test]
+fn a_request_without_a_term_is_no_wrong_field() {
+    let request = "AppendEntries term=0 prev=0 prevTerm=0 commit=0 entries=";
+    Script::elected()
+        .repeat(|script| script.rpc([0, 1], request, "", "term=1 ok=0"))
+        .explains(NO_AGREEMENT, "Put `currentTerm` into every request");
 }
