@@ -100,18 +100,19 @@ func (r *probeRun) micros() int64 {
 }
 
 // write makes one system call for the line, so that lines keep their order and survive a crash.
-func (r *probeRun) write(line probeLine) { r.writeUnless(line, true) }
+func (r *probeRun) write(line probeLine) { r.writeUnless(line, func() bool { return r.isFull }) }
 
 // writeEnd also writes to a full file.
-func (r *probeRun) writeEnd(line probeLine) { r.writeUnless(line, false) }
+func (r *probeRun) writeEnd(line probeLine) { r.writeUnless(line, func() bool { return false }) }
 
-func (r *probeRun) writeUnless(line probeLine, mindsLimit bool) {
+// writeUnless asks under the lock of the run.
+func (r *probeRun) writeUnless(line probeLine, isSkipped func() bool) {
 	if r == nil {
 		return
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.file == nil || r.isFull && mindsLimit {
+	if r.file == nil || isSkipped() {
 		return
 	}
 	micros := r.micros()

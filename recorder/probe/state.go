@@ -62,10 +62,9 @@ type probeState struct {
 
 func (l *probeLife) event(kind string) probeLine { return probeEvent(kind).number("s", l.me) }
 
+// write never lets a line of a killed server follow the start of its successor.
 func (l *probeLife) write(line probeLine) {
-	if atomic.LoadInt32(&l.isReplaced) == 0 {
-		l.run.write(line)
-	}
+	l.run.writeUnless(line, func() bool { return l.run.isFull || atomic.LoadInt32(&l.isReplaced) != 0 })
 }
 
 // ProbeStart takes the arguments of Make, and returns the function that takes its result.

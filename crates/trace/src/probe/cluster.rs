@@ -213,6 +213,9 @@ impl<'r> Follower<'r> {
                 server.is_up = false;
                 picture.crash(cluster, id);
             }
+            // The first state has all fields. Before it, an older recording may have a last line of the killed server.
+            ServerEvent::State(update) if server.fields.term.is_none() && update.term.is_none() => {
+            }
             ServerEvent::State(update) if cluster.reading.trust.term => self.update(id, update),
             ServerEvent::Save(saved, place) if !place.is_some_and(CallSite::is_testers) => {
                 rules.save(cluster, id, saved, *place);

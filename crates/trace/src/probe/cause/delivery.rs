@@ -281,7 +281,12 @@ impl<'i, 'r> FailedRun<'i, 'r> {
                 let applied = self.cluster.broken(rule, None).when(entry.at);
                 let has_snapshot = self.cluster.server(id).state.log.base > 0;
                 let bounds = has_snapshot.then(|| self.bounds(id));
-                return [applied].into_iter().chain(bounds).collect();
+                return self
+                    .shifted(index)
+                    .into_iter()
+                    .chain([applied])
+                    .chain(bounds)
+                    .collect();
             }
         };
         vec![self.sign(sign, id).when(entry.at)]

@@ -51,9 +51,18 @@ impl<'i, 'r> FailedRun<'i, 'r> {
     pub(super) fn misloaded(self, id: NodeId, end: SourceLine) -> Option<Evidence> {
         let restart = self.restart_before(id, end)?;
         let fields = [CodeStep::TERM, CodeStep::SNAPSHOT, CodeStep::LOG];
-        fields
+        let last = fields
             .into_iter()
-            .find_map(|field| self.misloaded_field(id, &restart, field))
+            .find_map(|field| self.misloaded_field(id, &restart, field));
+        // A leader mends a term or a log, but a wrong index of the snapshot outlasts further restarts.
+        let restarts = std::iter::successors(Some(restart), |later| {
+            self.restart_before(id, later.save?.0)
+        });
+        last.or_else(|| {
+            restarts
+                .skip(1)
+                .find_map(|earlier| self.misloaded_field(id, &earlier, CodeStep::SNAPSHOT))
+        })
     }
 
     fn misloaded_field(

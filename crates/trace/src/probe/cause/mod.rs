@@ -251,13 +251,12 @@ impl<'i, 'r> FailedRun<'i, 'r> {
         id: NodeId,
         end: SourceLine,
     ) -> impl Iterator<Item = (SourceLine, &'i ServerEvent<'r>)> + Clone {
-        self.lines
+        let count = self.lines.partition_point(|line| line.at <= end);
+        self.lines[..count]
             .iter()
             .rev()
             .filter_map(move |line| match &line.event {
-                Event::Server(server, event) if *server == id && line.at <= end => {
-                    Some((line.at, event))
-                }
+                Event::Server(server, event) if *server == id => Some((line.at, event)),
                 _ => None,
             })
     }

@@ -251,3 +251,14 @@ fn a_request_without_a_term_is_no_wrong_field() {
         .repeat(|script| script.rpc([0, 1], request, "", "term=1 ok=0"))
         .explains(NO_AGREEMENT, "Put `currentTerm` into every request");
 }
+
+#[test]
+fn a_late_line_of_a_killed_server_is_no_first_state() {
+    let findings = Script::elected()
+        .line("save s=1 term=1 vote=0 length=1")
+        .line("start s=1 ends=1a,1b,1c")
+        .set(1, "applier", "applied=0")
+        .line("state s=1 term=1 vote=0 role=F commit=0 keep=0 add=0x1")
+        .findings("the test failed");
+    assert!(!findings.concat().contains("restarted"), "{findings:#?}");
+}
