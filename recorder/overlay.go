@@ -201,6 +201,7 @@ func probeRaft(lab lab, reach depth) (changed []*source, err error) {
 		return nil, errors.New("the package has no function Make(peers, me, persister, applyCh) that uses labrpc")
 	}
 	changed[0].tail += fmt.Sprintf("func init() { flotilla.ProbeUsualLock, flotilla.ProbeHasLocks = %q, %t }\n", mostUsed(locks), reach >= withStates)
+	changed[0].tail += fmt.Sprintf("func init() { flotilla.ProbeCopies = %#v }\n", findCopies(own))
 	for _, s := range changed {
 		s.addImport("flotilla " + labrpc)
 		s.tail += "var _ flotilla.Mutex\n"

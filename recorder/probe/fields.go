@@ -25,15 +25,15 @@ var probePatterns = map[string][]string{
 	"lock":              {"mu", "(rw)?(mutex|mu|mtx|lock)", ".*"},
 	"entryTerm":         {"term", ".*term.*"},
 	"entryIndex":        {"(log|entry)?(index|idx|ind)", "(command|cmd)(index|idx|ind)"},
-	"rpcTerm":           {"term", "(leader|candidate|follower|cur|curr|current|my|reply|resp|response|sender|peer|request|vote|voter)s?term"},
+	"rpcTerm":           {"term", "(leader|candidate|follower|cur|curr|current|my|reply|resp|response|sender|peer|request|vote|voter|l|c)s?term"},
 	"prevLogIndex":      {".*pre(v|vious)?(log|entry)?(index|idx|ind|id)", "(index|idx|ind)before.*"},
 	"prevLogTerm":       {".*pre(v|vious)?(log|entry)?term", "termbefore.*"},
 	"entries":           {"(log)?entries|logs?", ".*"},
 	"leaderCommit":      {".*commit.*"},
-	"lastLogIndex":      {"(candidate)?last(log|entry)?(index|idx|ind|id)"},
-	"lastLogTerm":       {"(candidate)?last(log|entry)?term"},
+	"lastLogIndex":      {"(candidate)?last(log|entry)?(index|idx|ind|id)", ".*lastlog(index|idx)"},
+	"lastLogTerm":       {"(candidate)?last(log|entry)?term", ".*lastlogterm"},
 	"lastIncludedIndex": {".*inclu.*(index|idx|ind)", ".*snap.*(index|idx|ind)"},
-	"lastIncludedTerm":  {".*inclu.*term", ".*snap.*term"},
+	"lastIncludedTerm":  {".*inclu.*term", ".*(snap|install).*term"},
 	"data":              {".*snap.*", "data"},
 	"preVote":           {"(is)?pre(vote)?"},
 	"success":           {"(is|append)?(su[cs]+es+(ful|ed)?|succ|succeed(ed)?)", "(is|append)?(ok|accept(ed)?|result)"},
@@ -58,6 +58,8 @@ type probeField struct {
 	holder *probeField
 	kind   int64
 }
+
+func (f *probeField) name() string { return f.path[strings.LastIndex(f.path, ".")+1:] }
 
 func probeTarget(typ reflect.Type) reflect.Type {
 	if typ.Kind() == reflect.Ptr {
@@ -146,6 +148,35 @@ type probeMatcher struct {
 	found  []string
 }
 
+// ProbeCopies has, for each field, the fields to which the student's code assigns it.
+var ProbeCopies map[string][]string
+
+// probeOrigins gives the value or the meaning of which a meaning is a copy.
+var probeOrigins = map[string]string{
+	"role": "@leader", "snapshotIndex": "@index", "rpcTerm": "term", "leaderCommit": "commit", "lastIncludedIndex": "snapshotIndex",
+}
+
+var probeNames sync.Map // from a meaning to the name of its field
+
+// copies returns the fields that get the right value for this meaning, and have no other meaning.
+func (m *probeMatcher) copies(meaning string) (names []string) {
+	origin := probeOrigins[meaning]
+	if name, isKnown := probeNames.Load(origin); isKnown {
+		origin = name.(string)
+	}
+	for _, name := range ProbeCopies[origin] {
+		if !m.isTaken(name) && !probeWholeName("(?i).*(prev|prelog|lastlog).*").MatchString(name) {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+func (m *probeMatcher) isTaken(name string) bool {
+	found := strings.Join(m.found, " ") + " "
+	return strings.Contains(found, "="+name+" ") || strings.Contains(found, "."+name+" ")
+}
+
 // match returns nil if no field has a fitting name and type.
 func (m *probeMatcher) match(meaning string, fits func(reflect.Type) bool) *probeField {
 	patterns := probePatterns[meaning]
@@ -155,12 +186,9 @@ func (m *probeMatcher) match(meaning string, fits func(reflect.Type) bool) *prob
 		patterns = exactly(name)
 	} else if meaning == "lock" {
 		patterns = append(exactly(ProbeUsualLock), patterns...)
-	} else if meaning == "role" {
-		// A field of any name may get a constant such as Leader.
-		for _, statement := range ProbeStatements {
-			if len(statement.Effects) == 2 && statement.Effects[1] == "@lead" {
-				patterns = append(patterns, exactly(statement.Effects[0])...)
-			}
+	} else {
+		for _, name := range m.copies(meaning) {
+			patterns = append(patterns, exactly(name)...)
 		}
 	}
 	// The Term inside a struct of a message may be that of an entry, so a field such as LeaderTerm is better.
@@ -173,6 +201,7 @@ func (m *probeMatcher) match(meaning string, fits func(reflect.Type) bool) *prob
 				isNamed := whole.MatchString(plain.Replace(last)) || whole.MatchString(plain.Replace(path))
 				if isNamed && fits(field.typ) && (mayBeInner || last == path) {
 					m.found = append(m.found, meaning+"="+field.path)
+					probeNames.Store(meaning, field.name())
 					return field
 				}
 			}

@@ -123,6 +123,10 @@ func (w *probeWatch) unlocking() {
 		l.write(l.event("released"))
 	}
 	l.holder = probeWait{}
+	if l.savedIn != "" {
+		l.writeSave(l.savedIn)
+		l.savedIn = ""
+	}
 	l.noteReaction()
 	changes := l.changes()
 	if len(changes) == 0 && len(l.handlers) == 0 {

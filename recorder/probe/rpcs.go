@@ -52,8 +52,7 @@ func probeLayOut(typ reflect.Type, isReply bool) *probeMessage {
 		}
 	}
 	for _, field := range m.fields {
-		isMatched := strings.Contains(strings.Join(m.found, " ")+" ", "="+field.path+" ")
-		if isReply && !isMatched && (probeIsInteger(field.typ) || probeIsBool(field.typ)) {
+		if isReply && !m.isTaken(field.path) && (probeIsInteger(field.typ) || probeIsBool(field.typ)) {
 			message.hints = append(message.hints, field)
 		}
 	}
@@ -70,7 +69,7 @@ func probeLayOut(typ reflect.Type, isReply bool) *probeMessage {
 		fields = append(fields, probeEntryMatcher(message.entries.list.typ).fields...)
 	}
 	for _, field := range fields {
-		if name := field.path[strings.LastIndex(field.path, ".")+1:]; 'a' <= name[0] && name[0] <= 'z' {
+		if name := field.name(); 'a' <= name[0] && name[0] <= 'z' {
 			m.found = append(m.found, "unexported="+field.path)
 		}
 	}

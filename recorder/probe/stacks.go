@@ -117,6 +117,10 @@ func probeDump() (all []probeBlocked) {
 			blocked.why = "WaitGroup"
 		}
 		for i := 1; i+1 < len(lines) && !strings.HasPrefix(lines[i], "created by "); i += 2 {
+			// A deferred call that blocks hides the panic below it.
+			if strings.HasPrefix(lines[i], "panic(") {
+				blocked.why, blocked.places = "panic", nil
+			}
 			if arguments := strings.LastIndex(lines[i], "("); arguments > 0 && probeFunction(lines[i][:arguments]) != "" {
 				file := strings.Split(filepath.Base(lines[i+1]), " +")[0]
 				blocked.places = append(blocked.places, probeFunction(lines[i][:arguments])+"@"+strings.ReplaceAll(file, " ", "_"))

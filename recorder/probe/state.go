@@ -29,6 +29,10 @@ type probeLife struct {
 	holder   probeWait
 	handlers map[int64]*probeWait // by goroutine
 
+	// The struct shows what such a program has saved only when it releases its lock.
+	savesAhead bool
+	savedIn    string
+
 	trail      *Trail
 	statements map[string][]int // by the step that they take
 	readAt     int64            // the trail's clock at the last reading
@@ -120,13 +124,14 @@ func (l *probeLife) bind(raft interface{}) {
 		role: m.match("role", func(typ reflect.Type) bool {
 			return probeIsInteger(typ) || probeIsBool(typ) || typ.Kind() == reflect.String
 		}),
-		log:      m.entries("log", probeSentEntries(value.Type())),
-		commit:   m.match("commit", probeIsInteger),
+		log:     m.entries("log", probeSentEntries(value.Type())),
+		commit:  m.match("commit", probeIsInteger),
+		end:     m.match("logEnd", probeIsInteger),
+		match:   m.match("matchIndex", probeIsIntegers),
+		next:    m.match("nextIndex", probeIsIntegers),
+		applied: m.match("lastApplied", probeIsInteger),
+		// Snapshot may also assign its index to the fields above.
 		snapshot: m.match("snapshotIndex", probeIsInteger),
-		end:      m.match("logEnd", probeIsInteger),
-		match:    m.match("matchIndex", probeIsIntegers),
-		next:     m.match("nextIndex", probeIsIntegers),
-		applied:  m.match("lastApplied", probeIsInteger),
 	}
 	lock := probeLockAt(m.match("lock", probeIsLock), base)
 	if lock == nil && !ProbeHasLocks {
@@ -139,6 +144,7 @@ func (l *probeLife) bind(raft interface{}) {
 	l.run.writeOnce(probeEvent("fields").word("of", "Raft").text(strings.Join(m.found, " ")))
 	l.mu.Lock()
 	l.base, l.layout = base, layout
+	l.savesAhead = probeSavesAhead(layout.term.name())
 	l.statements = probeSteps(layout.byKey())
 	if marks := value.Elem().FieldByName("flotillaMarks"); marks.IsValid() {
 		l.trail = (*Trail)(unsafe.Pointer(marks.UnsafeAddr()))
@@ -247,6 +253,29 @@ func ProbeSave(persister interface{}) {
 	if l.base == nil {
 		return
 	}
+	place := probeCallers().place()
+	if l.savesAhead && !l.holder.since.IsZero() {
+		l.savedIn = place
+	} else {
+		l.writeSave(place)
+	}
+}
+
+// probeSavesAhead is true for a program that persists a copy of its next term, and only then assigns it to the term.
+func probeSavesAhead(term string) (savesCopy bool) {
+	for _, encoded := range ProbeCopies["@encoded"] {
+		if encoded == term {
+			return false
+		}
+		for _, target := range ProbeCopies[encoded] {
+			savesCopy = savesCopy || target == term
+		}
+	}
+	return savesCopy
+}
+
+// writeSave needs l.mu.
+func (l *probeLife) writeSave(place string) {
 	state := l.read()
 	l.spare = state
 	line := l.event("save").number("term", state.term).number("vote", state.vote)
@@ -259,10 +288,10 @@ func ProbeSave(persister interface{}) {
 	if state.lastIndex != 0 {
 		line = line.number("lastIndex", state.lastIndex)
 	}
-	if stored := reflect.Indirect(reflect.ValueOf(persister)).FieldByName("snapshot"); stored.Kind() == reflect.Slice {
+	if stored := reflect.Indirect(reflect.ValueOf(l.persister)).FieldByName("snapshot"); stored.Kind() == reflect.Slice {
 		line = line.number("bytes", probeLength(stored))
 	}
-	l.write(line.word("at", probeCallers().place()))
+	l.write(line.word("at", place))
 }
 
 // ProbeSubmit notes the index that Start returns for a command which it has accepted.

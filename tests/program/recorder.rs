@@ -145,6 +145,7 @@ fn names_each_bug_and_its_function() {
     for words in [
         ["method=AppendBytes", "entries=4x1 | 77"],
         ["at=AppendBytes@raft.go:", "unlocked=1 applied=1"],
+        ["of=BytesArgs", "rpcTerm=Epoch"],
         ["waits s=1", "| chan send"],
     ] {
         let has_both = |line: &str| words.iter().all(|word| line.contains(word));

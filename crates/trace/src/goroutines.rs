@@ -35,6 +35,7 @@ pub(super) fn signs(output: &[(SourceLine, &str)]) -> Vec<Evidence> {
             line: lines[0].0,
             suspects: Suspects::default(),
             place: Some(place),
+            caller: None,
             rpc: None,
             statement: None,
             wait: None,
@@ -62,6 +63,14 @@ pub(super) fn signs(output: &[(SourceLine, &str)]) -> Vec<Evidence> {
         .as_ref()
         .and_then(|_| sending.find_map(|lines| sign(FailureSign::WaitsToSend, lines)));
     [panic, race, send, lock].into_iter().flatten().collect()
+}
+
+/// The second frame of a stack in the student's code.
+pub(super) fn caller(stack: &[&str]) -> Option<CodePlace> {
+    let calls = stack
+        .windows(2)
+        .take_while(|pair| !pair[0].starts_with("created by "));
+    calls.filter_map(|pair| frame(pair[0], pair[1])).nth(1)
 }
 
 /// Reads `lab/raft.(*Raft).ticker.func1(…)` and `/lab/raft/raft.go:212 +0x1d`.

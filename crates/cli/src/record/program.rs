@@ -7,8 +7,9 @@ macro_rules! sources {
 }
 
 /// The first one describes the program.
-const DRIVER: [&str; 8] = sources![
+const DRIVER: [&str; 9] = sources![
     "main",
+    "copies",
     "effects",
     "lab",
     "output",

@@ -145,6 +145,8 @@ pub struct Evidence {
     pub line: SourceLine,
     pub suspects: Suspects,
     pub place: Option<CodePlace>,
+    /// For a panic, the call that has led to `place`.
+    pub caller: Option<CodePlace>,
     pub rpc: Option<ShownRpc>,
     pub statement: Option<BlamedStatement>,
     /// The place at which a goroutine is stuck, and Go's word for the reason.
@@ -172,6 +174,7 @@ impl Cluster<'_> {
                 index: index.map(|own| LogIndex(self.reading.numbering.index(own))),
             },
             place: None,
+            caller: None,
             rpc,
             statement: None,
             wait: None,
@@ -230,6 +233,11 @@ impl Evidence {
             None => fact.to_owned(),
         }];
         sentences.extend((!advice.is_empty()).then(|| advice.to_owned()));
+        sentences.extend(
+            self.caller
+                .iter()
+                .map(|caller| texts.called_by(&caller.function, &caller.source)),
+        );
         if let RecordedFact::Rule(rule) = &self.fact {
             sentences.push(rule.rule().get(lang).to_owned());
         }
@@ -245,6 +253,7 @@ impl Evidence {
                 "Call" => texts.waits_for_reply(function, source),
                 "WaitGroup" => texts.waits_for_group(function, source),
                 "sync.Cond.Wait" => texts.waits_for_signal(function, source),
+                "panic" => texts.hidden_panic(function, source),
                 "chan send" => texts.waits_to_send(function, source),
                 _ => texts.waits(function, source, why),
             });

@@ -200,6 +200,8 @@ pub(super) struct RecordedRequest<'t> {
     pub(super) is_ahead: bool,
     /// `false` if no field of the request is known to be `lastIncludedTerm`.
     pub(super) has_snapshot_term: bool,
+    /// The last index of its snapshot, also if the request lacks a term.
+    pub(super) snapshot: Option<i64>,
     /// The size of its snapshot.
     pub(super) bytes: Option<i64>,
 }
@@ -223,10 +225,10 @@ impl RecordedRequest<'_> {
             LineContent::Snapshot(last, term) => {
                 format!(", lastIncludedIndex {last}, lastIncludedTerm {term}")
             }
-            LineContent::Vote(None)
-            | LineContent::PreVote(None)
-            | LineContent::Heartbeat
-            | LineContent::Other => String::new(),
+            LineContent::Vote(None) | LineContent::PreVote(None) | LineContent::Heartbeat => {
+                String::new()
+            }
+            LineContent::Other => return "…".to_owned(),
         };
         format!("term {}{rest}", self.term)
     }
@@ -437,7 +439,17 @@ impl<'t> Pairs<'t> {
             to: self.server("to")?,
             method,
             place: self.place("at"),
-            term: self.term("term")?,
+            // A request without a term still belongs to that of its sender.
+            term: self.term(if self.word("term").is_some() {
+                "term"
+            } else {
+                "ownTerm"
+            })?,
+            snapshot: if let LineContent::Snapshot(index, _) = body {
+                Some(index)
+            } else {
+                snapshot.filter(|_| matches!(body, LineContent::Other))
+            },
             body,
             command,
             has_snapshot_term: self.word("snapshotTerm").is_some(),

@@ -302,6 +302,12 @@ catalogue! {
             "{node} has {lacking} committed entries left to apply, but applied only {count} in the last second. Apply all of them before you wait again (Figure 2).";
         SentWithoutTerm(node: NodeId):
             "{node} sent a leader's request with term 0, although it had been in a later term. Put `currentTerm` into every request (Figure 2).";
+        StaysBehind(node: NodeId, follower: NodeId, last: i64, shared: i64):
+            "{node} has the entries up to {last}, and {follower} accepts its requests, but has only those up to {shared}. Send all entries from `nextIndex` on in each request, and store them all (Figure 2).";
+        PastSlice(node: NodeId, length: i64):
+            "{node} used position {length} of a slice of length {length}, one past its end. Check the comparison with `len` before this access, and the position of entry 1 in your log.";
+        EmptySlice(node: NodeId, position: i64):
+            "{node} used position {position} of an empty slice. If that is the log, give it a placeholder in `Make`, or check first that the position is below `len`. Allocate any other slice with `make` before you use it.";
         StayedLeader(node: NodeId, term: Term):
             "{node} adopted term {term}, but remained the leader. Become a follower whenever you adopt a higher term (Figure 2).";
         RefusalsDelayElection(node: NodeId, wait: Span, count: usize):
@@ -320,6 +326,8 @@ catalogue! {
         waits_for_reply(function: &str, source: &str): "It waits for the reply to an RPC in `{function}` (`{source}`).";
         waits_to_send(function: &str, source: &str): "It waits to send on a channel in `{function}` (`{source}`).";
         waits_for_signal(function: &str, source: &str): "It waits on a condition variable in `{function}` (`{source}`). Check what should signal it.";
+        hidden_panic(function: &str, source: &str): "It has panicked in `{function}` (`{source}`), and a deferred call that blocks hides that panic.";
+        called_by(function: &str, source: &str): "The call comes from `{function}` (`{source}`).";
         waits_for_group(function: &str, source: &str): "It waits for other goroutines in `{function}` (`{source}`).";
         waits(function: &str, source: &str, reason: &str): "It is in `{function}` (`{source}`), and Go calls its state `{reason}`.";
         apart: "Also wrong, but not the cause";

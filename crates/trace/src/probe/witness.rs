@@ -268,6 +268,12 @@ impl<'r> Witness<'r> {
                 }
                 let has_committed = fields.commit.map_or(had_entries, |commit| commit > 0);
                 self.has_emptied_log |= has_committed && fields.terms == Some(Vec::new());
+                // Without an index in its entries, a trimmed log says as little as an empty one.
+                self.has_emptied_log |= fields.shape.length < old_length
+                    && fields.shape.last_index == 0
+                    && update
+                        .place
+                        .is_some_and(|place| place.to_code().function == "Snapshot");
                 let term = fields.term.unwrap_or_default();
                 self.terms_seen.insert((server, term));
                 self.votes_seen

@@ -120,8 +120,8 @@ func (rf *Raft) AppendEntries(args *AppendArgs, reply *Reply) {
 }
 
 type BytesArgs struct {
-	Term, PrevLogIndex, PrevLogTerm int
-	Entries                         []byte
+	Epoch, PrevLogIndex, PrevLogTerm int
+	Entries                          []byte
 }
 
 // AppendBytes takes no lock.
@@ -197,4 +197,9 @@ func (rf *Raft) apply() {
 		rf.lastApplied++
 		rf.applyCh <- ApplyMsg{true, rf.log[rf.lastApplied].Command, rf.lastApplied}
 	}
+}
+
+// bytesRequest is the only sign of what Epoch means.
+func (rf *Raft) bytesRequest(entries []byte) *BytesArgs {
+	return &BytesArgs{Epoch: rf.currentTerm, Entries: entries}
 }

@@ -76,7 +76,8 @@ func TestBytes(t *testing.T) {
 	if err := gob.NewEncoder(&entries).Encode([]Entry{{4, 77}}); err != nil {
 		t.Fatal(err)
 	}
-	play(t).rafts[1].peers[2].Call("Raft.AppendBytes", &BytesArgs{Term: 4, Entries: entries.Bytes()}, &Reply{})
+	leader := play(t).rafts[1]
+	leader.peers[2].Call("Raft.AppendBytes", leader.bytesRequest(entries.Bytes()), &Reply{})
 }
 
 func TestPanic(t *testing.T) { play(t) }

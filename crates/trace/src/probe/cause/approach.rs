@@ -115,7 +115,7 @@ impl FailedRun<'_, '_> {
                 (id, CodeStep::BACK_OFF, built()?)
             }
             Sign(SnapshotResent(id, ..)) => (id, CodeStep::PASS_SNAPSHOT, built()?),
-            Sign(EntryNotSent(id, ..) | SentShifted(id, ..))
+            Sign(EntryNotSent(id, ..) | StaysBehind(id, ..) | SentShifted(id, ..))
             | Rule(BrokenRule::SentUnlogged(id, ..)) => (id, CodeStep::ENTRIES, built()?),
             Sign(WrongPreviousTerm(id, ..) | RejectedAtSnapshot(id, ..)) => {
                 (id, CodeStep::PREV_LOG_TERM, built()?)

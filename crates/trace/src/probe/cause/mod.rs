@@ -240,7 +240,7 @@ impl<'i, 'r> FailedRun<'i, 'r> {
     }
 
     /// What a server has begun to handle since its last start, the latest first.
-    fn received_by(self, id: NodeId) -> impl Iterator<Item = Numbered<'r>> {
+    fn received_by(self, id: NodeId) -> impl Iterator<Item = Numbered<'r>> + Clone {
         let received = self.history.life(id).received.iter().rev();
         received.map(move |number| (*number, &self.cluster.rpcs[number]))
     }

@@ -77,7 +77,18 @@ impl FailedRun<'_, '_> {
             | Sign(
                 SnapshotNotRestored(id, _) | WrongFirstEntry(id, ..) | MismatchedSnapshot(id, _),
             ) if let Some(unkept) = self.unkept_data(id, cause.line) => Some(unkept),
-            Sign(TimedOutEarly(id, _)) if let Some(ignored) = self.uninstalled(id) => Some(ignored),
+            Sign(TimedOutEarly(id, _) | LeaderPaused(_, id, _))
+                if let Some(stall) = self.uninstalled(id).or_else(|| self.resent_snapshot(id)) =>
+            {
+                Some(stall)
+            }
+            // These rejections are right, and the leader never tries the index of the snapshot.
+            Sign(SlowBackOff(id, .., lowest) | SameRejection(id, _, lowest, _))
+                if self.index(lowest) > self.cluster.server(id).state.log.base
+                    && let Some(resent) = self.resent_snapshot(id) =>
+            {
+                Some(resent)
+            }
             // Each new leader begins to back off anew.
             Sign(SlowBackOff(id, ..))
                 if let Some(unrest) = self.deposition()

@@ -80,7 +80,8 @@ impl FailedRun<'_, '_> {
                 self.received_by(id).next().map(|(number, _)| number),
             )
         };
-        let mut signs = Vec::from_iter(stray_index(id));
+        let mut signs =
+            Vec::from_iter(stray_index(id).or_else(|| self.slice_end(id, message?.1, access?)));
         // These signs are about the access itself. The others are about an index that was set earlier.
         for sign in &mut signs {
             if matches!(
@@ -91,15 +92,31 @@ impl FailedRun<'_, '_> {
                         | FailureSign::NextInSnapshot(..)
                         | FailureSign::UnshiftedIndex(..)
                         | FailureSign::EmptyLog(_)
+                        | FailureSign::PastSlice(..)
+                        | FailureSign::EmptySlice(..)
                 )
             ) {
                 sign.place.clone_from(&server.place);
+                sign.caller = crate::goroutines::caller(&stack);
             }
         }
         signs.push(server);
         signs.extend(self.cluster.reading.trust.log.then(|| self.bounds(id)));
         signs.extend(self.restart(id));
         signs
+    }
+
+    /// Go names the length of the slice, which need not be the log.
+    fn slice_end(self, id: NodeId, message: &str, access: BadAccess) -> Option<Evidence> {
+        let (_, rest) = message.split_once("] with length ")?;
+        let sign = match (access, rest.split(' ').next()?.parse().ok()?) {
+            (BadAccess::At(position), 0) => FailureSign::EmptySlice(id, position),
+            (BadAccess::At(position), length) if position == length => {
+                FailureSign::PastSlice(id, length)
+            }
+            _ => return None,
+        };
+        Some(self.sign(sign, id))
     }
 
     /// The server whose Raft struct is an argument in the stack, or for which alone the goroutine has worked.

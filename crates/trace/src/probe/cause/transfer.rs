@@ -6,13 +6,32 @@ use super::super::evidence::Evidence;
 use super::super::line::LineContent;
 use super::super::printable;
 use super::super::texts::{BrokenRule, FailureSign};
-use super::FailedRun;
 use super::agreement::{UNDER_WAY, Way};
+use super::{FailedRun, PATIENCE};
 
 /// Fewer repetitions are the normal work of an unreliable network.
 const REPEATED: usize = 3;
 
 impl FailedRun<'_, '_> {
+    /// One leader after another sends the follower the snapshot that it has, and none gets further.
+    pub(super) fn resent_snapshot(self, follower: NodeId) -> Option<Evidence> {
+        let log = &self.cluster.server(follower).state.log;
+        let index = self.own(log.base);
+        let mut resent = self
+            .received_by(follower)
+            .filter(|(_, rpc)| rpc.request.snapshot == Some(index) && rpc.returns.is_some());
+        let count = resent.clone().count();
+        let (number, rpc) = resent.next()?;
+        let is_stuck =
+            count > 3 * REPEATED && log.last() == log.base && self.age(rpc.sent) <= PATIENCE;
+        is_stuck.then(|| {
+            self.of_sender(
+                FailureSign::SnapshotResent(rpc.from, follower, index, count),
+                number,
+            )
+        })
+    }
+
     /// The follower has answered a snapshot, perhaps of an earlier leader, and is still behind it.
     pub(super) fn uninstalled(self, follower: NodeId) -> Option<Evidence> {
         let end = self.cluster.server(follower).state.log.last();
@@ -60,10 +79,7 @@ impl Way<'_, '_> {
             .filter(|(_, rpc)| rpc.reply.is_some());
         let mut snapshots = answered
             .clone()
-            .filter_map(|(number, rpc)| match rpc.request.body {
-                LineContent::Snapshot(last, _) => Some((number, last)),
-                _ => None,
-            });
+            .filter_map(|(number, rpc)| Some((number, rpc.request.snapshot?)));
         let Some((number, last)) = snapshots.next() else {
             let is_needed = shared < base && answered.clone().count() >= REPEATED;
             let sign = FailureSign::SnapshotNotSent(
@@ -80,9 +96,9 @@ impl Way<'_, '_> {
         let has_it = shared >= run.index(last) || !run.cluster.reading.trust.log;
         let is_stuck = has_it
             && count >= REPEATED
-            && latest.clone().all(|(_, rpc)| {
-                rpc.agrees() != Some(false) || matches!(rpc.request.body, LineContent::Snapshot(..))
-            });
+            && latest
+                .clone()
+                .all(|(_, rpc)| rpc.agrees() != Some(false) || rpc.request.snapshot.is_some());
         let sign = FailureSign::SnapshotResent(self.leader, follower, last, count);
         is_stuck.then(|| run.of_sender(sign, number))
     }
@@ -249,6 +265,19 @@ impl Way<'_, '_> {
         let arrived = self
             .requests(follower)
             .filter(|(_, rpc)| rpc.reply.is_some() && Some(rpc.sent) >= appended);
+        // Flotilla cannot read the entries of these requests, so either side may drop them.
+        let mut unread = arrived.clone().take_while(|(_, rpc)| {
+            matches!(rpc.request.body, LineContent::Heartbeat) && rpc.agrees() == Some(true)
+        });
+        if unread.clone().count() >= REPEATED && run.cluster.reading.trust.log {
+            let sign = FailureSign::StaysBehind(
+                self.leader,
+                follower,
+                run.own(self.state.log.last()),
+                run.own(lacking - 1),
+            );
+            return Some(run.of_sender(sign, unread.next()?.0));
+        }
         let without =
             arrived.take_while(|rpc| run.last_sent(*rpc).is_some_and(|last| last < lacking));
         let (number, _) = without.clone().next()?;

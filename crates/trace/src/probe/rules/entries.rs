@@ -39,12 +39,12 @@ impl RuleChecker {
         let sent = (previous + 1..).zip(entries.values().map(line::term));
         let first = previous + 1;
         let has_placeholder = |state: &RecordedState| state.log.at(first) == Some(Term(0));
-        if is_exact
-            && entries.values().next().map(line::term) == Some(Term(0))
+        // A request may begin with the leader's placeholder. That does no harm if the follower leaves it out.
+        if entries.values().next().map(line::term) == Some(Term(0))
             && leader.log.at(first) > Some(Term(0))
-            && states.iter().any(has_placeholder)
         {
-            return Some(SentUnlogged(rpc.from, numbering.own(first), Term(0)));
+            let is_stored = is_exact && states.iter().any(has_placeholder);
+            return is_stored.then(|| SentUnlogged(rpc.from, numbering.own(first), Term(0)));
         }
         for (index, term) in
             sent.filter(|&(index, term)| term > Term(0) && (is_exact || index == last))

@@ -262,3 +262,44 @@ fn a_late_line_of_a_killed_server_is_no_first_state() {
         .findings("the test failed");
     assert!(!findings.concat().contains("restarted"), "{findings:#?}");
 }
+
+#[test]
+fn a_snapshot_may_be_resent_between_rejected_heartbeats() {
+    Script::compacted()
+        .install(INSTALLED)
+        .repeat(|script| {
+            script
+                .rpc([0, 2], "InstallSnapshot ownTerm=1 snapshot=2", "", "")
+                .append(2, "prev=3 prevTerm=1 commit=3 entries=", "", 0)
+        })
+        .explains(
+            NO_AGREEMENT,
+            "After the reply, raise `nextIndex` past the snapshot",
+        );
+}
+
+#[test]
+fn the_logs_show_what_unreadable_requests_have_brought() {
+    let opaque = "prev=0 prevTerm=0 commit=0";
+    Script::submitted().broadcast(opaque, 1).explains(
+        NO_AGREEMENT,
+        "S2 accepts its requests, but has only those up to 0",
+    );
+    Script::submitted()
+        .append(1, opaque, "lastIndex=1 keep=1 add=1x1", 1)
+        .set(0, "send", "match=1x2,0x1")
+        .broadcast(opaque, 1)
+        .explains(NO_AGREEMENT, "it does not commit that entry");
+}
+
+#[test]
+fn a_panic_in_a_helper_names_its_caller() {
+    let panic = "panic: runtime error: index out of range [1] with length 1
+goroutine 7 [running]:
+lab/raft.(*Raft).entry(0xc1)
+/lab/raft/log.go:4 +0x1d
+lab/raft.(*Raft).campaign(0xc1)
+/lab/raft/raft.go:40 +0x1d";
+    Script::new().explains(panic, "one past its end");
+    Script::new().explains(panic, "The call comes from `campaign` (`raft.go:40`)");
+}
