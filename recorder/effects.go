@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// effectReader says what a statement does. An effect is the name of a field of the server that the statement sets, or
-// "@" and another of the steps that docs/own-raft-recordings.md lists.
+// effectReader says what a statement does. An effect is the name of a field of the server that the statement sets,
+// "return", or "@" and another of the steps that docs/own-raft-recordings.md lists.
 type effectReader struct {
 	applyChannels map[string]bool
 	// The fields that each method of another type sets, such as the type of the log.
@@ -57,7 +57,9 @@ func newEffectReader(sources []*source) effectReader {
 				continue
 			}
 			ast.Inspect(function.Body, func(node ast.Node) bool {
-				methods[function.Name.Name] = append(methods[function.Name.Name], reader.of(s, node, variables(function)[0])...)
+				if _, leaves := node.(*ast.ReturnStmt); !leaves {
+					methods[function.Name.Name] = append(methods[function.Name.Name], reader.of(s, node, variables(function)[0])...)
+				}
 				return true
 			})
 		}
@@ -94,6 +96,8 @@ func (r effectReader) of(s *source, node ast.Node, owner string) (effects []stri
 				effects = append(effects, "@lead")
 			}
 		}
+	case *ast.ReturnStmt:
+		effects = append(effects, "return")
 	case *ast.IncDecStmt:
 		sets(part.X)
 	case *ast.KeyValueExpr:

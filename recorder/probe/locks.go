@@ -150,7 +150,12 @@ func (l *probeLife) reportWaits() {
 	defer l.mu.Unlock()
 	if l.holder.isNewlyStuck() {
 		place := l.holder.stack.place()
-		l.write(probeDescribeHolder(l.event("held").word("at", place), place))
+		held := l.event("held").word("at", place)
+		line := probeDescribeHolder(held, place)
+		if left, hasReturned := l.returnAfter(place); hasReturned && len(line) == len(held) {
+			line = line.word("waits", left).text("return")
+		}
+		l.write(line)
 	} else if l.holder.isReported {
 		// The handlers wait for that lock.
 		return

@@ -101,6 +101,19 @@ func (l *probeLife) setBy(line probeLine, key string) probeLine {
 	return line.word(key+"By", ProbeStatements[statement].Place)
 }
 
+// returnAfter needs l.mu. It gives the only return below this place in its function that has run since the lock was taken.
+func (l *probeLife) returnAfter(locked string) (place string, isKnown bool) {
+	function, isBelow, count := strings.Split(locked, "@")[0]+"@", false, 0
+	for number, statement := range ProbeStatements {
+		isBelow = statement.Place == locked || isBelow && strings.HasPrefix(statement.Place, function)
+		if isBelow && len(statement.Effects) > 0 && statement.Effects[0] == "return" && l.trail.mark(number).clock > l.readAt {
+			place = statement.Place
+			count++
+		}
+	}
+	return place, count == 1
+}
+
 // probeApproach is a statement that a server has run on its way to a goal.
 type probeApproach struct {
 	goal, stop, distance int

@@ -80,11 +80,11 @@ const FINDINGS: [(&str, &str); 15] = [
     ),
     (
         "Deadlock",
-        "In `apply` (`raft.go:#`), server 1 took its lock and never released it. It waits to send on a channel",
+        "In `apply` (`raft.go:#`), server 0 took its lock and never released it. It waits to send on a channel",
     ),
     (
         "Panic",
-        "Server 2 was handling a request for index 3, but its log ends at index 1.",
+        "In `AppendEntries` (`raft.go:#`), server 2 was handling a request for index 3, but its log ends at index 1.",
     ),
 ];
 
@@ -139,14 +139,19 @@ fn names_each_bug_and_its_function() {
         let source = include_str!("../data/lab/raft/raft.go");
         let before = &source[..source.find(code).expect("the lab has this code")];
         let place = format!("(`raft.go:{}`), server", before.lines().count());
-        assert!(findings.contains(&place), "{test}: {place} is not in {findings}");
+        assert!(
+            findings.contains(&place),
+            "{test}: {place} is not in {findings}"
+        );
     }
     let recording = fs::read_to_string(out).expect("it is written");
     for words in [
         ["method=AppendBytes", "entries=4x1 | 77"],
         ["at=AppendBytes@raft.go:", "unlocked=1 applied=1"],
         ["of=BytesArgs", "rpcTerm=Epoch"],
-        ["waits s=1", "| chan send"],
+        ["waits s=0", "| chan send"],
+        ["waits=hidePanic@", "| panic"],
+        ["waits=returnEarly@", "| return"],
     ] {
         let has_both = |line: &str| words.iter().all(|word| line.contains(word));
         assert!(recording.lines().any(has_both), "no line has {words:?}");
@@ -224,9 +229,14 @@ fn reads_states_without_a_lock_and_without_marks() {
     }
     let out = scratch("unmarked.txt");
     let record = ["record", "--out", out.to_str().expect("it is text")];
-    let command = "--field lock= -- env GOFLAGS=-tags=unmarked go test -run NeverCommits".split(' ');
+    let command =
+        "--field lock= -- env GOFLAGS=-tags=unmarked go test -run NeverCommits".split(' ');
     let (_, report) = flotilla(&Vec::from_iter(record.into_iter().chain(command)));
-    for part in ["names only functions and no statements", "term = `currentTerm`", "does not commit that entry"] {
+    for part in [
+        "names only functions and no statements",
+        "term = `currentTerm`",
+        "does not commit that entry",
+    ] {
         assert!(report.contains(part), "{part:?} is not in {report}");
     }
 }

@@ -254,6 +254,7 @@ impl Evidence {
                 "WaitGroup" => texts.waits_for_group(function, source),
                 "sync.Cond.Wait" => texts.waits_for_signal(function, source),
                 "panic" => texts.hidden_panic(function, source),
+                "return" => texts.returned(function, source),
                 "chan send" => texts.waits_to_send(function, source),
                 _ => texts.waits(function, source, why),
             });

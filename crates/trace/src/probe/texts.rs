@@ -327,6 +327,7 @@ catalogue! {
         waits_to_send(function: &str, source: &str): "It waits to send on a channel in `{function}` (`{source}`).";
         waits_for_signal(function: &str, source: &str): "It waits on a condition variable in `{function}` (`{source}`). Check what should signal it.";
         hidden_panic(function: &str, source: &str): "It has panicked in `{function}` (`{source}`), and a deferred call that blocks hides that panic.";
+        returned(function: &str, source: &str): "Since then, `{function}` has returned at `{source}`. Unlock before each `return`, or use `defer`.";
         called_by(function: &str, source: &str): "The call comes from `{function}` (`{source}`).";
         waits_for_group(function: &str, source: &str): "It waits for other goroutines in `{function}` (`{source}`).";
         waits(function: &str, source: &str, reason: &str): "It is in `{function}` (`{source}`), and Go calls its state `{reason}`.";

@@ -203,3 +203,17 @@ func (rf *Raft) apply() {
 func (rf *Raft) bytesRequest(entries []byte) *BytesArgs {
 	return &BytesArgs{Epoch: rf.currentTerm, Entries: entries}
 }
+
+func (rf *Raft) returnEarly() {
+	rf.mu.Lock()
+	if rf.role != "candidate" {
+		return
+	}
+	rf.mu.Unlock()
+}
+
+func (rf *Raft) hidePanic() {
+	defer rf.Start(0)
+	rf.mu.Lock()
+	rf.adopt(rf.log[len(rf.log)].Term)
+}

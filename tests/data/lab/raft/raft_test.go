@@ -64,9 +64,11 @@ func TestNeverCommits(t *testing.T) {
 }
 
 func TestDeadlock(t *testing.T) {
-	rf := play(t).rafts[1]
-	rf.applyCh = make(chan ApplyMsg)
-	go rf.apply()
+	rafts := play(t).rafts
+	rafts[0].applyCh = make(chan ApplyMsg)
+	go rafts[0].apply()
+	go rafts[1].hidePanic()
+	rafts[2].returnEarly()
 	time.Sleep(2 * time.Second)
 	t.Fatal("nothing is applied")
 }
