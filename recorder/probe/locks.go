@@ -87,8 +87,8 @@ func (w *probeWatch) locked() {
 	l.writeUnlocked()
 }
 
-// writeUnlocked needs l.mu. It writes the first state, and changes that were made without the lock. Only a handler is
-// blamed for them, because the state was read when it began.
+// writeUnlocked needs l.mu. It writes the first state, and changes that were made without the lock. Only a handler that
+// runs alone is blamed for them, because the state was read when it began.
 func (l *probeLife) writeUnlocked() {
 	changes := l.changes()
 	if len(changes) == 0 {
@@ -96,7 +96,7 @@ func (l *probeLife) writeUnlocked() {
 	}
 	l.steps++
 	line, goroutine := l.event("state"), probeGoroutine()
-	if handler := l.handlers[goroutine]; handler != nil {
+	if handler := l.handlers[goroutine]; handler != nil && len(l.handlers) == 1 {
 		line = line.number("g", goroutine).word("at", handler.entry)
 	}
 	l.write(append(line.number("unlocked", 1), changes...))

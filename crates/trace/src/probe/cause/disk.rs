@@ -4,10 +4,12 @@ use flotilla_raft::NodeId;
 
 use super::super::evidence::Evidence;
 use super::super::line::{CallSite, Saved, ServerEvent, Update};
+use super::super::state::Fields;
 use super::super::statements::{BlamedStatement, CodeStep, updates};
 use super::super::texts::FailureSign;
 use super::FailedRun;
 use crate::SourceLine;
+use crate::goroutines::is_panic;
 
 /// The two sides of a server's restart.
 struct Restart<'i, 'r> {
@@ -88,6 +90,15 @@ impl<'i, 'r> FailedRun<'i, 'r> {
             .iter()
             .any(|late| values(late).0 == loaded);
         if loaded == saved || campaigns || is_late || !self.cluster.reading.trust.term {
+            return None;
+        }
+        // An older snapshot with a longer log is as good, and entries with indices may need no index of the snapshot.
+        let mut fields = Fields::default();
+        fields.update(state);
+        let numbering = self.cluster.reading.numbering;
+        let is_same_log = numbering.last(fields.shape) == numbering.last(restart.save?.1.shape);
+        let has_panicked = self.output.iter().any(|(_, line)| is_panic(line));
+        if [CodeStep::SNAPSHOT, CodeStep::LOG].contains(&field) && is_same_log && !has_panicked {
             return None;
         }
         let name = if field == CodeStep::LOG {

@@ -87,6 +87,11 @@ impl<'i, 'r> FailedRun<'i, 'r> {
         evidence.retain(|other| !first.iter().any(|cause| cause.fact.is_like(&other.fact)));
         if first.is_empty() {
             first.push(self.remark(FailureSign::NoCause));
+            evidence.splice(
+                ..0,
+                self.running()
+                    .find_map(|id| self.damage(id, self.cluster.line)),
+            );
         }
         if !is_cut {
             first.extend(self.ending());

@@ -17,7 +17,7 @@ const MAX_ORIGINS: usize = 4;
 impl FailedRun<'_, '_> {
     pub(super) fn with_origins(self, mut causes: Vec<Evidence>) -> Vec<Evidence> {
         for _ in 0..MAX_ORIGINS {
-            let Some(origin) = self.origin(causes.first()) else {
+            let Some(origin) = causes.first().and_then(|cause| self.origin(cause)) else {
                 break;
             };
             causes.retain(|cause| !cause.fact.is_like(&origin.fact));
@@ -43,16 +43,10 @@ impl FailedRun<'_, '_> {
         causes
     }
 
-    /// Without a cause, any damage counts.
-    fn origin(self, cause: Option<&Evidence>) -> Option<Evidence> {
+    fn origin(self, cause: &Evidence) -> Option<Evidence> {
         use BrokenRule::*;
         use FailureSign::*;
         use RecordedFact::{Rule, Sign};
-        let Some(cause) = cause else {
-            return self
-                .running()
-                .find_map(|id| self.damage(id, self.cluster.line));
-        };
         match cause.fact {
             Sign(
                 Misloaded(..)
@@ -109,7 +103,7 @@ impl FailedRun<'_, '_> {
     }
 
     /// A step before this line after which the server's state is not what the others take it for.
-    fn damage(self, id: NodeId, end: SourceLine) -> Option<Evidence> {
+    pub(super) fn damage(self, id: NodeId, end: SourceLine) -> Option<Evidence> {
         let appended = self.history.life(id).stray_append.map(|append| {
             let sign = match append.led {
                 Some(led) => FailureSign::AppendedOtherTerm(id, append.term, led),

@@ -229,6 +229,7 @@ fn a_new_entry_has_the_leaders_term() {
     Script::elected()
         .append(1, "prev=0 prevTerm=0 commit=0 entries=", "", 1)
         .set(0, "Start", "lastIndex=1 keep=1 add=0x1")
+        .line("submit s=0 index=1 | 7")
         .explains(
             NO_AGREEMENT,
             "S1 appended an entry of term 0 as the leader of term 1",
@@ -302,4 +303,13 @@ lab/raft.(*Raft).campaign(0xc1)
 /lab/raft/raft.go:40 +0x1d";
     Script::new().explains(panic, "one past its end");
     Script::new().explains(panic, "The call comes from `campaign` (`raft.go:40`)");
+}
+
+#[test]
+fn an_older_snapshot_with_the_same_entries_is_no_loss() {
+    let findings = Script::compacted()
+        .line("save s=0 term=1 vote=0 length=2 snapshot=2 lastIndex=3 lastTerm=1")
+        .start(0, "term=1 vote=0 snapshot=0 lastIndex=3 add=0x1,1x3")
+        .findings("the test failed");
+    assert!(!findings.concat().contains("restarted"), "{findings:#?}");
 }
