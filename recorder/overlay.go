@@ -73,6 +73,9 @@ func probeNetwork(s *source) error {
 			s.begin(function.Body, fmt.Sprintf("defer probeCrash(%s)", names[1]))
 		case name == "MakeNetwork":
 			s.begin(function.Body, "probeNetwork()")
+		case name == "Network.MakeEnd" && len(names) == 2:
+			nameEnds(s, function, names[1])
+			continue
 		default:
 			continue
 		}
@@ -83,6 +86,21 @@ func probeNetwork(s *source) error {
 	}
 	probeFatals(s, "", true)
 	return appendProbe(s)
+}
+
+// nameEnds adds the field endname, which the first labrpc of 2016 lacks.
+func nameEnds(s *source, makeEnd *ast.FuncDecl, name string) {
+	fields, results := s.structFields("ClientEnd"), makeEnd.Type.Results
+	for _, field := range fields {
+		if strings.Contains(s.of(field), "endname") {
+			return
+		}
+	}
+	if len(fields) > 0 && results != nil {
+		s.insert(fields[0].End(), "; endname interface{}")
+		s.replace(results.Pos(), results.End(), "(probed *ClientEnd)")
+		s.begin(makeEnd.Body, fmt.Sprintf("defer func() { probed.endname = %s }()", name))
+	}
 }
 
 // probeSender reports each call and its end, and puts its number behind the encoded arguments.

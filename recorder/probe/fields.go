@@ -404,8 +404,7 @@ func (m *probeMatcher) entries(meaning string, sent map[reflect.Type]bool) *prob
 }
 
 // terms appends the term of each entry.
-func (e *probeEntries) terms(base unsafe.Pointer, terms []int64) []int64 {
-	list := e.list.slice(base)
+func (e *probeEntries) terms(list probeSlice, terms []int64) []int64 {
 	for i := 0; i < list.length; i++ {
 		terms = append(terms, e.term.number(list.element(i, e.size)))
 	}

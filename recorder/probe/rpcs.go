@@ -118,7 +118,7 @@ func (l probeLine) message(life *probeLife, value reflect.Value, isReply bool) p
 
 // entries appends the terms of the entries, and ends the line with the first command.
 func (l probeLine) entries(entries *probeEntries, base unsafe.Pointer) probeLine {
-	l = l.spans("entries", entries.terms(base, nil))
+	l = l.spans("entries", entries.terms(entries.list.slice(base), nil))
 	if command, exists := entries.firstCommand(base); exists {
 		return l.text(probeCommand(command))
 	}

@@ -180,8 +180,10 @@ func (l *probeLife) read() probeState {
 		match: layout.match.numbers(base, l.spare.match[:0]), next: layout.next.numbers(base, l.spare.next[:0]),
 	}
 	if log := layout.log; log != nil {
-		state.terms = log.terms(base, state.terms)
-		if list := log.list.slice(base); list.length > 0 {
+		// Without the lock, a second look could see another slice.
+		list := log.list.slice(base)
+		state.terms = log.terms(list, state.terms)
+		if list.length > 0 {
 			state.lastIndex = log.index.number(list.element(list.length-1, log.size))
 		}
 	}

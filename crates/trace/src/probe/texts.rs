@@ -308,6 +308,8 @@ catalogue! {
             "{node} used position {length} of a slice of length {length}, one past its end. Check the comparison with `len` before this access, and the position of entry 1 in your log.";
         EmptySlice(node: NodeId, position: i64):
             "{node} used position {position} of an empty slice. If that is the log, give it a placeholder in `Make`, or check first that the position is below `len`. Allocate any other slice with `make` before you use it.";
+        KeptConflict(node: NodeId, index: i64, own: Term, term: Term):
+            "{node} had an entry {index} of term {own}, received one of term {term}, and applied another command than the leader. In `AppendEntries`, delete a conflicting entry and all that follow it before you append (Figure 2).";
         StayedLeader(node: NodeId, term: Term):
             "{node} adopted term {term}, but remained the leader. Become a follower whenever you adopt a higher term (Figure 2).";
         RefusalsDelayElection(node: NodeId, wait: Span, count: usize):

@@ -38,6 +38,13 @@ impl FailedRun<'_, '_> {
             (None, Some(last)) if !is_reaction => (last.goal, Execution::NotApproached),
             _ => return evidence,
         };
+        // Elections and `Start` set these fields, too, and have nothing to do with the message of the finding.
+        if [CodeStep::TERM, CodeStep::ROLE, CodeStep::LOG].contains(&step) {
+            let function = evidence.place.as_ref().map(|place| &place.function);
+            if nearest.is_none_or(|(_, stop)| Some(&stop.to_code().function) != function) {
+                return evidence;
+            }
+        }
         // The server may have agreed to another request since.
         if execution == Execution::Ran && [CodeStep::ACCEPT, CodeStep::GRANT].contains(&step) {
             return evidence;

@@ -77,6 +77,8 @@ impl<'i, 'r> FailedRun<'i, 'r> {
     pub(super) fn uncommitted(self, index: i64) -> Option<Evidence> {
         self.running()
             .filter(|_| self.cluster.reading.trust.commit)
+            // The commit index of a handler is recorded only when it releases the lock.
+            .filter(|id| self.being_handled(*id).next().is_none())
             .find_map(|id| {
                 let commit = self.cluster.server(id).state.commit;
                 let entry = self

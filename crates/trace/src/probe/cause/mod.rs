@@ -266,6 +266,12 @@ impl<'i, 'r> FailedRun<'i, 'r> {
             })
     }
 
+    /// The requests whose handlers still run at the end, the latest first.
+    fn being_handled(self, id: NodeId) -> impl Iterator<Item = Numbered<'r>> {
+        self.received_by(id)
+            .filter(move |(number, _)| self.cluster.handlers.contains_key(number))
+    }
+
     fn handled(self, number: i64) -> Option<&'i Handled<'r>> {
         self.history.handled.get(&number)
     }

@@ -8,7 +8,7 @@ use super::super::line::{self, LineContent};
 use super::super::rules::first_of_each_kind;
 use super::super::statements::{CodeStep, updates};
 use super::super::texts::{BrokenRule, FailureSign};
-use super::FailedRun;
+use super::{FailedRun, LAST_WAIT};
 use crate::SourceLine;
 
 /// No chain is longer, but a damaged recording could lead in a circle.
@@ -82,6 +82,13 @@ impl FailedRun<'_, '_> {
                     && let Some(resent) = self.resent_snapshot(id) =>
             {
                 Some(resent)
+            }
+            // The leader has had only part of the tester's wait.
+            Sign(SlowBackOff(_, leader, ..))
+                if 2 * self.age(self.history.life(leader).took_role).0 < LAST_WAIT.0
+                    && let Some(delay) = self.wrong_term() =>
+            {
+                Some(delay)
             }
             // Each new leader begins to back off anew.
             Sign(SlowBackOff(id, ..))

@@ -7,7 +7,7 @@ use flotilla_raft::{NodeId, NodeSet, Term};
 use flotilla_text::util::sorted::sort_by_key;
 
 use super::super::evidence::Evidence;
-use super::super::line::LineContent;
+use super::super::line::{self, LineContent};
 use super::super::rules::{Break, first_of_each_kind};
 use super::super::texts::BrokenRule::{self, *};
 use super::super::texts::FailureSign;
@@ -98,6 +98,7 @@ impl FailedRun<'_, '_> {
                 ..0,
                 self.shifted(testers_index)
                     .or_else(|| self.unreplaced(testers_index))
+                    .or_else(|| self.kept_conflict(testers_index))
                     .or_else(|| self.uncommitted(testers_index)),
             );
         }
@@ -133,6 +134,35 @@ impl FailedRun<'_, '_> {
         });
         let sign = FailureSign::CommittedUnreplaced(id, self.own(index), told.from);
         (is_own && !has_sent).then(|| self.of_handler(sign, number))
+    }
+
+    /// The tester has stopped a handler that applies another command than the leader, whose entry the request has brought.
+    fn kept_conflict(self, testers_index: i64) -> Option<Evidence> {
+        let index = u64::try_from(testers_index).ok()?;
+        let applied = |id| {
+            self.history
+                .life(id)
+                .deliveries
+                .iter()
+                .rfind(|delivery| delivery.index == testers_index)?
+                .command
+        };
+        let mut requests = self.running().flat_map(|id| self.being_handled(id));
+        requests.find_map(|(number, rpc)| {
+            let LineContent::Append {
+                previous, entries, ..
+            } = &rpc.request.body
+            else {
+                return None;
+            };
+            let id = rpc.request.to;
+            let position = index.checked_sub(self.index(previous.0) + 1)?;
+            let sent = line::term(entries.values().nth(position as usize)?);
+            let own = self.cluster.server(id).state.log.at(index)?;
+            let sign = FailureSign::KeptConflict(id, self.own(index), own, sent);
+            (own != sent && applied(id)? != applied(rpc.from)?)
+                .then(|| self.of_handler(sign, number))
+        })
     }
 
     /// `true` if the step gave the term a leader that it must not have.

@@ -313,3 +313,25 @@ fn an_older_snapshot_with_the_same_entries_is_no_loss() {
         .findings("the test failed");
     assert!(!findings.concat().contains("restarted"), "{findings:#?}");
 }
+
+#[test]
+fn the_tester_may_stop_a_handler_that_has_kept_a_conflict() {
+    Script::submitted()
+        .campaign(1, 2)
+        .ask(1, 2, 2, "term=2 vote=1", 1)
+        .set(1, "campaign", "role=L lastIndex=1 keep=1 add=2x1 commit=1")
+        .line("apply s=1 index=1 | 8")
+        .line("call s=1 id=90 to=0 method=AppendEntries term=2 prev=0 prevTerm=0 commit=1 entries=2x1")
+        .line("begin s=0 id=90 g=1")
+        .line("apply s=0 index=1 | 7")
+        .explains(DIVERGED, "S1 had an entry 1 of term 1, received one of term 2");
+}
+
+#[test]
+fn the_election_timer_is_not_the_way_to_adopt_a_term() {
+    let mut script = Script::new();
+    script.campaign(0, 1).ask(0, 1, 1, "", 0).wait(600).explains(
+        "servers disagree on term\napproach s=1 step=term goal=ticker@raft.go:9 at=ticker@raft.go:8 ran=500000",
+        "In `RequestVote` (`raft.go:3`), S2 saw term 1",
+    );
+}
