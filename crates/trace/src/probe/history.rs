@@ -89,6 +89,7 @@ pub(super) struct Life<'r> {
     pub(super) is_restart: bool,
     /// The last index of the snapshot with which it started.
     pub(super) first_base: u64,
+    pub(super) first_applied: Option<i64>,
     /// The address of its Raft struct.
     pub(super) address: Option<&'r str>,
     pub(super) last_step: RunPoint,
@@ -363,6 +364,7 @@ impl<'r> ServerHistories<'r> {
         let life = &mut self.lives[id.index()];
         if is_first {
             life.first_base = new.log.base;
+            life.first_applied = cluster.server(id).fields.applied;
         } else if new.log.base != old.log.base {
             life.trimmed_in = step.place;
         }

@@ -310,6 +310,8 @@ catalogue! {
             "{node} used position {position} of an empty slice. If that is the log, give it a placeholder in `Make`, or check first that the position is below `len`. Allocate any other slice with `make` before you use it.";
         KeptConflict(node: NodeId, index: i64, own: Term, term: Term):
             "{node} had an entry {index} of term {own}, received one of term {term}, and applied another command than the leader. In `AppendEntries`, delete a conflicting entry and all that follow it before you append (Figure 2).";
+        SkippedEntry(node: NodeId, applied: i64, expected: i64, index: i64):
+            "{node} restarted with `lastApplied` {applied}, but skipped entry {expected} and applied entry {index} first. Apply every committed entry after the snapshot again, also one that was applied before the crash (§7).";
         StayedLeader(node: NodeId, term: Term):
             "{node} adopted term {term}, but remained the leader. Become a follower whenever you adopt a higher term (Figure 2).";
         RefusalsDelayElection(node: NodeId, wait: Span, count: usize):

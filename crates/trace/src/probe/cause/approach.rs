@@ -134,6 +134,7 @@ impl FailedRun<'_, '_> {
                 | AppliedUnsubmitted(id, ..)
                 | AppliedUncommitted(id, ..)
                 | SlowApply(id, ..)
+                | SkippedEntry(id, ..)
                 | OvertookSnapshot(id, ..),
             )
             | Rule(BrokenRule::AppliedOutOfOrder(id, ..)) => (id, CodeStep::APPLY, Time::ZERO),

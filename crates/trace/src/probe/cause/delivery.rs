@@ -260,7 +260,14 @@ impl<'i, 'r> FailedRun<'i, 'r> {
                     .collect();
             }
             None if life.is_restart => {
-                FailureSign::WrongFirstEntry(id, index, last.unwrap_or(0) + 1)
+                let expected = last.unwrap_or(0) + 1;
+                match life
+                    .first_applied
+                    .filter(|applied| (self.index(*applied) as i64) < expected && expected < index)
+                {
+                    Some(applied) => FailureSign::SkippedEntry(id, applied, expected, index),
+                    None => FailureSign::WrongFirstEntry(id, index, expected),
+                }
             }
             Some(snapshot) if snapshot.command.is_none() => {
                 let earlier = life.deliveries[..place - 1]

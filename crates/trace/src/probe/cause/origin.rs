@@ -69,7 +69,10 @@ impl FailedRun<'_, '_> {
             }
             Rule(SavedWithoutSnapshot(id))
             | Sign(
-                SnapshotNotRestored(id, _) | WrongFirstEntry(id, ..) | MismatchedSnapshot(id, _),
+                SnapshotNotRestored(id, _)
+                | WrongFirstEntry(id, ..)
+                | SkippedEntry(id, ..)
+                | MismatchedSnapshot(id, _),
             ) if let Some(unkept) = self.unkept_data(id, cause.line) => Some(unkept),
             Sign(TimedOutEarly(id, _) | LeaderPaused(_, id, _))
                 if let Some(stall) = self.uninstalled(id).or_else(|| self.resent_snapshot(id)) =>

@@ -365,7 +365,7 @@ fn checks_the_order_on_the_channel() {
         .start(1, "term=1 vote=0 snapshot=0 lastIndex=3 add=0x1,1x3");
     restarted.clone().line("apply s=1 index=3 | 7").explains(
         &disorder(1, 1, 3),
-        "S2 applied entry 3 first after its restart, but the service needs entry 1",
+        "S2 restarted with `lastApplied` 0, but skipped entry 1 and applied entry 3 first",
     );
     restarted.line("restore s=1 index=0 bytes=0").explains(
         "snapshot decode error",
