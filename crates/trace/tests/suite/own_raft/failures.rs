@@ -367,6 +367,10 @@ fn checks_the_order_on_the_channel() {
         &disorder(1, 1, 3),
         "S2 restarted with `lastApplied` 0, but skipped entry 1 and applied entry 3 first",
     );
+    restarted.clone().line("apply s=1 index=1 | 5").explains(
+        &disorder(1, 3, 1),
+        "S2 applied entry 1 first after its restart, but the service needs entry 3",
+    );
     restarted.line("restore s=1 index=0 bytes=0").explains(
         "snapshot decode error",
         "S2 delivered an empty snapshot, with index 0",
