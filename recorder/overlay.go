@@ -73,7 +73,7 @@ func probeNetwork(s *source) error {
 			s.begin(function.Body, fmt.Sprintf("defer probeCrash(%s)", names[1]))
 		case name == "MakeNetwork":
 			s.begin(function.Body, "probeNetwork()")
-		case name == "Network.MakeEnd" && len(names) == 2:
+		case name == "Network.MakeEnd" && len(names) >= 2:
 			nameEnds(s, function, names[1])
 			continue
 		default:

@@ -10,9 +10,15 @@ use serde_json::Value;
 
 use crate::logging_functions::is_installed;
 
+const LAB: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/lab");
+
 fn flotilla(arguments: &[&str]) -> (Option<i32>, String) {
+    flotilla_in(Path::new(LAB), arguments)
+}
+
+fn flotilla_in(lab: &Path, arguments: &[&str]) -> (Option<i32>, String) {
     let output = Command::new(env!("CARGO_BIN_EXE_flotilla"))
-        .current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/lab/raft"))
+        .current_dir(lab.join("raft"))
         .args(arguments)
         .output()
         .expect("it starts");
@@ -264,4 +270,55 @@ fn wrong_field_gives_no_false_alarm() {
     ] {
         assert!(report.contains(part), "{part:?} is not in {report}");
     }
+}
+
+/// Returns a copy of the lab with these replacements.
+fn rewritten_lab(name: &str, replacements: &[(&str, &str)]) -> PathBuf {
+    let lab = scratch(name);
+    let mut unused = replacements.to_vec();
+    for file in [
+        "go.mod",
+        "labrpc/labrpc.go",
+        "raft/config.go",
+        "raft/raft.go",
+        "raft/raft_test.go",
+    ] {
+        let mut code = fs::read_to_string(Path::new(LAB).join(file)).expect("the lab has it");
+        unused.retain(|(old, _)| !code.contains(old));
+        for (old, new) in replacements {
+            code = code.replace(old, new);
+        }
+        let copy = lab.join(file);
+        fs::create_dir_all(copy.parent().expect("it has a folder")).expect("it is made");
+        fs::write(copy, code).expect("it is written");
+    }
+    assert_eq!(unused, []);
+    lab
+}
+
+#[test]
+fn reads_the_network_of_2016_and_a_save_before_the_assignment() {
+    if !is_installed("go", "version") {
+        return;
+    }
+    let lab = rewritten_lab(
+        "other lab",
+        &[
+            ("endname", "label"),
+            ("{name, to, n}", "{label: name, to: to, net: n}"),
+            ("\tsteps ", "\tupcoming, steps "),
+            ("\"sync\"", "\"sync\"; \"encoding/gob\"; \"io\""),
+            (
+                "rf.votedFor, reply.Success = args.Candidate, true",
+                "rf.upcoming = args.Term
+                gob.NewEncoder(io.Discard).Encode(rf.upcoming)
+                rf.persister.Store(rf.upcoming, args.Candidate, rf.log)
+                rf.currentTerm, rf.votedFor, reply.Success = rf.upcoming, args.Candidate, true",
+            ),
+        ],
+    );
+    let command = "record -- go test -run UnsavedVote|UnsavedEntries".split(' ');
+    let (_, report) = flotilla_in(&lab, &Vec::from_iter(command));
+    assert!(report.contains("had persisted that entry"), "{report}");
+    assert!(!report.contains("had persisted that vote"), "{report}");
 }
