@@ -137,8 +137,8 @@ impl VerdictView {
         let label = self.label(finding);
         let label = if said.is_empty() {
             label + " "
-        } else if finding.label() == "end" {
-            // These sentences say themselves that they concern the end.
+        } else if finding.label() == "end" || is_told && finding.label() == "sign" {
+            // Sentences on the end say so themselves. After the headline of a sign comes advice, which no log shows.
             String::new()
         } else {
             labelled(&label, "", self.lang)
