@@ -7,7 +7,7 @@ use std::rc::Rc;
 use flotilla_raft::{NodeId, NodeSet, ObservedRole, Term, Time};
 
 use super::history::ServerHistories;
-use super::line::{CallSite, Event, LineContent, RecordingLine, ServerEvent, Update};
+use super::line::{CallSite, Event, LineContent, LogShape, RecordingLine, ServerEvent, Update};
 use super::picture::RunPicture;
 use super::rules::RuleChecker;
 use super::state::{Fields, RecordedState};
@@ -64,6 +64,7 @@ pub(super) struct StateChange<'s, 'r> {
     pub(super) old: &'s RecordedState,
     pub(super) new: &'s RecordedState,
     pub(super) old_matched: &'s [i64],
+    pub(super) old_shape: LogShape,
     pub(super) place: Option<CallSite<'r>>,
     pub(super) goroutine: Option<i64>,
     /// The RPC that the goroutine handles, or whose reply it has received.
@@ -285,6 +286,7 @@ impl<'r> Follower<'r> {
         let is_first = server.fields.term.is_none();
         let old = server.state.clone();
         let old_matched = server.fields.matched.clone();
+        let old_shape = server.fields.shape;
         let has_new_log = server.fields.update(update) && reading.trust.log;
         let fields = &server.fields;
         let commit = fields.commit.filter(|_| reading.trust.commit);
@@ -326,6 +328,7 @@ impl<'r> Follower<'r> {
             old: &old,
             new: &new,
             old_matched: &old_matched,
+            old_shape,
             place: update.place,
             goroutine: update.goroutine,
             handles: of_goroutine(&server.handling),

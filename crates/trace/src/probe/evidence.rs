@@ -256,6 +256,7 @@ impl Evidence {
                 "panic" => texts.hidden_panic(function, source),
                 "return" => texts.returned(function, source),
                 "chan send" => texts.waits_to_send(function, source),
+                _ if why.contains("nil chan") => texts.waits_on_nil(function, source),
                 _ => texts.waits(function, source, why),
             });
         }

@@ -5,6 +5,8 @@ use std::collections::{HashMap, HashSet};
 use flotilla_raft::{NodeId, NodeSet, Span, Term, Time};
 
 use super::cluster::{Cluster, RunPoint, StateChange};
+use super::damage;
+use super::evidence::Evidence;
 use super::line::{CallSite, LineContent, ServerEvent, Wait};
 
 /// `Start` may return this long after it has seen that its server leads.
@@ -72,16 +74,6 @@ pub(super) struct Abdication<'r> {
     pub(super) rpc: Option<i64>,
 }
 
-/// `Start` appends an entry of a term that its server does not lead.
-#[derive(Clone, Copy)]
-pub(super) struct StrayAppend<'r> {
-    pub(super) at: RunPoint,
-    pub(super) place: CallSite<'r>,
-    pub(super) term: Term,
-    /// The term that it leads instead.
-    pub(super) led: Option<Term>,
-}
-
 /// A server since its last start.
 #[derive(Clone, Default)]
 pub(super) struct Life<'r> {
@@ -115,7 +107,8 @@ pub(super) struct Life<'r> {
     callees: HashMap<(i64, &'r str), NodeId>,
     /// The time at which it last changed its term or its role.
     pub(super) took_role: Time,
-    pub(super) stray_append: Option<StrayAppend<'r>>,
+    /// The first step that has damaged its log.
+    pub(super) damage: Option<Evidence>,
     pub(super) abdication: Option<Abdication<'r>>,
     /// The goroutines that last changed its term and its role.
     pub(super) drivers: [Option<i64>; 2],
@@ -371,21 +364,8 @@ impl<'r> ServerHistories<'r> {
         if is_first || new.log.last() != old.log.last() {
             life.log_ends.push((cluster.now, new.log.last()));
         }
-        if new.log.last() > old.log.last() && life.stray_append.is_none() {
-            let term = new.log.at(new.log.last()).unwrap_or(new.term);
-            let is_of_follower = !new.leads() && cluster.reading.leader.is_some();
-            if (is_of_follower || term < new.term)
-                && let Some(place) = step
-                    .place
-                    .filter(|place| place.to_code().function == "Start")
-            {
-                life.stray_append = Some(StrayAppend {
-                    at: cluster.point(),
-                    place,
-                    term,
-                    led: new.leads().then_some(new.term),
-                });
-            }
+        if !is_first && life.damage.is_none() {
+            life.damage = damage::of_step(cluster, step);
         }
         if new.commit > old.commit {
             life.committed = cluster.point();

@@ -7,6 +7,7 @@
 
 mod cause;
 mod cluster;
+mod damage;
 mod evidence;
 mod history;
 mod line;

@@ -226,8 +226,15 @@ const fn wrong_field(fact: &RecordedFact) -> Option<(NodeId, CodeStep)> {
             | CommittedOther(id, ..)
             | CommittedAhead(id, ..),
         )
-        | Sign(CommitBeyondLog(id, ..) | CommittedUnreplaced(id, ..)) => (id, CodeStep::COMMIT),
-        Sign(AppendedAsFollower(id) | AppendedOtherTerm(id, ..)) => (id, CodeStep::LOG),
+        | Sign(
+            CommitBeyondLog(id, ..) | CommittedUnreplaced(id, ..) | CommittedWithoutApplying(id, _),
+        ) => (id, CodeStep::COMMIT),
+        Sign(
+            AppendedAsFollower(id)
+            | AppendedOtherTerm(id, ..)
+            | KeptTail(id, ..)
+            | WrongTrim(id, ..),
+        ) => (id, CodeStep::LOG),
         Rule(Unacknowledged(id, ..)) => (id, CodeStep::MATCH),
         Rule(OlderSnapshot(id, ..))
         | Sign(
@@ -236,7 +243,9 @@ const fn wrong_field(fact: &RecordedFact) -> Option<(NodeId, CodeStep)> {
             | RejectedSnapshotEnd(id, _)
             | MisstatedSnapshot(id, ..),
         ) => (id, CodeStep::SNAPSHOT),
-        Sign(NextBeyondLog(id, ..) | NextBeforeLog(id, ..)) => (id, CodeStep::NEXT),
+        Sign(NextBeyondLog(id, ..) | NextBeforeLog(id, ..) | UndoneBackOff(id, ..)) => {
+            (id, CodeStep::NEXT)
+        }
         _ => return None,
     })
 }

@@ -118,7 +118,7 @@ catalogue! {
         RefusedFreeVote(node: NodeId, candidate: NodeId, term: Term, own: Term):
             "{node} refused {candidate} its vote in term {term}, although it came from term {own} and the candidate's log is up to date. Clear `votedFor` when the term increases, before you decide (Figure 2).";
         IgnoredVotes(node: NodeId, term: Term, votes: usize):
-            "{node} received {votes} votes in term {term}, including its own, but did not act as the leader. Lead as soon as a majority has voted, without waiting for the other replies, and send heartbeats at once (§5.2).";
+            "{node} received {votes} votes in term {term}, including its own, but did not act as the leader. Count its own vote, lead as soon as a majority has voted, and send heartbeats at once (§5.2).";
         /// `wait` is a time such as "40 ms".
         TimedOutEarly(node: NodeId, wait: Span):
             "{node} started an election only {wait} after it had heard from its leader. Reset the election timer for each `AppendEntries` of the current leader (§5.2).";
@@ -319,6 +319,22 @@ catalogue! {
         /// `field` is the program's own name, such as "ConflictIndex".
         UselessHint(node: NodeId, index: i64, field: String, hint: i64):
             "{node} rejected `prevLogIndex` {index} with `{field}` {hint}, and that hint leads the leader to the same request again. Reply with the first index of the conflicting term, or with the length of a shorter log (§5.3).";
+        KeptTail(node: NodeId, index: i64, last: i64):
+            "{node} overwrote its conflicting entry {index}, but kept its later entries up to {last}. Delete a conflicting entry and all that follow it (Figure 2).";
+        WrongTrim(node: NodeId, snapshot: i64, old: i64, new: i64):
+            "{node} switched to a snapshot up to entry {snapshot}, and its slice of entries went from length {old} to length {new}. Keep exactly the entries after the snapshot, and find them before you change `lastIncludedIndex` (§7).";
+        ShiftedByRestart(node: NodeId, index: i64, applied: i64):
+            "{node} restarted with a trimmed log, and then applied the command of entry {index} at index {applied}. Persist and load the snapshot's last index with the log, and add it to each position in the slice (§7).";
+        IgnoredNext(node: NodeId, follower: NodeId, next: i64, index: i64):
+            "{node} has lowered `nextIndex` for {follower} to {next}, but still sends `prevLogIndex` {index}. Build a new request for each call, from the `nextIndex` of its own follower (Figure 2).";
+        UndoneBackOff(node: NodeId, follower: NodeId, lowered: i64, next: i64):
+            "{node} lowered `nextIndex` for {follower} to {lowered}, but raised it to {next} again, and repeats the rejected request. Raise it only past entries that the follower has acknowledged (Figure 2).";
+        CommitInSnapshot(node: NodeId, commit: i64, snapshot: i64):
+            "{node} has the commit index {commit}, inside its snapshot up to entry {snapshot}. Raise `commitIndex` to the snapshot's index when you load or install a snapshot (§7).";
+        CommittedWithoutApplying(node: NodeId, commit: i64):
+            "{node} has committed up to entry {commit} and applies nothing, although a server in another role does. Apply the entries, or wake the applier, wherever you raise `commitIndex` (Figure 2).";
+        RefusedStatedLog(node: NodeId, candidate: NodeId):
+            "{node} refused {candidate} its vote in a new term, although their requests describe the candidate's log as up to date. Check the `lastLogIndex` and `lastLogTerm` that a candidate sends, and how the voter compares them (§5.4.1).";
     }
 }
 
@@ -330,6 +346,7 @@ catalogue! {
         waits_for_reply(function: &str, source: &str): "It waits for the reply to an RPC in `{function}` (`{source}`).";
         waits_to_send(function: &str, source: &str): "It waits to send on a channel in `{function}` (`{source}`).";
         waits_for_signal(function: &str, source: &str): "It waits on a condition variable in `{function}` (`{source}`). Check what should signal it.";
+        waits_on_nil(function: &str, source: &str): "It waits forever in `{function}` (`{source}`), because that channel is nil. Assign the channel in `Make`.";
         hidden_panic(function: &str, source: &str): "It has panicked in `{function}` (`{source}`), and a deferred call that blocks hides that panic.";
         returned(function: &str, source: &str): "Since then, `{function}` has returned at `{source}`. Unlock before each `return`, or use `defer`.";
         called_by(function: &str, source: &str): "The call comes from `{function}` (`{source}`).";

@@ -122,9 +122,16 @@ impl<'i, 'r> FailedRun<'i, 'r> {
             && submission.is_none_or(|submission| submission.server == leader)
             && !log_ends.any(|(at, _)| self.age(*at) <= LAST_WAIT);
         let cause = self
-            .recent_break(|rule| matches!(rule, BrokenRule::LeaderRemoved(..)))
+            .recent_break(|rule| match *rule {
+                BrokenRule::LeaderRemoved(..) => true,
+                BrokenRule::Unstored(_, index, _) | BrokenRule::Truncated(_, _, index) => {
+                    submission.is_some_and(|last| last.index == self.index(index) as i64)
+                }
+                _ => false,
+            })
             .or_else(|| is_unappended.then(|| self.sign(FailureSign::NotAppended(leader), leader)))
-            .or_else(deposition);
+            .or_else(deposition)
+            .or_else(|| self.rival_leaders().into_iter().next());
         cause.into_iter().chain(dropped).collect()
     }
 }
@@ -408,8 +415,19 @@ impl<'r> Way<'_, 'r> {
         {
             return Some(cause);
         }
-        let sign =
-            FailureSign::NotApplied(id, run.own(commit), run.own(delivered + 1), rounded(wait));
+        // All servers run the same applier, and this one differs only in the statement that has committed.
+        let is_by_role = run.cluster.reading.trust.commit
+            && life.deliveries.is_empty()
+            && !life.is_restart
+            && run.running().any(|other| {
+                run.cluster.server(other).state.leads() != state.leads()
+                    && run.delivered(other) >= commit as i64
+            });
+        let sign = if is_by_role {
+            FailureSign::CommittedWithoutApplying(id, run.own(commit))
+        } else {
+            FailureSign::NotApplied(id, run.own(commit), run.own(delivered + 1), rounded(wait))
+        };
         Some(run.sign(sign, id))
     }
 }

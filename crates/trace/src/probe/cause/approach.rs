@@ -76,6 +76,10 @@ impl FailedRun<'_, '_> {
         if execution == Execution::NotApproached && wait.is_none() && !step.is_message {
             return evidence;
         }
+        // A statement that still waits has not taken its step.
+        if let (Execution::Ran, Some((_, wait, _))) = (&execution, wait) {
+            return evidence.waiting(Some(wait));
+        }
         let place = goal.to_code();
         evidence.blame(BlamedStatement {
             server,

@@ -67,7 +67,7 @@ impl<'t> Complaint<'t> {
             Self::WrongIndex(got, expected)
         } else if has("(>1) leaders") {
             Self::ExtraLeader(number("term ").map(super::super::line::term))
-        } else if has("expected no leader") {
+        } else if has("expected no leader") || number("expected one leader, got ") > Some(1) {
             Self::ExtraLeader(None)
         } else if has("expected one leader") || has("should be at least 1") {
             Self::NoLeader

@@ -77,8 +77,7 @@ impl<'i, 'r> FailedRun<'i, 'r> {
     pub(super) fn uncommitted(self, index: i64) -> Option<Evidence> {
         self.running()
             .filter(|_| self.cluster.reading.trust.commit)
-            // The commit index of a handler is recorded only when it releases the lock.
-            .filter(|id| self.being_handled(*id).next().is_none())
+            .filter(|id| !self.may_be_committing(*id, index.max(0) as u64))
             .find_map(|id| {
                 let commit = self.cluster.server(id).state.commit;
                 let entry = self
@@ -90,6 +89,15 @@ impl<'i, 'r> FailedRun<'i, 'r> {
                 let sign = FailureSign::AppliedUncommitted(id, index, self.own(commit));
                 ((commit as i64) < index).then(|| self.sign(sign, id).when(entry.at))
             })
+    }
+
+    /// A commit index is recorded only when the lock is released, and the tester may stop the program before that.
+    fn may_be_committing(self, id: NodeId, index: u64) -> bool {
+        let state = &self.cluster.server(id).state;
+        let has_it =
+            |other: &NodeId| self.cluster.server(*other).state.log.at(index) == state.log.at(index);
+        let copies = self.cluster.ids().filter(has_it).count();
+        self.being_handled(id).next().is_some() || state.leads() && self.cluster.is_majority(copies)
     }
 
     /// The index that `Start` has returned for a command, if it has never returned this one.
@@ -258,6 +266,14 @@ impl<'i, 'r> FailedRun<'i, 'r> {
                     .into_iter()
                     .chain([sign.when(entry.at)])
                     .collect();
+            }
+            None if life.is_restart
+                && expected > Some(index)
+                && let Some(submission) = entry
+                    .command
+                    .and_then(|command| self.other_index(command, index)) =>
+            {
+                FailureSign::ShiftedByRestart(id, submission.index, index)
             }
             None if life.is_restart => {
                 let expected = last.unwrap_or(0) + 1;

@@ -22,13 +22,12 @@ impl<'i, 'r> FailedRun<'i, 'r> {
         let last_leader = self.history.leaders.values().map(|(_, since)| *since).max();
         let is_unrest = last_leader
             .is_some_and(|since| since >= self.settled() && self.age(since) <= LAST_WAIT);
-        self.wrong_term()
-            .or_else(|| self.kept_role())
-            .or_else(|| {
-                self.campaigns()
-                    .find_map(|campaign| self.ignored_votes(campaign))
-            })
+        // A campaign that has got this far has not failed for an earlier step.
+        self.campaigns()
+            .find_map(|campaign| self.ignored_votes(campaign))
             .or_else(|| self.refused_vote())
+            .or_else(|| self.wrong_term())
+            .or_else(|| self.kept_role())
             .or_else(|| self.deposition().filter(|_| is_unrest))
             .or_else(|| self.campaigns().find_map(|campaign| self.unasked(campaign)))
             .or_else(|| self.repeated_term())
@@ -217,6 +216,8 @@ impl<'i, 'r> FailedRun<'i, 'r> {
             let own = handled.log_end.or_else(|| claimed_end(voters()?.rpc?))?;
             let sign = if theirs.1 < own.1 {
                 FailureSign::RefusedShorterLog(voter, rpc.from, theirs.0, own.0)
+            } else if handled.has_free_vote && handled.log_end.is_none() {
+                FailureSign::RefusedStatedLog(voter, rpc.from)
             } else if handled.has_free_vote {
                 FailureSign::RefusedGoodLog(voter, rpc.from, self.own(own.1), own.0)
             } else {

@@ -47,6 +47,11 @@ impl FailedRun<'_, '_> {
         use BrokenRule::*;
         use FailureSign::*;
         use RecordedFact::{Rule, Sign};
+        let damage = || {
+            // Each log comes from the leader.
+            let mut servers = cause.suspects.servers.iter().chain(self.leader());
+            servers.find_map(|id| self.damage(id, cause.line))
+        };
         match cause.fact {
             Sign(
                 Misloaded(..)
@@ -55,6 +60,10 @@ impl FailedRun<'_, '_> {
                 | StayedLeader(..)
                 | AppendedAsFollower(_)
                 | AppendedOtherTerm(..)
+                | KeptTail(..)
+                | WrongTrim(..)
+                | IgnoredNext(..)
+                | UndoneBackOff(..)
                 | MisstatedSnapshot(..)
                 | SentWithoutTerm(_),
             ) => None,
@@ -79,6 +88,8 @@ impl FailedRun<'_, '_> {
             {
                 Some(stall)
             }
+            // A damaged log may also have misled a vote.
+            Rule(AppliedOther(..)) => self.running().find_map(|id| self.damage(id, cause.line)),
             // These rejections are right, and the leader never tries the index of the snapshot.
             Sign(SlowBackOff(id, .., lowest) | SameRejection(id, _, lowest, _))
                 if self.index(lowest) > self.cluster.server(id).state.log.base
@@ -104,26 +115,23 @@ impl FailedRun<'_, '_> {
                 Some(request)
             }
             Sign(HeldLock(_) | BlockedHandler(..) | BlockedMake(_)) => None,
-            _ => {
-                // Each log comes from the leader.
-                let mut servers = cause.suspects.servers.iter().chain(self.leader());
-                servers.find_map(|id| self.damage(id, cause.line))
+            Sign(SameRejection(id, leader, ..) | NextBeforeLog(leader, id, _)) => {
+                damage().or_else(|| self.futile_back_off(leader, id))
             }
+            Sign(PastSlice(id, _) | NextBeyondLog(id, ..)) => damage().or_else(|| {
+                self.recent_break(|rule| {
+                    matches!(*rule, SentUnlogged(server, ..) | Unacknowledged(server, ..) if server == id)
+                })
+            }),
+            _ => damage(),
         }
     }
 
     /// A step before this line after which the server's state is not what the others take it for.
     pub(super) fn damage(self, id: NodeId, end: SourceLine) -> Option<Evidence> {
-        let appended = self.history.life(id).stray_append.map(|append| {
-            let sign = match append.led {
-                Some(led) => FailureSign::AppendedOtherTerm(id, append.term, led),
-                None => FailureSign::AppendedAsFollower(id),
-            };
-            self.sign(sign, id).when(append.at).at(Some(append.place))
-        });
         let steps = [
             self.misloaded(id, end),
-            appended,
+            self.history.life(id).damage.clone(),
             self.misstated_snapshot(id),
             self.termless_request(id),
         ];

@@ -170,16 +170,18 @@ impl FailedRun<'_, '_> {
         let applies =
             functions.any(|line| line.to_lowercase().contains("appl") && !is_testers(line));
         let is_testers_call = stack.iter().any(|line| is_testers(line));
-        let stray = match handled {
-            _ if applies => self.stray_applied(id),
-            Some((number, _)) => self
-                .stray_request(id, number)
-                .or_else(|| self.commit_beyond_log(id)),
-            None if is_testers_call => None,
-            None => self.stray_next(id).or_else(|| self.stray_applied(id)),
+        let suspects = match handled {
+            _ if applies => vec![self.stray_applied(id)],
+            Some((number, _)) => vec![self.stray_request(id, number), self.commit_beyond_log(id)],
+            None if is_testers_call => Vec::new(),
+            None => self
+                .stray_nexts(id)
+                .chain([self.stray_applied(id)])
+                .collect(),
         };
+        let mut suspects = suspects.into_iter().flatten();
         let BadAccess::At(position) = access else {
-            return stray;
+            return suspects.next();
         };
         let server = self.cluster.server(id);
         let log = &server.state.log;
@@ -193,6 +195,12 @@ impl FailedRun<'_, '_> {
             ));
         }
         let is_empty = position == -1 && server.fields.shape.length == 0;
+        // With its number, an index can be recognised in any goroutine.
+        let others = [self.stray_applied(id), self.commit_in_snapshot(id)];
+        let others = others.into_iter().flatten().filter(|_| position < -1);
+        let stray = suspects
+            .chain(others)
+            .find(|sign| gives_position(&sign.fact, position));
         stray.or_else(|| is_empty.then(|| self.sign(FailureSign::EmptyLog(id), id)))
     }
 
@@ -241,7 +249,16 @@ impl FailedRun<'_, '_> {
         (server.state.commit > log.last()).then(|| self.sign(sign, id))
     }
 
-    fn stray_next(self, id: NodeId) -> Option<Evidence> {
+    fn commit_in_snapshot(self, id: NodeId) -> Option<Evidence> {
+        let state = &self.cluster.server(id).state;
+        let sign =
+            FailureSign::CommitInSnapshot(id, self.own(state.commit), self.own(state.log.base));
+        (self.cluster.reading.trust.commit && state.commit < state.log.base)
+            .then(|| self.sign(sign, id))
+    }
+
+    /// One result for each follower.
+    fn stray_nexts(self, id: NodeId) -> impl Iterator<Item = Option<Evidence>> {
         let server = self.cluster.server(id);
         let log = &server.state.log;
         let has_led = self
@@ -249,8 +266,11 @@ impl FailedRun<'_, '_> {
             .leaders
             .values()
             .any(|(leaders, _)| leaders.contains(id));
-        let mut followers = self.cluster.ids().filter(|other| *other != id && has_led);
-        followers.find_map(|follower| {
+        let followers = self
+            .cluster
+            .ids()
+            .filter(move |other| *other != id && has_led);
+        followers.map(move |follower| {
             let mut requests = self.sent_by(id).filter(|(_, rpc)| {
                 rpc.request.to == follower && self.last_sent((0, rpc)).is_some()
             });
@@ -289,6 +309,28 @@ impl FailedRun<'_, '_> {
                     .at(place),
             )
         })
+    }
+}
+
+/// `false` if the stray index cannot have led to the position that Go names.
+const fn gives_position(stray: &RecordedFact, position: i64) -> bool {
+    use FailureSign::*;
+    match *stray {
+        RecordedFact::Sign(
+            RequestInSnapshot(_, index, snapshot)
+            | NextInSnapshot(.., index, snapshot)
+            | CommitInSnapshot(_, index, snapshot)
+            | AppliedBehindRestart(_, index, snapshot)
+            | AppliedBehindSnapshot(_, index, snapshot),
+        ) => {
+            // The code may read a neighbour, count a placeholder, or skip that many entries of a request. A helper may
+            // return -1 for each index in the snapshot.
+            position == -1
+                || position == index
+                || position.unsigned_abs().abs_diff(snapshot.abs_diff(index)) <= 2
+        }
+        RecordedFact::Sign(NextBeforeLog(..)) => position <= 0,
+        _ => position >= -1,
     }
 }
 

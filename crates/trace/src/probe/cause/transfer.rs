@@ -5,6 +5,7 @@ use flotilla_raft::NodeId;
 use super::super::evidence::Evidence;
 use super::super::line::LineContent;
 use super::super::printable;
+use super::super::statements::updates;
 use super::super::texts::{BrokenRule, FailureSign};
 use super::agreement::{UNDER_WAY, Way};
 use super::{FailedRun, PATIENCE};
@@ -30,6 +31,57 @@ impl FailedRun<'_, '_> {
                 number,
             )
         })
+    }
+
+    /// The leader does lower `nextIndex`, but that changes nothing in its last rejected requests.
+    pub(super) fn futile_back_off(self, leader: NodeId, follower: NodeId) -> Option<Evidence> {
+        let rejected = self
+            .sent_by(leader)
+            .filter_map(|(number, rpc)| match rpc.request.body {
+                LineContent::Append { previous, .. }
+                    if rpc.request.to == follower && rpc.agrees() == Some(false) =>
+                {
+                    Some((number, rpc, previous.0))
+                }
+                _ => None,
+            });
+        let [(number, last, previous), _, (_, first, earlier)] =
+            Vec::from_iter(rejected.take(REPEATED))[..]
+        else {
+            return None;
+        };
+        // Requests that are under way together may all have been built before the first rejection.
+        if earlier != previous
+            || first.request.term != last.request.term
+            || first.returns? > last.sent
+        {
+            return None;
+        }
+        let mut values = updates(self.lines, leader, last.line).filter_map(|(line, update)| {
+            Some((line, update.next.as_ref()?.values().nth(follower.index())?))
+        });
+        let (mut raised, next) = values.next()?;
+        if next < previous {
+            return Some(self.of_sender(
+                FailureSign::IgnoredNext(leader, follower, next, previous),
+                number,
+            ));
+        }
+        // After a snapshot, the leader is right to raise it.
+        if self
+            .last_snapshot(follower)
+            .is_some_and(|(number, _)| self.cluster.rpcs[&number].line > first.line)
+        {
+            return None;
+        }
+        for (line, value) in values.take_while(|(line, _)| *line > first.line) {
+            if value < next && next > previous {
+                let sign = FailureSign::UndoneBackOff(leader, follower, value, next);
+                return Some(self.at_line(self.sign(sign, leader), raised));
+            }
+            raised = line;
+        }
+        None
     }
 
     /// The follower has answered a snapshot, perhaps of an earlier leader, and is still behind it.

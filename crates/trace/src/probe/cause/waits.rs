@@ -62,11 +62,15 @@ impl<'i, 'r> FailedRun<'i, 'r> {
             return causes;
         };
         let reach = self.cluster.reach(id);
-        let mut recent = self
+        let recent = self
             .sent_by(id)
             .take_while(|(_, rpc)| self.age(rpc.sent) <= LAST_WAIT);
-        let unanswered =
-            recent.find(|(_, rpc)| !reach.contains(rpc.request.to) && rpc.returns.is_none());
+        let mut open =
+            recent.filter(|(_, rpc)| !reach.contains(rpc.request.to) && rpc.returns.is_none());
+        let in_stall = open
+            .clone()
+            .find(|(_, rpc)| rpc.request.place.map(CallSite::to_code) == stall.place);
+        let unanswered = in_stall.or_else(|| open.next());
         let for_replies = self.wait_of(id, &stall, "WaitGroup");
         if let Some((number, rpc)) = unanswered
             && (self.history.called_in_turn.contains(rpc.request.method) || for_replies.is_some())

@@ -1,5 +1,6 @@
 //! Recordings of failed tests. Each has one missing or wrong step.
 
+mod look_alikes;
 mod origins;
 mod steps;
 
@@ -304,7 +305,12 @@ fn names_the_step_at_which_a_commit_stops() {
         "",
         "S2 accepted a request with `leaderCommit` 1, but its commit index stays at 0",
     );
-    stops(applied, 1, "commit=1", "S2 has not applied entry 1");
+    stops(
+        applied,
+        1,
+        "commit=1",
+        "S2 has committed up to entry 1 and applies nothing",
+    );
 }
 
 #[test]

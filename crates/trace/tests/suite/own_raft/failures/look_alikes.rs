@@ -1,0 +1,141 @@
+//! Faults that look like another one at the moment at which the tester gives up.
+
+use super::*;
+
+#[test]
+fn entries_after_a_conflict_must_go() {
+    let mut script = Script::elected();
+    script
+        .set(0, "Start", "lastIndex=2 keep=1 add=1x2")
+        .campaign(1, 2)
+        .ask(1, 2, 2, "term=2 vote=1", 1)
+        .set(1, "campaign", "role=L")
+        .set(1, "Start", "lastIndex=1 keep=1 add=2x1")
+        .rpc(
+            [1, 0],
+            "AppendEntries term=2 prev=0 prevTerm=0 commit=0 entries=2x1",
+            "term=2 vote=-1 role=F keep=1 add=2x1,1x1",
+            "term=2 ok=1",
+        )
+        .line("apply s=0 index=1 | 7")
+        .line("apply s=1 index=1 | 8")
+        .explains(
+            DIVERGED,
+            "S1 overwrote its conflicting entry 1, but kept its later entries up to 2",
+        );
+}
+
+#[test]
+fn a_leader_may_apply_before_its_commit_index_is_recorded() {
+    Script::submitted()
+        .replicate()
+        .set(1, "apply", "commit=1")
+        .line("apply s=1 index=1 | 8")
+        .line("apply s=0 index=1 | 7")
+        .explains(DIVERGED, "S1 applied `7` at index 1");
+}
+
+#[test]
+fn a_snapshot_leaves_only_the_entries_after_it() {
+    let installed = |entries: &str| {
+        let mut script = Script::compacted();
+        script.install(&format!(
+            "snapshot=2 lastIndex=3 commit=2 keep=0 add={entries}"
+        ));
+        script.wait(600).findings(NO_AGREEMENT).remove(0)
+    };
+    assert!(installed("1x4").contains("went from length 1 to length 4"));
+    // The leader may send its entry 3 with the snapshot.
+    assert!(!installed("1x2").contains("went from length"));
+}
+
+#[test]
+fn a_restart_may_lose_the_index_of_the_snapshot() {
+    Script::compacted()
+        .line("submit s=0 index=3 | 7")
+        .without_states()
+        .line("crash s=0")
+        .line("start s=0 ends=0a,0b,0c")
+        .line("apply s=0 index=1 | 7")
+        .explains(
+            "apply error: server 0 apply out of order, expected index 3, got 1",
+            "applied the command of entry 3 at index 1. Persist",
+        );
+}
+
+#[test]
+fn a_leader_may_lower_next_index_in_vain() {
+    for (next, words) in [
+        ("next=1x3", "for S2 to 1, but still sends `prevLogIndex` 3"),
+        (
+            "next=4x3 nextBy=beat@raft.go:5",
+            "S1 set `nextIndex` in `beat`",
+        ),
+    ] {
+        Script::elected()
+            .set(0, "Start", "lastIndex=3 keep=1 add=1x3")
+            .repeat(|script| {
+                script
+                    .append(1, "prev=3 prevTerm=1 commit=0 entries=", "", 0)
+                    .set(0, "send", "next=2x3")
+                    .set(0, "beat", next)
+            })
+            .explains(NO_AGREEMENT, words);
+    }
+}
+
+#[test]
+fn the_position_in_a_panic_picks_the_stray_index() {
+    for (position, words) in [
+        (-6, "`nextIndex` 25 for S3"),
+        (-19, "has applied only up to index 10"),
+        (-29, "the commit index 0, inside its snapshot"),
+        (-12, "S1 panicked"),
+    ] {
+        let panic = format!(
+            "panic: runtime error: index out of range [{position}]
+goroutine 7 [running]:
+lab/raft.(*Raft).work(0xc0)
+/lab/raft/raft.go:40 +0x1d"
+        );
+        Script::submitted()
+            .replicate()
+            .set(
+                0,
+                "trim",
+                "snapshot=30 lastIndex=30 applied=10 keep=0 add=1x1 next=29x2,25x1",
+            )
+            .explains(&panic, words);
+    }
+}
+
+#[test]
+fn the_tester_of_2016_counts_two_leaders_in_other_words() {
+    Script::elected()
+        .broadcast("prev=0 prevTerm=0 commit=0 entries=", 1)
+        .campaign(1, 2)
+        .ask(1, 2, 2, "term=2", 0)
+        .set(1, "campaign", "role=L")
+        .rpc(
+            [1, 2],
+            "AppendEntries term=2 prev=0 prevTerm=0 commit=0 entries=",
+            "",
+            "term=2 ok=1",
+        )
+        .wait(2000)
+        .explains(
+            "expected one leader, got 2",
+            "had received only 1 of 3 votes",
+        );
+}
+
+#[test]
+fn the_campaign_that_got_furthest_explains_an_election() {
+    Script::new()
+        .campaign(1, 1)
+        .campaign(0, 2)
+        // This voter stays a candidate, which does not keep the other from leading.
+        .ask(0, 1, 2, "term=2 vote=0", 1)
+        .wait(1000)
+        .explains(NO_LEADER, "S1 received 2 votes in term 2");
+}
