@@ -155,10 +155,12 @@ impl Verdict {
     pub fn of(trace: &Trace, run: &Run) -> Self {
         let monitor = run.monitor();
         let uncertain = monitor.uncertain_violation();
-        let violations = monitor
-            .violations()
+        // A recording leaves nothing to assume. It disputes only what its picture has changed.
+        let disputed = monitor
+            .disputed_violations()
             .iter()
-            .chain(monitor.disputed_violations());
+            .filter(|_| !trace.is_recording());
+        let violations = monitor.violations().iter().chain(disputed);
         let mut violations = Vec::from_iter(violations.chain(uncertain));
         sort_by_key(&mut violations, |it| it.event);
         let (located, mut clues) = follow(trace, &violations);

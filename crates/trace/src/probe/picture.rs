@@ -11,6 +11,7 @@ use flotilla_raft::{
     AppendResult, Configuration, HardState, InstallResult, LogIndex, NodeId, NodeSet, ObservedRole,
     Span, Term, Time,
 };
+use flotilla_simulator::check::Property;
 use flotilla_simulator::sim::{
     Coverage, LogChange, MessageSummary, NodeEvent, NodeState, Observation, Observed,
     ObservedMessage, RecordedCommand, Recording,
@@ -427,7 +428,8 @@ impl RunPicture {
             events: self.events,
             sight: self.coverage,
             vouched: 0..u64::MAX,
-            disputed: Vec::new(),
+            // The picture's indices fall only where it keeps them inside a log that has shrunk.
+            disputed: vec![Property::Monotonic.name()],
             commands: self.commands,
         };
         (recording, self.lines)

@@ -220,7 +220,7 @@ catalogue! {
         CommitBeyondLog(node: NodeId, commit: i64, last: i64):
             "{node} has the commit index {commit}, but its log ends at index {last}. Commit only up to the last new entry (Figure 2).";
         NextBeyondLog(node: NodeId, follower: NodeId, next: i64, last: i64):
-            "{node} has `nextIndex` {next} for {follower}, but its log ends at index {last}. Compute `nextIndex` from the request that succeeded, and use it only as the leader (Figure 2).";
+            "{node} has `nextIndex` {next} for {follower}, but its log ends at index {last}. Reset `nextIndex` after each election, compute it from the request that succeeded, and use it only as the leader (Figure 2).";
         NextInSnapshot(node: NodeId, follower: NodeId, next: i64, snapshot: i64):
             "{node} has `nextIndex` {next} for {follower}, inside its snapshot up to entry {snapshot}. Send `InstallSnapshot` in that case, and do not read the log (§7).";
         NextBeforeLog(node: NodeId, follower: NodeId, next: i64):
@@ -262,7 +262,7 @@ catalogue! {
         AppliedUncommitted(node: NodeId, index: i64, commit: i64):
             "{node} applied entry {index}, although its commit index is only {commit}. Apply only the entries up to `commitIndex` (Figure 2).";
         MisreportedState:
-            "The terms and roles of the servers do not show what the tester complains of. Check what `GetState` returns.";
+            "The terms and roles of the servers do not show what the tester complains of. Check the term and the role that `GetState` and `Start` return.";
         Abdicated(node: NodeId, term: Term):
             "{node} gave up the lead of term {term}, although it had seen no higher term. A leader steps down only for a higher term, and not for a refusal or a late reply (Figure 2).";
         SnapshotRefused(node: NodeId, snapshot: i64):
@@ -333,6 +333,8 @@ catalogue! {
             "{node} has the commit index {commit}, inside its snapshot up to entry {snapshot}. Raise `commitIndex` to the snapshot's index when you load or install a snapshot (§7).";
         CommittedWithoutApplying(node: NodeId, commit: i64):
             "{node} has committed up to entry {commit} and applies nothing, although a server in another role does. Apply the entries, or wake the applier, wherever you raise `commitIndex` (Figure 2).";
+        ReusedIndex(node: NodeId, index: i64):
+            "`Start` of {node} returned index {index}, although that server had already applied that index. Take the index of a new entry from the end of the log (Figure 2).";
         RefusedStatedLog(node: NodeId, candidate: NodeId):
             "{node} refused {candidate} its vote in a new term, although their requests describe the candidate's log as up to date. Check the `lastLogIndex` and `lastLogTerm` that a candidate sends, and how the voter compares them (§5.4.1).";
     }

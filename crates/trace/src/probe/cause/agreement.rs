@@ -8,6 +8,7 @@ use super::super::evidence::Evidence;
 use super::super::line::LineContent;
 use super::super::printable;
 use super::super::state::RecordedState;
+use super::super::statements::CodeStep;
 use super::super::texts::{BrokenRule, FailureSign};
 use super::{FailedRun, LAST_WAIT, Numbered, PATIENCE, rounded};
 
@@ -306,8 +307,9 @@ impl<'r> Way<'_, 'r> {
             return followers.find_map(|id| self.silence(id).or_else(|| self.rejection(id)));
         }
         let matched = &run.cluster.server(self.leader).fields.matched;
-        // A leader that has committed without `matchIndex` counts in another way.
+        // A leader that has committed without `matchIndex`, or has no code for it, counts in another way.
         let is_used = self.state.log.at(self.state.commit) != Some(self.state.term)
+            && !run.is_only_initialised(self.leader, CodeStep::MATCH)
             || matched.iter().any(|value| *value > 0);
         let uncounted = acknowledged.iter().filter_map(|&(id, number)| {
             let value = *matched

@@ -4,24 +4,37 @@ use flotilla_raft::{NodeId, Span, Time};
 
 use super::super::evidence::{Evidence, RecordedFact};
 use super::super::line::{Event, ServerEvent};
-use super::super::statements::{BlamedStatement, CodeStep, Execution};
+use super::super::statements::{Approach, BlamedStatement, CodeStep, Execution};
 use super::super::texts::{BrokenRule, FailureSign};
 use super::agreement::UNDER_WAY;
 use super::{FailedRun, REACTION};
 
-impl FailedRun<'_, '_> {
+impl<'r> FailedRun<'_, 'r> {
+    fn approaches(self, server: NodeId, step: CodeStep) -> Vec<Approach<'r>> {
+        Vec::from_iter(self.lines.iter().filter_map(|line| match &line.event {
+            Event::Server(id, ServerEvent::Approach(approach))
+                if *id == server && approach.step == step.key =>
+            {
+                Some(**approach)
+            }
+            _ => None,
+        }))
+    }
+
+    /// `true` if the server runs no code that leads to an assignment of the field, except in `Make`.
+    pub(super) fn is_only_initialised(self, server: NodeId, field: CodeStep) -> bool {
+        let approaches = self.approaches(server, field);
+        !approaches.is_empty()
+            && approaches
+                .iter()
+                .all(|approach| approach.goal.to_code().function == "Make")
+    }
+
     pub(super) fn with_approach(self, mut evidence: Evidence) -> Evidence {
         let Some((server, step, due)) = self.missing(&evidence) else {
             return evidence;
         };
-        let approaches = Vec::from_iter(self.lines.iter().filter_map(|line| match &line.event {
-            Event::Server(id, ServerEvent::Approach(approach))
-                if *id == server && approach.step == step.key =>
-            {
-                Some(approach)
-            }
-            _ => None,
-        }));
+        let approaches = self.approaches(server, step);
         let nearest = approaches.iter().find_map(|approach| {
             let (stop, ran) = approach.reached?;
             (ran >= due).then_some((approach.goal, stop))

@@ -215,6 +215,25 @@ impl<'i, 'r> FailedRun<'i, 'r> {
             .map(|(number, sign)| self.of_sender(sign, number))
     }
 
+    /// `Start` has returned an index at which its own server had already applied another command.
+    pub(super) fn reused_index(self, index: i64) -> Option<Evidence> {
+        let submission = self
+            .history
+            .submitted
+            .iter()
+            .rfind(|submission| submission.index == index)?;
+        let id = submission.server;
+        let last = self
+            .history
+            .life(id)
+            .deliveries
+            .iter()
+            .rfind(|delivery| delivery.at.line < submission.at.line)?;
+        let sign = FailureSign::ReusedIndex(id, index);
+        (last.index >= index && last.command != Some(submission.command))
+            .then(|| self.sign(sign, id).when(submission.at))
+    }
+
     pub(super) fn wrong_index(self, got: i64, expected: i64) -> Option<Evidence> {
         let submitter = self
             .history

@@ -195,11 +195,11 @@ impl FailedRun<'_, '_> {
             ));
         }
         let is_empty = position == -1 && server.fields.shape.length == 0;
-        // With its number, an index can be recognised in any goroutine.
-        let others = [self.stray_applied(id), self.commit_in_snapshot(id)];
-        let others = others.into_iter().flatten().filter(|_| position < -1);
-        let stray = suspects
-            .chain(others)
+        // These are wrong in themselves, while a `nextIndex` or a request may rightly lie in the snapshot.
+        let wrong = [self.stray_applied(id), self.commit_in_snapshot(id)];
+        let wrong = wrong.into_iter().flatten().filter(|_| position < -1);
+        let stray = wrong
+            .chain(suspects)
             .find(|sign| gives_position(&sign.fact, position));
         stray.or_else(|| is_empty.then(|| self.sign(FailureSign::EmptyLog(id), id)))
     }

@@ -96,7 +96,8 @@ impl FailedRun<'_, '_> {
         if causes.iter().all(|cause| cause.fact.is_symptom()) {
             causes.splice(
                 ..0,
-                self.shifted(testers_index)
+                self.reused_index(testers_index)
+                    .or_else(|| self.shifted(testers_index))
                     .or_else(|| self.unreplaced(testers_index))
                     .or_else(|| self.kept_conflict(testers_index))
                     .or_else(|| self.uncommitted(testers_index)),

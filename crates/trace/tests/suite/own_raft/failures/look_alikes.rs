@@ -103,7 +103,7 @@ lab/raft.(*Raft).work(0xc0)
             .set(
                 0,
                 "trim",
-                "snapshot=30 lastIndex=30 applied=10 keep=0 add=1x1 next=29x2,25x1",
+                "snapshot=30 lastIndex=30 applied=10 keep=0 add=1x1 next=1x2,25x1",
             )
             .explains(&panic, words);
     }
@@ -138,4 +138,41 @@ fn the_campaign_that_got_furthest_explains_an_election() {
         .ask(0, 1, 2, "term=2 vote=0", 1)
         .wait(1000)
         .explains(NO_LEADER, "S1 received 2 votes in term 2");
+}
+
+#[test]
+fn a_leader_without_code_for_match_index_counts_in_another_way() {
+    let approach = "approach s=0 step=match goal=Make@raft.go:9 at=Make@raft.go:9 ran=1";
+    Script::submitted()
+        .replicate()
+        .broadcast("prev=1 prevTerm=1 commit=0 entries=", 1)
+        .explains(
+            &format!("{NO_AGREEMENT}\n{approach}"),
+            "does not commit that entry",
+        );
+}
+
+#[test]
+fn start_must_not_return_an_applied_index() {
+    Script::compacted()
+        .line("submit s=0 index=1 | 8")
+        .line("apply s=0 index=1 | 8")
+        .explains(DIVERGED, "had already applied that index");
+}
+
+#[test]
+fn a_log_that_shrinks_does_not_lower_the_commit_index() {
+    let mut script = Script::compacted();
+    script.append(
+        1,
+        "prev=2 prevTerm=1 commit=2 entries=",
+        "lastIndex=2 keep=3 add=",
+        1,
+    );
+    let findings = script.findings(NO_AGREEMENT).concat();
+    assert!(
+        findings.contains("removed its entries 3 to 3"),
+        "{findings}"
+    );
+    assert!(!findings.contains("decreased"), "{findings}");
 }

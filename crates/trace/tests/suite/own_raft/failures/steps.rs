@@ -50,7 +50,7 @@ fn follows_a_term_along_its_way() {
     for complaint in [TERMS_DIFFER, "term 1 has 3 (>1) leaders"] {
         Script::elected()
             .broadcast(EMPTY, 1)
-            .explains(complaint, "Check what `GetState` returns");
+            .explains(complaint, "`GetState` and `Start` return");
     }
 }
 
