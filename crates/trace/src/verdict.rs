@@ -155,7 +155,7 @@ impl Verdict {
     pub fn of(trace: &Trace, run: &Run) -> Self {
         let monitor = run.monitor();
         let uncertain = monitor.uncertain_violation();
-        // A recording leaves nothing to assume. It disputes only what its picture has changed.
+        // In a recording, a disputed violation comes from the picture, and not from the student's program.
         let disputed = monitor
             .disputed_violations()
             .iter()

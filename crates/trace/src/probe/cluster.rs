@@ -102,6 +102,18 @@ impl<'r> Cluster<'r> {
             .filter(|_| self.reading.trust.log && state.term == term)
     }
 
+    /// The last index that an `AppendEntries` covers, and the term of its last entry.
+    pub(super) fn append_end(&self, number: i64) -> Option<(u64, Option<Term>)> {
+        let LineContent::Append {
+            previous, entries, ..
+        } = &self.rpcs[&number].request.body
+        else {
+            return None;
+        };
+        let last = self.reading.numbering.index(previous.0) + entries.len() as u64;
+        Some((last, entries.last_term()))
+    }
+
     fn carries(&self, from: NodeId, to: NodeId) -> bool {
         let end = self.server(from).ends.get(to.index());
         end.and_then(|end| self.connected.get(end)) == Some(&true)

@@ -3,7 +3,7 @@
 
 use super::cluster::{Cluster, StateChange};
 use super::evidence::Evidence;
-use super::line::{LineContent, LogShape};
+use super::line::LogShape;
 use super::texts::FailureSign;
 
 pub(super) fn of_step(cluster: &Cluster<'_>, step: &StateChange<'_, '_>) -> Option<Evidence> {
@@ -35,16 +35,9 @@ fn stray_append(cluster: &Cluster<'_>, step: &StateChange<'_, '_>) -> Option<Fai
 /// A follower overwrites a conflicting entry, and keeps those after the request.
 fn kept_tail(cluster: &Cluster<'_>, step: &StateChange<'_, '_>) -> Option<FailureSign> {
     let StateChange { id, old, new, .. } = *step;
-    let LineContent::Append {
-        previous, entries, ..
-    } = &cluster.rpcs[&step.handles?].request.body
-    else {
-        return None;
-    };
+    let (sent, term) = cluster.append_end(step.handles?)?;
     let numbering = cluster.reading.numbering;
-    let sent = numbering.index(previous.0) + entries.len() as u64;
-    let term = entries.last_term()?;
-    let is_overwritten = old.log.at(sent)? != term && new.log.at(sent)? == term;
+    let is_overwritten = old.log.at(sent)? != term? && new.log.at(sent) == term;
     let sign = FailureSign::KeptTail(id, numbering.own(sent), numbering.own(new.log.last()));
     (is_overwritten && new.log.at(sent + 1)? == old.log.at(sent + 1)?).then_some(sign)
 }

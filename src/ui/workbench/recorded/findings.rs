@@ -138,7 +138,7 @@ impl VerdictView {
         let label = if said.is_empty() {
             label + " "
         } else if finding.label() == "end" || is_told && finding.label() == "sign" {
-            // Sentences on the end say so themselves. After the headline of a sign comes advice, which no log shows.
+            // Sentences on the end need no label, and "Your log shows" does not fit the advice after a headline.
             String::new()
         } else {
             labelled(&label, "", self.lang)

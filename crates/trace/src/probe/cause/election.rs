@@ -22,7 +22,7 @@ impl<'i, 'r> FailedRun<'i, 'r> {
         let last_leader = self.history.leaders.values().map(|(_, since)| *since).max();
         let is_unrest = last_leader
             .is_some_and(|since| since >= self.settled() && self.age(since) <= LAST_WAIT);
-        // A campaign that has got this far has not failed for an earlier step.
+        // If a candidate has a majority of votes, no earlier step is missing.
         self.campaigns()
             .find_map(|campaign| self.ignored_votes(campaign))
             .or_else(|| self.refused_vote())

@@ -64,7 +64,8 @@ impl RuleChecker {
         let disk = self.servers[id.index()].disk;
         let is_unsaved = disk.last < last || disk.last_term < last_term && disk.last_term > Term(0);
         let is_kept = cluster.server(id).state.log.at(last) == Some(last_term);
-        (is_unsaved && is_kept).then(|| UnsavedEntries(id, numbering.own(last)))
+        (cluster.reading.persists && is_unsaved && is_kept)
+            .then(|| UnsavedEntries(id, numbering.own(last)))
     }
 
     pub(super) fn removal(
@@ -109,14 +110,8 @@ impl RuleChecker {
 /// A request lets the log grow only up to its last entry.
 pub(super) fn surplus(cluster: &Cluster<'_>, step: &StateChange<'_, '_>) -> Option<BrokenRule> {
     let StateChange { id, old, new, .. } = *step;
-    let LineContent::Append {
-        previous, entries, ..
-    } = &cluster.rpcs[&step.handles?].request.body
-    else {
-        return None;
-    };
+    let (sent, _) = cluster.append_end(step.handles?)?;
     let numbering = cluster.reading.numbering;
-    let sent = numbering.index(previous.0) + entries.len() as u64;
     let is_longer = new.log.last() > sent.max(old.log.last()) && new.log.base == old.log.base;
     is_longer.then(|| StoredSurplus(id, numbering.own(sent), numbering.own(new.log.last())))
 }

@@ -23,6 +23,8 @@ fn entries_after_a_conflict_must_go() {
             DIVERGED,
             "S1 overwrote its conflicting entry 1, but kept its later entries up to 2",
         );
+    let findings = script.findings(DIVERGED).concat();
+    assert!(!findings.contains("persisted"), "{findings}");
 }
 
 #[test]
