@@ -13,6 +13,8 @@ type effectReader struct {
 	applyChannels map[string]bool
 	// The fields that each method of another type sets, such as the type of the log.
 	methods map[string][]string
+	// leaderTests has the comparisons in GetState, such as "state=2".
+	leaderTests map[string]bool
 }
 
 // Assignments and the names of RPCs show these steps.
@@ -41,7 +43,7 @@ var (
 )
 
 func newEffectReader(sources []*source) effectReader {
-	reader := effectReader{map[string]bool{}, map[string][]string{}}
+	reader := effectReader{map[string]bool{}, map[string][]string{}, map[string]bool{}}
 	methods := map[string][]string{}
 	for _, s := range sources {
 		ast.Inspect(s.tree, func(node ast.Node) bool {
@@ -53,6 +55,9 @@ func newEffectReader(sources []*source) effectReader {
 			return true
 		})
 		for _, function := range s.functions() {
+			if s.name(function) == "Raft.GetState" {
+				reader.noteLeaderTests(s, function)
+			}
 			if function.Recv == nil || function.Recv.List[0].Names == nil || strings.HasPrefix(s.name(function), "Raft.") {
 				continue
 			}
@@ -66,6 +71,15 @@ func newEffectReader(sources []*source) effectReader {
 	}
 	reader.methods = methods
 	return reader
+}
+
+func (r effectReader) noteLeaderTests(s *source, getState *ast.FuncDecl) {
+	ast.Inspect(getState.Body, func(node ast.Node) bool {
+		if test, ok := node.(*ast.BinaryExpr); ok && test.Op == token.EQL {
+			r.leaderTests[selected(test.X)+"="+s.of(test.Y)] = true
+		}
+		return true
+	})
 }
 
 // of does not look at the children of the node. `owner` is the variable whose fields count.
@@ -92,7 +106,7 @@ func (r effectReader) of(s *source, node ast.Node, owner string) (effects []stri
 			value := s.of(part.Rhs[i%len(part.Rhs)])
 			if !strings.HasPrefix(s.of(target), owner+".") {
 				shows(s.of(target) + "=" + value)
-			} else if leaderRole.MatchString(value) {
+			} else if leaderRole.MatchString(value) || r.leaderTests[selected(target)+"="+value] {
 				effects = append(effects, "@lead")
 			}
 		}

@@ -21,6 +21,10 @@ var (
 	stateFile string
 	//go:embed probe/trail.go
 	trailFile string
+	//go:embed probe/values.go
+	valuesFile string
+	//go:embed probe/panics.go
+	panicsFile string
 
-	probeFiles = []string{eventsFile, fieldsFile, locksFile, rpcsFile, stacksFile, stateFile, trailFile}
+	probeFiles = []string{eventsFile, fieldsFile, locksFile, rpcsFile, stacksFile, stateFile, trailFile, valuesFile, panicsFile}
 )

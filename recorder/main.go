@@ -179,16 +179,19 @@ func prepare(lab lab, work string) (flags, note string, err error) {
 	// A cached test runs nothing. A count on the command line takes precedence.
 	flags = "-count=1 " + plain + " -overlay=" + filepath.Join(work, "overlay.json")
 	var complaint string
-	for reach := withStatements; reach >= withMessages; reach-- {
+	for reach := withValues; reach >= withMessages; reach-- {
 		if err = writeOverlay(lab, work, reach); err != nil {
 			break
 		}
 		if complaint = lab.compile(flags); complaint == "" {
 			return flags, note, nil
 		}
-		if reach == withStatements {
+		switch reach {
+		case withValues:
+			note = "valueless | " + complaint
+		case withStatements:
 			note = "unmarked | " + complaint
-		} else {
+		default:
 			note = "note | Your code does not compile with the recorder's mutex: " + complaint
 		}
 		err = errors.New(complaint)

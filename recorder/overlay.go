@@ -17,6 +17,7 @@ const (
 	withMessages depth = iota
 	withStates
 	withStatements
+	withValues
 )
 
 func readSource(path string) (*source, error) {
@@ -158,7 +159,7 @@ func appendProbe(s *source) error {
 			}
 		}
 		// The first declaration has the imports.
-		s.tail += text[part.tree.Decls[0].End()-1:]
+		s.tail += text[offset(part.tree.Decls[0].End()):]
 	}
 	return nil
 }
@@ -208,7 +209,7 @@ func probeRaft(lab lab, reach depth) (changed []*source, err error) {
 		}
 	}
 	if reach >= withStatements {
-		probeStatements(own)
+		probeStatements(own, reach)
 	}
 	for _, s := range all {
 		if len(s.changes) > 0 || s.tail != "" {
@@ -246,7 +247,7 @@ func probeFunctions(s *source) (hasMake bool) {
 		names, declared := variables(function), function.Type.Params
 		switch name := s.name(function); {
 		case name == "Make" && len(names) >= 4 && function.Type.Results != nil:
-			list := s.text[declared.Opening : declared.Closing-1]
+			list := s.text[offset(declared.Opening)+1 : offset(declared.Closing)]
 			arguments := strings.Join(names, ", ")
 			if _, isVariadic := declared.List[len(declared.List)-1].Type.(*ast.Ellipsis); isVariadic {
 				arguments += "..."
@@ -256,7 +257,13 @@ func probeFunctions(s *source) (hasMake bool) {
 		case name == "Persister.Save" || strings.HasPrefix(name, "Persister.") && len(names) > 0 && s.assigns(function, names[0]+".raftstate"):
 			s.begin(function.Body, fmt.Sprintf("defer flotilla.ProbeSave(%s)", names[0]))
 		case name == "Raft.Start" && len(names) == 2 && names[0] != "_" && names[1] != "_":
-			probeSubmit(s, function, names)
+			if results := pointToResults(s, function, "int int bool"); results != "" {
+				s.begin(function.Body, fmt.Sprintf("defer flotilla.ProbeSubmit(%s, %s)", strings.Join(names, ", "), results))
+			}
+		case name == "Raft.GetState" && len(names) == 1 && names[0] != "_":
+			if results := pointToResults(s, function, "int bool"); results != "" {
+				s.begin(function.Body, fmt.Sprintf("defer flotilla.ProbeReport(%s, %s)", names[0], results))
+			}
 		case name == "Raft.Snapshot" && len(names) == 3 && !strings.Contains(" "+strings.Join(names, " ")+" ", " _ "):
 			s.begin(function.Body, fmt.Sprintf("flotilla.ProbeSnapshot(%s)", strings.Join(names, ", ")))
 		case strings.HasPrefix(name, "Test") && function.Recv == nil && len(names) == 1 && s.of(declared.List[0].Type) == "*testing.T" && names[0] != "_":
@@ -266,32 +273,31 @@ func probeFunctions(s *source) (hasMake bool) {
 	return hasMake
 }
 
-// probeSubmit reports the results of Start, if they are the usual three.
-func probeSubmit(s *source, start *ast.FuncDecl, names []string) {
-	if start.Type.Results == nil {
-		return
+// pointToResults returns "&a, &b" for the results of a function, and names them if need be. It returns nothing unless
+// they have these types.
+func pointToResults(s *source, function *ast.FuncDecl, usual string) string {
+	if function.Type.Results == nil {
+		return ""
 	}
-	var types, results []string
-	for _, field := range start.Type.Results.List {
+	var types, pointers []string
+	unnamed := map[*ast.Field]string{}
+	for i, field := range function.Type.Results.List {
 		for _, name := range field.Names {
-			types, results = append(types, s.of(field.Type)), append(results, name.Name)
+			types, pointers = append(types, s.of(field.Type)), append(pointers, "&"+name.Name)
 		}
 		if field.Names == nil {
-			types = append(types, s.of(field.Type))
+			unnamed[field] = fmt.Sprint("flotillaResult", i)
+			types, pointers = append(types, s.of(field.Type)), append(pointers, "&"+unnamed[field])
 		}
 	}
-	if strings.Join(types, " ") != "int int bool" {
-		return
+	list := strings.Join(pointers, ", ")
+	if strings.Join(types, " ") != usual || strings.Contains(list+",", "&_,") {
+		return ""
 	}
-	if results == nil {
-		results = []string{"probeIndex", "_", "probeIsLeader"}
-		for i, field := range start.Type.Results.List {
-			s.insert(field.Pos(), results[i]+" ")
-		}
+	for field, name := range unnamed {
+		s.insert(field.Pos(), name+" ")
 	}
-	if results[0] != "_" && results[2] != "_" {
-		s.begin(start.Body, fmt.Sprintf("defer flotilla.ProbeSubmit(%s, &%s, &%s)", strings.Join(names, ", "), results[0], results[2]))
-	}
+	return list
 }
 
 // probeTester reports the servers that the tester makes, and the entries that it receives.
@@ -309,10 +315,7 @@ func probeTester(s *source) {
 
 // probeFatals reports why the tester fails a test. In other files, only Go's package log is known to end the program.
 func probeFatals(s *source, qualifier string, onlyLog bool) {
-	hasLog := false
-	for _, spec := range s.tree.Imports {
-		hasLog = hasLog || s.of(spec) == "\"log\""
-	}
+	hasLog := s.imports("log")
 	ast.Inspect(s.tree, func(node ast.Node) bool {
 		call, ok := node.(*ast.CallExpr)
 		if !ok || len(call.Args) == 0 || onlyLog && !(hasLog && s.of(call.Fun) == "log."+selected(call.Fun)) {

@@ -12,7 +12,6 @@ import (
 type source struct {
 	path    string
 	text    string
-	files   *token.FileSet
 	tree    *ast.File
 	changes []change
 	// tail follows the last line.
@@ -24,17 +23,20 @@ type change struct {
 	text     string
 }
 
+// positions is one set for all files, as Go's type checker demands.
+var positions = token.NewFileSet()
+
 func parseSource(path, text string) (*source, error) {
-	// In a file set of its own, a position is the offset plus 1.
-	files := token.NewFileSet()
-	tree, err := parser.ParseFile(files, path, text, 0)
-	return &source{path: path, text: text, files: files, tree: tree}, err
+	tree, err := parser.ParseFile(positions, path, text, 0)
+	return &source{path: path, text: text, tree: tree}, err
 }
 
-func (s *source) of(node ast.Node) string { return s.text[node.Pos()-1 : node.End()-1] }
+func offset(at token.Pos) int { return positions.Position(at).Offset }
+
+func (s *source) of(node ast.Node) string { return s.text[offset(node.Pos()):offset(node.End())] }
 
 func (s *source) replace(from, to token.Pos, text string) {
-	s.changes = append(s.changes, change{int(from) - 1, int(to) - 1, text})
+	s.changes = append(s.changes, change{offset(from), offset(to), text})
 }
 
 func (s *source) insert(at token.Pos, text string) { s.replace(at, at, text) }
@@ -45,6 +47,15 @@ func (s *source) begin(block *ast.BlockStmt, statement string) {
 }
 
 func (s *source) addImport(spec string) { s.insert(s.tree.Name.End(), "; import "+spec) }
+
+func (s *source) imports(path string) bool {
+	for _, spec := range s.tree.Imports {
+		if s.of(spec) == "\""+path+"\"" {
+			return true
+		}
+	}
+	return false
+}
 
 func (s *source) functions() (all []*ast.FuncDecl) {
 	for _, declaration := range s.tree.Decls {
@@ -63,7 +74,7 @@ func (s *source) name(function *ast.FuncDecl) string {
 	return strings.TrimPrefix(s.of(function.Recv.List[0].Type), "*") + "." + function.Name.Name
 }
 
-func (s *source) line(node ast.Node) int { return s.files.Position(node.Pos()).Line }
+func (s *source) line(node ast.Node) int { return positions.Position(node.Pos()).Line }
 
 // structFields is empty if the file does not declare that struct.
 func (s *source) structFields(name string) (fields []*ast.Field) {

@@ -16,6 +16,10 @@ type statement struct {
 	before []int
 	// setter is the first statement of a function that only passes on its caller's value, or noStatement.
 	setter int
+	// condition is the last "if" on the way here in the same function, or noStatement.
+	condition int
+	isIf      bool
+	operands  []int
 }
 
 const noStatement = -1
@@ -23,6 +27,7 @@ const noStatement = -1
 // numbering makes each statement of a function that has a *Raft leave a mark in the trail of that server.
 type numbering struct {
 	effects    effectReader
+	operands   *operandReader
 	statements []statement
 	// The first statement of each function, and the statements that call it.
 	entries map[string]int
@@ -31,7 +36,11 @@ type numbering struct {
 	source   *source
 	function *ast.FuncDecl
 	raft     string // the variable for the server
+	literals int    // the number of function literals around the statement
 }
+
+// watchPanic begins each function in which a goroutine may enter the student's code.
+const watchPanic = "defer flotillaTrail.Leave()"
 
 const trailAccess = `func (rf *Raft) flotillaTrail() *flotilla.Trail {
 	if rf == nil {
@@ -42,8 +51,11 @@ const trailAccess = `func (rf *Raft) flotillaTrail() *flotilla.Trail {
 `
 
 // probeStatements takes the student's own files.
-func probeStatements(sources []*source) {
+func probeStatements(sources []*source, reach depth) {
 	n := numbering{effects: newEffectReader(sources), entries: map[string]int{}, calls: map[string][]int{}}
+	if reach >= withValues {
+		n.operands = newOperandReader(sources)
+	}
 	for _, n.source = range sources {
 		for _, n.function = range n.source.functions() {
 			n.numberFunction()
@@ -52,16 +64,26 @@ func probeStatements(sources []*source) {
 	for function, entry := range n.entries {
 		n.statements[entry].before = n.calls[function]
 	}
-	var table strings.Builder
-	for _, one := range n.statements {
-		fmt.Fprintf(&table, "{Place: %q, Effects: %#v, Before: %#v, Setter: %d},\n", one.place, one.effects, one.before, one.setter)
-	}
 	for _, s := range sources {
 		if fields := s.structFields("Raft"); len(fields) > 0 {
 			s.insert(fields[len(fields)-1].End(), "; flotillaMarks flotilla.Trail")
-			s.tail += trailAccess + "func init() { flotilla.ProbeStatements = []flotilla.ProbeStatement{\n" + table.String() + "} }\n"
+			s.tail += trailAccess + n.tables()
 		}
 	}
+}
+
+// tables is Go source that gives the statements and the operands to the probe.
+func (n *numbering) tables() string {
+	var tables strings.Builder
+	tables.WriteString("func init() { flotilla.ProbeStatements = []flotilla.ProbeStatement{\n")
+	for _, one := range n.statements {
+		fmt.Fprintf(&tables, "{Place: %q, Effects: %#v, Before: %#v, Setter: %d, Condition: %d, Operands: %#v},\n",
+			one.place, one.effects, one.before, one.setter, one.condition, one.operands)
+	}
+	if n.operands != nil {
+		tables.WriteString("}\nflotilla.ProbeOperands = []flotilla.ProbeOperand{\n" + n.operands.table(n.statements))
+	}
+	return tables.String() + "} }\n"
 }
 
 func (n *numbering) numberFunction() {
@@ -71,6 +93,9 @@ func (n *numbering) numberFunction() {
 	}
 	// A variable of our own stays in sight where the student's is shadowed.
 	n.source.insert(body[0].Pos(), "flotillaTrail := "+n.raft+".flotillaTrail();")
+	if n.function.Type.Results == nil || n.function.Name.IsExported() {
+		n.source.insert(body[0].Pos(), watchPanic+";")
+	}
 	n.entries[n.function.Name.Name] = len(n.statements)
 	n.numberList(body, noStatement)
 }
@@ -96,6 +121,9 @@ func (n *numbering) numberList(list []ast.Stmt, previous int) {
 	for _, node := range list {
 		switch clause := node.(type) {
 		case *ast.CaseClause:
+			for _, value := range clause.List {
+				n.inspect(value, previous)
+			}
 			n.numberList(clause.Body, previous)
 		case *ast.CommClause:
 			if clause.Comm != nil {
@@ -113,8 +141,13 @@ func (n *numbering) number(node ast.Stmt, previous int) int {
 	number := len(n.statements)
 	file := strings.ReplaceAll(filepath.Base(n.source.path), " ", "_")
 	added := statement{place: fmt.Sprintf("%s@%s:%d", n.function.Name.Name, file, n.source.line(node)), setter: noStatement}
+	_, added.isIf = node.(*ast.IfStmt)
+	added.condition = previous
 	if previous != noStatement {
 		added.before = []int{previous}
+		if !n.statements[previous].isIf {
+			added.condition = n.statements[previous].condition
+		}
 	}
 	if n.storesParameter(node) {
 		added.setter = n.entries[n.function.Name.Name]
@@ -126,12 +159,20 @@ func (n *numbering) number(node ast.Stmt, previous int) int {
 }
 
 // inspect notes the effects and calls of a statement, and numbers the statements inside it.
-func (n *numbering) inspect(whole ast.Stmt, number int) {
+func (n *numbering) inspect(whole ast.Node, number int) {
 	if labeled, ok := whole.(*ast.LabeledStmt); ok {
 		whole = labeled.Stmt
 	}
 	ast.Inspect(whole, func(node ast.Node) bool {
 		switch part := node.(type) {
+		case *ast.FuncLit:
+			if part.Type.Results == nil {
+				n.source.begin(part.Body, watchPanic)
+			}
+			n.literals++
+			n.numberList(part.Body.List, number)
+			n.literals--
+			return false
 		case *ast.BlockStmt:
 			n.numberList(part.List, number)
 			return false
@@ -147,8 +188,18 @@ func (n *numbering) inspect(whole ast.Stmt, number int) {
 			n.calls[lastName(part.Fun)] = append(n.calls[lastName(part.Fun)], number)
 		}
 		n.statements[number].effects = append(n.statements[number].effects, n.effects.of(n.source, node, n.raft)...)
+		if n.operands != nil {
+			n.readOperand(node, number)
+		}
 		return true
 	})
+}
+
+func (n *numbering) readOperand(node ast.Node, number int) {
+	n.statements[number].operands = append(n.statements[number].operands, n.operands.take(n.source, node, number)...)
+	if exit, ok := node.(*ast.ReturnStmt); ok && n.literals == 0 {
+		n.operands.noteReturn(n.function, exit, number)
+	}
 }
 
 // storesParameter is true for the assignment in a function such as setCommitIndex(index).

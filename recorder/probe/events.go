@@ -15,6 +15,7 @@ import (
 
 const (
 	probeMaxRunBytes   = 32 << 20
+	probeMaxTextBytes  = 1000
 	probeWatchInterval = 100 * time.Millisecond
 )
 
@@ -86,8 +87,8 @@ func (l probeLine) word(key, value string) probeLine { return append(l.key(key),
 
 // text ends a line with any words.
 func (l probeLine) text(text string) probeLine {
-	if len(text) > 1000 {
-		text = text[:1000]
+	if len(text) > probeMaxTextBytes {
+		text = text[:probeMaxTextBytes]
 	}
 	return append(append(l, " | "...), strings.Join(strings.Fields(strings.ToValidUTF8(text, "")), " ")...)
 }

@@ -144,8 +144,8 @@ func (l *probeLife) decode(encoded *probeField, base unsafe.Pointer) reflect.Val
 
 // probeRPC is a call from one recorded server to another. The zero value is any other call.
 type probeRPC struct {
-	from *probeLife
-	id   int64
+	from   *probeLife
+	id, to int64
 }
 
 func probeCall(end *ClientEnd, method string, args interface{}) probeRPC {
@@ -165,8 +165,8 @@ func probeCall(end *ClientEnd, method string, args interface{}) probeRPC {
 	if !isKnown {
 		return probeRPC{}
 	}
-	rpc := probeRPC{link.from, id*100 + link.from.me}
-	line := rpc.from.event("call").number("id", rpc.id).number("to", int64(link.to))
+	rpc := probeRPC{link.from, id*100 + link.from.me, int64(link.to)}
+	line := rpc.from.event("call").number("id", rpc.id).number("to", rpc.to)
 	line = line.word("method", method[strings.LastIndex(method, ".")+1:]).word("at", probeCallers().place())
 	if atomic.LoadInt32(&rpc.from.isReplaced) != 0 {
 		// The tester of 2025 delivers the requests of servers that it has killed.
@@ -201,7 +201,7 @@ func (c probeRPC) finish(ok *bool, method string, reply interface{}) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if step != "" || l.duty.goroutine == goroutine {
-		l.duty = probeDuty{step, goroutine, l.trail.now()}
+		l.duty = probeDuty{step, goroutine, l.trail.now(), c.to}
 	}
 }
 
@@ -218,15 +218,26 @@ func probeHandle(encoded []byte, handler reflect.Value, arguments []reflect.Valu
 	l.look()
 	running := &probeWait{since: time.Now(), id: id, entry: entry, steps: l.steps}
 	l.handlers[goroutine] = running
+	l.begun++
+	wasAlone, number, clock := len(l.handlers) == 1, l.begun, l.trail.now()
 	l.mu.Unlock()
 	l.write(l.event("begin").number("id", id).number("g", goroutine))
 	handler.Call(arguments)
+	end := l.event("end").number("id", id).message(l, arguments[2], true)
 	l.mu.Lock()
+	// The trail does not tell apart two handlers that overlap.
+	if wasAlone && l.begun == number {
+		if bytes.Contains(end, []byte(" granted=0")) {
+			l.writeRefusal(id, "grant", clock)
+		} else if bytes.Contains(end, []byte(" ok=0")) {
+			l.writeRefusal(id, "accept", clock)
+		}
+	}
 	// A handler that takes no lock and changes nothing has decided on the recorded state.
 	if l.look() && l.steps == running.steps {
 		l.write(l.event("state").number("g", goroutine).word("at", entry))
 	}
 	delete(l.handlers, goroutine)
 	l.mu.Unlock()
-	l.write(l.event("end").number("id", id).message(l, arguments[2], true))
+	l.write(end)
 }

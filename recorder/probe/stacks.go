@@ -94,7 +94,7 @@ func probeIsPanicking() bool {
 
 // probeBlocked is a goroutine in a dump of all stacks.
 type probeBlocked struct {
-	goroutine string
+	goroutine int64
 	why       string   // such as "chan send"
 	places    []string // in the student's code, the innermost first
 	stack     string
@@ -108,7 +108,10 @@ func probeDump() (all []probeBlocked) {
 		if len(head) < 2 {
 			continue
 		}
-		blocked := probeBlocked{goroutine: strings.TrimSpace(head[0]), why: head[1], stack: text}
+		blocked := probeBlocked{why: head[1], stack: text}
+		if _, err := fmt.Sscanf(head[0], "goroutine %d", &blocked.goroutine); err != nil {
+			continue
+		}
 		if strings.Contains(text, "Mutex).Lock(") || strings.Contains(text, "Mutex).RLock(") {
 			blocked.why = "Lock"
 		} else if strings.Contains(text, "(*ClientEnd).Call(") {
@@ -133,50 +136,35 @@ func probeDump() (all []probeBlocked) {
 	return all
 }
 
+// probeFind returns the zero value if the goroutine has ended, or is outside the student's code.
+func probeFind(goroutine int64) probeBlocked {
+	for _, blocked := range probeDump() {
+		if blocked.goroutine == goroutine {
+			return blocked
+		}
+	}
+	return probeBlocked{}
+}
+
+// waits ends the line with the calls of a goroutine, and the reason for its wait.
+func (l probeLine) waits(blocked probeBlocked) probeLine {
+	if len(blocked.places) == 0 {
+		return l
+	}
+	return l.word("waits", blocked.places[0]).word("stack", strings.Join(blocked.places, ",")).text(blocked.why)
+}
+
 // writeWaits says where the goroutines of each server wait. A stack shows its server as an argument.
 func (r *probeRun) writeWaits() {
 	for _, blocked := range probeDump() {
 		l := r.find(func(life *probeLife) bool {
-			return life.raft != nil && strings.Contains(blocked.stack, fmt.Sprintf("(%p", life.raft))
+			if life.raft == nil {
+				return life.maker == blocked.goroutine
+			}
+			return strings.Contains(blocked.stack, fmt.Sprintf("(%p", life.raft))
 		})
 		if l != nil {
-			line := l.event("waits").word("g", strings.TrimPrefix(blocked.goroutine, "goroutine "))
-			l.write(line.word("waits", blocked.places[0]).word("stack", strings.Join(blocked.places, ",")).text(blocked.why))
+			l.write(l.event("waits").number("g", blocked.goroutine).waits(blocked))
 		}
 	}
-}
-
-func probeDescribeGoroutine(line probeLine, goroutine int64) probeLine {
-	for _, blocked := range probeDump() {
-		if blocked.goroutine == "goroutine "+strconv.FormatInt(goroutine, 10) {
-			return line.word("waits", blocked.places[0]).text(blocked.why)
-		}
-	}
-	return line
-}
-
-// probeDescribeHolder says where the holder of a lock waits, if all goroutines that may be the holder agree. To note
-// the goroutine at each Lock would cost too much time.
-func probeDescribeHolder(line probeLine, locked string) probeLine {
-	function := strings.Split(locked, "@")[0] + "@"
-	var holder *probeBlocked
-	all := probeDump()
-	for i, blocked := range all {
-		isInside := false
-		for _, place := range blocked.places {
-			isInside = isInside || strings.HasPrefix(place, function) && place != locked
-		}
-		if !isInside || blocked.why == "sync.Cond.Wait" || blocked.why == "sleep" {
-			continue
-		}
-		if holder != nil && holder.places[0] != blocked.places[0] {
-			return line
-		}
-		holder = &all[i]
-	}
-	// Another goroutine may wait for the lock elsewhere in the function, while the holder has returned.
-	if holder == nil || holder.why == "Lock" && strings.HasPrefix(holder.places[0], function) {
-		return line
-	}
-	return line.word("waits", holder.places[0]).text(holder.why)
 }

@@ -16,7 +16,9 @@ type probeLife struct {
 	me         int64
 	persister  interface{}
 	applyCh    uintptr
+	maker      int64       // the goroutine that calls Make
 	raft       interface{} // needs the lock of the run
+	marked     *Trail      // needs the lock of the run
 	isReplaced int32
 
 	mu       sync.Mutex
@@ -26,7 +28,10 @@ type probeLife struct {
 	steps    int // the number of recorded states
 	state    probeState
 	spare    probeState // lends its memory to the next reading
-	holder   probeWait
+	lock     probeLock
+	isLocked bool
+	panicked int64                // the goroutine whose panic is recorded
+	begun    int                  // the number of handlers that have begun
 	handlers map[int64]*probeWait // by goroutine
 
 	// The struct shows what such a program has saved only when it releases its lock.
@@ -37,7 +42,7 @@ type probeLife struct {
 	statements map[string][]int // by the step that they take
 	readAt     int64            // the trail's clock at the last reading
 	duty       probeDuty
-	reactions  map[string]probeApproach // the latest to each kind of duty
+	reactions  map[probeDuty]probeReaction // the latest for each step and follower
 }
 
 // probeLayout has nil for a field that the Raft struct lacks.
@@ -77,8 +82,8 @@ func ProbeStart(peers []*ClientEnd, me int, persister, applyCh interface{}) func
 	if run == nil {
 		return func(interface{}) {}
 	}
-	life := &probeLife{run: run, me: int64(me), persister: persister, handlers: map[int64]*probeWait{}}
-	life.trail, life.reactions = &Trail{}, map[string]probeApproach{}
+	life := &probeLife{run: run, me: int64(me), maker: probeGoroutine(), persister: persister, handlers: map[int64]*probeWait{}}
+	life.trail, life.reactions = &Trail{}, map[probeDuty]probeReaction{}
 	life.applyCh = reflect.ValueOf(applyCh).Pointer()
 	var ends []string
 	run.mu.Lock()
@@ -107,10 +112,16 @@ func probeIsLock(typ reflect.Type) bool {
 
 // bind finds the fields of the Raft struct, and makes its lock report them.
 func (l *probeLife) bind(raft interface{}) {
-	l.run.mu.Lock()
-	l.raft = raft
-	l.run.mu.Unlock()
 	value := reflect.ValueOf(raft)
+	trail := &Trail{}
+	if value.Kind() == reflect.Ptr {
+		if marks := value.Elem().FieldByName("flotillaMarks"); marks.IsValid() {
+			trail = (*Trail)(unsafe.Pointer(marks.UnsafeAddr()))
+		}
+	}
+	l.run.mu.Lock()
+	l.raft, l.marked = raft, trail
+	l.run.mu.Unlock()
 	if value.Kind() != reflect.Ptr {
 		return
 	}
@@ -146,9 +157,7 @@ func (l *probeLife) bind(raft interface{}) {
 	l.base, l.layout = base, layout
 	l.savesAhead = probeSavesAhead(layout.term.name())
 	l.statements = probeSteps(layout.byKey())
-	if marks := value.Elem().FieldByName("flotillaMarks"); marks.IsValid() {
-		l.trail = (*Trail)(unsafe.Pointer(marks.UnsafeAddr()))
-	}
+	l.trail, l.lock = trail, lock
 	if lock == nil {
 		// One goroutine owns the state, so it is read only at the server's messages.
 		l.writeUnlocked()
@@ -256,7 +265,7 @@ func ProbeSave(persister interface{}) {
 		return
 	}
 	place := probeCallers().place()
-	if l.savesAhead && !l.holder.since.IsZero() {
+	if l.savesAhead && l.isLocked {
 		l.savedIn = place
 	} else {
 		l.writeSave(place)
@@ -296,14 +305,28 @@ func (l *probeLife) writeSave(place string) {
 	l.write(line.word("at", place))
 }
 
-// ProbeSubmit notes the index that Start returns for a command which it has accepted.
-func ProbeSubmit(raft, command interface{}, index *int, isLeader *bool) {
+// ProbeSubmit notes the index and the term that Start returns for a command which it has accepted.
+func ProbeSubmit(raft, command interface{}, index, term *int, isLeader *bool) {
 	l := probeCurrent().find(func(life *probeLife) bool { return life.raft == raft })
 	if l != nil && *isLeader {
 		l.mu.Lock()
 		l.look()
 		l.mu.Unlock()
-		l.write(l.event("submit").number("index", int64(*index)).text(probeCommand(command)))
+		l.write(l.event("submit").number("index", int64(*index)).number("term", int64(*term)).text(probeCommand(command)))
+	}
+}
+
+// ProbeReport notes the results of GetState.
+func ProbeReport(raft interface{}, term *int, isLeader *bool) {
+	l := probeCurrent().find(func(life *probeLife) bool { return life.raft == raft })
+	if l == nil {
+		return
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	// While the lock is held, the recorded state may be out of date.
+	if l.look() || l.base == nil {
+		l.write(l.event("report").number("term", int64(*term)).word("leads", strconv.FormatBool(*isLeader)))
 	}
 }
 

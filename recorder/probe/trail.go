@@ -6,10 +6,12 @@ import (
 
 // ProbeStatement is the recorder's type statement, as the overlay writes it into the student's package.
 type ProbeStatement struct {
-	Place   string
-	Effects []string
-	Before  []int
-	Setter  int
+	Place     string
+	Effects   []string
+	Before    []int
+	Setter    int
+	Condition int
+	Operands  []int
 }
 
 // ProbeStatements is empty if the student's code does not compile with the marks.
@@ -19,7 +21,7 @@ var ProbeStatements []ProbeStatement
 // hides from the race detector, so that it neither orders the student's goroutines nor slows them down.
 type Trail struct {
 	clock int64
-	marks *[]probeMark // behind a pointer, so that a program which prints its struct does not print them
+	last  *probeMoment // behind a pointer, so that a program which prints its struct does not print it
 }
 
 // probeMark is zero for a statement that has never run.
@@ -40,20 +42,19 @@ func (t *Trail) Reach(statement int) {
 	if t == nil {
 		return
 	}
-	if t.marks == nil {
-		marks := make([]probeMark, len(ProbeStatements))
-		t.marks = &marks
+	if t.last == nil {
+		t.last = &probeMoment{make([]probeMark, len(ProbeStatements)), make([]probeValue, len(ProbeOperands))}
 	}
 	t.clock++
-	(*t.marks)[statement] = probeMark{t.clock, probeLineMicros}
+	t.last.marks[statement] = probeMark{t.clock, probeLineMicros}
 }
 
 //go:norace
 func (t *Trail) mark(statement int) probeMark {
-	if t.marks == nil {
+	if t.last == nil {
 		return probeMark{}
 	}
-	return (*t.marks)[statement]
+	return t.last.marks[statement]
 }
 
 //go:norace
@@ -145,18 +146,27 @@ func (l *probeLife) writeApproaches() {
 		}
 		// The server runs on, so a statement that is no farther has only run again.
 		for distance := -1; exists && near.distance > distance; near, exists = l.trail.approach(goals, near.mark.clock) {
-			l.writeApproach(step, near)
+			l.write(l.describeApproach(l.event("approach"), step, near))
 			distance = near.distance
 		}
 	}
-	for step, near := range l.reactions {
-		l.writeApproach(step, near)
+	for _, reaction := range l.reactions {
+		l.write(reaction.line)
 	}
 }
 
-func (l *probeLife) writeApproach(step string, near probeApproach) {
-	line := l.event("approach").word("step", step).word("goal", ProbeStatements[near.goal].Place)
-	l.write(line.word("at", ProbeStatements[near.stop].Place).number("ran", near.mark.micros))
+// describeApproach needs l.mu. It completes a line with the values that the statement has last read.
+func (l *probeLife) describeApproach(line probeLine, step string, near probeApproach) probeLine {
+	line = line.word("step", step).word("goal", ProbeStatements[near.goal].Place)
+	line = line.word("at", ProbeStatements[near.stop].Place).number("ran", near.mark.micros)
+	return l.values(line, l.trail, near.stop)
+}
+
+// writeRefusal needs l.mu. It says how near the handler of an RPC has come to agreeing.
+func (l *probeLife) writeRefusal(id int64, step string, begun int64) {
+	if near, exists := l.trail.approach(l.statements[step], begun); exists {
+		l.write(l.describeApproach(l.event("approach").number("id", id), step, near))
+	}
 }
 
 // probeDuty is a reply after which the leader must move nextIndex. The replies of other followers move it all the
@@ -164,6 +174,13 @@ func (l *probeLife) writeApproach(step string, near probeApproach) {
 type probeDuty struct {
 	step             string // empty if there is no duty
 	goroutine, since int64
+	follower         int64
+}
+
+// probeReaction keeps its line, because the replies of other followers overwrite the values.
+type probeReaction struct {
+	probeApproach
+	line probeLine
 }
 
 // noteReaction needs l.mu. Call it before the lock is released.
@@ -171,10 +188,11 @@ func (l *probeLife) noteReaction() {
 	if l.duty.step == "" || l.duty.goroutine != probeGoroutine() {
 		return
 	}
-	known := l.reactions[l.duty.step]
+	key := probeDuty{step: l.duty.step, follower: l.duty.follower}
+	known := l.reactions[key]
 	near, exists := l.trail.approach(l.statements["next"], l.readAt)
 	if exists && (known.mark.clock <= l.duty.since || near.distance < known.distance) {
-		l.reactions[l.duty.step] = near
+		l.reactions[key] = probeReaction{near, l.describeApproach(l.event("approach").number("to", l.duty.follower), l.duty.step, near)}
 	}
 	if exists && near.distance == 0 {
 		l.duty = probeDuty{}

@@ -38,6 +38,7 @@ pub(super) fn signs(output: &[(SourceLine, &str)]) -> Vec<Evidence> {
             caller: None,
             rpc: None,
             statement: None,
+            values: Vec::new(),
             wait: None,
             count: 1,
         })

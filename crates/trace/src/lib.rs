@@ -67,7 +67,7 @@ pub use losses::LostLines;
 pub use output::lines;
 pub use probe::{
     BlamedStatement, BrokenRule, CodePlace, Evidence, FailureSign, RecordedFact, ShownRpc,
-    is_recording,
+    StatementValues, is_recording,
 };
 pub use problems::{RemarkText, TraceRemark};
 pub use reader::{read, read_with_pauses};

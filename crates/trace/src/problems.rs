@@ -62,6 +62,8 @@ catalogue! {
         TermsFromZero: "Your first election has the term 0, but the paper's has the term 1. So the report and the picture show each term one higher.";
         /// `reason` is the compiler's message.
         NoStatements(reason: String): "Flotilla names only functions and no statements, because your code does not compile with the recorder's marks: {reason}";
+        /// `reason` is the compiler's message.
+        NoValues(reason: String): "Flotilla shows no values of your variables, because your code does not compile with the calls that note them: {reason}";
     }
 }
 

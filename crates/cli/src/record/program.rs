@@ -7,25 +7,28 @@ macro_rules! sources {
 }
 
 /// The first one describes the program.
-const DRIVER: [&str; 9] = sources![
+const DRIVER: [&str; 10] = sources![
     "main",
     "copies",
     "effects",
     "lab",
+    "operands",
     "output",
     "overlay",
     "runs",
     "source",
     "statements"
 ];
-const PROBE: [&str; 7] = sources![
+const PROBE: [&str; 9] = sources![
     "probe/events",
     "probe/fields",
     "probe/locks",
+    "probe/panics",
     "probe/rpcs",
     "probe/stacks",
     "probe/state",
-    "probe/trail"
+    "probe/trail",
+    "probe/values"
 ];
 
 /// The source of the recorder, for `go run`. Its build tag lets it lie in the folder of the lab.

@@ -1,14 +1,17 @@
 //! Recognises a step that leaves a server with a log which no leader has had. The server may follow every rule from then
 //! on, and a later request may mend its log, so such a step is reported only for a test that fails.
 
+use std::rc::Rc;
+
 use super::cluster::{Cluster, StateChange};
 use super::evidence::Evidence;
-use super::line::LogShape;
+use super::line::{LineContent, LogShape};
 use super::texts::FailureSign;
 
 pub(super) fn of_step(cluster: &Cluster<'_>, step: &StateChange<'_, '_>) -> Option<Evidence> {
     let sign = stray_append(cluster, step)
         .or_else(|| kept_tail(cluster, step))
+        .or_else(|| other_log(cluster, step))
         .or_else(|| wrong_trim(cluster, step))?;
     Some(cluster.sign(sign, step.id, step.handles).at(step.place))
 }
@@ -40,6 +43,32 @@ fn kept_tail(cluster: &Cluster<'_>, step: &StateChange<'_, '_>) -> Option<Failur
     let is_overwritten = old.log.at(sent)? != term? && new.log.at(sent) == term;
     let sign = FailureSign::KeptTail(id, numbering.own(sent), numbering.own(new.log.last()));
     (is_overwritten && new.log.at(sent + 1)? == old.log.at(sent + 1)?).then_some(sign)
+}
+
+/// Flotilla cannot read the entries of this request, but the follower's log must equal the leader's up to the last of them.
+fn other_log(cluster: &Cluster<'_>, step: &StateChange<'_, '_>) -> Option<FailureSign> {
+    let StateChange { id, old, new, .. } = *step;
+    let rpc = &cluster.rpcs[&step.handles?];
+    let leader = &cluster.server(rpc.from).state;
+    if !matches!(rpc.request.body, LineContent::Heartbeat)
+        || leader.term != rpc.request.term
+        || Rc::ptr_eq(&old.log, &new.log)
+    {
+        return None;
+    }
+    let indices = new.log.base + 1..=new.log.last();
+    let stored = indices
+        .clone()
+        .rfind(|&index| new.log.at(index) != old.log.at(index))?;
+    let own = |index| cluster.reading.numbering.own(index);
+    indices
+        .take_while(|&index| index <= stored)
+        .find_map(|index| {
+            let (term, leaders) = new.log.at(index).zip(leader.log.at(index))?;
+            (term != leaders).then(|| {
+                FailureSign::StoredOtherLog(id, own(stored), rpc.from, own(index), term, leaders)
+            })
+        })
 }
 
 /// Counts the elements of the slice, because a wrong trim spoils the indices that Flotilla gives them.

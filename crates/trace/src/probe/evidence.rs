@@ -12,6 +12,7 @@ use super::line::{CallSite, LineContent, Wait};
 use super::printable;
 use super::statements::BlamedStatement;
 use super::texts::{BrokenRule, EvidenceTexts, FailureSign};
+use super::values::StatementValues;
 use super::witness::RecordedRpc;
 use crate::SourceLine;
 
@@ -101,8 +102,8 @@ pub struct ShownRpc {
     /// The line at which it was sent.
     pub line: SourceLine,
     method: String,
-    from: NodeId,
-    to: NodeId,
+    pub(super) from: NodeId,
+    pub(super) to: NodeId,
     /// With the names of the paper.
     fields: String,
 }
@@ -145,10 +146,12 @@ pub struct Evidence {
     pub line: SourceLine,
     pub suspects: Suspects,
     pub place: Option<CodePlace>,
-    /// For a panic, the call that has led to `place`.
+    /// The call that has led to the place of a panic, or to that of `wait`.
     pub caller: Option<CodePlace>,
     pub rpc: Option<ShownRpc>,
     pub statement: Option<BlamedStatement>,
+    /// What the blamed statement has read, and then the statements from which those values come.
+    pub values: Vec<StatementValues>,
     /// The place at which a goroutine is stuck, and Go's word for the reason.
     pub wait: Option<(CodePlace, String)>,
     /// Number of times that this happens in the run.
@@ -177,6 +180,7 @@ impl Cluster<'_> {
             caller: None,
             rpc,
             statement: None,
+            values: Vec::new(),
             wait: None,
             count: 1,
         }
@@ -233,11 +237,6 @@ impl Evidence {
             None => fact.to_owned(),
         }];
         sentences.extend((!advice.is_empty()).then(|| advice.to_owned()));
-        sentences.extend(
-            self.caller
-                .iter()
-                .map(|caller| texts.called_by(&caller.function, &caller.source)),
-        );
         if let RecordedFact::Rule(rule) = &self.fact {
             sentences.push(rule.rule().get(lang).to_owned());
         }
@@ -255,11 +254,18 @@ impl Evidence {
                 "sync.Cond.Wait" => texts.waits_for_signal(function, source),
                 "panic" => texts.hidden_panic(function, source),
                 "return" => texts.returned(function, source),
+                "left" => texts.left(function),
+                "running" | "runnable" => texts.still_runs(function, source),
+                "chan receive" => texts.waits_to_receive(function, source),
                 "chan send" => texts.waits_to_send(function, source),
                 _ if why.contains("nil chan") => texts.waits_on_nil(function, source),
                 _ => texts.waits(function, source, why),
             });
         }
+        if let Some(caller) = &self.caller {
+            sentences.push(texts.called_by(&caller.function, &caller.source));
+        }
+        sentences.extend(StatementValues::sentences(&self.values, lang));
         sentences
     }
 }

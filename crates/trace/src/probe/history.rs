@@ -30,6 +30,8 @@ pub(super) struct Handled<'r> {
     pub(super) place: Option<CallSite<'r>>,
     /// The server's term before the request.
     pub(super) term: Term,
+    /// `true` if the handler has taken the lock, and has left the server's term below that of the request.
+    pub(super) ignores_term: bool,
     /// `true` for an `AppendEntries` that Figure 2 demands the server to accept.
     pub(super) must_accept: bool,
     /// `true` if the server is known to have no vote for another server after the request.
@@ -57,6 +59,7 @@ pub(super) struct ElectionStart<'r> {
 pub(super) struct AcceptedCommand<'r> {
     pub(super) at: RunPoint,
     pub(super) server: NodeId,
+    pub(super) term: Term,
     /// The index that `Start` has returned.
     pub(super) index: i64,
     pub(super) command: &'r str,
@@ -72,6 +75,24 @@ pub(super) struct Abdication<'r> {
     pub(super) place: Option<CallSite<'r>>,
     /// The request or the reply that it was handling.
     pub(super) rpc: Option<i64>,
+}
+
+/// A lock that a goroutine has taken at `place`, and has held for long.
+#[derive(Clone, Copy)]
+pub(super) struct HeldLock<'r> {
+    pub(super) at: RunPoint,
+    pub(super) place: Option<CallSite<'r>>,
+    pub(super) wait: Option<Wait<'r>>,
+    /// The goroutine's calls, the innermost first.
+    pub(super) stack: &'r [CallSite<'r>],
+}
+
+/// What a server tells the tester about itself.
+#[derive(Clone, Copy)]
+pub(super) struct Report {
+    pub(super) at: RunPoint,
+    pub(super) term: i64,
+    pub(super) leads: bool,
 }
 
 /// A server since its last start.
@@ -112,8 +133,11 @@ pub(super) struct Life<'r> {
     pub(super) abdication: Option<Abdication<'r>>,
     /// The goroutines that last changed its term and its role.
     pub(super) drivers: [Option<i64>; 2],
-    /// The place at which it took a lock that it still holds, and the place at which it waits.
-    pub(super) held: Option<(RunPoint, Option<CallSite<'r>>, Option<Wait<'r>>)>,
+    pub(super) held: Option<HeldLock<'r>>,
+    /// The long holds that have ended, each with its duration. `at` is the end.
+    pub(super) long_holds: Vec<(HeldLock<'r>, Span)>,
+    /// The last results of `GetState`, and of a `Start` that has accepted its command.
+    pub(super) reports: [Option<Report>; 2],
 }
 
 #[derive(Default)]
@@ -162,7 +186,7 @@ impl<'r> ServerHistories<'r> {
     }
 
     /// Takes each event of a running server, after the cluster has taken it.
-    pub(super) fn take(&mut self, cluster: &Cluster<'r>, id: NodeId, event: &ServerEvent<'r>) {
+    pub(super) fn take(&mut self, cluster: &Cluster<'r>, id: NodeId, event: &'r ServerEvent<'r>) {
         let at = cluster.point();
         let life = &mut self.lives[id.index()];
         let mut deliver = |index, command, is_empty| {
@@ -186,12 +210,18 @@ impl<'r> ServerHistories<'r> {
             ServerEvent::Restore(index, bytes) => {
                 deliver(index, None, bytes.map_or(index <= 0, |bytes| bytes == 0))
             }
-            ServerEvent::Submit(index, command) => {
+            ServerEvent::Submit(index, command, told) => {
+                life.reports[1] = told.map(|term| Report {
+                    at,
+                    term,
+                    leads: true,
+                });
                 let term = cluster.server(id).state.term;
                 let has_led = self.leaders_of(term).contains(id);
                 self.submitted.push(AcceptedCommand {
                     at,
                     server: id,
+                    term,
                     index,
                     command,
                     is_of_follower: cluster.reading.leader.is_some()
@@ -199,9 +229,28 @@ impl<'r> ServerHistories<'r> {
                         && cluster.now.since(self.life(id).took_role) > STEP_DOWN,
                 });
             }
-            ServerEvent::Held(place, wait) => life.held = Some((at, place, wait)),
+            ServerEvent::Report(term, leads) => life.reports[0] = Some(Report { at, term, leads }),
+            ServerEvent::Held(place, wait, ref stack) => {
+                life.held = Some(HeldLock {
+                    at,
+                    place,
+                    wait,
+                    stack,
+                });
+            }
             ServerEvent::Save(saved, place) => life.saved = saved.bytes.map(|bytes| (bytes, place)),
-            ServerEvent::Released => life.held = None,
+            ServerEvent::Released(place, hold) => {
+                let wait = life.held.take().and_then(|held| held.wait);
+                life.long_holds.push((
+                    HeldLock {
+                        at,
+                        place,
+                        wait,
+                        stack: &[],
+                    },
+                    hold,
+                ));
+            }
             ServerEvent::Blocked(number, wait) => self.blocked.push((at, number, wait)),
             ServerEvent::Call(number, ref request) if !request.is_of_killed => {
                 self.call(cluster, number)
@@ -245,6 +294,7 @@ impl<'r> ServerHistories<'r> {
             | ServerEvent::Waits(..)
             | ServerEvent::Snapshot(..)
             | ServerEvent::Approach(_)
+            | ServerEvent::Panic(..)
             | ServerEvent::End(..) => {}
         }
         self.lives[id.index()].last_step = at;
@@ -336,6 +386,9 @@ impl<'r> ServerHistories<'r> {
             at: cluster.point(),
             place: handler.place,
             term: before.term,
+            ignores_term: trust.term
+                && handler.place.is_some()
+                && cluster.server(request.to).state.term < request.term,
             must_accept,
             has_free_vote: trust.vote
                 && handler

@@ -1,10 +1,11 @@
 //! Parses one line of a recording: `MICROS KIND key=value … | text`.
 
-use flotilla_raft::{NodeId, Term, Time};
+use flotilla_raft::{NodeId, Span, Term, Time};
 use flotilla_simulator::scenario::MAX_DURATION;
 
 use super::CodePlace;
 use super::statements::{Approach, CodeStep};
+use super::values::RecordedValues;
 use crate::{SourceLine, goroutines};
 
 /// The limit for an index, and for the entries of one line.
@@ -22,6 +23,8 @@ pub(super) enum Event<'t> {
     Note(&'t str),
     /// The compiler's reason why no statements are recorded.
     Unmarked(&'t str),
+    /// The compiler's reason why no values are recorded.
+    Valueless(&'t str),
     /// The name of a struct, and its fields as `meaning=name`.
     Fields(&'t str, &'t str),
     Test(&'t str),
@@ -61,14 +64,20 @@ pub(super) enum ServerEvent<'t> {
         goroutine: i64,
     },
     Apply(i64, &'t str),
-    /// `Start` returns this index for the command.
-    Submit(i64, &'t str),
+    /// `Start` returns this index for the command, and this term.
+    Submit(i64, &'t str, Option<i64>),
+    /// `GetState` returns this term, and `true` for a leader.
+    Report(i64, bool),
+    /// This goroutine panics, in a statement that has read these values.
+    Panic(i64, RecordedValues<'t>),
     /// The service receives a snapshot up to this index, of this many bytes.
     Restore(i64, Option<i64>),
     /// The service calls `Snapshot` with this index, and with this many bytes.
     Snapshot(i64, i64),
-    Held(Option<CallSite<'t>>, Option<Wait<'t>>),
-    Released,
+    /// The place at which a goroutine has taken the lock, its wait, and its calls.
+    Held(Option<CallSite<'t>>, Option<Wait<'t>>, Vec<CallSite<'t>>),
+    /// The server releases a lock that it has held for long. An older recording lacks the place and the time.
+    Released(Option<CallSite<'t>>, Span),
     Blocked(i64, Option<Wait<'t>>),
     /// A goroutine of the server, at the moment at which the tester gives up, with its calls.
     Waits(i64, Option<Wait<'t>>, Vec<CallSite<'t>>),
@@ -471,12 +480,25 @@ impl<'t> Pairs<'t> {
         })
     }
 
-    fn approach(&self) -> Result<Approach<'t>, String> {
+    fn values(&self, text: &'t str) -> RecordedValues<'t> {
+        let fields = self.word("reads").unwrap_or_default();
+        RecordedValues { fields, text }
+    }
+
+    fn stack(&self) -> Vec<CallSite<'t>> {
+        let calls = self.word("stack").unwrap_or_default().split_terminator(',');
+        calls.map(CallSite).collect()
+    }
+
+    fn approach(&self, text: &'t str) -> Result<Approach<'t>, String> {
         let ran = self.number("ran")?.map(|micros| Time(micros.max(0) as u64));
         Ok(Approach {
             step: self.needed_word("step")?,
             goal: self.place("goal").ok_or("it lacks `goal`")?,
             reached: self.place("at").zip(ran),
+            rpc: self.number("id")?,
+            follower: self.word("to").map(|_| self.server("to")).transpose()?,
+            values: self.values(text),
         })
     }
 
@@ -489,7 +511,15 @@ impl<'t> Pairs<'t> {
             "state" => ServerEvent::State(Box::new(self.update()?)),
             "save" => ServerEvent::Save(self.saved()?, self.place("at")),
             "made" => ServerEvent::Made(self.needed_word("raft")?),
-            "submit" => ServerEvent::Submit(index()?, text),
+            "submit" => {
+                let term = self.number("term")?.map(|term| self.shifted(term));
+                ServerEvent::Submit(index()?, text, term)
+            }
+            "report" => ServerEvent::Report(
+                self.shifted(self.needed("term")?),
+                self.needed_word("leads")? == "true",
+            ),
+            "panic" => ServerEvent::Panic(self.needed("g")?, self.values(text)),
             "call" => ServerEvent::Call(self.needed("id")?, Box::new(self.request(text)?)),
             "begin" => ServerEvent::Begin {
                 id: self.needed("id")?,
@@ -503,14 +533,17 @@ impl<'t> Pairs<'t> {
             "apply" => ServerEvent::Apply(index()?, text),
             "restore" => ServerEvent::Restore(index()?, self.number("bytes")?),
             "snapshot" => ServerEvent::Snapshot(index()?, self.needed("bytes")?),
-            "held" => ServerEvent::Held(self.place("at"), wait),
-            "released" => ServerEvent::Released,
-            "blocked" => ServerEvent::Blocked(self.needed("id")?, wait),
-            "waits" => {
-                let stack = self.word("stack").unwrap_or_default().split_terminator(',');
-                ServerEvent::Waits(self.needed("g")?, wait, stack.map(CallSite).collect())
+            "held" => ServerEvent::Held(self.place("at"), wait, self.stack()),
+            "released" => {
+                let hold = self
+                    .number("after")?
+                    .unwrap_or(0)
+                    .clamp(0, MAX_DURATION.as_micros() as i64);
+                ServerEvent::Released(self.place("at"), Span(hold as u64))
             }
-            "approach" => ServerEvent::Approach(Box::new(self.approach()?)),
+            "blocked" => ServerEvent::Blocked(self.needed("id")?, wait),
+            "waits" => ServerEvent::Waits(self.needed("g")?, wait, self.stack()),
+            "approach" => ServerEvent::Approach(Box::new(self.approach(text)?)),
             _ => return Err("its kind of event is unknown".to_owned()),
         })
     }
@@ -565,6 +598,7 @@ pub(super) fn parse(
         }
         "note" => Event::Note(text),
         "unmarked" => Event::Unmarked(text),
+        "valueless" => Event::Valueless(text),
         "fields" => Event::Fields(pairs.needed_word("of")?, text),
         "test" => Event::Test(text),
         "network" => Event::Network,

@@ -18,6 +18,7 @@ mod rules;
 mod state;
 mod statements;
 mod texts;
+mod values;
 mod witness;
 mod words;
 
@@ -34,6 +35,7 @@ use picture::{Effort, RunPicture};
 pub use statements::BlamedStatement;
 pub(super) use texts::EvidenceTexts;
 pub use texts::{BrokenRule, FailureSign};
+pub use values::StatementValues;
 use witness::{FieldMeanings, Rpcs};
 
 use super::problems::{Problems, RemarkText};
@@ -286,6 +288,7 @@ impl RecordingReader {
                 RemarkText::ReadFields(printable(name), joined(known.iter().map(quote), ", "))
             }
             Event::Unmarked(reason) => RemarkText::NoStatements(printable(reason)),
+            Event::Valueless(reason) => RemarkText::NoValues(printable(reason)),
             Event::Nested => RemarkText::NestedTest,
             Event::Full => RemarkText::LongRun,
             _ => return,

@@ -7,6 +7,7 @@ use flotilla_text::i18n::{Lang, catalogue};
 use super::evidence::{CodePlace, Evidence, RecordedFact};
 use super::line::{CallSite, Event, RecordingLine, ServerEvent, Update};
 use super::texts::{BrokenRule, FailureSign};
+use super::values::RecordedValues;
 use crate::SourceLine;
 
 /// What a statement does: it sets a field, or sends a message.
@@ -69,6 +70,12 @@ pub(super) struct Approach<'t> {
     pub(super) goal: CallSite<'t>,
     /// The statement, and the time at which it last ran. `None` if the server has run nothing on that way.
     pub(super) reached: Option<(CallSite<'t>, Time)>,
+    /// The request that the server was refusing. `None` for the state at the end of the run.
+    pub(super) rpc: Option<i64>,
+    /// The follower to whose reply the server was reacting.
+    pub(super) follower: Option<NodeId>,
+    /// What the statement that it has reached has read.
+    pub(super) values: RecordedValues<'t>,
 }
 
 /// The statement that has taken a step, or should have.
@@ -191,10 +198,21 @@ pub(super) fn assignment(
         | Rule(BrokenRule::AppliedOutOfOrder(id, index, _)) => {
             let changes =
                 updates(lines, id, evidence.line).filter(|(_, update)| update.applied.is_some());
-            let (_, update) = changes
+            let changes = Vec::from_iter(changes.take(4).map(|(_, update)| update));
+            let position = changes
+                .iter()
                 .take(3)
-                .find(|(_, update)| update.applied == Some(index - 1))?;
-            BlamedStatement::of_update(id, CodeStep::APPLIED, update)
+                .position(|update| update.applied == Some(index - 1))?;
+            let setter =
+                |update: &Update<'_>| BlamedStatement::of_update(id, CodeStep::APPLIED, update);
+            // The applier's own statement has only counted along.
+            setter(changes[position]).filter(|blamed| {
+                changes
+                    .get(position + 1)
+                    .and_then(|earlier| setter(earlier))
+                    .as_ref()
+                    != Some(blamed)
+            })
         }
         _ => {
             let (id, field) = wrong_field(&evidence.fact)?;
@@ -233,6 +251,7 @@ const fn wrong_field(fact: &RecordedFact) -> Option<(NodeId, CodeStep)> {
             AppendedAsFollower(id)
             | AppendedOtherTerm(id, ..)
             | KeptTail(id, ..)
+            | StoredOtherLog(id, ..)
             | WrongTrim(id, ..),
         ) => (id, CodeStep::LOG),
         Rule(Unacknowledged(id, ..)) => (id, CodeStep::MATCH),

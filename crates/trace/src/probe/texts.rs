@@ -337,6 +337,15 @@ catalogue! {
             "`Start` of {node} returned index {index}, although that server had already applied that index. Take the index of a new entry from the end of the log (Figure 2).";
         RefusedStatedLog(node: NodeId, candidate: NodeId):
             "{node} refused {candidate} its vote in a new term, although their requests describe the candidate's log as up to date. Check the `lastLogIndex` and `lastLogTerm` that a candidate sends, and how the voter compares them (§5.4.1).";
+        /// `function` is "GetState" or "Start".
+        ReportedOtherTerm(node: NodeId, function: &'static str, told: i64, term: Term):
+            "`{function}` of {node} returned term {told}, although that server was in term {term}. Return `currentTerm`.";
+        ReportedAsLeader(node: NodeId): "`GetState` of {node} returned `true`, although that server was not the leader.";
+        ReportedAsFollower(node: NodeId, term: Term): "`GetState` of {node} returned `false`, although that server was the leader of term {term}.";
+        HeldLockLong(node: NodeId, wait: Span):
+            "{node} held its lock for {wait}, and could neither send nor handle an RPC in that time. Release the lock before you wait for a reply, a channel or a timer.";
+        StoredOtherLog(node: NodeId, last: i64, leader: NodeId, index: i64, own: Term, term: Term):
+            "{node} stored entry {last} for {leader}, but then had an entry {index} of term {own}, where that leader has one of term {term}. Accept entries only after a matching one at `prevLogIndex`, and store each with its own index and term (Figure 2).";
     }
 }
 
@@ -347,10 +356,13 @@ catalogue! {
         waits_for_lock(function: &str, source: &str): "It waits for a lock in `{function}` (`{source}`).";
         waits_for_reply(function: &str, source: &str): "It waits for the reply to an RPC in `{function}` (`{source}`).";
         waits_to_send(function: &str, source: &str): "It waits to send on a channel in `{function}` (`{source}`).";
+        waits_to_receive(function: &str, source: &str): "It waits to receive from a channel in `{function}` (`{source}`).";
         waits_for_signal(function: &str, source: &str): "It waits on a condition variable in `{function}` (`{source}`). Check what should signal it.";
         waits_on_nil(function: &str, source: &str): "It waits forever in `{function}` (`{source}`), because that channel is nil. Assign the channel in `Make`.";
         hidden_panic(function: &str, source: &str): "It has panicked in `{function}` (`{source}`), and a deferred call that blocks hides that panic.";
         returned(function: &str, source: &str): "Since then, `{function}` has returned at `{source}`. Unlock before each `return`, or use `defer`.";
+        left(function: &str): "Since then, `{function}` has ended. Unlock on each way out of it, or use `defer`.";
+        still_runs(function: &str, source: &str): "It still runs in `{function}` (`{source}`), perhaps in an endless loop.";
         called_by(function: &str, source: &str): "The call comes from `{function}` (`{source}`).";
         waits_for_group(function: &str, source: &str): "It waits for other goroutines in `{function}` (`{source}`).";
         waits(function: &str, source: &str, reason: &str): "It is in `{function}` (`{source}`), and Go calls its state `{reason}`.";

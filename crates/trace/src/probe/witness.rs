@@ -300,7 +300,7 @@ impl<'r> Witness<'r> {
                     _ => {}
                 }
             }
-            ServerEvent::Submit(index, _) => {
+            ServerEvent::Submit(index, ..) => {
                 for NumberingTallies {
                     numbering,
                     commands,

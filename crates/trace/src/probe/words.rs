@@ -40,7 +40,10 @@ catalogue! {
         Released(node: NodeId): "{node} releases its lock at last";
         Waits(node: NodeId, reason: String): "At the end, a goroutine of {node} is in the state “{reason}”";
         /// `source` is a file and a line.
-        Approach(node: NodeId, source: String): "At the end, the recorder notes how near {node} has come to {source}";
+        Approach(node: NodeId, source: String): "The recorder notes how near {node} has come to {source}";
+        /// `leads` is "true" or "false".
+        Report(node: NodeId, term: i64, leads: String): "GetState of {node} returns {term} and {leads}";
+        Panic(node: NodeId): "A goroutine of {node} panics";
         Blocked(node: NodeId): "A handler of {node} has run for over a second";
     }
 }
@@ -62,7 +65,7 @@ impl Trace {
         let place = match &event {
             Event::Server(_, ServerEvent::State(update)) => update.place,
             Event::Server(_, ServerEvent::Call(_, request)) => request.place,
-            Event::Server(_, ServerEvent::Held(place, _)) => *place,
+            Event::Server(_, ServerEvent::Held(place, ..)) => *place,
             Event::Server(_, ServerEvent::Waits(_, wait, _)) => wait.map(|wait| wait.0),
             Event::Server(_, ServerEvent::Approach(approach)) => {
                 approach.reached.map(|(place, _)| place)
@@ -70,7 +73,10 @@ impl Trace {
             _ => None,
         };
         let text = match event {
-            Event::Note(text) | Event::Unmarked(text) | Event::Output(text) => {
+            Event::Note(text)
+            | Event::Unmarked(text)
+            | Event::Valueless(text)
+            | Event::Output(text) => {
                 return Some((printable(text), None));
             }
             Event::Nested => return Some((RemarkText::NestedTest.say(lang), None)),
@@ -112,12 +118,16 @@ fn of_server(node: NodeId, event: &ServerEvent<'_>) -> LineText {
         ServerEvent::Reply { .. } => LineText::Reply(node),
         ServerEvent::Apply(index, command) => LineText::Apply(node, *index, printable(command)),
         ServerEvent::Made(_) => LineText::Made(node),
-        ServerEvent::Submit(index, command) => LineText::Submit(node, *index, printable(command)),
+        ServerEvent::Submit(index, command, _) => {
+            LineText::Submit(node, *index, printable(command))
+        }
+        ServerEvent::Report(term, leads) => LineText::Report(node, *term, leads.to_string()),
+        ServerEvent::Panic(..) => LineText::Panic(node),
         ServerEvent::Restore(index, _) => LineText::Restore(node, *index),
         ServerEvent::Held(..) => LineText::Held(node),
         ServerEvent::Approach(approach) => LineText::Approach(node, approach.goal.to_code().source),
         ServerEvent::Snapshot(index, _) => LineText::Snapshot(node, *index),
-        ServerEvent::Released => LineText::Released(node),
+        ServerEvent::Released(..) => LineText::Released(node),
         ServerEvent::Blocked(..) => LineText::Blocked(node),
         ServerEvent::Waits(_, wait, _) => {
             LineText::Waits(node, printable(wait.map_or("", |wait| wait.1)))

@@ -13,7 +13,7 @@ impl<'r> FailedRun<'_, 'r> {
     fn approaches(self, server: NodeId, step: CodeStep) -> Vec<Approach<'r>> {
         Vec::from_iter(self.lines.iter().filter_map(|line| match &line.event {
             Event::Server(id, ServerEvent::Approach(approach))
-                if *id == server && approach.step == step.key =>
+                if *id == server && approach.step == step.key && approach.rpc.is_none() =>
             {
                 Some(**approach)
             }
@@ -30,15 +30,36 @@ impl<'r> FailedRun<'_, 'r> {
                 .all(|approach| approach.goal.to_code().function == "Make")
     }
 
+    /// The statement at which a handler has turned away from agreeing to the finding's request.
+    fn refusal(self, evidence: &Evidence) -> Option<Approach<'r>> {
+        let sent = evidence.rpc.as_ref()?.line;
+        let later = &self.lines[self.lines.partition_point(|line| line.at < sent)..];
+        let Event::Server(_, ServerEvent::Call(number, _)) = later.first()?.event else {
+            return None;
+        };
+        later.iter().find_map(|line| match &line.event {
+            Event::Server(_, ServerEvent::Approach(approach)) if approach.rpc == Some(number) => {
+                Some(**approach)
+            }
+            _ => None,
+        })
+    }
+
     pub(super) fn with_approach(self, mut evidence: Evidence) -> Evidence {
         let Some((server, step, due)) = self.missing(&evidence) else {
             return evidence;
         };
-        let approaches = self.approaches(server, step);
-        let nearest = approaches.iter().find_map(|approach| {
-            let (stop, ran) = approach.reached?;
-            (ran >= due).then_some((approach.goal, stop))
-        });
+        let is_agreement = [CodeStep::ACCEPT, CodeStep::GRANT].contains(&step);
+        let mut approaches = match self.refusal(&evidence).filter(|_| is_agreement) {
+            Some(refusal) => vec![refusal],
+            None => self.approaches(server, step),
+        };
+        let receiver = evidence.rpc.as_ref().map(|rpc| rpc.to);
+        approaches.retain(|approach| approach.follower.is_none() || approach.follower == receiver);
+        let latest = approaches
+            .iter()
+            .find(|approach| approach.reached.is_some_and(|(_, ran)| ran >= due));
+        let nearest = latest.and_then(|approach| Some((approach.goal, approach.reached?.0)));
         // The recorder misses a reaction to a reply that another goroutine or function handles.
         let is_reaction = [CodeStep::BACK_OFF, CodeStep::PASS_SNAPSHOT].contains(&step);
         let (goal, execution) = match (nearest, approaches.last()) {
@@ -58,8 +79,22 @@ impl<'r> FailedRun<'_, 'r> {
                 return evidence;
             }
         }
-        // The server may have agreed to another request since.
-        if execution == Execution::Ran && [CodeStep::ACCEPT, CodeStep::GRANT].contains(&step) {
+        // The last run of a statement may concern another request or another follower than the finding.
+        let is_for_all = [
+            CodeStep::REQUEST_VOTE,
+            CodeStep::LEAD,
+            CodeStep::LAST_LOG_TERM,
+            CodeStep::APPEND_ENTRIES,
+            CodeStep::LEADER_COMMIT,
+            CodeStep::COMMIT,
+            CodeStep::APPLY,
+            CodeStep::RESTORE,
+        ]
+        .contains(&step);
+        let values = latest
+            .filter(|approach| is_for_all || approach.rpc.is_some() || approach.follower.is_some());
+        evidence.values = values.map_or_else(Vec::new, |approach| approach.values.statements());
+        if execution == Execution::Ran && is_agreement {
             return evidence;
         }
         let stops = approaches
@@ -128,9 +163,12 @@ impl<'r> FailedRun<'_, 'r> {
             Sign(NeverTimesOut(id, wait) | NeverCampaigns(id, wait)) => {
                 (id, CodeStep::REQUEST_VOTE, start_of(wait))
             }
-            Sign(RefusedFreeVote(id, ..) | RefusedShorterLog(id, ..) | RefusedGoodLog(id, ..)) => {
-                (id, CodeStep::GRANT, sent()?)
-            }
+            Sign(
+                RefusedFreeVote(id, ..)
+                | RefusedShorterLog(id, ..)
+                | RefusedGoodLog(id, ..)
+                | RefusedStatedLog(id, _),
+            ) => (id, CodeStep::GRANT, sent()?),
             Sign(IgnoredVotes(id, ..)) => (id, CodeStep::LEAD, sent()?),
             Sign(KeptRole(id, ..)) => (id, CodeStep::ROLE, sent()?),
             Rule(BrokenRule::IgnoredTerm(id, ..)) => (id, CodeStep::TERM, sent()?),
@@ -162,9 +200,9 @@ impl<'r> FailedRun<'_, 'r> {
             Sign(SnapshotNotSent(id, ..)) => (id, CodeStep::INSTALL_SNAPSHOT, built()?),
             Sign(SnapshotNotInstalled(id, ..)) => (id, CodeStep::LOG, sent()?),
             Sign(SnapshotNotDelivered(id, _)) => (id, CodeStep::RESTORE, sent()?),
-            Sign(RejectedMatch(id, _) | RejectedInSnapshot(id, ..)) => {
-                (id, CodeStep::ACCEPT, sent()?)
-            }
+            Sign(
+                RejectedMatch(id, _) | RejectedInSnapshot(id, ..) | RejectedSnapshotEnd(id, _),
+            ) => (id, CodeStep::ACCEPT, sent()?),
             Sign(NotCounted(id, _, index, _)) => (id, CodeStep::MATCH, appended(id, index)?),
             Sign(Uncommitted(id, index, _)) => (id, CodeStep::COMMIT, appended(id, index)?),
             Sign(CommitNotAdopted(id, ..)) => (id, CodeStep::COMMIT, sent()?),

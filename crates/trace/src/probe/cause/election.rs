@@ -6,7 +6,7 @@ use flotilla_raft::{NodeId, NodeSet, Span, Term, Time};
 use super::super::evidence::Evidence;
 use super::super::history::{Abdication, ElectionStart};
 use super::super::line::LineContent;
-use super::super::texts::FailureSign;
+use super::super::texts::{BrokenRule, FailureSign};
 use super::{FailedRun, LAST_WAIT, Numbered, PATIENCE, REACTION, rounded};
 
 /// The lab demands a leader within 5 s, so no election timeout is this long.
@@ -28,6 +28,7 @@ impl<'i, 'r> FailedRun<'i, 'r> {
             .or_else(|| self.refused_vote())
             .or_else(|| self.wrong_term())
             .or_else(|| self.kept_role())
+            .or_else(|| self.unadopted_term())
             .or_else(|| self.deposition().filter(|_| is_unrest))
             .or_else(|| self.campaigns().find_map(|campaign| self.unasked(campaign)))
             .or_else(|| self.repeated_term())
@@ -84,7 +85,9 @@ impl<'i, 'r> FailedRun<'i, 'r> {
 
     /// The tester finds no leader, although one has led for a while.
     pub(super) fn unreported_leader(self) -> Option<Evidence> {
-        let leader = self.leader()?;
+        let leader = self
+            .leader()
+            .filter(|_| !self.has_reports() || self.cluster.reading.leader.is_none())?;
         let term = self.cluster.server(leader).state.term;
         let (_, since) = self.history.leaders.get(&term)?;
         let wait = self.age(*since);
@@ -186,19 +189,22 @@ impl<'i, 'r> FailedRun<'i, 'r> {
         })
     }
 
-    /// A vote that a server had to grant, in a term after that of the last leader.
-    fn refused_vote(self) -> Option<Evidence> {
+    /// The campaigns in terms after that of the last leader.
+    fn vain_campaigns(self) -> impl Iterator<Item = &'i ElectionStart<'r>> {
         let last_led = self.history.leaders.keys().max().copied();
-        let vain = || {
-            self.campaigns()
-                .take_while(move |campaign| Some(campaign.term) > last_led)
-        };
+        self.campaigns()
+            .take_while(move |campaign| Some(campaign.term) > last_led)
+    }
+
+    /// A vote that a server had to grant.
+    fn refused_vote(self) -> Option<Evidence> {
         let claimed_end = |number: i64| match self.cluster.rpcs[&number].request.body {
             LineContent::Vote(Some((term, last))) => Some((term, self.index(last))),
             _ => None,
         };
-        let mut requests =
-            vain().flat_map(|campaign| self.requests(campaign).map(move |rpc| (campaign, rpc)));
+        let mut requests = self
+            .vain_campaigns()
+            .flat_map(|campaign| self.requests(campaign).map(move |rpc| (campaign, rpc)));
         requests.find_map(|(campaign, (number, rpc))| {
             let voter = rpc.request.to;
             let term = rpc.request.term;
@@ -212,7 +218,10 @@ impl<'i, 'r> FailedRun<'i, 'r> {
                 return has_no_log.then(|| self.of_handler(free, number));
             };
             // Without a leader no log changes, so the voter's own campaign shows its log, too.
-            let voters = || vain().find(|campaign| campaign.candidate == voter);
+            let voters = || {
+                self.vain_campaigns()
+                    .find(|campaign| campaign.candidate == voter)
+            };
             let own = handled.log_end.or_else(|| claimed_end(voters()?.rpc?))?;
             let sign = if theirs.1 < own.1 {
                 FailureSign::RefusedShorterLog(voter, rpc.from, theirs.0, own.0)
@@ -228,6 +237,28 @@ impl<'i, 'r> FailedRun<'i, 'r> {
                     .unwrap_or_else(|| self.of_handler(sign, number))
             })
         })
+    }
+
+    /// Voters refuse in their old terms, and then campaign in terms that are taken.
+    fn unadopted_term(self) -> Option<Evidence> {
+        let requests = self
+            .vain_campaigns()
+            .flat_map(|campaign| self.requests(campaign));
+        let mut ignored = requests.filter_map(|(number, rpc)| {
+            let handled = self
+                .handled(number)
+                .filter(|handled| handled.ignores_term)?;
+            let rule = BrokenRule::IgnoredTerm(rpc.request.to, rpc.request.term, handled.term);
+            Some(
+                self.cluster
+                    .broken(rule, Some(number))
+                    .when(handled.at)
+                    .at(handled.place),
+            )
+        });
+        let latest = ignored.next()?;
+        let count = 1 + ignored.count() as u32;
+        (count >= 3).then_some(Evidence { count, ..latest })
     }
 
     /// The candidate's requests describe another log than its own, and so mislead a voter whose log ends like this.
@@ -358,7 +389,10 @@ impl<'i, 'r> FailedRun<'i, 'r> {
         let campaigns = Vec::from_iter(self.campaigns());
         let terms = campaigns.chunk_by(|one, other| one.term == other.term);
         let split = terms.take_while(|rivals| {
-            rivals.len() > 1 && self.history.leaders_of(rivals[0].term).is_empty()
+            // A rival that starts later has heard of the first, so its timeout is not at fault.
+            let is_tie =
+                |pair: &[&ElectionStart<'_>]| pair[0].at.time <= pair[1].at.time + REACTION;
+            rivals.windows(2).any(is_tie) && self.history.leaders_of(rivals[0].term).is_empty()
         });
         let count = split.count();
         (count >= 3).then(|| {

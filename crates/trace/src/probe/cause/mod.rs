@@ -71,11 +71,16 @@ impl<'i, 'r> FailedRun<'i, 'r> {
         let mut first = if is_cut {
             Vec::new()
         } else {
-            let causes = self.with_origins(self.with_holdup(self.explain(complaint)));
+            let mut causes = self.with_origins(self.explain(complaint));
+            causes = causes
+                .into_iter()
+                .map(|cause| self.with_approach(cause))
+                .collect();
+            let causes = self.with_holdup(causes);
             let is_explained = causes.first().is_some_and(|cause| !cause.fact.is_symptom());
             self.unexported(is_explained)
                 .into_iter()
-                .chain(causes.into_iter().map(|cause| self.with_approach(cause)))
+                .chain(causes)
                 .collect()
         };
         // Go's own reports fail a test, too.
@@ -106,6 +111,11 @@ impl<'i, 'r> FailedRun<'i, 'r> {
         let stuck_or =
             |walk: &dyn Fn() -> Vec<Evidence>| self.stuck().map_or_else(walk, |stuck| vec![stuck]);
         match Complaint::read(complaint, self.cluster.servers.len()) {
+            Complaint::NoLeader | Complaint::TermsDiffer | Complaint::ExtraLeader(_)
+                if let Some(report) = self.false_report() =>
+            {
+                vec![report]
+            }
             Complaint::Unknown => stuck_or(&|| self.earlier_divergence()),
             Complaint::Panic => self.panic(),
             Complaint::NoAgreement(command) => {

@@ -61,6 +61,7 @@ impl FailedRun<'_, '_> {
                 | AppendedAsFollower(_)
                 | AppendedOtherTerm(..)
                 | KeptTail(..)
+                | StoredOtherLog(..)
                 | WrongTrim(..)
                 | IgnoredNext(..)
                 | UndoneBackOff(..)
@@ -88,6 +89,7 @@ impl FailedRun<'_, '_> {
             {
                 Some(stall)
             }
+            Sign(Panicked(_)) => damage().or_else(|| self.false_leader(cause)),
             // A damaged log may also have misled a vote.
             Rule(AppliedOther(..)) => self.running().find_map(|id| self.damage(id, cause.line)),
             // These rejections are right, and the leader never tries the index of the snapshot.
@@ -172,6 +174,17 @@ impl FailedRun<'_, '_> {
         let is_near = self.index(index).abs_diff(base) == 1;
         let sign = FailureSign::MisstatedSnapshot(rpc.from, index, term, self.own(base), own_term);
         (!is_taken && !is_near).then(|| self.of_sender(sign, number))
+    }
+
+    /// The finding's request comes from a leader that has won with a log which is not up to date.
+    fn false_leader(self, cause: &Evidence) -> Option<Evidence> {
+        let leader = cause.rpc.as_ref()?.from;
+        let state = &self.cluster.server(leader).state;
+        let vote = self.breaks.iter().find(|broken| {
+            matches!(broken.rule, BrokenRule::VotedForOlderLog(_, candidate, last, ..)
+                if candidate == leader && broken.term == state.term && self.index(last) < broken.committed)
+        })?;
+        state.leads().then(|| vote.evidence.clone())
     }
 
     /// The broken rule because of which a server's log ends at `last`.

@@ -4,8 +4,10 @@
 use flotilla_raft::NodeId;
 
 use super::super::evidence::{Evidence, RecordedFact};
-use super::super::line::LineContent;
+use super::super::line::{Event, LineContent, ServerEvent};
+use super::super::statements::CodeStep;
 use super::super::texts::FailureSign;
+use super::super::values::RecordedValues;
 use super::{FailedRun, rounded};
 use crate::goroutines::{is_panic, stack_of_panic};
 
@@ -48,13 +50,15 @@ impl BadAccess {
     }
 }
 
-impl FailedRun<'_, '_> {
+impl<'r> FailedRun<'_, 'r> {
     pub(super) fn panic(self) -> Vec<Evidence> {
         let stack = stack_of_panic(self.output);
         let message = self.output.iter().find(|(_, line)| is_panic(line));
         let access = message.and_then(|(_, line)| BadAccess::read(line));
-        let stray_index = |id| self.stray_index(id, &stack, access?);
-        let known = self.panicked(&stack);
+        let recorded = self.recorded_panic(&stack);
+        let values = recorded.map(|(_, values)| values).unwrap_or_default();
+        let stray_index = |id| self.stray_index(id, &stack, access?, values);
+        let known = recorded.map(|(id, _)| id).or_else(|| self.panicked(&stack));
         let likeliest = self.running().max_by_key(|id| {
             (
                 stray_index(*id).is_some(),
@@ -101,9 +105,22 @@ impl FailedRun<'_, '_> {
             }
         }
         signs.push(server);
+        signs[0].values = values.statements();
         signs.extend(self.cluster.reading.trust.log.then(|| self.bounds(id)));
         signs.extend(self.restart(id));
         signs
+    }
+
+    /// The server of the goroutine in Go's report, and what it has read. A program may recover from other panics.
+    fn recorded_panic(self, stack: &[&str]) -> Option<(NodeId, RecordedValues<'r>)> {
+        self.lines.iter().rev().find_map(|line| match line.event {
+            Event::Server(id, ServerEvent::Panic(number, values))
+                if Some(number) == goroutine(stack) =>
+            {
+                Some((id, values)).filter(|_| id.index() < self.cluster.servers.len())
+            }
+            _ => None,
+        })
     }
 
     /// Go names the length of the slice, which need not be the log.
@@ -154,7 +171,13 @@ impl FailedRun<'_, '_> {
     }
 
     /// The index outside the log that the goroutine has probably used.
-    fn stray_index(self, id: NodeId, stack: &[&str], access: BadAccess) -> Option<Evidence> {
+    fn stray_index(
+        self,
+        id: NodeId,
+        stack: &[&str],
+        access: BadAccess,
+        values: RecordedValues<'_>,
+    ) -> Option<Evidence> {
         if !self.cluster.reading.trust.log {
             return None;
         }
@@ -170,7 +193,22 @@ impl FailedRun<'_, '_> {
         let applies =
             functions.any(|line| line.to_lowercase().contains("appl") && !is_testers(line));
         let is_testers_call = stack.iter().any(|line| is_testers(line));
+        let by_field = [
+            (CodeStep::APPLIED, vec![self.stray_applied(id)]),
+            (CodeStep::NEXT, self.stray_nexts(id).collect()),
+            (
+                CodeStep::COMMIT,
+                vec![self.commit_beyond_log(id), self.commit_in_snapshot(id)],
+            ),
+        ];
+        let read = by_field
+            .into_iter()
+            .filter(|(field, _)| values.come_from(*field));
+        let read = Vec::from_iter(read.flat_map(|(_, suspects)| suspects));
+        let is_read = !read.is_empty();
+        // Without the values, the goroutine's work says which indices it may have used.
         let suspects = match handled {
+            _ if is_read => read,
             _ if applies => vec![self.stray_applied(id)],
             Some((number, _)) => vec![self.stray_request(id, number), self.commit_beyond_log(id)],
             None if is_testers_call => Vec::new(),
@@ -197,7 +235,10 @@ impl FailedRun<'_, '_> {
         let is_empty = position == -1 && server.fields.shape.length == 0;
         // These are wrong in themselves, while a `nextIndex` or a request may rightly lie in the snapshot.
         let wrong = [self.stray_applied(id), self.commit_in_snapshot(id)];
-        let wrong = wrong.into_iter().flatten().filter(|_| position < -1);
+        let wrong = wrong
+            .into_iter()
+            .flatten()
+            .filter(|_| position < -1 && !is_read);
         let stray = wrong
             .chain(suspects)
             .find(|sign| gives_position(&sign.fact, position));

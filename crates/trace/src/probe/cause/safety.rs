@@ -19,6 +19,15 @@ impl FailedRun<'_, '_> {
         let index = self.own(testers_index.max(0) as u64);
         let logs = self.cluster.servers.iter().map(|server| &server.state.log);
         let mut terms = Vec::from_iter(logs.filter_map(|log| log.at(self.index(index))));
+        // `Start` shows the terms also where Flotilla cannot read the logs.
+        let submitted = self.history.submitted.iter().filter(|submission| {
+            submission.index == testers_index
+                && self
+                    .cluster
+                    .ids()
+                    .any(|id| self.applied_at(id, submission.command).is_some())
+        });
+        terms.extend(submitted.map(|submission| submission.term));
         for broken in self.breaks {
             if let CommittedOther(_, at, own, other) = broken.rule
                 && at == index

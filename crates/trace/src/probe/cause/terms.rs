@@ -39,12 +39,50 @@ impl FailedRun<'_, '_> {
             })
     }
 
+    /// `GetState` or `Start` has told the tester another term or role than the server has had since before that call.
+    pub(super) fn false_report(self) -> Option<Evidence> {
+        let reading = self.cluster.reading;
+        self.running()
+            .filter(|_| reading.trust.term)
+            .find_map(|id| {
+                let server = self.cluster.server(id);
+                let life = self.history.life(id);
+                let term = server.state.term;
+                let mut reports = ["GetState", "Start"].into_iter().zip(life.reports);
+                reports.find_map(|(function, report)| {
+                    let report =
+                        report.filter(|report| report.at.time > life.took_role + REACTION)?;
+                    let sign = if report.term != term.0 as i64 {
+                        FailureSign::ReportedOtherTerm(id, function, report.term, term)
+                    } else if function == "Start"
+                        || report.leads == (server.fields.role == Some(reading.leader?))
+                    {
+                        return None;
+                    } else if report.leads {
+                        FailureSign::ReportedAsLeader(id)
+                    } else {
+                        // A leader that is cut off may give up before it changes its role.
+                        self.connected()
+                            .contains(id)
+                            .then_some(FailureSign::ReportedAsFollower(id, term))?
+                    };
+                    Some(self.sign(sign, id).when(report.at))
+                })
+            })
+    }
+
+    /// `false` for an older recording, in which Flotilla can only suspect `GetState` and `Start`.
+    pub(super) fn has_reports(self) -> bool {
+        self.running()
+            .any(|id| self.history.life(id).reports[0].is_some())
+    }
+
     /// Call this if the states contradict the tester. It has read them a moment ago, so they must have been steady.
     pub(super) fn misreported(self) -> Option<Evidence> {
         let is_steady = self
             .running()
             .all(|id| self.age(self.history.life(id).took_role) > UNDER_WAY);
-        (is_steady && self.cluster.reading.leader.is_some())
+        (is_steady && !self.has_reports() && self.cluster.reading.leader.is_some())
             .then(|| self.remark(FailureSign::MisreportedState))
     }
 

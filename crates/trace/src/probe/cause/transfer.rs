@@ -120,6 +120,7 @@ impl Way<'_, '_> {
             .or_else(|| self.rejection(follower))
             .or_else(|| self.miscounted(follower))
             .or_else(|| self.omission(follower))
+            .or_else(|| run.damage(follower, run.cluster.line))
     }
 
     pub(super) fn snapshot(self, follower: NodeId) -> Option<Evidence> {

@@ -1,11 +1,14 @@
 //! Finds what a server waits for while it fails to take its next step.
 
-use flotilla_raft::NodeId;
+use flotilla_raft::{NodeId, Span, Time};
 
 use super::super::evidence::Evidence;
+use super::super::history::HeldLock;
 use super::super::line::{CallSite, Event, ServerEvent, Wait};
 use super::super::printable;
+use super::super::statements::Execution;
 use super::super::texts::FailureSign;
+use super::agreement::UNDER_WAY;
 use super::{FailedRun, LAST_WAIT, PATIENCE, rounded};
 use crate::RecordedFact;
 
@@ -13,13 +16,22 @@ impl<'i, 'r> FailedRun<'i, 'r> {
     /// A lock that is never released, or a `Make` or a handler that never returns.
     pub(super) fn stuck(self) -> Option<Evidence> {
         let held = self.running().find_map(|id| {
-            let (at, place, wait) = self.history.life(id).held?;
-            Some(
-                self.sign(FailureSign::HeldLock(id), id)
+            let HeldLock {
+                at,
+                place,
+                wait,
+                stack,
+            } = self.history.life(id).held?;
+            let function = place.map(|place| place.to_code().function);
+            let mut calls = stack.iter().skip(1).map(|call| call.to_code());
+            Some(Evidence {
+                caller: calls.find(|call| Some(&call.function) == function.as_ref()),
+                ..self
+                    .sign(FailureSign::HeldLock(id), id)
                     .when(at)
                     .at(place)
-                    .waiting(wait),
-            )
+                    .waiting(wait)
+            })
         });
         held.or_else(|| self.blocked_make()).or_else(|| {
             self.history.blocked.iter().find_map(|&(at, number, wait)| {
@@ -38,11 +50,18 @@ impl<'i, 'r> FailedRun<'i, 'r> {
             self.history.life(*id).address.is_some()
                 || self.cluster.server(*id).fields.term.is_some()
         };
+        let has_ends = self.lines.iter().any(|line| {
+            matches!(
+                line.event,
+                Event::Server(_, ServerEvent::Made(_) | ServerEvent::State(_))
+            )
+        });
         // An old recording without states does not show the end of any `Make`.
-        self.running().find(is_made)?;
-        let id = self.running().find(|id| !is_made(id))?;
+        let id = self.running().find(|id| has_ends && !is_made(id))?;
         let started = self.history.life(id).started;
-        (self.age(started.time) > PATIENCE).then(|| self.sign(FailureSign::BlockedMake(id), id))
+        let wait = self.waits(id).next().map(|(_, wait, _)| wait);
+        let sign = self.sign(FailureSign::BlockedMake(id), id).waiting(wait);
+        (self.age(started.time) > PATIENCE).then_some(sign)
     }
 
     /// A leader that sends nothing cannot learn of a higher term.
@@ -61,6 +80,10 @@ impl<'i, 'r> FailedRun<'i, 'r> {
         else {
             return causes;
         };
+        if let Some(hold) = self.long_hold(id, &stall) {
+            causes.insert(0, hold);
+            return causes;
+        }
         let reach = self.cluster.reach(id);
         let recent = self
             .sent_by(id)
@@ -71,16 +94,48 @@ impl<'i, 'r> FailedRun<'i, 'r> {
             .clone()
             .find(|(_, rpc)| rpc.request.place.map(CallSite::to_code) == stall.place);
         let unanswered = in_stall.or_else(|| open.next());
-        let for_replies = self.wait_of(id, &stall, "WaitGroup");
+        let for_group = self.wait_of(id, &stall, "WaitGroup");
+        // A server that has not even looked at the replies which it has is waiting for more of them.
+        let is_collecting = matches!(
+            stall.fact,
+            RecordedFact::Sign(FailureSign::IgnoredVotes(..) | FailureSign::Uncommitted(..))
+        ) && stall
+            .statement
+            .as_ref()
+            .is_some_and(|statement| statement.execution == Execution::NotApproached);
+        let collector = stall
+            .wait
+            .clone()
+            .filter(|(_, why)| is_collecting && why == "chan receive");
         if let Some((number, rpc)) = unanswered
-            && (self.history.called_in_turn.contains(rpc.request.method) || for_replies.is_some())
+            && (self.history.called_in_turn.contains(rpc.request.method)
+                || for_group.is_some()
+                || collector.is_some())
         {
             let sign = FailureSign::WaitsForCall(id, rpc.request.to);
-            causes.insert(0, self.of_sender(sign, number).waiting(for_replies));
+            let mut cause = self.of_sender(sign, number).waiting(for_group);
+            cause.wait = cause.wait.or(collector);
+            causes.insert(0, cause);
         } else if let Some(wait) = self.wait_of(id, &stall, "chan send") {
             causes[0] = stall.waiting(Some(wait));
         }
         causes
+    }
+
+    /// The server has kept its lock for a good part of the second in which its stall shows.
+    fn long_hold(self, id: NodeId, stall: &Evidence) -> Option<Evidence> {
+        let holds = &self.history.life(id).long_holds;
+        let shown = self.lines.partition_point(|line| line.at < stall.line);
+        let shown = self.lines.get(shown)?.time;
+        let overlap = |(held, hold): &&(HeldLock<'_>, Span)| {
+            let start = Time(held.at.time.0.saturating_sub(hold.0));
+            let from = start.max(Time(shown.0.saturating_sub(UNDER_WAY.0)));
+            held.at.time.min(shown + UNDER_WAY).0.saturating_sub(from.0)
+        };
+        let total: u64 = holds.iter().map(|hold| overlap(&hold)).sum();
+        let (held, hold) = holds.iter().max_by_key(overlap)?;
+        let sign = self.sign(FailureSign::HeldLockLong(id, rounded(*hold)), id);
+        (2 * total > UNDER_WAY.0).then(|| sign.when(held.at).at(held.place).waiting(held.wait))
     }
 
     /// A goroutine that waits for this reason, and that runs the server's elections or the function which has stalled.
