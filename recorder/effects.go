@@ -13,6 +13,8 @@ type effectReader struct {
 	applyChannels map[string]bool
 	// The fields that each method of another type sets, such as the type of the log.
 	methods map[string][]string
+	// The names of the fields of each struct, in their order.
+	structs map[string][]string
 	// leaderTests has the comparisons in GetState, such as "state=2".
 	leaderTests map[string]bool
 }
@@ -43,10 +45,17 @@ var (
 )
 
 func newEffectReader(sources []*source) effectReader {
-	reader := effectReader{map[string]bool{}, map[string][]string{}, map[string]bool{}}
+	reader := effectReader{applyChannels: map[string]bool{}, structs: map[string][]string{}, leaderTests: map[string]bool{}}
 	methods := map[string][]string{}
 	for _, s := range sources {
 		ast.Inspect(s.tree, func(node ast.Node) bool {
+			if declared, ok := node.(*ast.TypeSpec); ok {
+				for _, field := range s.structFields(declared.Name.Name) {
+					for _, name := range field.Names {
+						reader.structs[declared.Name.Name] = append(reader.structs[declared.Name.Name], name.Name)
+					}
+				}
+			}
 			if field, ok := node.(*ast.Field); ok && strings.Contains(s.of(field.Type), "chan") && strings.HasSuffix(s.of(field.Type), "ApplyMsg") {
 				for _, name := range field.Names {
 					reader.applyChannels[name.Name] = true
@@ -94,7 +103,7 @@ func (r effectReader) of(s *source, node ast.Node, owner string) (effects []stri
 	}
 	shows := func(text string) {
 		for _, known := range stepPatterns {
-			if known.pattern.MatchString(text) && !emptyValue.MatchString(text) {
+			if known.pattern.MatchString(text) && (known.step == "@leaderCommit" || !emptyValue.MatchString(text)) {
 				effects = append(effects, known.step)
 			}
 		}
@@ -116,6 +125,13 @@ func (r effectReader) of(s *source, node ast.Node, owner string) (effects []stri
 		sets(part.X)
 	case *ast.KeyValueExpr:
 		shows("message." + s.of(part.Key) + "=" + s.of(part.Value))
+	case *ast.CompositeLit:
+		names := r.structs[lastName(part.Type)]
+		for i, value := range part.Elts {
+			if _, hasKey := value.(*ast.KeyValueExpr); !hasKey && len(names) == len(part.Elts) {
+				shows("message." + names[i] + "=" + s.of(value))
+			}
+		}
 	case *ast.BasicLit:
 		if strings.HasPrefix(part.Value, `"Raft.`) {
 			shows(part.Value)
@@ -132,6 +148,9 @@ func (r effectReader) of(s *source, node ast.Node, owner string) (effects []stri
 		method, ok := part.Fun.(*ast.SelectorExpr)
 		if ok && strings.HasPrefix(s.of(method), owner+".") {
 			effects = append(effects, r.methods[method.Sel.Name]...)
+		}
+		if ok && method.Sel.Name == "Decode" {
+			effects = append(effects, "@decode")
 		}
 		if ok && storingFunction.MatchString(method.Sel.Name) && len(part.Args) > 0 {
 			if address, ok := part.Args[0].(*ast.UnaryExpr); ok && address.Op == token.AND {

@@ -38,9 +38,9 @@ func findLab() (lab, error) {
 		"raft/raft.go here or above. Run it in the folder in which you run your tests. " + manual)
 }
 
-// compile builds the student's package, and returns the compiler's first complaint.
+// compile builds the student's package with its tests, which may have its constants. It returns the compiler's first complaint.
 func (l lab) compile(flags string) string {
-	build := exec.Command("go", "build", ".")
+	build := exec.Command("go", "test", "-c", "-vet=off", "-o", os.DevNull, ".")
 	build.Dir = l.raft
 	build.Env = append(os.Environ(), "GOFLAGS="+flags, "PWD="+l.raft)
 	output, err := build.CombinedOutput()

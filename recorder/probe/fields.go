@@ -17,7 +17,7 @@ var probePatterns = map[string][]string{
 	"role":              {"(cur|curr|current|raft|server|node|peer|my)?(role|state|status|identity)(type)?", "isleader", ".*(role|state|status)|phase|mode"},
 	"log":               {"(raft)?logs?", "(log)?entr(ies|ys?)", ".*log.*", ".*"},
 	"commit":            {"commit(ted|ed)?(index|idx|ind|id)", ".*commit(ted|ed)?(log)?(index|idx|ind)", "(last)?commit(ted|ed)?"},
-	"snapshotIndex":     {".*lastinclu(ded?|sive)(log)?(index|idx|ind)", "(last)?(snap|snapshot|ss|compact|trimm?|truncat|discard)(ted|ed)?(last|end|base)?(log)?(index|idx|ind)", "(log)?(base|offset|start|first)(log)?(index|idx|ind)?|index0", "(log|snap|snapshot|index|logindex)offset"},
+	"snapshotIndex":     {".*lastinclu(ded?|sive)(log)?(index|idx|ind)", "(last|prev)?(snap|snapshot|ss|compact|trimm?|truncat|discard)(ted|ed)?(last|end|base)?(log)?(index|idx|ind)", "(log)?(base|offset|start|first)(log)?(index|idx|ind)?|index0", "(log|snap|snapshot|index|logindex)offset"},
 	"logEnd":            {"last(log|entry)?(index|idx|ind)"},
 	"matchIndex":        {"match(ed)?(index|idx|ind|indexes|indexs|indices)?"},
 	"nextIndex":         {"next(index|idx|ind|indexes|indexs|indices)?"},

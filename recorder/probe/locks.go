@@ -235,7 +235,7 @@ func (l *probeLife) reportWaits() {
 func (l *probeLife) writeHeld(holder probeWait) {
 	locked, blocked := holder.stack.place(), probeFind(holder.goroutine)
 	line := l.event("held").word("at", locked)
-	if strings.Contains(","+strings.Join(blocked.places, ","), ","+strings.Split(locked, "@")[0]+"@") {
+	if strings.Contains(","+strings.Join(blocked.places, ","), ","+probeFunctionOf(locked)+"@") {
 		line = line.waits(blocked)
 	} else if left, isKnown := l.returnAfter(locked); isKnown {
 		line = line.word("waits", left).text("return")

@@ -48,6 +48,12 @@ func (l *probeLife) writePanic(trail *Trail, goroutine int64) {
 		return
 	}
 	l.panicked = goroutine
+	// The lock may stay held, so no Unlock would show what has changed under it.
+	if l.hasState && l.isLocked {
+		if changes := l.changes(); len(changes) > 0 {
+			l.write(append(l.event("state").number("g", goroutine).word("at", probeCallers().place()), changes...))
+		}
+	}
 	line := l.event("panic").number("g", goroutine)
 	if statement, isKnown := trail.panicking(); isKnown {
 		line = l.values(line, trail, statement)

@@ -227,10 +227,12 @@ func probeHandle(encoded []byte, handler reflect.Value, arguments []reflect.Valu
 	l.mu.Lock()
 	// The trail does not tell apart two handlers that overlap.
 	if wasAlone && l.begun == number {
-		if bytes.Contains(end, []byte(" granted=0")) {
-			l.writeRefusal(id, "grant", clock)
+		if strings.Contains(strings.ToLower(probeFunctionOf(entry)), "snap") {
+			l.writeRefusal(id, clock, "log", "restore")
+		} else if bytes.Contains(end, []byte(" granted=0")) {
+			l.writeRefusal(id, clock, "grant")
 		} else if bytes.Contains(end, []byte(" ok=0")) {
-			l.writeRefusal(id, "accept", clock)
+			l.writeRefusal(id, clock, "accept")
 		}
 	}
 	// A handler that takes no lock and changes nothing has decided on the recorded state.

@@ -158,6 +158,7 @@ func (l *probeLife) bind(raft interface{}) {
 	l.savesAhead = probeSavesAhead(layout.term.name())
 	l.statements = probeSteps(layout.byKey())
 	l.trail, l.lock = trail, lock
+	l.writeLoading()
 	if lock == nil {
 		// One goroutine owns the state, so it is read only at the server's messages.
 		l.writeUnlocked()

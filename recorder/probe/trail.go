@@ -95,7 +95,7 @@ func (l *probeLife) setBy(line probeLine, key string) probeLine {
 		return line
 	}
 	if setter := ProbeStatements[statement].Setter; setter >= 0 {
-		if call, isKnown := l.trail.latest(ProbeStatements[setter].Before, l.readAt); isKnown {
+		if call, isKnown := l.trail.latest(ProbeStatements[setter].Before, 0); isKnown {
 			statement = call
 		}
 	}
@@ -104,7 +104,7 @@ func (l *probeLife) setBy(line probeLine, key string) probeLine {
 
 // returnAfter needs l.mu. It gives the only return below this place in its function that has run since the lock was taken.
 func (l *probeLife) returnAfter(locked string) (place string, isKnown bool) {
-	function, isBelow, count := strings.Split(locked, "@")[0]+"@", false, 0
+	function, isBelow, count := probeFunctionOf(locked)+"@", false, 0
 	for number, statement := range ProbeStatements {
 		isBelow = statement.Place == locked || isBelow && strings.HasPrefix(statement.Place, function)
 		if isBelow && len(statement.Effects) > 0 && statement.Effects[0] == "return" && l.trail.mark(number).clock > l.readAt {
@@ -140,6 +140,9 @@ func (l *probeLife) writeApproaches() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for step, goals := range l.statements {
+		if step == "decode" {
+			continue
+		}
 		near, exists := l.trail.approach(goals, 0)
 		if !exists {
 			l.write(l.event("approach").word("step", step).word("goal", ProbeStatements[goals[0]].Place))
@@ -162,12 +165,35 @@ func (l *probeLife) describeApproach(line probeLine, step string, near probeAppr
 	return l.values(line, l.trail, near.stop)
 }
 
-// writeRefusal needs l.mu. It says how near the handler of an RPC has come to agreeing.
-func (l *probeLife) writeRefusal(id int64, step string, begun int64) {
-	if near, exists := l.trail.approach(l.statements[step], begun); exists {
-		l.write(l.describeApproach(l.event("approach").number("id", id), step, near))
+// writeRefusal needs l.mu. It says where the handler of an RPC has stopped short of the first of these steps that it has.
+func (l *probeLife) writeRefusal(id, begun int64, steps ...string) {
+	for _, step := range steps {
+		if near, exists := l.trail.approach(l.statements[step], begun); exists {
+			if near.distance > 0 {
+				l.write(l.describeApproach(l.event("approach").number("id", id), step, near))
+			}
+			return
+		}
 	}
 }
+
+// writeLoading needs l.mu. It says how near Make has come to the statement that loads the term, if it has stopped short.
+func (l *probeLife) writeLoading() {
+	var goals []int
+	for _, statement := range l.statements["term"] {
+		for _, decoding := range l.statements["decode"] {
+			if probeFunctionOf(ProbeStatements[statement].Place) == probeFunctionOf(ProbeStatements[decoding].Place) {
+				goals = append(goals, statement)
+			}
+		}
+	}
+	if near, exists := l.trail.approach(goals, 0); exists && near.distance > 0 {
+		l.write(l.describeApproach(l.event("approach"), "load", near))
+	}
+}
+
+// probeFunctionOf takes "function@file:line".
+func probeFunctionOf(place string) string { return strings.Split(place, "@")[0] }
 
 // probeDuty is a reply after which the leader must move nextIndex. The replies of other followers move it all the
 // time, so only what the reply's own goroutine does under the lock counts.

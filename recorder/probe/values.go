@@ -129,27 +129,35 @@ func (m probeMoment) slice(statement int) []int {
 func (m probeMoment) describe(slice []int) string {
 	var statements []int
 	byStatement := map[int][]int{}
-	for i, operand := range slice {
+	for _, operand := range slice {
 		statement := ProbeOperands[operand].Statement
-		// A later statement that only passes on a value adds nothing.
-		isPassed := i > 0 && statement != statements[0] && len(m.origin(operand)) > 0
-		if isPassed {
-			continue
-		}
 		if byStatement[statement] == nil {
 			statements = append(statements, statement)
 		}
 		byStatement[statement] = append(byStatement[statement], operand)
 	}
-	description := ""
+	var parts []string
 	for i, statement := range statements {
-		part := " | " + ProbeStatements[statement].Place + ": " + m.list(byStatement[statement])
-		if i == probeMaxStatements || len(description+part) > probeMaxTextBytes {
+		if i > 0 && probePassesOn(byStatement[statement]) {
+			continue
+		}
+		part := ProbeStatements[statement].Place + ": " + m.list(byStatement[statement])
+		if len(parts) == probeMaxStatements || len(strings.Join(append(parts, part), " | ")) > probeMaxTextBytes {
 			break
 		}
-		description += part
+		parts = append(parts, part)
 	}
-	return strings.TrimPrefix(description, " | ")
+	return strings.Join(parts, " | ")
+}
+
+// probePassesOn is true if the operands are only local variables, which say less than their origins.
+func probePassesOn(operands []int) bool {
+	for _, operand := range operands {
+		if strings.ContainsAny(ProbeOperands[operand].Text, ".([<=>") {
+			return false
+		}
+	}
+	return true
 }
 
 // list keeps the last operands, because a condition ends with the one that decides it.

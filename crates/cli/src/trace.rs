@@ -267,6 +267,12 @@ impl TraceInput {
                 apart,
                 ..self.finding(finding.label(), Some(finding.line), text)
             });
+            for values in finding.values(English) {
+                findings.push(TraceFinding {
+                    apart,
+                    ..self.finding("values", Some(finding.line), values)
+                });
+            }
             // The usual causes follow the last of their stalls. Any other supplement follows its first finding.
             let neighbour = match finding.kind {
                 FindingKind::Stall(_) => place + 1,

@@ -135,6 +135,14 @@ impl Finding {
         }
     }
 
+    /// One sentence for each statement whose values have led to the finding.
+    pub fn values(&self, lang: Lang) -> Vec<String> {
+        let FindingKind::Evidence(evidence) = &self.kind else {
+            return Vec::new();
+        };
+        crate::StatementValues::sentences(&evidence.values, lang)
+    }
+
     pub fn supplement(&self, trace: &Trace, lang: Lang) -> Option<Supplement> {
         let (label, line, text) = match &self.kind {
             FindingKind::Violation(it) => (

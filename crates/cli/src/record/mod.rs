@@ -206,6 +206,9 @@ fn write_run(out: &mut impl Write, name: &str, checked: &CheckedRun) -> io::Resu
             text = format!("{property} is violated. {text}");
         }
         writeln!(out, "  {}: {text}", finding.label())?;
+        for values in finding.values(English) {
+            writeln!(out, "    {values}")?;
+        }
         if let Some(more) = finding.supplement(trace, English) {
             writeln!(
                 out,

@@ -8,7 +8,7 @@ use flotilla_raft::{NodeId, NodeSet, ObservedRole, Term, Time};
 
 use super::history::ServerHistories;
 use super::line::{CallSite, Event, LineContent, LogShape, RecordingLine, ServerEvent, Update};
-use super::picture::RunPicture;
+use super::picture::{Effort, RunPicture};
 use super::rules::RuleChecker;
 use super::state::{Fields, RecordedState};
 use super::witness::{FieldMeanings, RecordedRpc, Rpcs};
@@ -140,7 +140,7 @@ impl<'r> Follower<'r> {
         servers: usize,
         reading: &'r FieldMeanings<'r>,
         rpcs: &'r Rpcs<'r>,
-        picture: RunPicture,
+        effort: Effort,
     ) -> Self {
         let cluster = Cluster {
             reading,
@@ -159,7 +159,7 @@ impl<'r> Follower<'r> {
             cluster,
             rules: RuleChecker::new(servers),
             history: ServerHistories::new(servers),
-            picture,
+            picture: RunPicture::new(servers, reading.trust.log, effort),
             has_new_links: false,
         }
     }

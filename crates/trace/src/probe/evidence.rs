@@ -236,7 +236,11 @@ impl Evidence {
             Some(place) => texts.in_function(&place.function, &place.source, fact),
             None => fact.to_owned(),
         }];
-        sentences.extend((!advice.is_empty()).then(|| advice.to_owned()));
+        let why = self.wait.as_ref().map_or("", |(_, why)| why.as_str());
+        // The advice names the usual faults, and a goroutine that is stuck shows the real one.
+        let is_stuck = self.statement.is_some() && ["Lock", "chan send"].contains(&why)
+            || why.contains("nil chan");
+        sentences.extend((!advice.is_empty() && !is_stuck).then(|| advice.to_owned()));
         if let RecordedFact::Rule(rule) = &self.fact {
             sentences.push(rule.rule().get(lang).to_owned());
         }
@@ -265,7 +269,13 @@ impl Evidence {
         if let Some(caller) = &self.caller {
             sentences.push(texts.called_by(&caller.function, &caller.source));
         }
-        sentences.extend(StatementValues::sentences(&self.values, lang));
+        if let RecordedFact::Sign(FailureSign::HeldLock(_)) = self.fact {
+            match why {
+                "chan send" => sentences.push(texts.unlock_first().to_owned()),
+                "Lock" => sentences.push(texts.locks_twice().to_owned()),
+                _ => {}
+            }
+        }
         sentences
     }
 }

@@ -31,7 +31,7 @@ pub use evidence::{CodePlace, Evidence, RecordedFact, ShownRpc};
 use flotilla_raft::NodeSet;
 use flotilla_text::util::joined::joined;
 use line::{Event, LineContent, RecordingLine, ServerEvent};
-use picture::{Effort, RunPicture};
+use picture::Effort;
 pub use statements::BlamedStatement;
 pub(super) use texts::EvidenceTexts;
 pub use texts::{BrokenRule, FailureSign};
@@ -178,19 +178,9 @@ impl RecordingReader {
             )
         });
         self.note_reading(first.at, &reading, &rpcs, has_commands);
-        let picture = RunPicture::new(servers, reading.trust.log, self.effort);
-        let mut follower = Follower::new(servers, &reading, &rpcs, picture);
-        for slice in followed.chunks(SLICE_LINES) {
-            for line in slice {
-                follower.take(line);
-                let effort = follower.picture.effort;
-                if effort.stored > MAX_STORED || effort.compared > MAX_COMPARED {
-                    let message = "the runs have too many entries; record fewer tests";
-                    return Err(error(line.at, message));
-                }
-            }
-            pause(progress).await;
-        }
+        let effort = self.effort;
+        let mut follower = Follower::new(servers, &reading, &rpcs, effort);
+        follow(&mut follower, followed, progress, pause).await?;
         let Follower {
             mut cluster,
             rules,
@@ -217,9 +207,26 @@ impl RecordingReader {
             event_lines: &event_lines,
             lines,
         };
-        let explaining = failure
-            .as_ref()
-            .map(|failure| run.put_cause_first(&failure.text, is_cut, &mut evidence));
+        let mut explaining = None;
+        if let Some(failure) = &failure {
+            let mut earlier = Vec::new();
+            if let Some(end) = run.longest_phase(&failure.text) {
+                let phase = &followed[..followed.iter().take_while(|line| line.time < end).count()];
+                let rpcs = witness::rpcs(phase);
+                let mut follower = Follower::new(servers, &reading, &rpcs, effort);
+                follow(&mut follower, phase, progress, pause).await?;
+                follower.cluster.now = follower.cluster.now.max(end);
+                let run = FailedRun {
+                    cluster: &follower.cluster,
+                    history: &follower.history,
+                    breaks: &breaks[..breaks.iter().take_while(|broken| broken.time < end).count()],
+                    lines: phase,
+                    ..run
+                };
+                earlier = run.cause_of_phase(&failure.text);
+            }
+            explaining = Some(run.put_cause_first(&failure.text, is_cut, earlier, &mut evidence));
+        }
         for finding in &mut evidence {
             if let Some(statement) = statements::assignment(finding, followed) {
                 finding.blame(statement);
@@ -352,6 +359,26 @@ impl RecordingReader {
             remarks: self.problems.into_remarks(),
         })
     }
+}
+
+async fn follow<'r>(
+    follower: &mut Follower<'r>,
+    lines: &'r [RecordingLine<'r>],
+    progress: f64,
+    pause: &mut impl AsyncFnMut(f64),
+) -> Result<(), FileError> {
+    for slice in lines.chunks(SLICE_LINES) {
+        for line in slice {
+            follower.take(line);
+            let effort = follower.picture.effort;
+            if effort.stored > MAX_STORED || effort.compared > MAX_COMPARED {
+                let message = "the runs have too many entries; record fewer tests";
+                return Err(error(line.at, message));
+            }
+        }
+        pause(progress).await;
+    }
+    Ok(())
 }
 
 /// Returns `None` if no server starts, and an error if a line names a server outside the cluster.

@@ -36,6 +36,7 @@ impl CodeStep {
     pub(super) const PREV_LOG_TERM: Self = Self::sets("prevLogTerm", "prevLogTerm");
     pub(super) const LAST_LOG_TERM: Self = Self::sets("lastLogTerm", "lastLogTerm");
     pub(super) const LEADER_COMMIT: Self = Self::sets("leaderCommit", "leaderCommit");
+    pub(super) const LOAD: Self = Self::sets("load", "currentTerm");
     pub(super) const LEAD: Self = Self::sets("lead", "role");
     pub(super) const ACCEPT: Self = Self::sets("accept", "success");
     pub(super) const GRANT: Self = Self::sets("grant", "voteGranted");
@@ -158,6 +159,11 @@ pub(super) fn updates<'i, 'r>(
 }
 
 impl Evidence {
+    pub(super) fn stops_short(&self) -> bool {
+        let statement = self.statement.as_ref();
+        statement.is_some_and(|statement| matches!(statement.execution, Execution::StoppedAt(_)))
+    }
+
     /// The finding's place moves to the statement that has decided, if that loses nothing.
     pub(super) fn blame(&mut self, statement: BlamedStatement) {
         match (&statement.execution, &mut self.place) {

@@ -112,9 +112,9 @@ catalogue! {
         HeldLock(node: NodeId): "{node} took its lock and never released it.";
         BlockedHandler(node: NodeId, method: String): "{node} began to handle `{method}`, and the handler never returned.";
         SameRejection(node: NodeId, leader: NodeId, index: i64, count: u32):
-            "{node} rejected {count} requests in a row from {leader}, all with `prevLogIndex` {index}. After a rejection, the leader must lower `nextIndex` (Figure 2).";
+            "{leader} sent {count} requests in a row that {node} rejected, all with `prevLogIndex` {index}. After a rejection, the leader must lower `nextIndex` (Figure 2).";
         SlowBackOff(node: NodeId, leader: NodeId, count: u32, highest: i64, lowest: i64):
-            "{node} rejected {count} requests in a row from {leader}, and `prevLogIndex` stayed between {lowest} and {highest}. Move `nextIndex` back past all entries of the conflicting term, and retry at once (§5.3).";
+            "{leader} sent {count} requests in a row that {node} rejected, and `prevLogIndex` stayed between {lowest} and {highest}. Move `nextIndex` back past all entries of the conflicting term, and retry at once (§5.3).";
         RefusedFreeVote(node: NodeId, candidate: NodeId, term: Term, own: Term):
             "{node} refused {candidate} its vote in term {term}, although it came from term {own} and the candidate's log is up to date. Clear `votedFor` when the term increases, before you decide (Figure 2).";
         IgnoredVotes(node: NodeId, term: Term, votes: usize):
@@ -224,7 +224,7 @@ catalogue! {
         NextInSnapshot(node: NodeId, follower: NodeId, next: i64, snapshot: i64):
             "{node} has `nextIndex` {next} for {follower}, inside its snapshot up to entry {snapshot}. Send `InstallSnapshot` in that case, and do not read the log (§7).";
         NextBeforeLog(node: NodeId, follower: NodeId, next: i64):
-            "{node} has `nextIndex` {next} for {follower}, before the first entry. Start it after the last entry, and lower it only once for each request whose log did not match, never for an old term (Figure 2).";
+            "{node} has `nextIndex` {next} for {follower}, before the first entry. Start it after the last entry, and lower it only once for each request whose log did not match, never for an old term or a lost RPC (Figure 2).";
         ResentEntries(node: NodeId, count: usize):
             "{node} sent entries that the follower had acknowledged, in {count} of its requests. Raise `nextIndex` after each success (Figure 2).";
         ManyRequests(node: NodeId, count: usize):
@@ -342,6 +342,8 @@ catalogue! {
             "`{function}` of {node} returned term {told}, although that server was in term {term}. Return `currentTerm`.";
         ReportedAsLeader(node: NodeId): "`GetState` of {node} returned `true`, although that server was not the leader.";
         ReportedAsFollower(node: NodeId, term: Term): "`GetState` of {node} returned `false`, although that server was the leader of term {term}.";
+        ResentAfterRejection(node: NodeId, leader: NodeId, count: usize):
+            "{node} rejected {count} requests, and so got entries from {leader} again that it had acknowledged. Check the `prevLogIndex` and `prevLogTerm` of these requests, and how the follower compares them (Figure 2).";
         HeldLockLong(node: NodeId, wait: Span):
             "{node} held its lock for {wait}, and could neither send nor handle an RPC in that time. Release the lock before you wait for a reply, a channel or a timer.";
         StoredOtherLog(node: NodeId, last: i64, leader: NodeId, index: i64, own: Term, term: Term):
@@ -363,6 +365,8 @@ catalogue! {
         returned(function: &str, source: &str): "Since then, `{function}` has returned at `{source}`. Unlock before each `return`, or use `defer`.";
         left(function: &str): "Since then, `{function}` has ended. Unlock on each way out of it, or use `defer`.";
         still_runs(function: &str, source: &str): "It still runs in `{function}` (`{source}`), perhaps in an endless loop.";
+        unlock_first: "Release the lock before you send, because the receiver may need it first.";
+        locks_twice: "If that is the same lock, the goroutine waits for itself.";
         called_by(function: &str, source: &str): "The call comes from `{function}` (`{source}`).";
         waits_for_group(function: &str, source: &str): "It waits for other goroutines in `{function}` (`{source}`).";
         waits(function: &str, source: &str, reason: &str): "It is in `{function}` (`{source}`), and Go calls its state `{reason}`.";

@@ -62,7 +62,7 @@ impl StatementValues {
         })
     }
 
-    pub(super) fn sentences(statements: &[Self], lang: Lang) -> Vec<String> {
+    pub(crate) fn sentences(statements: &[Self], lang: Lang) -> Vec<String> {
         let texts = ValueTexts::new(lang);
         let mut sentences = Vec::new();
         for Self { source, operands } in statements {

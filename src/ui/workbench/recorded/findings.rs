@@ -9,13 +9,18 @@ use flotilla_text::i18n::{labelled, paragraph, width_in_letters};
 use flotilla_trace::{FailureSign, Finding, FindingKind, RecordedFact};
 use yew::prelude::*;
 
-use super::VerdictView;
+use super::{VerdictView, code_in_backticks};
 use crate::ui::views::metrics::seconds;
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::lesson_link::to_lesson;
 
 const fn is_failure(finding: &Finding) -> bool {
     matches!(finding.kind, FindingKind::Failure(_))
+}
+
+/// The expressions are the student's, so a name such as `S1` in them is no server.
+fn values_line(sentence: &str) -> Html {
+    html! { <span class="operands">{ code_in_backticks(sentence) }</span> }
 }
 
 impl VerdictView {
@@ -165,6 +170,7 @@ impl VerdictView {
                     { label }
                     { self.with_code(&paragraph(said, self.lang)) }{ " " }
                     { link }
+                    { for finding.values(self.lang).iter().map(|sentence| values_line(sentence)) }
                 </span>
             </p>
         }

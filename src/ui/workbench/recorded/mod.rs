@@ -162,12 +162,7 @@ impl VerdictView {
 
     /// Names the servers as the log does, and sets the parts between backticks as code.
     fn with_code(&self, text: &str) -> Html {
-        let part = |(place, part): (usize, &str)| match place % 2 {
-            0 => part.into(),
-            _ => html! { <code class="mono">{ part }</code> },
-        };
-        let text = self.renamed(text);
-        text.split('`').enumerate().map(part).collect()
+        code_in_backticks(&self.renamed(text))
     }
 
     fn properties(&self) -> Html {
@@ -225,4 +220,12 @@ impl VerdictView {
             </div>
         }
     }
+}
+
+fn code_in_backticks(text: &str) -> Html {
+    let part = |(place, part): (usize, &str)| match place % 2 {
+        0 => part.into(),
+        _ => html! { <code class="mono">{ part }</code> },
+    };
+    text.split('`').enumerate().map(part).collect()
 }

@@ -45,12 +45,39 @@ impl<'r> FailedRun<'_, 'r> {
         })
     }
 
+    /// The server has stopped short of loading its term, at its last start before this line.
+    pub(super) fn with_loading(self, id: NodeId, mut evidence: Evidence) -> Evidence {
+        let events = self.events_of(id, evidence.line).map(|(_, event)| event);
+        let mut life = events.take_while(|event| !matches!(event, ServerEvent::Start(_)));
+        let loading = life.find_map(|event| match event {
+            ServerEvent::Approach(approach) if approach.step == CodeStep::LOAD.key => {
+                Some(approach)
+            }
+            _ => None,
+        });
+        if let Some(approach) = loading
+            && let Some((stop, _)) = approach.reached
+        {
+            evidence.values = approach.values.statements();
+            evidence.blame(BlamedStatement {
+                server: id,
+                step: CodeStep::LOAD,
+                place: approach.goal.to_code(),
+                execution: Execution::StoppedAt(stop.to_code()),
+            });
+        }
+        evidence
+    }
+
     pub(super) fn with_approach(self, mut evidence: Evidence) -> Evidence {
         let Some((server, step, due)) = self.missing(&evidence) else {
             return evidence;
         };
         let is_agreement = [CodeStep::ACCEPT, CodeStep::GRANT].contains(&step);
-        let mut approaches = match self.refusal(&evidence).filter(|_| is_agreement) {
+        let mut approaches = match self
+            .refusal(&evidence)
+            .filter(|refusal| refusal.step == step.key)
+        {
             Some(refusal) => vec![refusal],
             None => self.approaches(server, step),
         };
@@ -198,10 +225,21 @@ impl<'r> FailedRun<'_, 'r> {
             )
             | Rule(BrokenRule::RestoredOlder(id, ..)) => (id, CodeStep::RESTORE, Time::ZERO),
             Sign(SnapshotNotSent(id, ..)) => (id, CodeStep::INSTALL_SNAPSHOT, built()?),
+            // Until 2022, the handler only delivers the snapshot, and the service has it installed.
+            Sign(SnapshotNotInstalled(id, ..))
+                if self
+                    .refusal(evidence)
+                    .is_some_and(|refusal| refusal.step == CodeStep::RESTORE.key) =>
+            {
+                (id, CodeStep::RESTORE, sent()?)
+            }
             Sign(SnapshotNotInstalled(id, ..)) => (id, CodeStep::LOG, sent()?),
             Sign(SnapshotNotDelivered(id, _)) => (id, CodeStep::RESTORE, sent()?),
             Sign(
-                RejectedMatch(id, _) | RejectedInSnapshot(id, ..) | RejectedSnapshotEnd(id, _),
+                RejectedMatch(id, _)
+                | RejectedInSnapshot(id, ..)
+                | RejectedSnapshotEnd(id, _)
+                | ResentAfterRejection(id, ..),
             ) => (id, CodeStep::ACCEPT, sent()?),
             Sign(NotCounted(id, _, index, _)) => (id, CodeStep::MATCH, appended(id, index)?),
             Sign(Uncommitted(id, index, _)) => (id, CodeStep::COMMIT, appended(id, index)?),

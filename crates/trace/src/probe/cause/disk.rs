@@ -108,10 +108,11 @@ impl<'i, 'r> FailedRun<'i, 'r> {
         };
         let sign = self.sign(FailureSign::Misloaded(id, name, saved, loaded), id);
         let statement = BlamedStatement::of_update(id, field, state);
-        Some(Evidence {
+        let evidence = Evidence {
             statement,
             ..self.at_line(sign, line)
-        })
+        };
+        Some(self.with_loading(id, evidence))
     }
 
     /// Says why a field has not survived the restart before this line.

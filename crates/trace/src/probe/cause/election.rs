@@ -10,7 +10,7 @@ use super::super::texts::{BrokenRule, FailureSign};
 use super::{FailedRun, LAST_WAIT, Numbered, PATIENCE, REACTION, rounded};
 
 /// The lab demands a leader within 5 s, so no election timeout is this long.
-const LONGEST_TIMEOUT: Span = Span::from_millis(2_500);
+pub(super) const LONGEST_TIMEOUT: Span = Span::from_millis(2_500);
 /// The lab allows 10 heartbeats a second, so no election timeout is this short.
 const SHORTEST_TIMEOUT: Span = Span::from_millis(100);
 /// A server without a timeout starts thousands of elections, and the last ones show as much as all.
@@ -38,7 +38,7 @@ impl<'i, 'r> FailedRun<'i, 'r> {
     }
 
     /// The time at which the tester last changed the links of a connected server.
-    fn settled(self) -> Time {
+    pub(super) fn settled(self) -> Time {
         let changes = self
             .connected()
             .iter()

@@ -2,6 +2,8 @@
 
 use std::collections::HashMap;
 
+use flotilla_raft::NodeId;
+
 use super::super::evidence::Evidence;
 use super::super::line::LineContent;
 use super::super::texts::FailureSign;
@@ -35,10 +37,34 @@ impl FailedRun<'_, '_> {
                 *since = returns;
             }
         }
-        Some(self.of_sender(
-            FailureSign::ResentEntries(leader, resent.len()),
-            *resent.last()?,
-        ))
+        let sign = FailureSign::ResentEntries(leader, resent.len());
+        let last = self.of_sender(sign, *resent.last()?);
+        Some(
+            self.needless_rejection(leader, resent.len())
+                .unwrap_or(last),
+        )
+    }
+
+    /// These tests lose no message and change no leader, so a follower has no reason to reject a request.
+    fn needless_rejection(self, leader: NodeId, resent: usize) -> Option<Evidence> {
+        let term = self.cluster.server(leader).state.term;
+        let rejected = self.sent_by(leader).filter(|(_, rpc)| {
+            rpc.request.term == term
+                && rpc.request.body.is_of_leader()
+                && rpc.agrees() == Some(false)
+        });
+        let (number, rpc) = rejected.clone().next()?;
+        let follower = rpc.request.to;
+        if 2 * rejected.clone().count() < resent {
+            return None;
+        }
+        let count = rejected
+            .filter(|(_, rpc)| rpc.request.to == follower)
+            .count();
+        let sign = FailureSign::ResentAfterRejection(follower, leader, count);
+        self.way()?
+            .wrong_previous_term(number)
+            .or_else(|| Some(self.of_handler(sign, number)))
     }
 
     pub(super) fn busiest_sender(self) -> Option<Evidence> {

@@ -15,6 +15,7 @@ mod election;
 mod limits;
 mod origin;
 mod panic;
+mod phases;
 mod safety;
 mod snapshot_data;
 mod terms;
@@ -61,22 +62,28 @@ type Numbered<'r> = (i64, &'r RecordedRpc<'r>);
 
 impl<'i, 'r> FailedRun<'i, 'r> {
     /// Puts what explains the failure, and then the end of the run, before the other `evidence`. Returns the number of
-    /// these findings. `is_cut` is `true` if the recording stops before the failure.
+    /// these findings. `is_cut` is `true` if the recording stops before the failure. `earlier` explains an earlier phase
+    /// of the tester's wait.
     pub(super) fn put_cause_first(
         self,
         complaint: &str,
         is_cut: bool,
+        earlier: Vec<Evidence>,
         evidence: &mut Vec<Evidence>,
     ) -> usize {
         let mut first = if is_cut {
             Vec::new()
         } else {
             let mut causes = self.with_origins(self.explain(complaint));
-            causes = causes
-                .into_iter()
-                .map(|cause| self.with_approach(cause))
-                .collect();
-            let causes = self.with_holdup(causes);
+            causes.retain(|cause| !earlier.iter().any(|other| other.fact.is_like(&cause.fact)));
+            // The trail shows the end of the run. What a server has never reached, it has not reached earlier either.
+            let earlier = earlier.into_iter().map(|cause| {
+                Some(self.with_approach(cause.clone()))
+                    .filter(Evidence::stops_short)
+                    .unwrap_or(cause)
+            });
+            let causes = earlier.chain(causes.into_iter().map(|cause| self.with_approach(cause)));
+            let causes = self.with_holdup(causes.collect());
             let is_explained = causes.first().is_some_and(|cause| !cause.fact.is_symptom());
             self.unexported(is_explained)
                 .into_iter()

@@ -99,6 +99,13 @@ impl FailedRun<'_, '_> {
             {
                 Some(resent)
             }
+            // So many rejections would have crossed these indices several times.
+            Sign(SlowBackOff(id, leader, count, highest, lowest))
+                if i64::from(count) > 3 * (highest - lowest)
+                    && let Some(undone) = self.undone_back_off(leader, id) =>
+            {
+                Some(undone)
+            }
             // The leader has had only part of the tester's wait.
             Sign(SlowBackOff(_, leader, ..))
                 if 2 * self.age(self.history.life(leader).took_role).0 < LAST_WAIT.0
@@ -115,6 +122,10 @@ impl FailedRun<'_, '_> {
             }
             Sign(IgnoredVotes(id, ..)) if let Some(request) = self.termless_request(id) => {
                 Some(request)
+            }
+            // Entries of an old term at the end of a log keep no leader from sending, counting or committing.
+            Sign(EntryNotSent(..) | SnapshotNotSent(..) | NothingSent(..) | SilentLeader(..) | LeaderPaused(..) | NotCounted(..) | Uncommitted(..) | CommitNotSent(..) | SlowBackOff(..) | SlowApply(..)) => {
+                damage().filter(|step| !matches!(step.fact, Sign(KeptTail(..))))
             }
             Sign(HeldLock(_) | BlockedHandler(..) | BlockedMake(_)) => None,
             Sign(SameRejection(id, leader, ..) | NextBeforeLog(leader, id, _)) => {

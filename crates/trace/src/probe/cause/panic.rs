@@ -185,6 +185,14 @@ impl<'r> FailedRun<'_, 'r> {
             let handler = self.cluster.handlers.get(number);
             handler.is_some_and(|handler| Some(handler.goroutine) == goroutine(stack))
         });
+        // Until 2022, the service installs a snapshot after the handler has returned.
+        let is_installing = stack
+            .iter()
+            .any(|line| line.contains("CondInstallSnapshot("));
+        let installed = self.last_snapshot(id).filter(|_| is_installing);
+        let handled = handled
+            .map(|(number, _)| number)
+            .or(installed.map(|(number, _)| number));
         // The frames of a stack name functions, and the frames of files begin with a path.
         let mut functions = stack
             .iter()
@@ -210,7 +218,7 @@ impl<'r> FailedRun<'_, 'r> {
         let suspects = match handled {
             _ if is_read => read,
             _ if applies => vec![self.stray_applied(id)],
-            Some((number, _)) => vec![self.stray_request(id, number), self.commit_beyond_log(id)],
+            Some(number) => vec![self.stray_request(id, number), self.commit_beyond_log(id)],
             None if is_testers_call => Vec::new(),
             None => self
                 .stray_nexts(id)

@@ -84,6 +84,24 @@ impl FailedRun<'_, '_> {
         None
     }
 
+    /// The leader keeps raising a follower's `nextIndex` past the entries that the two share.
+    pub(super) fn undone_back_off(self, leader: NodeId, follower: NodeId) -> Option<Evidence> {
+        let in_office = updates(self.lines, leader, self.cluster.line)
+            .take_while(|(_, update)| update.role.is_none());
+        let values = Vec::from_iter(in_office.filter_map(|(line, update)| {
+            Some((line, update.next.as_ref()?.values().nth(follower.index())?))
+        }));
+        let shared = self.own(self.way()?.shared(follower));
+        let mut raises = values
+            .windows(2)
+            .filter(|pair| pair[0].1 > pair[1].1.max(shared + 1));
+        let &[(line, next), (_, lowered)] = raises.next()? else {
+            return None;
+        };
+        let sign = FailureSign::UndoneBackOff(leader, follower, lowered, next);
+        (raises.count() >= REPEATED).then(|| self.at_line(self.sign(sign, leader), line))
+    }
+
     /// The follower has answered a snapshot, perhaps of an earlier leader, and is still behind it.
     pub(super) fn uninstalled(self, follower: NodeId) -> Option<Evidence> {
         let end = self.cluster.server(follower).state.log.last();
@@ -237,6 +255,25 @@ impl Way<'_, '_> {
         (run.index(previous) < base).then(|| run.of_handler(sign, number))
     }
 
+    /// The request gives the previous entry another term than the leader's log does.
+    pub(super) fn wrong_previous_term(self, number: i64) -> Option<Evidence> {
+        let run = self.run;
+        let LineContent::Append {
+            previous: (previous, sent),
+            ..
+        } = run.cluster.rpcs[&number].request.body
+        else {
+            return None;
+        };
+        let index = run.index(previous);
+        let log = &self.state.log;
+        let own = log
+            .at(index)
+            .or(log.base_term.filter(|_| index == log.base))?;
+        let sign = FailureSign::WrongPreviousTerm(self.leader, previous, sent, own);
+        (own != sent).then(|| run.of_sender(sign, number))
+    }
+
     /// Says why the follower keeps rejecting requests.
     pub(super) fn rejection(self, follower: NodeId) -> Option<Evidence> {
         if let Some(wrong) = self.wrong_rejection(follower) {
@@ -246,6 +283,9 @@ impl Way<'_, '_> {
         let shared = self.shared(follower);
         let row = self.rejections(follower);
         let &(number, previous) = row.first()?;
+        if let Some(wrong) = self.wrong_previous_term(number) {
+            return Some(wrong);
+        }
         let request = run.cluster.rpcs[&number].request;
         if let LineContent::Append {
             previous: (_, sent),
@@ -253,16 +293,6 @@ impl Way<'_, '_> {
         } = request.body
         {
             let index = run.index(previous);
-            let log = &self.state.log;
-            let own = log
-                .at(index)
-                .or(log.base_term.filter(|_| index == log.base));
-            if let Some(own) = own.filter(|own| *own != sent) {
-                return Some(run.of_sender(
-                    FailureSign::WrongPreviousTerm(self.leader, previous, sent, own),
-                    number,
-                ));
-            }
             // The logs agree up to the leader's snapshot, as far as the recording shows.
             if index == self.state.log.base && index > 0 && shared >= index {
                 let theirs = run.cluster.server(follower).state.log.at(index);

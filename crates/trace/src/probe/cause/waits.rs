@@ -46,18 +46,20 @@ impl<'i, 'r> FailedRun<'i, 'r> {
     }
 
     fn blocked_make(self) -> Option<Evidence> {
-        let is_made = |id: &NodeId| {
-            self.history.life(*id).address.is_some()
-                || self.cluster.server(*id).fields.term.is_some()
+        let is_end =
+            |event: &ServerEvent<'_>| matches!(event, ServerEvent::Made(_) | ServerEvent::State(_));
+        let events = |id| {
+            self.events_of(id, self.cluster.line)
+                .map(|(_, event)| event)
         };
-        let has_ends = self.lines.iter().any(|line| {
-            matches!(
-                line.event,
-                Event::Server(_, ServerEvent::Made(_) | ServerEvent::State(_))
-            )
-        });
+        let is_made = |id| {
+            events(id)
+                .take_while(|event| !matches!(event, ServerEvent::Start(_)))
+                .any(is_end)
+        };
         // An old recording without states does not show the end of any `Make`.
-        let id = self.running().find(|id| has_ends && !is_made(id))?;
+        let has_ends = self.cluster.ids().any(|id| events(id).any(is_end));
+        let id = self.running().find(|id| has_ends && !is_made(*id))?;
         let started = self.history.life(id).started;
         let wait = self.waits(id).next().map(|(_, wait, _)| wait);
         let sign = self.sign(FailureSign::BlockedMake(id), id).waiting(wait);

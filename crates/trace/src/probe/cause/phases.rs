@@ -1,0 +1,61 @@
+//! The tester waits for up to 10 s, and leaders may come and go in that time. The step that has used up the wait is
+//! missing in its longest phase, which need not be the last one.
+
+use std::collections::BTreeSet;
+
+use flotilla_raft::{Span, Time};
+
+use super::super::evidence::Evidence;
+use super::complaint::Complaint;
+use super::election::LONGEST_TIMEOUT;
+use super::{FailedRun, LAST_WAIT, PATIENCE};
+
+impl FailedRun<'_, '_> {
+    /// The end of an earlier phase with one leader or with none, if it has more to say than the last one.
+    pub(in crate::probe) fn longest_phase(self, complaint: &str) -> Option<Time> {
+        let Complaint::NoAgreement(Some(_)) =
+            Complaint::read(complaint, self.cluster.servers.len())
+        else {
+            return None;
+        };
+        let now = self.cluster.now;
+        let deliveries = self
+            .running()
+            .filter_map(|id| self.history.life(id).deliveries.last());
+        let progress = deliveries.map(|delivery| delivery.at.time);
+        let start = progress
+            .fold(self.settled(), Time::max)
+            .max(Time(now.0.saturating_sub(LAST_WAIT.0)));
+        let connected = self.connected();
+        let elections = self
+            .history
+            .leaders
+            .values()
+            .map(|(_, since)| (*since, LONGEST_TIMEOUT));
+        let challenges =
+            self.history.campaigns.iter().filter(|campaign| {
+                campaign.leader.is_some() && connected.contains(campaign.candidate)
+            });
+        let changes = elections.chain(challenges.map(|campaign| (campaign.at.time, PATIENCE)));
+        // The end of each phase, and the time that such a phase may take in a correct Raft.
+        let ends = BTreeSet::from_iter(changes.filter(|(at, _)| *at > start));
+        let starts = [start].into_iter().chain(ends.iter().map(|(end, _)| *end));
+        let phases = starts
+            .zip(&ends)
+            .filter(|(start, (end, usual))| end.since(*start) > *usual);
+        let (longest, end) = phases
+            .map(|(start, (end, _))| (end.since(start), *end))
+            .max()?;
+        let last = self.age(ends.last()?.0);
+        // A last phase of some length shows its own missing step.
+        let is_longest = last < PATIENCE || Span(2 * last.0) < longest;
+        (is_longest && self.stuck().is_none()).then_some(end)
+    }
+
+    /// Call this on the run up to the end of that phase.
+    pub(in crate::probe) fn cause_of_phase(self, complaint: &str) -> Vec<Evidence> {
+        let mut causes = self.with_origins(self.explain(complaint));
+        causes.retain(|cause| !cause.fact.is_symptom());
+        causes
+    }
+}
