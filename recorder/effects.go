@@ -32,7 +32,7 @@ var stepPatterns = []struct {
 	{"@lastLogTerm", regexp.MustCompile(`^\w+\.Last(Log)?Term=`)},
 	{"@leaderCommit", regexp.MustCompile(`^\w+\.LeaderCommit\w*=`)},
 	{"@requestVote", regexp.MustCompile(`(?i)^"Raft\.\w*vote`)},
-	{"@appendEntries", regexp.MustCompile(`(?i)^"Raft\.\w*(append|heartbeat)`)},
+	{"@appendEntries", regexp.MustCompile(`(?i)^"Raft\.\w*(append|heartbeat|entries)`)},
 	{"@installSnapshot", regexp.MustCompile(`(?i)^"Raft\.\w*snap`)},
 }
 

@@ -71,7 +71,7 @@ func (s *source) name(function *ast.FuncDecl) string {
 	if function.Recv == nil {
 		return function.Name.Name
 	}
-	return strings.TrimPrefix(s.of(function.Recv.List[0].Type), "*") + "." + function.Name.Name
+	return lastName(function.Recv.List[0].Type) + "." + function.Name.Name
 }
 
 func (s *source) line(node ast.Node) int { return positions.Position(node.Pos()).Line }

@@ -103,13 +103,13 @@ func (n *numbering) numberFunction() {
 // raftVariable returns the function's name for its server, and the statements that have it.
 func raftVariable(s *source, function *ast.FuncDecl) (string, []ast.Stmt) {
 	for _, field := range parameters(function) {
-		if s.of(field.Type) == "*Raft" && len(field.Names) > 0 && field.Names[0].Name != "_" {
+		if strings.ReplaceAll(s.of(field.Type), " ", "") == "*Raft" && len(field.Names) > 0 && field.Names[0].Name != "_" {
 			return field.Names[0].Name, function.Body.List
 		}
 	}
 	for i, node := range function.Body.List {
 		if made, ok := node.(*ast.AssignStmt); ok {
-			if value := s.of(made.Rhs[0]); strings.HasPrefix(value, "&Raft{") || value == "new(Raft)" {
+			if value := strings.ReplaceAll(s.of(made.Rhs[0]), " ", ""); strings.HasPrefix(value, "&Raft{") || value == "new(Raft)" {
 				return s.of(made.Lhs[0]), function.Body.List[i+1:]
 			}
 		}

@@ -34,7 +34,7 @@ fn scratch(name: &str) -> PathBuf {
 }
 
 /// The start of the first finding for each test, after the tester's complaint.
-const FINDINGS: [(&str, &str); 15] = [
+const FINDINGS: [(&str, &str); 17] = [
     ("Right", ""),
     (
         "ForgetsVote",
@@ -82,11 +82,19 @@ const FINDINGS: [(&str, &str); 15] = [
     ),
     (
         "NoBackOff",
-        "In `replicate` (`raft.go:#`), server 0 rejected 4 requests in a row from server 1, all with `prevLogIndex` 3.",
+        "In `replicate` (`raft.go:#`), server 1 sent 4 requests in a row that server 0 rejected, all with `prevLogIndex` 3.",
     ),
     (
         "Deadlock",
         "In `apply` (`raft.go:#`), server 0 took its lock and never released it. It waits to send on a channel",
+    ),
+    (
+        "LocksTwice",
+        "In `lockTwice` (`raft.go:#`). The call comes from `lockTwice`",
+    ),
+    (
+        "HidesLeader",
+        "`GetState` of server 1 returned `false`, although that server was the leader of term 4.",
     ),
     (
         "Panic",
@@ -100,6 +108,16 @@ const STATEMENTS: [(&str, &str); 4] = [
     ("PriorTerm", "rf.setCommitIndex(last)"),
     ("NoBackOff", "if bug != \"NoBackOff\""),
     ("NeverCommits", "if bug == \"NeverCommits\""),
+];
+
+/// What that code has read.
+const VALUES: [(&str, &str); 3] = [
+    ("NoBackOff", "read `bug != \"NoBackOff\"` = false."),
+    (
+        "NeverCommits",
+        "`rf.currentTerm > 1` = true, `rf.currentTerm` = 4.",
+    ),
+    ("Panic", "read `args.PrevLogIndex` = 3."),
 ];
 
 #[test]
@@ -116,6 +134,7 @@ fn names_each_bug_and_its_function() {
         "failure: no agreement on entry 4",
         "term = `currentTerm`",
         "no broken rule in 2 runs",
+        "\n    When it last ran, `raft.go:",
     ] {
         assert!(report.contains(part), "{part:?} is not in {report}");
     }
@@ -150,6 +169,17 @@ fn names_each_bug_and_its_function() {
             "{test}: {place} is not in {findings}"
         );
     }
+    for (test, values) in VALUES {
+        let run = runs.iter().find(|run| run["test"] == format!("Test{test}"));
+        let line = &run.expect("the test has a run")["findings"][2];
+        assert_eq!(line["kind"], "values", "{test}");
+        assert!(
+            line["message"]
+                .as_str()
+                .is_some_and(|message| message.ends_with(values)),
+            "{test}: {line}"
+        );
+    }
     let recording = fs::read_to_string(out).expect("it is written");
     for words in [
         ["method=AppendBytes", "entries=4x1 | 77"],
@@ -158,6 +188,9 @@ fn names_each_bug_and_its_function() {
         ["waits s=0", "| chan send"],
         ["waits=hidePanic@", "| panic"],
         ["waits=returnEarly@", "| return"],
+        ["released s=1", "at=dawdle@"],
+        ["step=load", "bug == \"LoadsNothing\" = true"],
+        ["isOlder = true", "args.LastLogIndex < last = true"],
     ] {
         let has_both = |line: &str| words.iter().all(|word| line.contains(word));
         assert!(recording.lines().any(has_both), "no line has {words:?}");
@@ -321,4 +354,27 @@ fn reads_the_network_of_2016_and_a_save_before_the_assignment() {
     let (_, report) = flotilla_in(&lab, &Vec::from_iter(command));
     assert!(report.contains("had persisted that entry"), "{report}");
     assert!(!report.contains("had persisted that vote"), "{report}");
+}
+
+#[test]
+fn keeps_the_statements_of_unusual_code() {
+    if !is_installed("go", "version") {
+        return;
+    }
+    let lab = rewritten_lab(
+        "unusual lab",
+        &[
+            ("(rf *Raft) replicate", "(rf * Raft) replicate"),
+            // The Raft does not build without its tests.
+            ("var bug string", ""),
+            ("// play gives", "var bug string\n// play gives"),
+            // This name hides one that the recorder needs for values.
+            ("votes := 1", "int64 := 1; votes := int64"),
+        ],
+    );
+    let command = "record -- go test -run NeverCommits".split(' ');
+    let (_, report) = flotilla_in(&lab, &Vec::from_iter(command));
+    for part in ["shows no values of your variables", "gets only as far as"] {
+        assert!(report.contains(part), "{part:?} is not in {report}");
+    }
 }

@@ -220,6 +220,13 @@ pub(super) fn assignment(
                     != Some(blamed)
             })
         }
+        // An earlier change of the log has nothing to do with this request.
+        Rule(BrokenRule::Unstored(id, ..)) => {
+            let sent = evidence.rpc.as_ref()?.line;
+            let mut since = updates(lines, id, evidence.line).take_while(|(line, _)| *line > sent);
+            let (_, update) = since.find(|(_, update)| update.changes(CodeStep::LOG))?;
+            BlamedStatement::of_update(id, CodeStep::LOG, update)
+        }
         _ => {
             let (id, field) = wrong_field(&evidence.fact)?;
             let (_, update) =

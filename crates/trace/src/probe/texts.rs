@@ -344,6 +344,9 @@ catalogue! {
         ReportedAsFollower(node: NodeId, term: Term): "`GetState` of {node} returned `false`, although that server was the leader of term {term}.";
         ResentAfterRejection(node: NodeId, leader: NodeId, count: usize):
             "{node} rejected {count} requests, and so got entries from {leader} again that it had acknowledged. Check the `prevLogIndex` and `prevLogTerm` of these requests, and how the follower compares them (Figure 2).";
+        PositionInSnapshot(node: NodeId, position: i64, snapshot: i64):
+            "{node} used position {position} of a slice, probably for an index inside its snapshot up to entry {snapshot}. Compare an index with that of the snapshot before you read its entry (§7).";
+        TesterWaits(node: NodeId, function: String): "`{function}` of {node} had not returned to the tester when the test ran out of time.";
         HeldLockLong(node: NodeId, wait: Span):
             "{node} held its lock for {wait}, and could neither send nor handle an RPC in that time. Release the lock before you wait for a reply, a channel or a timer.";
         StoredOtherLog(node: NodeId, last: i64, leader: NodeId, index: i64, own: Term, term: Term):

@@ -17,6 +17,11 @@ func (p *Persister) Store(term, vote int, log []Entry) {
 	p.raftstate = saved{term, vote, append([]Entry{}, log...)}
 }
 
+func (p *Persister) Decode(state *saved) error {
+	*state = p.raftstate
+	return nil
+}
+
 type config struct {
 	net   *labrpc.Network
 	rafts [3]*Raft

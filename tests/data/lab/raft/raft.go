@@ -4,6 +4,7 @@ package raft
 import (
 	"lab/labrpc"
 	"sync"
+	"time"
 )
 
 var bug string
@@ -50,7 +51,8 @@ type Reply struct {
 
 func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg, options ...func(*Raft)) *Raft {
 	rf := &Raft{peers: peers, me: me, persister: persister, applyCh: applyCh, role: "follower"}
-	rf.currentTerm, rf.votedFor, rf.log = persister.raftstate.term, persister.raftstate.vote, append([]Entry{}, persister.raftstate.log...)
+	rf.votedFor, rf.log = -1, []Entry{{}}
+	rf.readPersist()
 	if bug == "ForgetsVote" {
 		rf.votedFor = -1
 	}
@@ -58,6 +60,20 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 		option(rf)
 	}
 	return rf
+}
+
+func (rf *Raft) readPersist() {
+	var state saved
+	if rf.persister.Decode(&state) != nil || bug == "LoadsNothing" {
+		return
+	}
+	rf.currentTerm, rf.votedFor, rf.log = state.term, state.vote, append([]Entry{}, state.log...)
+}
+
+func (rf *Raft) GetState() (int, bool) {
+	rf.mu.Lock()
+	defer rf.mu.Unlock()
+	return rf.currentTerm, rf.role == "leader" && bug != "HidesLeader"
 }
 
 func (rf *Raft) persist() { rf.persister.Store(rf.currentTerm, rf.votedFor, rf.log) }
@@ -216,4 +232,16 @@ func (rf *Raft) hidePanic() {
 	defer rf.Start(0)
 	rf.mu.Lock()
 	rf.adopt(rf.log[len(rf.log)].Term)
+}
+
+func (rf *Raft) dawdle(pause time.Duration) {
+	rf.mu.Lock()
+	defer rf.mu.Unlock()
+	time.Sleep(pause)
+}
+
+func (rf *Raft) lockTwice() {
+	rf.mu.Lock()
+	defer rf.mu.Unlock()
+	rf.GetState()
 }

@@ -42,6 +42,7 @@ func play(t *testing.T) *config {
 
 func TestRight(t *testing.T)          { play(t).receive(2) }
 func TestForgetsVote(t *testing.T)    { play(t) }
+func TestLoadsNothing(t *testing.T)   { play(t) }
 func TestIgnoresLog(t *testing.T)     { play(t) }
 func TestUnsavedVote(t *testing.T)    { play(t) }
 func TestOldLeader(t *testing.T)      { play(t) }
@@ -71,6 +72,22 @@ func TestDeadlock(t *testing.T) {
 	rafts[2].returnEarly()
 	time.Sleep(2 * time.Second)
 	t.Fatal("nothing is applied")
+}
+
+func TestLocksTwice(t *testing.T) {
+	rafts := play(t).rafts
+	rafts[1].dawdle(150 * time.Millisecond)
+	go rafts[0].lockTwice()
+	time.Sleep(2 * time.Second)
+	t.Fatal("no agreement")
+}
+
+func TestHidesLeader(t *testing.T) {
+	leader := play(t).rafts[1]
+	time.Sleep(100 * time.Millisecond)
+	if _, isLeader := leader.GetState(); !isLeader {
+		t.Fatal("expected one leader, got none")
+	}
 }
 
 func TestBytes(t *testing.T) {

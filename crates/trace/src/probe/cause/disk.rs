@@ -6,7 +6,7 @@ use super::super::evidence::Evidence;
 use super::super::line::{CallSite, Saved, ServerEvent, Update};
 use super::super::state::Fields;
 use super::super::statements::{BlamedStatement, CodeStep, updates};
-use super::super::texts::FailureSign;
+use super::super::texts::{BrokenRule, FailureSign};
 use super::FailedRun;
 use crate::SourceLine;
 use crate::goroutines::is_panic;
@@ -113,6 +113,21 @@ impl<'i, 'r> FailedRun<'i, 'r> {
             ..self.at_line(sign, line)
         };
         Some(self.with_loading(id, evidence))
+    }
+
+    /// The server has lost entries in a restart, in a run that persists nothing.
+    pub(super) fn unpersisted(self, id: NodeId) -> Option<Evidence> {
+        let mut breaks = self
+            .breaks
+            .iter()
+            .filter(|_| !self.cluster.reading.persists);
+        let loss = breaks.find(
+            |broken| matches!(broken.rule, BrokenRule::ForgotEntries(server, ..) if server == id),
+        )?;
+        Some(self.at_line(
+            self.sign(FailureSign::NeverPersists(id), id),
+            loss.evidence.line,
+        ))
     }
 
     /// Says why a field has not survived the restart before this line.

@@ -27,7 +27,7 @@ use flotilla_raft::{NodeId, NodeSet, Span, Time};
 use flotilla_text::util::joined::joined;
 
 use super::cluster::Cluster;
-use super::evidence::Evidence;
+use super::evidence::{Evidence, RecordedFact};
 use super::history::{Handled, ServerHistories};
 use super::line::{Event, LineContent, RecordingLine, ServerEvent};
 use super::rules::Break;
@@ -125,12 +125,19 @@ impl<'i, 'r> FailedRun<'i, 'r> {
             }
             Complaint::Unknown => stuck_or(&|| self.earlier_divergence()),
             Complaint::Panic => self.panic(),
+            // The test itself is over. Any other call may only be waiting for a step that is missing.
+            Complaint::NoAgreement(None)
+                if let Some(waiting) = self.waiting_tester()
+                    && matches!(&waiting.fact, RecordedFact::Sign(FailureSign::TesterWaits(_, function)) if function == "Kill") =>
+            {
+                stuck_or(&|| vec![waiting.clone()])
+            }
             Complaint::NoAgreement(command) => {
                 let steps =
                     stuck_or(&|| self.agreement(command.map(|command| self.recorded(command))));
-                or_else(or_else(steps, || self.earlier_divergence()), || {
-                    self.rival_leaders()
-                })
+                let steps = or_else(steps, || self.earlier_divergence());
+                let steps = or_else(steps, || self.rival_leaders());
+                or_else(steps, || Vec::from_iter(self.waiting_tester()))
             }
             Complaint::NoLeader => {
                 stuck_or(&|| Vec::from_iter(self.unreported_leader().or_else(|| self.election())))

@@ -91,7 +91,7 @@ impl FailedRun<'_, '_> {
             }
             Sign(Panicked(_)) => damage().or_else(|| self.false_leader(cause)),
             // A damaged log may also have misled a vote.
-            Rule(AppliedOther(..)) => self.running().find_map(|id| self.damage(id, cause.line)),
+            Rule(AppliedOther(..)) | Sign(AppliedUncommitted(..)) => self.running().find_map(|id| self.damage(id, cause.line)),
             // These rejections are right, and the leader never tries the index of the snapshot.
             Sign(SlowBackOff(id, .., lowest) | SameRejection(id, _, lowest, _))
                 if self.index(lowest) > self.cluster.server(id).state.log.base
@@ -127,7 +127,7 @@ impl FailedRun<'_, '_> {
             Sign(EntryNotSent(..) | SnapshotNotSent(..) | NothingSent(..) | SilentLeader(..) | LeaderPaused(..) | NotCounted(..) | Uncommitted(..) | CommitNotSent(..) | SlowBackOff(..) | SlowApply(..)) => {
                 damage().filter(|step| !matches!(step.fact, Sign(KeptTail(..))))
             }
-            Sign(HeldLock(_) | BlockedHandler(..) | BlockedMake(_)) => None,
+            Sign(HeldLock(_) | BlockedHandler(..) | BlockedMake(_) | TesterWaits(..)) => None,
             Sign(SameRejection(id, leader, ..) | NextBeforeLog(leader, id, _)) => {
                 damage().or_else(|| self.futile_back_off(leader, id))
             }
@@ -144,6 +144,7 @@ impl FailedRun<'_, '_> {
     pub(super) fn damage(self, id: NodeId, end: SourceLine) -> Option<Evidence> {
         let steps = [
             self.misloaded(id, end),
+            self.unpersisted(id),
             self.history.life(id).damage.clone(),
             self.misstated_snapshot(id),
             self.termless_request(id),

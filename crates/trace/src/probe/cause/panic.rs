@@ -76,8 +76,9 @@ impl<'r> FailedRun<'_, 'r> {
         let place = crate::goroutines::signs(self.output)
             .into_iter()
             .find(|sign| sign.fact.is_fatal());
-        let server = Evidence {
+        let mut server = Evidence {
             place: place.and_then(|sign| sign.place),
+            caller: crate::goroutines::caller(&stack),
             ..self.cluster.sign(
                 server,
                 id,
@@ -96,12 +97,13 @@ impl<'r> FailedRun<'_, 'r> {
                         | FailureSign::NextInSnapshot(..)
                         | FailureSign::UnshiftedIndex(..)
                         | FailureSign::EmptyLog(_)
+                        | FailureSign::PositionInSnapshot(..)
                         | FailureSign::PastSlice(..)
                         | FailureSign::EmptySlice(..)
                 )
             ) {
                 sign.place.clone_from(&server.place);
-                sign.caller = crate::goroutines::caller(&stack);
+                sign.caller = server.caller.take();
             }
         }
         signs.push(server);
@@ -113,7 +115,7 @@ impl<'r> FailedRun<'_, 'r> {
 
     /// The server of the goroutine in Go's report, and what it has read. A program may recover from other panics.
     fn recorded_panic(self, stack: &[&str]) -> Option<(NodeId, RecordedValues<'r>)> {
-        self.lines.iter().rev().find_map(|line| match line.event {
+        self.lines.iter().find_map(|line| match line.event {
             Event::Server(id, ServerEvent::Panic(number, values))
                 if Some(number) == goroutine(stack) =>
             {
@@ -250,7 +252,14 @@ impl<'r> FailedRun<'_, 'r> {
         let stray = wrong
             .chain(suspects)
             .find(|sign| gives_position(&sign.fact, position));
-        stray.or_else(|| is_empty.then(|| self.sign(FailureSign::EmptyLog(id), id)))
+        let base = self.own(log.base);
+        let sign = if is_empty {
+            Some(FailureSign::EmptyLog(id))
+        } else {
+            (log.base > 0 && (-base - 1..-1).contains(&position))
+                .then_some(FailureSign::PositionInSnapshot(id, position, base))
+        };
+        stray.or_else(|| Some(self.sign(sign?, id)))
     }
 
     fn stray_request(self, id: NodeId, number: i64) -> Option<Evidence> {

@@ -66,6 +66,18 @@ impl<'i, 'r> FailedRun<'i, 'r> {
         (self.age(started.time) > PATIENCE).then_some(sign)
     }
 
+    /// The tester's own goroutine is inside a function of a server.
+    pub(super) fn waiting_tester(self) -> Option<Evidence> {
+        self.cluster.ids().find_map(|id| {
+            self.waits(id).find_map(|(_, wait, stack)| {
+                let is_test = stack.last()?.to_code().function.starts_with("Test");
+                let called = stack.iter().take_while(|call| !call.is_testers()).last()?;
+                let sign = FailureSign::TesterWaits(id, called.to_code().function);
+                is_test.then(|| self.sign(sign, id).waiting(Some(wait)))
+            })
+        })
+    }
+
     /// A leader that sends nothing cannot learn of a higher term.
     pub(super) fn silent_leader(self, id: NodeId) -> Option<Evidence> {
         let (number, rpc) = self.sent_by(id).next()?;

@@ -3,6 +3,8 @@
 mod look_alikes;
 mod origins;
 mod steps;
+mod values;
+mod waits;
 
 use super::*;
 
@@ -201,7 +203,12 @@ impl Script {
             format!(
                 "{}: {}",
                 finding.label(),
-                finding.sentences(trace, Lang::English).join(" ")
+                [
+                    finding.sentences(trace, Lang::English),
+                    finding.values(Lang::English)
+                ]
+                .concat()
+                .join(" ")
             )
         };
         let mut findings = Vec::from_iter(checked.findings.iter().map(say));
@@ -261,7 +268,7 @@ fn names_the_step_at_which_replication_stops() {
         .broadcast("prev=1 prevTerm=1 commit=0 entries=", 0)
         .explains(
             NO_AGREEMENT,
-            "S2 rejected 10 requests in a row from S1, all with `prevLogIndex` 1",
+            "S1 sent 10 requests in a row that S2 rejected, all with `prevLogIndex` 1",
         );
 }
 

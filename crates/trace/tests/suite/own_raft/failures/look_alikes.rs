@@ -92,7 +92,7 @@ fn the_position_in_a_panic_picks_the_stray_index() {
         (-6, "`nextIndex` 25 for S3"),
         (-19, "has applied only up to index 10"),
         (-29, "the commit index 0, inside its snapshot"),
-        (-12, "S1 panicked"),
+        (-12, "probably for an index inside its snapshot"),
     ] {
         let panic = format!(
             "panic: runtime error: index out of range [{position}]

@@ -1,0 +1,167 @@
+//! Failures whose cause lies before the last step that is missing.
+
+use super::*;
+
+const EMPTY: &str = "prev=0 prevTerm=0 commit=0 entries=";
+
+#[test]
+fn the_longest_phase_of_the_wait_comes_first() {
+    let first = |rounds: u32| {
+        let mut script = Script::submitted();
+        for _ in 0..rounds {
+            script
+                .wait(200)
+                .append(1, EMPTY, "", 1)
+                .append(2, EMPTY, "", 1);
+        }
+        script
+            .wait(10)
+            .campaign(1, 2)
+            .ask(1, 2, 2, "term=2 vote=1", 1)
+            .ask(1, 0, 2, "term=2 vote=-1 role=F", 0)
+            .set(1, "campaign", "role=L")
+            .wait(300);
+        script.findings(NO_AGREEMENT).remove(0)
+    };
+    assert!(first(10).contains("its last 10 requests reached S2 without it"));
+    assert!(first(4).contains("S2 started an election only 10 ms after"));
+}
+
+#[test]
+fn a_long_hold_of_the_lock_explains_a_pause() {
+    let paused = |hold: u32| {
+        Script::elected()
+            .append(1, EMPTY, "", 1)
+            .wait(400)
+            .line(&format!("released s=0 at=beat@raft.go:5 after={hold}000"))
+            .campaign(1, 2)
+            .wait(100)
+            .findings("expected one leader, got none")
+            .remove(0)
+    };
+    assert!(paused(390).contains("In `beat` (`raft.go:5`), S1 held its lock for 390 ms"));
+    assert!(paused(110).contains("sent nothing to S2 for 400 ms"));
+}
+
+#[test]
+fn a_candidate_may_wait_for_all_replies() {
+    let first = |reached: &str| {
+        let complaint = format!(
+            "{NO_LEADER}
+approach s=0 step=lead goal=count@raft.go:9 at=count@raft.go:8 ran={reached}
+waits s=0 g=5 waits=count@raft.go:8 stack=count@raft.go:8 | chan receive"
+        );
+        Script::new()
+            .line("cut end=0c")
+            .wait(300)
+            .campaign(0, 1)
+            .line("call s=0 id=99 to=2 at=ask@raft.go:2 method=RequestVote term=1")
+            .ask(0, 1, 1, "term=1 vote=0", 1)
+            .wait(2_000)
+            .findings(&complaint)
+            .remove(0)
+    };
+    assert!(first("1").contains("S1 waits for its call to S3"));
+    // This candidate has counted since the vote arrived.
+    assert!(first("400000").contains("S1 received 2 votes"));
+}
+
+#[test]
+fn make_may_block_when_all_servers_restart() {
+    let mut script = Script::elected();
+    for server in 0..3 {
+        script.line(&format!("crash s={server}"));
+    }
+    script.line("start s=0 ends=0a,0b,0c").wait(2_000).explains(
+        "test took longer than 120 seconds\nwaits s=0 g=1 waits=load@raft.go:5 | chan send",
+        "after `Make` has returned. It waits to send on a channel in `load`",
+    );
+}
+
+#[test]
+fn the_tester_may_wait_for_a_server() {
+    let first = |function: &str| {
+        let stack = format!("{function}@raft.go:5,cleanup@config.go:3,TestIt@test_test.go:9");
+        let complaint = format!(
+            "test took longer than 120 seconds\nwaits s=1 g=1 waits={function}@raft.go:5 stack={stack} | chan send"
+        );
+        Script::submitted()
+            .broadcast(EMPTY, 1)
+            .findings(&complaint)
+            .remove(0)
+    };
+    assert!(first("Kill").contains("`Kill` of S2 had not returned to the tester"));
+    assert!(first("Start").contains("requests reached S2 without it"));
+}
+
+#[test]
+fn a_run_that_persists_nothing_explains_what_follows_a_restart() {
+    Script::submitted()
+        .replicate()
+        .line("crash s=1")
+        .start(1, "term=0 vote=-1 snapshot=0 lastIndex=0 add=0x1")
+        .append(1, EMPTY, "term=1", 1)
+        .set(0, "send", "commit=1 applied=1 match=1x3")
+        .line("apply s=0 index=1 | 7")
+        .broadcast(EMPTY, 1)
+        .explains(NO_AGREEMENT, "no running server saves anything");
+}
+
+#[test]
+fn voters_must_adopt_the_term_of_a_request_that_they_refuse() {
+    let mut script = Script::submitted();
+    script.replicate().line("crash s=0");
+    script.set(1, "AppendEntries", "lastIndex=2 keep=2 add=1x1");
+    for term in 2..6 {
+        let request = format!("RequestVote term={term} last=1 lastTerm=1");
+        script
+            .campaign(2, term)
+            .rpc([2, 1], &request, "", "term=1 granted=0")
+            .wait(100)
+            .campaign(1, term)
+            .wait(300);
+    }
+    script.explains(NO_LEADER, "S2 saw term 5, but stayed in term 4");
+}
+
+#[test]
+fn a_follower_must_store_the_leaders_terms_however_they_are_sent() {
+    let stored = |term: u32| {
+        let mut script = Script::submitted();
+        script.campaign(0, 2).ask(0, 1, 2, "term=2 vote=0", 1);
+        script.set(0, "campaign", "role=L");
+        let update = format!("lastIndex=1 keep=1 add={term}x1");
+        script
+            .rpc([0, 1], "Append term=2", &update, "term=2 ok=1")
+            .set(0, "apply", "commit=1")
+            .set(1, "apply", "commit=1")
+            .line("apply s=0 index=1 | 7")
+            .line("apply s=1 index=1 | 8")
+            .findings(DIVERGED)
+            .remove(0)
+    };
+    let first = stored(2);
+    assert!(
+        first.contains("an entry 1 of term 2, where that leader has one of term 1"),
+        "{first}"
+    );
+    assert!(stored(1).contains("S2 applied `8` at index 1"));
+}
+
+#[test]
+fn rejections_may_cause_too_many_bytes() {
+    let resent = |heartbeat: &str, ok: u8| {
+        Script::submitted()
+            .replicate()
+            .repeat(|script| {
+                script
+                    .append(1, &format!("{heartbeat} commit=0 entries="), "", ok)
+                    .append(1, "prev=0 prevTerm=0 commit=0 entries=1x1", "", 1)
+            })
+            .findings("too many RPC bytes; got 9, expected 5")
+            .remove(0)
+    };
+    assert!(resent("prev=1 prevTerm=1", 1).contains("Raise `nextIndex` after each success"));
+    assert!(resent("prev=2 prevTerm=1", 0).contains("S2 rejected 10 requests, and so got entries"));
+    assert!(resent("prev=1 prevTerm=7", 0).contains("sends `prevLogTerm` 7"));
+}
