@@ -8,7 +8,7 @@ import (
 )
 
 // effectReader says what a statement does. An effect is the name of a field of the server that the statement sets,
-// "return", or "@" and another of the steps that docs/own-raft-recordings.md lists.
+// "return", "jump", or "@" and another of the steps that docs/own-raft-recordings.md lists.
 type effectReader struct {
 	applyChannels map[string]bool
 	// The fields that each method of another type sets, such as the type of the log.
@@ -71,7 +71,9 @@ func newEffectReader(sources []*source) effectReader {
 				continue
 			}
 			ast.Inspect(function.Body, func(node ast.Node) bool {
-				if _, leaves := node.(*ast.ReturnStmt); !leaves {
+				switch node.(type) {
+				case *ast.ReturnStmt, *ast.BranchStmt:
+				default:
 					methods[function.Name.Name] = append(methods[function.Name.Name], reader.of(s, node, variables(function)[0])...)
 				}
 				return true
@@ -121,6 +123,8 @@ func (r effectReader) of(s *source, node ast.Node, owner string) (effects []stri
 		}
 	case *ast.ReturnStmt:
 		effects = append(effects, "return")
+	case *ast.BranchStmt:
+		effects = append(effects, "jump")
 	case *ast.IncDecStmt:
 		sets(part.X)
 	case *ast.KeyValueExpr:

@@ -64,7 +64,7 @@ func (o *output) take(line string) {
 		}
 	}
 	for _, start := range []string{"panic: ", "fatal error: ", "WARNING: DATA RACE"} {
-		if strings.HasPrefix(line, start) {
+		if strings.HasPrefix(line+" ", start) {
 			o.wanted = maxReportLines
 		}
 	}

@@ -18,6 +18,8 @@ type statement struct {
 	setter int
 	// condition is the last "if" on the way here in the same function, or noStatement.
 	condition int
+	// enclosing is the nearest statement around this one, or noStatement.
+	enclosing int
 	isIf      bool
 	operands  []int
 }
@@ -36,6 +38,7 @@ type numbering struct {
 	source   *source
 	function *ast.FuncDecl
 	raft     string // the variable for the server
+	around   int    // the statement whose parts are being numbered
 	literals int    // the number of function literals around the statement
 }
 
@@ -77,8 +80,8 @@ func (n *numbering) tables() string {
 	var tables strings.Builder
 	tables.WriteString("func init() { flotilla.ProbeStatements = []flotilla.ProbeStatement{\n")
 	for _, one := range n.statements {
-		fmt.Fprintf(&tables, "{Place: %q, Effects: %#v, Before: %#v, Setter: %d, Condition: %d, Operands: %#v},\n",
-			one.place, one.effects, one.before, one.setter, one.condition, one.operands)
+		fmt.Fprintf(&tables, "{Place: %q, Effects: %#v, Before: %#v, Setter: %d, Condition: %d, Enclosing: %d, Operands: %#v},\n",
+			one.place, one.effects, one.before, one.setter, one.condition, one.enclosing, one.operands)
 	}
 	if n.operands != nil {
 		tables.WriteString("}\nflotilla.ProbeOperands = []flotilla.ProbeOperand{\n" + n.operands.table(n.statements))
@@ -96,7 +99,7 @@ func (n *numbering) numberFunction() {
 	if n.function.Type.Results == nil || n.function.Name.IsExported() {
 		n.source.insert(body[0].Pos(), watchPanic+";")
 	}
-	n.entries[n.function.Name.Name] = len(n.statements)
+	n.entries[n.function.Name.Name], n.around = len(n.statements), noStatement
 	n.numberList(body, noStatement)
 }
 
@@ -142,7 +145,7 @@ func (n *numbering) number(node ast.Stmt, previous int) int {
 	file := strings.ReplaceAll(filepath.Base(n.source.path), " ", "_")
 	added := statement{place: fmt.Sprintf("%s@%s:%d", n.function.Name.Name, file, n.source.line(node)), setter: noStatement}
 	_, added.isIf = node.(*ast.IfStmt)
-	added.condition = previous
+	added.condition, added.enclosing = previous, n.around
 	if previous != noStatement {
 		added.before = []int{previous}
 		if !n.statements[previous].isIf {
@@ -154,7 +157,9 @@ func (n *numbering) number(node ast.Stmt, previous int) int {
 	}
 	n.statements = append(n.statements, added)
 	n.source.insert(node.Pos(), fmt.Sprintf("flotillaTrail.Reach(%d);", number))
+	n.around = number
 	n.inspect(node, number)
+	n.around = added.enclosing
 	return number
 }
 

@@ -11,6 +11,7 @@ type ProbeStatement struct {
 	Before    []int
 	Setter    int
 	Condition int
+	Enclosing int
 	Operands  []int
 }
 
@@ -119,6 +120,7 @@ func (l *probeLife) returnAfter(locked string) (place string, isKnown bool) {
 type probeApproach struct {
 	goal, stop, distance int
 	mark                 probeMark
+	isBeside             bool // the way goes on after the stop, and not into it
 }
 
 // approach goes back from the goals to the nearest statement that has run after the trail's clock showed this value.
@@ -127,9 +129,15 @@ func (t *Trail) approach(goals []int, after int64) (nearest probeApproach, exist
 	for _, goal := range goals {
 		goalOf[goal] = goal
 	}
-	for ring, distance := goals, 0; len(ring) > 0; ring, distance = probeBefore(ring, goalOf), distance+1 {
+	var nearer []int
+	for ring, distance := goals, 0; len(ring) > 0; ring, nearer, distance = probeBefore(ring, goalOf), ring, distance+1 {
 		if stop, hasRun := t.latest(ring, after); hasRun {
-			return probeApproach{goalOf[stop], stop, distance, t.mark(stop)}, true
+			nearest = probeApproach{goal: goalOf[stop], stop: stop, distance: distance, mark: t.mark(stop)}
+			for _, next := range nearer {
+				before := ProbeStatements[next].Before
+				nearest.isBeside = nearest.isBeside || len(before) == 1 && before[0] == stop && ProbeStatements[next].Enclosing == ProbeStatements[stop].Enclosing
+			}
+			return nearest, true
 		}
 	}
 	return nearest, false
@@ -158,11 +166,32 @@ func (l *probeLife) writeApproaches() {
 	}
 }
 
+// turning returns the statement around the return or the jump by which the last run has left this statement, or else
+// this statement. A condition deep inside it may be the one that has kept the server from going on.
+func (t *Trail) turning(statement int) int {
+	var exits []int
+	// The parts of a statement follow it in the list.
+	for part := statement + 1; part < len(ProbeStatements) && ProbeStatements[part].Enclosing >= statement; part++ {
+		if effects := ProbeStatements[part].Effects; len(effects) > 0 && (effects[0] == "return" || effects[0] == "jump") {
+			exits = append(exits, part)
+		}
+	}
+	if exit, hasLeft := t.latest(exits, t.mark(statement).clock); hasLeft {
+		return ProbeStatements[exit].Enclosing
+	}
+	return statement
+}
+
 // describeApproach needs l.mu. It completes a line with the values that the statement has last read.
 func (l *probeLife) describeApproach(line probeLine, step string, near probeApproach) probeLine {
 	line = line.word("step", step).word("goal", ProbeStatements[near.goal].Place)
-	line = line.word("at", ProbeStatements[near.stop].Place).number("ran", near.mark.micros)
-	return l.values(line, l.trail, near.stop)
+	stop := near.stop
+	// If the goal is inside the statement, its own condition has chosen the other branch.
+	if near.isBeside {
+		stop = l.trail.turning(stop)
+	}
+	line = line.word("at", ProbeStatements[stop].Place).number("ran", near.mark.micros)
+	return l.values(line, l.trail, stop)
 }
 
 // writeRefusal needs l.mu. It says where the handler of an RPC has stopped short of the first of these steps that it has.

@@ -112,12 +112,12 @@ const STATEMENTS: [(&str, &str); 4] = [
 
 /// What that code has read.
 const VALUES: [(&str, &str); 3] = [
-    ("NoBackOff", "read `bug != \"NoBackOff\"` = false."),
+    ("NoBackOff", "read `bug != \"NoBackOff\"` → false."),
     (
         "NeverCommits",
-        "`rf.currentTerm > 1` = true, `rf.currentTerm` = 4.",
+        "`rf.currentTerm > 1` → true, `rf.currentTerm` → 4.",
     ),
-    ("Panic", "read `args.PrevLogIndex` = 3."),
+    ("Panic", "read `args.PrevLogIndex` → 3."),
 ];
 
 #[test]
@@ -134,7 +134,7 @@ fn names_each_bug_and_its_function() {
         "failure: no agreement on entry 4",
         "term = `currentTerm`",
         "no broken rule in 2 runs",
-        "\n    When it last ran, `raft.go:",
+        "\n    The statement at `raft.go:",
     ] {
         assert!(report.contains(part), "{part:?} is not in {report}");
     }

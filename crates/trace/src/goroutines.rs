@@ -5,7 +5,7 @@ use flotilla_simulator::check::Suspects;
 use super::{CodePlace, Evidence, FailureSign, RecordedFact, SourceLine};
 
 pub(super) fn is_panic(line: &str) -> bool {
-    line.starts_with("panic: ") || line.starts_with("fatal error: ")
+    line.starts_with("panic: ") || line == "panic:" || line.starts_with("fatal error: ")
 }
 
 /// The heading and the frames of the goroutine that has panicked.

@@ -148,6 +148,8 @@ pub(super) struct ServerHistories<'r> {
     /// The servers that have led each term, and the time at which the first began.
     pub(super) leaders: HashMap<Term, (NodeSet, Time)>,
     pub(super) submitted: Vec<AcceptedCommand<'r>>,
+    /// Each server whose requests as a leader another one has not refused, with their term.
+    pub(super) followed: HashSet<(NodeId, Term)>,
     pub(super) blocked: Vec<(RunPoint, i64, Option<Wait<'r>>)>,
     /// The term and the first index of each step that has removed entries from the end of a log.
     pub(super) removals: Vec<(Term, u64)>,
@@ -379,6 +381,15 @@ impl<'r> ServerHistories<'r> {
                 index == log.base && log.base_term.is_none_or(|own| own == term)
                     || log.at(index) == Some(term)
             }
+            // Every log matches before its first entry.
+            LineContent::Append {
+                previous: (index, Term(0)),
+                ..
+            } => {
+                trust.term
+                    && request.term >= before.term
+                    && index == cluster.reading.numbering.own(0)
+            }
             _ => false,
         };
         let log_end = log.end().filter(|_| trust.log);
@@ -398,6 +409,9 @@ impl<'r> ServerHistories<'r> {
             log_end,
         };
         self.handled.insert(number, handled);
+        if request.body.is_of_leader() && rpc.agrees() != Some(false) {
+            self.followed.insert((rpc.from, request.term));
+        }
     }
 
     pub(super) fn step(

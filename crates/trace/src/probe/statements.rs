@@ -275,9 +275,12 @@ const fn wrong_field(fact: &RecordedFact) -> Option<(NodeId, CodeStep)> {
             | RejectedSnapshotEnd(id, _)
             | MisstatedSnapshot(id, ..),
         ) => (id, CodeStep::SNAPSHOT),
-        Sign(NextBeyondLog(id, ..) | NextBeforeLog(id, ..) | UndoneBackOff(id, ..)) => {
-            (id, CodeStep::NEXT)
-        }
+        Sign(
+            NextBeyondLog(id, ..)
+            | NextBeforeLog(id, ..)
+            | UndoneBackOff(id, ..)
+            | LoweredNext(id, ..),
+        ) => (id, CodeStep::NEXT),
         _ => return None,
     })
 }

@@ -309,7 +309,7 @@ catalogue! {
         EmptySlice(node: NodeId, position: i64):
             "{node} used position {position} of an empty slice. If that is the log, give it a placeholder in `Make`, or check first that the position is below `len`. Allocate any other slice with `make` before you use it.";
         KeptConflict(node: NodeId, index: i64, own: Term, term: Term):
-            "{node} had an entry {index} of term {own}, received one of term {term}, and applied another command than the leader. In `AppendEntries`, delete a conflicting entry and all that follow it before you append (Figure 2).";
+            "{node} had an entry {index} of term {own}, and applied another command than the leader, whose entry has term {term}. In `AppendEntries`, first replace a conflicting entry and all that follow it, and then commit only what the request covers (Figure 2).";
         SkippedEntry(node: NodeId, applied: i64, expected: i64, index: i64):
             "{node} restarted with `lastApplied` {applied}, but skipped entry {expected} and applied entry {index} first. Apply every committed entry after the snapshot again, also one that was applied before the crash (§7).";
         StayedLeader(node: NodeId, term: Term):
@@ -347,6 +347,10 @@ catalogue! {
         PositionInSnapshot(node: NodeId, position: i64, snapshot: i64):
             "{node} used position {position} of a slice, probably for an index inside its snapshot up to entry {snapshot}. Compare an index with that of the snapshot before you read its entry (§7).";
         TesterWaits(node: NodeId, function: String): "`{function}` of {node} had not returned to the tester when the test ran out of time.";
+        LargeState(node: NodeId, count: usize):
+            "{node} has trimmed its log to a length of {count}, so something else makes its persisted state large. Keep the snapshot's bytes out of the encoded state, and persist the log after you trim it (§7).";
+        LoweredNext(node: NodeId, follower: NodeId, old: i64, new: i64):
+            "{node} lowered `nextIndex` for {follower} from {old} to {new} without a rejection, and so sent entries again. Lower it only after a rejection, and not for a heartbeat or a late reply (Figure 2).";
         HeldLockLong(node: NodeId, wait: Span):
             "{node} held its lock for {wait}, and could neither send nor handle an RPC in that time. Release the lock before you wait for a reply, a channel or a timer.";
         StoredOtherLog(node: NodeId, last: i64, leader: NodeId, index: i64, own: Term, term: Term):

@@ -29,9 +29,9 @@ pub struct StatementValues {
 }
 
 catalogue! {
-    /// `source` is a file and a line. `values` is a list such as "`count` = 1, `len(rf.peers)` = 3".
+    /// `source` is a file and a line. `values` is a list such as "`count` → 1, `len(rf.peers)` → 3".
     ValueTexts {
-        read(source: &str, values: &str): "When it last ran, `{source}` read {values}.";
+        read(source: &str, values: &str): "The statement at `{source}` read {values}.";
         origin(source: &str, values: &str): "Before that, `{source}` read {values}.";
     }
 }
@@ -68,7 +68,7 @@ impl StatementValues {
         for Self { source, operands } in statements {
             let quoted = operands
                 .iter()
-                .map(|(expression, value)| format!("`{expression}` = {value}"));
+                .map(|(expression, value)| format!("`{expression}` → {value}"));
             let values = joined(quoted, ", ");
             sentences.push(if sentences.is_empty() {
                 texts.read(source, &values)

@@ -196,8 +196,10 @@ func (rf *Raft) replicate(peer int) {
 	}
 	last := previous + len(args.Entries)
 	rf.nextIndex[peer], rf.matchIndex[peer] = last+1, last
-	if bug == "NeverCommits" && rf.currentTerm > 1 {
-		return
+	if ok {
+		if bug == "NeverCommits" && rf.currentTerm > 1 {
+			return
+		}
 	}
 	if last > rf.commitIndex && (rf.log[last].Term == rf.currentTerm || bug == "PriorTerm") {
 		rf.setCommitIndex(last)

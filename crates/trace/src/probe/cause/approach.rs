@@ -7,7 +7,7 @@ use super::super::line::{Event, ServerEvent};
 use super::super::statements::{Approach, BlamedStatement, CodeStep, Execution};
 use super::super::texts::{BrokenRule, FailureSign};
 use super::agreement::UNDER_WAY;
-use super::{FailedRun, REACTION};
+use super::{FailedRun, PATIENCE, REACTION};
 
 impl<'r> FailedRun<'_, 'r> {
     fn approaches(self, server: NodeId, step: CodeStep) -> Vec<Approach<'r>> {
@@ -107,17 +107,17 @@ impl<'r> FailedRun<'_, 'r> {
             }
         }
         // The last run of a statement may concern another request or another follower than the finding.
-        let is_for_all = [
-            CodeStep::REQUEST_VOTE,
-            CodeStep::LEAD,
-            CodeStep::LAST_LOG_TERM,
-            CodeStep::APPEND_ENTRIES,
-            CodeStep::LEADER_COMMIT,
-            CodeStep::COMMIT,
-            CodeStep::APPLY,
-            CodeStep::RESTORE,
-        ]
-        .contains(&step);
+        let is_for_all = match step {
+            CodeStep::REQUEST_VOTE
+            | CodeStep::LEAD
+            | CodeStep::LAST_LOG_TERM
+            | CodeStep::APPEND_ENTRIES
+            | CodeStep::LEADER_COMMIT
+            | CodeStep::COMMIT => true,
+            // An applier has gone on to its next entry before the tester complains.
+            CodeStep::APPLY | CodeStep::RESTORE => execution != Execution::Ran,
+            _ => false,
+        };
         let values = latest
             .filter(|approach| is_for_all || approach.rpc.is_some() || approach.follower.is_some());
         evidence.values = values.map_or_else(Vec::new, |approach| approach.values.statements());
@@ -127,6 +127,12 @@ impl<'r> FailedRun<'_, 'r> {
         let stops = approaches
             .iter()
             .filter_map(|approach| Some(approach.reached?.0));
+        // The function that has sent the last requests may still wait for their replies.
+        let last_sent = self
+            .sent_by(server)
+            .next()
+            .and_then(|(_, rpc)| rpc.request.place);
+        let stops = stops.chain(last_sent.filter(|_| step == CodeStep::REQUEST_VOTE));
         let functions = Vec::from_iter(stops.map(|stop| stop.to_code().function));
         let drivers = self.history.life(server).drivers;
         let wait = self.waits(server).find(|(goroutine, wait, stack)| {
@@ -224,7 +230,11 @@ impl<'r> FailedRun<'_, 'r> {
                 EmptySnapshot(id, _) | DeliveredOtherData(id, ..) | OtherSnapshotIndex(id, ..),
             )
             | Rule(BrokenRule::RestoredOlder(id, ..)) => (id, CodeStep::RESTORE, Time::ZERO),
-            Sign(SnapshotNotSent(id, ..)) => (id, CodeStep::INSTALL_SNAPSHOT, built()?),
+            Sign(SnapshotNotSent(id, ..)) => (
+                id,
+                CodeStep::INSTALL_SNAPSHOT,
+                built().unwrap_or(start_of(PATIENCE)),
+            ),
             // Until 2022, the handler only delivers the snapshot, and the service has it installed.
             Sign(SnapshotNotInstalled(id, ..))
                 if self

@@ -39,10 +39,26 @@ impl FailedRun<'_, '_> {
         }
         let sign = FailureSign::ResentEntries(leader, resent.len());
         let last = self.of_sender(sign, *resent.last()?);
-        Some(
-            self.needless_rejection(leader, resent.len())
-                .unwrap_or(last),
-        )
+        let follower = last.rpc.as_ref()?.to;
+        let cause = self
+            .needless_rejection(leader, resent.len())
+            .or_else(|| self.lowered_next(leader, follower));
+        Some(cause.unwrap_or(last))
+    }
+
+    fn lowered_next(self, leader: NodeId, follower: NodeId) -> Option<Evidence> {
+        let values = self.next_indices(leader, follower);
+        let &[(line, new), (_, old)] = values.windows(2).find(|pair| pair[0].1 < pair[1].1)? else {
+            return None;
+        };
+        let has_rejection = self.sent_by(leader).any(|(_, rpc)| {
+            rpc.request.to == follower
+                && rpc.request.body.is_of_leader()
+                && rpc.agrees() != Some(true)
+                && rpc.reply.is_some()
+        });
+        let sign = FailureSign::LoweredNext(leader, follower, old, new);
+        (!has_rejection).then(|| self.at_line(self.sign(sign, leader), line))
     }
 
     /// These tests lose no message and change no leader, so a follower has no reason to reject a request.
@@ -89,7 +105,11 @@ impl FailedRun<'_, '_> {
             return Some(self.sign(FailureSign::LogNotTrimmed(id, kept), id));
         }
         let (bytes, place) = self.history.life(id).saved?;
-        (bytes == 0 && log(id).base > 0)
-            .then(|| self.sign(FailureSign::SnapshotNotSaved(id), id).at(place))
+        let sign = if bytes == 0 {
+            FailureSign::SnapshotNotSaved(id)
+        } else {
+            FailureSign::LargeState(id, log(id).terms.len())
+        };
+        (log(id).base > 0).then(|| self.sign(sign, id).at(place))
     }
 }

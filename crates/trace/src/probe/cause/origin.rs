@@ -89,7 +89,16 @@ impl FailedRun<'_, '_> {
             {
                 Some(stall)
             }
-            Sign(Panicked(_)) => damage().or_else(|| self.false_leader(cause)),
+            Sign(Panicked(id)) => {
+                let last = self.own(self.cluster.server(id).state.log.last());
+                damage().or_else(|| self.false_leader(cause)).or_else(|| self.unstored(id, last))
+            }
+            // The leader is silent only to a follower for which it has no entries.
+            Sign(LeaderPaused(leader, id, _) | NothingSent(leader, id, _))
+                if let Some(unsent) = self.unsent_snapshot(leader, id) =>
+            {
+                Some(unsent)
+            }
             // A damaged log may also have misled a vote.
             Rule(AppliedOther(..)) | Sign(AppliedUncommitted(..)) => self.running().find_map(|id| self.damage(id, cause.line)),
             // These rejections are right, and the leader never tries the index of the snapshot.
@@ -197,6 +206,11 @@ impl FailedRun<'_, '_> {
                 if candidate == leader && broken.term == state.term && self.index(last) < broken.committed)
         })?;
         state.leads().then(|| vote.evidence.clone())
+    }
+
+    /// The server has acknowledged entries after `last`, and still lacks them.
+    fn unstored(self, id: NodeId, last: i64) -> Option<Evidence> {
+        self.recent_break(|rule| matches!(*rule, BrokenRule::Unstored(server, index, _) if server == id && index > last))
     }
 
     /// The broken rule because of which a server's log ends at `last`.

@@ -1,13 +1,11 @@
 //! Finds the broken rules that led to a wrong entry or a second leader. A rule counts only if it concerns the index, the
 //! term or the server of the complaint.
 
-use std::collections::BTreeSet;
-
 use flotilla_raft::{NodeId, NodeSet, Term};
 use flotilla_text::util::sorted::sort_by_key;
 
 use super::super::evidence::Evidence;
-use super::super::line::{self, LineContent};
+use super::super::line::LineContent;
 use super::super::rules::{Break, first_of_each_kind};
 use super::super::texts::BrokenRule::{self, *};
 use super::super::texts::FailureSign;
@@ -42,7 +40,9 @@ impl FailedRun<'_, '_> {
             .removals
             .iter()
             .filter(|(_, first)| self.own(*first) <= index);
-        let removers = BTreeSet::from_iter(removals.map(|(term, _)| *term));
+        let mut removers = Vec::from_iter(removals.map(|(term, _)| *term));
+        sort_by_key(&mut removers, |term| term.0);
+        removers.dedup();
         let is_named = |id| servers.is_empty() || servers.contains(id);
         let concerns = |broken: &&Break| {
             // A step that helped to commit the index for the first time.
@@ -72,6 +72,10 @@ impl FailedRun<'_, '_> {
                 }
                 AcceptedOldTerm(id, .., term) => {
                     terms.contains(&term) && (was_open || is_named(id))
+                }
+                // A false leader changes no log unless a server agrees to its requests.
+                SentAsOtherLeader(id, term) if !self.history.followed.contains(&(id, term)) => {
+                    false
                 }
                 LedWithoutVotes(id, ..) if !was_open && is_named(id) => true,
                 AppliedOther(_, at, ..) => at == testers_index,
@@ -146,7 +150,7 @@ impl FailedRun<'_, '_> {
         (is_own && !has_sent).then(|| self.of_handler(sign, number))
     }
 
-    /// The tester has stopped a handler that applies another command than the leader, whose entry the request has brought.
+    /// The tester has stopped a handler that applies another command than the leader from which its request comes.
     fn kept_conflict(self, testers_index: i64) -> Option<Evidence> {
         let index = u64::try_from(testers_index).ok()?;
         let applied = |id| {
@@ -159,15 +163,14 @@ impl FailedRun<'_, '_> {
         };
         let mut requests = self.running().flat_map(|id| self.being_handled(id));
         requests.find_map(|(number, rpc)| {
-            let LineContent::Append {
-                previous, entries, ..
-            } = &rpc.request.body
-            else {
-                return None;
-            };
             let id = rpc.request.to;
-            let position = index.checked_sub(self.index(previous.0) + 1)?;
-            let sent = line::term(entries.values().nth(position as usize)?);
+            let sent = self
+                .cluster
+                .server(rpc.from)
+                .state
+                .log
+                .at(index)
+                .filter(|_| rpc.request.body.is_of_leader())?;
             let own = self.cluster.server(id).state.log.at(index)?;
             let sign = FailureSign::KeptConflict(id, self.own(index), own, sent);
             (own != sent && applied(id)? != applied(rpc.from)?)

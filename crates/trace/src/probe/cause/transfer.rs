@@ -8,7 +8,9 @@ use super::super::printable;
 use super::super::statements::updates;
 use super::super::texts::{BrokenRule, FailureSign};
 use super::agreement::{UNDER_WAY, Way};
+use super::election::LONGEST_TIMEOUT;
 use super::{FailedRun, PATIENCE};
+use crate::SourceLine;
 
 /// Fewer repetitions are the normal work of an unreliable network.
 const REPEATED: usize = 3;
@@ -84,13 +86,34 @@ impl FailedRun<'_, '_> {
         None
     }
 
+    /// The values that a leader has given to a follower's `nextIndex` since its election, the latest first.
+    pub(super) fn next_indices(self, leader: NodeId, follower: NodeId) -> Vec<(SourceLine, i64)> {
+        let updates = updates(self.lines, leader, self.cluster.line);
+        let in_office = updates.take_while(|(_, update)| update.role.is_none());
+        Vec::from_iter(in_office.filter_map(|(line, update)| {
+            Some((line, update.next.as_ref()?.values().nth(follower.index())?))
+        }))
+    }
+
+    /// The follower has long been behind the leader's snapshot, and no leader has sent it one in that time.
+    pub(super) fn unsent_snapshot(self, leader: NodeId, follower: NodeId) -> Option<Evidence> {
+        let base = self.cluster.server(leader).state.log.base;
+        let last = self.cluster.server(follower).state.log.last();
+        let life = self.history.life(follower);
+        let since = life.log_ends.last()?.0.max(life.reach_since);
+        let mut recent = self
+            .received_by(follower)
+            .take_while(|(_, rpc)| rpc.sent >= since);
+        let has_come = recent.any(|(_, rpc)| rpc.request.snapshot.is_some());
+        let sign =
+            FailureSign::SnapshotNotSent(leader, follower, self.own(last + 1), self.own(base));
+        let is_due = last < base && self.age(since) > LONGEST_TIMEOUT && !self.has_unknown_rpcs();
+        (is_due && !has_come).then(|| self.sign(sign, leader))
+    }
+
     /// The leader keeps raising a follower's `nextIndex` past the entries that the two share.
     pub(super) fn undone_back_off(self, leader: NodeId, follower: NodeId) -> Option<Evidence> {
-        let in_office = updates(self.lines, leader, self.cluster.line)
-            .take_while(|(_, update)| update.role.is_none());
-        let values = Vec::from_iter(in_office.filter_map(|(line, update)| {
-            Some((line, update.next.as_ref()?.values().nth(follower.index())?))
-        }));
+        let values = self.next_indices(leader, follower);
         let shared = self.own(self.way()?.shared(follower));
         let mut raises = values
             .windows(2)

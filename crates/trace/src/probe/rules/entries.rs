@@ -93,7 +93,9 @@ impl RuleChecker {
             || self.committed.get(&first) == Some(&removed)
             || leader.is_some_and(|leader| leader.log.at(first) == Some(removed));
         let rule = match new.log.at(first) {
-            _ if new.leads() && old.leads() => LeaderRemoved(id, own(first)),
+            _ if new.leads() && old.leads() && new.log.base == old.log.base => {
+                LeaderRemoved(id, own(first))
+            }
             // After a real conflict, the mistake is that of the election or the commit.
             Some(_) => return None,
             None if !is_needed => return None,

@@ -1,10 +1,10 @@
 //! Recordings of failed tests. Each has one missing or wrong step.
 
+mod earlier_steps;
 mod look_alikes;
 mod origins;
 mod steps;
 mod values;
-mod waits;
 
 use super::*;
 

@@ -324,7 +324,7 @@ fn the_tester_may_stop_a_handler_that_has_kept_a_conflict() {
         .line("call s=1 id=90 to=0 method=AppendEntries term=2 prev=0 prevTerm=0 commit=1 entries=2x1")
         .line("begin s=0 id=90 g=1")
         .line("apply s=0 index=1 | 7")
-        .explains(DIVERGED, "S1 had an entry 1 of term 1, received one of term 2");
+        .explains(DIVERGED, "S1 had an entry 1 of term 1, and applied another command than the leader, whose entry has term 2");
 }
 
 #[test]

@@ -20,8 +20,8 @@ fn a_refusal_shows_the_values_of_its_own_request() {
     let complaint = format!("{NO_LEADER}\n{approach} {other}");
     script.explains(
         &complaint,
-        "only as far as `raft.go:8`. When it last ran, `raft.go:8` read `isNewer` = false. \
-         Before that, `log.go:4` read `args.Term == last` = false, `args.Term` = 3.",
+        "only as far as `raft.go:8`. The statement at `raft.go:8` read `isNewer` → false. \
+         Before that, `log.go:4` read `args.Term == last` → false, `args.Term` → 3.",
     );
     // The last run of the handler may have been for another request.
     script.text = script.text.replace("9999999 id=3", "9999999 id=2");
@@ -41,7 +41,7 @@ fn a_back_off_shows_the_values_of_its_own_follower() {
         .broadcast("prev=1 prevTerm=1 commit=0 entries=1x1", 0)
         .explains(
             &format!("{NO_AGREEMENT}\n{}\n{}", reaction(2), reaction(1)),
-            "read `peer` = 1.",
+            "read `peer` → 1.",
         );
 }
 
@@ -63,7 +63,7 @@ lab/raft.(*Raft).work(0x0)
             .line("panic s=1 g=8 | recovers@raft.go:50: j = 2")
             .findings(panic);
         assert!(findings[0].contains(words), "{findings:#?}");
-        assert!(findings[0].ends_with("read `i` = 1."), "{findings:#?}");
+        assert!(findings[0].ends_with("read `i` → 1."), "{findings:#?}");
         assert!(findings[1].contains("S1 panicked"), "{findings:#?}");
     }
 }
@@ -80,7 +80,7 @@ fn a_restart_shows_the_condition_that_has_kept_the_state_out() {
         .line("apply s=1 index=1 | 7")
         .explains(
             DIVERGED,
-            "only as far as `raft.go:6`. When it last ran, `raft.go:6` read `err != nil` = true.",
+            "only as far as `raft.go:6`. The statement at `raft.go:6` read `err != nil` → true.",
         );
 }
 

@@ -1,4 +1,4 @@
-//! Failures whose cause lies before the last step that is missing.
+//! Failures whose cause lies before the step that is missing at the end.
 
 use super::*;
 
@@ -164,4 +164,96 @@ fn rejections_may_cause_too_many_bytes() {
     assert!(resent("prev=1 prevTerm=1", 1).contains("Raise `nextIndex` after each success"));
     assert!(resent("prev=2 prevTerm=1", 0).contains("S2 rejected 10 requests, and so got entries"));
     assert!(resent("prev=1 prevTerm=7", 0).contains("sends `prevLogTerm` 7"));
+}
+
+#[test]
+fn a_success_must_not_lower_next_index() {
+    Script::submitted()
+        .replicate()
+        .repeat(|script| {
+            script
+                .set(0, "send", "next=2x3")
+                .set(0, "beat", "next=1x3")
+                .append(1, "prev=0 prevTerm=0 commit=0 entries=1x1", "", 1)
+        })
+        .explains(
+            "too many RPC bytes; got 9, expected 5",
+            "for S2 from 2 to 1 without a rejection",
+        );
+}
+
+#[test]
+fn a_leader_may_undo_its_back_off() {
+    let first = |rounds: u32| {
+        let mut script = Script::elected();
+        script.set(0, "Start", "lastIndex=9 keep=1 add=1x9");
+        for previous in (0..rounds).flat_map(|_| [9, 8, 7]) {
+            let next = format!("next={}x3", previous + 1);
+            let request = format!("prev={previous} prevTerm=1 commit=0 entries=");
+            script
+                .wait(200)
+                .set(0, "send", &next)
+                .append(1, &request, "", 0)
+                .append(2, &request, "", 0);
+        }
+        script.findings(NO_AGREEMENT).remove(0)
+    };
+    assert!(first(6).contains("for S2 to 8, but raised it to 10 again"));
+    assert!(first(2).contains("stayed between 7 and 9"));
+}
+
+#[test]
+fn a_leader_may_be_silent_for_lack_of_a_snapshot() {
+    let first = |wait: u32| {
+        Script::compacted()
+            .set(0, "apply", "applied=3")
+            .wait(wait)
+            .append(1, "prev=3 prevTerm=1 commit=3 entries=", "", 1)
+            .findings(NO_AGREEMENT)
+            .remove(0)
+    };
+    assert!(first(3_000).contains("S1 sends no snapshot to S3"));
+    assert!(first(1_500).contains("has sent nothing to S3"));
+}
+
+#[test]
+fn a_panic_may_follow_from_an_earlier_fault() {
+    let panic =
+        "panic:\ngoroutine 7 [running]:\nlab/raft.(*Raft).check(0xc2)\n/lab/raft/raft.go:40 +0x1d";
+    Script::submitted()
+        .append(2, "prev=0 prevTerm=0 commit=0 entries=1x1", "", 1)
+        .explains(panic, "S3 acknowledged entry 1 of term 1");
+    Script::submitted()
+        .append(
+            2,
+            "prev=0 prevTerm=0 commit=0 entries=1x1",
+            "lastIndex=1 keep=1 add=1x1",
+            1,
+        )
+        .set(0, "send", "commit=1")
+        .campaign(1, 2)
+        .ask(1, 2, 2, "term=2 vote=1", 1)
+        .set(1, "campaign", "role=L")
+        .rpc(
+            [1, 2],
+            &format!("AppendEntries term=2 {EMPTY}"),
+            "",
+            "term=2 ok=1",
+        )
+        .explains(panic, "S3 voted for S2, whose log ends with entry 0");
+}
+
+#[test]
+fn a_trimmed_log_does_not_explain_a_large_state() {
+    let mut script = Script::compacted();
+    for server in 0..3 {
+        script.set(server, "trim", "snapshot=2 lastIndex=3 keep=0 add=1x2");
+        script.line(&format!(
+            "save s={server} term=1 vote=0 bytes=90 at=persist@raft.go:4"
+        ));
+    }
+    script.explains(
+        "Log size too large",
+        "something else makes its persisted state large",
+    );
 }
