@@ -197,6 +197,11 @@ func (r *operandReader) noteDefinitions(node ast.Node, statement int) {
 		for i, target := range part.Lhs {
 			r.define(r.object(target), statement, part.Rhs[i%len(part.Rhs)])
 		}
+	case *ast.ForStmt:
+		// The bound of a loop decides how far its variable runs.
+		if start, ok := part.Init.(*ast.AssignStmt); ok {
+			r.define(r.object(start.Lhs[0]), statement, part)
+		}
 	case *ast.ValueSpec:
 		for _, name := range part.Names {
 			r.define(r.object(name), statement, part)

@@ -15,7 +15,7 @@ catalogue! {
         VoteOnce: "Grant a vote only if `votedFor` is empty or names the same candidate, also after a restart (Figure 2).";
         NoteVote: "Set `votedFor` whenever you grant a vote, also if the term stays the same (Figure 2).";
         CompareLogs: "Compare the terms of the last entries first, and their indices only if the terms are equal (§5.4.1).";
-        CountVotes: "Count each voter once, and count a reply only if the server is still a candidate in the term of the request (§5.2).";
+        CountVotes: "Count each voter once, and count a reply only if it grants the vote and the server is still a candidate in the term of the request (§5.2).";
         StepDown: "Step down whenever the term increases. Check that the server is still the leader under the same lock under which you build the request (§5.1).";
         OnlyAppend: "A leader only appends to its log. Step down before you accept an `AppendEntries`, and reject one from an earlier term (§5.3).";
         CheckPrevious: "Reply false if the log has no entry at `prevLogIndex` with `prevLogTerm`, also for a heartbeat (Figure 2).";

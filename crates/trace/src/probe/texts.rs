@@ -214,9 +214,9 @@ catalogue! {
         RequestInSnapshot(node: NodeId, index: i64, snapshot: i64):
             "{node} was handling a request for index {index}, which its snapshot up to entry {snapshot} covers. Handle such an index before you read the log (§7).";
         AppliedBehindRestart(node: NodeId, applied: i64, snapshot: i64):
-            "{node} restarted with a snapshot up to entry {snapshot}, but has applied only up to index {applied}. Set `lastApplied` and `commitIndex` to the snapshot's index when you read the persisted state (§7).";
+            "{node} restarted with a snapshot up to entry {snapshot}, but counts only the entries up to {applied} as applied. Set `lastApplied` and `commitIndex` to the snapshot's index when you read the persisted state (§7).";
         AppliedBehindSnapshot(node: NodeId, applied: i64, snapshot: i64):
-            "{node} switched to a snapshot up to entry {snapshot}, but has applied only up to index {applied}. Raise `lastApplied` under the same lock under which you trim the log (Figure 13).";
+            "{node} switched to a snapshot up to entry {snapshot}, but counts only the entries up to {applied} as applied. Raise `lastApplied` under the same lock under which you trim the log (Figure 13).";
         CommitBeyondLog(node: NodeId, commit: i64, last: i64):
             "{node} has the commit index {commit}, but its log ends at index {last}. Commit only up to the last new entry (Figure 2).";
         NextBeyondLog(node: NodeId, follower: NodeId, next: i64, last: i64):
@@ -305,7 +305,7 @@ catalogue! {
         StaysBehind(node: NodeId, follower: NodeId, last: i64, shared: i64):
             "{node} has the entries up to {last}, and {follower} accepts its requests, but has only those up to {shared}. Send all entries from `nextIndex` on in each request, and store them all (Figure 2).";
         PastSlice(node: NodeId, length: i64):
-            "{node} used position {length} of a slice of length {length}, one past its end. Check the comparison with `len` before this access, and the position of entry 1 in your log.";
+            "{node} used position {length} of a slice of length {length}, one past its end. Either the index is too high where it comes from, or the comparison with `len` before this access is wrong.";
         EmptySlice(node: NodeId, position: i64):
             "{node} used position {position} of an empty slice. If that is the log, give it a placeholder in `Make`, or check first that the position is below `len`. Allocate any other slice with `make` before you use it.";
         KeptConflict(node: NodeId, index: i64, own: Term, term: Term):
@@ -351,6 +351,8 @@ catalogue! {
             "{node} has trimmed its log to a length of {count}, so something else makes its persisted state large. Keep the snapshot's bytes out of the encoded state, and persist the log after you trim it (§7).";
         LoweredNext(node: NodeId, follower: NodeId, old: i64, new: i64):
             "{node} lowered `nextIndex` for {follower} from {old} to {new} without a rejection, and so sent entries again. Lower it only after a rejection, and not for a heartbeat or a late reply (Figure 2).";
+        WaitsForReply(node: NodeId, follower: NodeId):
+            "{node} sends nothing more to {follower} while a reply from that server is late. Send each heartbeat in its own goroutine, also while an earlier request is open, because a reply may take seconds (§5.2).";
         HeldLockLong(node: NodeId, wait: Span):
             "{node} held its lock for {wait}, and could neither send nor handle an RPC in that time. Release the lock before you wait for a reply, a channel or a timer.";
         StoredOtherLog(node: NodeId, last: i64, leader: NodeId, index: i64, own: Term, term: Term):

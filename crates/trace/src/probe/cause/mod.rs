@@ -152,8 +152,19 @@ impl<'i, 'r> FailedRun<'i, 'r> {
                         .filter(|id| self.cluster.server(*id).state.leads())
                 };
                 let stale = leaders().find_map(|id| self.stale_term(id, REACTION));
-                let mut causes = Vec::from_iter(self.kept_role());
-                causes.extend(self.extra_leader(term));
+                let mut causes = self.extra_leader(term);
+                // A leader that keeps its role sends in a term that it has not won. It cannot explain a wrong election.
+                let is_consequence = |cause: &Evidence| {
+                    matches!(
+                        cause.fact,
+                        RecordedFact::Rule(BrokenRule::SentAsOtherLeader(..))
+                    )
+                };
+                let place = causes
+                    .iter()
+                    .position(is_consequence)
+                    .unwrap_or(causes.len());
+                causes.splice(place..place, self.kept_role());
                 causes.extend(stale.or_else(|| self.wrong_term()));
                 let is_unfounded = leaders().count() <= usize::from(term.is_some());
                 or_else(causes, || {

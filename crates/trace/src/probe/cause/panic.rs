@@ -227,7 +227,10 @@ impl<'r> FailedRun<'_, 'r> {
                 .chain([self.stray_applied(id)])
                 .collect(),
         };
-        let mut suspects = suspects.into_iter().flatten();
+        let was_used = |sign: &Evidence| {
+            is_read || index_of(&sign.fact).is_none_or(|index| values.may_have(index))
+        };
+        let mut suspects = suspects.into_iter().flatten().filter(was_used);
         let BadAccess::At(position) = access else {
             return suspects.next();
         };
@@ -248,7 +251,7 @@ impl<'r> FailedRun<'_, 'r> {
         let wrong = wrong
             .into_iter()
             .flatten()
-            .filter(|_| position < -1 && !is_read);
+            .filter(|sign| position < -1 && !is_read && was_used(sign));
         let stray = wrong
             .chain(suspects)
             .find(|sign| gives_position(&sign.fact, position));
@@ -367,6 +370,22 @@ impl<'r> FailedRun<'_, 'r> {
                     .at(place),
             )
         })
+    }
+}
+
+/// The index of a sign that blames a field. `None` for a request and a commit index, from which a loop may count on.
+const fn index_of(stray: &RecordedFact) -> Option<i64> {
+    use FailureSign::*;
+    match *stray {
+        RecordedFact::Sign(
+            NextBeforeLog(.., index)
+            | NextInSnapshot(.., index, _)
+            | NextBeyondLog(.., index, _)
+            | CommitInSnapshot(_, index, _)
+            | AppliedBehindRestart(_, index, _)
+            | AppliedBehindSnapshot(_, index, _),
+        ) => Some(index),
+        _ => None,
     }
 }
 

@@ -25,11 +25,12 @@ impl FailedRun<'_, '_> {
             .filter(|(_, rpc)| rpc.request.snapshot == Some(index) && rpc.returns.is_some());
         let count = resent.clone().count();
         let (number, rpc) = resent.next()?;
+        let by_sender = 1 + resent.filter(|(_, other)| other.from == rpc.from).count();
         let is_stuck =
             count > 3 * REPEATED && log.last() == log.base && self.age(rpc.sent) <= PATIENCE;
         is_stuck.then(|| {
             self.of_sender(
-                FailureSign::SnapshotResent(rpc.from, follower, index, count),
+                FailureSign::SnapshotResent(rpc.from, follower, index, by_sender),
                 number,
             )
         })

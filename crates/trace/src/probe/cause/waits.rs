@@ -12,6 +12,9 @@ use super::agreement::UNDER_WAY;
 use super::{FailedRun, LAST_WAIT, PATIENCE, rounded};
 use crate::RecordedFact;
 
+/// A leader that does not wait for replies sends its next heartbeat within this time.
+const SLOW_REPLY: Span = Span::from_millis(300);
+
 impl<'i, 'r> FailedRun<'i, 'r> {
     /// A lock that is never released, or a `Make` or a handler that never returns.
     pub(super) fn stuck(self) -> Option<Evidence> {
@@ -94,8 +97,11 @@ impl<'i, 'r> FailedRun<'i, 'r> {
         else {
             return causes;
         };
-        if let Some(hold) = self.long_hold(id, &stall) {
-            causes.insert(0, hold);
+        if let Some(holdup) = self
+            .long_hold(id, &stall)
+            .or_else(|| self.single_call(&stall))
+        {
+            causes.insert(0, holdup);
             return causes;
         }
         let reach = self.cluster.reach(id);
@@ -150,6 +156,38 @@ impl<'i, 'r> FailedRun<'i, 'r> {
         let (held, hold) = holds.iter().max_by_key(overlap)?;
         let sign = self.sign(FailureSign::HeldLockLong(id, rounded(*hold)), id);
         (2 * total > UNDER_WAY.0).then(|| sign.when(held.at).at(held.place).waiting(held.wait))
+    }
+
+    /// The leader pauses while a reply is open, and has sat through other slow replies of that follower, too.
+    fn single_call(self, stall: &Evidence) -> Option<Evidence> {
+        let RecordedFact::Sign(
+            FailureSign::LeaderPaused(leader, follower, wait)
+            | FailureSign::NothingSent(leader, follower, wait),
+        ) = stall.fact
+        else {
+            return None;
+        };
+        let requests = self
+            .sent_by(leader)
+            .filter(|(_, rpc)| rpc.request.to == follower && rpc.request.body.is_of_leader());
+        let requests = Vec::from_iter(requests);
+        let sent = stall.rpc.as_ref()?.line;
+        let &(number, open) = requests.iter().find(|(_, rpc)| rpc.line == sent)?;
+        let slow = requests.windows(2).filter_map(|pair| {
+            let [next, rpc] = [pair[0].1, pair[1].1];
+            let returns = rpc
+                .returns
+                .filter(|returns| *returns > rpc.sent + SLOW_REPLY)?;
+            Some(next.sent >= returns)
+        });
+        // The goroutine of an earlier term may send beside the current one.
+        let has_waited =
+            4 * slow.clone().filter(|has_waited| *has_waited).count() > 3 * slow.count();
+        let is_open = open
+            .returns
+            .is_none_or(|returns| returns >= open.sent + wait);
+        let sign = FailureSign::WaitsForReply(leader, follower);
+        (is_open && has_waited).then(|| self.of_sender(sign, number))
     }
 
     /// A goroutine that waits for this reason, and that runs the server's elections or the function which has stalled.

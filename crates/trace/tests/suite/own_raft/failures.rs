@@ -462,7 +462,7 @@ lab/raft.(*Raft).applier(0xc0)
         .wait(30)
         .findings(panic);
     let expected = [
-        "S1 restarted with a snapshot up to entry 2, but has applied only up to index 0",
+        "S1 restarted with a snapshot up to entry 2, but counts only the entries up to 0 as applied",
         "In `applier` (`raft.go:40`), S1 panicked",
         "S1 has a snapshot up to entry 2, and its log ends at index 3",
         "S1 restarted 30 ms before the end",

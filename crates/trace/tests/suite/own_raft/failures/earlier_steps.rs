@@ -257,3 +257,41 @@ fn a_trimmed_log_does_not_explain_a_large_state() {
         "something else makes its persisted state large",
     );
 }
+
+#[test]
+fn a_wrong_election_comes_before_a_leader_that_keeps_its_role() {
+    let heartbeat = format!("AppendEntries term=1 {EMPTY}");
+    Script::new()
+        .campaign(0, 1)
+        .campaign(1, 1)
+        .ask(0, 2, 1, "term=1 vote=0", 1)
+        .set(0, "campaign", "role=L")
+        .append(2, EMPTY, "", 1)
+        .ask(1, 2, 1, "", 0)
+        .set(1, "campaign", "role=L")
+        .rpc([1, 0], &heartbeat, "", "term=1 ok=1")
+        .wait(200)
+        .explains(
+            "term 1 has 2 (>1) leaders",
+            "had received only 1 of 3 votes",
+        );
+}
+
+#[test]
+fn a_leader_may_allow_only_one_open_request() {
+    let first = |overlaps: bool| {
+        let call = |id| {
+            format!("call s=0 id={id} to=1 at=send@raft.go:2 method=AppendEntries term=1 {EMPTY}")
+        };
+        let mut script = Script::elected();
+        script.line(&call(90)).wait(100);
+        if overlaps {
+            script.append(1, EMPTY, "", 1);
+        }
+        script.wait(300).line("reply s=0 id=90 g=4").line(&call(91));
+        script.wait(400).campaign(1, 2).wait(100);
+        script.findings(NO_LEADER).remove(0)
+    };
+    assert!(first(false).contains("S1 sends nothing more to S2 while a reply"));
+    assert!(first(true).contains("sent nothing to S2 for 400 ms"));
+}

@@ -90,7 +90,7 @@ fn a_leader_may_lower_next_index_in_vain() {
 fn the_position_in_a_panic_picks_the_stray_index() {
     for (position, words) in [
         (-6, "`nextIndex` 25 for S3"),
-        (-19, "has applied only up to index 10"),
+        (-19, "counts only the entries up to 10 as applied"),
         (-29, "the commit index 0, inside its snapshot"),
         (-12, "probably for an index inside its snapshot"),
     ] {

@@ -221,7 +221,7 @@ fn reads_the_index_of_a_panic() {
         );
     Script::compacted().explains(
         &panic("no such entry", "applier"),
-        "but has applied only up to index 0",
+        "but counts only the entries up to 0 as applied",
     );
 }
 
@@ -269,7 +269,7 @@ fn an_applier_that_is_behind_the_snapshot_stalls() {
         .repeat(|script| script.append(1, heartbeat, "commit=3", 1))
         .explains(
             NO_AGREEMENT,
-            "S2 restarted with a snapshot up to entry 2, but has applied only up to index 0",
+            "S2 restarted with a snapshot up to entry 2, but counts only the entries up to 0 as applied",
         );
 }
 

@@ -52,7 +52,7 @@ goroutine 7 [running]:
 lab/raft.(*Raft).work(0x0)
 /lab/raft/raft.go:40 +0x1d";
     for (field, words) in [
-        ("applied", "has applied only up to index 0"),
+        ("applied", "counts only the entries up to 0 as applied"),
         ("next", "S1 has `nextIndex` 1 for S3, inside its snapshot"),
     ] {
         let findings = Script::compacted()
@@ -65,6 +65,23 @@ lab/raft.(*Raft).work(0x0)
         assert!(findings[0].contains(words), "{findings:#?}");
         assert!(findings[0].ends_with("read `i` → 1."), "{findings:#?}");
         assert!(findings[1].contains("S1 panicked"), "{findings:#?}");
+    }
+}
+
+#[test]
+fn a_panic_blames_no_index_that_is_absent_from_its_values() {
+    let panic = "panic: runtime error: index out of range [-1]
+goroutine 7 [running]:
+lab/raft.(*Raft).work(0xc0)
+/lab/raft/raft.go:40 +0x1d";
+    for (value, words) in [(0, "S1 has `nextIndex` 0"), (9, "S1 panicked")] {
+        Script::submitted()
+            .replicate()
+            .set(0, "send", "next=0x3")
+            .line(&format!(
+                "panic s=0 g=7 reads= | work@raft.go:40: i = {value}"
+            ))
+            .explains(panic, words);
     }
 }
 
