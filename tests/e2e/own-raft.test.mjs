@@ -179,7 +179,9 @@ walk("a student gets the recorder, and opens a recording", async (page) => {
   const links = ["a0", "b0", "a1", "b1"].map((end) => `9 link end=${end}`);
   const heartbeat = "10 call s=0 id=2 to=1 method=AppendEntries at=send@raft.go:70 term=1 prev=0 prevTerm=0 commit=0 entries=1x1";
   const failed = [...recording.slice(0, -1), ...links, heartbeat, "2100000 time", "2100000 fatal | one(7) failed to reach agreement"];
-  await dropFiles(page, ["failed.txt", failed.join("\n")]);
-  await reads(page.locator(".words"), /Failed test: one\(7\) failed to reach agreement\s+In send \(raft.go:70\), server 0 is the leader, but has sent no heartbeat/);
+  const values = "2100000 approach s=0 step=appendEntries goal=send@raft.go:70 at=send@raft.go:68 ran=2100000 | send@raft.go:68: S1<b = false";
+  await dropFiles(page, ["failed.txt", [...failed, values].join("\n")]);
+  await reads(findings(page), /The statement at raft.go:68 read S1<b → false\./);
+  await reads(page.locator(".words"), /Failed test: one\(7\) failed to reach agreement\s+In send \(raft.go:68\), server 0 is the leader, but has sent no heartbeat/);
   await reads(findings(page), /Also wrong, but not the cause\s+0\ss\s+Broken rule: In ticker/);
 });

@@ -100,6 +100,7 @@ fn a_run_that_persists_nothing_explains_what_follows_a_restart() {
         .replicate()
         .line("crash s=1")
         .start(1, "term=0 vote=-1 snapshot=0 lastIndex=0 add=0x1")
+        .wait(11_000)
         .append(1, EMPTY, "term=1", 1)
         .set(0, "send", "commit=1 applied=1 match=1x3")
         .line("apply s=0 index=1 | 7")
