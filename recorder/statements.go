@@ -213,6 +213,13 @@ func (n *numbering) storesParameter(node ast.Stmt) bool {
 	if !ok || assignment.Tok != token.ASSIGN || ast.IsExported(n.function.Name.Name) {
 		return false
 	}
+	// A function with a loop has work of its own.
+	for _, part := range n.function.Body.List {
+		switch part.(type) {
+		case *ast.ForStmt, *ast.RangeStmt:
+			return false
+		}
+	}
 	for _, name := range variables(n.function) {
 		if name == n.source.of(assignment.Rhs[0]) {
 			return true

@@ -275,7 +275,7 @@ catalogue! {
         Away(servers: String): "The tester has crashed these servers, or cut them off from a majority: {servers}.";
         /// `field` is a name such as "currentTerm".
         Misloaded(node: NodeId, field: &'static str, saved: i64, loaded: i64):
-            "{node} persisted its state while `{field}` was {saved}, but restarted with {loaded}. `persist` and `readPersist` must handle the same fields in the same order, and `Make` must not reset them afterwards (Figure 2).";
+            "{node} persisted its state while `{field}` was {saved}, but restarted with {loaded}. `persist` and `readPersist` must handle the same fields in the same order. `Make` must not persist before it reads them, or reset them afterwards (Figure 2).";
         NotPersisted(node: NodeId, field: &'static str):
             "{node} changed `{field}`, and did not persist that change before it crashed. Call `persist` after each change of the term, the vote or the log (Figure 2).";
         NeverPersists(node: NodeId):
