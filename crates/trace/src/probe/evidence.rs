@@ -150,7 +150,7 @@ pub struct Evidence {
     pub caller: Option<CodePlace>,
     pub rpc: Option<ShownRpc>,
     pub statement: Option<BlamedStatement>,
-    /// What the blamed statement has read, and then the statements from which those values come.
+    /// The blamed statement comes first. The statements that computed its operands follow.
     pub values: Vec<StatementValues>,
     /// The place at which a goroutine is stuck, and Go's word for the reason.
     pub wait: Option<(CodePlace, String)>,

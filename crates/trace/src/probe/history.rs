@@ -87,9 +87,9 @@ pub(super) struct HeldLock<'r> {
     pub(super) stack: &'r [CallSite<'r>],
 }
 
-/// What a server tells the tester about itself.
+/// The term and the role that `GetState` or `Start` has returned.
 #[derive(Clone, Copy)]
-pub(super) struct Report {
+pub(super) struct ReportedState {
     pub(super) at: RunPoint,
     pub(super) term: i64,
     pub(super) leads: bool,
@@ -137,7 +137,7 @@ pub(super) struct Life<'r> {
     /// The long holds that have ended, each with its duration. `at` is the end.
     pub(super) long_holds: Vec<(HeldLock<'r>, Span)>,
     /// The last results of `GetState`, and of a `Start` that has accepted its command.
-    pub(super) reports: [Option<Report>; 2],
+    pub(super) reports: [Option<ReportedState>; 2],
 }
 
 #[derive(Default)]
@@ -213,7 +213,7 @@ impl<'r> ServerHistories<'r> {
                 deliver(index, None, bytes.map_or(index <= 0, |bytes| bytes == 0))
             }
             ServerEvent::Submit(index, command, told) => {
-                life.reports[1] = told.map(|term| Report {
+                life.reports[1] = told.map(|term| ReportedState {
                     at,
                     term,
                     leads: true,
@@ -231,7 +231,9 @@ impl<'r> ServerHistories<'r> {
                         && cluster.now.since(self.life(id).took_role) > STEP_DOWN,
                 });
             }
-            ServerEvent::Report(term, leads) => life.reports[0] = Some(Report { at, term, leads }),
+            ServerEvent::Report(term, leads) => {
+                life.reports[0] = Some(ReportedState { at, term, leads })
+            }
             ServerEvent::Held(place, wait, ref stack) => {
                 life.held = Some(HeldLock {
                     at,

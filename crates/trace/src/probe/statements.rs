@@ -75,7 +75,7 @@ pub(super) struct Approach<'t> {
     pub(super) rpc: Option<i64>,
     /// The follower to whose reply the server was reacting.
     pub(super) follower: Option<NodeId>,
-    /// What the statement that it has reached has read.
+    /// The operands of the statement in `reached`.
     pub(super) values: RecordedValues<'t>,
 }
 

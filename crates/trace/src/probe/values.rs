@@ -19,7 +19,7 @@ pub(super) struct RecordedValues<'t> {
     pub(super) text: &'t str,
 }
 
-/// What one statement has read in its last run.
+/// The operands of one statement, from a single run of it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct StatementValues {
     /// The file and the line, such as `raft.go:412`.

@@ -137,7 +137,9 @@ impl<'i, 'r> FailedRun<'i, 'r> {
                     stuck_or(&|| self.agreement(command.map(|command| self.recorded(command))));
                 let steps = or_else(steps, || self.earlier_divergence());
                 let steps = or_else(steps, || self.rival_leaders());
-                or_else(steps, || Vec::from_iter(self.waiting_tester()))
+                or_else(steps, || {
+                    Vec::from_iter(self.waiting_tester().filter(|_| command.is_none()))
+                })
             }
             Complaint::NoLeader => {
                 stuck_or(&|| Vec::from_iter(self.unreported_leader().or_else(|| self.election())))

@@ -126,7 +126,7 @@ fn voters_must_adopt_the_term_of_a_request_that_they_refuse() {
 }
 
 #[test]
-fn a_follower_must_store_the_leaders_terms_however_they_are_sent() {
+fn logs_show_a_wrong_term_in_an_unreadable_request() {
     let stored = |term: u32| {
         let mut script = Script::submitted();
         script.campaign(0, 2).ask(0, 1, 2, "term=2 vote=0", 1);

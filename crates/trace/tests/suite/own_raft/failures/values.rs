@@ -2,6 +2,12 @@
 
 use super::*;
 
+/// The stack names no server, so only the recorder's own line does.
+const PANIC: &str = "panic: runtime error: index out of range [-1]
+goroutine 7 [running]:
+lab/raft.(*Raft).work(0x0)
+/lab/raft/raft.go:40 +0x1d";
+
 #[test]
 fn a_refusal_shows_the_values_of_its_own_request() {
     let approach = "approach s=1 step=grant goal=RequestVote@raft.go:9 ran=9999999";
@@ -47,10 +53,6 @@ fn a_back_off_shows_the_values_of_its_own_follower() {
 
 #[test]
 fn a_panic_blames_the_field_that_its_statement_has_read() {
-    let panic = "panic: runtime error: index out of range [-1]
-goroutine 7 [running]:
-lab/raft.(*Raft).work(0x0)
-/lab/raft/raft.go:40 +0x1d";
     for (field, words) in [
         ("applied", "counts only the entries up to 0 as applied"),
         ("next", "S1 has `nextIndex` 1 for S3, inside its snapshot"),
@@ -61,7 +63,7 @@ lab/raft.(*Raft).work(0x0)
                 "panic s=0 g=7 reads=snapshot,{field} | work@raft.go:40: i = 1"
             ))
             .line("panic s=1 g=8 | recovers@raft.go:50: j = 2")
-            .findings(panic);
+            .findings(PANIC);
         assert!(findings[0].contains(words), "{findings:#?}");
         assert!(findings[0].ends_with("read `i` → 1."), "{findings:#?}");
         assert!(findings[1].contains("S1 panicked"), "{findings:#?}");
@@ -70,10 +72,6 @@ lab/raft.(*Raft).work(0x0)
 
 #[test]
 fn a_panic_blames_no_index_that_is_absent_from_its_values() {
-    let panic = "panic: runtime error: index out of range [-1]
-goroutine 7 [running]:
-lab/raft.(*Raft).work(0xc0)
-/lab/raft/raft.go:40 +0x1d";
     for (value, words) in [(0, "S1 has `nextIndex` 0"), (9, "S1 panicked")] {
         Script::submitted()
             .replicate()
@@ -81,7 +79,7 @@ lab/raft.(*Raft).work(0xc0)
             .line(&format!(
                 "panic s=0 g=7 reads= | work@raft.go:40: i = {value}"
             ))
-            .explains(panic, words);
+            .explains(PANIC, words);
     }
 }
 
