@@ -2,7 +2,7 @@
 
 use flotilla_course::{FIGURES, Figure, RuleSwitch, ScriptEnding};
 use flotilla_raft::{NodeId, Time};
-use flotilla_simulator::explain::words::narration::Narration;
+use flotilla_simulator::explain::narration::Narration;
 use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::scenario::lesson::PicturePart;
 use flotilla_simulator::sim::kv::Operation;

@@ -4,10 +4,11 @@
 use std::io::{self, BufWriter, Write};
 use std::path::Path;
 
-use flotilla_simulator::explain::words;
+use flotilla_simulator::explain::wording::event_line;
 use flotilla_simulator::export::Exporter;
 use flotilla_simulator::metrics::{Metrics, metrics_csv};
 use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_text::i18n::Lang;
 use flotilla_trace::{MAX_TRACE_BYTES, MAX_TRACE_LINES, Recorder};
 
 use super::files;
@@ -151,10 +152,10 @@ fn log_event(run: &Run, log: &mut impl Write) -> io::Result<()> {
         write!(log, " ←#{}", world.cause().0)?;
     }
     let happenings = world.happenings().iter();
-    let told = happenings.filter_map(|happening| words::describe(happening, world));
-    for (place, words) in told.enumerate() {
+    let lines = happenings.filter_map(|happening| event_line(happening, world));
+    for (place, line) in lines.enumerate() {
         let separator = if place == 0 { ": " } else { " " };
-        write!(log, "{separator}{}", words.text)?;
+        write!(log, "{separator}{}", line.text(Lang::English))?;
     }
     writeln!(log)
 }

@@ -3,7 +3,7 @@
 use flotilla_raft::{RuleChange, Time};
 use flotilla_rules::{Demonstration, RuleVerdict, Story, StoryEnding, definition, sentences};
 use flotilla_simulator::check::{Guarantee, Property};
-use flotilla_simulator::explain::words::on_one_line;
+use flotilla_simulator::explain::wording::on_one_line;
 use flotilla_simulator::scenario::Run;
 use flotilla_text::i18n::Lang;
 use flotilla_text::util::joined::joined;

@@ -1,9 +1,10 @@
 //! `flotilla run --why`: explains the open matters at the end of a run.
 
 use flotilla_raft::{LogIndex, NodeSet};
-use flotilla_simulator::explain::reason::WhyQuestion;
-use flotilla_simulator::explain::why::{EntryStatus, Explanation, NodeWhy, Rounded, Say, Subject};
-use flotilla_simulator::explain::words::narration::Sentence;
+use flotilla_simulator::explain::answer::WhyQuestion;
+use flotilla_simulator::explain::narration::Sentence;
+use flotilla_simulator::explain::state::{EntryStatus, Explanation, NodeWhy, Subject};
+use flotilla_simulator::explain::wording::{Rounded, Say};
 use flotilla_simulator::scenario::{Advance, Run};
 use flotilla_simulator::sim::{ENDLESS, Outcome, Server};
 use flotilla_text::i18n::{Lang, list_with_and};

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use flotilla_exam::Exercise;
 use flotilla_raft::Time;
-use flotilla_simulator::explain::words::on_one_line;
+use flotilla_simulator::explain::wording::on_one_line;
 use flotilla_simulator::scenario::lesson::{AllowedVerbs, Card, Task};
 use flotilla_simulator::scenario::{Advance, MAX_DURATION, Run, Scenario, Step, Verb, verb_name};
 use flotilla_text::i18n::Lang;

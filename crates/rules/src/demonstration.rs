@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use flotilla_raft::{Policy, Time};
 use flotilla_search::hunt::replay_to_harm;
-use flotilla_simulator::explain::words::narration::Sentence;
+use flotilla_simulator::explain::narration::Sentence;
 use flotilla_simulator::scenario::{Run, Scenario, Verb};
 
 use crate::story::Story;

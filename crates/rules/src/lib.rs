@@ -26,7 +26,7 @@ pub use address::{NamedRules, rules_address};
 pub use argument::{ProofDamage, THEOREMS, Theorem, gist};
 pub use catalogue::{ChangeDefinition, changes_of, definition};
 pub use demonstration::{Demonstration, Fork};
-pub use flotilla_simulator::explain::why::{Clause, ClauseGroup};
+pub use flotilla_simulator::explain::wording::{Clause, ClauseGroup};
 pub use judge::{Judgement, JudgingProgress, RuleVerdict, SEARCH_RUNS};
 pub use premise::Premise;
 pub use quorums::QuorumSizes;

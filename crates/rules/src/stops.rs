@@ -3,7 +3,8 @@
 use flotilla_raft::Time;
 use flotilla_simulator::check::{Guarantee, Property};
 
-use flotilla_simulator::explain::words::narration::{Deed, Line, Sentence};
+use flotilla_simulator::explain::narration::{Deed, Sentence};
+use flotilla_simulator::explain::wording::Line;
 use flotilla_text::i18n::{Lang, list, paragraph, say};
 
 use crate::demonstration::Demonstration;

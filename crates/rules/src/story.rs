@@ -5,7 +5,7 @@ use std::sync::Arc;
 use flotilla_raft::Time;
 use flotilla_search::hunt::{declared_harm, harm};
 use flotilla_simulator::check::{Guarantee, Linearizability, Property, Violation};
-use flotilla_simulator::explain::words::narration::{Deed, DeedReporter, Sentence};
+use flotilla_simulator::explain::narration::{Deed, DeedReporter, Sentence};
 use flotilla_simulator::scenario::{Advance, NodeSelector, Run, Scenario, Verb};
 use flotilla_text::i18n::{Lang, Translated, paragraph, say};
 

@@ -2,7 +2,7 @@
 //! compares the digests (hashes) of their worlds.
 
 use flotilla_raft::Time;
-use flotilla_simulator::explain::words::{self, EventLine};
+use flotilla_simulator::explain::wording::{EventLine, event_line};
 use flotilla_simulator::scenario::{Advance, Run};
 use flotilla_text::i18n::Lang;
 
@@ -155,7 +155,7 @@ fn describe_last_tick(run: &Run) -> ((Time, String), Option<EventLine>) {
         return ((world.now(), told.text(Lang::English)), Some(told));
     }
     let mut happenings = world.happenings().iter();
-    let told = happenings.find_map(|happening| words::event_line(happening, world));
+    let told = happenings.find_map(|happening| event_line(happening, world));
     let text = told.as_ref().map(|told| told.text(Lang::English));
     ((world.now(), text.unwrap_or_default()), told)
 }

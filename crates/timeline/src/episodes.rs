@@ -1,7 +1,7 @@
 //! The episodes of a branch, such as an election, a write or a crash. The ribbon shows their names.
 
 use flotilla_raft::Time;
-use flotilla_simulator::explain::words::narration::Topic;
+use flotilla_simulator::explain::wording::Topic;
 use flotilla_simulator::scenario::Run;
 
 /// At this number, the older half of the episodes is dropped.

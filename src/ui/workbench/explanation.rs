@@ -4,7 +4,7 @@
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::RoleView;
 use flotilla_raft::NodeId;
-use flotilla_simulator::explain::why::Why;
+use flotilla_simulator::explain::state::Why;
 use flotilla_simulator::scenario::Panel;
 use flotilla_text::i18n::labelled;
 use yew::prelude::*;

@@ -8,8 +8,9 @@ use flotilla_app::session::act::Act;
 use flotilla_app::session::{AskedQuestion, Attention, WhyAct};
 use flotilla_app::what_if::{RunChange, WhatIfMsg};
 use flotilla_rules::ChangedRule;
-use flotilla_simulator::explain::reason::{Cause, CauseNote, Principle, Reasoning};
-use flotilla_simulator::explain::why::Rounded;
+use flotilla_simulator::explain::answer::{Cause, Reasoning};
+use flotilla_simulator::explain::wording::CauseNote;
+use flotilla_simulator::explain::wording::{Principle, Rounded};
 use flotilla_text::i18n::{catalogue, labelled, list, paragraph};
 use yew::prelude::*;
 

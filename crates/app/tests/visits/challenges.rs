@@ -11,7 +11,7 @@ use flotilla_course::{CHALLENGES, RULE_CHALLENGES, grade_link};
 use flotilla_raft::{LogIndex, Term, Time};
 use flotilla_rules::{RuleSet, RuleVerdict};
 use flotilla_simulator::check::Guarantee;
-use flotilla_simulator::explain::words::narration::Line;
+use flotilla_simulator::explain::wording::Line;
 use flotilla_simulator::scenario::lesson::Task;
 use flotilla_simulator::scenario::{
     Fact, InFlight, NodeSelector, Run, Selector, Step, Verb, parse, verb_name,

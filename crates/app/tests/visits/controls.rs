@@ -10,7 +10,7 @@ use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::{Remark, UndoTarget};
 use flotilla_app::{Msg, ReachMsg};
 use flotilla_raft::{NodeId, Time};
-use flotilla_simulator::explain::why::Subject;
+use flotilla_simulator::explain::state::Subject;
 use flotilla_simulator::scenario::{InFlight, Step, Verb};
 use flotilla_simulator::sim::{LegEnd, World};
 use flotilla_timeline::Moment;

@@ -6,7 +6,8 @@ use flotilla_app::session::act::Act;
 use flotilla_app::session::view::RequestFlaw;
 use flotilla_app::session::{AskedQuestion, WhyAct};
 use flotilla_course::AnswerTopic;
-use flotilla_simulator::explain::reason::{Principle, Reasoning};
+use flotilla_simulator::explain::answer::Reasoning;
+use flotilla_simulator::explain::wording::Principle;
 use flotilla_text::i18n::Lang;
 use flotilla_timeline::Timeline;
 

@@ -4,7 +4,7 @@ use flotilla_raft::{Policy, RuleChange};
 use flotilla_rules::{Clause, Demonstration, RuleSet, RuleVerdict, changes_of, sentences};
 use flotilla_search::hunt::harm;
 use flotilla_simulator::check::{Guarantee, Property};
-use flotilla_simulator::explain::words::narration::{Deed, Sentence};
+use flotilla_simulator::explain::narration::{Deed, Sentence};
 use flotilla_simulator::scenario::{Advance, Run, Scenario, StartFlaw, Verb, parse, write};
 use flotilla_simulator::sim::Probability;
 use flotilla_text::i18n::{Lang, paragraph};

@@ -2,7 +2,7 @@
 
 use flotilla_raft::{LogIndex, Time};
 use flotilla_simulator::check::{Guarantee, Linearizability, Property, Violation};
-use flotilla_simulator::explain::why::Clause;
+use flotilla_simulator::explain::wording::Clause;
 use flotilla_simulator::scenario::{Advance, Run, Verb};
 use flotilla_simulator::sim::{Config, Probability, ReadMode};
 

@@ -5,13 +5,14 @@ use flotilla_text::util::joined::joined;
 use serde::Serialize;
 
 use super::json;
-use crate::explain::words;
+use crate::explain::wording::event_line;
 use crate::scenario::probability;
 use crate::sim::kv::{Operation, Response};
 use crate::sim::{
     Happening, MessageHead, MessageSummary, NetworkConditions, NodeChange, OperationFailure,
     OperationStep, Outcome, SpanRange, World,
 };
+use flotilla_text::i18n::Lang;
 
 /// A JSON object that is written field by field, without its closing brace.
 #[derive(Default)]
@@ -69,8 +70,8 @@ struct RuleJson<'w> {
 fn object(happening: &Happening, world: &World) -> String {
     let mut map = ObjectWriter::default();
     fields(happening, world, &mut map);
-    if let Some(line) = words::describe(happening, world) {
-        put!(map, words: line.text);
+    if let Some(line) = event_line(happening, world) {
+        put!(map, words: line.text(Lang::English));
     }
     map.end()
 }

@@ -11,7 +11,7 @@ use flotilla_raft::NodeId;
 use flotilla_text::i18n::{Lang, paragraph};
 use flotilla_text::util::joined::joined;
 
-use crate::explain::words::{self, HostEvent};
+use crate::explain::wording::{HostEvent, by_host};
 use crate::scenario::quoted;
 use crate::sim::{Happening, Host, World};
 
@@ -51,7 +51,7 @@ pub(super) fn run(title: &str, seed: u64, out: &mut String) {
 
 impl VectorClocks {
     pub(super) fn event(&mut self, world: &World, out: &mut String) {
-        for part in words::by_host(world, Lang::English) {
+        for part in by_host(world, Lang::English) {
             self.tick(&part, world);
             self.write_entry(&part, world, out);
         }

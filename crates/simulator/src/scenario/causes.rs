@@ -6,10 +6,11 @@ use flotilla_text::util::joined::joined;
 
 use super::verb::Target;
 use super::{NodeSelector, Scenario, Selector, Verb};
-use crate::explain::reason::{Cause, CauseNote, Initiator, Reasoning};
-use crate::explain::why::Several;
-use crate::explain::words::narration::short_form;
-use crate::explain::words::on_one_line;
+use crate::explain::answer::{Cause, Reasoning};
+use crate::explain::narration::short_form;
+use crate::explain::observed::Initiator;
+use crate::explain::wording::CauseNote;
+use crate::explain::wording::{Several, on_one_line};
 use crate::sim::kv::Operation;
 
 impl Cause {

@@ -4,9 +4,8 @@ use flotilla_text::i18n::{Lang, list, paragraph, say};
 
 use super::causes::{as_step, as_your_action};
 use super::{Links, Run, Scenario, Selector, Step, Verb};
-use crate::explain::why::{Rounded, Several};
-use crate::explain::words::narration::{RowContent, RowTexts, StoryRow};
-use crate::explain::words::percent;
+use crate::explain::narration::{RowContent, RowTexts, StoryRow};
+use crate::explain::wording::{Rounded, Several, percent};
 
 impl StoryRow {
     pub fn say(&self, scenario: &Scenario, lang: Lang) -> String {

@@ -9,7 +9,7 @@ use flotilla_text::util::joined::joined;
 
 use super::resolve::{filter, fitting, links, one, runs, several};
 use super::script::{Expectation, InFlight, Links, NodeSelector, Selector};
-use crate::explain::words::EventLine;
+use crate::explain::wording::EventLine;
 use crate::sim::kv::{ClientId, Operation};
 use crate::sim::obstacle::Obstacle;
 use crate::sim::{

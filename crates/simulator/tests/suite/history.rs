@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use flotilla_raft::Time;
 use flotilla_simulator::check::Linearizability;
-use flotilla_simulator::explain::why::Subject;
+use flotilla_simulator::explain::state::Subject;
 use flotilla_simulator::scenario::{Run, Scenario};
 use flotilla_simulator::sim::OperationRecord;
 use flotilla_text::i18n::Lang;

@@ -3,7 +3,7 @@
 
 use flotilla_raft::{LogIndex, Mutant, Policy};
 use flotilla_simulator::check::{Guarantee, Property, broken_guarantee};
-use flotilla_simulator::explain::why::Subject;
+use flotilla_simulator::explain::state::Subject;
 use flotilla_simulator::scenario::{Fact, Run, Scenario, Verb, first_violation_time};
 use test_support::{at_millis, file, names, run_of, s};
 

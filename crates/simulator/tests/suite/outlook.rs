@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use flotilla_logs::{Fate, Logs, fates};
 use flotilla_raft::{LogIndex, NodeId, Rule, Term};
-use flotilla_simulator::explain::why::{Outlook, Subject};
+use flotilla_simulator::explain::state::{Outlook, Subject};
 use flotilla_simulator::scenario::{Advance, Run};
 use flotilla_simulator::sim::{Happening, World};
 use test_support::{FOREVER, at_millis, run, s};

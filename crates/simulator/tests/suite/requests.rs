@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use flotilla_raft::{NodeId, Span};
-use flotilla_simulator::explain::words::narration::Line;
+use flotilla_simulator::explain::wording::Line;
 use flotilla_simulator::scenario::lesson::AllowedVerbs;
 use flotilla_simulator::scenario::{Advance, NodeSelector, NodeWord, Run, Selector, Verb};
 use flotilla_simulator::sim::kv::Operation;

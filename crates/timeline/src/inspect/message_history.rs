@@ -2,7 +2,7 @@
 //! module replays it from the last checkpoint before the message was sent.
 
 use flotilla_raft::{NodeId, Time};
-use flotilla_simulator::explain::why::Subject;
+use flotilla_simulator::explain::state::Subject;
 use flotilla_simulator::scenario::{Advance, Run};
 use flotilla_simulator::sim::{Flight, Happening, LossCause, World};
 

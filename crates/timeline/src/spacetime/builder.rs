@@ -3,8 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use flotilla_simulator::explain::why::Say;
-use flotilla_simulator::explain::words;
+use flotilla_simulator::explain::wording::{Say, by_host, event_line, leg_words};
 use flotilla_simulator::sim::{
     Flight, Happening, Host, Leg, LegLoad, MessageHead, MessageSummary, World,
 };
@@ -58,7 +57,7 @@ impl DiagramBuilder {
     /// Adds the points and lines of the world's last event.
     pub(super) fn event(&mut self, world: &World) {
         let first = self.points.len();
-        for part in words::by_host(world, self.lang) {
+        for part in by_host(world, self.lang) {
             let signs = part
                 .happenings
                 .iter()
@@ -111,7 +110,7 @@ impl DiagramBuilder {
                 // A copy leaves from the same point as its original.
                 let original = self.messages.get(original);
                 let departure = original.and_then(|&line| self.lines[line].departure);
-                let event_line = words::event_line(happening, world);
+                let event_line = event_line(happening, world);
 
                 self.messages.insert(head.id, self.lines.len());
                 self.lines.push(DiagramLine {
@@ -205,6 +204,6 @@ fn of_leg(leg: &Leg, world: &World, lang: Lang) -> Option<DiagramLine> {
         due: leg.arrives,
         departure: None,
         end: LineEnd::UnderWay,
-        text: words::leg_words(leg, world, false, lang)?.into(),
+        text: leg_words(leg, world, false, lang)?.into(),
     })
 }

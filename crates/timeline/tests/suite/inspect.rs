@@ -2,7 +2,7 @@
 //! entry or a message.
 
 use flotilla_raft::{AppendResult, Body, LogIndex, MessageKind, NodeId, Term, Time};
-use flotilla_simulator::explain::why::Subject;
+use flotilla_simulator::explain::state::Subject;
 use flotilla_simulator::scenario::{Advance, Run};
 use flotilla_simulator::sim::{Happening, LossCause, World};
 use flotilla_timeline::inspect::{

@@ -2,7 +2,7 @@
 
 use flotilla_app::learn::{CardMsg, Choice, LearnMsg, LessonState, NextAction};
 use flotilla_course::{Departure, condition_text, fact_text, feedback};
-use flotilla_simulator::explain::words::narration::Line;
+use flotilla_simulator::explain::wording::Line;
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::scenario::lesson::{AllowedVerbs, Answer, Phrase, Task};
 use flotilla_text::i18n::{between_sentences, list, paragraph};

@@ -1,7 +1,7 @@
 //! Draws the entries that a text of a card names, such as `x=3`, as the stage draws them at that moment.
 
 use flotilla_raft::{LogIndex, Payload, Term};
-use flotilla_simulator::explain::words::narration::EntryFate;
+use flotilla_simulator::explain::wording::EntryFate;
 use flotilla_simulator::sim::World;
 use flotilla_simulator::sim::kv::Operation;
 use flotilla_text::i18n::is_in_word;

@@ -5,7 +5,7 @@ use flotilla_app::rules::Playback;
 use flotilla_app::session::act::Act;
 use flotilla_raft::Time;
 use flotilla_rules::{Demonstration, DemonstrationStop, StorySentence, sentences};
-use flotilla_simulator::explain::words::narration::Sentence;
+use flotilla_simulator::explain::narration::Sentence;
 use flotilla_text::i18n::{between_sentences, paragraph};
 use yew::prelude::*;
 

@@ -6,7 +6,7 @@ use flotilla_app::session::act::Act;
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::RequestFlaw;
 use flotilla_raft::Time;
-use flotilla_simulator::explain::words::client_label;
+use flotilla_simulator::explain::wording::client_label;
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::{OperationRecord, Outcome, World};
 use flotilla_text::i18n::list;

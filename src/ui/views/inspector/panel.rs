@@ -5,7 +5,7 @@ use flotilla_app::session::Session;
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::{Inspected, MomentKey};
 use flotilla_raft::NodeId;
-use flotilla_simulator::explain::why::Why;
+use flotilla_simulator::explain::state::Why;
 use flotilla_timeline::inspect::{FieldGroup, GroupName};
 use web_sys::HtmlElement;
 use yew::prelude::*;

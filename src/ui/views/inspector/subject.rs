@@ -2,7 +2,8 @@
 
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::Inspected;
-use flotilla_simulator::explain::why::{Rounded, Why};
+use flotilla_simulator::explain::state::Why;
+use flotilla_simulator::explain::wording::Rounded;
 use flotilla_simulator::sim::{LossCause, REQUEST_CLIENTS};
 use flotilla_text::i18n::say;
 use flotilla_timeline::inspect::MessageFate;

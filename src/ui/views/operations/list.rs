@@ -3,7 +3,7 @@
 use flotilla_app::by_address::ByAddress;
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::{OperationView, RequestFlaw};
-use flotilla_simulator::explain::words::client_label;
+use flotilla_simulator::explain::wording::client_label;
 use flotilla_simulator::sim::Outcome;
 use flotilla_simulator::sim::kv::Response;
 use flotilla_text::i18n::list;

@@ -1,7 +1,8 @@
 //! The sentence above the stage. It shows the entry that it names as a chip.
 
 use flotilla_raft::Term;
-use flotilla_simulator::explain::words::narration::{EntryFate, Narration};
+use flotilla_simulator::explain::narration::Narration;
+use flotilla_simulator::explain::wording::EntryFate;
 use flotilla_text::i18n::Lang;
 use yew::prelude::*;
 

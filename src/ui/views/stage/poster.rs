@@ -4,7 +4,8 @@
 use flotilla_app::session::names::ServerNames;
 use flotilla_app::session::view::{Chip, Label};
 use flotilla_raft::Term;
-use flotilla_simulator::explain::words::narration::{EntryFate, Narration};
+use flotilla_simulator::explain::narration::Narration;
+use flotilla_simulator::explain::wording::EntryFate;
 use flotilla_text::i18n::{Lang, line_pieces};
 
 use super::marks::Brush;

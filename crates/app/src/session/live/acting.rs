@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use flotilla_course::challenge::DeadEnd;
-use flotilla_simulator::explain::words::EventLine;
+use flotilla_simulator::explain::wording::EventLine;
 use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::sim::obstacle::Obstacle;
 use flotilla_timeline::share::Presentation;

@@ -4,8 +4,9 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use flotilla_raft::Time;
-use flotilla_simulator::explain::reason::{Occasion, Reasoning, WhyQuestion};
-use flotilla_simulator::explain::words::narration::{Narration, StoryRow};
+use flotilla_simulator::explain::answer::{Reasoning, WhyQuestion};
+use flotilla_simulator::explain::narration::{Narration, StoryRow};
+use flotilla_simulator::explain::observed::Occasion;
 use flotilla_simulator::scenario::Scenario;
 use flotilla_timeline::{Moment, Timeline};
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use flotilla_raft::{Configuration, NodeId, NodeSet, Role};
-use flotilla_simulator::explain::why::waiting;
+use flotilla_simulator::explain::state::waiting;
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::{NetworkChange, Outcome, Server, World};
 use flotilla_timeline::OPERATIONS_MAX;

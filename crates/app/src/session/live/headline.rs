@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use flotilla_simulator::explain::words::narration::Narration;
+use flotilla_simulator::explain::narration::Narration;
 
 use super::open_run::OpenRun;
 use crate::session::controls::StopSource;

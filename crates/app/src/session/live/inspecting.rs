@@ -2,7 +2,7 @@
 //! last event, and its history.
 
 use flotilla_raft::{LogIndex, NodeId, NodeSet, Term};
-use flotilla_simulator::explain::why::{Subject, Why};
+use flotilla_simulator::explain::state::{Subject, Why};
 use flotilla_simulator::scenario::{Advance, Run};
 use flotilla_simulator::sim::Server;
 use flotilla_timeline::inspect::{EntryHistory, Inspection, MessageHistory, changes, inspect};

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::collections::VecDeque;
 
-use flotilla_simulator::explain::words;
+use flotilla_simulator::explain::wording::event_line;
 use flotilla_simulator::sim::World;
 
 use crate::session::view::{EventLog, LoggedEvent};
@@ -50,7 +50,7 @@ impl LogLines {
         self.last = world.events();
 
         for happening in world.happenings() {
-            if let Some(told) = words::event_line(happening, world)
+            if let Some(told) = event_line(happening, world)
                 && !told.routine
             {
                 self.kept.push_back(LoggedEvent {

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use flotilla_raft::Time;
-use flotilla_simulator::explain::words::narration::Sentence;
+use flotilla_simulator::explain::narration::Sentence;
 use flotilla_simulator::scenario::Run;
 
 /// The wall time for which a sentence of a new kind stays.

@@ -4,7 +4,8 @@ use std::rc::Rc;
 
 use flotilla_raft::{Configuration, Entry, LogIndex, NodeId, NodeSet, Payload, Span};
 use flotilla_simulator::check::Suspects;
-use flotilla_simulator::explain::why::{marks, waiting};
+use flotilla_simulator::explain::observed::marks;
+use flotilla_simulator::explain::state::waiting;
 use flotilla_simulator::scenario::lesson::{PicturePart, PictureParts};
 use flotilla_simulator::scenario::{Run, Verb};
 use flotilla_simulator::sim::kv::{ClientId, SharedCommand};

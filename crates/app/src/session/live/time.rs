@@ -1,6 +1,6 @@
 //! Makes the view of the playhead and the branches.
 
-use flotilla_simulator::explain::words::EventLine;
+use flotilla_simulator::explain::wording::EventLine;
 use flotilla_timeline::Branch;
 
 use super::state::SessionState;

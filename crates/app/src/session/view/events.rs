@@ -1,14 +1,14 @@
 //! The lines of the event log.
 
 use flotilla_raft::Time;
-use flotilla_simulator::explain::words;
+use flotilla_simulator::explain::wording::EventLine;
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct LoggedEvent {
     pub event: u64,
     pub at: Time,
     /// The page puts this into words when it shows the line, in the current language.
-    pub told: words::EventLine,
+    pub told: EventLine,
 }
 
 /// The kept lines of the event log, numbered from 0 at the start of the run.

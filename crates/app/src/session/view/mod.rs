@@ -16,14 +16,14 @@ use std::ops::Range;
 use std::rc::Rc;
 use std::sync::Arc;
 
+pub use crate::sim::EventKind;
 pub use banks::Banks;
 pub use events::{EventLog, LoggedEvent};
 pub use flight::{FlightContent, FlightView, LostFlight};
 use flotilla_raft::{Configuration, Log, LogIndex, NodeId, NodeSet, Span, Term, Time};
 use flotilla_simulator::check::{Linearizability, Violation};
-use flotilla_simulator::explain::why::{OperationWait, Why};
-pub use flotilla_simulator::explain::words::EventKind;
-use flotilla_simulator::explain::words::narration::Narration;
+use flotilla_simulator::explain::narration::Narration;
+use flotilla_simulator::explain::state::{OperationWait, Why};
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::scenario::lesson::Variable;
 use flotilla_simulator::sim::kv::SharedCommand;

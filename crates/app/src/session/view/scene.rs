@@ -268,5 +268,5 @@ pub struct NewestOperation {
     pub record: flotilla_simulator::sim::OperationRecord,
     pub flaw: Option<super::RequestFlaw>,
     /// The reason for waiting, once the operation is late or has been tried twice.
-    pub wait: Option<flotilla_simulator::explain::why::OperationWait>,
+    pub wait: Option<flotilla_simulator::explain::state::OperationWait>,
 }

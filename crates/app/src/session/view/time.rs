@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use flotilla_raft::Time;
-use flotilla_simulator::explain::words::EventLine;
+use flotilla_simulator::explain::wording::EventLine;
 use flotilla_simulator::scenario::Verb;
 use flotilla_timeline::BranchId;
 

@@ -6,11 +6,11 @@ use flotilla_raft::Time;
 
 use super::{Advance, Failure, Run};
 use crate::check::{Monitor, Property, Violation};
-use crate::explain::hops::Hops;
-use crate::explain::lost::has_lost_write;
-use crate::explain::reason::{Reasoning, WhyQuestion};
-use crate::explain::why::{self, Explanation, Lapse, Subject, Why, Witness};
-use crate::explain::words::narration::Narration;
+use crate::explain::answer::{Reasoning, WhyQuestion};
+use crate::explain::narration::{Narration, has_lost_write};
+use crate::explain::observed::Witness;
+use crate::explain::observed::hops::Hops;
+use crate::explain::state::{self, Explanation, Lapse, Subject, Why};
 use crate::metrics::Tallies;
 use crate::scenario::script::{Fact, Scenario, Verb};
 use crate::scenario::start_flaw::StartFlaw;
@@ -65,13 +65,13 @@ impl Run {
 
     /// Explains the subject as it is now; `None` if it does not exist.
     pub fn why(&self, subject: Subject) -> Option<Why> {
-        let mut why = why::why_after(&self.world, &self.witness, subject, self.lapse(subject))?;
+        let mut why = state::why_after(&self.world, &self.witness, subject, self.lapse(subject))?;
         match &mut why.answer {
             Explanation::Operation(operation) => {
                 operation.stale = self.monitor.stale_reads().contains(&operation.number);
             }
             Explanation::Entry(entry) if self.monitor.is_safe() => {
-                let outlook = why::outlook(&self.world, &self.witness, entry.node, entry.index);
+                let outlook = state::outlook(&self.world, &self.witness, entry.node, entry.index);
                 entry.set_outlook(outlook);
             }
             _ => {}

@@ -6,7 +6,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use flotilla_simulator::explain::reason::{CauseNote, Reasoning, WhyQuestion};
+use flotilla_simulator::explain::answer::{Reasoning, WhyQuestion};
+use flotilla_simulator::explain::wording::CauseNote;
 use flotilla_simulator::scenario::{Advance, Run, parse};
 use flotilla_text::i18n::Lang;
 use serde::Deserialize;

@@ -2,7 +2,7 @@
 
 use flotilla_raft::{LogIndex, Term};
 use flotilla_simulator::check::Property;
-use flotilla_simulator::explain::why::marks::is_stranded;
+use flotilla_simulator::explain::observed::marks::is_stranded;
 use flotilla_simulator::scenario::{RecountNote, Run};
 use test_support::{at_millis, run_of, s, scenario};
 

@@ -1,6 +1,6 @@
 //! Tests that explanations claim only what they know, and name what keeps a cluster from settling.
 
-use flotilla_simulator::explain::why::Subject;
+use flotilla_simulator::explain::state::Subject;
 use flotilla_simulator::scenario::Run;
 use test_support::{at_millis, s};
 

@@ -1,6 +1,6 @@
 //! The story is short: it folds what repeats, and keeps only its latest rows.
 
-use flotilla_simulator::explain::words::typeset;
+use flotilla_simulator::explain::wording::typeset;
 use flotilla_simulator::scenario::{Run, Scenario};
 use flotilla_text::i18n::Lang;
 use test_support::{at_millis, run_of, scenario};

@@ -3,7 +3,7 @@
 use std::cell::LazyCell;
 
 use flotilla_raft::{Configuration, LogIndex, NodeId, NodeSet, Payload, Role, Term};
-use flotilla_simulator::explain::why::Subject;
+use flotilla_simulator::explain::state::Subject;
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::Server;
 

@@ -1,7 +1,7 @@
 //! Judges sentences about the future. A copy of the run goes on without any action, and must do what they say.
 
 use flotilla_raft::{NodeId, NodeSet, Rule, Span, Time};
-use flotilla_simulator::explain::why::Subject;
+use flotilla_simulator::explain::state::Subject;
 use flotilla_simulator::scenario::{Advance, Run};
 use flotilla_simulator::sim::{Happening, MessageSummary, OperationStep};
 

@@ -11,9 +11,9 @@ mod story;
 
 pub use answers::QUESTIONS;
 use flotilla_raft::Term;
-use flotilla_simulator::explain::reason::{Reasoning, WhyQuestion};
-use flotilla_simulator::explain::why::Subject;
-use flotilla_simulator::explain::words::narration::{DeedReporter, Narration, Sentence};
+use flotilla_simulator::explain::answer::{Reasoning, WhyQuestion};
+use flotilla_simulator::explain::narration::{DeedReporter, Narration, Sentence};
+use flotilla_simulator::explain::state::Subject;
 use flotilla_simulator::scenario::Run;
 use history::{History, Truth};
 use story::StoryReader;

@@ -1,7 +1,7 @@
 //! Judges sentences that say "never". The run goes on, also through further faults, and no later event may refute them.
 
 use flotilla_raft::{LogIndex, NodeId, Term};
-use flotilla_simulator::explain::why::Subject;
+use flotilla_simulator::explain::state::Subject;
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::{Outcome, Server};
 

@@ -3,10 +3,11 @@
 use flotilla_raft::{
     Configuration, Log, LogIndex, MessageKind, NodeId, NodeSet, Rule, Span, Term, Time,
 };
-use flotilla_simulator::explain::reason::{
-    Cause, CauseNote, Initiator, Period, Reason, WhyQuestion,
-};
-use flotilla_simulator::explain::why::Count;
+use flotilla_simulator::explain::answer::{Cause, WhyQuestion};
+use flotilla_simulator::explain::observed::Initiator;
+use flotilla_simulator::explain::observed::{Count, Period};
+use flotilla_simulator::explain::wording::CauseNote;
+use flotilla_simulator::explain::wording::Reason;
 use flotilla_simulator::sim::kv::SharedCommand;
 use flotilla_simulator::sim::{
     ClockRate, Happening, LossCause, MessageHead, MessageSummary, NetworkConfig, OperationStep,

@@ -1,7 +1,7 @@
 //! The claims of the sentences of *Step* and of stories.
 
 use flotilla_raft::{AppendResult, LogIndex, Rule};
-use flotilla_simulator::explain::words::narration::Deed;
+use flotilla_simulator::explain::narration::Deed;
 use flotilla_simulator::sim::{Happening, MessageSummary, OperationFailure, Outcome, Server};
 
 use super::claims::each_claim_of;

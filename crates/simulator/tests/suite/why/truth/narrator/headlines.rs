@@ -4,11 +4,8 @@ use flotilla_raft::{
     Configuration, LogIndex, MessageKind, Node, NodeId, NodeSet, Refusal, Rule, RuleChange, Term,
 };
 use flotilla_simulator::check::Linearizability;
-use flotilla_simulator::explain::why::{Needed, Share};
-use flotilla_simulator::explain::words::event_line;
-use flotilla_simulator::explain::words::narration::{
-    BrokenAssumption, Damage, EntryName, Line, News,
-};
+use flotilla_simulator::explain::narration::{BrokenAssumption, Damage, News};
+use flotilla_simulator::explain::wording::{EntryName, Line, Needed, Share, event_line};
 use flotilla_simulator::sim::{
     ClockRate, Happening, LossCause, MessageSummary, OperationStep, Outcome, ReadMode,
     RequestState, Server,

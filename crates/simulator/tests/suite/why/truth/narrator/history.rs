@@ -3,7 +3,7 @@
 use std::ops::Deref;
 
 use flotilla_raft::{LogIndex, NodeId, NodeSet, Payload, Role, Term, Time};
-use flotilla_simulator::explain::words::narration::EntryName;
+use flotilla_simulator::explain::wording::EntryName;
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::kv::{Operation, Response};
 use flotilla_simulator::sim::{Happening, OperationRecord, Outcome, Server, World};

@@ -1,9 +1,8 @@
 //! Compares the story with the world's events: no action and no turning point goes unsaid, and every row is true.
 
 use flotilla_raft::{MessageKind, NodeId, Term};
-use flotilla_simulator::explain::words::narration::{
-    Damage, Deed, Line, News, Sentence, Sequel, StoryRow,
-};
+use flotilla_simulator::explain::narration::{Damage, Deed, News, Sentence, Sequel, StoryRow};
+use flotilla_simulator::explain::wording::Line;
 use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::sim::{EventId, Happening, OperationRecord, Outcome, Server, World};
 

@@ -1,0 +1,58 @@
+//! An earlier moment, or a setting, that led to something.
+
+use flotilla_raft::NodeSet;
+
+use super::WhyQuestion;
+use crate::explain::observed::{Initiator, Occasion};
+use crate::explain::wording::CauseNote;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Cause {
+    /// `None` for a setting.
+    pub occasion: Option<Occasion>,
+    pub note: CauseNote,
+    /// The servers that its action struck. A step can strike several, and the note names only one.
+    pub servers: NodeSet,
+}
+
+impl Cause {
+    pub(super) fn new(occasion: Option<Occasion>, note: CauseNote) -> Self {
+        Self {
+            occasion,
+            servers: note.server().into_iter().collect(),
+            note,
+        }
+    }
+
+    /// The index of its step in the script.
+    pub fn step(&self) -> Option<usize> {
+        match self.occasion?.initiator {
+            Initiator::Step(index) => Some(index),
+            Initiator::Program | Initiator::RandomFault | Initiator::Start | Initiator::Servers => {
+                None
+            }
+        }
+    }
+
+    /// `true` for an action, a fault or a setting. The rest is what the servers made of these.
+    pub fn is_root(&self) -> bool {
+        self.occasion
+            .is_none_or(|occasion| occasion.initiator != Initiator::Servers)
+    }
+
+    /// The question that the run at its occasion can answer.
+    pub fn question(&self) -> Option<WhyQuestion> {
+        Some(match self.note {
+            _ if self.occasion?.initiator == Initiator::RandomFault => WhyQuestion::RandomFault,
+            _ if self.is_root() => return None,
+            CauseNote::TimedOut(server)
+            | CauseNote::Campaigned(server, _)
+            | CauseNote::LuckyTimer(server) => WhyQuestion::Election(server),
+            CauseNote::Won(server, term) => WhyQuestion::Win(server, term),
+            CauseNote::SteppedDown(server) => WhyQuestion::StepDown(server),
+            CauseNote::CommittedWithout(leader, index, _) => WhyQuestion::Commit(leader, index),
+            CauseNote::Compacted(server, _) => WhyQuestion::Compaction(server),
+            _ => return None,
+        })
+    }
+}

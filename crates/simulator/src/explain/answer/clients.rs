@@ -1,0 +1,266 @@
+//! Answers the questions about clients' operations.
+
+use flotilla_raft::{NodeId, Refusal};
+
+use super::hindrances::{self, Hindrances, Passage};
+use super::reasoner::Reasoner;
+use super::silence::{self, ended_reign};
+use super::{damage, elections, logs};
+use crate::explain::narration::{OPERATIONS_MAX, short_form};
+use crate::explain::observed::{Circumstance, Count, Period};
+use crate::explain::wording::CauseNote;
+use crate::explain::wording::{Principle, Reason};
+use crate::sim::kv::{Operation, Response};
+use crate::sim::{OperationFailure, OperationRecord, Outcome, ReadMode, RequestState};
+
+pub(super) fn read(why: &mut Reasoner<'_>, server: NodeId, operation: u64) -> Option<Principle> {
+    if why.run.monitor.stale_reads().contains(&operation) {
+        return damage::wrong_result(why, operation);
+    }
+
+    why.rest_on_request(operation);
+    if let Some(write) = overlapping_write(why, operation) {
+        why.say(Reason::Overlapped(short_form(&write.operation), operation));
+        why.rest_on_request(write.number);
+    }
+
+    Some(match why.world.config().raft.reads {
+        ReadMode::Local => {
+            why.say(Reason::LocalRead(server));
+            why.setting(CauseNote::LocalReads);
+            Principle::FOLLOWER_READ
+        }
+        ReadMode::Log => {
+            why.say(Reason::ReadInLog(server));
+            Principle::COMMIT
+        }
+        ReadMode::ReadIndex => {
+            why.say_by_rules(Reason::ConfirmedRead(server));
+            Principle::READ
+        }
+        ReadMode::Lease => {
+            why.say_by_rules(Reason::LeaseRead(server));
+            why.setting(CauseNote::Leases);
+            Principle::LEASE
+        }
+    })
+}
+
+/// The latest write of a read's key, if the read has not seen it and did not have to.
+fn overlapping_write<'a>(why: &Reasoner<'a>, operation: u64) -> Option<&'a OperationRecord> {
+    let read = why.world.operation(operation)?;
+    let Outcome::Ok(Response::Value(found)) = &read.outcome else {
+        return None;
+    };
+    if why.run.monitor.linearizability().verdict() == Some(false) {
+        return None;
+    }
+
+    let nearby = operation.saturating_sub(OPERATIONS_MAX as u64)..operation + OPERATIONS_MAX as u64;
+    let write = nearby
+        .filter_map(|number| why.world.operation(number))
+        .filter(|other| !other.operation.is_read() && other.operation.key() == read.operation.key())
+        .rfind(|write| write.began.is_some_and(|began| Some(began) < read.ended))?;
+
+    let is_unseen = match &write.operation {
+        Operation::Put { value, .. } => found.as_ref() != Some(value),
+        Operation::Delete { .. } => found.is_some(),
+        _ => false,
+    };
+    let is_under_way = match write.outcome {
+        Outcome::Pending => true,
+        Outcome::Ok(_) => write.ended > read.began,
+        Outcome::Failed(_) | Outcome::Unknown => false,
+    };
+    (is_unseen && is_under_way).then_some(write)
+}
+
+pub(super) fn unserved(why: &mut Reasoner<'_>, id: NodeId, operation: u64) -> Option<Principle> {
+    let world = why.world;
+    let server = world.server(id)?;
+    let record = world.operation(operation)?;
+    let period = Period::new(record.asked, record.ended.unwrap_or(world.now()));
+    why.rest_on_request(operation);
+
+    if let Some(principle) = overwritten(why, operation) {
+        return Some(principle);
+    }
+    if left_office(why, id, record, period) || was_stopped(why, id, operation, period) {
+        return Some(Principle::FIND_LEADER);
+    }
+    if let Some((successor, _)) = server.node()?.transfer() {
+        why.say(Reason::Transferring(id, successor));
+        why.rest_on_last(Circumstance::Transfer, world.now());
+        hindrances::name(why, Passage::round_trip(id, successor, why.now()));
+        return Some(Principle::TRANSFER);
+    }
+    if server.is_leader() {
+        why.say(Reason::NoReply(id, operation));
+        return logs::no_commit(why, id);
+    }
+    Some(not_leader(why, id, record, period))
+}
+
+/// Says that the leader left office while the operation waited, and what had held the operation up until then.
+fn left_office(
+    why: &mut Reasoner<'_>,
+    id: NodeId,
+    record: &OperationRecord,
+    period: Period,
+) -> bool {
+    let world = why.world;
+    let Some(reign) = why.career(id).and_then(|career| career.reign.as_ref()) else {
+        return false;
+    };
+    let Some(&(left, _)) = reign
+        .end
+        .as_ref()
+        .filter(|(left, _)| period.contains(left.at))
+    else {
+        return false;
+    };
+    let asked = why.run.chronicle.request(record.number);
+    if asked.is_some_and(|asked| left.event < asked.event) {
+        return false;
+    }
+
+    if why
+        .spells
+        .of(Circumstance::Down(id))
+        .any(|spell| spell.began == left)
+    {
+        why.say(Reason::CrashedBeforeReply(id, record.number));
+        why.rest_on_crash(id, left);
+    } else {
+        ended_reign(why, reign, Some(id));
+    }
+
+    if let Some(server) = world.server(id)
+        && logs::trip(why, period.start).end < left.at
+    {
+        let voters = world.configuration_of(server);
+        let quorum = Count::of_copies(id.into(), voters, world.config().raft.policy);
+        let wait = Period::new(period.start.max(reign.won.at), left.at);
+        hindrances::name_if_too_few(why, Passage::poll(id, voters.electorate(), wait), quorum);
+    }
+    true
+}
+
+/// Says that the server was down, which loses a request, or that it is paused. A pause that has ended only delayed it.
+fn was_stopped(why: &mut Reasoner<'_>, id: NodeId, operation: u64, period: Period) -> bool {
+    let spells = why.spells;
+    let crashes = spells.of(Circumstance::Down(id));
+    let first = crashes
+        .filter(|crash| crash.held_in(period) || period.contains(crash.began.at))
+        .last();
+    let Some(crash) = first else {
+        let own = Hindrances::on(why, Passage::one_way(id, id, Period::instant(period.end)));
+        return own.name(why);
+    };
+
+    let on_arrival = Period::instant(period.start);
+    why.say(if crash.held_in(on_arrival) {
+        Reason::Down(id.into(), on_arrival)
+    } else {
+        Reason::CrashedBeforeReply(id, operation)
+    });
+    why.rest_on(crash);
+    true
+}
+
+fn not_leader(
+    why: &mut Reasoner<'_>,
+    id: NodeId,
+    record: &OperationRecord,
+    period: Period,
+) -> Principle {
+    let is_for_followers =
+        record.operation.is_read() && why.world.config().raft.reads != ReadMode::Log;
+    why.say(if is_for_followers {
+        Reason::NoLeaderToAsk(id)
+    } else {
+        Reason::NotLeader(id)
+    });
+
+    let silent_since = why.leadership.silent_since(id).min(period.start);
+    let since = silence::listening_since(why, id, silent_since, period.end);
+    let silence = Period::new(since, period.end);
+    match why.leadership.latest_reign() {
+        Some(reign) if reign.won.at > period.end => {}
+        Some(reign) if silence::has_left(why, id, reign, silence) => {}
+        Some(reign) if is_for_followers => {
+            hindrances::name(why, Passage::round_trip(id, reign.leader, silence));
+        }
+        Some(reign) => why.moment(reign.won, CauseNote::Won(reign.leader, reign.term)),
+        None => why.say(Reason::NoLeaderYet),
+    }
+
+    if is_for_followers {
+        Principle::FOLLOWER_READ
+    } else {
+        Principle::FIND_LEADER
+    }
+}
+
+/// `None` unless the leader that appended the operation's last entry has deleted it.
+fn overwritten(why: &mut Reasoner<'_>, operation: u64) -> Option<Principle> {
+    let entry = why.run.witness.entries_of(operation).next()??;
+    let removal = why.run.witness.removal_after(entry)?;
+    logs::removed(why, entry.node, removal, Some(entry))
+}
+
+pub(super) fn retry(why: &mut Reasoner<'_>, operation: u64) -> Option<Principle> {
+    match why.world.operation(operation)?.outcome {
+        Outcome::Ok(_) => why.say(Reason::SameSession(operation)),
+        Outcome::Pending | Outcome::Failed(_) | Outcome::Unknown => {
+            why.say(Reason::SessionGone(operation))
+        }
+    }
+    why.rest_on_request(operation);
+
+    // A transfer, or the end of the first leader, made the retry necessary.
+    if let Some((leader, Refusal::HandsOver { to })) =
+        why.run.witness.operation_history(operation).refused
+    {
+        why.say(Reason::Transferring(leader, to));
+        let record = why.world.operation(operation)?;
+        let end = record.ended.unwrap_or(why.world.now());
+        why.rest_on_last(Circumstance::Transfer, end);
+        hindrances::name(
+            why,
+            Passage::round_trip(leader, to, Period::new(record.asked, end)),
+        );
+    }
+    if let Some(first) = why.run.witness.entries_of(operation).flatten().last()
+        && let Some(reign) = why.leadership.reign_in(first.term)
+    {
+        why.silently(|why| ended_reign(why, reign, None));
+    }
+    Some(Principle::SESSION)
+}
+
+/// The causes of an operation's state. It has reasons where the truth differs from what its client knows.
+pub(super) fn state_of(why: &mut Reasoner<'_>, operation: u64) -> Option<Principle> {
+    let record = why.world.operation(operation)?;
+    let period = Period::new(record.asked, record.ended.unwrap_or(why.world.now()));
+    why.rest_on_request(operation);
+
+    match record.outcome {
+        Outcome::Ok(_) if record.operation.is_read() => read(why, record.answered_by?, operation),
+        Outcome::Ok(_) | Outcome::Failed(OperationFailure::Mismatch(_)) => None,
+        Outcome::Failed(OperationFailure::Down(server)) => why
+            .silently(|why| was_stopped(why, server, operation, period))
+            .then_some(Principle::FIND_LEADER),
+        Outcome::Failed(OperationFailure::NotLeader(server)) if record.operation.is_read() => {
+            Some(not_leader(why, server, record, period))
+        }
+        Outcome::Failed(OperationFailure::NotLeader(_)) => Some(Principle::FIND_LEADER),
+        Outcome::Pending
+            if why.world.request_state(operation) == Some(RequestState::WaitsForLeader) =>
+        {
+            why.silently(elections::no_leader)
+        }
+        Outcome::Pending | Outcome::Unknown => overwritten(why, operation)
+            .or_else(|| why.silently(|why| unserved(why, record.asked_of?, operation))),
+    }
+}

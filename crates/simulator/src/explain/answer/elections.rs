@@ -1,0 +1,495 @@
+//! Answers the questions about elections and leaders.
+
+use flotilla_raft::{LogIndex, NodeId, NodeSet, Role, Rule, Term, Time, VoteRefusal};
+
+use super::hindrances::{self, Hindrances, Passage};
+use super::reasoner::Reasoner;
+use super::silence::{self, candidacy, ended_reign};
+use super::{damage, lag, logs};
+use crate::explain::narration::{OPERATIONS_MAX, command, short_form, team};
+use crate::explain::observed::majority::newest_configuration;
+use crate::explain::observed::marks::is_stranded;
+use crate::explain::observed::{
+    Ballot, Circumstance, Count, Period, Reign, ReignEnd, Rise, rules_of,
+};
+use crate::explain::wording::CauseNote;
+use crate::explain::wording::{Needed, Principle, Reason, Several, Share};
+use crate::sim::{ClockRate, Server, is_starting_entry};
+
+pub(super) fn no_leader(why: &mut Reasoner<'_>) -> Option<Principle> {
+    let world = why.world;
+    let reign = why.leadership.latest_reign();
+    match reign {
+        Some(reign) => _ = ended_reign(why, reign, None),
+        None => why.say(Reason::NoLeaderYet),
+    }
+    if world.has_manual_timeouts() {
+        why.rest_on_last(Circumstance::ManualTimeouts, world.now());
+    }
+
+    if let Some(principle) = no_majority(why) {
+        return Some(principle);
+    }
+
+    // A server that is cut off raises its term, and hinders nobody.
+    let (server, team) = best_team(why)?;
+    let term = world.server(server)?.hard_state().current_term;
+
+    // The election of this term is over once the whole team has voted, and nobody has enough votes.
+    let ballots = why.leadership.ballots(term);
+    let has_voted = |voter| {
+        ballots
+            .iter()
+            .any(|ballot| ballot.votes.nodes().contains(voter))
+    };
+    let has_failed = team.nodes().iter().all(has_voted)
+        && ballots.iter().all(|ballot| !ballot.votes.is_quorum());
+    failed_election(
+        why,
+        server,
+        if has_failed { term.next() } else { term },
+        reign,
+    );
+    Some(Principle::TIMEOUT)
+}
+
+/// The running server that can count on the most voters, and those voters.
+fn best_team(why: &Reasoner<'_>) -> Option<(NodeId, Count)> {
+    let world = why.world;
+    let configuration = newest_configuration(world);
+    let running = world
+        .servers()
+        .iter()
+        .filter(|server| server.is_up() && !server.is_paused());
+    let teams = running.map(|server| (server, Count::new(team(server, world), configuration)));
+
+    let (server, team) = teams.max_by_key(|(server, team)| {
+        (
+            team.is_quorum(),
+            team.nodes().len(),
+            world.leader() == Some(server.id()),
+            server.hard_state().current_term,
+        )
+    })?;
+    Some((server.id(), team))
+}
+
+/// `None` if some server can work with a majority.
+pub(super) fn no_majority(why: &mut Reasoner<'_>) -> Option<Principle> {
+    match best_team(why) {
+        Some((_, team)) if team.is_quorum() => return None,
+        Some((server, team)) => too_few(why, server, team),
+        None => {
+            let voters = newest_configuration(why.world).electorate();
+            hindrances::name(why, Passage::at_servers(voters, why.now()));
+        }
+    }
+    Some(Principle::MAJORITY)
+}
+
+/// Says that a server's team is no quorum, and what keeps the other voters out of it.
+pub(super) fn too_few(why: &mut Reasoner<'_>, server: NodeId, count: Count) {
+    let world = why.world;
+    why.say(Reason::TooFew(server, Share(count), Needed(count)));
+    let missing = Passage::poll(server, count.others(), why.now());
+    Hindrances::on(why, missing).barriers().name(why);
+
+    // A membership change has a part if the team would do among the first voters.
+    let first = world.config().nodes;
+    let reached = world.server(server).map(|server| team(server, world));
+    if 2 * first.intersection(reached.unwrap_or_default()).len() > first.len() {
+        let voters = count.of().voters();
+        let changed = first.union(voters).difference(first.intersection(voters));
+        for id in changed.iter() {
+            why.rest_on_last(Circumstance::Membership(id), world.now());
+        }
+    }
+
+    if count.is_majority() {
+        why.say(Reason::MajorityTooFew);
+        why.setting(CauseNote::ChangedRules(world.config().raft.policy));
+    }
+}
+
+pub(super) fn election(why: &mut Reasoner<'_>, server: NodeId) -> Option<Principle> {
+    let last = why.career(server)?.last.as_deref()?;
+    candidacy(why, last);
+    if last.told_by.is_some() {
+        return Some(Principle::TRANSFER);
+    }
+
+    failed_election(why, server, last.term, last.reign.as_ref());
+    Some(pre_vote(why, server).unwrap_or(Principle::TIMEOUT))
+}
+
+pub(super) fn cannot_win(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
+    let server = why.world.server(id)?;
+    too_few(
+        why,
+        id,
+        Count::new(team(server, why.world), why.world.configuration_of(server)),
+    );
+    Some(pre_vote(why, id).unwrap_or(Principle::MAJORITY))
+}
+
+fn pre_vote(why: &mut Reasoner<'_>, server: NodeId) -> Option<Principle> {
+    let Role::PreCandidate { .. } = why.world.server(server)?.node()?.role() else {
+        return None;
+    };
+
+    why.say(Reason::OnlyAsks(server));
+    // A server that may have been removed asks first in any case.
+    if why.world.server(server)?.raft().pre_vote {
+        why.setting(CauseNote::PreVoteOn);
+    }
+    Some(Principle::PRE_VOTE)
+}
+
+pub(super) fn win(why: &mut Reasoner<'_>, server: NodeId, term: Term) -> Option<Principle> {
+    let counted = rules_of(server, why.world)
+        .rev()
+        .find_map(|rule| match *rule {
+            Rule::CountVote { votes, of, .. } => Some(Count::new(votes, of.0)),
+            _ => None,
+        });
+    match counted {
+        Some(votes) if repeated_voters(why, server, term).is_empty() => why.say(Reason::Votes(
+            server,
+            Share(votes),
+            Several(votes.nodes()),
+            Needed(votes),
+        )),
+        _ => {
+            why.say(Reason::RulesChanged);
+            why.blame_changed_rules();
+        }
+    }
+
+    let rise = why.career(server)?.reign.as_ref()?.rise.as_ref()?;
+    wrong_votes(why, &rise.ballot);
+    damage::double_votes(why, term, rise.ballot.votes.nodes());
+
+    let last = &rise.candidacy;
+    if last.reign.is_some() {
+        candidacy(why, last);
+    } else {
+        why.silently(|why| candidacy(why, last));
+    }
+    failed_election(why, server, term, last.reign.as_ref());
+    why.silently(|why| regained_majority(why, rise));
+    Some(Principle::ELECTION)
+}
+
+/// The voters that a changed rule has counted more than once.
+fn repeated_voters(why: &Reasoner<'_>, candidate: NodeId, term: Term) -> NodeSet {
+    let election = why.run.witness.election(candidate);
+    let election = election.filter(|election| election.term == term);
+    election.map_or(NodeSet::EMPTY, |election| election.repeated)
+}
+
+/// Says what a changed rule has let happen in an election that was won.
+pub(super) fn wrong_votes(why: &mut Reasoner<'_>, ballot: &Ballot) {
+    let repeated = repeated_voters(why, ballot.candidate, ballot.term);
+    if !repeated.is_empty() {
+        why.say_of_changed_rule(Reason::CountedTwice(ballot.candidate, Several(repeated)));
+    }
+    let has_won = why
+        .leadership
+        .reign_in(ballot.term)
+        .is_some_and(|reign| reign.leader == ballot.candidate);
+    if has_won && !ballot.votes.is_majority() {
+        why.say_of_changed_rule(Reason::WonWithFew(ballot.candidate, ballot.term));
+    }
+    if !ballot.despite_log.is_empty() {
+        let voters = Several(ballot.despite_log);
+        why.say_of_changed_rule(Reason::VotedDespiteLog(voters, ballot.candidate));
+    }
+}
+
+/// Adds the faults that left the winner without a majority since it last heard a leader, and the ends of those faults.
+fn regained_majority(why: &mut Reasoner<'_>, rise: &Rise) {
+    let candidacy = &rise.candidacy;
+    // Such an election needed no silence before it.
+    if candidacy.told_by.is_some() || candidacy.occasion.is_by_action() {
+        return;
+    }
+
+    let period = Period::new(candidacy.silent_since, rise.won.at);
+    hindrances::name_last_outage(why, candidacy.server, rise.ballot.votes, period);
+}
+
+pub(super) fn step_down(why: &mut Reasoner<'_>, server: NodeId) -> Option<Principle> {
+    abdication(why, why.career(server)?.reign.as_ref()?)
+}
+
+pub(super) fn abdication(why: &mut Reasoner<'_>, reign: &Reign) -> Option<Principle> {
+    let id = reign.leader;
+    let (occasion, end) = reign.end.as_ref()?;
+    match *end {
+        ReignEnd::HigherTerm {
+            from,
+            term,
+            ref raised_by,
+        } => {
+            why.say(Reason::HigherTerm(id, reign.term, from, term));
+            why.relies_on(id, from, occasion.at);
+
+            // Elections after the first successor's have made no difference.
+            if let Some(rival) = &reign.rival {
+                why.say(Reason::Replaced(rival.ballot.candidate, rival.ballot.term));
+                why.only_faults(|why| candidacy(why, &rival.candidacy));
+                return Some(Principle::HIGHER_TERM);
+            }
+
+            let first = raised_by.as_deref()?;
+            why.say(Reason::RaisedTerm(first.server, term));
+            why.only_faults(|why| candidacy(why, first));
+
+            // PreVote would not have stopped an election that somebody has won.
+            let was_in_vain = first.term < term && why.leadership.reign_in(term).is_none();
+            if was_in_vain && !why.world.server(first.server)?.raft().pre_vote {
+                why.setting(CauseNote::PreVoteOff);
+            }
+            Some(Principle::HIGHER_TERM)
+        }
+        ReignEnd::HeardTooFew(heard) => {
+            why.say(Reason::HeardTooFew(id, Share(heard), Needed(heard)));
+            why.setting(CauseNote::CheckQuorumOn);
+
+            let timeout = why.world.server(id)?.raft().election_timeout;
+            let since = Time(occasion.at.0.saturating_sub(timeout.low().as_micros()));
+            let period = Period::new(since, occasion.at);
+            let passage = Passage::round_trip(id, heard.others(), period).within(timeout.high());
+            if !hindrances::name(why, passage)
+                && !silence::clock(why, id, period, |rate| rate > ClockRate::TRUE)
+            {
+                why.give_up();
+            }
+            Some(Principle::CHECK_QUORUM)
+        }
+        ReignEnd::Removed => {
+            why.say(Reason::RemovedItself(id));
+            why.rest_on_last(Circumstance::Membership(id), occasion.at);
+            Some(Principle::REMOVED_LEADER)
+        }
+        ReignEnd::Crash => None,
+        ReignEnd::Other => {
+            why.say(Reason::RulesChanged);
+            why.blame_changed_rules().then_some(Principle::HIGHER_TERM)
+        }
+    }
+}
+
+/// Says why the term before `next` had no winner, if it came after the last leader's. Only the elections that `server`
+/// could notice count.
+fn failed_election(
+    why: &mut Reasoner<'_>,
+    server: NodeId,
+    next: Term,
+    last_reign: Option<&Reign>,
+) -> Option<()> {
+    let term = Term(next.0.checked_sub(1)?);
+    if last_reign.is_some_and(|reign| reign.term >= term) || why.leadership.reign_in(term).is_some()
+    {
+        return None;
+    }
+
+    let mut ballots = why.leadership.ballots(term);
+    ballots.retain(|ballot| {
+        let began = Period::instant(ballot.began.at);
+        let request = Passage::round_trip(server, ballot.candidate, began);
+        ballot.candidate == server
+            || ballot.votes.nodes().len() > 1
+            || Hindrances::on(why, request).barriers().is_empty()
+    });
+
+    // A vote that waits for a hanging disk is not cast yet, so the other votes may be split.
+    for ballot in &mut ballots {
+        let trip = logs::trip(why, ballot.began.at);
+        let voters = ballot.votes.nodes().iter().filter(|&voter| {
+            let mut hangs = why.spells.during(Circumstance::DiskHangs(voter), trip);
+            voter == ballot.candidate || hangs.next().is_none()
+        });
+        ballot.votes = ballot.votes.with_nodes(voters.collect());
+    }
+
+    let best = *ballots
+        .iter()
+        .max_by_key(|ballot| (ballot.votes.is_quorum(), ballot.votes.nodes().len()))?;
+    let configuration = best.votes.of();
+    let voters: NodeSet = ballots
+        .iter()
+        .flat_map(|ballot| ballot.votes.nodes().iter())
+        .collect();
+
+    let timeout = why.world.config().raft.election_timeout;
+    let trip = logs::trip(why, best.began.at);
+    let poll = |voters| Passage::poll(best.candidate, voters, trip).within(timeout.high());
+
+    if !best.votes.is_quorum() && configuration.is_quorum(voters) {
+        let candidates = ballots.iter().map(|ballot| ballot.candidate).collect();
+        why.say(Reason::SplitVote(term, Several(candidates)));
+        // Slow requests give the others more time to become candidates.
+        Hindrances::on(why, poll(candidates))
+            .only(|spell| matches!(spell.circumstance, Circumstance::SlowLink(..)))
+            .name(why);
+        if timeout.low() == timeout.high() {
+            why.setting(CauseNote::FixedTimeouts);
+        }
+    } else if !best.votes.is_quorum() && configuration.is_quorum(voters.union(best.ahead)) {
+        why.say(Reason::OutdatedCandidate(
+            term,
+            best.candidate,
+            Several(best.ahead),
+        ));
+    } else {
+        why.say(Reason::VotesMissing(term, best.candidate));
+        let awaited = if best.votes.is_quorum() {
+            best.votes.nodes()
+        } else {
+            best.votes.others().union(best.candidate.into())
+        };
+        if !hindrances::name_if_too_few(why, poll(configuration.electorate()), best.votes) {
+            hindrances::name(why, poll(awaited));
+        }
+    }
+
+    for ballot in ballots {
+        why.moment(ballot.began, CauseNote::Campaigned(ballot.candidate, term));
+    }
+    Some(())
+}
+
+pub(super) fn vote(why: &mut Reasoner<'_>, voter: NodeId, candidate: NodeId) -> Option<Principle> {
+    let term = why.world.server(voter)?.hard_state().current_term;
+    let ballots = why.leadership.ballots(term);
+    let ballot = ballots.iter().find(|ballot| ballot.candidate == candidate);
+
+    if ballot.is_some_and(|ballot| ballot.despite_log.contains(voter)) {
+        why.say_of_changed_rule(Reason::VotedDespiteLog(voter.into(), candidate));
+    } else if !damage::double_votes(why, term, voter.into()) {
+        why.say_by_rules(Reason::FreeVote(voter, candidate));
+    }
+
+    let last = why.career(candidate)?.last.as_deref()?;
+    why.silently(|why| candidacy(why, last));
+    Some(Principle::UP_TO_DATE)
+}
+
+pub(super) fn refusal(why: &mut Reasoner<'_>, voter: NodeId, id: NodeId) -> Option<Principle> {
+    let just_now = rules_of(voter, why.world).find_map(|rule| match *rule {
+        Rule::RefuseVote { to, why } if to == id => Some(why),
+        _ => None,
+    });
+    let refusal = just_now.or_else(|| {
+        let mut refused = why.run.witness.campaign(id)?.refused.iter();
+        refused
+            .find(|(by, _)| *by == voter)
+            .map(|&(_, refusal)| refusal)
+    })?;
+
+    let principle = match refusal {
+        VoteRefusal::LogNotUpToDate { candidate, own } if candidate < own => {
+            let server = why.world.server(voter)?;
+            // If each log has entries that the other lacks, a missing entry proves nothing.
+            let is_prefix = server.log().covers(candidate.1, candidate.0);
+            if !is_prefix && candidate.0 < own.0 {
+                why.say(Reason::LaterLastTerm(voter, own.0, id, candidate.0));
+            } else if let Some(write) = missing_write(why.world.server(id)?, server) {
+                why.say(Reason::LacksWrite(id, write, voter));
+            } else {
+                why.say(Reason::LacksEntry(id, own.1, own.0, voter));
+            }
+
+            lag::lack(why, id, candidate, own.0);
+            Principle::UP_TO_DATE
+        }
+        _ => {
+            why.quote(
+                voter,
+                Rule::RefuseVote {
+                    to: id,
+                    why: refusal,
+                },
+            );
+            why.blame_changed_rules();
+            Principle::ELECTION
+        }
+    };
+
+    let last = why.career(id)?.last.as_deref()?;
+    why.silently(|why| candidacy(why, last));
+    why.relies_on(id, voter, why.world.now());
+    Some(principle)
+}
+
+/// The newest command in the voter's log that the candidate lacks.
+fn missing_write(candidate: &Server, voter: &Server) -> Option<String> {
+    let log = voter.log();
+    for index in (1..=log.last_index().0)
+        .rev()
+        .take(OPERATIONS_MAX)
+        .map(LogIndex)
+    {
+        let entry = log.get(index)?;
+        if candidate.log().covers(index, entry.term) || is_starting_entry(index, entry) {
+            break;
+        }
+        if let Some(command) = command(entry) {
+            return Some(short_form(&command.operation));
+        }
+    }
+    None
+}
+
+pub(super) fn failed_transfer(
+    why: &mut Reasoner<'_>,
+    leader: NodeId,
+    successor: NodeId,
+) -> Option<Principle> {
+    why.say(Reason::Transferring(leader, successor));
+    let began = why.rest_on_last(Circumstance::Transfer, why.world.now())?;
+    if !hindrances::name(
+        why,
+        Passage::round_trip(leader, successor, why.since(began)),
+    ) {
+        why.give_up();
+    }
+    Some(Principle::TRANSFER)
+}
+
+/// The causes of a server's present role. Its own explanation describes that role.
+pub(super) fn state_of(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
+    let world = why.world;
+    let server = world.server(id)?;
+    let now = why.now();
+
+    why.silently(|why| {
+        let is_impaired = hindrances::name(why, Passage::at_servers(id.into(), now));
+        match server.node().map(|node| node.role()) {
+            Some(Role::Leader(_)) if is_stranded(world, server) => logs::no_commit(why, id),
+            Some(Role::Leader(_)) => {
+                rise_of(why, why.career(id)?.reign.as_ref()?);
+                Some(Principle::ELECTION)
+            }
+            Some(Role::Candidate { .. } | Role::PreCandidate { .. }) => election(why, id),
+            Some(Role::Follower) if let Some(leader) = world.leader() => {
+                hindrances::name(why, Passage::round_trip(leader, id, now))
+                    .then_some(Principle::FAULTS)
+            }
+            Some(Role::Follower) => no_leader(why),
+            None => is_impaired.then_some(Principle::FAULTS),
+        }
+    })
+}
+
+/// Adds the election with which a reign began, and what led to it.
+pub(super) fn rise_of(why: &mut Reasoner<'_>, reign: &Reign) {
+    why.moment(reign.won, CauseNote::Won(reign.leader, reign.term));
+    if let Some(rise) = &reign.rise {
+        why.silently(|why| {
+            candidacy(why, &rise.candidacy);
+            regained_majority(why, rise);
+        });
+    }
+}

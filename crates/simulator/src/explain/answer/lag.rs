@@ -1,0 +1,177 @@
+//! Answers the questions about a server that is behind: rejections, catching up and snapshots.
+
+use flotilla_raft::{AppendResult, LogIndex, NodeId, NodeSet, Rule, Term, Time};
+
+use super::damage;
+use super::hindrances::{self, Passage};
+use super::logs::{self, received};
+use super::reasoner::Reasoner;
+use crate::explain::observed::Initiator;
+use crate::explain::observed::majority::log_end;
+use crate::explain::observed::{Circumstance, MissedCommit, Period, rules_of};
+use crate::explain::wording::CauseNote;
+use crate::explain::wording::{Principle, Reason};
+use crate::sim::{Happening, MessageSummary};
+
+/// The last event is the rejection, or its arrival at the leader.
+pub(super) fn rejection(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
+    let (leader, index) = why
+        .world
+        .happenings()
+        .iter()
+        .find_map(|happening| match *happening {
+            Happening::Rule(
+                server,
+                Rule::LogMismatch {
+                    from,
+                    prev_log_index,
+                    ..
+                },
+            ) if server == id => Some((from, prev_log_index)),
+            Happening::Delivered(head) if head.from == id => match head.says {
+                MessageSummary::AppendEntriesReply(AppendResult::Conflict {
+                    prev_log_index,
+                    ..
+                }) => Some((head.to, prev_log_index)),
+                _ => None,
+            },
+            _ => None,
+        })?;
+    why.say_by_rules(Reason::LogsDiffered(id, leader, index));
+    why.relies_on(leader, id, why.world.now());
+
+    let end = log_end(why.world.server(id)?);
+    let term = why
+        .world
+        .server(leader)?
+        .log()
+        .term_at(index)
+        .unwrap_or_default();
+    why.silently(|why| lack(why, id, end, term));
+    Some(Principle::REPAIR)
+}
+
+pub(super) fn behind(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
+    let term = why.world.server(id)?.log().last_term();
+    lack(why, id, Default::default(), term);
+    why.relies_on(received(id, why.world)?.from, id, why.world.now());
+    Some(Principle::REPAIR)
+}
+
+/// Says why a server whose log had this `end` lacked entries of `term`.
+pub(super) fn lack(why: &mut Reasoner<'_>, id: NodeId, end: (Term, LogIndex), term: Term) {
+    let world = why.world;
+    let backlog = why.backlog(id);
+
+    // The last entries of a repair may come a few messages after those that the server had missed.
+    let recently = world.config().raft.election_timeout.low();
+    let is_current = |made_up: Option<Time>| made_up.is_none_or(|at| world.now() <= at + recently);
+    let empty = backlog.empty.filter(|empty| is_current(empty.made_up));
+    let missed = backlog
+        .missed
+        .filter(|missed| is_current(missed.made_up) && end < (missed.term, missed.index));
+
+    let is_explained = match (empty, missed) {
+        (Some(empty), _) if !empty.is_wiped => {
+            why.say(Reason::StartedEmpty(id));
+            why.moment(empty.occasion, CauseNote::Membership(id));
+            true
+        }
+        (Some(wipe), _) => {
+            why.say(Reason::DiskLost(id.into()));
+            damage::rest_on_wipe(why, id, wipe);
+            true
+        }
+        (None, Some(missed)) => missed_commit(why, id, missed),
+        (None, None) => missed_uncommitted(why, id, end.1, term).is_some(),
+    };
+    if is_explained {
+        return;
+    }
+
+    let mut starts = world.config().start.iter();
+    if starts.any(|start| start.log.len() as u64 > end.1.0 || start.log.contains(&term)) {
+        why.setting(CauseNote::StartingLogs);
+    } else {
+        why.give_up();
+    }
+}
+
+fn missed_commit(why: &mut Reasoner<'_>, id: NodeId, missed: MissedCommit) -> bool {
+    why.say(Reason::MissedCommit(id, missed.leader, missed.index));
+    why.moment(
+        missed.occasion,
+        CauseNote::CommittedWithout(missed.leader, missed.index, id),
+    );
+
+    let commit = missed.occasion.at;
+    let appended = logs::origin_of(why, missed.leader, missed.index, missed.term);
+    let period = Period::new(appended.unwrap_or(commit), commit);
+    kept_from(why, missed.leader, id.into(), period)
+}
+
+fn missed_uncommitted(why: &mut Reasoner<'_>, id: NodeId, end: LogIndex, term: Term) -> Option<()> {
+    let reign = why.leadership.reign_in(term)?;
+    let appended = logs::request_of(why, |entry| entry.term == term && entry.index > end);
+    let start = appended.map_or(reign.won.at, |entry| entry.at);
+
+    // A crash of the leader that came before the entry could arrive is part of the period.
+    let left = reign.end.as_ref().map(|(left, _)| left.at);
+    let end = left.unwrap_or(why.world.now());
+    let period = Period::new(start, end.max(logs::trip(why, start).end));
+    kept_from(why, reign.leader, id.into(), period).then_some(())
+}
+
+/// Names what kept a leader's entry from these servers. A leader that waits for a reply sends no further entries, so
+/// the way back counts if nothing was on the way there.
+pub(super) fn kept_from(
+    why: &mut Reasoner<'_>,
+    leader: NodeId,
+    servers: NodeSet,
+    period: Period,
+) -> bool {
+    hindrances::name(why, Passage::one_way(leader, servers, period))
+        || hindrances::name(why, Passage::round_trip(leader, servers, period))
+}
+
+pub(super) fn snapshot(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
+    let leader = received(id, why.world)?.from;
+    let (rule, end) = rules_of(id, why.world).find_map(|&rule| match rule {
+        Rule::InstallSnapshot { removed, .. } => Some((rule, removed)),
+        _ => None,
+    })?;
+
+    let base = why.world.server(leader)?.log().base().0;
+    if end < base {
+        why.say(Reason::Discarded(id, end.next(), leader));
+    } else {
+        why.quote(id, rule);
+    }
+
+    behind(why, id);
+    discarded(why, leader, end.next().min(base));
+    Some(Principle::INSTALL_SNAPSHOT)
+}
+
+pub(super) fn compaction(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
+    let server = why.world.server(id)?;
+    why.say(Reason::Applied(id, server.last_applied()));
+    discarded(why, id, server.snapshot_index())?;
+    Some(Principle::COMPACTION)
+}
+
+/// Adds the first snapshot that a server took of this entry. `None` if it got the snapshot from a leader.
+pub(super) fn discarded(why: &mut Reasoner<'_>, id: NodeId, index: LogIndex) -> Option<()> {
+    let spells = why.spells;
+    let covering = spells
+        .of(Circumstance::Compacted(id))
+        .filter(|spell| matches!(spell.note, CauseNote::Compacted(_, last) if last >= index));
+    let first = covering.last()?;
+
+    why.rest_on(first);
+    if first.began.initiator == Initiator::Servers {
+        let after = why.world.server(id)?.raft().snapshot_after;
+        why.setting(CauseNote::SnapshotAfter(after));
+    }
+    Some(())
+}

@@ -1,0 +1,446 @@
+//! Answers the questions about entries and commits.
+
+use flotilla_raft::{LogIndex, NodeId, NodeSet, Rule, Term, Time};
+
+use super::hindrances::{self, Hindrances, Passage};
+use super::reasoner::Reasoner;
+use super::silence::ended_reign;
+use super::{elections, lag, members};
+use crate::explain::narration::{OPERATIONS_MAX, is_deaf, team};
+use crate::explain::observed::majority::{configuration_of_commit, counted_for_commit};
+use crate::explain::observed::{
+    Circumstance, Count, OperationEntry, Period, Removal, RemovedBy, rules_of,
+};
+use crate::explain::wording::CauseNote;
+use crate::explain::wording::{Needed, Principle, Reason, Several, Share};
+use crate::sim::{Happening, MessageHead, MessageSummary, Server, World};
+
+/// The last message that the server has got in the world's last event.
+pub(super) fn received(server: NodeId, world: &World) -> Option<MessageHead> {
+    world
+        .happenings()
+        .iter()
+        .rev()
+        .find_map(|happening| match *happening {
+            Happening::Delivered(head) if head.to == server => Some(head),
+            _ => None,
+        })
+}
+
+/// The time that a message from `start` and its reply take without any fault.
+pub(super) fn trip(why: &Reasoner<'_>, start: Time) -> Period {
+    let config = why.world.config();
+    let end = start + (config.network.latency.high() + config.disk.sync.high()) * 2;
+    Period::new(start, end.min(why.world.now()))
+}
+
+/// Adds the newest request that became such an entry, and returns the entry.
+pub(super) fn request_of(
+    why: &mut Reasoner<'_>,
+    is_such: impl Fn(&OperationEntry) -> bool,
+) -> Option<OperationEntry> {
+    // Under load, a user's request may be far from the latest.
+    let by_actions = why.run.chronicle.asked.iter().map(|asked| asked.operation);
+    let latest = why.world.operations().iter().rev().take(OPERATIONS_MAX);
+
+    for number in by_actions.chain(latest.map(|record| record.number)) {
+        if let Some(entry) = why.run.witness.entries_of(number).flatten().find(&is_such) {
+            why.rest_on_request(number);
+            return Some(entry);
+        }
+    }
+    None
+}
+
+fn origin(why: &mut Reasoner<'_>, server: &Server, index: LogIndex) -> Option<Time> {
+    origin_of(why, server.id(), index, server.log().term_at(index)?)
+}
+
+/// Adds the request, the membership change or the election that created an entry, and returns its time.
+pub(super) fn origin_of(
+    why: &mut Reasoner<'_>,
+    holder: NodeId,
+    index: LogIndex,
+    term: Term,
+) -> Option<Time> {
+    if let Some(entry) = request_of(why, |entry| entry.index == index && entry.term == term) {
+        return Some(entry.at);
+    }
+
+    let server = why.world.server(holder)?;
+    let entry = server.log().get(index).filter(|entry| entry.term == term)?;
+    if entry.configuration().is_some() {
+        return members::request(why, server, index);
+    }
+    if server.log().term_at(index.previous())? == term {
+        return None;
+    }
+
+    let reign = why.leadership.reign_in(term)?;
+    elections::rise_of(why, reign);
+    Some(reign.won.at)
+}
+
+pub(super) fn append(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
+    let leader = why.world.server(id)?;
+    if leader.is_leader() {
+        why.say(Reason::IsLeader(id, leader.hard_state().current_term));
+    } else {
+        why.say_by_rules(Reason::NotLeader(id));
+    }
+
+    origin(why, leader, leader.log().last_index());
+    Some(Principle::COMMIT)
+}
+
+pub(super) fn store(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
+    let server = why.world.server(id)?;
+    why.say_by_rules(Reason::LogsMatched(id, received(id, why.world)?.from));
+    origin(why, server, server.log().last_index());
+    Some(Principle::REPAIR)
+}
+
+pub(super) fn commit(why: &mut Reasoner<'_>, id: NodeId, index: LogIndex) -> Option<Principle> {
+    let world = why.world;
+    let leader = world.server(id)?;
+    let holders = counted_for_commit(world, leader, index);
+    let copies = Count::of_copies(
+        holders,
+        configuration_of_commit(world, leader, index),
+        world.config().raft.policy,
+    );
+    why.say(Reason::Copies(
+        id,
+        index,
+        Share(copies),
+        Several(holders),
+        Needed(copies),
+    ));
+    let term = leader.log().term_at(index)?;
+    wrong_commit(why, leader, index, term, copies);
+
+    if let Some(since) = origin(why, leader, index) {
+        waited_for(why, id, copies, why.since(since));
+    }
+
+    let before = index.previous();
+    let is_new = why
+        .run
+        .witness
+        .commit(before)
+        .is_some_and(|commit| commit.index == index);
+    if is_new
+        && leader
+            .log()
+            .term_at(before)
+            .is_some_and(|earlier| earlier < term)
+        && why.run.witness.is_committed(index, term)
+    {
+        why.say(Reason::WithEarlier(index));
+        origin(why, leader, before);
+        return Some(Principle::OWN_TERM);
+    }
+    Some(Principle::COMMIT)
+}
+
+/// Says which of Raft's conditions the commit of the last event does not meet.
+fn wrong_commit(
+    why: &mut Reasoner<'_>,
+    leader: &Server,
+    index: LogIndex,
+    term: Term,
+    copies: Count,
+) {
+    let id = leader.id();
+    if !copies.is_majority() {
+        why.say_of_changed_rule(Reason::CommittedWithFew(id, index));
+    }
+    if term < leader.hard_state().current_term {
+        why.say_of_changed_rule(Reason::CommittedEarlierTerm(id, index, term));
+    }
+
+    let without = why.world.servers().iter().filter(|server| {
+        copies.nodes().contains(server.id()) && !server.keeps(index, term) && !server.was_wiped()
+    });
+    let without = NodeSet::from_iter(without.map(Server::id));
+    if !without.is_empty() {
+        why.say_of_changed_rule(Reason::CountedMissing(id, index, Several(without)));
+    }
+}
+
+/// Names what held up a commit: a time without a majority, or else delays on the way to the copies that it counted.
+fn waited_for(why: &mut Reasoner<'_>, leader: NodeId, copies: Count, period: Period) {
+    let is_late = trip(why, period.start).end < period.end;
+    if !hindrances::name_last_outage(why, leader, copies, period) && is_late {
+        let counted = Passage::poll(leader, copies.nodes(), period);
+        Hindrances::on(why, counted).delays().name(why);
+    }
+}
+
+pub(super) fn learn(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
+    let world = why.world;
+    let server = world.server(id)?;
+    let message = received(id, world)?;
+    if let MessageSummary::AppendEntries { commit, .. } = message.says {
+        why.say(Reason::ToldByLeader(id, message.from, commit));
+    } else {
+        why.quote(id, *rules_of(id, world).next()?);
+    }
+    why.relies_on(message.from, id, world.now());
+
+    let index = server.commit_index();
+    let term = server.log().term_at(index);
+    if !term.is_some_and(|term| why.run.witness.is_committed(index, term)) {
+        why.blame_changed_rules();
+    }
+
+    let appended = origin(why, server, index);
+    if let Some(forgotten) = why.backlog(id).forgotten
+        && forgotten.index >= index
+    {
+        why.say(Reason::ForgotCommitIndex(id));
+        why.rest_on_crash(id, forgotten.crash);
+        return Some(Principle::LEARN);
+    }
+
+    // Only a leader in office can tell it.
+    let commit = why.run.witness.commit(index)?;
+    let reign = why.leadership.reign_in(message.term);
+    let since = reign.map_or(commit.at, |reign| commit.at.max(reign.won.at));
+    hindrances::name(why, Passage::one_way(message.from, id, why.since(since)));
+
+    // A headline about the commit came before, so its delays belong to this answer, too.
+    if let Some((appended, holders)) = appended.zip(commit.on) {
+        let policy = world.config().raft.policy;
+        let copies = Count::of_copies(holders, world.configuration_of(server), policy);
+        let period = Period::new(appended, commit.at);
+        waited_for(why, commit.leader, copies, period);
+    }
+    Some(Principle::LEARN)
+}
+
+pub(super) fn own_term(why: &mut Reasoner<'_>, id: NodeId, index: LogIndex) -> Option<Principle> {
+    let leader = why.world.server(id)?;
+    why.say(Reason::EarlierTerm(
+        index,
+        leader.log().term_at(index)?,
+        id,
+        leader.hard_state().current_term,
+    ));
+
+    if !leader.raft().no_op {
+        why.setting(CauseNote::NoNoOp);
+    }
+    origin(why, leader, index);
+    elections::rise_of(why, why.career(id)?.reign.as_ref()?);
+    Some(Principle::OWN_TERM)
+}
+
+pub(super) fn no_commit(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
+    let world = why.world;
+    let leader = world.server(id)?;
+    let index = leader.log().last_index();
+    let is_open = index > leader.commit_index();
+    let since = if is_open {
+        origin(why, leader, index)
+    } else {
+        None
+    };
+
+    let team = Count::of_copies(
+        team(leader, world),
+        world.configuration_of(leader),
+        world.config().raft.policy,
+    );
+    if !team.is_quorum() {
+        elections::too_few(why, id, team);
+        return Some(deafness(why, leader).unwrap_or(Principle::MAJORITY));
+    }
+    if !is_open || !leader.is_leader() {
+        return None;
+    }
+    if leader.log().last_term() < leader.hard_state().current_term {
+        return own_term(why, id, index);
+    }
+
+    let missing = unconfirmed(leader, index, world)?;
+    if !missing.is_empty() {
+        why.say(Reason::AwaitsReplies(id, Several(missing), index));
+    }
+
+    // A majority is within reach, so the servers that are not cannot be the reason.
+    let period = why.since(since.unwrap_or(world.now()));
+    let awaited = Passage::poll(id, missing.intersection(team.nodes()), period);
+    if !hindrances::name_last_outage(why, id, team, period) && !hindrances::name(why, awaited) {
+        why.blame_changed_rules();
+    }
+    Some(Principle::COMMIT)
+}
+
+/// The voters that a leader does not count for an entry yet.
+fn unconfirmed(leader: &Server, index: LogIndex, world: &World) -> Option<NodeSet> {
+    let node = leader.node()?;
+    let voters = world.configuration_of(leader).electorate().iter();
+    Some(
+        voters
+            .filter(|&voter| node.counted_index(voter) < Some(index))
+            .collect(),
+    )
+}
+
+/// Says why nobody replaces a leader that hears too few replies.
+fn deafness(why: &mut Reasoner<'_>, leader: &Server) -> Option<Principle> {
+    let world = why.world;
+    let term = leader.hard_state().current_term;
+    let is_followed = world.servers().iter().all(|other| {
+        other.hard_state().current_term <= term && world.carries(leader.id(), other.id())
+    });
+    if !is_followed || !leader.is_leader() || !is_deaf(leader, world) || leader.raft().check_quorum
+    {
+        return None;
+    }
+
+    why.say_by_rules(Reason::HoldsFollowers(leader.id()));
+    why.setting(CauseNote::CheckQuorumOff);
+    Some(Principle::CHECK_QUORUM)
+}
+
+pub(super) fn unnoticed(why: &mut Reasoner<'_>, index: LogIndex) -> Option<Principle> {
+    let world = why.world;
+    let (_, term) = why.run.witness.last_committed_entry()?;
+    let holders = world
+        .servers()
+        .iter()
+        .filter(|server| server.keeps(index, term));
+    why.say(Reason::Uncounted(
+        index,
+        Several(holders.clone().map(Server::id).collect()),
+    ));
+
+    let since = origin(why, holders.clone().next()?, index).unwrap_or(world.now());
+    let reign = why.leadership.reign_in(term)?;
+    let leader = world.server(reign.leader)?;
+    if !ended_reign(why, reign, None) {
+        let missing = unconfirmed(leader, index, world)?;
+        hindrances::name(
+            why,
+            Passage::round_trip(reign.leader, missing, why.since(since)),
+        );
+    }
+    Some(deafness(why, leader).unwrap_or(Principle::COMMIT))
+}
+
+pub(super) fn unreached(
+    why: &mut Reasoner<'_>,
+    leader: NodeId,
+    server: NodeId,
+) -> Option<Principle> {
+    let passage = Passage::one_way(leader, server, why.now());
+    let barriers = Hindrances::on(why, passage).barriers();
+    barriers.name(why).then_some(Principle::COMMIT)
+}
+
+pub(super) fn overwrite(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
+    let first = rules_of(id, why.world).find_map(|rule| match *rule {
+        Rule::TruncateConflict { first, .. } => Some(first),
+        _ => None,
+    })?;
+    let removal = why.run.witness.removal(id, first)?;
+
+    let log = why.world.server(id)?.log();
+    let (last_term, _) = why.backlog(id).previous_end;
+    let entry = request_of(why, |entry| {
+        (entry.node == id || entry.term == last_term)
+            && (removal.first..=removal.last).contains(&entry.index)
+            && !log.covers(entry.index, entry.term)
+    });
+    removed(why, id, removal, entry)
+}
+
+/// Says why a server has lost entries. `entry` is one of them that came from a request.
+pub(super) fn removed(
+    why: &mut Reasoner<'_>,
+    id: NodeId,
+    removal: Removal,
+    entry: Option<OperationEntry>,
+) -> Option<Principle> {
+    let (leader, term) = match removal.by {
+        RemovedBy::Conflict(leader, term) => (leader, term),
+        RemovedBy::Crash | RemovedBy::CrashAfterAnswer => return Some(unwritten(why, id, removal)),
+        RemovedBy::Snapshot | RemovedBy::NoRule | RemovedBy::ItsLeader => return None,
+    };
+
+    why.say_by_rules(Reason::Conflict(id, removal.first, leader, term));
+    if why.run.monitor.is_safe() && why.world.config().raft.policy.is_correct() {
+        why.say(Reason::NeverCommitted(id, removal.first));
+    }
+
+    // The entry that took the place may be from a leader before the one that sent it.
+    let heir = why.world.server(leader)?.log().term_at(removal.first);
+    let heir = heir.filter(|&heir| entry.is_some_and(|entry| entry.term < heir) && heir < term);
+    if let Some(reign) = why.leadership.reign_in(heir.unwrap_or(term)) {
+        // Its voters lacked the deleted entry, or they would have refused.
+        let voters = reign.rise.as_ref().map(|rise| rise.ballot.votes.nodes());
+        let voters = voters.unwrap_or(reign.leader.into());
+        if let Some(entry) = entry {
+            let period = Period::new(entry.at, reign.won.at.max(entry.at));
+            let others = voters.difference(entry.node.into());
+            hindrances::name(why, Passage::one_way(entry.node, others, period));
+        }
+        elections::rise_of(why, reign);
+    }
+    why.relies_on(leader, id, removal.at);
+
+    if why
+        .world
+        .config()
+        .start_of(id)
+        .is_some_and(|start| start.log.len() as u64 >= removal.first.0)
+    {
+        why.setting(CauseNote::StartingLogs);
+    }
+    Some(Principle::OVERWRITE)
+}
+
+pub(super) fn lost_in_crash(
+    why: &mut Reasoner<'_>,
+    id: NodeId,
+    index: LogIndex,
+) -> Option<Principle> {
+    let term = why.world.server(id)?.hard_state().current_term;
+    request_of(why, |entry| entry.index == index && entry.term == term);
+    Some(unwritten(why, id, why.run.witness.removal(id, index)?))
+}
+
+fn unwritten(why: &mut Reasoner<'_>, id: NodeId, removal: Removal) -> Principle {
+    why.say(Reason::NotOnDisk(id, removal.first));
+
+    let crash = why.spells.last(Circumstance::Down(id), removal.at);
+    let just_before = Period::instant(Time(removal.at.0.saturating_sub(1)));
+    let own_faults = Hindrances::on(why, Passage::at_servers(id.into(), just_before));
+    own_faults.name(why);
+    if let Some(crash) = crash {
+        why.rest_on(crash);
+    }
+    Principle::PERSISTENCE
+}
+
+/// The causes of a place in a log. Its own explanation describes its state.
+pub(super) fn state_of(why: &mut Reasoner<'_>, id: NodeId, index: LogIndex) -> Option<Principle> {
+    let server = why.world.server(id)?;
+    why.silently(|why| {
+        if index <= server.log().base().0 {
+            return lag::discarded(why, id, index).map(|()| Principle::COMPACTION);
+        }
+
+        let term = server.log().term_at(index)?;
+        origin(why, server, index);
+        if index > server.commit_index()
+            && let Some(reign) = why.leadership.reign_in(term)
+            && !ended_reign(why, reign, None)
+        {
+            no_commit(why, reign.leader);
+        }
+        Some(Principle::COMMIT)
+    })
+}

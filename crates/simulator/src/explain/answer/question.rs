@@ -1,0 +1,271 @@
+//! The question that a sentence raises.
+
+use flotilla_raft::{LogIndex, MessageKind, NodeId, NodeSet, Rule, Term};
+use flotilla_text::i18n::catalogue;
+
+use crate::explain::Observers;
+use crate::explain::narration::{Damage, Deed, News, Sentence};
+use crate::explain::wording::Line;
+use crate::sim::{EventId, Happening, LossCause, World};
+
+catalogue! {
+    pub enum WhyQuestion {
+        NoLeader: "Why was there no leader?";
+        NoMajority: "Why could nothing be decided?";
+        Election(server: NodeId): "Why did {server} ask for votes?";
+        CannotWin(server: NodeId): "Why could {server} not win?";
+        Win(server: NodeId, term: Term): "Why did {server} win term {term}?";
+        Vote(voter: NodeId, candidate: NodeId): "Why did {voter} vote for {candidate}?";
+        Refusal(voter: NodeId, candidate: NodeId): "Why did {voter} refuse to vote for {candidate}?";
+        StepDown(server: NodeId): "Why did {server} step down?";
+        FailedTransfer(_leader: NodeId, successor: NodeId): "Why did {successor} not take over?";
+        Append(leader: NodeId): "Why did {leader} append this entry?";
+        Store(server: NodeId): "Why did {server} accept the entries?";
+        Rejection(server: NodeId): "Why did {server} reject the AppendEntries?";
+        Commit(leader: NodeId, index: LogIndex): "Why did {leader} commit entry {index}?";
+        Declaration(leader: NodeId, index: LogIndex): "Why did {leader} declare entry {index} committed?";
+        Learn(server: NodeId): "Why did {server} learn of the commit only now?";
+        OwnTerm(leader: NodeId, index: LogIndex): "Why did {leader} not commit entry {index}?";
+        NoCommit(leader: NodeId): "Why did {leader} have to wait?";
+        Unnoticed(index: LogIndex): "Why did no server know that entry {index} was committed?";
+        Unreached(_leader: NodeId, server: NodeId): "Why did the entry not reach {server}?";
+        Overwrite(server: NodeId): "Why did {server} delete entries?";
+        Behind(server: NodeId): "Why did {server} have to catch up?";
+        Snapshot(server: NodeId): "Why did {server} get a snapshot?";
+        Compaction(server: NodeId): "Why did {server} discard entries?";
+        Read(server: NodeId, _operation: u64): "Why could {server} serve the read?";
+        Unserved(server: NodeId, _operation: u64): "Why did {server} not serve the request?";
+        Retry(_operation: u64): "Why did the retry end like this?";
+        Members(_leader: NodeId): "Why did the members change in this way?";
+        ChangeWaits(_leader: NodeId): "Why did the membership change not finish?";
+        Unsent(server: NodeId): "Why did the messages of {server} not leave?";
+        LostInCrash(server: NodeId, index: LogIndex): "Why did {server} lose entry {index}?";
+        Empty(server: NodeId): "Why did {server} restart empty?";
+        RandomFault: "Why did this happen without an action?";
+        Violation: "Why did this go wrong?";
+        WrongResult(_operation: u64): "Why did the client get a wrong result?";
+        LostWrite(_operation: u64): "Why was a saved write lost?";
+    }
+}
+
+impl WhyQuestion {
+    /// The sentence must be about the world's last event. A real cluster may have other reasons than ours, so the
+    /// sentences of a recorded run have no question.
+    pub(crate) fn about(sentence: &Sentence, run: Observers<'_>) -> Option<Self> {
+        let world = run.world;
+        match sentence {
+            _ if world.coverage().is_some() => None,
+            Sentence::Line(line) | Sentence::Erasure(_, line) => Self::about_line(line, run),
+            Sentence::News(news) => Self::about_news(news, world),
+            Sentence::Deed(deed) => Self::about_deed(deed, world),
+            Sentence::Violation(_, damage) => Some(match *damage {
+                Damage::Found(_) => Self::Violation,
+                Damage::WrongResult(_, number)
+                | Damage::StaleValue(.., number)
+                | Damage::StaleNothing(.., number) => Self::WrongResult(number),
+                Damage::LostWrite(_, number) => Self::LostWrite(number),
+            }),
+        }
+    }
+
+    fn about_line(line: &Line, run: Observers<'_>) -> Option<Self> {
+        use Line::*;
+        let world = run.world;
+        Some(match *line {
+            NobodyLeads | WaitsForLeader(_) => Self::NoLeader,
+            Campaigns(server, _)
+            | CampaignsNext(server, _)
+            | CampaignsAlone(server, _)
+            | CampaignsToo(server, _)
+            | AsksFirst(server)
+            | CampaignsOutside(server)
+            | TakesOver(server, _) => Self::Election(server),
+            CampaignTogether(..) => Self::Election(last_actor(world)?),
+            CampaignsInVain(server, ..) | CampaignsInVainJoint(server, _) => {
+                Self::CannotWin(server)
+            }
+            CampaignInTurn(_) => Self::CannotWin(last_actor(world)?),
+            Defeated(candidate, voters, _) | RefuseVotes(voters, _, candidate) => {
+                Self::Refusal(actor_among(voters.0, world)?, candidate)
+            }
+            GrantVotes(voters, _, candidate) => {
+                Self::Vote(actor_among(voters.0, world)?, candidate)
+            }
+            Leads(server, .., term) | LeadsJoint(server, _, term) | LeadsToo(server, .., term) => {
+                Self::Win(server, term)
+            }
+            StepsDown(server, _) | LosesMajority(server) => Self::StepDown(server),
+
+            Appends(leader, _) => Self::Append(leader),
+            Store(servers, ..) => Self::Store(actor_among(servers.0, world)?),
+            Reject(servers, ..) => Self::Rejection(actor_among(servers.0, world)?),
+            BacksUp(_) => last_rule(world, |_, rule| match *rule {
+                Rule::BackUp { of, .. } => Some(Self::Rejection(of)),
+                _ => None,
+            })?,
+            Committed(..)
+            | CommittedByFew(..)
+            | CommittedWithEarlier(..)
+            | CommittedJoint(..)
+            | CommittedWith(..)
+            | Commits(..) => last_commit(world)?,
+            CommittedUnnoticed(_) | OnQuorumUnnoticed(_) => {
+                Self::Unnoticed(run.witness.committed_index())
+            }
+            Learn(servers, ..) => Self::Learn(actor_among(servers.0, world)?),
+            WaitsForOwnTerm(leader, index) => Self::OwnTerm(leader.0.iter().next()?, index),
+            StaysOpen(..) | StaysOpenJoint(..) => Self::NoCommit(sender_into_cut(world)?),
+            CannotCommit(leader, ..) | CannotStore(leader, _) | CannotRead(leader, ..) => {
+                Self::NoCommit(leader)
+            }
+            Lost(_, from, to) => Self::Unreached(from, to),
+            Removed(server, _)
+            | RemovedWrite(server, _)
+            | RemovedAndSentAgain(server, ..)
+            | Overwrites(server, _)
+            | StepsDownAndOverwrites(server, ..) => Self::Overwrite(server),
+            ErasedCommitted(..) | ErasedDeclared(..) => Self::Violation,
+            CaughtUp(server, _) => Self::Behind(server),
+            GetsSnapshot(server, _) => Self::Snapshot(server),
+            Snapshot(server) => Self::Compaction(server),
+
+            Reads(.., server)
+            | ReadsNothing(.., server)
+            | GetsValue(.., server)
+            | GetsNoValue(_, server) => Self::Read(server, operation(world)?),
+            NoAnswer(server, _)
+            | CrashedMeanwhile(server, _)
+            | Refuses(server, _)
+            | WaitsAtPaused(_, server)
+            | IsDown(server, _)
+            | NamesLeader(server, ..)
+            | KnowsNoLeader(server, _)
+            | HandsOver(server, ..) => Self::Unserved(server, operation(world)?),
+            OutcomeUnknown(..) | GetsNoReply(_) => {
+                let record = world.operation(operation(world)?)?;
+                Self::Unserved(record.asked_of.or(record.direct)?, record.number)
+            }
+            SavedOnce(_) | SessionExpired(_) => Self::Retry(operation(world)?),
+
+            Members(_) | MembersJoint(_) | Learners(..) => Self::Members(world.leader()?),
+            GivesUp(leader, _) => Self::ChangeWaits(leader),
+
+            CrashedBeforeSending(server, _) => Self::Unsent(server),
+            CrashedTooMany(..) | TooFewWork(..) => Self::NoMajority,
+            LeaderCrashed(_) | Crashed(..) | EnoughWork(..) | CrashedPlain(_) | CrashedLast(_)
+            | Restarted(_) | Paused(_) | Resumed(_) | Isolated(_) | Partitioned(_) | Healed => {
+                random_fault(world)?
+            }
+
+            // These only repeat an action.
+            Writes(..) | StartsRead(..) | Asks(..) | RequestsWrite(_) | RequestsRead(_)
+            | Requests(_) | Retries(..) | DiskHangs(_) | DiskGoesOn(_) | Cut(_) | Mended(_)
+            | Chaos | ChaosEnds | DroppedAppend(..) | DroppedHeartbeat(..) | DroppedReply(..)
+            | DroppedVote(..) | Event(_) => return None,
+            RecordedVote(..) | RecordedLeader(..) | RecordedAppend(..) | RecordedRemoval(..)
+            | RecordedCommit(..) => return None,
+        })
+    }
+
+    fn about_news(news: &News, world: &World) -> Option<Self> {
+        Some(match *news {
+            News::AsksInVain(server, _) => Self::CannotWin(server),
+            News::Deaf(leader) | News::StillWaits(_, leader) => Self::NoCommit(leader),
+            News::CannotAsk(server, _) => Self::Unserved(server, operation(world)?),
+            News::FollowersLearn(servers, ..) => Self::Learn(actor_among(servers.0, world)?),
+            News::CrashedUnsent(server, ..) => Self::Unsent(server),
+            News::CrashedUnwritten(server, index) => Self::LostInCrash(server, index),
+            News::Wiped(_) => return None,
+            News::RestartsEmpty(server) => Self::Empty(server),
+            News::RestartTogether(_) => random_fault(world)?,
+            News::CatchUpTogether(servers, _) => Self::Behind(actor_among(servers.0, world)?),
+            News::Joins(_) => Self::Members(world.leader()?),
+            News::ChangeCommitted(..) => last_commit(world)?,
+            News::ChangeStuck(leader, ..) | News::ChangeAwaits(_, leader) => {
+                Self::ChangeWaits(leader)
+            }
+            News::Retires(server) => Self::StepDown(server),
+            News::TransferFails(leader, successor) => Self::FailedTransfer(leader, successor),
+        })
+    }
+
+    fn about_deed(deed: &Deed, world: &World) -> Option<Self> {
+        Some(match *deed {
+            Deed::Votes(voters, candidate, _) => {
+                Self::Vote(actor_among(voters.0, world)?, candidate)
+            }
+            Deed::RefusesTerm(voters, candidate, _)
+            | Deed::RefusesSecondVote(voters, candidate, _)
+            | Deed::RefusesLog(voters, candidate) => {
+                Self::Refusal(actor_among(voters.0, world)?, candidate)
+            }
+            Deed::Declares(leader, index) => Self::Declaration(leader, index),
+            Deed::Believes(servers, _) => Self::Learn(actor_among(servers.0, world)?),
+            // Only stories tell the others, beside a twin run that shows the reason.
+            _ => return None,
+        })
+    }
+}
+
+/// Finds something among the rules of the last event, from its end.
+fn last_rule<T>(world: &World, pick: impl Fn(NodeId, &Rule) -> Option<T>) -> Option<T> {
+    world
+        .happenings()
+        .iter()
+        .rev()
+        .find_map(|happening| match happening {
+            Happening::Rule(server, rule) => pick(*server, rule),
+            _ => None,
+        })
+}
+
+fn last_actor(world: &World) -> Option<NodeId> {
+    last_rule(world, |server, _| Some(server))
+}
+
+/// The server that has just acted stands for all that did the same.
+fn actor_among(servers: NodeSet, world: &World) -> Option<NodeId> {
+    last_rule(world, |server, _| {
+        servers.contains(server).then_some(server)
+    })
+    .or_else(|| servers.iter().next())
+}
+
+fn last_commit(world: &World) -> Option<WhyQuestion> {
+    last_rule(world, |leader, rule| match *rule {
+        Rule::LeaderCommit { new, .. } if world.config().raft.policy.is_correct() => {
+            Some(WhyQuestion::Commit(leader, new))
+        }
+        Rule::LeaderCommit { new, .. } => Some(WhyQuestion::Declaration(leader, new)),
+        _ => None,
+    })
+}
+
+fn sender_into_cut(world: &World) -> Option<NodeId> {
+    world
+        .happenings()
+        .iter()
+        .find_map(|happening| match happening {
+            Happening::Lost(head, LossCause::Cut) if head.kind() == MessageKind::AppendEntries => {
+                Some(head.from)
+            }
+            _ => None,
+        })
+}
+
+/// The operation of the last event. Its end may let the same client begin the next one, which comes second.
+fn operation(world: &World) -> Option<u64> {
+    let first = world
+        .happenings()
+        .iter()
+        .find_map(|happening| match *happening {
+            Happening::Operation { number, .. } => Some(number),
+            _ => None,
+        });
+    first.or_else(|| Some(world.ended_legs().first()?.operation))
+}
+
+fn random_fault(world: &World) -> Option<WhyQuestion> {
+    let is_action = world.cause() == EventId::default();
+    (world.in_chaos() && !is_action).then_some(WhyQuestion::RandomFault)
+}

@@ -1,0 +1,302 @@
+//! Collects the reasons and the causes of one answer.
+
+use flotilla_raft::{NodeId, NodeSet, Rule, Time};
+
+use super::{Cause, Reasoning};
+use crate::explain::Observers;
+use crate::explain::observed::Initiator;
+use crate::explain::observed::Occasion;
+use crate::explain::observed::{Backlog, Career, Circumstance, Leadership, Period, Spell, Spells};
+use crate::explain::wording::CauseNote;
+use crate::explain::wording::{InWords, Principle, Reason};
+use crate::sim::{Happening, Server, World};
+
+/// An answer shows every action, fault and setting. What the servers made of them fills the list up to this length.
+const CAUSES_SHOWN: usize = 6;
+
+pub(super) struct Reasoner<'a> {
+    pub run: Observers<'a>,
+    pub world: &'a World,
+    pub leadership: &'a Leadership,
+    pub spells: &'a Spells,
+    found: Reasoning,
+    contacts: Vec<Contact>,
+    /// `true` once a reason says what a changed rule has let happen.
+    knows_effect_of_rule: bool,
+}
+
+/// Two servers that had to run and to reach each other by some time, or the event would not have happened.
+#[derive(Clone, Copy)]
+struct Contact {
+    one: NodeId,
+    other: NodeId,
+    at: Time,
+}
+
+impl<'a> Reasoner<'a> {
+    pub fn new(run: Observers<'a>) -> Self {
+        Self {
+            run,
+            world: run.world,
+            leadership: &run.chronicle.leadership,
+            spells: &run.chronicle.spells,
+            found: Reasoning::default(),
+            contacts: Vec::new(),
+            knows_effect_of_rule: false,
+        }
+    }
+
+    pub fn career(&self, server: NodeId) -> Option<&'a Career> {
+        self.leadership.career(server)
+    }
+
+    pub fn backlog(&self, server: NodeId) -> Backlog {
+        self.run.chronicle.backlogs.of(server)
+    }
+
+    pub const fn now(&self) -> Period {
+        Period::instant(self.world.now())
+    }
+
+    pub fn since(&self, start: Time) -> Period {
+        Period::new(start, self.world.now())
+    }
+
+    /// Two reasons that differ only in their periods read the same, so the second is left out.
+    pub fn say(&mut self, reason: Reason) {
+        let words = reason.to_string();
+        let mut said = self.found.reasons.iter();
+        if said.all(|known| known.to_string() != words) {
+            self.found.reasons.push(reason);
+        }
+    }
+
+    /// Gives a reason that follows from Raft's rules, unless a changed rule may have acted.
+    pub fn say_by_rules(&mut self, reason: Reason) {
+        if self.blame_changed_rules() {
+            self.say(Reason::RulesChanged);
+        } else {
+            self.say(reason);
+        }
+    }
+
+    /// Says what a changed rule has let happen. Returns `false` if no rule can have acted.
+    pub fn say_of_changed_rule(&mut self, reason: Reason) -> bool {
+        let has_acted = self.blame_changed_rules();
+        if has_acted {
+            self.say(reason);
+            self.knows_effect_of_rule = true;
+        }
+        has_acted
+    }
+
+    /// Gives the event log's sentence as the reason.
+    pub fn quote(&mut self, server: NodeId, rule: Rule) {
+        self.say(Reason::Logged(InWords(Happening::Rule(server, rule))));
+    }
+
+    /// Follows an earlier matter for its causes. Its reasons would make the answer too long.
+    pub fn silently<T>(&mut self, follow: impl FnOnce(&mut Self) -> T) -> T {
+        let said = self.found.reasons.len();
+        let result = follow(self);
+        self.found.reasons.truncate(said);
+        result
+    }
+
+    /// Follows an earlier matter, and keeps only those of its reasons that name a fault.
+    pub fn only_faults(&mut self, follow: impl FnOnce(&mut Self)) {
+        let said = self.found.reasons.len();
+        follow(self);
+        let new = self.found.reasons.split_off(said);
+        self.found
+            .reasons
+            .extend(new.into_iter().filter(Reason::is_fault));
+    }
+
+    pub fn moment(&mut self, occasion: Occasion, note: CauseNote) {
+        // An event does not lead to itself.
+        if occasion.event < self.world.events() || occasion.initiator != Initiator::Servers {
+            self.add(Cause::new(Some(occasion), note));
+        }
+    }
+
+    pub fn setting(&mut self, note: CauseNote) {
+        self.add(Cause::new(None, note));
+    }
+
+    /// A step or an event is one cause, however many links it cuts.
+    fn add(&mut self, new: Cause) {
+        let mut causes = self.found.causes.iter_mut();
+        let known = causes.find(|known| match (known.occasion, new.occasion) {
+            (Some(known), Some(new)) => known.action() == new.action(),
+            (None, None) => known.note == new.note,
+            (Some(_), None) | (None, Some(_)) => false,
+        });
+        match known {
+            Some(known) => known.servers = known.servers.union(new.servers),
+            None => self.found.causes.push(new),
+        }
+    }
+
+    pub fn rest_on(&mut self, spell: &Spell) {
+        self.moment(spell.began, spell.note.clone());
+    }
+
+    /// Rests on the last spell of a circumstance that had begun by then, and returns its beginning.
+    pub fn rest_on_last(&mut self, circumstance: Circumstance, at: Time) -> Option<Time> {
+        let spell = self.spells.last(circumstance, at)?;
+        self.rest_on(spell);
+        Some(spell.began.at)
+    }
+
+    pub fn rest_on_crash(&mut self, server: NodeId, crash: Occasion) {
+        let mut spells = self.spells.of(Circumstance::Down(server));
+        match spells.find(|spell| spell.began == crash) {
+            Some(spell) => self.rest_on(spell),
+            None => self.moment(crash, CauseNote::Crashed(server)),
+        }
+    }
+
+    pub fn rest_on_request(&mut self, operation: u64) {
+        if let Some(occasion) = self.run.chronicle.request(operation) {
+            self.moment(occasion, CauseNote::Request(operation));
+        }
+    }
+
+    /// The event needed `server` to run, and to reach each of the `others`. If a cause stood in that way, the action
+    /// that ended it is a cause, too.
+    pub fn relies_on(&mut self, server: NodeId, others: impl Into<NodeSet>, at: Time) {
+        let contacts = others.into().iter().map(|other| Contact {
+            one: server,
+            other,
+            at,
+        });
+        self.contacts.extend(contacts);
+    }
+
+    /// Names the changed rules that have had an occasion to act. Returns `false` if there are none.
+    pub fn blame_changed_rules(&mut self) -> bool {
+        let policy = self.world.config().raft.policy;
+        let suspects = self
+            .run
+            .witness
+            .wrong_rules()
+            .with_quorums(policy.vote_quorum(), policy.commit_quorum());
+        if !suspects.is_correct() {
+            self.setting(CauseNote::ChangedRules(suspects));
+        }
+        !suspects.is_correct()
+    }
+
+    /// The search for a cause has found nothing.
+    pub fn give_up(&mut self) {
+        if !self.blame_changed_rules() {
+            self.admit_gap();
+        }
+    }
+
+    pub const fn admit_gap(&mut self) {
+        self.found.is_incomplete = true;
+    }
+
+    /// Without a principle, the answer has stopped at something that the run no longer shows.
+    pub fn finish(mut self, principle: Option<Principle>) -> Reasoning {
+        for ending in self.endings() {
+            self.add(ending);
+        }
+        self.complete_causes();
+        if self.knows_effect_of_rule {
+            self.found
+                .reasons
+                .retain(|reason| *reason != Reason::RulesChanged);
+        }
+
+        let causes = &mut self.found.causes;
+        let roots = causes.iter().filter(|cause| cause.is_root()).count();
+        causes.sort_by_key(|cause| !cause.is_root());
+        causes.truncate(CAUSES_SHOWN.max(roots));
+        causes.sort_by_key(|cause| cause.occasion.map(|occasion| occasion.event));
+
+        Reasoning {
+            is_incomplete: self.found.is_incomplete || principle.is_none(),
+            principle,
+            ..self.found
+        }
+    }
+
+    /// Adds the action that began a cause's random faults, and the other servers that a step such as "crash all" struck.
+    fn complete_causes(&mut self) {
+        for place in 0..self.found.causes.len() {
+            let Some(occasion) = self.found.causes[place].occasion else {
+                continue;
+            };
+            if occasion.initiator == Initiator::RandomFault {
+                self.rest_on_last(Circumstance::RandomFaults, occasion.at);
+            }
+
+            let cause = &mut self.found.causes[place];
+            for server in self.world.servers().iter().map(Server::id) {
+                let stops = [Circumstance::Down(server), Circumstance::Paused(server)];
+                let spells = stops.into_iter().flat_map(|stop| self.spells.of(stop));
+                let mut changes = spells
+                    .flat_map(|spell| [Some(spell.began), spell.ended])
+                    .flatten();
+                if changes.any(|change| change.action() == occasion.action()) {
+                    cause.servers.insert(server);
+                }
+            }
+        }
+    }
+
+    /// The ends of the blamed faults that would have prevented a contact.
+    fn endings(&self) -> Vec<Cause> {
+        let occasions = self.found.causes.iter().filter_map(|cause| cause.occasion);
+        let blamed = Vec::from_iter(occasions.map(Occasion::action));
+
+        let mut endings = Vec::new();
+        for contact in &self.contacts {
+            for (barrier, note) in contact.barriers() {
+                for spell in self.spells.of(barrier) {
+                    if let Some(ended) = spell.ended
+                        && ended.at <= contact.at
+                        && blamed.contains(&spell.began.action())
+                        && !self.is_replaced(spell, ended)
+                    {
+                        endings.push(Cause::new(Some(ended), note.clone()));
+                    }
+                }
+            }
+        }
+        endings
+    }
+
+    /// A crash ends a pause, and a partition ends the one before. Neither need open the way.
+    fn is_replaced(&self, spell: &Spell, ended: Occasion) -> bool {
+        let successors = match spell.circumstance {
+            Circumstance::Paused(server) => vec![Circumstance::Down(server)],
+            Circumstance::Cut(from, to, _) => Circumstance::cuts(from, to).to_vec(),
+            _ => Vec::new(),
+        };
+        let mut spells = successors.into_iter().flat_map(|next| self.spells.of(next));
+        spells.any(|next| {
+            next.began.event <= ended.event && next.ended.is_none_or(|end| end.event > ended.event)
+        })
+    }
+}
+
+impl Contact {
+    /// The circumstances that would have prevented it, each with the note for its end.
+    fn barriers(self) -> Vec<(Circumstance, CauseNote)> {
+        let mut barriers = Vec::new();
+        for (from, to) in [(self.one, self.other), (self.other, self.one)] {
+            barriers.extend([
+                (Circumstance::Down(from), CauseNote::Restarted(from)),
+                (Circumstance::Paused(from), CauseNote::Resumed(from)),
+                (Circumstance::DiskHangs(from), CauseNote::DiskWorks(from)),
+            ]);
+            barriers
+                .extend(Circumstance::cuts(from, to).map(|cut| (cut, CauseNote::Healed(from, to))));
+        }
+        barriers
+    }
+}

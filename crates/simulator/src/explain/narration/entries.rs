@@ -1,0 +1,380 @@
+//! The lines about entries: appended, lost on the way, committed or removed.
+
+use flotilla_raft::{Entry, LogIndex, NodeId, NodeSet, Payload, Rule, Term};
+use flotilla_text::i18n::Lang;
+
+use super::servers::running_servers;
+use super::{Deed, News, Sentence, translated};
+use crate::explain::Observers;
+use crate::explain::observed::majority::configuration_of_commit;
+use crate::explain::observed::marks::committed_term;
+use crate::explain::observed::{Count, OperationEntry, RemovedBy, Witness};
+use crate::explain::wording::{EntryName, Line, ServerGroup, on_one_line};
+use crate::sim::kv::{Operation, SharedCommand};
+use crate::sim::{
+    Happening, LossCause, MessageHead, MessageSummary, Server, World, is_starting_entry,
+};
+
+/// The search for a client's command reads at most this many log entries.
+const ENTRIES_MAX: u64 = 64;
+/// The search for the operation of a removed entry reads at most this many of the latest operations.
+pub(crate) const OPERATIONS_MAX: usize = 64;
+
+/// Returns a line about an entry, with the entry's term.
+pub(super) fn of_entry(
+    happening: &Happening,
+    world: &World,
+    witness: &Witness,
+) -> Option<(Line, Term)> {
+    match *happening {
+        Happening::Rule(node, Rule::TruncateConflict { first, last }) => {
+            Some(removed(node, (first, last), world, witness))
+        }
+        _ if world.under_load() => None,
+        Happening::Rule(node, Rule::LeaderAppend { index }) => {
+            let server = world.server(node)?;
+            let entry = server.log().get(index)?;
+            let line = Line::Appends(node, short_form(&command(entry)?.operation));
+            (world.configuration_of(server).members() != node.into()).then_some((line, entry.term))
+        }
+        Happening::Rule(node, Rule::LeaderCommit { old, new }) => {
+            committed(world.server(node)?, (old, new), world, witness)
+        }
+        Happening::Lost(ref head, LossCause::Cut) => lost(head, world, witness),
+        _ => None,
+    }
+}
+
+/// The server that has just put another entry in the place of a committed one, with that one's index and term.
+pub(super) fn erased_commit(world: &World, witness: &Witness) -> Option<(NodeId, LogIndex, Term)> {
+    world.happenings().iter().find_map(|happening| {
+        let Happening::Rule(node, Rule::TruncateConflict { first, .. }) = *happening else {
+            return None;
+        };
+        let committed = committed_term(world, witness, first)?;
+        (world.server(node)?.log().term_at(first)? != committed).then_some((node, first, committed))
+    })
+}
+
+/// The line for a client's uncommitted write that is lost on a link that was already cut.
+fn lost(head: &MessageHead, world: &World, witness: &Witness) -> Option<(Line, Term)> {
+    let MessageSummary::AppendEntries {
+        previous, entries, ..
+    } = head.says
+    else {
+        return None;
+    };
+    let is_just_cut = world
+        .happenings()
+        .iter()
+        .any(|happening| matches!(happening, Happening::LinkCut(..)));
+    let sender = world.server(head.from)?;
+    // A sender that has moved on may have other entries than those in the message.
+    if is_just_cut || sender.hard_state().current_term != head.term {
+        return None;
+    }
+
+    let (prev_log_index, _) = previous;
+    let carried = newest_first(prev_log_index, LogIndex(prev_log_index.0 + entries));
+    let (index, entry, operation) = find_command(sender, carried)?;
+    let has_entry = |server: &Server| server.log().term_at(index) == Some(entry.term);
+    if committed_term(world, witness, index) == Some(entry.term)
+        || has_entry(world.server(head.to)?)
+    {
+        return None;
+    }
+
+    let holders = world.servers().iter().filter(|server| has_entry(server));
+    let reach = Count::new(
+        spread(holders.map(Server::id).collect(), world),
+        world.configuration_of(sender).for_commits(),
+    );
+
+    let name = entry_name(index, entry, operation, world);
+    // The other lines speak of a majority.
+    let line = if reach.is_quorum() || world.config().raft.policy.has_quorums() {
+        Line::Lost(name, head.from, head.to)
+    } else if reach.of().is_joint() {
+        Line::StaysOpenJoint(name, translated(reach.needs()), ServerGroup(reach.nodes()))
+    } else {
+        Line::StaysOpen(name, reach.nodes().len(), reach.of().voters().len())
+    };
+    Some((line, entry.term))
+}
+
+/// At most [`ENTRIES_MAX`] indices, from `last` down to the one that follows `after`.
+fn newest_first(after: LogIndex, last: LogIndex) -> impl Iterator<Item = LogIndex> {
+    (after.0 + 1..=last.0)
+        .rev()
+        .take(ENTRIES_MAX as usize)
+        .map(LogIndex)
+}
+
+/// The first of these entries that holds a client's command.
+fn find_command(
+    server: &Server,
+    mut indices: impl Iterator<Item = LogIndex>,
+) -> Option<(LogIndex, &Entry<SharedCommand>, &Operation)> {
+    indices.find_map(|index| {
+        let entry = server.log().get(index)?;
+        Some((index, entry, &command(entry)?.operation))
+    })
+}
+
+/// The servers that have an entry or can get it, also from a later leader among them.
+fn spread(mut holders: NodeSet, world: &World) -> NodeSet {
+    let running: NodeSet = running_servers(world).map(Server::id).collect();
+    loop {
+        let senders = holders.intersection(running);
+        let next: NodeSet = running
+            .difference(holders)
+            .iter()
+            .filter(|&to| senders.iter().any(|from| world.carries(from, to)))
+            .collect();
+        if next.is_empty() {
+            return holders;
+        }
+        holders = holders.union(next);
+    }
+}
+
+/// Says that a node has removed these entries. If one of them is a client's write that the node took when it led,
+/// the line names that write.
+fn removed(
+    node: NodeId,
+    (first, last): (LogIndex, LogIndex),
+    world: &World,
+    witness: &Witness,
+) -> (Line, Term) {
+    for record in world.operations().iter().rev().take(OPERATIONS_MAX) {
+        let taken: Vec<OperationEntry> = witness.entries_of(record.number).flatten().collect();
+        // The node may have lost the entry earlier, and had another one in its place.
+        let removed = taken.iter().find(|entry| {
+            entry.node == node
+                && (first..=last).contains(&entry.index)
+                && is_just_removed(**entry, world, witness)
+        });
+        let Some(&OperationEntry { index, term, .. }) = removed else {
+            continue;
+        };
+
+        let command = short_form(&record.operation);
+        let last_asked = match taken.first() {
+            Some(newest) if newest.node != node => Some(newest.node),
+            _ => record.asked_of,
+        };
+        let line = match last_asked {
+            Some(other) if other != node => Line::RemovedAndSentAgain(node, command, other),
+            _ => {
+                let place = place(&record.operation, index, term, world);
+                Line::RemovedWrite(node, EntryName { command, place })
+            }
+        };
+        return (line, term);
+    }
+
+    (Line::Removed(node, last.0 - first.0 + 1), Term::ZERO)
+}
+
+pub(super) fn is_just_removed(entry: OperationEntry, world: &World, witness: &Witness) -> bool {
+    witness
+        .removal_after(entry)
+        .is_some_and(|removal| removal.at == world.now())
+}
+
+/// The line for a command that is committed in fact, while the replies that show it are still to come.
+pub(super) fn unnoticed_commit(world: &World, witness: &Witness) -> Option<(Line, Term)> {
+    let index = witness.committed_index();
+    let mut servers = world.servers().iter();
+    if world.under_load() || servers.clone().any(|server| server.commit_index() >= index) {
+        return None;
+    }
+
+    let (server, entry) = servers.find_map(|server| {
+        let entry = server.log().get(index)?;
+        witness
+            .is_committed(index, entry.term)
+            .then_some((server, entry))
+    })?;
+    let is_declared = witness.commit(index).is_some();
+    if is_declared || is_starting_entry(index, entry) || server.retry_of(index).is_some() {
+        return None;
+    }
+
+    let name = entry_name(index, entry, &command(entry)?.operation, world);
+    let line = if world.config().raft.policy.commits_by_majority() {
+        Line::CommittedUnnoticed(name)
+    } else {
+        Line::OnQuorumUnnoticed(name)
+    };
+    Some((line, entry.term))
+}
+
+/// The line for the last command that the leader has just declared committed. It skips commands that an earlier
+/// leader committed, and retries that the log already has.
+fn committed(
+    leader: &Server,
+    (old, new): (LogIndex, LogIndex),
+    world: &World,
+    witness: &Witness,
+) -> Option<(Line, Term)> {
+    let node = leader.id();
+    let log = leader.log();
+
+    let newly_committed = newest_first(old, new)
+        .take_while(|&index| has_just_committed(node, index, world, witness))
+        .filter(|&index| leader.retry_of(index).is_none());
+    let (index, entry, operation) = find_command(leader, newly_committed)?;
+    let name = entry_name(index, entry, operation, world);
+
+    let keepers = world
+        .servers()
+        .iter()
+        .filter(|server| server.keeps(index, entry.term));
+    let policy = world.config().raft.policy;
+    let count = Count::of_copies(
+        keepers.map(Server::id).collect(),
+        configuration_of_commit(world, leader, new),
+        policy,
+    );
+
+    let term = leader.hard_state().current_term;
+    let is_only_declared = index > witness.committed_index()
+        || !witness.is_committed(index, entry.term) && !count.is_quorum();
+    let line = if is_only_declared {
+        let members = count.of().electorate().len();
+        Line::CommittedByFew(name, count.nodes().len(), members)
+    } else if !policy.commits_by_majority() {
+        Line::CommittedJoint(name, translated(count))
+    } else if entry.term < term && log.term_at(new) == Some(term) {
+        // A leader does not count the copies of an entry from an earlier term (§5.4.2).
+        Line::CommittedWith(name, node, term)
+    } else if count.of().is_joint() {
+        Line::CommittedJoint(name, translated(count))
+    } else {
+        // Without a no-op, the leader's first write commits the entries of earlier terms.
+        let before = index.previous();
+        let commits_earlier_terms = has_just_committed(node, before, world, witness)
+            && log.term_at(before) < Some(entry.term)
+            && entry.term == term;
+        let majority = count.of().majority();
+        let voters = count.of().voters().len();
+        if commits_earlier_terms {
+            Line::CommittedWithEarlier(name, majority, voters)
+        } else {
+            Line::Committed(name, majority, voters)
+        }
+    };
+    Some((line, entry.term))
+}
+
+/// `true` if this leader is the first to declare the index committed, and does so now.
+fn has_just_committed(leader: NodeId, index: LogIndex, world: &World, witness: &Witness) -> bool {
+    witness
+        .commit(index)
+        .is_some_and(|commit| commit.leader == leader && commit.at == world.now())
+}
+
+/// Names the first entry that a crash has just taken from a server's memory. Under load, that is no news.
+pub(super) fn unwritten(node: NodeId, world: &World, witness: &Witness) -> Option<News> {
+    let first = world.server(node)?.log().last_index().next();
+    let removal = witness.removal(node, first)?;
+    let is_now =
+        removal.at == world.now() && removal.first == first && removal.by == RemovedBy::Crash;
+    (is_now && !world.under_load() && world.coverage().is_none())
+        .then_some(News::CrashedUnwritten(node, first))
+}
+
+/// The third sentence of a write: a follower learns of the commit that the headline `last` has told.
+pub(super) fn learned(
+    follower: &Server,
+    old: LogIndex,
+    new: LogIndex,
+    last: &Sentence,
+    run: Observers<'_>,
+) -> Option<(Sentence, Term)> {
+    let (Sentence::Line(Line::Committed(told, ..))
+    | Sentence::Deed(Deed::CommitsAlone(told))
+    | Sentence::News(News::FollowersLearn(_, told, _))) = last
+    else {
+        return None;
+    };
+
+    let entry = follower.log().get(new)?;
+    if new <= old || run.world.under_load() || !run.witness.is_committed(new, entry.term) {
+        return None;
+    }
+
+    let name = entry_name(new, entry, &command(entry)?.operation, run.world);
+    (name == *told).then(|| {
+        (
+            News::FollowersLearn(follower.id().into(), name, new).into(),
+            entry.term,
+        )
+    })
+}
+
+pub(crate) const fn command(entry: &Entry<SharedCommand>) -> Option<&SharedCommand> {
+    match &entry.payload {
+        Payload::Command(command) => Some(command),
+        _ => None,
+    }
+}
+
+/// The index and term of an entry if another one near the end of any log has the same name.
+fn place(
+    operation: &Operation,
+    index: LogIndex,
+    term: Term,
+    world: &World,
+) -> Option<(LogIndex, Term)> {
+    for server in world.servers() {
+        let log = server.log();
+        let first = LogIndex(log.last_index().0.saturating_sub(ENTRIES_MAX) + 1);
+        let has_twin = log
+            .iter_from(first.max(log.first_index()))
+            .any(|(at, other)| {
+                let is_alike =
+                    command(other).is_some_and(|command| command.operation == *operation);
+                is_alike && (at, other.term) != (index, term)
+            });
+        if has_twin {
+            return Some((index, term));
+        }
+    }
+    None
+}
+
+/// Names an entry of the starting state by its index, as in `#3`, and any other by its operation.
+fn entry_name(
+    index: LogIndex,
+    entry: &Entry<SharedCommand>,
+    operation: &Operation,
+    world: &World,
+) -> EntryName {
+    let command = if is_starting_entry(index, entry) {
+        format!("#{index}")
+    } else {
+        short_form(operation)
+    };
+    let place = place(operation, index, entry.term, world);
+    EntryName { command, place }
+}
+
+/// `x=1` for a put, and the usual text for other operations.
+pub(crate) fn short_form(operation: &Operation) -> String {
+    on_one_line(&match operation {
+        Operation::Put { key, value } => format!("{}={}", shortened(key), shortened(value)),
+        Operation::Cas { .. } => operation.text(Lang::English),
+        other => other.to_string(),
+    })
+}
+
+/// Keeps a long key or value from filling the headline.
+pub(super) fn shortened(text: &str) -> String {
+    const LETTERS_MAX: usize = 24;
+    match text.char_indices().nth(LETTERS_MAX) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.to_owned(),
+    }
+}

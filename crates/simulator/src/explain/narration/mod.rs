@@ -1,0 +1,368 @@
+//! The narration: one sentence about the latest important event of a run, for somebody who is new to Raft, and
+//! the story so far.
+
+mod deeds;
+mod entries;
+mod happenings;
+mod hop_deeds;
+mod members;
+mod questions;
+mod repetitions;
+mod requests;
+mod selection;
+mod sentence;
+mod servers;
+mod story;
+mod turning_points;
+mod violations;
+
+use std::sync::Arc;
+
+use flotilla_raft::{LogIndex, NodeSet, Term, Time};
+use flotilla_text::i18n::{Lang, Translated, list, paragraph};
+
+use crate::explain::Observers;
+use crate::explain::answer::WhyQuestion;
+use crate::explain::observed::hops::Hops;
+use crate::explain::wording::{Line, Say, typeset};
+use crate::sim::World;
+pub use deeds::DeedReporter;
+pub(crate) use entries::short_form;
+pub(crate) use entries::{OPERATIONS_MAX, command};
+use hop_deeds::HopDeeds;
+use selection::HeadlineSelector;
+use sentence::Weight;
+pub use sentence::{Damage, Deed, News, Sentence};
+pub(crate) use servers::{is_deaf, team};
+pub(crate) use story::RowTexts;
+pub use story::{RowContent, RunStory, Sequel, StoryRow};
+use turning_points::TurningPoints;
+pub use violations::BrokenAssumption;
+use violations::ToldDamage;
+pub(crate) use violations::has_lost_write;
+pub(crate) use violations::{is_lost, missed_write};
+
+/// The latest line of a run's narration.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Narration {
+    pub line: Arc<Line>,
+    pub at: Time,
+    /// The number of the line's event, or 0 at the start.
+    pub event: u64,
+    /// The term of the entry that the line names; 0 if no log has such an entry.
+    pub term: Term,
+    /// The index and term of the last committed entry that a server has erased. Raft's rules never do that.
+    pub erased: Option<(LogIndex, Term)>,
+    /// The value behind `line`. The page shows its words.
+    #[doc(hidden)]
+    pub sentence: Arc<Sentence>,
+    /// `None` if the sentence only repeats an action.
+    #[doc(hidden)]
+    pub question: Option<WhyQuestion>,
+    /// The latest headline that had a question, with its event.
+    #[doc(hidden)]
+    pub last_question: Option<(Arc<Sentence>, WhyQuestion, u64)>,
+    /// At a stop of *Step*, a second sentence about the same hop.
+    #[doc(hidden)]
+    pub addition: Option<Arc<Sentence>>,
+    /// The headline before this one.
+    #[doc(hidden)]
+    pub previous: Option<Arc<Sentence>>,
+    /// Empty for a recorded run, which has its own report.
+    #[doc(hidden)]
+    pub story: RunStory,
+    /// `true` if timeouts are by hand, and only an election can help the cluster.
+    #[doc(hidden)]
+    pub needs_timeout: bool,
+    deeds: HopDeeds,
+    selector: HeadlineSelector,
+    turning_points: TurningPoints,
+    damage: ToldDamage,
+    /// The last event that was an action.
+    acted: u64,
+    /// The last event whose row in the story tells all that its action did.
+    told_by_row: u64,
+}
+
+/// A sentence at its moment.
+#[derive(Clone, PartialEq, Eq, Debug)]
+struct Utterance {
+    sentence: Sentence,
+    /// The term of the entry that the sentence names.
+    term: Term,
+    question: Option<WhyQuestion>,
+    event: u64,
+    at: Time,
+}
+
+impl Utterance {
+    fn now(sentence: Sentence, term: Term, run: Observers<'_>) -> Self {
+        Self {
+            question: questions::question(&sentence, run),
+            sentence,
+            term,
+            event: run.world.events(),
+            at: run.world.now(),
+        }
+    }
+}
+
+impl Default for Narration {
+    fn default() -> Self {
+        Self {
+            line: Arc::new(Line::NobodyLeads),
+            at: Time::ZERO,
+            event: 0,
+            term: Term::ZERO,
+            erased: None,
+            sentence: Arc::new(Line::NobodyLeads.into()),
+            question: None,
+            last_question: None,
+            addition: None,
+            previous: None,
+            story: RunStory::default(),
+            needs_timeout: false,
+            deeds: HopDeeds::default(),
+            selector: HeadlineSelector::default(),
+            turning_points: TurningPoints::default(),
+            damage: ToldDamage::default(),
+            acted: 0,
+            told_by_row: 0,
+        }
+    }
+}
+
+impl Narration {
+    pub(crate) fn at_start(world: &World) -> Self {
+        Self {
+            question: world.coverage().is_none().then_some(WhyQuestion::NoLeader),
+            ..Self::default()
+        }
+    }
+
+    /// The narration for a reader who goes step by step. It also tells deeds that are too small for a headline.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn step_by_step(&self) -> Self {
+        let mut narration = self.clone();
+        if let Some(deed) = narration.deeds.chosen.take() {
+            narration.addition = self.deeds.other_side().map(Arc::new);
+            narration.note_previous();
+            narration.show(deed);
+        }
+        narration
+    }
+
+    /// The words of the sentence and of its addition.
+    #[doc(hidden)]
+    pub fn say(&self, lang: Lang) -> String {
+        let sentences = [&self.sentence].into_iter().chain(&self.addition);
+        let words = paragraph(sentences.map(|sentence| sentence.say(lang)), lang);
+        typeset(&words, lang)
+    }
+
+    /// `true` for a request whose client was told that it is saved, and that the cluster has lost.
+    #[doc(hidden)]
+    pub fn is_lost(&self, operation: u64) -> bool {
+        self.damage.lost_writes.contains(&operation)
+    }
+
+    /// Notes that the world's last event is an action. Call this before [`Self::observe`].
+    pub(crate) const fn note_action(&mut self, world: &World) {
+        self.acted = world.events();
+    }
+
+    /// Notes that this action belongs to a step. If its words tell its effect, the story does not repeat that.
+    pub(crate) fn note_step(&mut self, step: usize, tells_effect: bool, world: &World) {
+        self.story.add_action(step, world);
+        if tells_effect {
+            self.told_by_row = world.events();
+        }
+    }
+
+    /// Adds the sentences of the world's last event to the story, and makes the weightiest one the headline.
+    pub(crate) fn observe(&mut self, run: Observers<'_>, hops: &Hops) {
+        if run.world.under_load() {
+            self.story.count_load(run.world);
+        }
+
+        // Most events have no sentence, and they decide what a run costs.
+        let usual = self.selector.select(run, &self.sentence, self.at);
+        let turning_points = self.turning_points.of_event(run);
+        if usual.is_some() || !turning_points.is_empty() || violations::may_have_damage(run) {
+            let told = self.sentences_of_event(usual, turning_points, run);
+            self.tell_weightiest(told, run, hops);
+        } else if self.event <= hops.began() {
+            self.deeds.observe(run, hops.began());
+        }
+
+        self.needs_timeout = run.world.has_manual_timeouts() && servers::needs_timeout(run.world);
+    }
+
+    /// The story gets all sentences of an event, and the headline one of them.
+    fn tell_weightiest(&mut self, told: Vec<Utterance>, run: Observers<'_>, hops: &Hops) {
+        for utterance in &told {
+            self.add_to_story(utterance, run.world);
+        }
+
+        let headline = told
+            .into_iter()
+            .filter(|told| !self.selector.repeats_headline(&told.sentence, run))
+            .max_by_key(|told| told.sentence.weight());
+        let hop_has_headline = self.event > hops.began();
+        match headline {
+            Some(told) if !self.outweighs(&told, run.world) => self.tell(told, run),
+            _ if hop_has_headline => {}
+            Some(told) => self.deeds = HopDeeds::of(told),
+            None => self.deeds.observe(run, hops.began()),
+        }
+    }
+
+    /// Gives a line to a user's action that has none.
+    pub(crate) fn observe_user(&mut self, run: Observers<'_>) {
+        if self.event < run.world.events()
+            && let Some(line) = requests::of_action(run.world)
+        {
+            self.tell(Utterance::now(line.into(), Term::ZERO, run), run);
+        }
+    }
+
+    /// Tells what the checks at the end of a scenario have found.
+    pub(crate) fn observe_end(&mut self, run: Observers<'_>) {
+        if let Some(damage) = self.damage.new_violation(run)
+            && run.world.coverage().is_none()
+        {
+            let broken = BrokenAssumption::all(run, false);
+            let told = Utterance::now(Sentence::Violation(broken, damage), Term::ZERO, run);
+            self.add_to_story(&told, run.world);
+            self.tell(told, run);
+        }
+    }
+
+    /// In the order of the story. Of two with the same weight, the later one suits the headline better.
+    fn sentences_of_event(
+        &mut self,
+        usual: Option<(Sentence, Term)>,
+        turning_points: Vec<Sentence>,
+        run: Observers<'_>,
+    ) -> Vec<Utterance> {
+        let mut told = Vec::new();
+        let turning_points = turning_points
+            .into_iter()
+            .map(|sentence| (sentence, Term::ZERO));
+        for (sentence, term) in turning_points.chain(usual).chain(self.of_damage(run)) {
+            told.retain(|earlier: &Utterance| !sentence.includes(&earlier.sentence));
+            told.push(Utterance::now(sentence, term, run));
+        }
+        told
+    }
+
+    fn of_damage(&mut self, run: Observers<'_>) -> Vec<(Sentence, Term)> {
+        let violations = self.damage.next(run).into_iter();
+        let mut told = Vec::from_iter(violations.map(|sentence| (sentence, Term::ZERO)));
+        let erasure = self.of_erasure(run);
+
+        // The checks that fail after an erased entry only repeat it.
+        if erasure.is_some() || matches!(*self.sentence, Sentence::Erasure(..)) {
+            told.retain(|(sentence, _)| {
+                !matches!(sentence, Sentence::Violation(_, Damage::Found(_)))
+            });
+        }
+        told.extend(erasure);
+        told
+    }
+
+    fn of_erasure(&mut self, run: Observers<'_>) -> Option<(Sentence, Term)> {
+        if run.monitor.is_safe() {
+            return None;
+        }
+
+        let (node, index, term) = entries::erased_commit(run.world, run.witness)?;
+        self.erased = Some((index, term));
+        self.selector.note_removed_write();
+
+        let line = if run.witness.is_committed(index, term) {
+            Line::ErasedCommitted(node, index)
+        } else {
+            Line::ErasedDeclared(node, index)
+        };
+        let broken = BrokenAssumption::all(run, false);
+        Some((Sentence::Erasure(broken, line), term))
+    }
+
+    fn add_to_story(&mut self, told: &Utterance, world: &World) {
+        let repeats_action = told.event == self.told_by_row
+            && told.question.is_none()
+            && told.sentence.weight() == Weight::Routine;
+        if !repeats_action && world.coverage().is_none() {
+            self.story.add(told);
+        }
+    }
+
+    /// `true` if the headline tells something weightier that has happened in the same instant. An action is always
+    /// told, and a recorded run may give many events the same time.
+    fn outweighs(&self, later: &Utterance, world: &World) -> bool {
+        later.at == self.at
+            && later.event != self.acted
+            && world.coverage().is_none()
+            && self.sentence.weight() > later.sentence.weight()
+    }
+
+    /// Makes this the headline of the world's last event.
+    fn tell(&mut self, told: Utterance, run: Observers<'_>) {
+        let is_recent = told.at <= self.at + run.world.config().raft.heartbeat;
+        let joined = if is_recent {
+            told.sentence.joined_with(&self.sentence)
+        } else {
+            None
+        };
+
+        // A request and its arrival are one moment.
+        let is_passing =
+            self.at == told.at && matches!(*self.line, Line::Writes(..) | Line::RequestsWrite(_));
+        if joined.is_none() && !is_passing && *self.sentence != told.sentence {
+            self.note_previous();
+        }
+
+        self.deeds = HopDeeds::default();
+        self.show(match joined {
+            Some(joined) => Utterance::now(joined, told.term, run),
+            None => told,
+        });
+        if let Some(question) = &self.question {
+            self.last_question = Some((self.sentence.clone(), question.clone(), self.event));
+        }
+    }
+
+    fn note_previous(&mut self) {
+        if self.event == 0 {
+            return;
+        }
+
+        // The page has room only for the beginning of the previous headline.
+        self.previous = Some(match &*self.sentence {
+            Sentence::Violation(_, damage) => {
+                Arc::new(Sentence::Violation(Vec::new(), damage.clone()))
+            }
+            Sentence::Erasure(_, line) => Arc::new(line.clone().into()),
+            Sentence::Line(_) | Sentence::News(_) | Sentence::Deed(_) => self.sentence.clone(),
+        });
+    }
+
+    fn show(&mut self, utterance: Utterance) {
+        self.line = Arc::new(utterance.sentence.to_line());
+        self.sentence = Arc::new(utterance.sentence);
+        self.question = utterance.question;
+        self.event = utterance.event;
+        self.at = utterance.at;
+        self.term = utterance.term;
+    }
+}
+
+fn translated(value: impl Say + Send + Sync + 'static) -> Translated {
+    Translated::new(move |lang| value.say(lang))
+}
+
+fn names(servers: NodeSet) -> Translated {
+    Translated::new(move |lang| list(servers.iter(), lang))
+}

@@ -1,0 +1,304 @@
+//! The lines about what a person does by hand: requests with their outcomes, and dropped messages.
+
+use flotilla_raft::{
+    Configuration, LogIndex, MessageKind, NodeId, NodeSet, Refusal, RequestWait, Rule,
+};
+use flotilla_text::i18n::{Translated, list};
+
+use super::entries::{is_just_removed, shortened};
+use super::{News, Sentence, is_deaf, short_form, team, translated};
+use crate::explain::observed::dry_run::in_reach;
+use crate::explain::observed::{Count, OperationEntry, Witness};
+use crate::explain::wording::{Line, on_one_line};
+use crate::sim::{
+    Happening, LossCause, MessageHead, MessageSummary, OperationRecord, OperationStep, ReadMode,
+    RequestState, Server, World,
+};
+
+/// A sentence names so many writes at most.
+const NAMED_MAX: usize = 3;
+
+/// The line for the last event, if that concerns a request.
+pub(super) fn of_event(world: &World, witness: &Witness) -> Option<Sentence> {
+    world
+        .happenings()
+        .iter()
+        .find_map(|happening| match *happening {
+            Happening::Operation { number, step }
+                if world.requests().any(|request| request == number) =>
+            {
+                of_step(world.operation(number)?, step, world).map(Sentence::Line)
+            }
+            Happening::Rule(node, Rule::LeaderAppend { .. }) => {
+                world.request_state(world.ended_legs().first()?.operation)?;
+                stuck_at(world.server(node)?, world)
+            }
+            Happening::Rule(node, Rule::NotLeader { leader }) => {
+                let record = world.operation(world.ended_legs().first()?.operation)?;
+                world.request_state(record.number).and(record.direct)?;
+                Some(not_leader(node, record, leader, world))
+            }
+            Happening::Rule(node, Rule::TruncateConflict { first, .. }) => {
+                overwritten(node, first, world, witness).map(Sentence::Line)
+            }
+            Happening::Lost(head, LossCause::Unsent) => {
+                unsent(head.from, world, witness).map(Sentence::Line)
+            }
+            _ => None,
+        })
+}
+
+fn of_step(record: &OperationRecord, step: OperationStep, world: &World) -> Option<Line> {
+    let what = short_form(&record.operation);
+    let state = world.request_state(record.number);
+    let is_read = record.operation.is_read();
+
+    Some(match step {
+        OperationStep::Asked(_) | OperationStep::Retried
+            if state == Some(RequestState::WaitsForLeader) && world.leader().is_none() =>
+        {
+            Line::WaitsForLeader(label(record))
+        }
+        OperationStep::Retried => Line::Retries(what, world.leader()?),
+        OperationStep::Tried { node, .. } if world.server(node)?.is_paused() => {
+            Line::WaitsAtPaused(label(record), node)
+        }
+        OperationStep::ConnectionRefused(node) | OperationStep::NodeDown(node)
+            if record.direct.is_some() =>
+        {
+            // A crash has its own line.
+            if world.happenings().contains(&Happening::Crashed(node)) {
+                return None;
+            }
+            Line::IsDown(node, label(record))
+        }
+        OperationStep::Refused(node, Refusal::HandsOver { to }) => {
+            Line::HandsOver(node, label(record), to)
+        }
+        OperationStep::SessionExpired(_) if state.is_none() => Line::SessionExpired(what),
+        OperationStep::Ok
+            if !is_read && record.tries > 1 && world.config().raft.policy.is_correct() =>
+        {
+            Line::SavedOnce(what)
+        }
+        _ => return None,
+    })
+}
+
+fn not_leader(
+    node: NodeId,
+    record: &OperationRecord,
+    leader: Option<NodeId>,
+    world: &World,
+) -> Sentence {
+    // A follower serves such a read, once a leader has told it how far to apply the log.
+    let is_for_followers = record.operation.is_read() && world.config().raft.reads != ReadMode::Log;
+    match leader {
+        Some(leader) => Line::NamesLeader(node, label(record), leader).into(),
+        None if is_for_followers => {
+            News::CannotAsk(node, shortened(&on_one_line(record.operation.key()))).into()
+        }
+        None => Line::KnowsNoLeader(node, label(record)).into(),
+    }
+}
+
+/// Names the newest write that is late, although enough servers could store it.
+pub(super) fn late_at(leader: &Server, world: &World) -> Option<Sentence> {
+    let number = world.open_requests().rfind(|&number| {
+        let wait = leader.request_wait(|request| World::operation_of(request) == number);
+        world.is_stuck(number)
+            && matches!(wait, Some(RequestWait::Commit { index }) if index > leader.commit_index())
+    })?;
+
+    // A changed rule can keep a leader waiting that has all replies.
+    if !world.config().raft.policy.is_correct() {
+        return None;
+    }
+    let record = world.operation(number)?;
+    Some(News::StillWaits(label(record), leader.id()).into())
+}
+
+/// Says why a leader cannot serve the newest request that waits there. `None` if it can.
+pub(super) fn stuck_at(leader: &Server, world: &World) -> Option<Sentence> {
+    let id = leader.id();
+    let configuration = world.configuration_of(leader).for_commits();
+    let policy = world.config().raft.policy;
+
+    let mut stuck = Vec::new();
+    for number in world.open_requests() {
+        if let Some(record) = world.operation(number)
+            && record.asked_of == Some(id)
+            && let Some(wait) =
+                leader.request_wait(|request| World::operation_of(request) == number)
+            && waits_in_vain(leader, wait, configuration, world)
+        {
+            stuck.push(record);
+        }
+    }
+
+    let newest = &stuck.last()?.operation;
+    if is_deaf(leader, world) {
+        return Some(News::Deaf(id).into());
+    }
+
+    let reach = Count::new(in_reach(world, id), configuration);
+    if newest.is_read() {
+        if reach.is_quorum() {
+            return None;
+        }
+        let key = shortened(&on_one_line(newest.key()));
+        return Some(Line::CannotRead(id, key, translated(reach)).into());
+    }
+
+    stuck.retain(|record| !record.operation.is_read());
+    let reach = Count::of_copies(reach.nodes(), configuration, policy);
+    Some(if reach.is_quorum() {
+        Line::CannotStore(id, writes(&stuck)).into()
+    } else {
+        Line::CannotCommit(id, writes(&stuck), translated(reach)).into()
+    })
+}
+
+/// `true` if too few servers can give the replies that the leader waits for.
+fn waits_in_vain(
+    leader: &Server,
+    wait: RequestWait,
+    configuration: Configuration,
+    world: &World,
+) -> bool {
+    // A server that has stored the entry may count, even if it is out of reach now.
+    let counted = match wait {
+        RequestWait::Commit { index } => holders(leader, index, world),
+        RequestWait::Round { answered, .. } => answered,
+        RequestWait::OwnTerm { .. } => NodeSet::EMPTY,
+        RequestWait::Forwarded { .. } | RequestWait::Apply { .. } => return false,
+    };
+
+    let possible = counted.union(team(leader, world));
+    !Count::for_wait(wait, possible, configuration, world.config().raft.policy).is_quorum()
+}
+
+/// The servers whose disks have the entry that `owner` has at `index`.
+pub(super) fn holders(owner: &Server, index: LogIndex, world: &World) -> NodeSet {
+    let Some(term) = owner.log().term_at(index) else {
+        return NodeSet::EMPTY;
+    };
+    world
+        .servers()
+        .iter()
+        .filter(|server| server.keeps(index, term))
+        .map(Server::id)
+        .collect()
+}
+
+/// Names the open writes that a former leader has just deleted, from the index `first` on.
+fn overwritten(node: NodeId, first: LogIndex, world: &World, witness: &Witness) -> Option<Line> {
+    let mut deleted = Vec::new();
+    for number in world.open_requests() {
+        if let Some(entry) = witness.entries_of(number).flatten().next()
+            && entry.node == node
+            && entry.index >= first
+            && is_just_removed(entry, world, witness)
+        {
+            deleted.extend(world.operation(number));
+        }
+    }
+    if deleted.is_empty() {
+        return None;
+    }
+
+    let steps_down = world
+        .happenings()
+        .iter()
+        .any(|happening| matches!(happening, Happening::Rule(_, Rule::StepDown { .. })));
+    let term = world.server(node)?.hard_state().current_term;
+    Some(if steps_down {
+        Line::StepsDownAndOverwrites(node, term, writes(&deleted))
+    } else {
+        Line::Overwrites(node, writes(&deleted))
+    })
+}
+
+/// Names the open writes that only the log of a crashed leader has, and that no message carries.
+fn unsent(node: NodeId, world: &World, witness: &Witness) -> Option<Line> {
+    let server = world.server(node)?;
+    let mut unsent = Vec::new();
+    for number in world.open_requests() {
+        let mut entries = witness.entries_of(number).flatten();
+        if entries.any(|entry| {
+            has_only_copy(server, entry, world) && !is_in_flight(node, entry.index, world)
+        }) {
+            unsent.extend(world.operation(number));
+        }
+    }
+
+    (!unsent.is_empty()).then(|| Line::CrashedBeforeSending(node, writes(&unsent)))
+}
+
+fn has_only_copy(server: &Server, entry: OperationEntry, world: &World) -> bool {
+    let holders = world
+        .servers()
+        .iter()
+        .filter(|other| other.log().covers(entry.index, entry.term));
+    server.log().covers(entry.index, entry.term) && holders.count() == 1
+}
+
+/// `true` if a message from `sender` carries the entry at `index`, or a later one.
+fn is_in_flight(sender: NodeId, index: LogIndex, world: &World) -> bool {
+    world
+        .messages()
+        .map(|flight| flight.head())
+        .any(|head| match head.says {
+            MessageSummary::AppendEntries {
+                previous: (prev_log_index, _),
+                entries,
+                ..
+            } => head.from == sender && entries > 0 && index.0 <= prev_log_index.0 + entries,
+            _ => false,
+        })
+}
+
+/// The line for an action that has no other: the loss of a message, or else the words of the event log.
+pub(super) fn of_action(world: &World) -> Option<Line> {
+    match world.happenings() {
+        [Happening::Lost(head, LossCause::Dropped)] if let Some(line) = dropped(head, world) => {
+            Some(line)
+        }
+        [Happening::Lost(..), _, ..] | [] => None,
+        [first, ..] => super::deeds::logged(first, world),
+    }
+}
+
+fn dropped(message: &MessageHead, world: &World) -> Option<Line> {
+    let leads = |node| world.server(node).is_some_and(Server::is_leader);
+    let is_heartbeat = matches!(
+        message.says,
+        MessageSummary::AppendEntries { entries: 0, .. }
+    );
+
+    let line = match message.kind() {
+        MessageKind::AppendEntries if is_heartbeat => Line::DroppedHeartbeat,
+        // The other sentences say how Raft's own rules recover.
+        _ if !world.config().raft.policy.is_correct() => return None,
+        MessageKind::AppendEntries if leads(message.from) => Line::DroppedAppend,
+        MessageKind::AppendEntriesReply if leads(message.to) => Line::DroppedReply,
+        MessageKind::RequestVote | MessageKind::RequestVoteReply => Line::DroppedVote,
+        _ => return None,
+    };
+    Some(line(message.from, message.to))
+}
+
+/// `write x=1`
+fn label(record: &OperationRecord) -> Translated {
+    let operation = record.operation.clone();
+    Translated::new(move |lang| shortened(&on_one_line(&operation.text(lang))))
+}
+
+/// `x=1, x=2`, or `x=1 … x=9`
+fn writes(records: &[&OperationRecord]) -> Translated {
+    let names = Vec::from_iter(records.iter().map(|record| short_form(&record.operation)));
+    Translated::new(move |lang| match &names[..] {
+        [first, .., last] if names.len() > NAMED_MAX => format!("{first} … {last}"),
+        all => list(all, lang),
+    })
+}

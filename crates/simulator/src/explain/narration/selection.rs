@@ -1,0 +1,267 @@
+//! Selects the headline of an event: its most important sentence that is no repetition.
+
+use flotilla_raft::{LogIndex, NodeId, NodeSet, Rule, Span, Term, Time};
+
+use super::repetitions::{AlreadyShown, changes_connectivity};
+use super::{Deed, News, Sentence, entries, happenings, members, requests, servers};
+use crate::explain::Observers;
+use crate::explain::observed::Witness;
+use crate::explain::wording::{EntryFate, Line};
+use crate::sim::{Happening, LegEnd, World};
+
+/// A sentence about a standstill waits until no other has come for this long, so that it interrupts no election.
+const QUIET: Span = Span::from_millis(40);
+
+#[derive(Clone, PartialEq, Eq, Default, Debug)]
+pub(super) struct HeadlineSelector {
+    shown: AlreadyShown,
+    /// The servers that lacked a committed entry when they came back, and have not caught up.
+    behind: NodeSet,
+    /// The leader after the last event: a server that has crashed no longer knows that it led.
+    leader: Option<NodeId>,
+    /// The last index that was committed in fact after the last event.
+    committed: LogIndex,
+    /// From this time on, it is news if no server knows of that commit.
+    unnoticed_from: Option<Time>,
+    /// A headline has told the commit of the entries up to this index.
+    told_commit: LogIndex,
+}
+
+impl HeadlineSelector {
+    /// Returns the sentence with the term of the entry that it names. `last` is the headline since the time `told`.
+    pub(super) fn select(
+        &mut self,
+        run: Observers<'_>,
+        last: &Sentence,
+        told: Time,
+    ) -> Option<(Sentence, Term)> {
+        let world = run.world;
+        if world.happenings().iter().any(changes_connectivity) {
+            self.shown = AlreadyShown::default();
+        }
+        if run.witness.committed_index() > self.committed {
+            self.committed = run.witness.committed_index();
+            self.unnoticed_from = Some(world.now() + patience(run));
+        }
+
+        let selected = self.most_important(run, last, told + QUIET <= world.now());
+        self.leader = world.leader();
+
+        let entry = selected.as_ref().and_then(|(sentence, _)| sentence.entry());
+        if matches!(entry, Some((_, EntryFate::Committed))) {
+            self.told_commit = run.witness.last_committed().unwrap_or_default();
+        }
+        selected
+    }
+
+    /// `true` for the end of a request that only repeats the headline about its commit, its refusal or its wait.
+    pub(super) fn repeats_headline(&self, sentence: &Sentence, run: Observers<'_>) -> bool {
+        match *sentence {
+            Sentence::Deed(Deed::Saved(_, request)) => {
+                let mut entries = run.witness.entries_of(request).flatten();
+                entries
+                    .next()
+                    .is_some_and(|entry| entry.index <= self.told_commit)
+            }
+            Sentence::Deed(Deed::Fails(..) | Deed::GetsNoReply(..)) => true,
+            _ => false,
+        }
+    }
+
+    pub(super) const fn note_removed_write(&mut self) {
+        self.shown.removed_write = true;
+    }
+
+    fn most_important(
+        &mut self,
+        run: Observers<'_>,
+        last: &Sentence,
+        is_quiet: bool,
+    ) -> Option<(Sentence, Term)> {
+        let world = run.world;
+        let caught_up = self.catches_up(world, run.witness);
+
+        // A leader's heartbeat is the occasion to say what does not happen.
+        let urgent = match world.happenings().first() {
+            Some(&Happening::HeartbeatTimeout(leader)) if is_quiet => {
+                self.of_standstill(leader, world)
+            }
+            _ => self.of_requests(world, run.witness),
+        };
+        if let Some(sentence) = urgent.and_then(|sentence| self.shown.filter(sentence, world)) {
+            return Some((sentence, Term::ZERO));
+        }
+
+        for happening in world.happenings().iter().rev() {
+            if let Some((sentence, term)) = self.of_happening(happening, run, last)
+                && let Some(sentence) = self.shown.filter(sentence, world)
+            {
+                return Some((sentence, term));
+            }
+        }
+
+        if self
+            .unnoticed_from
+            .take_if(|from| *from <= world.now())
+            .is_some()
+            && let Some((line, term)) = entries::unnoticed_commit(world, run.witness)
+        {
+            return Some((line.into(), term));
+        }
+
+        // After a violation, the logs no longer agree on what is committed.
+        let caught_up = caught_up
+            .filter(|line| run.monitor.is_safe() || matches!(line, Line::GetsSnapshot(..)));
+        if let Some(sentence) = caught_up.and_then(|line| self.shown.filter(line.into(), world)) {
+            return Some((sentence, Term::ZERO));
+        }
+
+        // A snapshot often follows a commit in the same event, and the commit matters more.
+        world
+            .happenings()
+            .iter()
+            .find_map(|happening| match *happening {
+                Happening::Rule(node, Rule::CompactLog { .. }) if !world.under_load() => {
+                    Some((Line::Snapshot(node).into(), Term::ZERO))
+                }
+                _ => None,
+            })
+    }
+
+    fn of_standstill(&self, id: NodeId, world: &World) -> Option<Sentence> {
+        let leader = world.server(id)?;
+        if world.open_requests().next().is_some()
+            && !self.shown.stuck.contains(id)
+            && let Some(sentence) =
+                requests::stuck_at(leader, world).or_else(|| requests::late_at(leader, world))
+        {
+            return Some(sentence);
+        }
+
+        if self.shown.stranded.contains(id) {
+            None
+        } else if servers::is_deaf(leader, world) {
+            Some(News::Deaf(id).into())
+        } else {
+            members::stuck_at(leader, world).map(Sentence::News)
+        }
+    }
+
+    fn of_requests(&mut self, world: &World, witness: &Witness) -> Option<Sentence> {
+        world.requests().next()?;
+        if let Some(LegEnd::Node(asked)) = world.ended_legs().first().map(|leg| leg.to)
+            && !world.under_load()
+        {
+            self.shown.stuck.remove(asked);
+        }
+        requests::of_event(world, witness)
+    }
+
+    fn of_happening(
+        &self,
+        happening: &Happening,
+        run: Observers<'_>,
+        last: &Sentence,
+    ) -> Option<(Sentence, Term)> {
+        let Observers { world, witness, .. } = run;
+
+        let sentence = match *happening {
+            // These are most of all happenings.
+            Happening::Sent(_) | Happening::Delivered(_) | Happening::Applied { .. } => {
+                return None;
+            }
+            Happening::Crashed(node) => self.of_crash(node, world, witness),
+            Happening::Rule(node, ref rule) if world.coverage().is_some() => {
+                match happenings::of_recorded(node, rule, world) {
+                    Some(line) => line.into(),
+                    None => servers::of_rule(node, rule, world, witness)?,
+                }
+            }
+            Happening::Rule(node, Rule::FollowerCommit { old, new }) if !is_taught(run) => {
+                return entries::learned(world.server(node)?, old, new, last, run);
+            }
+            _ if let Some((line, term)) = entries::of_entry(happening, world, witness) => {
+                let sentence = match line {
+                    Line::Committed(entry, _, 1) | Line::CommittedWithEarlier(entry, _, 1) => {
+                        Deed::CommitsAlone(entry).into()
+                    }
+                    line => line.into(),
+                };
+                return Some((sentence, term));
+            }
+            Happening::Rule(node, ref rule) => servers::of_rule(node, rule, world, witness)?,
+            _ => happenings::of_happening(happening, world)?,
+        };
+        Some((sentence, Term::ZERO))
+    }
+
+    fn of_crash(&self, node: NodeId, world: &World, witness: &Witness) -> Sentence {
+        if let Some(news) = servers::unsent_messages(node, world) {
+            return news.into();
+        }
+        if let Some(news) = entries::unwritten(node, world, witness) {
+            return news.into();
+        }
+        servers::crashed(node, self.leader == Some(node), world)
+    }
+
+    /// Notes the servers that come back without a committed entry, and returns a line when one gets what it lacks.
+    fn catches_up(&mut self, world: &World, witness: &Witness) -> Option<Line> {
+        let last = witness.last_committed()?;
+
+        let mut line = None;
+        for happening in world.happenings() {
+            match *happening {
+                Happening::Restarted(node)
+                | Happening::Resumed(node)
+                | Happening::Added(node)
+                | Happening::LinkHealed(_, node)
+                    if lacks_committed(node, last, world, witness) =>
+                {
+                    self.behind.insert(node);
+                }
+                Happening::Rule(node, Rule::InstallSnapshot { last_index, .. })
+                    if self.behind.contains(node) || !world.under_load() =>
+                {
+                    line = Some(Line::GetsSnapshot(node, last_index));
+                    if !lacks_committed(node, last, world, witness) {
+                        self.behind.remove(node);
+                    }
+                }
+                Happening::Rule(node, Rule::AppendEntries { .. })
+                    if self.behind.contains(node)
+                        && !lacks_committed(node, last, world, witness) =>
+                {
+                    self.behind.remove(node);
+                    line = Some(Line::CaughtUp(node, last));
+                }
+                _ => {}
+            }
+        }
+        line
+    }
+}
+
+/// `true` if the server does not have the entry that was committed at `index`.
+fn lacks_committed(node: NodeId, index: LogIndex, world: &World, witness: &Witness) -> bool {
+    let Some(server) = world.server(node) else {
+        return false;
+    };
+    witness
+        .committed_term(index)
+        .is_some_and(|term| !server.log().covers(index, term))
+}
+
+/// `true` if a lesson's script makes all writes. The lesson's cards speak of each stage of a commit.
+fn is_taught(run: Observers<'_>) -> bool {
+    run.is_lesson && run.world.requests().next().is_none()
+}
+
+/// A commit is unknown to its leader for one trip of a reply. Only a longer time is worth a sentence.
+fn patience(run: Observers<'_>) -> Span {
+    if is_taught(run) {
+        Span(0)
+    } else {
+        run.world.network().latency.high() + QUIET
+    }
+}

@@ -1,0 +1,369 @@
+//! The story of a run: its actions and its sentences in one list. The story is a part of the run, so a moment has the
+//! same rows however the playhead came there.
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use flotilla_raft::{Span, Time};
+use flotilla_text::i18n::{Lang, catalogue};
+
+use super::{Deed, News, Sentence, Utterance};
+use crate::explain::answer::WhyQuestion;
+use crate::explain::wording::{EntryFate, Line, Rounded};
+use crate::sim::{Happening, OperationStep, World};
+
+/// Beyond this number, new rows push out the oldest.
+const ROWS_MAX: usize = 300;
+/// A sentence joins only one of so many rows before it.
+const LOOK_BACK: usize = 16;
+/// Servers that do the same within this time share a row.
+const TOGETHER: Span = Span::from_millis(100);
+
+/// Clones share their rows.
+#[derive(Clone, PartialEq, Eq, Default, Debug)]
+pub struct RunStory {
+    rows: Arc<VecDeque<Arc<StoryRow>>>,
+    /// The number of the newest row.
+    newest: u64,
+    is_shortened: bool,
+    keeps_all: bool,
+    /// The number of the row that counts the load's operations. An action or a new leader ends it.
+    load: Option<u64>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct StoryRow {
+    /// Later rows have higher numbers.
+    pub number: u64,
+    pub event: u64,
+    pub at: Time,
+    pub content: RowContent,
+    pub question: Option<WhyQuestion>,
+    pub sequel: Option<Sequel>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum RowContent {
+    /// The step with this index in the script.
+    Action(usize),
+    Sentence(Sentence),
+    /// The load's clients have completed so many operations.
+    Load {
+        operations: u64,
+        until: Time,
+    },
+}
+
+/// Later events that have no row of their own.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Sequel {
+    /// The reply to the request that the row is about.
+    Reply(Sentence),
+    /// Further servers have timed out, the last one at this time.
+    Timeouts(Time),
+    /// Further elections have failed in the same way, the last one at this time.
+    Failures(Time),
+}
+
+catalogue! {
+    pub(crate) RowTexts {
+        load(count: u64, time: &str):
+            "Under load, the clients complete {count} operation until {time}."
+            | "Under load, the clients complete {count} operations until {time}." for count;
+        timeouts(time: &str): "More servers time out until {time}.";
+        failures(time: &str): "More elections fail in the same way until {time}.";
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ElectionStage {
+    Candidacy,
+    /// A further candidate in the same term.
+    Rival,
+    Failure,
+}
+
+impl RunStory {
+    /// The oldest comes first.
+    pub fn rows(&self) -> impl DoubleEndedIterator<Item = &Arc<StoryRow>> + ExactSizeIterator {
+        self.rows.iter()
+    }
+
+    /// `true` if earlier rows are left out.
+    pub const fn is_shortened(&self) -> bool {
+        self.is_shortened
+    }
+
+    pub(crate) const fn keep_all(&mut self) {
+        self.keeps_all = true;
+    }
+
+    /// A step has one row, however many events it makes.
+    pub(super) fn add_action(&mut self, step: usize, world: &World) {
+        let last_step = self
+            .rows()
+            .rev()
+            .take_while(|row| row.at == world.now())
+            .find_map(|row| row.step());
+        if last_step != Some(step) {
+            self.load = None;
+            self.push(RowContent::Action(step), None, world.events(), world.now());
+        }
+    }
+
+    /// Counts the operations that the load's clients have completed in the world's last event.
+    pub(super) fn count_load(&mut self, world: &World) {
+        for happening in world.happenings() {
+            if let Happening::Operation {
+                number,
+                step: OperationStep::Ok,
+            } = *happening
+                && world.requests().all(|request| request != number)
+            {
+                self.count_operation(world);
+            }
+        }
+    }
+
+    fn count_operation(&mut self, world: &World) {
+        let open = self.recent().find(|(_, row)| Some(row.number) == self.load);
+        if let Some(index) = open.map(|(index, _)| index)
+            && let RowContent::Load { operations, until } = &mut self.row_mut(index).content
+        {
+            *operations += 1;
+            *until = world.now();
+            return;
+        }
+
+        let content = RowContent::Load {
+            operations: 1,
+            until: world.now(),
+        };
+        self.push(content, None, world.events(), world.now());
+        self.load = Some(self.newest);
+    }
+
+    /// Adds a sentence, unless an earlier row can tell it.
+    pub(super) fn add(&mut self, utterance: &Utterance) {
+        let Utterance { sentence, at, .. } = utterance;
+        if sentence.is_win() {
+            self.load = None;
+        }
+        self.remove_append_of(sentence);
+
+        let is_told = match election_stage(sentence) {
+            Some(stage) => self.fold_election(stage, sentence, *at),
+            None => self.fold_reply(sentence),
+        };
+        if is_told {
+            return;
+        }
+
+        let sentence = self.take_joined(sentence, *at).unwrap_or(sentence.clone());
+        let question = utterance.question.clone();
+        self.push(
+            RowContent::Sentence(sentence),
+            question,
+            utterance.event,
+            *at,
+        );
+    }
+
+    /// The commit of a write takes the place of the row that tells its append.
+    fn remove_append_of(&mut self, sentence: &Sentence) {
+        let Some(write) = committed_write(sentence).or(saved_write(sentence)) else {
+            return;
+        };
+
+        let append = self.recent().find(|(_, row)| {
+            matches!(row.sentence(), Some(Sentence::Line(Line::Appends(_, what))) if what == write)
+        });
+        if let Some(index) = append.map(|(index, _)| index) {
+            Arc::make_mut(&mut self.rows).remove(index);
+        }
+    }
+
+    /// Adds a reply to the row that tells the request's commit or refusal, if only other writes came between them.
+    fn fold_reply(&mut self, reply: &Sentence) -> bool {
+        let Some(request) = reply.request() else {
+            return false;
+        };
+
+        let mut found = None;
+        for (index, row) in self.recent() {
+            let Some(sentence) = row.sentence() else {
+                break;
+            };
+
+            let is_commit =
+                committed_write(sentence).is_some_and(|write| saved_write(reply) == Some(write));
+            let is_refusal = matches!(reply, Sentence::Deed(Deed::Fails(..)))
+                && matches!(row.question, Some(WhyQuestion::Unserved(_, refused)) if refused == request);
+            if (is_commit || is_refusal) && row.sequel.is_none() {
+                found = Some(index);
+            } else if sentence.entry().is_none() && sentence.request().is_none() {
+                break;
+            }
+        }
+
+        if let Some(index) = found {
+            self.row_mut(index).sequel = Some(Sequel::Reply(reply.clone()));
+        }
+        found.is_some()
+    }
+
+    /// Shortens the rows of the elections since the last other event. Returns `true` if they now tell the sentence.
+    fn fold_election(&mut self, stage: ElectionStage, sentence: &Sentence, at: Time) -> bool {
+        use ElectionStage::{Candidacy, Failure, Rival};
+
+        match stage {
+            Candidacy => {
+                let timeouts = self.trailing(|row| matches!(row.stage(), Some(Candidacy | Rival)));
+                if timeouts > 1 {
+                    let until = self.rows[self.rows.len() - 1].at;
+                    self.remove_last(timeouts - 1);
+                    self.row_mut(self.rows.len() - 1).sequel = Some(Sequel::Timeouts(until));
+                }
+                false
+            }
+            Rival => {
+                self.remove_last(
+                    self.trailing(|row| row.stage() == Some(Rival) && row.sequel.is_none()),
+                );
+                false
+            }
+            Failure => self.fold_failure(sentence, at),
+        }
+    }
+
+    /// The failure of an election takes the place of its timeouts.
+    fn fold_failure(&mut self, failure: &Sentence, at: Time) -> bool {
+        let timeouts = self.trailing(|row| {
+            row.sequel.is_none()
+                && row
+                    .stage()
+                    .is_some_and(|stage| stage != ElectionStage::Failure)
+        });
+        self.remove_last(timeouts);
+
+        let alike = self
+            .recent()
+            .take_while(|(_, row)| row.stage() == Some(ElectionStage::Failure))
+            .find(|(_, row)| row.sentence().is_some_and(|told| told.is_like(failure)));
+        let Some(index) = alike.map(|(index, _)| index) else {
+            return false;
+        };
+
+        // Otherwise a further voter has refused in the same election.
+        let is_new_election =
+            timeouts > 0 || matches!(failure, Sentence::Deed(Deed::SplitVote(..)));
+        if is_new_election {
+            self.row_mut(index).sequel = Some(Sequel::Failures(at));
+        }
+        true
+    }
+
+    /// Removes the last row if it says the same of other servers, and returns the sentence for all of them.
+    fn take_joined(&mut self, sentence: &Sentence, at: Time) -> Option<Sentence> {
+        let last = self.rows.back().filter(|row| at <= row.at + TOGETHER)?;
+        let joined = sentence.joined_with(last.sentence()?)?;
+        self.remove_last(1);
+        Some(joined)
+    }
+
+    /// The last rows with their indices, the newest first.
+    fn recent(&self) -> impl Iterator<Item = (usize, &Arc<StoryRow>)> {
+        self.rows.iter().enumerate().rev().take(LOOK_BACK)
+    }
+
+    /// The number of such rows at the end.
+    fn trailing(&self, is_such: impl Fn(&StoryRow) -> bool) -> usize {
+        self.recent().take_while(|(_, row)| is_such(row)).count()
+    }
+
+    fn row_mut(&mut self, index: usize) -> &mut StoryRow {
+        Arc::make_mut(&mut Arc::make_mut(&mut self.rows)[index])
+    }
+
+    fn remove_last(&mut self, count: usize) {
+        let rows = Arc::make_mut(&mut self.rows);
+        rows.truncate(rows.len() - count);
+    }
+
+    fn push(&mut self, content: RowContent, question: Option<WhyQuestion>, event: u64, at: Time) {
+        let rows = Arc::make_mut(&mut self.rows);
+        if rows.len() == ROWS_MAX && !self.keeps_all {
+            rows.pop_front();
+            self.is_shortened = true;
+        }
+
+        self.newest += 1;
+        rows.push_back(Arc::new(StoryRow {
+            number: self.newest,
+            event,
+            at,
+            content,
+            question,
+            sequel: None,
+        }));
+    }
+}
+
+impl StoryRow {
+    pub const fn sentence(&self) -> Option<&Sentence> {
+        match &self.content {
+            RowContent::Sentence(sentence) => Some(sentence),
+            RowContent::Action(_) | RowContent::Load { .. } => None,
+        }
+    }
+
+    /// The index of its step in the script.
+    pub const fn step(&self) -> Option<usize> {
+        match self.content {
+            RowContent::Action(step) => Some(step),
+            RowContent::Sentence(_) | RowContent::Load { .. } => None,
+        }
+    }
+
+    fn stage(&self) -> Option<ElectionStage> {
+        election_stage(self.sentence()?)
+    }
+}
+
+impl Sequel {
+    pub(crate) fn say(&self, lang: Lang) -> String {
+        match self {
+            Self::Reply(reply) => reply.say(lang),
+            Self::Timeouts(until) => RowTexts::new(lang).timeouts(&until.rounded()),
+            Self::Failures(until) => RowTexts::new(lang).failures(&until.rounded()),
+        }
+    }
+}
+
+const fn election_stage(sentence: &Sentence) -> Option<ElectionStage> {
+    Some(match sentence {
+        Sentence::Line(Line::Campaigns(..) | Line::CampaignsNext(..) | Line::AsksFirst(_)) => {
+            ElectionStage::Candidacy
+        }
+        Sentence::Line(Line::CampaignsToo(..) | Line::CampaignTogether(..)) => ElectionStage::Rival,
+        Sentence::Line(Line::Defeated(..))
+        | Sentence::Deed(Deed::SplitVote(..) | Deed::RefusesLog(..)) => ElectionStage::Failure,
+        _ => return None,
+    })
+}
+
+/// The command that a leader commits in this sentence.
+fn committed_write(sentence: &Sentence) -> Option<&str> {
+    let (command, fate) = sentence.entry()?;
+    let is_followers = matches!(sentence, Sentence::News(News::FollowersLearn(..)));
+    (fate == EntryFate::Committed && !is_followers).then_some(command)
+}
+
+fn saved_write(sentence: &Sentence) -> Option<&str> {
+    match sentence {
+        Sentence::Deed(Deed::Saved(write, _)) | Sentence::Line(Line::SavedOnce(write)) => {
+            Some(write)
+        }
+        _ => None,
+    }
+}

@@ -1,0 +1,257 @@
+//! The sentences about violations, stale reads and lost writes.
+
+use flotilla_raft::{NodeSet, Rule};
+use flotilla_text::i18n::catalogue;
+
+use super::entries::shortened;
+use super::{Damage, OPERATIONS_MAX, Sentence, short_form};
+use crate::check::{Linearizability, Property};
+use crate::explain::Observers;
+use crate::explain::observed::OperationEntry;
+use crate::explain::wording::{InWords, Several, on_one_line};
+use crate::sim::kv::Response;
+use crate::sim::{Happening, OperationRecord, OperationStep, Outcome, ReadMode, Server, World};
+
+catalogue! {
+    /// Something in a run that Raft's guarantees exclude.
+    pub enum BrokenAssumption {
+        WipedDisk(servers: Several): "The disk of {servers} was wiped." | "The disks of {servers} were wiped." for servers;
+        ChangedRule: "A rule is changed.";
+        LocalReads: "Local reads are on.";
+        Clocks: "The clocks differed more than leases allow.";
+        ImpossibleStart: "This start cannot occur in Raft.";
+    }
+}
+
+impl BrokenAssumption {
+    /// The assumptions that this run breaks. Local reads and clocks can spoil only the results of reads.
+    pub(crate) fn all(run: Observers<'_>, concerns_reads: bool) -> Vec<Self> {
+        // The settings of a recorded run are not those of its servers.
+        if run.world.coverage().is_some() {
+            return Vec::new();
+        }
+
+        let config = run.world.config();
+        let mut broken = Vec::new();
+
+        let unrepaired = run.chronicle.unrepaired(run.world);
+        if !unrepaired.is_empty() {
+            broken.push(Self::WipedDisk(Several(unrepaired)));
+        }
+        if !config.raft.policy.is_correct() {
+            broken.push(Self::ChangedRule);
+        }
+        if (run.has_impossible_start)(config) {
+            broken.push(Self::ImpossibleStart);
+        }
+
+        match config.raft.reads {
+            ReadMode::Local if concerns_reads => broken.push(Self::LocalReads),
+            ReadMode::Lease if concerns_reads && run.chronicle.has_clocks_apart() => {
+                broken.push(Self::Clocks)
+            }
+            ReadMode::Local | ReadMode::Lease | ReadMode::Log | ReadMode::ReadIndex => {}
+        }
+
+        // A server that has its entries back may still have forgotten a vote.
+        let wiped = run
+            .world
+            .servers()
+            .iter()
+            .filter(|server| server.was_wiped());
+        let wiped: NodeSet = wiped.map(Server::id).collect();
+        if broken.is_empty() && !wiped.is_empty() {
+            broken.push(Self::WipedDisk(Several(wiped)));
+        }
+        broken
+    }
+}
+
+/// Remembers the damage that has had its sentence.
+#[derive(Clone, PartialEq, Eq, Default, Debug)]
+pub(super) struct ToldDamage {
+    violations: usize,
+    /// The numbers of the requests that were saved, and are lost.
+    pub(super) lost_writes: Vec<u64>,
+}
+
+impl ToldDamage {
+    /// The sentences about the damage of the last event, the most telling one last. A recorded run has its own findings.
+    pub(super) fn next(&mut self, run: Observers<'_>) -> Vec<Sentence> {
+        if run.world.coverage().is_some() {
+            return Vec::new();
+        }
+
+        let sentence = |damage, concerns_reads| {
+            Sentence::Violation(BrokenAssumption::all(run, concerns_reads), damage)
+        };
+        let mut told = Vec::from_iter(wrong_result(run).map(|damage| sentence(damage, true)));
+        told.extend(
+            self.new_violation(run)
+                .map(|damage| sentence(damage, false)),
+        );
+        for damage in self.new_lost_writes(run) {
+            told.push(sentence(damage, false));
+        }
+        told
+    }
+
+    /// Of the simulator's own checks, only the run's first failure is news.
+    pub(super) fn new_violation(&mut self, run: Observers<'_>) -> Option<Damage> {
+        let all = run.monitor.violations();
+        let told = std::mem::replace(&mut self.violations, all.len());
+        let new = all.get(told..)?;
+
+        let harm = new
+            .iter()
+            .find(|violation| violation.property.is_in_figure_3());
+        let violation = if told == 0 {
+            harm.or(new.first())
+        } else {
+            harm
+        }?;
+        Some(Damage::Found(InWords(Box::new(violation.detail.clone()))))
+    }
+
+    fn new_lost_writes(&mut self, run: Observers<'_>) -> Vec<Damage> {
+        let world = run.world;
+        let mut violations = run.monitor.violations().iter();
+        if violations.all(|violation| violation.property == Property::Liveness)
+            || !world.happenings().iter().any(may_lose_entry)
+        {
+            return Vec::new();
+        }
+
+        self.lost_writes
+            .retain(|&number| world.requests().any(|request| request == number));
+        let mut damage = Vec::new();
+        for record in world
+            .requests()
+            .filter_map(|number| world.operation(number))
+        {
+            if is_saved(record)
+                && !self.lost_writes.contains(&record.number)
+                && is_lost(record.number, run)
+            {
+                self.lost_writes.push(record.number);
+                damage.push(Damage::LostWrite(
+                    short_form(&record.operation),
+                    record.number,
+                ));
+            }
+        }
+        damage
+    }
+}
+
+/// `false` as long as all checks hold.
+pub(super) fn may_have_damage(run: Observers<'_>) -> bool {
+    !run.monitor.is_safe() || matches!(run.monitor.linearizability(), Linearizability::Broken(_))
+}
+
+const fn may_lose_entry(happening: &Happening) -> bool {
+    matches!(
+        happening,
+        Happening::Wiped(_)
+            | Happening::Crashed(_)
+            | Happening::Rule(_, Rule::LeaderCommit { .. } | Rule::TruncateConflict { .. })
+    )
+}
+
+fn is_saved(record: &OperationRecord) -> bool {
+    !record.operation.is_read() && matches!(record.outcome, Outcome::Ok(_))
+}
+
+pub(crate) fn is_lost(operation: u64, run: Observers<'_>) -> bool {
+    let mut entries = run.witness.entries_of(operation).peekable();
+    entries.peek().is_some()
+        && entries.all(|entry| entry.is_some_and(|entry| is_gone(entry, run.world)))
+}
+
+/// `true` if no log has the entry, or if a leader that lacks it has committed an entry of a later term.
+fn is_gone(entry: OperationEntry, world: &World) -> bool {
+    let mut lacking = 0;
+    for server in world.servers() {
+        let log = server.log();
+        if log.covers(entry.index, entry.term) {
+            continue;
+        }
+        if server.is_leader() && log.term_at(server.commit_index()) > Some(entry.term) {
+            return true;
+        }
+        lacking += 1;
+    }
+    lacking == world.servers().len()
+}
+
+/// Tells the run's first wrong result, and each stale read that a person has sent.
+fn wrong_result(run: Observers<'_>) -> Option<Damage> {
+    let Linearizability::Broken(first) = run.monitor.linearizability() else {
+        return None;
+    };
+
+    if first.event == run.world.events() {
+        let contradiction = InWords(Box::new(first.detail.clone()));
+        return stale_read(first.operation, run)
+            .or(Some(Damage::WrongResult(contradiction, first.operation)));
+    }
+
+    run.world
+        .happenings()
+        .iter()
+        .find_map(|happening| match *happening {
+            Happening::Operation {
+                number,
+                step: OperationStep::Ok,
+            } if run.world.requests().any(|request| request == number) => stale_read(number, run),
+            _ => None,
+        })
+}
+
+fn stale_read(number: u64, run: Observers<'_>) -> Option<Damage> {
+    let read = run.world.operation(number)?;
+    let Outcome::Ok(Response::Value(value)) = &read.outcome else {
+        return None;
+    };
+
+    let write = short_form(&missed_write(read, run)?.operation);
+    let server = read.answered_by?;
+    Some(match value {
+        Some(value) => Damage::StaleValue(server, shortened(&on_one_line(value)), write, number),
+        None => Damage::StaleNothing(server, write, number),
+    })
+}
+
+/// For a stale read, the latest write of its key that was saved before it began.
+pub(crate) fn missed_write<'a>(
+    read: &OperationRecord,
+    run: Observers<'a>,
+) -> Option<&'a OperationRecord> {
+    if !run.monitor.stale_reads().contains(&read.number) {
+        return None;
+    }
+
+    (1..read.number)
+        .rev()
+        .take(OPERATIONS_MAX)
+        .filter_map(|number| run.world.operation(number))
+        .filter(|write| {
+            is_saved(write)
+                && write.operation.key() == read.operation.key()
+                && write.ended <= read.began
+        })
+        .max_by_key(|write| write.began)
+}
+
+/// `true` if the client was told that the write is saved, and the cluster has lost it. That takes a violation.
+pub(crate) fn has_lost_write(operation: u64, run: Observers<'_>) -> bool {
+    if run.monitor.is_safe() {
+        return false;
+    }
+
+    run.world.operation(operation).is_some_and(|record| {
+        !record.operation.is_read()
+            && matches!(record.outcome, Outcome::Ok(_))
+            && is_lost(operation, run)
+    })
+}

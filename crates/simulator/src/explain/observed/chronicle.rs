@@ -1,0 +1,405 @@
+//! Notes what later answers will rest on. Its size depends only on the number of servers.
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use flotilla_raft::{LogIndex, MembershipChange, NodeId, NodeSet, Rule, Term};
+
+use super::Initiator;
+use super::Occasion;
+use super::backlog::{Backlogs, ForgottenCommit};
+use super::majority::log_end;
+use super::spells::CutBy;
+use super::{Circumstance, Leadership, Spells};
+use crate::explain::wording::CauseNote;
+use crate::explain::wording::{InWords, Several};
+use crate::sim::{
+    Action, ClockRate, Happening, LossCause, OperationStep, Probability, REQUESTS_MAX, Server,
+    SpanRange, World,
+};
+
+/// A link or a disk is slow if this many trips or writes fill an election timeout. A vote needs two of each.
+const SLOW_FACTOR: u64 = 4;
+
+/// An operation that an action has begun.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Asked {
+    pub operation: u64,
+    pub occasion: Occasion,
+    pub replier: Option<Replier>,
+}
+
+/// A server as it was when its reply reached the client.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Replier {
+    pub end: (Term, LogIndex),
+    pub commit_index: LogIndex,
+    pub forgotten: Option<ForgottenCommit>,
+    /// The term in which it took itself for the leader.
+    pub led: Option<Term>,
+    /// The term of the entry at its commitIndex.
+    pub committed_term: Option<Term>,
+}
+
+/// The part of an action that may leave no trace in the world.
+pub(crate) enum Intent {
+    /// A change that has to wait names none of these servers.
+    ChangeMembers(NodeSet),
+    /// A partition may have cut these links already.
+    Cut(Vec<(NodeId, NodeId)>),
+}
+
+#[derive(Clone, Default, Debug)]
+pub(crate) struct Chronicle {
+    pub(crate) spells: Spells,
+    pub(crate) backlogs: Backlogs,
+    pub(crate) leadership: Leadership,
+    /// The newest comes first.
+    pub(crate) asked: Arc<VecDeque<Asked>>,
+    last_partition: Option<Occasion>,
+    has_clocks_apart: bool,
+}
+
+impl Intent {
+    pub(crate) fn of(action: &Action, world: &World) -> Option<Self> {
+        let change = match *action {
+            Action::Cut(ref links) => return Some(Self::Cut(links.clone())),
+            Action::ChangeMembers(change) | Action::ChangeMembersOf { change, .. } => change,
+            _ => return None,
+        };
+
+        Some(Self::ChangeMembers(match change {
+            MembershipChange::Members(new) => {
+                let old = world.configuration().voters();
+                new.union(old).difference(new.intersection(old))
+            }
+            MembershipChange::AddVoter(id)
+            | MembershipChange::AddLearner(id)
+            | MembershipChange::Remove(id) => id.into(),
+        }))
+    }
+}
+
+impl Chronicle {
+    pub(crate) fn new(world: &World) -> Self {
+        let start = Occasion::now(world, Initiator::Start);
+        let mut chronicle = Self::default();
+        for server in world.servers().iter().filter(|server| !server.is_up()) {
+            let id = server.id();
+            let note = Some(CauseNote::StartedDown(id));
+            chronicle.spells.set(Circumstance::Down(id), note, start);
+            chronicle.backlogs.crashed(server, start);
+        }
+        chronicle.note_settings(world, start);
+        chronicle
+    }
+
+    /// `action` is `None` for an event that the simulator has scheduled.
+    pub(crate) fn observe(&mut self, world: &World, action: Option<Initiator>) {
+        if world.coverage().is_some() {
+            return;
+        }
+
+        let fault = Occasion::now(world, action.unwrap_or(Initiator::RandomFault));
+        for happening in world.happenings() {
+            match *happening {
+                Happening::Sent(_) => {}
+                Happening::Delivered(ref head) => self.leadership.delivered(head, world),
+                Happening::Rule(node, ref rule) => self.note_rule(node, rule, world, action),
+                Happening::Wrote {
+                    node, log: Some(_), ..
+                }
+                | Happening::Restored { node, .. } => {
+                    if let Some(server) = world.server(node) {
+                        self.backlogs.wrote(server, world.now());
+                    }
+                }
+                Happening::Operation { number, step } => match step {
+                    OperationStep::Asked(_) if action.is_some() => self.note_asked(number, fault),
+                    OperationStep::Ok => self.note_reply(number, world),
+                    _ => {}
+                },
+                Happening::Wrote { .. }
+                | Happening::Durable { .. }
+                | Happening::Applied { .. }
+                | Happening::HeartbeatTimeout(_) => {}
+                _ => self.note_fault(happening, world, fault),
+            }
+        }
+    }
+
+    /// Call this after the action, and before `observe`.
+    pub(crate) fn note_intent(&mut self, intent: Intent, world: &World, initiator: Initiator) {
+        let occasion = Occasion::now(world, initiator);
+        match intent {
+            Intent::ChangeMembers(servers) => {
+                for id in servers.iter() {
+                    let note = CauseNote::Membership(id);
+                    self.spells
+                        .mark(Circumstance::Membership(id), note, occasion);
+                }
+            }
+            Intent::Cut(links) => {
+                for (from, to) in links {
+                    let cut = Circumstance::Cut(from, to, CutBy::Link);
+                    self.spells
+                        .set(cut, Some(CauseNote::Cut(from, to)), occasion);
+                }
+            }
+        }
+    }
+
+    fn note_fault(&mut self, happening: &Happening, world: &World, occasion: Occasion) {
+        let spells = &mut self.spells;
+        match *happening {
+            Happening::Crashed(id) => self.note_crash(id, world, occasion),
+            Happening::Restarted(id) => spells.set(Circumstance::Down(id), None, occasion),
+            Happening::Paused(id) => {
+                let note = Some(CauseNote::Paused(id));
+                spells.set(Circumstance::Paused(id), note, occasion);
+            }
+            Happening::Resumed(id) => spells.set(Circumstance::Paused(id), None, occasion),
+            Happening::Wiped(id) => self.backlogs.wiped(id, occasion),
+            Happening::Added(id) => {
+                self.backlogs.added(id, occasion);
+                self.note_settings(world, occasion);
+                self.note_partition(world);
+            }
+
+            Happening::Isolated(id) => {
+                for (from, to) in links(world).filter(|&(from, to)| from == id || to == id) {
+                    let cut = Circumstance::Cut(from, to, CutBy::Isolation(id));
+                    spells.set(cut, Some(CauseNote::Isolated(id)), occasion);
+                }
+            }
+            Happening::Partitioned(_) => {
+                self.last_partition = Some(occasion);
+                self.note_partition(world);
+            }
+            Happening::LinkHealed(from, to) => {
+                for cut in Circumstance::cuts(from, to) {
+                    spells.set(cut, None, occasion);
+                }
+            }
+
+            Happening::Lost(head, LossCause::Loss) => {
+                let note = CauseNote::Message(head.from, head.to);
+                spells.mark(Circumstance::Lost(head.from, head.to), note, occasion);
+            }
+            Happening::Lost(head, LossCause::Dropped) => {
+                let note = CauseNote::Message(head.from, head.to);
+                spells.mark(Circumstance::Dropped(head.from, head.to), note, occasion);
+            }
+            Happening::Delayed(head, _) => {
+                let note = CauseNote::Message(head.from, head.to);
+                spells.mark(Circumstance::Delayed(head.from, head.to), note, occasion);
+            }
+
+            Happening::Link { from, to, .. } => self.note_link(from, to, world, occasion),
+            Happening::Network(_) | Happening::Node { .. } | Happening::Clock { .. } => {
+                self.note_settings(world, occasion)
+            }
+            Happening::ChaosBegan | Happening::ChaosEnded => {
+                let note = world.in_chaos().then_some(CauseNote::RandomFaults);
+                spells.set(Circumstance::RandomFaults, note, occasion);
+            }
+            Happening::ManualTimeouts(is_on) => {
+                let note = is_on.then_some(CauseNote::ManualTimeouts);
+                spells.set(Circumstance::ManualTimeouts, note, occasion);
+            }
+            _ => {}
+        }
+    }
+
+    fn note_crash(&mut self, id: NodeId, world: &World, occasion: Occasion) {
+        let latest = self.leadership.latest_reign();
+        let note = if latest.is_some_and(|reign| reign.leader == id && reign.end.is_none()) {
+            CauseNote::LeaderCrashed(id)
+        } else {
+            CauseNote::Crashed(id)
+        };
+        self.spells
+            .set(Circumstance::Down(id), Some(note), occasion);
+        self.spells.set(Circumstance::Paused(id), None, occasion);
+
+        self.leadership.crashed(id, occasion);
+        if let Some(server) = world.server(id) {
+            self.backlogs.crashed(server, occasion);
+        }
+    }
+
+    /// A server that joins during a partition is a group of its own.
+    fn note_partition(&mut self, world: &World) {
+        let Some(occasion) = self.last_partition else {
+            return;
+        };
+
+        let group_of = |id| world.groups().iter().find(|group| group.contains(id));
+        for (from, to) in links(world) {
+            let note = match (group_of(from), group_of(to)) {
+                (Some(&one), Some(&other)) if one != other && !world.carries(from, to) => {
+                    Some(CauseNote::Partitioned(Several(one), Several(other)))
+                }
+                _ => None,
+            };
+            self.spells.set(
+                Circumstance::Cut(from, to, CutBy::Partition),
+                note,
+                occasion,
+            );
+        }
+    }
+
+    fn note_rule(&mut self, id: NodeId, rule: &Rule, world: &World, action: Option<Initiator>) {
+        // An action that delivers a message does not decide what the receiver does.
+        let action = match world.happenings().first() {
+            Some(Happening::Rule(..) | Happening::ElectionTimeout(_)) => action,
+            _ => None,
+        };
+        let occasion = Occasion::now(world, action.unwrap_or(Initiator::Servers));
+
+        match *rule {
+            Rule::TakeSnapshot { index } => {
+                let note = CauseNote::Compacted(id, index);
+                self.spells
+                    .mark(Circumstance::Compacted(id), note, occasion);
+            }
+            Rule::StartTransfer { to } => {
+                self.spells
+                    .mark(Circumstance::Transfer, CauseNote::Transfer(to), occasion)
+            }
+            Rule::LeaderCommit { old, new } => {
+                if let Some(leader) = world.server(id) {
+                    self.backlogs.committed(leader, old, new, world);
+                }
+            }
+            Rule::FollowerCommit { new, .. } => self.backlogs.learned(id, new),
+            _ => self.leadership.observe(id, rule, world, occasion),
+        }
+    }
+
+    fn note_asked(&mut self, operation: u64, occasion: Occasion) {
+        let asked = Arc::make_mut(&mut self.asked);
+        asked.truncate(2 * REQUESTS_MAX);
+        asked.push_front(Asked {
+            operation,
+            occasion,
+            replier: None,
+        });
+    }
+
+    fn note_reply(&mut self, operation: u64, world: &World) {
+        if let Some(place) = self.place_of(operation) {
+            Arc::make_mut(&mut self.asked)[place].replier = self.replier_now(operation, world);
+        }
+    }
+
+    fn place_of(&self, operation: u64) -> Option<usize> {
+        self.asked
+            .binary_search_by(|asked| operation.cmp(&asked.operation))
+            .ok()
+    }
+
+    fn replier_now(&self, operation: u64, world: &World) -> Option<Replier> {
+        let server = world.server(world.operation(operation)?.answered_by?)?;
+        let term = server.hard_state().current_term;
+        server.is_up().then(|| Replier {
+            end: log_end(server),
+            commit_index: server.commit_index(),
+            forgotten: self.backlogs.of(server.id()).forgotten,
+            led: server.is_leader().then_some(term),
+            committed_term: server.log().term_at(server.commit_index()),
+        })
+    }
+
+    fn note_settings(&mut self, world: &World, occasion: Occasion) {
+        for server in world.servers() {
+            let id = server.id();
+            let sync = world.disk_of(server).sync;
+            let rate = server.clock_rate();
+            let own = server.own();
+            let has_timers = own.election_timeout.is_some() || own.heartbeat.is_some();
+
+            let hangs = server.disk_hangs().then_some(CauseNote::DiskHangs(id));
+            let slow = is_slow(sync, world).then_some(CauseNote::SlowDisk(id, sync));
+            let clock = (rate != ClockRate::TRUE).then_some(CauseNote::Clock(id, rate));
+            let timers = has_timers.then_some(CauseNote::OwnTimers(id));
+            for (circumstance, note) in [
+                (Circumstance::DiskHangs(id), hangs),
+                (Circumstance::SlowDisk(id), slow),
+                (Circumstance::WrongClock(id), clock),
+                (Circumstance::OwnTimers(id), timers),
+            ] {
+                self.spells.set(circumstance, note, occasion);
+            }
+        }
+        for (from, to) in links(world) {
+            self.note_link(from, to, world, occasion);
+        }
+
+        let rates = world.servers().iter().map(Server::clock_rate);
+        if let Some((slowest, fastest)) = rates.clone().min().zip(rates.max()) {
+            self.has_clocks_apart |=
+                fastest.as_f64() > slowest.as_f64() * world.config().raft.clock_bound.as_f64();
+        }
+    }
+
+    fn note_link(&mut self, from: NodeId, to: NodeId, world: &World, occasion: Occasion) {
+        let link = world.link(from, to);
+        let own = world.own_conditions(from, to).unwrap_or_default();
+
+        let slow = match own.latency {
+            _ if !is_slow(link.latency, world) => None,
+            Some(latency) => Some(CauseNote::SlowLink(from, to, latency)),
+            None => Some(CauseNote::SlowNetwork(link.latency)),
+        };
+        self.spells
+            .set(Circumstance::SlowLink(from, to), slow, occasion);
+
+        let lossy = match own.loss {
+            _ if link.loss == Probability::NEVER => None,
+            Some(loss) => Some(CauseNote::LossyLink(from, to, InWords(loss))),
+            None => Some(CauseNote::LossyNetwork(InWords(link.loss))),
+        };
+        self.spells
+            .set(Circumstance::LossyLink(from, to), lossy, occasion);
+    }
+
+    pub(crate) fn request(&self, operation: u64) -> Option<Occasion> {
+        Some(self.asked[self.place_of(operation)?].occasion)
+    }
+
+    /// Of the load's operations, only one that has just ended has its replier.
+    pub(crate) fn replier(&self, operation: u64, world: &World) -> Option<Replier> {
+        match self.place_of(operation) {
+            Some(place) => self.asked[place].replier,
+            None if world.operation(operation)?.ended == Some(world.now()) => {
+                self.replier_now(operation, world)
+            }
+            None => None,
+        }
+    }
+
+    /// The servers that have not got back the committed entries that a wipe took from them.
+    pub(crate) fn unrepaired(&self, world: &World) -> NodeSet {
+        let servers = world.servers().iter().map(Server::id);
+        servers
+            .filter(|&id| self.backlogs.of(id).unrepaired_wipe().is_some())
+            .collect()
+    }
+
+    /// `true` if two clocks have ever differed by more than the bound on which leases rely.
+    pub(crate) const fn has_clocks_apart(&self) -> bool {
+        self.has_clocks_apart
+    }
+}
+
+fn links(world: &World) -> impl Iterator<Item = (NodeId, NodeId)> {
+    let servers = || world.servers().iter().map(Server::id);
+    let pairs = servers().flat_map(move |from| servers().map(move |to| (from, to)));
+    pairs.filter(|(from, to)| from != to)
+}
+
+fn is_slow(duration: SpanRange, world: &World) -> bool {
+    duration.high() * SLOW_FACTOR >= world.config().raft.election_timeout.low()
+}

@@ -1,0 +1,127 @@
+//! Divides a run into hops, at whose ends *Step* stops. A hop is one decisive event, such as a timeout or a commit, or
+//! the arrival of a wave of messages that changes something. Heartbeats that change nothing belong to no hop.
+
+use flotilla_raft::{MessageKind, NodeId, Rule, Time};
+
+use crate::sim::{Happening, LegEnd, MessageHead, OperationStep, Server, World};
+
+/// Follows the events of a run. It never looks ahead, so the stops are the same in both directions.
+#[derive(Clone, Copy, Default, Debug)]
+pub struct Hops {
+    /// The arrival and the number of the last message of the wave that is arriving. A wave has the messages of one kind
+    /// that were in flight together.
+    wave: Option<(Time, u64)>,
+    /// The event that ended the last hop.
+    end: u64,
+    began: u64,
+}
+
+impl Hops {
+    /// `true` if the world's last event has ended a hop.
+    pub const fn has_ended(&self, world: &World) -> bool {
+        self.end == world.events()
+    }
+
+    /// The event after which the hop of the world's last event began.
+    pub(crate) const fn began(&self) -> u64 {
+        self.began
+    }
+
+    /// `is_action` is `true` for the event of a step.
+    pub(crate) fn observe(&mut self, world: &World, is_action: bool) {
+        self.began = self.end;
+
+        let mut ends = is_action;
+        let mut message = None;
+        for happening in world.happenings() {
+            match happening {
+                Happening::Delivered(head) | Happening::Lost(head, _) => {
+                    message = message.or(Some(head))
+                }
+                Happening::Rule(_, Rule::LeaderCommit { .. }) => {
+                    ends = true;
+                    self.wave = Some((world.now(), 0));
+                }
+                Happening::Rule(_, rule) if is_decisive(rule) => ends = true,
+                // Under load, the waves never end.
+                Happening::Rule(..) | Happening::Operation { .. } if world.under_load() => {}
+                Happening::Rule(node, rule) => match message {
+                    Some(head) => self.react(*node, rule, head, world),
+                    None => ends = true,
+                },
+                Happening::Operation { number, step } => ends |= is_news(*number, *step, world),
+                Happening::Crashed(_) | Happening::Restarted(_) | Happening::Partitioned(_) => {
+                    ends = true
+                }
+                _ => {}
+            }
+        }
+
+        ends |= matches!(world.happenings().first(), Some(Happening::Durable { .. }));
+        ends |= self
+            .wave
+            .is_some_and(|(at, id)| at < world.now() || message.is_some_and(|head| head.id == id));
+        if ends && !has_instant_leg(world) {
+            self.wave = None;
+            self.end = world.events();
+        }
+    }
+
+    fn react(&mut self, node: NodeId, rule: &Rule, message: &MessageHead, world: &World) {
+        // A reply after the commit tells nothing new.
+        if let Rule::MatchAdvanced { match_index, .. } = *rule
+            && world
+                .server(node)
+                .is_some_and(|leader| match_index <= leader.commit_index())
+        {
+            return;
+        }
+
+        self.wave.get_or_insert_with(|| {
+            last_of_wave(message.kind(), world).unwrap_or((world.now(), message.id))
+        });
+    }
+}
+
+const fn is_decisive(rule: &Rule) -> bool {
+    matches!(
+        rule,
+        Rule::StartElection { .. }
+            | Rule::StartPreVote { .. }
+            | Rule::BecomeLeader { .. }
+            | Rule::StepDown { .. }
+    )
+}
+
+/// `true` if a client learns something. The reply to an ordinary write only repeats its commit.
+fn is_news(number: u64, step: OperationStep, world: &World) -> bool {
+    match step {
+        OperationStep::Ok => world.operation(number).is_some_and(|record| {
+            record.operation.is_read() || record.tries > 1 || world.servers().len() == 1
+        }),
+        OperationStep::Failed | OperationStep::Unknown | OperationStep::TimedOut(_) => true,
+        _ => false,
+    }
+}
+
+/// A request and its arrival are one hop.
+fn has_instant_leg(world: &World) -> bool {
+    world
+        .departed_legs()
+        .any(|leg| leg.from == LegEnd::Client && leg.arrives == world.now())
+}
+
+/// The last message of a kind that could have left together with the one that has just arrived.
+fn last_of_wave(kind: MessageKind, world: &World) -> Option<(Time, u64)> {
+    let latest = world.now() + world.network().latency.high();
+    // A message to a server that is down counts: a restart at the stop must not catch it.
+    world
+        .flights()
+        .filter(|flight| {
+            let message = flight.message();
+            message.kind() == kind && !world.server(message.to).is_some_and(Server::is_paused)
+        })
+        .map(|flight| (flight.lost_at().unwrap_or(flight.arrives()), flight.id()))
+        .filter(|&(at, _)| at <= latest)
+        .max()
+}

@@ -1,0 +1,366 @@
+//! Remembers how each server last came to campaign, to lead and to stop leading.
+
+use std::sync::Arc;
+
+use flotilla_raft::{NodeId, NodeSet, Rule, Term, Time, VoteRefusal};
+
+use super::Count;
+use super::Initiator;
+use super::Occasion;
+use super::majority::log_end;
+use super::place_of;
+use crate::sim::{Happening, MessageHead, MessageSummary, World};
+
+/// The moment at which a server began to ask for votes or PreVotes.
+#[derive(Clone, Debug)]
+pub(crate) struct Candidacy {
+    pub server: NodeId,
+    pub term: Term,
+    pub occasion: Occasion,
+    /// The leader that told it to take over.
+    pub told_by: Option<NodeId>,
+    /// The latest leader, as things were then.
+    pub reign: Option<Reign>,
+    /// Since then, it had got no heartbeat of that leader.
+    pub silent_since: Time,
+    /// `true` if it had refused the last one, because its own term was higher.
+    pub has_refused_leader: bool,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Reign {
+    pub leader: NodeId,
+    pub term: Term,
+    pub won: Occasion,
+    pub end: Option<(Occasion, ReignEnd)>,
+    /// `None` in the copy that a candidacy keeps, or each reign would keep the one before it in memory.
+    pub rise: Option<Rise>,
+    /// The first leader of a later term that was elected while this one was in office.
+    pub rival: Option<Rise>,
+}
+
+/// An election that was won.
+#[derive(Clone, Debug)]
+pub(crate) struct Rise {
+    pub won: Occasion,
+    pub candidacy: Arc<Candidacy>,
+    pub ballot: Ballot,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum ReignEnd {
+    Crash,
+    HigherTerm {
+        from: NodeId,
+        term: Term,
+        /// The first in the row of elections that led to that term.
+        raised_by: Option<Arc<Candidacy>>,
+    },
+    HeardTooFew(Count),
+    Removed,
+    /// Only under a changed rule.
+    Other,
+}
+
+/// The votes that one candidate was given in one term, whether or not they arrived.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Ballot {
+    pub candidate: NodeId,
+    pub term: Term,
+    pub began: Occasion,
+    pub votes: Count,
+    /// The voters whose logs were more up to date.
+    pub ahead: NodeSet,
+    /// The voters that granted their votes although their logs were more up to date.
+    pub despite_log: NodeSet,
+}
+
+#[derive(Clone, Default, Debug)]
+pub(crate) struct Career {
+    /// The first candidacy since the server last led or heard a leader.
+    pub first: Option<Arc<Candidacy>>,
+    pub last: Option<Arc<Candidacy>>,
+    pub reign: Option<Reign>,
+    /// Its two latest elections, the newer one first.
+    ballots: [Option<Ballot>; 2],
+}
+
+#[derive(Clone, Default, Debug)]
+pub(crate) struct Leadership {
+    /// The winner of the highest term.
+    latest: Option<NodeId>,
+    /// Both are by the index of the server. Careers change seldom, so the copies of a run share them.
+    careers: Arc<Vec<Career>>,
+    heartbeats: Vec<LastHeartbeat>,
+}
+
+/// The last messages that a server has got from the latest leader.
+#[derive(Clone, Copy, Default, Debug)]
+struct LastHeartbeat {
+    arrived: Time,
+    /// A server in a higher term refuses a heartbeat, and goes on asking for votes.
+    accepted: Time,
+}
+
+impl Leadership {
+    pub fn career(&self, server: NodeId) -> Option<&Career> {
+        self.careers.get(server.index())
+    }
+
+    pub fn latest_reign(&self) -> Option<&Reign> {
+        self.career(self.latest?)?.reign.as_ref()
+    }
+
+    /// The last reign of each server.
+    pub fn reigns(&self) -> impl Iterator<Item = &Reign> {
+        self.careers
+            .iter()
+            .filter_map(|career| career.reign.as_ref())
+    }
+
+    /// `None` if that leader has won again since.
+    pub fn reign_in(&self, term: Term) -> Option<&Reign> {
+        self.reigns().find(|reign| reign.term == term)
+    }
+
+    pub fn ballots(&self, term: Term) -> Vec<Ballot> {
+        let all = self
+            .careers
+            .iter()
+            .flat_map(|career| career.ballots)
+            .flatten();
+        all.filter(|ballot| ballot.term == term).collect()
+    }
+
+    /// Since then, the server has got no heartbeat of the latest leader.
+    pub fn silent_since(&self, server: NodeId) -> Time {
+        let won = self.latest_reign().map_or(Time::ZERO, |reign| reign.won.at);
+        self.last_heartbeat(server).arrived.max(won)
+    }
+
+    fn last_heartbeat(&self, server: NodeId) -> LastHeartbeat {
+        self.heartbeats
+            .get(server.index())
+            .copied()
+            .unwrap_or_default()
+    }
+
+    pub fn delivered(&mut self, head: &MessageHead, world: &World) {
+        let is_from_leader = matches!(
+            head.says,
+            MessageSummary::AppendEntries { .. } | MessageSummary::InstallSnapshot { .. }
+        );
+        if is_from_leader && self.latest == Some(head.from) {
+            let last = place_of(&mut self.heartbeats, head.to);
+            last.arrived = world.now();
+            if !rules_of(head.to, world).any(|rule| matches!(rule, Rule::RefuseStaleTerm { .. })) {
+                last.accepted = world.now();
+            }
+        }
+    }
+
+    pub fn crashed(&mut self, server: NodeId, occasion: Occasion) {
+        self.end_reign(server, occasion, ReignEnd::Crash);
+    }
+
+    pub fn observe(&mut self, server: NodeId, rule: &Rule, world: &World, occasion: Occasion) {
+        match *rule {
+            Rule::StartPreVote { campaign_term } => {
+                self.begin_candidacy(server, campaign_term, world, occasion)
+            }
+            Rule::StartElection { term } => {
+                // An election after a PreVote continues that candidacy.
+                if !rules_of(server, world).any(|rule| matches!(rule, Rule::CountPreVote { .. })) {
+                    self.begin_candidacy(server, term, world, occasion);
+                }
+                self.begin_ballot(server, term, world);
+            }
+            Rule::GrantVote { to, term } => {
+                if let Some(ballot) = self.ballot_mut(to, term) {
+                    ballot.votes = ballot
+                        .votes
+                        .with_nodes(ballot.votes.nodes().union(server.into()));
+                    if is_ahead_of_request(server, world) {
+                        ballot.despite_log.insert(server);
+                    }
+                }
+            }
+            Rule::RefuseVote {
+                to,
+                why: VoteRefusal::LogNotUpToDate { candidate, own },
+            } if candidate < own => {
+                if let Some(voter) = world.server(server)
+                    && let Some(ballot) = self.ballot_mut(to, voter.hard_state().current_term)
+                {
+                    ballot.ahead.insert(server);
+                }
+            }
+            Rule::BecomeLeader { term } => self.begin_reign(server, term, world),
+            Rule::StepDown { .. } => {
+                let by_servers = Occasion::now(world, Initiator::Servers);
+                self.end_reign(server, by_servers, self.why_stepped_down(server, world))
+            }
+            _ => {}
+        }
+    }
+
+    fn begin_reign(&mut self, leader: NodeId, term: Term, world: &World) {
+        let won = Occasion::now(world, Initiator::Servers);
+        if self.latest_reign().is_none_or(|reign| reign.term <= term) {
+            self.latest = Some(leader);
+        }
+        *place_of(&mut self.heartbeats, leader) = LastHeartbeat {
+            arrived: world.now(),
+            accepted: world.now(),
+        };
+
+        let ballot = self.ballot_mut(leader, term).copied();
+        let career = self.career_mut(leader);
+        let rise = career.last.clone().zip(ballot);
+        let rise = rise.map(|(candidacy, ballot)| Rise {
+            won,
+            candidacy,
+            ballot,
+        });
+        career.reign = Some(Reign {
+            leader,
+            term,
+            won,
+            end: None,
+            rise: rise.clone(),
+            rival: None,
+        });
+
+        for career in Arc::make_mut(&mut self.careers) {
+            if let Some(older) = &mut career.reign
+                && older.term < term
+                && older.end.is_none()
+                && older.rival.is_none()
+            {
+                older.rival = rise.clone();
+            }
+        }
+    }
+
+    fn begin_candidacy(&mut self, server: NodeId, term: Term, world: &World, occasion: Occasion) {
+        let told_by = rules_of(server, world).find_map(|rule| match *rule {
+            Rule::TakeOver { from } => Some(from),
+            _ => None,
+        });
+        let heartbeat = self.last_heartbeat(server);
+        let candidacy = Arc::new(Candidacy {
+            server,
+            term,
+            occasion,
+            told_by,
+            reign: self.latest_reign().map(|reign| Reign {
+                rise: None,
+                rival: None,
+                ..reign.clone()
+            }),
+            silent_since: self.silent_since(server),
+            has_refused_leader: heartbeat.accepted < heartbeat.arrived,
+        });
+
+        let career = self.career_mut(server);
+        if career
+            .first
+            .as_ref()
+            .is_none_or(|first| first.occasion.at < heartbeat.accepted)
+        {
+            career.first = Some(candidacy.clone());
+        }
+        career.last = Some(candidacy);
+    }
+
+    fn begin_ballot(&mut self, candidate: NodeId, term: Term, world: &World) {
+        let career = self.career_mut(candidate);
+        let (Some(server), Some(candidacy)) = (world.server(candidate), &career.last) else {
+            return;
+        };
+
+        let ballot = Ballot {
+            candidate,
+            term,
+            began: candidacy.occasion,
+            votes: Count::new(candidate.into(), world.configuration_of(server)),
+            ahead: NodeSet::EMPTY,
+            despite_log: NodeSet::EMPTY,
+        };
+        career.ballots = [Some(ballot), career.ballots[0]];
+    }
+
+    fn why_stepped_down(&self, server: NodeId, world: &World) -> ReignEnd {
+        for rule in rules_of(server, world) {
+            return match *rule {
+                Rule::HigherTerm { from, new, .. } => ReignEnd::HigherTerm {
+                    from,
+                    term: new,
+                    raised_by: self.raiser(new, from),
+                },
+                Rule::QuorumLost { heard, of, .. } => {
+                    ReignEnd::HeardTooFew(Count::new(heard, of.0))
+                }
+                Rule::LeaderRemoved { .. } => ReignEnd::Removed,
+                _ => continue,
+            };
+        }
+        ReignEnd::Other
+    }
+
+    fn raiser(&self, term: Term, messenger: NodeId) -> Option<Arc<Candidacy>> {
+        let ballot = self
+            .ballots(term)
+            .into_iter()
+            .max_by_key(|ballot| ballot.candidate == messenger)?;
+        let mut first = Candidacy::clone(self.career(ballot.candidate)?.first.as_ref()?);
+
+        // Each deposal would otherwise keep the one before it in memory.
+        if let Some(Reign {
+            end: Some((_, ReignEnd::HigherTerm { raised_by, .. })),
+            ..
+        }) = &mut first.reign
+        {
+            *raised_by = None;
+        }
+        (first.term <= term).then(|| Arc::new(first))
+    }
+
+    fn end_reign(&mut self, server: NodeId, occasion: Occasion, end: ReignEnd) {
+        if let Some(reign) = &mut self.career_mut(server).reign {
+            reign.end.get_or_insert((occasion, end));
+        }
+    }
+
+    fn ballot_mut(&mut self, candidate: NodeId, term: Term) -> Option<&mut Ballot> {
+        let mut ballots = self.career_mut(candidate).ballots.iter_mut().flatten();
+        ballots.find(|ballot| ballot.term == term)
+    }
+
+    fn career_mut(&mut self, server: NodeId) -> &mut Career {
+        place_of(Arc::make_mut(&mut self.careers), server)
+    }
+}
+
+/// `true` if a voter's log is more up to date than the RequestVote of the world's last event says.
+fn is_ahead_of_request(voter: NodeId, world: &World) -> bool {
+    let own = world.server(voter).map(log_end);
+    world.happenings().iter().any(|happening| match happening {
+        Happening::Delivered(MessageHead {
+            says: MessageSummary::RequestVote { last },
+            ..
+        }) => Some(*last) < own,
+        _ => false,
+    })
+}
+
+/// The rules that a server has applied in the world's last event.
+pub(crate) fn rules_of(server: NodeId, world: &World) -> impl DoubleEndedIterator<Item = &Rule> {
+    world
+        .happenings()
+        .iter()
+        .filter_map(move |happening| match happening {
+            Happening::Rule(id, rule) if *id == server => Some(rule),
+            _ => None,
+        })
+}

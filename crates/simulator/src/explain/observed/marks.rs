@@ -1,0 +1,146 @@
+//! Decides the marks that state a fact about a server or an entry. The stage and the table of logs only draw them.
+
+use std::ops::Range;
+
+use flotilla_raft::{LogIndex, NodeSet, Payload, Term};
+
+use super::{Count, Witness, dry_run};
+use crate::sim::{Outcome, REQUESTS_MAX, Server, World};
+
+/// The leader of the latest term, unless it is outdated: a log has an entry of a later leader, which may be down.
+pub fn current_leader(world: &World) -> Option<&Server> {
+    let leader = world.server(world.leader()?)?;
+    let term = leader.hard_state().current_term;
+    let mut logs = world.servers().iter().map(Server::log);
+    logs.all(|log| log.last_term() <= term).then_some(leader)
+}
+
+/// The term of the entry that was declared committed at `index`, also before the run began.
+pub fn committed_term(world: &World, witness: &Witness, index: LogIndex) -> Option<Term> {
+    let mut starts = world.config().start.iter();
+    match starts.find(|start| start.commit >= index) {
+        Some(start) => start.log.get((index.0 as usize).checked_sub(1)?).copied(),
+        None => witness.committed_term(index),
+    }
+}
+
+/// The indices at which a server's entry is not the committed one or, if none is committed there, not that of the
+/// [`current_leader`]. By Log Matching, they are consecutive.
+pub fn differing(world: &World, witness: &Witness, server: &Server) -> Range<u64> {
+    let log = server.log();
+    let leader = current_leader(world);
+    let right_term = |index| {
+        let committed = committed_term(world, witness, LogIndex(index));
+        committed.or_else(|| leader?.log().term_at(LogIndex(index)))
+    };
+
+    let indices = (log.first_index().0..=log.last_index().0).rev();
+    let mut differing = indices
+        .skip_while(|&index| right_term(index).is_none())
+        .take_while(|&index| {
+            right_term(index).is_some_and(|term| !log.covers(LogIndex(index), term))
+        });
+    match differing.next() {
+        Some(last) => differing.last().unwrap_or(last)..last + 1,
+        None => 0..0,
+    }
+}
+
+/// `true` if all [`differing`] entries of a server are attempts at recent writes whose clients know that they are saved.
+#[doc(hidden)]
+pub fn has_old_copies(world: &World, witness: &Witness, server: &Server) -> bool {
+    let mut indices = differing(world, witness, server);
+    !indices.is_empty() && indices.all(|index| is_saved_write(world, server, LogIndex(index)))
+}
+
+/// `true` if the server's entry is an attempt at a recent write that has succeeded.
+fn is_saved_write(world: &World, server: &Server, index: LogIndex) -> bool {
+    let payload = server.log().get(index).map(|entry| &entry.payload);
+    let Some(Payload::Command(command)) = payload else {
+        return false;
+    };
+
+    let mut recent = world.operations().iter().rev().take(2 * REQUESTS_MAX);
+    recent.any(|record| {
+        command.session == Some((record.client, record.sequence))
+            && matches!(record.outcome, Outcome::Ok(_))
+    })
+}
+
+/// The commitIndex of a server that is up. For a server that is down, the last of its entries that was declared committed.
+pub fn filled_index(world: &World, witness: &Witness, server: &Server) -> LogIndex {
+    if server.is_up() {
+        return server.commit_index();
+    }
+    let log = server.log();
+    let mut low = log.base().0.0;
+    let mut high = log.last_index().0;
+    while low < high {
+        let middle = LogIndex(low.midpoint(high) + 1);
+        if committed_term(world, witness, middle) == log.term_at(middle) {
+            low = middle.0;
+        } else {
+            high = middle.0 - 1;
+        }
+    }
+    LogIndex(low)
+}
+
+/// The votes of a candidate, or the copies that a leader counts of its newest entry while that is uncommitted.
+pub fn counted(world: &World, server: &Server) -> Option<Count> {
+    let node = server.node()?;
+    // A recorded run has no match indices, and may lack votes.
+    if (world.coverage()).is_some_and(|sight| node.is_leader() || !sight.votes) {
+        return None;
+    }
+    if !node.is_leader() {
+        return Some(Count::new(node.votes()?, *node.configuration()));
+    }
+    let last = node.log().last_index();
+    // A leader never counts copies of an entry from an earlier term (§5.4.2).
+    let counts = last > node.commit_index() && node.log().last_term() == node.current_term();
+    counts.then(|| Count::by_leader(node, last))
+}
+
+/// `true` for a leader that cannot exchange messages with as many servers as a commit needs. Its star is hollow.
+pub fn is_stranded(world: &World, server: &Server) -> bool {
+    let policy = world.config().raft.policy;
+    server.is_leader()
+        && !Count::of_copies(
+            answering(world, server),
+            world.configuration_of(server),
+            policy,
+        )
+        .is_quorum()
+}
+
+/// The servers that can reply to a leader, including itself.
+pub(crate) fn answering(world: &World, server: &Server) -> NodeSet {
+    let reached = dry_run::in_reach(world, server.id());
+    if world.coverage().is_none() {
+        return reached;
+    }
+
+    // A recorded run does not show its network. There, a later term shows that a server no longer hears this leader.
+    let term = server.hard_state().current_term;
+    let gone = world
+        .servers()
+        .iter()
+        .filter(|other| other.hard_state().current_term > term);
+    reached.difference(gone.map(Server::id).collect())
+}
+
+/// For a leader, the running servers of its term that it can send to.
+pub fn followers(world: &World, server: &Server) -> NodeSet {
+    if !server.is_leader() {
+        return NodeSet::EMPTY;
+    }
+
+    let id = server.id();
+    let term = server.hard_state().current_term;
+    let followers = world.servers().iter().filter(|other| {
+        let hears = other.id() != id && other.is_up() && world.carries(id, other.id());
+        hears && other.hard_state().current_term == term
+    });
+    followers.map(Server::id).collect()
+}

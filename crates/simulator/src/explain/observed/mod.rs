@@ -1,0 +1,47 @@
+//! What is observed: the past that the servers no longer show, and the plain facts of a moment.
+//!
+//! The [`Witness`] remembers votes, commits, removed entries and lost messages. The `Chronicle` remembers what causes
+//! rest on: the `spells` of each fault, and how each server came to lead or to fall behind. `dry_run` and `forecast`
+//! observe copies of the servers, so that no rule of Raft is written down a second time.
+
+mod backlog;
+mod chronicle;
+mod count;
+pub(crate) mod dry_run;
+mod forecast;
+pub mod hops;
+mod leadership;
+pub(crate) mod majority;
+pub mod marks;
+mod occasion;
+mod period;
+mod spells;
+mod witness;
+mod wrong_rules;
+
+use flotilla_raft::NodeId;
+
+pub(crate) use backlog::{Backlog, EmptyDisk, MissedCommit};
+pub(crate) use chronicle::Replier;
+pub(crate) use chronicle::{Chronicle, Intent};
+pub use count::{Count, QuorumSize};
+pub use forecast::VoteForecast;
+pub(crate) use forecast::{forecast, next_steps};
+pub(crate) use leadership::{
+    Ballot, Candidacy, Career, Leadership, Reign, ReignEnd, Rise, rules_of,
+};
+pub use occasion::{Initiator, Occasion};
+pub use period::Period;
+pub(crate) use spells::{Circumstance, Spell, Spells};
+pub use witness::{
+    AbortedChange, Campaign, Commit, FailedElections, Loss, OperationEntry, OperationHistory,
+    Outdated, Removal, RemovedBy, RoleChange, Witness, WonElection,
+};
+
+/// The entry of a server in a list that grows with the cluster.
+pub(crate) fn place_of<T: Clone + Default>(by_server: &mut Vec<T>, server: NodeId) -> &mut T {
+    if by_server.len() <= server.index() {
+        by_server.resize(server.index() + 1, T::default());
+    }
+    &mut by_server[server.index()]
+}

@@ -1,0 +1,151 @@
+//! Knows which entries are committed, as a fact about the cluster. No server needs to know it.
+//!
+//! An entry is committed once a majority has stored it during the entry's own term. The entries before it in that log
+//! are committed with it (§5.3, §5.4.2). If changed rules require another number of copies, that number counts.
+
+use flotilla_raft::{Log, LogIndex, NodeId, SharedVec, Term};
+
+use crate::explain::observed::Count;
+use crate::sim::kv::SharedCommand;
+use crate::sim::{Server, World};
+
+/// Number of [`OwnTermCopy`] records that are kept. More arise only while many terms pass without a commit.
+const COPIES: usize = 64;
+
+/// The terms of the first entries of a log. It only grows.
+#[derive(Clone, Debug, Default)]
+pub(super) struct TermPrefix {
+    pub last: LogIndex,
+    /// The first index of each term, in order.
+    terms: SharedVec<(LogIndex, Term)>,
+}
+
+impl TermPrefix {
+    /// Adds the entries of `log` after the last one, up to `last`.
+    pub fn extend(&mut self, log: &Log<SharedCommand>, last: LogIndex) {
+        for index in (self.last.0 + 1..=last.0).map(LogIndex) {
+            let last_term = self.terms.last().map(|&(_, term)| term);
+            if let Some(term) = log.term_at(index)
+                && Some(term) != last_term
+            {
+                self.terms.push((index, term));
+            }
+        }
+        self.last = self.last.max(last);
+    }
+
+    pub fn term_at(&self, index: LogIndex) -> Option<Term> {
+        let mut low = 0;
+        let mut high = self.terms.len();
+        while low < high {
+            let middle = low.midpoint(high);
+            match self.terms.get(middle) {
+                Some(&(first, _)) if first <= index => low = middle + 1,
+                _ => high = middle,
+            }
+        }
+        let &(_, term) = self.terms.get(low.checked_sub(1)?)?;
+        (index <= self.last).then_some(term)
+    }
+}
+
+/// The last entry of a term that a server received during that term.
+#[derive(Clone, Copy, Debug)]
+struct OwnTermCopy {
+    server: NodeId,
+    term: Term,
+    written: LogIndex,
+    /// The last of these entries that has reached the disk, or 0.
+    stored: LogIndex,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct CommittedEntries {
+    pub prefix: TermPrefix,
+    /// The copies of entries after the `prefix`. A copy still counts when its server has moved to a later term.
+    copies: Vec<OwnTermCopy>,
+}
+
+impl CommittedEntries {
+    /// Takes the scenario's word for each `commit`, and counts the logs that end in their server's term.
+    pub fn at_start(world: &World) -> Self {
+        let mut committed = Self::default();
+        for start in &world.config().start {
+            if let Some(server) = world.server(start.id) {
+                committed.prefix.extend(server.log(), start.commit);
+                committed.count(world, server);
+            }
+        }
+        committed
+    }
+
+    /// Counts the server's copies after its log or its disk has changed.
+    pub fn count(&mut self, world: &World, server: &Server) {
+        // A recorded run does not show every write to a disk.
+        if world.coverage().is_some() {
+            return;
+        }
+        self.note_written(server);
+        let log = server.log();
+        for place in 0..self.copies.len() {
+            let copy = &mut self.copies[place];
+            let stored = copy.written.min(server.durable_index());
+            if copy.server == server.id()
+                && stored > copy.stored
+                && log.term_at(stored) == Some(copy.term)
+            {
+                copy.stored = stored;
+                let term = copy.term;
+                let last = self.last_on_quorum(world, server, term, stored);
+                self.prefix.extend(log, last);
+            }
+        }
+        let last = self.prefix.last;
+        self.copies.retain(|copy| copy.written > last);
+    }
+
+    fn note_written(&mut self, server: &Server) {
+        let term = server.hard_state().current_term;
+        let written = server.log().last_index();
+        if server.log().last_term() != term || written <= self.prefix.last {
+            return;
+        }
+        let mut copies = self.copies.iter_mut();
+        if let Some(copy) = copies.find(|copy| (copy.server, copy.term) == (server.id(), term)) {
+            copy.written = written;
+            return;
+        }
+        if self.copies.len() == COPIES {
+            self.copies.remove(0);
+        }
+        self.copies.push(OwnTermCopy {
+            server: server.id(),
+            term,
+            written,
+            stored: LogIndex::ZERO,
+        });
+    }
+
+    /// The last entry of `term`, up to `most`, that a quorum of the server's configuration has stored; or 0.
+    fn last_on_quorum(
+        &self,
+        world: &World,
+        server: &Server,
+        term: Term,
+        most: LogIndex,
+    ) -> LogIndex {
+        let members = world.configuration_of(server);
+        let policy = world.config().raft.policy;
+        let copies = self.copies.iter().filter(|copy| copy.term == term);
+
+        let mut last = LogIndex::ZERO;
+        for index in copies.clone().map(|copy| copy.stored.min(most)) {
+            let holders = copies.clone().filter(|copy| copy.stored >= index);
+            let holders = holders.map(|copy| copy.server).collect();
+            if Count::of_copies(holders, members, policy).is_quorum() {
+                last = last.max(index);
+            }
+        }
+        last
+    }
+}

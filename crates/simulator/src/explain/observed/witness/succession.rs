@@ -1,0 +1,75 @@
+//! Remembers who won the latest election, and whose elections ended the terms of the leaders before.
+
+use std::collections::VecDeque;
+
+use flotilla_raft::{NodeId, Rule, Term, Time};
+
+use crate::explain::state::lately;
+use crate::sim::World;
+
+/// Number of elections whose beginning is remembered.
+const STARTS: usize = 16;
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Succession {
+    /// The winner of the highest term that has had a leader.
+    pub latest: Option<(NodeId, Term)>,
+    /// The latest elections that began with an election timeout.
+    pub starts: VecDeque<(NodeId, Term, Time)>,
+    pub deposals: Option<Deposals>,
+}
+
+/// Leaders that stepped down one after another, because the same server had begun a later term.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Deposals {
+    pub by: NodeId,
+    pub leaders: u32,
+    pub since: Time,
+    pub last: Time,
+}
+
+impl Succession {
+    pub fn observe(&mut self, world: &World, node: NodeId, rule: Rule) {
+        match rule {
+            Rule::BecomeLeader { term } => {
+                if self.latest.is_none_or(|(_, latest)| latest < term) {
+                    self.latest = Some((node, term));
+                }
+                self.deposals.take_if(|deposals| deposals.by == node);
+            }
+            Rule::StartElection { term } if super::has_timed_out(world, node) => {
+                if self.starts.len() == STARTS {
+                    self.starts.pop_front();
+                }
+                self.starts.push_back((node, term, world.now()));
+            }
+            Rule::HigherTerm { from, old, new } if self.latest == Some((node, old)) => {
+                self.deposed(world, from, new);
+            }
+            _ => {}
+        }
+    }
+
+    /// The latest leader hears of `term` from `sender`, which may only pass it on.
+    fn deposed(&mut self, world: &World, sender: NodeId, term: Term) {
+        let starts = self.starts.iter().filter(|start| start.1 == term);
+        let starters = Vec::from_iter(starts.map(|start| start.0));
+        let by = match starters[..] {
+            _ if starters.contains(&sender) => sender,
+            [only] => only,
+            _ => return,
+        };
+
+        let now = world.now();
+        let window = world.server(by).map(lately);
+        let before = self
+            .deposals
+            .filter(|before| before.by == by && Some(now.since(before.last)) <= window);
+        self.deposals = Some(Deposals {
+            by,
+            leaders: before.map_or(0, |before| before.leaders) + 1,
+            since: before.map_or(now, |before| before.since),
+            last: now,
+        });
+    }
+}

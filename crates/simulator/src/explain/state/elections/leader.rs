@@ -1,0 +1,358 @@
+//! Explains why there is a leader or none.
+
+use flotilla_raft::{Node, NodeId, NodeSet, Role, Span, Term, Time};
+
+use super::{Contender, LeaderFacts, contender, leads};
+use crate::explain::observed::dry_run::{self, is_running};
+use crate::explain::observed::majority::{could_win, newest_configuration};
+use crate::explain::observed::{Count, FailedElections, VoteForecast, Witness, forecast};
+use crate::explain::state::{Unrest, unrest};
+use crate::sim::kv::SharedCommand;
+use crate::sim::{Server, SpanRange, World};
+
+/// Explains why there is a leader or none.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum LeaderWhy {
+    Leads(Box<LeaderFacts>),
+    /// Too few voters run.
+    TooFewUp(Count),
+    /// No voter gets answers from a majority; `node` gets the most.
+    OutOfReach {
+        node: NodeId,
+        /// The voters that can answer it, itself included.
+        reach: Count,
+    },
+    /// Several servers ask for votes in one term, and none has enough yet.
+    Split {
+        term: Term,
+        contenders: Vec<Contender>,
+        /// `true` if none of them can win any more.
+        is_over: bool,
+        /// The server whose election timer fires next.
+        next: Option<(NodeId, Time)>,
+    },
+    /// One server asks for votes.
+    Campaign(Contender),
+    /// No server asks for votes; the election timer of `node` fires first, at `due`, in `left`.
+    Timeout {
+        node: NodeId,
+        due: Time,
+        left: Span,
+        ballot: Option<VoteForecast>,
+    },
+    /// All election timers always run out together, so each server votes for itself in every term.
+    InStep {
+        timeout: Span,
+    },
+    /// Elections take longer than an election timeout.
+    OutOfTime {
+        /// The elections since somebody last led.
+        late: FailedElections,
+        /// The duration of a write to disk.
+        write: SpanRange,
+        /// The duration of a message's way.
+        latency: SpanRange,
+        timeout: SpanRange,
+        /// Explains the present election.
+        now: Box<Self>,
+    },
+    /// Particular servers, links or settings keep the cluster from settling.
+    Unsettled {
+        causes: Vec<Unrest>,
+        /// Explains the present election.
+        now: Box<Self>,
+    },
+    /// The disks of these running servers hang, so too few votes can be stored.
+    DisksHang(NodeSet),
+    /// No server has both a vote and an election timer that runs.
+    NobodyMay,
+    /// The trace does not tell.
+    Unseen,
+    /// No server asks for votes, and none times out by itself.
+    ByHand,
+    /// Too few voters run. The `removed` servers run too, but do not count.
+    TooFewMembersUp {
+        up: Count,
+        removed: NodeSet,
+    },
+}
+
+/// The running leader of the latest term, if that is `since` or later.
+pub(crate) fn running_leader(world: &World, since: Term) -> Option<&Node<SharedCommand>> {
+    let running = world.servers().iter().filter(|server| !server.is_paused());
+    running
+        .filter_map(Server::node)
+        .filter(|node| node.is_leader() && node.current_term() >= since)
+        .max_by_key(|node| node.current_term())
+}
+
+/// Explains why there is a leader of term `since` or a later one, or none.
+pub(crate) fn leader_why(world: &World, witness: &Witness, since: Term) -> LeaderWhy {
+    if let Some(node) = running_leader(world, since)
+        && let Some(server) = world.server(node.id())
+    {
+        return LeaderWhy::Leads(Box::new(leads(world, witness, server, node)));
+    }
+    if world.coverage().is_some() {
+        return LeaderWhy::Unseen;
+    }
+    if let Some(why) = too_few_voters(world) {
+        return why;
+    }
+
+    let eligible: Vec<Eligible<'_>> = world
+        .servers()
+        .iter()
+        .filter(|server| is_running(server))
+        .filter_map(|server| Some((server, server.node()?)))
+        .filter(|(_, node)| node.may_campaign())
+        .collect();
+    if let Some(why) = out_of_reach(world, &eligible) {
+        return why;
+    }
+    if let Some(timeout) = in_step(world, &eligible) {
+        return LeaderWhy::InStep { timeout };
+    }
+
+    let contenders = contenders(world, witness, &eligible);
+    if contenders.is_empty() && world.has_manual_timeouts() {
+        return LeaderWhy::ByHand;
+    }
+
+    let next = next_timeout(world, &eligible);
+    with_causes(world, witness, undecided(world, contenders, next))
+}
+
+/// A running server that may campaign, with its node.
+type Eligible<'w> = (&'w Server, &'w Node<SharedCommand>);
+
+/// Explains that too few servers run, or can write a vote to their disks. `None` if they are enough.
+fn too_few_voters(world: &World) -> Option<LeaderWhy> {
+    let up = world.servers().iter().filter(|server| is_running(server));
+    let ids: NodeSet = up.clone().map(Server::id).collect();
+    let configuration = newest_configuration(world);
+    // A server that lacks the newest configuration may win by an older one.
+    let are_enough = |ids| {
+        configuration.is_quorum(ids) || up.clone().any(|server| could_win(world, server, ids))
+    };
+
+    if !are_enough(ids) {
+        // A server that has never been added knows no configuration.
+        let once_members = up.filter(|server| !world.configuration_of(server).voters().is_empty());
+        let once_members: NodeSet = once_members.map(Server::id).collect();
+        let removed = once_members.difference(configuration.members());
+        let up = Count::new(ids, configuration);
+        return if removed.is_empty() {
+            Some(LeaderWhy::TooFewUp(up))
+        } else {
+            Some(LeaderWhy::TooFewMembersUp { up, removed })
+        };
+    }
+
+    let hung: NodeSet = up
+        .clone()
+        .filter(|server| server.disk_hangs())
+        .map(Server::id)
+        .collect();
+    if !are_enough(ids.difference(hung)) {
+        return Some(LeaderWhy::DisksHang(hung));
+    }
+    None
+}
+
+/// If none of these servers reaches a quorum, names the one that reaches the most voters.
+fn out_of_reach(world: &World, eligible: &[Eligible<'_>]) -> Option<LeaderWhy> {
+    let reaches = eligible.iter().map(|(_, node)| {
+        let reached = dry_run::in_reach(world, node.id());
+        (node.id(), Count::new(reached, *node.configuration()))
+    });
+    if reaches.clone().any(|(_, reach)| reach.is_quorum()) {
+        return None;
+    }
+
+    let (node, reach) =
+        reaches.max_by_key(|&(id, reach)| (reach.nodes().len(), std::cmp::Reverse(id)))?;
+    Some(LeaderWhy::OutOfReach { node, reach })
+}
+
+fn contenders(world: &World, witness: &Witness, eligible: &[Eligible<'_>]) -> Vec<Contender> {
+    let mut contenders = Vec::new();
+    for &(server, node) in eligible {
+        let (votes, pre_vote) = match node.role() {
+            Role::Candidate { votes } => (*votes, false),
+            Role::PreCandidate { votes } => (*votes, true),
+            Role::Follower | Role::Leader(_) => continue,
+        };
+        contenders.push(contender(world, witness, server, node, (votes, pre_vote)));
+    }
+    contenders
+}
+
+/// The server whose election timer runs out first, and the time.
+fn next_timeout(world: &World, eligible: &[Eligible<'_>]) -> Option<(NodeId, Time)> {
+    // The timer of an outdated leader starts no election.
+    let (due, node) = eligible
+        .iter()
+        .filter(|(server, _)| !server.is_leader())
+        .filter_map(|(server, _)| Some((server.election_timer()?.fires, server.id())))
+        .min()?;
+    Some((node, due.max(world.now())))
+}
+
+/// Adds what has kept the cluster from settling to the explanation of the present election.
+fn with_causes(world: &World, witness: &Witness, now: LeaderWhy) -> LeaderWhy {
+    let late = witness.late_elections();
+    let were_late = late.is_some_and(|late| late.by_disks + late.by_network > late.in_time);
+    let is_restless = unrest::is_restless(world, witness);
+    // The network and the disks may have become faster since.
+    let is_out_of_time = were_late && unrest::can_all_be_late(world)
+        || is_restless && unrest::are_all_usually_late(world);
+    let mut causes = if is_out_of_time {
+        unrest::slow_parts(world)
+    } else {
+        unrest::of_deposer(world, witness)
+    };
+    if is_out_of_time && causes.is_empty() {
+        return out_of_time(world, late, now);
+    }
+    if is_restless && causes.is_empty() {
+        let voters = world.configuration().electorate();
+        causes.extend(unrest::rare_heartbeats(world, voters));
+    }
+    if causes.is_empty() {
+        return now;
+    }
+    let now = Box::new(now);
+    LeaderWhy::Unsettled { causes, now }
+}
+
+fn out_of_time(world: &World, late: Option<FailedElections>, now: LeaderWhy) -> LeaderWhy {
+    let electorate = world.configuration().electorate();
+    let voters = || electorate.iter().filter_map(|id| world.server(id));
+    let write = widest(voters().map(|server| world.disk_of(server).sync));
+    let timeout = widest(voters().map(|server| server.raft().election_timeout));
+
+    LeaderWhy::OutOfTime {
+        late: late.unwrap_or(FailedElections {
+            since: world.now(),
+            in_time: 0,
+            by_disks: 0,
+            by_network: 0,
+        }),
+        write: write.unwrap_or(world.config().disk.sync),
+        latency: latency(world),
+        timeout: timeout.unwrap_or(world.config().raft.election_timeout),
+        now: Box::new(now),
+    }
+}
+
+/// The election timeout of these servers, which are all that may campaign, if their timers run out together now and
+/// for ever: each then votes for itself before it hears of another candidate.
+fn in_step(world: &World, eligible: &[Eligible<'_>]) -> Option<Span> {
+    let &(first, first_node) = eligible.first()?;
+    let timeout = first.raft().election_timeout;
+    let common = rhythm(first, first_node)?;
+    let together = eligible
+        .iter()
+        .all(|(server, node)| rhythm(server, node).is_some_and(|other| other == common));
+    if !together || timeout.low() != timeout.high() {
+        return None;
+    }
+
+    // A server with PreVote grants pre-votes while it asks for them. By a wrong rule, a server might vote twice.
+    let all_vote_once = eligible
+        .iter()
+        .all(|(server, _)| !server.raft().pre_vote && server.raft().policy.is_correct());
+    let electorate = world.configuration().electorate();
+    let all_voters_campaign = electorate
+        .iter()
+        .filter(|&id| world.server(id).is_some_and(is_running))
+        .all(|id| eligible.iter().any(|(server, _)| server.id() == id));
+    let nobody_wins_alone = eligible.iter().all(|(server, node)| {
+        !Count::new(NodeSet::from_iter([server.id()]), *node.configuration()).is_quorum()
+    });
+
+    (all_vote_once && all_voters_campaign && nobody_wins_alone).then(|| timeout.low())
+}
+
+/// Everything that decides when, and in which terms, a server will campaign.
+fn rhythm(server: &Server, node: &Node<SharedCommand>) -> Option<impl PartialEq + use<>> {
+    let timer = server.election_timer()?.fires;
+    let timeout = server.raft().election_timeout;
+    Some((timer, timeout, server.clock_rate(), node.current_term()))
+}
+
+/// The present latencies between voters, from the shortest to the longest.
+fn latency(world: &World) -> SpanRange {
+    let voters = world.configuration().electorate();
+    let links = voters.iter().flat_map(|from| {
+        let others = voters.iter().filter(move |to| *to != from);
+        others.map(move |to| world.link(from, to).latency)
+    });
+    widest(links).unwrap_or(world.network().latency)
+}
+
+/// The range from the shortest span of all ranges to the longest.
+fn widest(ranges: impl Iterator<Item = SpanRange> + Clone) -> Option<SpanRange> {
+    let low = ranges.clone().map(SpanRange::low).min()?;
+    SpanRange::new(low, ranges.map(SpanRange::high).max()?)
+}
+
+/// Explains the present election where a majority could elect a leader.
+fn undecided(
+    world: &World,
+    mut contenders: Vec<Contender>,
+    next: Option<(NodeId, Time)>,
+) -> LeaderWhy {
+    let latest = contenders.iter().map(|contender| contender.term).max();
+    contenders.retain(|contender| Some(contender.term) == latest);
+    match (contenders.pop(), next) {
+        (Some(last), _) if contenders.is_empty() => LeaderWhy::Campaign(last),
+        (Some(last), next) => {
+            let term = last.term;
+            contenders.push(last);
+            LeaderWhy::Split {
+                term,
+                // Several servers can get a majority of PreVotes.
+                is_over: contenders
+                    .iter()
+                    .all(|one| !one.pre_vote && !may_win(world, one)),
+                contenders,
+                next,
+            }
+        }
+        (None, Some((node, due))) => LeaderWhy::Timeout {
+            node,
+            due,
+            left: due.since(world.now()),
+            ballot: forecast(world, node, due),
+        },
+        (None, None) => LeaderWhy::NobodyMay,
+    }
+}
+
+/// `true` if the votes that no other candidate has are enough for this one.
+fn may_win(world: &World, contender: &Contender) -> bool {
+    let mut votes = contender.votes.nodes();
+    if contender.own_vote_waits {
+        votes.insert(contender.node);
+    }
+    for voter in contender.unanswered.iter() {
+        if world
+            .server(voter)
+            .is_some_and(|voter| is_free_to_vote(voter, contender))
+        {
+            votes.insert(voter);
+        }
+    }
+    Count::new(votes, *contender.votes.of()).is_quorum()
+}
+
+fn is_free_to_vote(voter: &Server, contender: &Contender) -> bool {
+    let state = voter.hard_state();
+    if state.current_term == contender.term {
+        state.voted_for.is_none_or(|voted| voted == contender.node)
+    } else {
+        state.current_term < contender.term
+    }
+}

@@ -1,0 +1,274 @@
+//! Finds the servers, links and settings that keep a cluster from settling on a leader.
+
+use flotilla_raft::{NodeId, NodeSet, Span, Time};
+
+use super::elections::running_leader;
+use crate::explain::observed::Witness;
+use crate::explain::observed::dry_run::{in_reach, is_running};
+use crate::explain::observed::marks::current_leader;
+use crate::sim::{Probability, Server, SpanRange, World};
+
+/// One server keeps deposing leaders, or elections keep failing, from this number on.
+const REPEATED: u32 = 3;
+
+/// Something that keeps a cluster from settling.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Unrest {
+    /// The elections of `server` have ended the terms of several leaders in a row, and it has won none of them.
+    Deposes {
+        server: NodeId,
+        leaders: u32,
+        since: Time,
+        has_pre_vote: bool,
+    },
+    /// No message of the leader reaches `server`.
+    Unheard {
+        leader: NodeId,
+        server: NodeId,
+        /// `false` if the link is whole, and loses every message.
+        is_cut: bool,
+    },
+    /// A round trip between `server` and each of the `others` can take longer than an election timeout.
+    SlowLinks {
+        server: NodeId,
+        others: NodeSet,
+        round_trip: Span,
+        timeout: Span,
+    },
+    /// A write of each of these servers can take too long for an election.
+    SlowDisks {
+        servers: NodeSet,
+        write: Span,
+        timeout: Span,
+    },
+    /// These servers can time out between two heartbeats.
+    RareHeartbeats {
+        servers: NodeSet,
+        heartbeat: Span,
+        timeout: Span,
+    },
+}
+
+/// Explains why a running server that does not lead follows no leader for long.
+pub(super) fn of_server(world: &World, witness: &Witness, server: &Server) -> Vec<Unrest> {
+    let mut causes = Vec::from_iter(deposing(world, witness, server));
+    if !causes.is_empty() {
+        causes.extend(slow_links(world, server, voters(world)));
+        causes.extend(rare_heartbeats(world, server.id().into()));
+    }
+    causes.extend(unheard(world, server));
+    causes
+}
+
+/// The causes of the server that keeps deposing leaders, if there is one.
+pub(super) fn of_deposer(world: &World, witness: &Witness) -> Vec<Unrest> {
+    let mut servers = world.servers().iter();
+    let deposer = servers.find(|server| deposing(world, witness, server).is_some());
+    deposer.map_or_else(Vec::new, |server| of_server(world, witness, server))
+}
+
+/// The links and disks that are too slow for an election, unless all of them are.
+pub(super) fn slow_parts(world: &World) -> Vec<Unrest> {
+    let all = voters(world);
+    let mut causes = exceptionally_slow_links(world, all);
+    causes.extend(exceptionally_slow_disks(world, all));
+    causes
+}
+
+fn exceptionally_slow_links(world: &World, all: NodeSet) -> Vec<Unrest> {
+    let are_all_slow =
+        servers(world, all).all(|server| slow_peers(world, server, all).len() + 1 == all.len());
+    if are_all_slow {
+        return Vec::new();
+    }
+
+    // The server with the most slow links stands for them.
+    let mut causes = Vec::new();
+    let mut rest = all;
+    while let Some(server) = with_most_slow_links(world, rest)
+        && let Some(links) = slow_links(world, server, rest)
+    {
+        causes.push(links);
+        rest.remove(server.id());
+    }
+    causes
+}
+
+fn with_most_slow_links(world: &World, among: NodeSet) -> Option<&Server> {
+    servers(world, among).max_by_key(|server| {
+        let slow = slow_peers(world, server, among);
+        (slow.len(), std::cmp::Reverse(server.id()))
+    })
+}
+
+fn exceptionally_slow_disks(world: &World, all: NodeSet) -> Option<Unrest> {
+    let timeout = servers(world, all).map(shortest_timeout).min()?;
+    let longest_write = |server: &Server| world.disk_of(server).sync.high();
+
+    // An election waits for two writes: the candidate's, and then the voter's.
+    let slow: NodeSet = servers(world, all)
+        .filter(|server| longest_write(server) * 2 > timeout)
+        .map(Server::id)
+        .collect();
+    if slow == all {
+        return None;
+    }
+
+    Some(Unrest::SlowDisks {
+        servers: slow,
+        write: servers(world, slow).map(longest_write).max()?,
+        timeout,
+    })
+}
+
+/// `true` if several elections have begun lately, each after a timeout.
+pub(super) fn is_restless(world: &World, witness: &Witness) -> bool {
+    let window = servers(world, voters(world)).map(lately).max();
+    let recent_starts = witness
+        .election_starts()
+        .filter(|&at| Some(world.now().since(at)) <= window);
+    recent_starts.count() > REPEATED as usize
+}
+
+/// `true` if some running voter collects a majority within its timeout, when each delay is `delay` of its range and the
+/// timeout is `timeout` of its range.
+fn is_some_voter_in_time(
+    world: &World,
+    delay: fn(SpanRange) -> Span,
+    timeout: fn(SpanRange) -> Span,
+) -> bool {
+    let mut running = servers(world, voters(world)).filter(|server| is_running(server));
+    running.any(|candidate| {
+        let limit = timeout(candidate.raft().election_timeout);
+        let limit = candidate.clock_rate().true_span(limit);
+
+        let votes = servers(world, in_reach(world, candidate.id()))
+            .filter(|voter| !voter.disk_hangs())
+            .filter(|voter| {
+                voter.id() == candidate.id()
+                    || time_for_vote(world, candidate, voter, delay) < limit
+            });
+        let configuration = world.configuration_of(candidate);
+        configuration.is_quorum(votes.map(Server::id).collect())
+    })
+}
+
+/// The time from the start of an election until the candidate has this vote.
+fn time_for_vote(
+    world: &World,
+    candidate: &Server,
+    voter: &Server,
+    delay: fn(SpanRange) -> Span,
+) -> Span {
+    let candidate_write = delay(world.disk_of(candidate).sync);
+    let request = delay(world.link(candidate.id(), voter.id()).latency);
+    let voter_write = delay(world.disk_of(voter).sync);
+    let reply = delay(world.link(voter.id(), candidate.id()).latency);
+    candidate_write + request + voter_write + reply
+}
+
+/// `true` if every candidate can time out before the votes of a majority arrive.
+pub(super) fn can_all_be_late(world: &World) -> bool {
+    !is_some_voter_in_time(world, SpanRange::high, SpanRange::low)
+}
+
+/// `true` if every candidate does so with average delays and timeouts.
+pub(super) fn are_all_usually_late(world: &World) -> bool {
+    !is_some_voter_in_time(world, middle, middle)
+}
+
+fn middle(range: SpanRange) -> Span {
+    Span(range.low().0.midpoint(range.high().0))
+}
+
+/// Those of the servers whose election timeout can be shorter than the time between two heartbeats.
+pub(super) fn rare_heartbeats(world: &World, among: NodeSet) -> Option<Unrest> {
+    let heartbeat = servers(world, voters(world))
+        .map(|leader| leader.clock_rate().true_span(leader.raft().heartbeat))
+        .min()?;
+    let hasty = servers(world, among).filter(|server| shortest_timeout(server) <= heartbeat);
+    Some(Unrest::RareHeartbeats {
+        servers: hasty.clone().map(Server::id).collect(),
+        heartbeat,
+        timeout: hasty.map(shortest_timeout).min()?,
+    })
+}
+
+fn deposing(world: &World, witness: &Witness, server: &Server) -> Option<Unrest> {
+    let deposals = witness.deposals().filter(|all| all.by == server.id())?;
+    let term = server.hard_state().current_term;
+    let leader = running_leader(world, term).filter(|leader| leader.current_term() == term);
+    let has_settled = leader
+        .is_some_and(|leader| server.node().and_then(|node| node.leader()) == Some(leader.id()));
+    let goes_on = is_running(server) && world.now().since(deposals.last) <= lately(server);
+    (deposals.leaders >= REPEATED && goes_on && !has_settled).then(|| Unrest::Deposes {
+        server: server.id(),
+        leaders: deposals.leaders,
+        since: deposals.since,
+        has_pre_vote: server.raft().pre_vote,
+    })
+}
+
+fn unheard(world: &World, server: &Server) -> Option<Unrest> {
+    // A recorded run does not show its network.
+    if world.coverage().is_some() {
+        return None;
+    }
+
+    let leader = current_leader(world).filter(|leader| is_running(leader))?;
+    let from = leader.id();
+    let to = server.id();
+    let is_cut = !world.carries(from, to);
+    let loses_all = world.link(from, to).loss.numerator() == Probability::ONE;
+    let is_member = world.configuration_of(leader).members().contains(to);
+    (is_member && (is_cut || loses_all)).then_some(Unrest::Unheard {
+        leader: from,
+        server: to,
+        is_cut,
+    })
+}
+
+fn slow_links(world: &World, server: &Server, among: NodeSet) -> Option<Unrest> {
+    let others = slow_peers(world, server, among);
+    let round_trips = others.iter().map(|id| round_trip(world, server.id(), id));
+    Some(Unrest::SlowLinks {
+        server: server.id(),
+        others,
+        round_trip: round_trips.max()?,
+        timeout: shortest_timeout(server),
+    })
+}
+
+fn slow_peers(world: &World, server: &Server, among: NodeSet) -> NodeSet {
+    let others = among.difference(server.id().into()).iter();
+    others
+        .filter(|&id| round_trip(world, server.id(), id) >= shortest_timeout(server))
+        .collect()
+}
+
+/// The longest time for a request and its reply.
+fn round_trip(world: &World, one: NodeId, other: NodeId) -> Span {
+    world.link(one, other).latency.high() + world.link(other, one).latency.high()
+}
+
+fn shortest_timeout(server: &Server) -> Span {
+    let timeout = server.raft().election_timeout.low();
+    server.clock_rate().true_span(timeout)
+}
+
+/// Events within this time belong to the same trouble.
+pub(crate) fn lately(server: &Server) -> Span {
+    let timeout = server.raft().election_timeout.high();
+    server.clock_rate().true_span(timeout) * 10
+}
+
+fn voters(world: &World) -> NodeSet {
+    world.configuration().electorate()
+}
+
+fn servers(world: &World, ids: NodeSet) -> impl Iterator<Item = &Server> + Clone {
+    world
+        .servers()
+        .iter()
+        .filter(move |server| ids.contains(server.id()))
+}

@@ -1,0 +1,260 @@
+//! How it is worded: the texts of headlines, of reasons and of the event log, and the names and numbers in them.
+
+mod causes;
+mod clause;
+mod event_log;
+mod happenings;
+mod hosts;
+mod line;
+mod messages;
+mod numbers;
+mod old_elections;
+mod old_entries;
+mod old_operations;
+mod old_servers;
+mod old_unrest;
+mod old_votes;
+mod operations;
+mod placeholders;
+mod principle;
+mod reasons;
+mod rules;
+mod typeset;
+mod waits;
+
+use std::fmt;
+
+use flotilla_raft::{Configuration, NodeId, NodeSet, Term};
+use flotilla_text::i18n::{Lang, add_sentence, list, list_with_and, say};
+
+use crate::explain::observed::{Count, QuorumSize};
+use crate::explain::state::{Explanation, Why};
+pub use causes::CauseNote;
+pub use clause::{Clause, ClauseGroup};
+pub use event_log::{EventLine, event_line};
+pub(crate) use happenings::percent;
+pub use hosts::{HostEvent, by_host};
+pub use line::{EntryFate, EntryName, Line, Topic};
+pub use numbers::{Rounded, ServerGroup};
+pub use operations::{client_label, leg_arrives, leg_departs, leg_words, on_one_line};
+pub use placeholders::{InWords, Needed, Several, Share};
+pub use principle::Principle;
+pub use reasons::Reason;
+pub use typeset::typeset;
+
+/// Says a value in a language.
+pub trait Say {
+    fn say(&self, lang: Lang) -> String;
+}
+
+impl Why {
+    /// The explanation as a short paragraph in `lang`.
+    pub fn sentence(&self, lang: Lang) -> String {
+        let mut text = self.answer.say(lang);
+        if !self.wrong.is_correct() {
+            let rules = list(self.wrong.to_string().split(", "), lang);
+            let blame = say!(lang, "A wrong rule may be the cause: {rules}.", rules);
+            add_sentence(&mut text, &blame, lang);
+        }
+        text
+    }
+}
+
+impl fmt::Display for Why {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.sentence(Lang::English))
+    }
+}
+
+impl Say for Explanation {
+    fn say(&self, lang: Lang) -> String {
+        match self {
+            Self::Leader(why) => why.say(lang),
+            Self::Node(why) => why.say(lang),
+            Self::Entry(why) => why.say(lang),
+            Self::Message(why) => why.say(lang),
+            Self::Operation(why) => why.say(lang),
+            Self::Vote(why) => why.say(lang),
+        }
+    }
+}
+
+/// `3 of 5`; joint: `2 of S1–S3 and 1 of S3–S5`.
+impl Say for Count {
+    fn say(&self, lang: Lang) -> String {
+        let among = |voters: NodeSet| self.nodes().intersection(voters).len();
+        if self.of().is_joint() {
+            return of_both(self.of(), among, lang);
+        }
+        let voters = self.of().voters();
+        say!(
+            lang,
+            /// Counts servers: "3 of 5".
+            "{number} of {voters}",
+            number = among(voters),
+            voters = voters.len()
+        )
+    }
+}
+
+/// A number for the old voters of a joint configuration, and one for the new voters.
+fn of_both(joint: &Configuration, number: impl Fn(NodeSet) -> usize, lang: Lang) -> String {
+    let of = |voters: NodeSet| {
+        say!(
+            lang,
+            /// Counts some of the named servers: "2 of S1–S3".
+            "{number} of {servers}",
+            number = number(voters),
+            servers = ServerGroup(voters)
+        )
+    };
+    say!(
+        lang,
+        "{old} and {new}",
+        old = of(joint.outgoing()),
+        new = of(joint.voters())
+    )
+}
+
+impl fmt::Display for Count {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.say(Lang::English))
+    }
+}
+
+/// `3`; joint: `2 of S1–S3 and 2 of S3–S5`.
+impl Say for QuorumSize {
+    fn say(&self, lang: Lang) -> String {
+        if self.of().is_joint() {
+            of_both(self.of(), |voters| self.among(voters), lang)
+        } else {
+            self.among(self.of().voters()).to_string()
+        }
+    }
+}
+
+impl fmt::Display for QuorumSize {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.say(Lang::English))
+    }
+}
+
+/// `S1, S2, S3`; joint: `S1–S3 (old) and S3–S5 (new)`; then the learners: `(learners S4)`.
+impl Say for Configuration {
+    fn say(&self, lang: Lang) -> String {
+        let voters = if self.is_joint() {
+            say!(
+                lang,
+                "{old} (old) and {new} (new)",
+                old = ServerGroup(self.outgoing()),
+                new = ServerGroup(self.voters())
+            )
+        } else if self.voters().is_empty() {
+            say!(lang, "nobody")
+        } else {
+            self.voters().to_string()
+        };
+        if self.learners().is_empty() {
+            voters
+        } else {
+            say!(
+                lang,
+                "{voters} (learners {learners})",
+                voters,
+                learners = self.learners()
+            )
+        }
+    }
+}
+
+/// `3 of 5 servers`; joint: `2 of 3 old and 1 of 3 new voters`.
+fn share(count: Count, lang: Lang) -> String {
+    let old = count.of().outgoing();
+    let new = count.of().voters();
+    let among = |voters| count.nodes().intersection(voters).len();
+    if count.of().is_joint() {
+        return say!(
+            lang,
+            /// A count within a sentence, after "from" or "on", during joint consensus.
+            "{old} of {all_old} old and {new} of {all_new} new voters",
+            old = among(old),
+            all_old = old.len(),
+            new = among(new),
+            all_new = new.len()
+        );
+    }
+
+    say!(
+        lang,
+        /// A count within a sentence, after "from" or "on".
+        "{number} of {count} server" | "{number} of {count} servers" for count,
+        number = among(new),
+        count = new.len()
+    )
+}
+
+/// The servers that a count needs, to follow its `share`: `3`; joint: `2 of the old and 2 of the new`.
+fn quorum(count: Count, lang: Lang) -> String {
+    let old = count.of().outgoing();
+    let new = count.of().voters();
+    if !count.of().is_joint() {
+        return count.needs().say(lang);
+    }
+    say!(
+        lang,
+        /// The numbers of voters that are needed during joint consensus.
+        "{old} of the old and {new} of the new",
+        old = count.needs().among(old),
+        new = count.needs().among(new)
+    )
+}
+
+/// `S1, S2 and S5`.
+fn names(servers: NodeSet, lang: Lang) -> String {
+    list_with_and(servers.iter(), lang)
+}
+
+fn replaced(leader: NodeId, (successor, term): (NodeId, Term), lang: Lang) -> String {
+    say!(
+        lang,
+        "{leader} has been replaced: {successor} has won the election of term {term} (§5.2).",
+        leader,
+        successor,
+        term
+    )
+}
+
+/// The source of a rule, as explanations cite it.
+#[derive(Clone, Copy)]
+enum Source {
+    /// A section of the dissertation.
+    Dissertation(&'static str),
+    /// A correction to a section of the dissertation.
+    Correction(&'static str),
+    /// A box of a figure of the paper, by its title.
+    Figure(u8, &'static str),
+}
+
+impl Say for Source {
+    fn say(&self, lang: Lang) -> String {
+        match self {
+            Self::Dissertation(section) => say!(lang, "dissertation {section}", section),
+            Self::Correction(section) => say!(
+                lang,
+                "a later correction to dissertation {section}, linked from its errata",
+                section
+            ),
+            Self::Figure(figure, title) => {
+                say!(lang, "Figure {number}, {title}", number = figure, title)
+            }
+        }
+    }
+}
+
+/// A sentence about the servers, given their names and their number. It is empty if there are none.
+fn those(servers: NodeSet, lang: Lang, sentence: impl Fn(&str, usize) -> String) -> String {
+    match servers.len() {
+        0 => String::new(),
+        count => sentence(&names(servers, lang), count),
+    }
+}

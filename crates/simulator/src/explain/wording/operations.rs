@@ -1,0 +1,330 @@
+//! The sentences for the operations of clients.
+
+use std::fmt::Display;
+use std::sync::Arc;
+
+use flotilla_raft::{NodeId, Refusal, Span};
+use flotilla_text::i18n::{Lang, say};
+
+use super::{Rounded, Say};
+use crate::sim::kv::{Operation, Response};
+use crate::sim::{
+    Leg, LegEnd, LegLoad, OperationAnswer, OperationFailure, OperationStep, Outcome,
+    REQUEST_CLIENTS, World,
+};
+
+impl Operation {
+    /// The operation for readers: `write x=1`, `read x`. `to_string()` has the words of the file formats.
+    pub fn text(&self, lang: Lang) -> String {
+        match self {
+            Self::Put { key, value } => say!(lang, "write {key}={value}", key, value),
+            Self::Get { key } => say!(lang, "read {key}", key),
+            Self::Delete { key } => say!(lang, "delete {key}", key),
+            Self::Cas { key, expect, value } if expect.is_empty() => say!(
+                lang,
+                /// A compare-and-set, which writes only if the key has no value.
+                "{key}={value} if empty",
+                key,
+                value
+            ),
+            Self::Cas { key, expect, value } => say!(
+                lang,
+                /// A compare-and-set, which writes only if the key has the expected value.
+                "{key}={value} if it is {expect}",
+                key,
+                value,
+                expect
+            ),
+        }
+    }
+}
+
+/// The name of a client for readers. The client of a request has a number, which means nothing to them.
+pub fn client_label(name: &str, lang: Lang) -> String {
+    if name.starts_with(REQUEST_CLIENTS) {
+        say!(
+            lang,
+            /// The client of a request that the user has sent. It stands alone, or after "from", "of" or "by".
+            "your client"
+        )
+    } else {
+        on_one_line(&name)
+    }
+}
+
+/// A step of an operation, with the data for its sentence.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(super) struct OperationLine {
+    step: OperationStep,
+    client: Arc<str>,
+    operation: Operation,
+    answered_by: Option<NodeId>,
+    waited: Span,
+    outcome: Outcome,
+}
+
+impl OperationLine {
+    pub(super) fn of(number: u64, step: OperationStep, world: &World) -> Option<Self> {
+        let record = world.operation(number)?;
+        Some(Self {
+            step,
+            client: world.client(record.client)?.name().clone(),
+            operation: record.operation.clone(),
+            answered_by: record.answered_by,
+            waited: record.waited().unwrap_or_default(),
+            outcome: record.outcome.clone(),
+        })
+    }
+
+    pub(super) const fn node(&self) -> Option<NodeId> {
+        match self.step {
+            OperationStep::Ok | OperationStep::Failed => self.answered_by,
+            step => step.node(),
+        }
+    }
+}
+
+impl Say for OperationLine {
+    fn say(&self, lang: Lang) -> String {
+        let is_yours = self.client.starts_with(REQUEST_CLIENTS);
+        let client = client_label(&self.client, lang);
+        let what = on_one_line(&self.operation.text(lang));
+        match self.step {
+            OperationStep::Asked(_) if is_yours => say!(lang, "Your client sends “{what}”.", what),
+            OperationStep::Asked(_) => say!(lang, "Client {client} sends “{what}”.", client, what),
+            OperationStep::Tried {
+                node: server,
+                attempt: 1,
+            } => say!(
+                lang,
+                "“{what}” from {client} goes to {server}.",
+                what,
+                client,
+                server
+            ),
+            OperationStep::Tried {
+                node: server,
+                attempt,
+            } => say!(
+                lang,
+                "“{what}” from {client} goes to {server} (attempt {attempt}).",
+                what,
+                client,
+                server,
+                attempt
+            ),
+            OperationStep::Retried if is_yours => say!(lang, "Your client retries “{what}”.", what),
+            OperationStep::Retried => say!(lang, "Client {client} retries “{what}”.", client, what),
+            OperationStep::NodeDown(server) => say!(
+                lang,
+                "“{what}” from {client} is lost, because {server} is down.",
+                what,
+                client,
+                server
+            ),
+            OperationStep::Refused(
+                server,
+                Refusal::NotLeader { .. } | Refusal::HandsOver { .. },
+            ) => say!(
+                lang,
+                "{server} cannot serve “{what}” from {client}.",
+                server,
+                what,
+                client
+            ),
+            OperationStep::Refused(server, Refusal::Deposed) => say!(
+                lang,
+                "{server} accepted “{what}” from {client} while it was the leader, and now abandons the request without a reply.",
+                server,
+                what,
+                client
+            ),
+            OperationStep::TimedOut(server) => say!(
+                lang,
+                "{server} has not replied to “{what}” from {client} in time.",
+                server,
+                what,
+                client
+            ),
+            OperationStep::Answered(server) => say!(
+                lang,
+                "{server} has replied to “{what}” from {client}.",
+                server,
+                what,
+                client
+            ),
+            OperationStep::SessionExpired(server) => say!(
+                lang,
+                "{server} no longer knows the session of {client}, so the client opens a new one.",
+                server,
+                client
+            ),
+            OperationStep::ConnectionRefused(server) => say!(
+                lang,
+                "{server} is down and refuses the connection for “{what}” from {client}.",
+                server,
+                what,
+                client
+            ),
+            OperationStep::ConnectionReset(server) => say!(
+                lang,
+                "{server} crashed before it replied to “{what}” from {client}, and the connection breaks.",
+                server,
+                what,
+                client
+            ),
+            OperationStep::Ok | OperationStep::Failed | OperationStep::Unknown => {
+                self.outcome(&client, &what, lang)
+            }
+        }
+    }
+}
+
+impl OperationLine {
+    fn outcome(&self, client: &str, what: &str, lang: Lang) -> String {
+        let waited = self.waited.rounded();
+        match &self.outcome {
+            Outcome::Ok(Response::Value(Some(value))) => say!(
+                lang,
+                "“{what}” from {client} returns {value} after {waited}.",
+                what,
+                client,
+                value = format!("{value:?}"),
+                waited
+            ),
+            Outcome::Ok(Response::Value(None)) => say!(
+                lang,
+                "“{what}” from {client} returns after {waited}: there is no such key.",
+                what,
+                client,
+                waited
+            ),
+            Outcome::Ok(_) => say!(
+                lang,
+                "“{what}” from {client} succeeds after {waited}.",
+                what,
+                client,
+                waited
+            ),
+            Outcome::Failed(OperationFailure::Mismatch(Some(found))) => say!(
+                lang,
+                "“{what}” from {client} fails, because it found {found}.",
+                what,
+                client,
+                found = format!("{found:?}")
+            ),
+            Outcome::Failed(OperationFailure::Mismatch(None)) => say!(
+                lang,
+                "“{what}” from {client} fails, because it found no such key.",
+                what,
+                client
+            ),
+            Outcome::Failed(
+                OperationFailure::NotLeader(server) | OperationFailure::Down(server),
+            ) => say!(
+                lang,
+                "“{what}” from {client} fails, because {server} rejected it.",
+                what,
+                client,
+                server
+            ),
+            Outcome::Pending | Outcome::Unknown => say!(
+                lang,
+                "The outcome of “{what}” from {client} is unknown.",
+                what,
+                client
+            ),
+        }
+    }
+}
+
+/// [`leg_words`] for the departure, in English.
+pub fn leg_departs(leg: &Leg, world: &World) -> Option<String> {
+    leg_words(leg, world, false, Lang::English)
+}
+
+/// [`leg_words`] for the arrival, in English.
+pub fn leg_arrives(leg: &Leg, world: &World) -> Option<String> {
+    leg_words(leg, world, true, Lang::English)
+}
+
+/// Says that an operation or its answer leaves, or `arrives` at, a client, the proxy or a node.
+pub fn leg_words(leg: &Leg, world: &World, arrives: bool, lang: Lang) -> Option<String> {
+    let record = world.operation(leg.operation)?;
+    let client = on_one_line(world.client(record.client)?.name());
+    let operation = on_one_line(&record.operation.text(lang));
+    let what = if leg.from == LegEnd::Client || leg.to == LegEnd::Client {
+        say!(lang, "“{operation}”", operation)
+    } else {
+        say!(lang, "“{operation}” (client {client})", operation, client)
+    };
+
+    let name_of = |end: LegEnd| match end {
+        LegEnd::Client if client.starts_with(REQUEST_CLIENTS) => say!(lang, "Your client"),
+        LegEnd::Client => say!(lang, "Client {client}", client),
+        LegEnd::Proxy => say!(
+            lang,
+            /// The name of the proxy, as "S1" is the name of a server.
+            "Proxy"
+        ),
+        LegEnd::Node(node) => node.to_string(),
+    };
+    let from = name_of(leg.from);
+    let to = name_of(leg.to);
+
+    let is_error = matches!(
+        leg.load,
+        LegLoad::Answer {
+            answer: OperationAnswer::ConnectionRefused | OperationAnswer::ConnectionReset,
+            ..
+        }
+    );
+    Some(match leg.load {
+        LegLoad::Request if arrives => {
+            say!(lang, "{to} receives {what} from {from}.", to, what, from)
+        }
+        LegLoad::Request => say!(lang, "{from} sends {what} to {to}.", from, what, to),
+        _ if is_error && arrives => say!(
+            lang,
+            "{to} receives a connection error for {what} from {from}.",
+            to,
+            what,
+            from
+        ),
+        _ if is_error => say!(
+            lang,
+            "{from} sends {to} a connection error for {what}.",
+            from,
+            to,
+            what
+        ),
+        _ if arrives => say!(
+            lang,
+            "{to} receives the reply to {what} from {from}.",
+            to,
+            what,
+            from
+        ),
+        _ => say!(
+            lang,
+            "{from} sends {to} the reply to {what}.",
+            from,
+            to,
+            what
+        ),
+    })
+}
+
+/// Escapes the characters in a client's text that would break the line or control the terminal.
+pub fn on_one_line(text: &impl Display) -> String {
+    let mut line = String::new();
+    for c in text.to_string().chars() {
+        // U+2028 and U+2029 separate lines and paragraphs.
+        if c.is_control() || matches!(c, '\u{2028}' | '\u{2029}') {
+            line.extend(c.escape_default());
+        } else {
+            line.push(c);
+        }
+    }
+    line
+}

@@ -1,0 +1,100 @@
+//! Values that keep their type inside a sentence, and get their words in the reader's language.
+
+use std::fmt::Display;
+
+use flotilla_raft::{NodeId, NodeSet, Span, Time};
+use flotilla_text::i18n::{Lang, Placeholder, PluralCount};
+
+use super::{Rounded, Say, ServerGroup, names, percent, quorum, share};
+use crate::check::{Contradiction, Detail};
+use crate::explain::observed::Count;
+use crate::sim::Probability;
+
+/// A longer list of servers is written with ranges.
+const NAMED_MAX: usize = 5;
+
+/// `S1, S2 and S5`. Their number chooses the plural form.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Several(pub NodeSet);
+
+impl From<NodeId> for Several {
+    fn from(server: NodeId) -> Self {
+        Self(server.into())
+    }
+}
+
+impl Placeholder for Several {
+    fn in_lang(&self, lang: Lang) -> impl Display {
+        if self.0.len() > NAMED_MAX {
+            ServerGroup(self.0).to_string()
+        } else {
+            names(self.0, lang)
+        }
+    }
+}
+
+impl PluralCount for Several {
+    fn plural_count(&self) -> u64 {
+        self.0.len() as u64
+    }
+}
+
+/// `3 of 5 servers`, or `2 of 3 old and 1 of 3 new voters`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Share(pub Count);
+
+impl Placeholder for Share {
+    fn in_lang(&self, lang: Lang) -> impl Display {
+        share(self.0, lang)
+    }
+}
+
+/// The quorum after a [`Share`]: `3`, or `2 of the old and 2 of the new`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Needed(pub Count);
+
+impl Placeholder for Needed {
+    fn in_lang(&self, lang: Lang) -> impl Display {
+        quorum(self.0, lang)
+    }
+}
+
+/// A value that has words of its own.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct InWords<T>(pub T);
+
+impl Placeholder for InWords<Time> {
+    fn in_lang(&self, _: Lang) -> impl Display {
+        self.0.rounded()
+    }
+}
+
+impl Placeholder for InWords<Span> {
+    fn in_lang(&self, _: Lang) -> impl Display {
+        self.0.rounded()
+    }
+}
+
+impl Placeholder for InWords<Probability> {
+    fn in_lang(&self, _: Lang) -> impl Display {
+        format!("{} %", percent(self.0))
+    }
+}
+
+impl Placeholder for InWords<Box<Detail>> {
+    fn in_lang(&self, lang: Lang) -> impl Display {
+        self.0.say(lang)
+    }
+}
+
+impl Placeholder for InWords<Box<Contradiction>> {
+    fn in_lang(&self, lang: Lang) -> impl Display {
+        self.0.say(lang)
+    }
+}
+
+impl Placeholder for InWords<crate::sim::Happening> {
+    fn in_lang(&self, lang: Lang) -> impl Display {
+        self.0.say(lang)
+    }
+}
