@@ -2,9 +2,8 @@
 
 use flotilla_raft::Time;
 use flotilla_simulator::check::{Guarantee, Property};
-
-use flotilla_simulator::explain::narration::{Deed, Sentence};
-use flotilla_simulator::explain::wording::Line;
+use flotilla_simulator::explain::narration::Sentence;
+use flotilla_simulator::explain::wording::{AddedLine, Line};
 use flotilla_text::i18n::{Lang, list, paragraph, say};
 
 use crate::demonstration::Demonstration;
@@ -163,31 +162,31 @@ impl Demonstration {
 /// Says that the twin does not do what the changed run does at the fork. A quoted deed would read as if it happened.
 pub fn omission(deed: &Sentence, lang: Lang) -> String {
     match *deed {
-        Sentence::Deed(Deed::Deletes(server, first)) => say!(
+        Sentence::Added(AddedLine::Deletes(server, first)) => say!(
             lang,
             "{server} keeps its entry {first} at that moment.",
             server,
             first
         ),
-        Sentence::Deed(Deed::Declares(server, index)) => say!(
+        Sentence::Added(AddedLine::Declares(server, index)) => say!(
             lang,
             "{server} does not declare entry {index} committed at that moment.",
             server,
             index
         ),
-        Sentence::Deed(Deed::Applies(server, index, _)) => say!(
+        Sentence::Added(AddedLine::Applies(server, index, _)) => say!(
             lang,
             "{server} does not apply entry {index} at that moment.",
             server,
             index
         ),
-        Sentence::Deed(Deed::HasNoVote(server, _)) => {
+        Sentence::Added(AddedLine::HasNoVote(server, _)) => {
             say!(lang, "{server} does not clear its vote.", server)
         }
-        Sentence::Deed(
-            Deed::CountsAgain(server, voter)
-            | Deed::CountsOtherTerm(server, voter, _)
-            | Deed::CountsMissingCopy(server, voter, _),
+        Sentence::Added(
+            AddedLine::CountsAgain(server, voter)
+            | AddedLine::CountsOtherTerm(server, voter, _)
+            | AddedLine::CountsMissingCopy(server, voter, _),
         ) => {
             say!(
                 lang,
@@ -220,7 +219,7 @@ fn most_telling<'a>(lines: impl Iterator<Item = &'a Sentence>) -> Option<&'a Sen
     lines.max_by_key(|line| {
         (
             milestone(line),
-            !matches!(line, Sentence::Deed(Deed::Applies(..))),
+            !matches!(line, Sentence::Added(AddedLine::Applies(..))),
         )
     })
 }
@@ -229,8 +228,8 @@ fn most_telling<'a>(lines: impl Iterator<Item = &'a Sentence>) -> Option<&'a Sen
 fn milestone(line: &Sentence) -> Option<usize> {
     match line {
         Sentence::Line(Line::RecordedLeader(..)) => Some(0),
-        Sentence::Deed(Deed::Declares(..)) => Some(1),
-        Sentence::Deed(Deed::Confirmed(..))
+        Sentence::Added(AddedLine::Declares(..)) => Some(1),
+        Sentence::Added(AddedLine::Confirmed(..))
         | Sentence::Line(Line::Reads(..) | Line::ReadsNothing(..)) => Some(2),
         _ => None,
     }

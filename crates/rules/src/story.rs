@@ -5,7 +5,8 @@ use std::sync::Arc;
 use flotilla_raft::Time;
 use flotilla_search::hunt::{declared_harm, harm};
 use flotilla_simulator::check::{Guarantee, Linearizability, Property, Violation};
-use flotilla_simulator::explain::narration::{Deed, DeedReporter, Sentence};
+use flotilla_simulator::explain::narration::{DeedReporter, Sentence};
+use flotilla_simulator::explain::wording::AddedLine;
 use flotilla_simulator::scenario::{Advance, NodeSelector, Run, Scenario, Verb};
 use flotilla_text::i18n::{Lang, Translated, paragraph, say};
 
@@ -128,7 +129,9 @@ impl StepCaption {
         // A log can return to an earlier content, and that is news.
         let may_repeat = matches!(
             line,
-            Sentence::Deed(Deed::HasLog(..) | Deed::HasEmptyLog(_) | Deed::Deletes(..))
+            Sentence::Added(
+                AddedLine::HasLog(..) | AddedLine::HasEmptyLog(_) | AddedLine::Deletes(..)
+            )
         );
         let mut recent = self.lines.iter().rev().take(REPETITION_WINDOW);
         if may_repeat || recent.all(|(_, earlier)| *earlier != line) {

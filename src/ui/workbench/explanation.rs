@@ -11,7 +11,6 @@ use yew::prelude::*;
 
 use super::actions::ActionTexts;
 use crate::ui::views::inspector::ValueRenderer;
-
 use crate::ui::widgets::glossed::glossed;
 use crate::ui::widgets::hooks::{ANSWER, CLUSTER, use_kept_focus};
 use crate::ui::widgets::icon::{self, icon};

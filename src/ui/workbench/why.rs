@@ -9,8 +9,7 @@ use flotilla_app::session::{AskedQuestion, Attention, WhyAct};
 use flotilla_app::what_if::{RunChange, WhatIfMsg};
 use flotilla_rules::ChangedRule;
 use flotilla_simulator::explain::answer::{Cause, Reasoning};
-use flotilla_simulator::explain::wording::CauseNote;
-use flotilla_simulator::explain::wording::{Principle, Rounded};
+use flotilla_simulator::explain::wording::{CauseNote, Principle, Rounded};
 use flotilla_text::i18n::{catalogue, labelled, list, paragraph};
 use yew::prelude::*;
 

@@ -17,7 +17,6 @@ use flotilla_simulator::scenario::{
     Fact, InFlight, NodeSelector, Run, Selector, Step, Verb, parse, verb_name,
 };
 use flotilla_simulator::sim::{Config, LegEnd};
-
 use flotilla_timeline::share::decode;
 
 use crate::browser::{Tab, node};

@@ -1,6 +1,7 @@
 //! Writes each event as one line of JSON. docs/exports.md describes the fields, whose names must not change.
 
 use flotilla_raft::{AppendResult, HardState, InstallResult, NodeId, NodeSet, Refusal, Rule};
+use flotilla_text::i18n::Lang;
 use flotilla_text::util::joined::joined;
 use serde::Serialize;
 
@@ -12,7 +13,6 @@ use crate::sim::{
     Happening, MessageHead, MessageSummary, NetworkConditions, NodeChange, OperationFailure,
     OperationStep, Outcome, SpanRange, World,
 };
-use flotilla_text::i18n::Lang;
 
 /// A JSON object that is written field by field, without its closing brace.
 #[derive(Default)]

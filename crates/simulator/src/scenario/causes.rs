@@ -9,8 +9,7 @@ use super::{NodeSelector, Scenario, Selector, Verb};
 use crate::explain::answer::{Cause, Reasoning};
 use crate::explain::narration::short_form;
 use crate::explain::observed::Initiator;
-use crate::explain::wording::CauseNote;
-use crate::explain::wording::{Several, on_one_line};
+use crate::explain::wording::{CauseNote, Several, on_one_line};
 use crate::sim::kv::Operation;
 
 impl Cause {

@@ -16,7 +16,6 @@ use std::ops::Range;
 use std::rc::Rc;
 use std::sync::Arc;
 
-pub use crate::sim::EventKind;
 pub use banks::Banks;
 pub use events::{EventLog, LoggedEvent};
 pub use flight::{FlightContent, FlightView, LostFlight};
@@ -37,6 +36,8 @@ pub use scene::{
     SceneSnapshot, Spotlight,
 };
 pub use time::{BranchView, Remark, TimeView, UndoTarget};
+
+pub use crate::sim::EventKind;
 
 /// Identifies the moment while time stands: the branch, the time, and the number of events.
 pub type MomentKey = (Option<flotilla_timeline::BranchId>, Time, u64);

@@ -8,8 +8,7 @@ use super::silence::{self, ended_reign};
 use super::{damage, elections, logs};
 use crate::explain::narration::{OPERATIONS_MAX, short_form};
 use crate::explain::observed::{Circumstance, Count, Period};
-use crate::explain::wording::CauseNote;
-use crate::explain::wording::{Principle, Reason};
+use crate::explain::wording::{CauseNote, Principle, Reason};
 use crate::sim::kv::{Operation, Response};
 use crate::sim::{OperationFailure, OperationRecord, Outcome, ReadMode, RequestState};
 

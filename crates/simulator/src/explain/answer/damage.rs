@@ -11,8 +11,7 @@ use crate::explain::observed::majority::newest_configuration;
 use crate::explain::observed::{
     Ballot, Circumstance, Commit, Count, EmptyDisk, OperationEntry, Period, Reign, Replier,
 };
-use crate::explain::wording::CauseNote;
-use crate::explain::wording::{Principle, Reason, Several};
+use crate::explain::wording::{CauseNote, Principle, Reason, Several};
 use crate::sim::{ClockRate, Happening, OperationRecord, ReadMode, Server};
 
 /// The kind of harm decides which broken assumptions can have had a part.

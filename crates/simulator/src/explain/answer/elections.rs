@@ -12,8 +12,7 @@ use crate::explain::observed::marks::is_stranded;
 use crate::explain::observed::{
     Ballot, Circumstance, Count, Period, Reign, ReignEnd, Rise, rules_of,
 };
-use crate::explain::wording::CauseNote;
-use crate::explain::wording::{Needed, Principle, Reason, Several, Share};
+use crate::explain::wording::{CauseNote, Needed, Principle, Reason, Several, Share};
 use crate::sim::{ClockRate, Server, is_starting_entry};
 
 pub(super) fn no_leader(why: &mut Reasoner<'_>) -> Option<Principle> {

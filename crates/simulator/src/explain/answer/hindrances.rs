@@ -12,8 +12,7 @@ use flotilla_raft::{NodeId, NodeSet, Span, Time};
 
 use super::reasoner::Reasoner;
 use crate::explain::observed::{Circumstance, Count, Period, Spell};
-use crate::explain::wording::CauseNote;
-use crate::explain::wording::{InWords, Reason, Several};
+use crate::explain::wording::{CauseNote, InWords, Reason, Several};
 use crate::sim::Server;
 
 /// An absence is explained once faults cover all but this part of its period. A period without heartbeats, for

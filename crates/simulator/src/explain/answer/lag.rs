@@ -6,11 +6,9 @@ use super::damage;
 use super::hindrances::{self, Passage};
 use super::logs::{self, received};
 use super::reasoner::Reasoner;
-use crate::explain::observed::Initiator;
 use crate::explain::observed::majority::log_end;
-use crate::explain::observed::{Circumstance, MissedCommit, Period, rules_of};
-use crate::explain::wording::CauseNote;
-use crate::explain::wording::{Principle, Reason};
+use crate::explain::observed::{Circumstance, Initiator, MissedCommit, Period, rules_of};
+use crate::explain::wording::{CauseNote, Principle, Reason};
 use crate::sim::{Happening, MessageSummary};
 
 /// The last event is the rejection, or its arrival at the leader.

@@ -11,8 +11,7 @@ use crate::explain::observed::majority::{configuration_of_commit, counted_for_co
 use crate::explain::observed::{
     Circumstance, Count, OperationEntry, Period, Removal, RemovedBy, rules_of,
 };
-use crate::explain::wording::CauseNote;
-use crate::explain::wording::{Needed, Principle, Reason, Several, Share};
+use crate::explain::wording::{CauseNote, Needed, Principle, Reason, Several, Share};
 use crate::sim::{Happening, MessageHead, MessageSummary, Server, World};
 
 /// The last message that the server has got in the world's last event.

@@ -17,15 +17,15 @@ mod question;
 mod reasoner;
 mod silence;
 
+pub use cause::Cause;
 use flotilla_text::i18n::{Lang, paragraph};
+pub use question::WhyQuestion;
+use reasoner::Reasoner;
 
 use crate::explain::Observers;
 use crate::explain::narration::short_form;
 use crate::explain::state::Subject;
 use crate::explain::wording::{Principle, Reason};
-pub use cause::Cause;
-pub use question::WhyQuestion;
-use reasoner::Reasoner;
 
 /// The answer to a question, and how it came to this.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]

@@ -4,8 +4,8 @@ use flotilla_raft::{LogIndex, MessageKind, NodeId, NodeSet, Rule, Term};
 use flotilla_text::i18n::catalogue;
 
 use crate::explain::Observers;
-use crate::explain::narration::{Damage, Deed, News, Sentence};
-use crate::explain::wording::Line;
+use crate::explain::narration::Sentence;
+use crate::explain::wording::{AddedLine, Damage, Line};
 use crate::sim::{EventId, Happening, LossCause, World};
 
 catalogue! {
@@ -56,8 +56,7 @@ impl WhyQuestion {
         match sentence {
             _ if world.coverage().is_some() => None,
             Sentence::Line(line) | Sentence::Erasure(_, line) => Self::about_line(line, run),
-            Sentence::News(news) => Self::about_news(news, world),
-            Sentence::Deed(deed) => Self::about_deed(deed, world),
+            Sentence::Added(line) => Self::about_added(line, run),
             Sentence::Violation(_, damage) => Some(match *damage {
                 Damage::Found(_) => Self::Violation,
                 Damage::WrongResult(_, number)
@@ -167,42 +166,73 @@ impl WhyQuestion {
         })
     }
 
-    fn about_news(news: &News, world: &World) -> Option<Self> {
-        Some(match *news {
-            News::AsksInVain(server, _) => Self::CannotWin(server),
-            News::Deaf(leader) | News::StillWaits(_, leader) => Self::NoCommit(leader),
-            News::CannotAsk(server, _) => Self::Unserved(server, operation(world)?),
-            News::FollowersLearn(servers, ..) => Self::Learn(actor_among(servers.0, world)?),
-            News::CrashedUnsent(server, ..) => Self::Unsent(server),
-            News::CrashedUnwritten(server, index) => Self::LostInCrash(server, index),
-            News::Wiped(_) => return None,
-            News::RestartsEmpty(server) => Self::Empty(server),
-            News::RestartTogether(_) => random_fault(world)?,
-            News::CatchUpTogether(servers, _) => Self::Behind(actor_among(servers.0, world)?),
-            News::Joins(_) => Self::Members(world.leader()?),
-            News::ChangeCommitted(..) => last_commit(world)?,
-            News::ChangeStuck(leader, ..) | News::ChangeAwaits(_, leader) => {
-                Self::ChangeWaits(leader)
-            }
-            News::Retires(server) => Self::StepDown(server),
-            News::TransferFails(leader, successor) => Self::FailedTransfer(leader, successor),
-        })
-    }
-
-    fn about_deed(deed: &Deed, world: &World) -> Option<Self> {
-        Some(match *deed {
-            Deed::Votes(voters, candidate, _) => {
-                Self::Vote(actor_among(voters.0, world)?, candidate)
-            }
-            Deed::RefusesTerm(voters, candidate, _)
-            | Deed::RefusesSecondVote(voters, candidate, _)
-            | Deed::RefusesLog(voters, candidate) => {
+    fn about_added(line: &AddedLine, run: Observers<'_>) -> Option<Self> {
+        use AddedLine::*;
+        let world = run.world;
+        Some(match *line {
+            AsksInVain(server, _) => Self::CannotWin(server),
+            Votes(voters, candidate, _) => Self::Vote(actor_among(voters.0, world)?, candidate),
+            RefusesTerm(voters, candidate, _)
+            | RefusesSecondVote(voters, candidate, _)
+            | RefusesLog(voters, candidate) => {
                 Self::Refusal(actor_among(voters.0, world)?, candidate)
             }
-            Deed::Declares(leader, index) => Self::Declaration(leader, index),
-            Deed::Believes(servers, _) => Self::Learn(actor_among(servers.0, world)?),
-            // Only stories tell the others, beside a twin run that shows the reason.
-            _ => return None,
+            // A leader of an earlier term may be left in a minority.
+            SplitVote(_, candidates) if world.leader().is_some() => {
+                candidates.0.iter().find_map(|candidate| {
+                    let &(voter, _) = run.witness.campaign(candidate)?.refused.last()?;
+                    Some(Self::Refusal(voter, candidate))
+                })?
+            }
+            SplitVote(..) => Self::NoLeader,
+            StepsDown(server) | Retires(server) => Self::StepDown(server),
+            TransferFails(leader, successor) => Self::FailedTransfer(leader, successor),
+
+            Deaf(leader) | StillWaits(_, leader) => Self::NoCommit(leader),
+            RejectsConflict(servers, ..) => Self::Rejection(actor_among(servers.0, world)?),
+            CommitsAlone(_) | ChangeCommitted(..) => last_commit(world)?,
+            Declares(leader, index) => Self::Declaration(leader, index),
+            FollowersLearn(servers, ..) | Believes(servers, _) => {
+                Self::Learn(actor_among(servers.0, world)?)
+            }
+            CatchUpTogether(servers, _) => Self::Behind(actor_among(servers.0, world)?),
+            SnapshotTogether(servers) => Self::Compaction(actor_among(servers.0, world)?),
+
+            CannotAsk(server, _) => Self::Unserved(server, operation(world)?),
+            Abandoned(_, server, request) => Self::Unserved(server, request),
+
+            Joins(_) => Self::Members(world.leader()?),
+            ChangeStuck(leader, ..) | ChangeAwaits(_, leader) => Self::ChangeWaits(leader),
+
+            CrashedUnsent(server, ..) => Self::Unsent(server),
+            CrashedUnwritten(server, index) => Self::LostInCrash(server, index),
+            RestartsEmpty(server) => Self::Empty(server),
+            CrashLeavesVoters(..) | RestartTogether(_) => random_fault(world)?,
+
+            // These repeat an action, or continue the sentence before them.
+            Wiped(_) | HasVotes(..) | Saved(..) | Fails(..) | GetsNoReply(..) | Mismatches(..) => {
+                return None;
+            }
+            // Only the stories of changed rules tell these, beside a twin run that shows the reason.
+            Campaigns(..)
+            | HasNoVote(..)
+            | CountsOtherTerm(..)
+            | CountsAgain(..)
+            | LeadsOn(..)
+            | Restarts(..)
+            | RestartsWithVote(..)
+            | HasLog(..)
+            | HasEmptyLog(_)
+            | Deletes(..)
+            | GetsDelayed(..)
+            | GetsDelayedEntries(..)
+            | RejectsTerm(..)
+            | RejectsLog(..)
+            | CountsMissingCopy(..)
+            | Applies(..)
+            | SkipsRetry(..)
+            | ServesRead(..)
+            | Confirmed(..) => return None,
         })
     }
 }

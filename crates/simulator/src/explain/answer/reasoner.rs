@@ -4,11 +4,10 @@ use flotilla_raft::{NodeId, NodeSet, Rule, Time};
 
 use super::{Cause, Reasoning};
 use crate::explain::Observers;
-use crate::explain::observed::Initiator;
-use crate::explain::observed::Occasion;
-use crate::explain::observed::{Backlog, Career, Circumstance, Leadership, Period, Spell, Spells};
-use crate::explain::wording::CauseNote;
-use crate::explain::wording::{InWords, Principle, Reason};
+use crate::explain::observed::{
+    Backlog, Career, Circumstance, Initiator, Leadership, Occasion, Period, Spell, Spells,
+};
+use crate::explain::wording::{CauseNote, InWords, Principle, Reason};
 use crate::sim::{Happening, Server, World};
 
 /// An answer shows every action, fault and setting. What the servers made of them fills the list up to this length.

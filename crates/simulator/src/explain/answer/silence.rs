@@ -5,11 +5,9 @@ use flotilla_raft::{NodeId, Time};
 use super::elections;
 use super::hindrances::{Hindrances, Passage};
 use super::reasoner::Reasoner;
-use crate::explain::observed::Initiator;
 use crate::explain::observed::majority::configuration_at;
-use crate::explain::observed::{Candidacy, Circumstance, Period, Reign, ReignEnd};
-use crate::explain::wording::CauseNote;
-use crate::explain::wording::{InWords, Reason};
+use crate::explain::observed::{Candidacy, Circumstance, Initiator, Period, Reign, ReignEnd};
+use crate::explain::wording::{CauseNote, InWords, Reason};
 use crate::sim::ClockRate;
 
 /// Says why a server began to ask for votes.

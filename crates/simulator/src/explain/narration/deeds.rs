@@ -4,11 +4,13 @@ use flotilla_raft::{AppendResult, LogIndex, NodeId, Role, Rule, RuleChange, Term
 use flotilla_text::i18n::Translated;
 use flotilla_text::util::joined::joined;
 
+use super::Sentence;
 use super::happenings::{of_operation, operation_text};
-use super::{Deed, Sentence};
 use crate::explain::Observers;
 use crate::explain::observed::Count;
-use crate::explain::wording::{Line, Needed, ServerGroup, Share, event_line, on_one_line};
+use crate::explain::wording::{
+    AddedLine, Line, Needed, ServerGroup, Share, event_line, on_one_line,
+};
 use crate::sim::{Happening, MessageHead, MessageSummary, OperationStep, Server, World};
 
 /// A sentence shows at most this many entries from the end of a log.
@@ -22,21 +24,23 @@ fn decision(server: &Server, rule: &Rule) -> Option<Sentence> {
         Rule::GrantVote { to, .. }
             if server.raft().policy.contains(RuleChange::VoteInLowerTerm) =>
         {
-            Deed::Votes(id.into(), to, server.hard_state().current_term)
+            AddedLine::Votes(id.into(), to, server.hard_state().current_term)
         }
-        Rule::GrantVote { to, term } => Deed::Votes(id.into(), to, term),
+        Rule::GrantVote { to, term } => AddedLine::Votes(id.into(), to, term),
         Rule::RefuseVote { to, why } => match why {
-            VoteRefusal::StaleTerm { current, .. } => Deed::RefusesTerm(id.into(), to, current),
-            VoteRefusal::AlreadyVoted { for_node } => {
-                Deed::RefusesSecondVote(id.into(), to, for_node)
+            VoteRefusal::StaleTerm { current, .. } => {
+                AddedLine::RefusesTerm(id.into(), to, current)
             }
-            VoteRefusal::LogNotUpToDate { .. } => Deed::RefusesLog(id.into(), to),
+            VoteRefusal::AlreadyVoted { for_node } => {
+                AddedLine::RefusesSecondVote(id.into(), to, for_node)
+            }
+            VoteRefusal::LogNotUpToDate { .. } => AddedLine::RefusesLog(id.into(), to),
             VoteRefusal::LiveLeader { .. } | VoteRefusal::Promised { .. } | VoteRefusal::NoVote => {
                 return Some(Line::RefuseVotes(ServerGroup(id.into()), 1, to).into());
             }
         },
 
-        Rule::LeaderCommit { new, .. } => Deed::Declares(id, new),
+        Rule::LeaderCommit { new, .. } => AddedLine::Declares(id, new),
         Rule::CommitOnlyOwnTerm {
             index, entry_term, ..
         } if entry_term > Term::ZERO => {
@@ -64,7 +68,7 @@ pub(super) fn for_step(id: NodeId, rule: &Rule, run: Observers<'_>) -> Option<Se
             ..
         } => {
             return Some(
-                Deed::RejectsConflict(id.into(), prev_log_index, own, prev_log_term).into(),
+                AddedLine::RejectsConflict(id.into(), prev_log_index, own, prev_log_term).into(),
             );
         }
         Rule::CountVote { from, .. } | Rule::VoteDenied { from } if from != id => {
@@ -77,7 +81,7 @@ pub(super) fn for_step(id: NodeId, rule: &Rule, run: Observers<'_>) -> Option<Se
         }
         Rule::FollowerCommit { old, new } if new > old => match server.log().term_at(new) {
             Some(term) if run.witness.is_committed(new, term) => Line::Learn(group, 1, new),
-            _ => return Some(Deed::Believes(id.into(), new).into()),
+            _ => return Some(AddedLine::Believes(id.into(), new).into()),
         },
         _ => return decision(server, rule),
     };
@@ -91,17 +95,17 @@ fn votes_so_far(server: &Server, world: &World) -> Option<Sentence> {
     };
 
     let votes = Count::new(votes, world.configuration_of(server));
-    let deed = Deed::HasVotes(server.id(), Share(votes), Needed(votes));
+    let deed = AddedLine::HasVotes(server.id(), Share(votes), Needed(votes));
     world.config().raft.policy.is_correct().then(|| deed.into())
 }
 
 /// Among the deeds of one hop, a commit tells most, and a refusal more than the usual reply.
 pub(super) const fn weight(deed: &Sentence) -> u8 {
     match deed {
-        Sentence::Line(Line::Commits(..)) | Sentence::Deed(Deed::Declares(..)) => 3,
+        Sentence::Line(Line::Commits(..)) | Sentence::Added(AddedLine::Declares(..)) => 3,
         Sentence::Line(Line::WaitsForOwnTerm(..) | Line::Reject(..))
-        | Sentence::Deed(Deed::RefusesLog(..) | Deed::RejectsConflict(..)) => 2,
-        Sentence::Line(Line::Store(..)) | Sentence::Deed(Deed::Votes(..)) => 1,
+        | Sentence::Added(AddedLine::RefusesLog(..) | AddedLine::RejectsConflict(..)) => 2,
+        Sentence::Line(Line::Store(..)) | Sentence::Added(AddedLine::Votes(..)) => 1,
         _ => 0,
     }
 }
@@ -126,7 +130,7 @@ impl DeedReporter {
                     told.extend(logged(happening, world).map(Sentence::Line))
                 }
                 Happening::Rule(id, rule) => told.extend(self.of_rule(id, rule, world)),
-                Happening::Sent(head) => told.extend(rejection(head).map(Sentence::Deed)),
+                Happening::Sent(head) => told.extend(rejection(head).map(Sentence::Added)),
                 Happening::Delayed(head, _) => self.delayed.push(head.id),
                 Happening::Delivered(head) if self.delayed.contains(&head.id) => {
                     told.push(late_arrival(head).into())
@@ -137,14 +141,14 @@ impl DeedReporter {
                 } => told.extend(result(number, world)),
                 _ => {}
             }
-            told.extend(new_state(happening, world).into_iter().map(Sentence::Deed));
+            told.extend(new_state(happening, world).into_iter().map(Sentence::Added));
         }
 
         // A step reports its write last, although it applies what it has just stored.
         told.sort_by_key(|sentence| {
             matches!(
                 sentence,
-                Sentence::Deed(Deed::Applies(..) | Deed::SkipsRetry(..))
+                Sentence::Added(AddedLine::Applies(..) | AddedLine::SkipsRetry(..))
             )
         });
         told
@@ -156,21 +160,21 @@ impl DeedReporter {
         let deed = match rule {
             Rule::StartElection { term } => {
                 self.counted.retain(|&(candidate, _)| candidate != id);
-                Deed::Campaigns(id, term)
+                AddedLine::Campaigns(id, term)
             }
             Rule::CountVote { from, .. } if from != id => self.counts(server, from, world)?,
             Rule::BecomeLeader { term } => return Some(Line::RecordedLeader(id, term).into()),
-            Rule::HigherTerm { new, .. } if server.is_leader() => Deed::LeadsOn(id, new),
-            Rule::StepDown { .. } => Deed::StepsDown(id),
+            Rule::HigherTerm { new, .. } if server.is_leader() => AddedLine::LeadsOn(id, new),
+            Rule::StepDown { .. } => AddedLine::StepsDown(id),
             Rule::MatchAdvanced { of, match_index }
                 if !world
                     .server(of)?
                     .keeps(match_index, log.term_at(match_index)?) =>
             {
-                Deed::CountsMissingCopy(id, of, match_index)
+                AddedLine::CountsMissingCopy(id, of, match_index)
             }
             Rule::ReadConfirmed { index } if index < log.last_index() => {
-                Deed::ServesRead(id, index, log.last_index())
+                AddedLine::ServesRead(id, index, log.last_index())
             }
             _ => return decision(server, &rule),
         };
@@ -178,7 +182,7 @@ impl DeedReporter {
     }
 
     /// Tells only of votes that Raft would not count.
-    fn counts(&mut self, candidate: &Server, voter: NodeId, world: &World) -> Option<Deed> {
+    fn counts(&mut self, candidate: &Server, voter: NodeId, world: &World) -> Option<AddedLine> {
         let id = candidate.id();
         let term = world
             .happenings()
@@ -189,10 +193,10 @@ impl DeedReporter {
             })?;
 
         if term != candidate.hard_state().current_term {
-            return Some(Deed::CountsOtherTerm(id, voter, term));
+            return Some(AddedLine::CountsOtherTerm(id, voter, term));
         }
         if self.counted.contains(&(id, voter)) {
-            return Some(Deed::CountsAgain(id, voter));
+            return Some(AddedLine::CountsAgain(id, voter));
         }
         self.counted.push((id, voter));
         None
@@ -200,7 +204,7 @@ impl DeedReporter {
 }
 
 /// The changes of a server's vote, log and state machine.
-fn new_state(happening: &Happening, world: &World) -> Vec<Deed> {
+fn new_state(happening: &Happening, world: &World) -> Vec<AddedLine> {
     let mut deeds = Vec::new();
     match *happening {
         Happening::Wrote {
@@ -213,12 +217,12 @@ fn new_state(happening: &Happening, world: &World) -> Vec<Deed> {
                 && written.voted_for.is_none()
                 && !adopts_term(world)
             {
-                deeds.push(Deed::HasNoVote(node, written.current_term));
+                deeds.push(AddedLine::HasNoVote(node, written.current_term));
             }
 
             if let Some((first, _, removed)) = log {
                 if removed > 0 {
-                    deeds.push(Deed::Deletes(node.into(), first));
+                    deeds.push(AddedLine::Deletes(node.into(), first));
                 }
                 deeds.extend(world.server(node).map(has_log));
             }
@@ -232,10 +236,10 @@ fn new_state(happening: &Happening, world: &World) -> Vec<Deed> {
             index,
             duplicate: true,
             ..
-        } => deeds.push(Deed::SkipsRetry(node, index)),
+        } => deeds.push(AddedLine::SkipsRetry(node, index)),
         Happening::Applied {
             node, index, term, ..
-        } => deeds.push(Deed::Applies(node.into(), index, term)),
+        } => deeds.push(AddedLine::Applies(node.into(), index, term)),
         _ => {}
     }
     deeds
@@ -279,35 +283,35 @@ fn adopts_term(world: &World) -> bool {
         .any(|happening| matches!(happening, Happening::Rule(_, Rule::HigherTerm { .. })))
 }
 
-fn rejection(head: MessageHead) -> Option<Deed> {
+fn rejection(head: MessageHead) -> Option<AddedLine> {
     let MessageSummary::AppendEntriesReply(result) = head.says else {
         return None;
     };
     match result {
         AppendResult::Matched { .. } => None,
-        AppendResult::StaleTerm => Some(Deed::RejectsTerm(head.from.into(), head.to)),
+        AppendResult::StaleTerm => Some(AddedLine::RejectsTerm(head.from.into(), head.to)),
         AppendResult::Conflict { prev_log_index, .. } => {
-            Some(Deed::RejectsLog(head.from, head.to, prev_log_index))
+            Some(AddedLine::RejectsLog(head.from, head.to, prev_log_index))
         }
     }
 }
 
-const fn late_arrival(head: MessageHead) -> Deed {
+const fn late_arrival(head: MessageHead) -> AddedLine {
     if let MessageSummary::AppendEntries {
         previous, entries, ..
     } = head.says
     {
         let last = LogIndex(previous.0.0 + entries);
-        Deed::GetsDelayedEntries(head.to, head.from, head.term, last)
+        AddedLine::GetsDelayedEntries(head.to, head.from, head.term, last)
     } else {
-        Deed::GetsDelayed(head.to, head.kind(), head.from, head.term)
+        AddedLine::GetsDelayed(head.to, head.kind(), head.from, head.term)
     }
 }
 
-fn has_log(server: &Server) -> Deed {
+fn has_log(server: &Server) -> AddedLine {
     let log = server.log();
     if log.last_index() == LogIndex::ZERO {
-        return Deed::HasEmptyLog(server.id().into());
+        return AddedLine::HasEmptyLog(server.id().into());
     }
 
     let first = log.first_index().max(LogIndex(
@@ -318,14 +322,14 @@ fn has_log(server: &Server) -> Deed {
         .iter_from(first)
         .map(|(_, entry)| entry.term.to_string());
     let terms = joined(omitted.into_iter().chain(terms), ", ");
-    Deed::HasLog(server.id().into(), format!("[{terms}]"))
+    AddedLine::HasLog(server.id().into(), format!("[{terms}]"))
 }
 
-fn restart(server: &Server) -> [Deed; 2] {
+fn restart(server: &Server) -> [AddedLine; 2] {
     let state = server.hard_state();
     let restarts = match state.voted_for {
-        Some(candidate) => Deed::RestartsWithVote(server.id(), state.current_term, candidate),
-        None => Deed::Restarts(server.id(), state.current_term),
+        Some(candidate) => AddedLine::RestartsWithVote(server.id(), state.current_term, candidate),
+        None => AddedLine::Restarts(server.id(), state.current_term),
     };
     [restarts, has_log(server)]
 }
@@ -337,5 +341,5 @@ fn result(number: u64, world: &World) -> Option<Sentence> {
     }
 
     let client = on_one_line(world.client(record.client)?.name());
-    Some(Deed::Confirmed(client, operation_text(record)).into())
+    Some(AddedLine::Confirmed(client, operation_text(record)).into())
 }

@@ -4,12 +4,12 @@ use flotilla_raft::{Entry, LogIndex, NodeId, NodeSet, Payload, Rule, Term};
 use flotilla_text::i18n::Lang;
 
 use super::servers::running_servers;
-use super::{Deed, News, Sentence, translated};
+use super::{Sentence, translated};
 use crate::explain::Observers;
 use crate::explain::observed::majority::configuration_of_commit;
 use crate::explain::observed::marks::committed_term;
 use crate::explain::observed::{Count, OperationEntry, RemovedBy, Witness};
-use crate::explain::wording::{EntryName, Line, ServerGroup, on_one_line};
+use crate::explain::wording::{AddedLine, EntryName, Line, ServerGroup, on_one_line};
 use crate::sim::kv::{Operation, SharedCommand};
 use crate::sim::{
     Happening, LossCause, MessageHead, MessageSummary, Server, World, is_starting_entry,
@@ -276,13 +276,13 @@ fn has_just_committed(leader: NodeId, index: LogIndex, world: &World, witness: &
 }
 
 /// Names the first entry that a crash has just taken from a server's memory. Under load, that is no news.
-pub(super) fn unwritten(node: NodeId, world: &World, witness: &Witness) -> Option<News> {
+pub(super) fn unwritten(node: NodeId, world: &World, witness: &Witness) -> Option<AddedLine> {
     let first = world.server(node)?.log().last_index().next();
     let removal = witness.removal(node, first)?;
     let is_now =
         removal.at == world.now() && removal.first == first && removal.by == RemovedBy::Crash;
     (is_now && !world.under_load() && world.coverage().is_none())
-        .then_some(News::CrashedUnwritten(node, first))
+        .then_some(AddedLine::CrashedUnwritten(node, first))
 }
 
 /// The third sentence of a write: a follower learns of the commit that the headline `last` has told.
@@ -294,8 +294,8 @@ pub(super) fn learned(
     run: Observers<'_>,
 ) -> Option<(Sentence, Term)> {
     let (Sentence::Line(Line::Committed(told, ..))
-    | Sentence::Deed(Deed::CommitsAlone(told))
-    | Sentence::News(News::FollowersLearn(_, told, _))) = last
+    | Sentence::Added(AddedLine::CommitsAlone(told) | AddedLine::FollowersLearn(_, told, _))) =
+        last
     else {
         return None;
     };
@@ -308,7 +308,7 @@ pub(super) fn learned(
     let name = entry_name(new, entry, &command(entry)?.operation, run.world);
     (name == *told).then(|| {
         (
-            News::FollowersLearn(follower.id().into(), name, new).into(),
+            AddedLine::FollowersLearn(follower.id().into(), name, new).into(),
             entry.term,
         )
     })

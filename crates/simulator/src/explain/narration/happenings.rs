@@ -5,8 +5,8 @@ use flotilla_text::i18n::Translated;
 use flotilla_text::util::joined::joined;
 
 use super::entries::shortened;
-use super::{News, Sentence, short_form};
-use crate::explain::wording::{Line, on_one_line};
+use super::{Sentence, short_form};
+use crate::explain::wording::{AddedLine, Line, on_one_line};
 use crate::sim::kv::{Operation, Response};
 use crate::sim::{Happening, OperationRecord, OperationStep, Outcome, Server, World};
 
@@ -38,9 +38,9 @@ fn elects_leader(world: &World) -> bool {
 
 pub(super) fn of_happening(happening: &Happening, world: &World) -> Option<Sentence> {
     match *happening {
-        Happening::Wiped(node) => Some(News::Wiped(node).into()),
+        Happening::Wiped(node) => Some(AddedLine::Wiped(node).into()),
         Happening::Restarted(node) if is_blank(world.server(node)?) => {
-            Some(News::RestartsEmpty(node).into())
+            Some(AddedLine::RestartsEmpty(node).into())
         }
         _ => line_of(happening, world).map(Sentence::Line),
     }

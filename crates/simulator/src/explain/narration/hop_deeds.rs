@@ -2,9 +2,9 @@
 
 use flotilla_raft::{NodeId, NodeSet, Rule, Term};
 
-use super::{Deed, Sentence, Utterance, deeds};
+use super::{Sentence, Utterance, deeds};
 use crate::explain::Observers;
-use crate::explain::wording::Several;
+use crate::explain::wording::{AddedLine, Line, ServerGroup, Several};
 use crate::sim::Happening;
 
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
@@ -48,7 +48,7 @@ impl HopDeeds {
 
             let chosen = match self.chosen.as_ref().map(|deed| &deed.sentence) {
                 // A count of votes is outdated by the next.
-                Some(Sentence::Deed(Deed::HasVotes(..))) | None => Some(sentence),
+                Some(Sentence::Added(AddedLine::HasVotes(..))) | None => Some(sentence),
                 Some(earlier) if deeds::weight(earlier) < deeds::weight(&sentence) => {
                     Some(sentence)
                 }
@@ -62,19 +62,19 @@ impl HopDeeds {
 
     /// If the chosen deed tells the votes for a candidate, this tells the refusals, and the other way round.
     pub(super) fn other_side(&self) -> Option<Sentence> {
-        let deed = match self.chosen.as_ref()?.sentence {
-            Sentence::Deed(Deed::Votes(_, candidate, _)) => {
-                Deed::Refuses(self.voters(candidate, None)?, candidate)
+        Some(match self.chosen.as_ref()?.sentence {
+            Sentence::Added(AddedLine::Votes(_, candidate, _)) => {
+                let Several(voters) = self.voters(candidate, None)?;
+                Line::RefuseVotes(ServerGroup(voters), voters.len(), candidate).into()
             }
-            Sentence::Deed(Deed::RefusesLog(_, candidate)) => {
+            Sentence::Added(AddedLine::RefusesLog(_, candidate)) => {
                 let mut replies = self.replies.iter();
                 let term = replies
                     .find_map(|reply| reply.granted.filter(|_| reply.candidate == candidate))?;
-                Deed::Votes(self.voters(candidate, Some(term))?, candidate, term)
+                AddedLine::Votes(self.voters(candidate, Some(term))?, candidate, term).into()
             }
             _ => return None,
-        };
-        Some(deed.into())
+        })
     }
 
     fn voters(&self, candidate: NodeId, granted: Option<Term>) -> Option<Several> {
@@ -88,7 +88,7 @@ impl HopDeeds {
 
 const fn vote_reply(voter: NodeId, rule: &Rule, deed: &Sentence) -> Option<VoteReply> {
     let (candidate, granted) = match (rule, deed) {
-        (_, &Sentence::Deed(Deed::Votes(_, candidate, term))) => (candidate, Some(term)),
+        (_, &Sentence::Added(AddedLine::Votes(_, candidate, term))) => (candidate, Some(term)),
         (&Rule::RefuseVote { to, .. }, _) => (to, None),
         _ => return None,
     };

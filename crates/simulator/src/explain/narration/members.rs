@@ -2,11 +2,11 @@
 
 use flotilla_raft::{Configuration, LogIndex, NodeSet, Rule};
 
-use super::{News, Sentence, names, team, translated};
+use super::{Sentence, names, team, translated};
 use crate::explain::observed::majority::configuration_at;
 use crate::explain::observed::marks::current_leader;
 use crate::explain::observed::{Count, Witness};
-use crate::explain::wording::{Line, Needed, Several, Share};
+use crate::explain::wording::{AddedLine, Line, Needed, Several, Share};
 use crate::sim::{Happening, Server, World};
 
 pub(super) fn of_rule(
@@ -30,7 +30,7 @@ pub(super) fn of_rule(
         )),
         Rule::LeaderCommit { old, new } => committed(server, old, new, world, witness),
         Rule::LeaderRemoved { index } if index <= server.commit_index() => {
-            Some(News::Retires(server.id()).into())
+            Some(AddedLine::Retires(server.id()).into())
         }
         _ => None,
     }
@@ -48,7 +48,7 @@ fn appended(before: Configuration, configuration: Configuration) -> Sentence {
         ))
         .into()
     } else if !new_learners.is_empty() {
-        News::Joins(Several(new_learners)).into()
+        AddedLine::Joins(Several(new_learners)).into()
     } else if configuration.learners().is_empty() {
         Line::Members(names(configuration.voters())).into()
     } else {
@@ -78,11 +78,11 @@ fn committed(
     let changes_voters = before.is_joint() || before.voters() != configuration.voters();
     let is_first = witness.commit(index)?.at == world.now();
     (changes_voters && is_first && witness.is_committed(index, log.term_at(index)?))
-        .then(|| News::ChangeCommitted(Several(configuration.voters()), index).into())
+        .then(|| AddedLine::ChangeCommitted(Several(configuration.voters()), index).into())
 }
 
 /// Says why a leader cannot finish its membership change. `None` if it has none, or if nothing is in the way.
-pub(super) fn stuck_at(leader: &Server, world: &World) -> Option<News> {
+pub(super) fn stuck_at(leader: &Server, world: &World) -> Option<AddedLine> {
     let log = leader.log();
     if let Some((index, _)) = log.configuration_at(log.last_index())
         && index > leader.commit_index()
@@ -94,12 +94,12 @@ pub(super) fn stuck_at(leader: &Server, world: &World) -> Option<News> {
             world.config().raft.policy,
         );
         return (!count.is_quorum())
-            .then(|| News::ChangeStuck(leader.id(), Share(count), Needed(count)));
+            .then(|| AddedLine::ChangeStuck(leader.id(), Share(count), Needed(count)));
     }
 
     let (Rule::CatchUp { learners, .. }, _) = leader.node()?.waiting_change()? else {
         return None;
     };
     let absent = learners.difference(team(leader, world));
-    (!absent.is_empty()).then(|| News::ChangeAwaits(Several(absent), leader.id()))
+    (!absent.is_empty()).then(|| AddedLine::ChangeAwaits(Several(absent), leader.id()))
 }

@@ -6,7 +6,6 @@ mod entries;
 mod happenings;
 mod hop_deeds;
 mod members;
-mod questions;
 mod repetitions;
 mod requests;
 mod selection;
@@ -18,29 +17,27 @@ mod violations;
 
 use std::sync::Arc;
 
+pub use deeds::DeedReporter;
+pub(crate) use entries::{OPERATIONS_MAX, command, short_form};
 use flotilla_raft::{LogIndex, NodeSet, Term, Time};
 use flotilla_text::i18n::{Lang, Translated, list, paragraph};
-
-use crate::explain::Observers;
-use crate::explain::answer::WhyQuestion;
-use crate::explain::observed::hops::Hops;
-use crate::explain::wording::{Line, Say, typeset};
-use crate::sim::World;
-pub use deeds::DeedReporter;
-pub(crate) use entries::short_form;
-pub(crate) use entries::{OPERATIONS_MAX, command};
 use hop_deeds::HopDeeds;
 use selection::HeadlineSelector;
+pub use sentence::Sentence;
 use sentence::Weight;
-pub use sentence::{Damage, Deed, News, Sentence};
 pub(crate) use servers::{is_deaf, team};
 pub(crate) use story::RowTexts;
 pub use story::{RowContent, RunStory, Sequel, StoryRow};
 use turning_points::TurningPoints;
 pub use violations::BrokenAssumption;
 use violations::ToldDamage;
-pub(crate) use violations::has_lost_write;
-pub(crate) use violations::{is_lost, missed_write};
+pub(crate) use violations::{has_lost_write, is_lost, missed_write};
+
+use crate::explain::Observers;
+use crate::explain::answer::WhyQuestion;
+use crate::explain::observed::hops::Hops;
+use crate::explain::wording::{Damage, Line, Say, typeset};
+use crate::sim::World;
 
 /// The latest line of a run's narration.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -98,7 +95,7 @@ struct Utterance {
 impl Utterance {
     fn now(sentence: Sentence, term: Term, run: Observers<'_>) -> Self {
         Self {
-            question: questions::question(&sentence, run),
+            question: WhyQuestion::about(&sentence, run),
             sentence,
             term,
             event: run.world.events(),
@@ -345,7 +342,7 @@ impl Narration {
                 Arc::new(Sentence::Violation(Vec::new(), damage.clone()))
             }
             Sentence::Erasure(_, line) => Arc::new(line.clone().into()),
-            Sentence::Line(_) | Sentence::News(_) | Sentence::Deed(_) => self.sentence.clone(),
+            Sentence::Line(_) | Sentence::Added(_) => self.sentence.clone(),
         });
     }
 

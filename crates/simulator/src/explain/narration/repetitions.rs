@@ -2,8 +2,8 @@
 
 use flotilla_raft::NodeSet;
 
-use super::{News, Sentence, names, servers};
-use crate::explain::wording::Line;
+use super::{Sentence, names, servers};
+use crate::explain::wording::{AddedLine, Line};
 use crate::sim::{Happening, Server, World};
 
 /// Lines that would repeat. Each is shown once, until a server or a link fails or recovers.
@@ -28,21 +28,18 @@ impl AlreadyShown {
     pub(super) fn filter(&mut self, sentence: Sentence, world: &World) -> Option<Sentence> {
         match sentence {
             Sentence::Line(line) => return self.filter_line(line, world).map(Sentence::Line),
-            Sentence::News(News::AsksInVain(node, _)) => {
+            Sentence::Added(AddedLine::AsksInVain(node, _)) => {
                 return self.in_vain.insert(node).then_some(sentence);
             }
-            Sentence::News(News::Deaf(leader)) => {
+            Sentence::Added(AddedLine::Deaf(leader)) => {
                 self.stuck.insert(leader);
                 self.stranded.insert(leader);
             }
-            Sentence::News(News::StillWaits(_, leader)) => _ = self.stuck.insert(leader),
-            Sentence::News(News::ChangeStuck(leader, ..) | News::ChangeAwaits(_, leader)) => {
-                _ = self.stranded.insert(leader)
-            }
-            Sentence::News(_)
-            | Sentence::Deed(_)
-            | Sentence::Violation(..)
-            | Sentence::Erasure(..) => {}
+            Sentence::Added(AddedLine::StillWaits(_, leader)) => _ = self.stuck.insert(leader),
+            Sentence::Added(
+                AddedLine::ChangeStuck(leader, ..) | AddedLine::ChangeAwaits(_, leader),
+            ) => _ = self.stranded.insert(leader),
+            Sentence::Added(_) | Sentence::Violation(..) | Sentence::Erasure(..) => {}
         }
         Some(sentence)
     }

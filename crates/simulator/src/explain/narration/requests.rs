@@ -6,10 +6,10 @@ use flotilla_raft::{
 use flotilla_text::i18n::{Translated, list};
 
 use super::entries::{is_just_removed, shortened};
-use super::{News, Sentence, is_deaf, short_form, team, translated};
+use super::{Sentence, is_deaf, short_form, team, translated};
 use crate::explain::observed::dry_run::in_reach;
 use crate::explain::observed::{Count, OperationEntry, Witness};
-use crate::explain::wording::{Line, on_one_line};
+use crate::explain::wording::{AddedLine, Line, on_one_line};
 use crate::sim::{
     Happening, LossCause, MessageHead, MessageSummary, OperationRecord, OperationStep, ReadMode,
     RequestState, Server, World,
@@ -96,7 +96,7 @@ fn not_leader(
     match leader {
         Some(leader) => Line::NamesLeader(node, label(record), leader).into(),
         None if is_for_followers => {
-            News::CannotAsk(node, shortened(&on_one_line(record.operation.key()))).into()
+            AddedLine::CannotAsk(node, shortened(&on_one_line(record.operation.key()))).into()
         }
         None => Line::KnowsNoLeader(node, label(record)).into(),
     }
@@ -115,7 +115,7 @@ pub(super) fn late_at(leader: &Server, world: &World) -> Option<Sentence> {
         return None;
     }
     let record = world.operation(number)?;
-    Some(News::StillWaits(label(record), leader.id()).into())
+    Some(AddedLine::StillWaits(label(record), leader.id()).into())
 }
 
 /// Says why a leader cannot serve the newest request that waits there. `None` if it can.
@@ -138,7 +138,7 @@ pub(super) fn stuck_at(leader: &Server, world: &World) -> Option<Sentence> {
 
     let newest = &stuck.last()?.operation;
     if is_deaf(leader, world) {
-        return Some(News::Deaf(id).into());
+        return Some(AddedLine::Deaf(id).into());
     }
 
     let reach = Count::new(in_reach(world, id), configuration);

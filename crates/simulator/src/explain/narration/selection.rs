@@ -3,10 +3,10 @@
 use flotilla_raft::{LogIndex, NodeId, NodeSet, Rule, Span, Term, Time};
 
 use super::repetitions::{AlreadyShown, changes_connectivity};
-use super::{Deed, News, Sentence, entries, happenings, members, requests, servers};
+use super::{Sentence, entries, happenings, members, requests, servers};
 use crate::explain::Observers;
 use crate::explain::observed::Witness;
-use crate::explain::wording::{EntryFate, Line};
+use crate::explain::wording::{AddedLine, EntryFate, Line};
 use crate::sim::{Happening, LegEnd, World};
 
 /// A sentence about a standstill waits until no other has come for this long, so that it interrupts no election.
@@ -57,13 +57,15 @@ impl HeadlineSelector {
     /// `true` for the end of a request that only repeats the headline about its commit, its refusal or its wait.
     pub(super) fn repeats_headline(&self, sentence: &Sentence, run: Observers<'_>) -> bool {
         match *sentence {
-            Sentence::Deed(Deed::Saved(_, request)) => {
+            Sentence::Added(AddedLine::Saved(_, request)) => {
                 let mut entries = run.witness.entries_of(request).flatten();
                 entries
                     .next()
                     .is_some_and(|entry| entry.index <= self.told_commit)
             }
-            Sentence::Deed(Deed::Fails(..) | Deed::GetsNoReply(..)) => true,
+            Sentence::Added(
+                AddedLine::Abandoned(..) | AddedLine::Fails(..) | AddedLine::GetsNoReply(..),
+            ) => true,
             _ => false,
         }
     }
@@ -141,9 +143,9 @@ impl HeadlineSelector {
         if self.shown.stranded.contains(id) {
             None
         } else if servers::is_deaf(leader, world) {
-            Some(News::Deaf(id).into())
+            Some(AddedLine::Deaf(id).into())
         } else {
-            members::stuck_at(leader, world).map(Sentence::News)
+            members::stuck_at(leader, world).map(Sentence::Added)
         }
     }
 
@@ -183,7 +185,7 @@ impl HeadlineSelector {
             _ if let Some((line, term)) = entries::of_entry(happening, world, witness) => {
                 let sentence = match line {
                     Line::Committed(entry, _, 1) | Line::CommittedWithEarlier(entry, _, 1) => {
-                        Deed::CommitsAlone(entry).into()
+                        AddedLine::CommitsAlone(entry).into()
                     }
                     line => line.into(),
                 };

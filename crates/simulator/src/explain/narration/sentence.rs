@@ -1,148 +1,22 @@
 //! Everything that the narrator can say. Headlines, *Step*, challenges and the stories of changed rules select from
-//! these sentences. [`Line`] is released and cannot grow, so a new sentence is a variant of [`News`] or of [`Deed`].
+//! these sentences.
 
 use std::fmt;
 
-use flotilla_raft::{LogIndex, MessageKind, NodeId, NodeSet, Term};
-use flotilla_text::i18n::{Lang, Translated, catalogue, paragraph};
+use flotilla_raft::NodeSet;
+use flotilla_text::i18n::{Lang, Translated, paragraph};
 
 use super::BrokenAssumption;
-use crate::check::{Contradiction, Detail};
-use crate::explain::wording::{
-    EntryFate, EntryName, InWords, Line, Needed, ServerGroup, Several, Share, Topic,
-};
+use crate::explain::wording::{AddedLine, Damage, EntryFate, Line, ServerGroup, Topic};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Sentence {
     Line(Line),
-    News(News),
-    Deed(Deed),
+    Added(AddedLine),
     /// The assumptions come first, so that a reader does not blame Raft.
     Violation(Vec<BrokenAssumption>, Damage),
     /// The violation that [`Line`] can tell: a server overwrites a committed entry.
     Erasure(Vec<BrokenAssumption>, Line),
-}
-
-catalogue! {
-    /// A headline that [`Line`] lacks.
-    pub enum News {
-        AsksInVain(server: NodeId, term: Term):
-            "{server} only asks whether it could win. Too few can reply, so it stays in term {term}.";
-        Deaf(leader: NodeId): "The messages of {leader} get out, but too few replies come back: it cannot confirm any write.";
-        /// `what` is an operation, such as "write x=1".
-        StillWaits(what: Translated, leader: NodeId): "“{what}” still waits: {leader} has too few replies so far.";
-        CannotAsk(server: NodeId, key: String): "{server} cannot read {key}: it knows no leader to ask.";
-        FollowersLearn(servers: Several, entry: EntryName, _index: LogIndex):
-            "{servers} learns from the leader that {entry} is committed, and applies it."
-            | "{servers} learn from the leader that {entry} is committed, and apply it." for servers;
-        /// `kinds` has names from the paper, such as "RequestVoteReply".
-        CrashedUnsent(server: NodeId, kinds: String, receivers: Several):
-            "{server} has crashed. Its {kinds} to {receivers} had not left yet, and is lost.";
-        CrashedUnwritten(server: NodeId, index: LogIndex): "{server} has crashed, and loses entry {index}: its disk had not stored it yet.";
-        Wiped(server: NodeId): "The disk of {server} is wiped: its log, its term and its vote are gone.";
-        RestartsEmpty(server: NodeId): "{server} restarts empty, because its disk was wiped.";
-        RestartTogether(servers: Several): "{servers} restart with the state on their disks.";
-        CatchUpTogether(servers: Several, _index: LogIndex):
-            "{servers} have caught up: they have got the committed entries that they missed.";
-        Joins(learners: Several):
-            "{learners} is now a learner: it gets the log, but does not vote."
-            | "{learners} are now learners: they get the log, but do not vote." for learners;
-        ChangeCommitted(voters: Several, _index: LogIndex):
-            "The membership change is committed: the only voter is {voters}."
-            | "The membership change is committed: the voters are {voters}." for voters;
-        /// `team` is a count such as "2 of 4 servers".
-        ChangeStuck(leader: NodeId, team: Share, needed: Needed):
-            "{leader} cannot commit the membership change: it can count on only {team}, and needs {needed}.";
-        ChangeAwaits(learners: Several, _leader: NodeId): "The membership change waits for {learners} to catch up.";
-        Retires(server: NodeId): "{server} has committed its own removal, and steps down.";
-        TransferFails(leader: NodeId, successor: NodeId): "{successor} has not taken over in time, so {leader} gives up the transfer.";
-    }
-}
-
-catalogue! {
-    /// A single thing that servers or clients did. It gives no reason that a changed rule could make false.
-    pub enum Deed {
-        Campaigns(server: NodeId, term: Term): "{server} starts an election for term {term}.";
-        Votes(servers: Several, candidate: NodeId, term: Term):
-            "{servers} votes for {candidate} in term {term}." | "{servers} vote for {candidate} in term {term}." for servers;
-        RefusesTerm(servers: Several, candidate: NodeId, term: Term):
-            "{servers} is in term {term}, and refuses to vote for {candidate} because of the term."
-            | "{servers} are in term {term}, and refuse to vote for {candidate} because of the term." for servers;
-        RefusesSecondVote(servers: Several, candidate: NodeId, first: NodeId):
-            "{servers} refuses to vote for {candidate}, because it has voted for {first}."
-            | "{servers} refuse to vote for {candidate}, because they have voted for {first}." for servers;
-        RefusesLog(servers: Several, candidate: NodeId):
-            "{servers} compares the logs, and refuses to vote for {candidate}."
-            | "{servers} compare the logs, and refuse to vote for {candidate}." for servers;
-        Refuses(servers: Several, candidate: NodeId):
-            "{servers} refuses to vote for {candidate}." | "{servers} refuse to vote for {candidate}." for servers;
-        /// `votes` is a count such as "2 of 5 servers".
-        HasVotes(candidate: NodeId, votes: Share, needed: Needed): "{candidate} has the votes of {votes}, and needs {needed}.";
-        SplitVote(term: Term, candidates: Several): "The vote in term {term} is split between {candidates}: none of them has enough votes.";
-        HasNoVote(server: NodeId, term: Term): "The votedFor of {server} is now empty in term {term}.";
-        CountsOtherTerm(server: NodeId, voter: NodeId, term: Term): "{server} counts a vote that {voter} sent in term {term}.";
-        CountsAgain(server: NodeId, voter: NodeId): "{server} counts the vote of {voter} again.";
-        LeadsOn(server: NodeId, term: Term): "{server} moves to term {term}, and remains leader.";
-        StepsDown(server: NodeId): "{server} steps down.";
-        /// `voters` is a list such as "S1, S4 and S5". The cluster has further servers, which do not vote.
-        CrashLeavesVoters(server: NodeId, left: usize, voters: Several):
-            "{server} has crashed. Only {voters} votes, and it is up: still a majority."
-            | "{server} has crashed. Only {voters} vote, and {left} of them are up: still a majority." for left;
-        Restarts(server: NodeId, term: Term): "{server} restarts in term {term}, without a vote.";
-        RestartsWithVote(server: NodeId, term: Term, candidate: NodeId): "{server} restarts in term {term}, with its vote for {candidate}.";
-        /// `terms` is a list such as "[1, 1, 2]".
-        HasLog(servers: Several, terms: String):
-            "The log of {servers} now has the terms {terms}." | "The logs of {servers} now have the terms {terms}." for servers;
-        HasEmptyLog(servers: Several): "The log of {servers} is empty." | "The logs of {servers} are empty." for servers;
-        Deletes(servers: Several, first: LogIndex):
-            "{servers} deletes its entries from index {first} on." | "{servers} delete their entries from index {first} on." for servers;
-        /// `kind` is a name from the paper, such as "RequestVoteReply".
-        GetsDelayed(server: NodeId, kind: MessageKind, sender: NodeId, term: Term):
-            "{server} now gets the delayed {kind} that {sender} sent in term {term}.";
-        GetsDelayedEntries(server: NodeId, sender: NodeId, term: Term, last: LogIndex):
-            "{server} now gets the delayed AppendEntries that {sender} sent in term {term}. That message ends at index {last}.";
-        RejectsTerm(servers: Several, leader: NodeId):
-            "{servers} does not accept {leader} as its leader, and rejects an AppendEntries."
-            | "{servers} do not accept {leader} as their leader, and reject an AppendEntries." for servers;
-        RejectsLog(server: NodeId, leader: NodeId, index: LogIndex):
-            "{server} rejects an AppendEntries from {leader} with prevLogIndex {index}.";
-        RejectsConflict(servers: Several, index: LogIndex, own: Term, term: Term):
-            "{servers} rejects the AppendEntries: its entry {index} is from term {own}, but the leader's is from term {term}."
-            | "{servers} reject the AppendEntries: their entry {index} is from term {own}, but the leader's is from term {term}." for servers;
-        CountsMissingCopy(leader: NodeId, server: NodeId, index: LogIndex):
-            "{leader} counts its entry {index} as stored on {server}, but the disk of {server} does not have it.";
-        Declares(server: NodeId, index: LogIndex): "{server} declares the entries up to index {index} committed.";
-        CommitsAlone(entry: EntryName): "{entry} is on the disk of the only voter: committed.";
-        SnapshotTogether(servers: Several): "{servers} replace old entries with a snapshot of the current values.";
-        Believes(servers: Several, index: LogIndex):
-            "{servers} now treats its entry {index} as committed." | "{servers} now treat their entry {index} as committed." for servers;
-        Applies(servers: Several, index: LogIndex, term: Term):
-            "{servers} applies entry {index} of term {term}." | "{servers} apply entry {index} of term {term}." for servers;
-        SkipsRetry(server: NodeId, index: LogIndex): "{server} skips entry {index}, which is a retry.";
-        ServesRead(leader: NodeId, index: LogIndex, last: LogIndex):
-            "{leader} confirms a read with commitIndex {index}, while its log ends at index {last}.";
-        /// `what` is an operation, such as "write x=1".
-        Confirmed(client: String, what: Translated): "Client {client} learns that “{what}” has succeeded.";
-        /// `write` is a key and its value, such as "x=1".
-        Saved(write: String, _request: u64): "The client hears that {write} is saved.";
-        Fails(what: Translated, _request: u64): "The client hears that “{what}” has failed.";
-        GetsNoReply(what: Translated, _request: u64): "The client has got no reply to “{what}”, and gives up.";
-        Mismatches(what: Translated, key: String, _request: u64): "The client hears that “{what}” has failed: {key} is not as expected.";
-    }
-}
-
-catalogue! {
-    /// The second part of a sentence about a violation.
-    pub enum Damage {
-        Found(sentence: InWords<Box<Detail>>): "{sentence}";
-        WrongResult(sentence: InWords<Box<Contradiction>>, _operation: u64): "{sentence}";
-        /// `write` is a key and its value, such as "x=1", here and below.
-        StaleValue(server: NodeId, value: String, write: String, _operation: u64):
-            "A stale read: {server} replies {value}, although {write} was already saved.";
-        StaleNothing(server: NodeId, write: String, _operation: u64):
-            "A stale read: {server} finds no value, although {write} was already saved.";
-        LostWrite(write: String, _operation: u64): "Your write {write} is lost, although it was saved.";
-    }
 }
 
 /// If two things happen at once, the headline tells the weightier one.
@@ -157,8 +31,7 @@ impl Sentence {
     pub fn say(&self, lang: Lang) -> String {
         match self {
             Self::Line(line) => line.say(lang),
-            Self::News(news) => news.say(lang),
-            Self::Deed(deed) => deed.say(lang),
+            Self::Added(line) => line.say(lang),
             Self::Violation(broken, damage) => after_assumptions(broken, damage.say(lang), lang),
             Self::Erasure(broken, line) => after_assumptions(broken, line.say(lang), lang),
         }
@@ -176,9 +49,10 @@ impl Sentence {
     pub fn entry(&self) -> Option<(&str, EntryFate)> {
         match self {
             Self::Line(line) => line.entry(),
-            Self::News(News::FollowersLearn(_, entry, _))
-            | Self::Deed(Deed::CommitsAlone(entry)) => Some((&entry.command, EntryFate::Committed)),
-            Self::News(_) | Self::Deed(_) | Self::Violation(..) | Self::Erasure(..) => None,
+            Self::Added(
+                AddedLine::FollowersLearn(_, entry, _) | AddedLine::CommitsAlone(entry),
+            ) => Some((&entry.command, EntryFate::Committed)),
+            Self::Added(_) | Self::Violation(..) | Self::Erasure(..) => None,
         }
     }
 
@@ -186,13 +60,18 @@ impl Sentence {
     pub fn topic(&self) -> Option<Topic> {
         match self {
             Self::Line(line) => line.topic(),
-            Self::News(News::CrashedUnsent(..) | News::CrashedUnwritten(..)) => Some(Topic::Crash),
-            Self::News(News::RestartsEmpty(_) | News::RestartTogether(_)) => Some(Topic::Restart),
-            Self::Deed(Deed::CrashLeavesVoters(..)) => Some(Topic::Crash),
-            Self::Deed(Deed::SnapshotTogether(_)) => Some(Topic::Snapshot),
-            Self::News(News::Wiped(_)) => Some(Topic::Disk),
-            Self::News(News::Joins(_)) => Some(Topic::Members),
-            Self::News(_) | Self::Deed(_) | Self::Violation(..) | Self::Erasure(..) => None,
+            Self::Added(
+                AddedLine::CrashedUnsent(..)
+                | AddedLine::CrashedUnwritten(..)
+                | AddedLine::CrashLeavesVoters(..),
+            ) => Some(Topic::Crash),
+            Self::Added(AddedLine::RestartsEmpty(_) | AddedLine::RestartTogether(_)) => {
+                Some(Topic::Restart)
+            }
+            Self::Added(AddedLine::SnapshotTogether(_)) => Some(Topic::Snapshot),
+            Self::Added(AddedLine::Wiped(_)) => Some(Topic::Disk),
+            Self::Added(AddedLine::Joins(_)) => Some(Topic::Members),
+            Self::Added(_) | Self::Violation(..) | Self::Erasure(..) => None,
         }
     }
 
@@ -200,15 +79,16 @@ impl Sentence {
     pub const fn is_outcome(&self) -> bool {
         match self {
             Self::Line(line) => line.is_outcome(),
-            Self::News(news) => matches!(
-                news,
-                News::AsksInVain(..)
-                    | News::Deaf(_)
-                    | News::CatchUpTogether(..)
-                    | News::ChangeCommitted(..)
-                    | News::ChangeStuck(..)
+            Self::Added(line) => matches!(
+                line,
+                AddedLine::AsksInVain(..)
+                    | AddedLine::Deaf(_)
+                    | AddedLine::CatchUpTogether(..)
+                    | AddedLine::ChangeCommitted(..)
+                    | AddedLine::ChangeStuck(..)
+                    | AddedLine::SplitVote(..)
+                    | AddedLine::CommitsAlone(_)
             ),
-            Self::Deed(deed) => matches!(deed, Deed::SplitVote(..) | Deed::CommitsAlone(_)),
             Self::Violation(..) | Self::Erasure(..) => true,
         }
     }
@@ -229,14 +109,15 @@ impl Sentence {
         )
     }
 
-    /// The number of the request whose reply the sentence tells.
+    /// The number of the request whose outcome the sentence tells.
     pub const fn request(&self) -> Option<u64> {
         match *self {
-            Self::Deed(
-                Deed::Saved(_, request)
-                | Deed::Fails(_, request)
-                | Deed::GetsNoReply(_, request)
-                | Deed::Mismatches(.., request),
+            Self::Added(
+                AddedLine::Saved(_, request)
+                | AddedLine::Abandoned(.., request)
+                | AddedLine::Fails(_, request)
+                | AddedLine::GetsNoReply(_, request)
+                | AddedLine::Mismatches(.., request),
             ) => Some(request),
             _ => None,
         }
@@ -261,8 +142,9 @@ impl Sentence {
                 | Line::KnowsNoLeader(..)
                 | Line::HandsOver(..),
             )
-            | Self::News(News::Retires(_) | News::CannotAsk(..))
-            | Self::Deed(Deed::StepsDown(_)) => Weight::TurningPoint,
+            | Self::Added(
+                AddedLine::Retires(_) | AddedLine::CannotAsk(..) | AddedLine::StepsDown(_),
+            ) => Weight::TurningPoint,
             _ if self.is_outcome() || self.is_win() || self.request().is_some() => {
                 Weight::TurningPoint
             }
@@ -274,7 +156,7 @@ impl Sentence {
     pub(super) fn includes(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Line(Line::StepsDownAndOverwrites(..)), Self::Line(Line::StepsDown(..)))
-            | (Self::Line(Line::SavedOnce(_)), Self::Deed(Deed::Saved(..)))
+            | (Self::Line(Line::SavedOnce(_)), Self::Added(AddedLine::Saved(..)))
             | (Self::Erasure(..), Self::Line(Line::Removed(..)))
             | (
                 Self::Violation(_, Damage::StaleValue(..) | Damage::StaleNothing(..)),
@@ -290,8 +172,7 @@ impl Sentence {
         match (self, other) {
             (Self::Line(one), Self::Line(other))
             | (Self::Erasure(_, one), Self::Erasure(_, other)) => kind(one) == kind(other),
-            (Self::News(one), Self::News(other)) => kind(one) == kind(other),
-            (Self::Deed(one), Self::Deed(other)) => kind(one) == kind(other),
+            (Self::Added(one), Self::Added(other)) => kind(one) == kind(other),
             (Self::Violation(_, one), Self::Violation(_, other)) => kind(one) == kind(other),
             _ => false,
         }
@@ -316,11 +197,11 @@ impl Sentence {
     /// The sentence's own servers, and its plural with `servers` in their place.
     fn about(&self, servers: NodeSet) -> Option<(NodeSet, Self)> {
         let mut plural = match *self {
-            Self::Line(Line::Restarted(server)) => News::RestartTogether(server.into()).into(),
+            Self::Line(Line::Restarted(server)) => AddedLine::RestartTogether(server.into()).into(),
             Self::Line(Line::CaughtUp(server, index)) => {
-                News::CatchUpTogether(server.into(), index).into()
+                AddedLine::CatchUpTogether(server.into(), index).into()
             }
-            Self::Line(Line::Snapshot(server)) => Deed::SnapshotTogether(server.into()).into(),
+            Self::Line(Line::Snapshot(server)) => AddedLine::SnapshotTogether(server.into()).into(),
             _ => self.clone(),
         };
 
@@ -334,24 +215,22 @@ impl Sentence {
                 *count = servers.len();
                 own
             }
-            Self::News(
-                News::FollowersLearn(own, ..)
-                | News::RestartTogether(own)
-                | News::CatchUpTogether(own, _),
-            )
-            | Self::Deed(
-                Deed::Votes(own, ..)
-                | Deed::RefusesTerm(own, ..)
-                | Deed::RefusesSecondVote(own, ..)
-                | Deed::RefusesLog(own, _)
-                | Deed::HasLog(own, _)
-                | Deed::HasEmptyLog(own)
-                | Deed::Deletes(own, _)
-                | Deed::RejectsTerm(own, _)
-                | Deed::RejectsConflict(own, ..)
-                | Deed::SnapshotTogether(own)
-                | Deed::Believes(own, _)
-                | Deed::Applies(own, ..),
+            Self::Added(
+                AddedLine::FollowersLearn(own, ..)
+                | AddedLine::RestartTogether(own)
+                | AddedLine::CatchUpTogether(own, _)
+                | AddedLine::Votes(own, ..)
+                | AddedLine::RefusesTerm(own, ..)
+                | AddedLine::RefusesSecondVote(own, ..)
+                | AddedLine::RefusesLog(own, _)
+                | AddedLine::HasLog(own, _)
+                | AddedLine::HasEmptyLog(own)
+                | AddedLine::Deletes(own, _)
+                | AddedLine::RejectsTerm(own, _)
+                | AddedLine::RejectsConflict(own, ..)
+                | AddedLine::SnapshotTogether(own)
+                | AddedLine::Believes(own, _)
+                | AddedLine::Applies(own, ..),
             ) => &mut own.0,
             _ => return None,
         };
@@ -377,14 +256,8 @@ impl From<Line> for Sentence {
     }
 }
 
-impl From<News> for Sentence {
-    fn from(news: News) -> Self {
-        Self::News(news)
-    }
-}
-
-impl From<Deed> for Sentence {
-    fn from(deed: Deed) -> Self {
-        Self::Deed(deed)
+impl From<AddedLine> for Sentence {
+    fn from(line: AddedLine) -> Self {
+        Self::Added(line)
     }
 }

@@ -3,12 +3,12 @@
 use flotilla_raft::{NodeId, NodeSet, Role, Rule, Term, VoteRefusal};
 use flotilla_text::util::joined::joined;
 
-use super::{Deed, News, Sentence, members, translated};
+use super::{Sentence, members, translated};
 use crate::explain::observed::dry_run::in_reach;
 use crate::explain::observed::majority::{could_win, log_end, newest_configuration};
 use crate::explain::observed::marks::{answering, current_leader};
 use crate::explain::observed::{Count, Witness};
-use crate::explain::wording::{Line, ServerGroup, Several};
+use crate::explain::wording::{AddedLine, Line, ServerGroup, Several};
 use crate::sim::{EventKind, Happening, LossCause, Server, World};
 
 pub(super) fn of_rule(
@@ -23,14 +23,14 @@ pub(super) fn of_rule(
     let line = match *rule {
         Rule::TakeOver { from } => Line::TakesOver(node, from),
         Rule::AbortTransfer { to } if world.leader() == Some(node) => {
-            return Some(News::TransferFails(node, to).into());
+            return Some(AddedLine::TransferFails(node, to).into());
         }
         Rule::StartElection { .. } if takes_over(node, world) => return None,
         // The only voter asks nobody.
         Rule::StartPreVote { .. } if is_alone(server, world) => return None,
         Rule::StartPreVote { .. } => match in_vain(server, world) {
             Some(outside @ Line::CampaignsOutside(_)) => outside,
-            Some(_) => return Some(News::AsksInVain(node, own_term()).into()),
+            Some(_) => return Some(AddedLine::AsksInVain(node, own_term()).into()),
             None => Line::AsksFirst(node),
         },
         Rule::StartElection { term } => {
@@ -139,7 +139,7 @@ fn defeated(server: &Server, world: &World, witness: &Witness) -> Option<Sentenc
     // The voters out of reach may come back, so the election is not certainly lost.
     let reach = reach(server, world);
     let decides = reach.is_quorum() && !configuration.is_quorum(reach.nodes().difference(ahead));
-    decides.then(|| Deed::RefusesLog(Several(ahead), server.id()).into())
+    decides.then(|| AddedLine::RefusesLog(Several(ahead), server.id()).into())
 }
 
 /// The running voters that can exchange messages with a server.
@@ -191,7 +191,7 @@ fn leads(server: &Server, term: Term, world: &World, witness: &Witness) -> Optio
 }
 
 /// Names the messages that a crash has just taken away.
-pub(super) fn unsent_messages(node: NodeId, world: &World) -> Option<News> {
+pub(super) fn unsent_messages(node: NodeId, world: &World) -> Option<AddedLine> {
     let mut kinds = Vec::new();
     let mut receivers = NodeSet::EMPTY;
     for happening in world.happenings() {
@@ -203,7 +203,8 @@ pub(super) fn unsent_messages(node: NodeId, world: &World) -> Option<News> {
         }
     }
 
-    (!kinds.is_empty()).then(|| News::CrashedUnsent(node, joined(kinds, " / "), Several(receivers)))
+    (!kinds.is_empty())
+        .then(|| AddedLine::CrashedUnsent(node, joined(kinds, " / "), Several(receivers)))
 }
 
 /// `true` for a leader whose messages arrive at enough servers for a commit, while too few of them can reply.
@@ -246,7 +247,7 @@ pub(super) fn crashed(node: NodeId, led: bool, world: &World) -> Sentence {
     } else if !lacks_only_crashed(team, world) {
         Line::EnoughWork(node, translated(team)).into()
     } else if voters.len() < world.servers().len() {
-        Deed::CrashLeavesVoters(node, team.nodes().len(), Several(voters)).into()
+        AddedLine::CrashLeavesVoters(node, team.nodes().len(), Several(voters)).into()
     } else {
         Line::Crashed(node, team.nodes().len(), voters.len()).into()
     }

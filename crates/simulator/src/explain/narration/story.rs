@@ -7,9 +7,9 @@ use std::sync::Arc;
 use flotilla_raft::{Span, Time};
 use flotilla_text::i18n::{Lang, catalogue};
 
-use super::{Deed, News, Sentence, Utterance};
+use super::{Sentence, Utterance};
 use crate::explain::answer::WhyQuestion;
-use crate::explain::wording::{EntryFate, Line, Rounded};
+use crate::explain::wording::{AddedLine, EntryFate, Line, Rounded};
 use crate::sim::{Happening, OperationStep, World};
 
 /// Beyond this number, new rows push out the oldest.
@@ -153,7 +153,7 @@ impl RunStory {
 
         let is_told = match election_stage(sentence) {
             Some(stage) => self.fold_election(stage, sentence, *at),
-            None => self.fold_reply(sentence),
+            None => self.fold_reply(sentence) || self.tells_wait(utterance),
         };
         if is_told {
             return;
@@ -197,7 +197,7 @@ impl RunStory {
 
             let is_commit =
                 committed_write(sentence).is_some_and(|write| saved_write(reply) == Some(write));
-            let is_refusal = matches!(reply, Sentence::Deed(Deed::Fails(..)))
+            let is_refusal = matches!(reply, Sentence::Added(AddedLine::Fails(..)))
                 && matches!(row.question, Some(WhyQuestion::Unserved(_, refused)) if refused == request);
             if (is_commit || is_refusal) && row.sequel.is_none() {
                 found = Some(index);
@@ -210,6 +210,14 @@ impl RunStory {
             self.row_mut(index).sequel = Some(Sequel::Reply(reply.clone()));
         }
         found.is_some()
+    }
+
+    /// `true` if a row since the last action says in the same words that a leader has to wait. The headline says so again
+    /// after an election elsewhere.
+    fn tells_wait(&self, utterance: &Utterance) -> bool {
+        let mut since_action = self.recent().take_while(|(_, row)| row.step().is_none());
+        matches!(utterance.question, Some(WhyQuestion::NoCommit(_)))
+            && since_action.any(|(_, row)| row.sentence() == Some(&utterance.sentence))
     }
 
     /// Shortens the rows of the elections since the last other event. Returns `true` if they now tell the sentence.
@@ -256,7 +264,7 @@ impl RunStory {
 
         // Otherwise a further voter has refused in the same election.
         let is_new_election =
-            timeouts > 0 || matches!(failure, Sentence::Deed(Deed::SplitVote(..)));
+            timeouts > 0 || matches!(failure, Sentence::Added(AddedLine::SplitVote(..)));
         if is_new_election {
             self.row_mut(index).sequel = Some(Sequel::Failures(at));
         }
@@ -347,7 +355,9 @@ const fn election_stage(sentence: &Sentence) -> Option<ElectionStage> {
         }
         Sentence::Line(Line::CampaignsToo(..) | Line::CampaignTogether(..)) => ElectionStage::Rival,
         Sentence::Line(Line::Defeated(..))
-        | Sentence::Deed(Deed::SplitVote(..) | Deed::RefusesLog(..)) => ElectionStage::Failure,
+        | Sentence::Added(AddedLine::SplitVote(..) | AddedLine::RefusesLog(..)) => {
+            ElectionStage::Failure
+        }
         _ => return None,
     })
 }
@@ -355,13 +365,13 @@ const fn election_stage(sentence: &Sentence) -> Option<ElectionStage> {
 /// The command that a leader commits in this sentence.
 fn committed_write(sentence: &Sentence) -> Option<&str> {
     let (command, fate) = sentence.entry()?;
-    let is_followers = matches!(sentence, Sentence::News(News::FollowersLearn(..)));
+    let is_followers = matches!(sentence, Sentence::Added(AddedLine::FollowersLearn(..)));
     (fate == EntryFate::Committed && !is_followers).then_some(command)
 }
 
 fn saved_write(sentence: &Sentence) -> Option<&str> {
     match sentence {
-        Sentence::Deed(Deed::Saved(write, _)) | Sentence::Line(Line::SavedOnce(write)) => {
+        Sentence::Added(AddedLine::Saved(write, _)) | Sentence::Line(Line::SavedOnce(write)) => {
             Some(write)
         }
         _ => None,

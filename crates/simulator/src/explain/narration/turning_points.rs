@@ -1,14 +1,15 @@
 //! The events that always get a sentence, whatever else happens at the same time: a won election, a split vote, a leader
 //! that steps down, and the outcome of a request. `violations` adds the damage.
 
-use flotilla_raft::{MessageKind, NodeId, NodeSet, Role, Rule, Term};
+use flotilla_raft::{MessageKind, NodeId, NodeSet, Refusal, Role, Rule, Term};
 
-use super::{Deed, Sentence, happenings, servers, short_form};
+use super::{Sentence, happenings, servers, short_form};
 use crate::explain::Observers;
 use crate::explain::observed::dry_run::in_reach;
-use crate::explain::wording::{Line, Several, on_one_line};
+use crate::explain::wording::{AddedLine, Line, Several, on_one_line};
 use crate::sim::{
-    Happening, OperationFailure, OperationRecord, OperationStep, Outcome, Server, World,
+    Happening, OperationFailure, OperationRecord, OperationStep, Outcome, RequestState, Server,
+    World,
 };
 
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
@@ -38,7 +39,7 @@ impl TurningPoints {
                 {
                     if let Some(candidates) = split_among(head.term, world) {
                         self.split = head.term;
-                        told.push(Deed::SplitVote(head.term, Several(candidates)).into());
+                        told.push(AddedLine::SplitVote(head.term, Several(candidates)).into());
                     }
                 }
                 Happening::Operation {
@@ -49,6 +50,18 @@ impl TurningPoints {
                         world
                             .operation(number)
                             .and_then(|record| reply(record, world)),
+                    );
+                }
+                Happening::Operation {
+                    number,
+                    step:
+                        OperationStep::ConnectionReset(node)
+                        | OperationStep::Refused(node, Refusal::Deposed),
+                } if world.request_state(number) == Some(RequestState::Unknown)
+                    && let Some(record) = world.operation(number) =>
+                {
+                    told.push(
+                        AddedLine::Abandoned(short_form(&record.operation), node, number).into(),
                     );
                 }
                 _ => {}
@@ -74,7 +87,7 @@ fn step_down(node: NodeId, run: Observers<'_>) -> Sentence {
             ) if *id == node => servers::of_rule(node, rule, run.world, run.witness),
             _ => None,
         });
-    with_reason.unwrap_or(Deed::StepsDown(node).into())
+    with_reason.unwrap_or(AddedLine::StepsDown(node).into())
 }
 
 /// The candidates of a term, if enough servers have voted for them, but the remaining voters can give none a majority.
@@ -128,14 +141,16 @@ fn reply(record: &OperationRecord, world: &World) -> Option<Sentence> {
             let line = happenings::of_operation(record, OperationStep::Ok, world)?;
             return Some(line.without_client_name().into());
         }
-        Outcome::Ok(_) => Deed::Saved(short_form(&record.operation), record.number),
+        Outcome::Ok(_) => AddedLine::Saved(short_form(&record.operation), record.number),
         Outcome::Failed(OperationFailure::Mismatch(_)) => {
-            Deed::Mismatches(what, on_one_line(record.operation.key()), record.number)
+            AddedLine::Mismatches(what, on_one_line(record.operation.key()), record.number)
         }
         Outcome::Failed(OperationFailure::NotLeader(_) | OperationFailure::Down(_)) => {
-            Deed::Fails(what, record.number)
+            AddedLine::Fails(what, record.number)
         }
-        Outcome::Unknown if record.operation.is_read() => Deed::GetsNoReply(what, record.number),
+        Outcome::Unknown if record.operation.is_read() => {
+            AddedLine::GetsNoReply(what, record.number)
+        }
         // A write ends like this only if its session has expired, which has a line of its own.
         Outcome::Unknown | Outcome::Pending => return None,
     };

@@ -4,11 +4,11 @@ use flotilla_raft::{NodeSet, Rule};
 use flotilla_text::i18n::catalogue;
 
 use super::entries::shortened;
-use super::{Damage, OPERATIONS_MAX, Sentence, short_form};
+use super::{OPERATIONS_MAX, Sentence, short_form};
 use crate::check::{Linearizability, Property};
 use crate::explain::Observers;
 use crate::explain::observed::OperationEntry;
-use crate::explain::wording::{InWords, Several, on_one_line};
+use crate::explain::wording::{Damage, InWords, Several, on_one_line};
 use crate::sim::kv::Response;
 use crate::sim::{Happening, OperationRecord, OperationStep, Outcome, ReadMode, Server, World};
 

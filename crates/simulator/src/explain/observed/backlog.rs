@@ -2,9 +2,8 @@
 
 use flotilla_raft::{LogIndex, NodeId, Term, Time};
 
-use super::Initiator;
-use super::Occasion;
 use super::majority::log_end;
+use super::{Initiator, Occasion};
 use crate::sim::{Server, World};
 
 /// The first commit that a server has missed since it last had all committed entries.

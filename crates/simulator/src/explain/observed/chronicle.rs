@@ -5,14 +5,11 @@ use std::sync::Arc;
 
 use flotilla_raft::{LogIndex, MembershipChange, NodeId, NodeSet, Rule, Term};
 
-use super::Initiator;
-use super::Occasion;
 use super::backlog::{Backlogs, ForgottenCommit};
 use super::majority::log_end;
 use super::spells::CutBy;
-use super::{Circumstance, Leadership, Spells};
-use crate::explain::wording::CauseNote;
-use crate::explain::wording::{InWords, Several};
+use super::{Circumstance, Initiator, Leadership, Occasion, Spells};
+use crate::explain::wording::{CauseNote, InWords, Several};
 use crate::sim::{
     Action, ClockRate, Happening, LossCause, OperationStep, Probability, REQUESTS_MAX, Server,
     SpanRange, World,

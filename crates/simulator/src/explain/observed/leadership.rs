@@ -4,11 +4,8 @@ use std::sync::Arc;
 
 use flotilla_raft::{NodeId, NodeSet, Rule, Term, Time, VoteRefusal};
 
-use super::Count;
-use super::Initiator;
-use super::Occasion;
 use super::majority::log_end;
-use super::place_of;
+use super::{Count, Initiator, Occasion, place_of};
 use crate::sim::{Happening, MessageHead, MessageSummary, World};
 
 /// The moment at which a server began to ask for votes or PreVotes.

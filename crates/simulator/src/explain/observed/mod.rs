@@ -19,12 +19,10 @@ mod spells;
 mod witness;
 mod wrong_rules;
 
-use flotilla_raft::NodeId;
-
 pub(crate) use backlog::{Backlog, EmptyDisk, MissedCommit};
-pub(crate) use chronicle::Replier;
-pub(crate) use chronicle::{Chronicle, Intent};
+pub(crate) use chronicle::{Chronicle, Intent, Replier};
 pub use count::{Count, QuorumSize};
+use flotilla_raft::NodeId;
 pub use forecast::VoteForecast;
 pub(crate) use forecast::{forecast, next_steps};
 pub(crate) use leadership::{

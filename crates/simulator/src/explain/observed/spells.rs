@@ -3,8 +3,7 @@
 use flotilla_raft::{NodeId, Time};
 use rpds::{ListSync, RedBlackTreeMapSync};
 
-use super::Occasion;
-use super::Period;
+use super::{Occasion, Period};
 use crate::explain::wording::CauseNote;
 
 /// Each circumstance keeps at least so many of its spells, and fewer than twice as many.

@@ -4,6 +4,7 @@ use flotilla_raft::{Configuration, NodeId};
 use flotilla_text::i18n::Lang;
 
 use crate::explain::wording::Say;
+
 #[doc(inline)]
 pub use crate::explain::wording::{EventLine, event_line, leg_arrives, leg_departs, leg_words};
 pub use crate::sim::EventKind;

@@ -12,7 +12,6 @@ mod outlook;
 mod relevant;
 mod unrest;
 
-use crate::explain::observed::Witness;
 pub use elections::{
     ChangeWait, Contender, FollowerFacts, FollowerTimer, LeaderFacts, LeaderWhy, NodeWhy,
     UnnoticedChange, VoteWhy,
@@ -30,6 +29,7 @@ pub(crate) use outlook::outlook;
 pub use unrest::Unrest;
 pub(crate) use unrest::lately;
 
+use crate::explain::observed::Witness;
 use crate::sim::World;
 
 /// The thing to explain.

@@ -6,10 +6,9 @@ use flotilla_text::util::joined::joined;
 
 use super::Say;
 use super::rules::say_rule;
-use crate::sim::HOLD;
 use crate::sim::{
-    Happening, LossCause, MessageHead, MessageSummary, NetworkConditions, NodeChange, Probability,
-    ReadFrom,
+    HOLD, Happening, LossCause, MessageHead, MessageSummary, NetworkConditions, NodeChange,
+    Probability, ReadFrom,
 };
 
 impl Say for Happening {

@@ -191,7 +191,7 @@ catalogue! {
 pub struct EntryName {
     pub(crate) command: String,
     /// The index and term, if another entry has the same command.
-    pub(super) place: Option<(LogIndex, Term)>,
+    pub(crate) place: Option<(LogIndex, Term)>,
 }
 
 impl EntryName {

@@ -1,5 +1,6 @@
 //! How it is worded: the texts of headlines, of reasons and of the event log, and the names and numbers in them.
 
+mod added_line;
 mod causes;
 mod clause;
 mod event_log;
@@ -24,14 +25,12 @@ mod waits;
 
 use std::fmt;
 
-use flotilla_raft::{Configuration, NodeId, NodeSet, Term};
-use flotilla_text::i18n::{Lang, add_sentence, list, list_with_and, say};
-
-use crate::explain::observed::{Count, QuorumSize};
-use crate::explain::state::{Explanation, Why};
+pub use added_line::{AddedLine, Damage};
 pub use causes::CauseNote;
 pub use clause::{Clause, ClauseGroup};
 pub use event_log::{EventLine, event_line};
+use flotilla_raft::{Configuration, NodeId, NodeSet, Term};
+use flotilla_text::i18n::{Lang, add_sentence, list, list_with_and, say};
 pub(crate) use happenings::percent;
 pub use hosts::{HostEvent, by_host};
 pub use line::{EntryFate, EntryName, Line, Topic};
@@ -41,6 +40,9 @@ pub use placeholders::{InWords, Needed, Several, Share};
 pub use principle::Principle;
 pub use reasons::Reason;
 pub use typeset::typeset;
+
+use crate::explain::observed::{Count, QuorumSize};
+use crate::explain::state::{Explanation, Why};
 
 /// Says a value in a language.
 pub trait Say {

@@ -1,9 +1,9 @@
 //! Checks every kind of sentence, reason and cause against the world. An exhaustive `match` gives each kind its claims,
 //! so a new kind does not compile without them. A kind that no run produces fails, too.
 
+mod added_lines;
 mod answers;
 mod claims;
-mod deeds;
 mod headlines;
 mod history;
 mod runs;
@@ -38,7 +38,7 @@ macro_rules! claims_of {
 }
 use claims_of;
 
-/// The released enum keeps these. `Deed::Votes` also names the term, and a request's write ends only with a reply.
+/// The released enum keeps these. `AddedLine::Votes` also names the term, and a request's write ends only with a reply.
 const RETIRED: [&str; 2] = ["Line::GrantVotes", "Line::GetsNoReply"];
 
 #[test]
@@ -59,10 +59,9 @@ fn every_kind_of_sentence_occurs_and_is_true() {
 
     let kinds = [
         headlines::LINES,
-        headlines::NEWS,
         headlines::DAMAGES,
         headlines::ASSUMPTIONS,
-        deeds::DEEDS,
+        added_lines::ADDED_LINES,
         story::CLAIMS,
         answers::QUESTIONS,
         answers::REASONS,
@@ -162,8 +161,7 @@ fn judge_sentence(sentence: &Sentence, truth: &Truth<'_>, verdicts: &mut Verdict
 
     add(match sentence {
         Sentence::Line(line) | Sentence::Erasure(_, line) => headlines::line(line, truth),
-        Sentence::News(news) => headlines::news(news, truth),
-        Sentence::Deed(deed) => deeds::deed(deed, truth),
+        Sentence::Added(line) => added_lines::added_line(line, truth),
         Sentence::Violation(broken, damage) => {
             let (kind, false_claim) = headlines::damage(damage, truth);
             let lacks_assumption = broken.is_empty().then_some("an assumption is broken");

@@ -4,10 +4,8 @@ use flotilla_raft::{
     Configuration, Log, LogIndex, MessageKind, NodeId, NodeSet, Rule, Span, Term, Time,
 };
 use flotilla_simulator::explain::answer::{Cause, WhyQuestion};
-use flotilla_simulator::explain::observed::Initiator;
-use flotilla_simulator::explain::observed::{Count, Period};
-use flotilla_simulator::explain::wording::CauseNote;
-use flotilla_simulator::explain::wording::Reason;
+use flotilla_simulator::explain::observed::{Count, Initiator, Period};
+use flotilla_simulator::explain::wording::{CauseNote, Reason};
 use flotilla_simulator::sim::kv::SharedCommand;
 use flotilla_simulator::sim::{
     ClockRate, Happening, LossCause, MessageHead, MessageSummary, NetworkConfig, OperationStep,

@@ -4,8 +4,10 @@ use flotilla_raft::{
     Configuration, LogIndex, MessageKind, Node, NodeId, NodeSet, Refusal, Rule, RuleChange, Term,
 };
 use flotilla_simulator::check::Linearizability;
-use flotilla_simulator::explain::narration::{BrokenAssumption, Damage, News};
-use flotilla_simulator::explain::wording::{EntryName, Line, Needed, Share, event_line};
+use flotilla_simulator::explain::narration::BrokenAssumption;
+use flotilla_simulator::explain::wording::{
+    AddedLine, Damage, EntryName, Line, Needed, Share, event_line,
+};
 use flotilla_simulator::sim::{
     ClockRate, Happening, LossCause, MessageSummary, OperationStep, Outcome, ReadMode,
     RequestState, Server,
@@ -220,56 +222,6 @@ each_claim_of!(Line, LINES, fn line(at) {
     BacksUp(leader) => [now!(at, Happening::Rule(id, Rule::BackUp { .. }) if leader.0 == id.into())],
     WaitsForOwnTerm(leader, index) => [each(leader.0, |leader| at.server(leader).log().term_at(index) < Some(at.term(leader)))],
     Event(sentence) => [at.world.happenings().iter().filter_map(|happening| event_line(happening, at.world)).any(|line| line.text(Lang::English) == english(&sentence))],
-});
-
-each_claim_of!(News, NEWS, fn news(at) {
-    AsksInVain(server, term) => [
-        at.reaches_too_few(server),
-        now!(at, Happening::Rule(_, Rule::StartPreVote { .. })),
-        at.term(server) == term,
-    ],
-    Deaf(leader) => [
-        at.server(leader).is_leader(),
-        !can_commit(at, leader, at.reach(leader)),
-        at.members(leader).for_commits().is_quorum(at.those(|other| at.world.carries(leader, other.id()))),
-    ],
-    StillWaits(what, leader) => [
-        at.is_operation(&english(&what), |record| record.outcome == Outcome::Pending),
-        !is_majority(at.acknowledged(leader, at.server(leader).log().last_index()), at.members(leader)),
-    ],
-    CannotAsk(server, _) => [known_leader(at, server).is_none() || !at.has_rafts_rules()],
-    FollowersLearn(servers, entry, _) => [at.is_entry(&entry, |index, term| at.was_on_quorum(index, term) && each(servers.0, |server| at.server(server).commit_index() >= index))],
-    CrashedUnsent(server, kinds, receivers) => [
-        at.is_down(server),
-        at.world.lost().iter().filter(|flight| flight.head().from == server).all(|flight| flight.sent() == at.world.now()),
-        each(receivers.0, |to| now!(at, Happening::Lost(head, _) if (head.from, head.to) == (server, to) && kinds.contains(head.kind().name()))),
-    ],
-    CrashedUnwritten(server, index) => [at.is_down(server), at.deleted(server).iter().any(|entry| entry.0 == index)],
-    Wiped(server) => [at.is_down(server), is_blank(at, server)],
-    RestartsEmpty(server) => [!at.is_down(server), is_blank(at, server)],
-    RestartTogether(servers) => [servers.0.len() > 1, each(servers.0, |server| !at.is_down(server) && at.server(server).starts() > 0)],
-    CatchUpTogether(servers, index) => [
-        servers.0.len() > 1,
-        index == at.last_committed(),
-        each(servers.0, |server| at.has_committed(server, index)),
-    ],
-    Joins(learners) => [leaders_members(at).any(|members| is_subset(learners.0, members.learners()))],
-    ChangeCommitted(voters, index) => [
-        is_declared_now(at, index),
-        any_members(at).any(|members| !members.is_joint() && members.voters() == voters.0),
-    ],
-    ChangeStuck(leader, team, needed) => [
-        !can_commit(at, leader, at.team(leader)),
-        is_share(&team, at.team(leader).union(keepers_of_change(at, leader)), at.members(leader)),
-        is_needed(at, &needed, at.members(leader)),
-    ],
-    ChangeAwaits(learners, leader) => [each(learners.0, |learner| at.members(leader).learners().contains(learner) && !at.team(leader).contains(learner))],
-    Retires(server) => [has_stepped_down(at, server), !at.members(server).is_voter(server)],
-    TransferFails(leader, successor) => [
-        at.were(leader, |before| before.node().and_then(Node::transfer).is_some_and(|(to, _)| to == successor)),
-        at.server(leader).node().and_then(Node::transfer).is_none(),
-        !(at.server(successor).is_leader() && at.term(successor) > at.term(leader)),
-    ],
 });
 
 each_claim_of!(Damage, DAMAGES, fn damage(at) {

@@ -1,10 +1,12 @@
 //! Compares the story with the world's events: no action and no turning point goes unsaid, and every row is true.
 
 use flotilla_raft::{MessageKind, NodeId, Term};
-use flotilla_simulator::explain::narration::{Damage, Deed, News, Sentence, Sequel, StoryRow};
-use flotilla_simulator::explain::wording::Line;
+use flotilla_simulator::explain::narration::{Sentence, Sequel, StoryRow};
+use flotilla_simulator::explain::wording::{AddedLine, Damage, Line};
 use flotilla_simulator::scenario::Verb;
-use flotilla_simulator::sim::{EventId, Happening, OperationRecord, Outcome, Server, World};
+use flotilla_simulator::sim::{
+    EventId, Happening, OperationRecord, Outcome, RequestState, Server, World,
+};
 
 use super::super::Verdicts;
 use super::super::oracle::is_majority;
@@ -13,13 +15,14 @@ use super::judge_sentence;
 
 /// Each of these occurs in some run.
 pub const CLAIMS: &[&str] = &[
-    WIN, SPLIT, STEP_DOWN, OUTCOME, STALE_READ, LOST_WRITE, VIOLATION, ACTION,
+    WIN, SPLIT, STEP_DOWN, OUTCOME, ABANDONED, STALE_READ, LOST_WRITE, VIOLATION, ACTION,
 ];
 
 const WIN: &str = "the story tells a win";
 const SPLIT: &str = "the story tells a split vote";
 const STEP_DOWN: &str = "the story tells that a leader steps down";
 const OUTCOME: &str = "the story tells the outcome of a request";
+const ABANDONED: &str = "the story tells that a write is abandoned";
 const STALE_READ: &str = "the story tells a stale read";
 const LOST_WRITE: &str = "the story tells a lost write";
 const VIOLATION: &str = "the story tells a violation";
@@ -99,6 +102,17 @@ impl StoryReader {
             }
         }
 
+        for request in at.world.open_requests() {
+            let is_unknown =
+                |world: &World| world.request_state(request) == Some(RequestState::Unknown);
+            if is_unknown(at.world) && !is_unknown(before) {
+                demand(
+                    ABANDONED,
+                    told.iter().any(|told| told.request() == Some(request)),
+                );
+            }
+        }
+
         for request in at.world.requests() {
             if at.run.narration().is_lost(request) && !self.lost_writes.contains(&request) {
                 self.lost_writes.push(request);
@@ -161,8 +175,9 @@ fn retiree(sentence: &Sentence) -> Option<NodeId> {
             | Line::LosesMajority(server)
             | Line::StepsDownAndOverwrites(server, ..),
         )
-        | Sentence::News(News::Retires(server))
-        | Sentence::Deed(Deed::StepsDown(server)) => Some(server),
+        | Sentence::Added(AddedLine::Retires(server) | AddedLine::StepsDown(server)) => {
+            Some(server)
+        }
         _ => None,
     }
 }
@@ -189,7 +204,7 @@ fn split_term(at: &Truth<'_>) -> Option<Term> {
 }
 
 fn tells_split(row: &StoryRow, term: Term, at: &Truth<'_>) -> bool {
-    let Some(Sentence::Deed(Deed::SplitVote(told, _))) = row.sentence() else {
+    let Some(Sentence::Added(AddedLine::SplitVote(told, _))) = row.sentence() else {
         return false;
     };
 
@@ -225,10 +240,10 @@ fn tells_outcome(sentence: &Sentence, record: &OperationRecord) -> bool {
         }
         (Sentence::Line(Line::SavedOnce(_)), Outcome::Ok(_)) => !record.operation.is_read(),
         (Sentence::Line(Line::SessionExpired(_)), Outcome::Unknown) => true,
-        (Sentence::Deed(Deed::Saved(_, request)), Outcome::Ok(_))
-        | (Sentence::Deed(Deed::GetsNoReply(_, request)), Outcome::Unknown)
+        (Sentence::Added(AddedLine::Saved(_, request)), Outcome::Ok(_))
+        | (Sentence::Added(AddedLine::GetsNoReply(_, request)), Outcome::Unknown)
         | (
-            Sentence::Deed(Deed::Fails(_, request) | Deed::Mismatches(.., request)),
+            Sentence::Added(AddedLine::Fails(_, request) | AddedLine::Mismatches(.., request)),
             Outcome::Failed(_),
         ) => *request == record.number,
         _ => false,

@@ -1,7 +1,7 @@
-//! The claims of the sentences of *Step* and of stories.
+//! The claims of the sentences that `Line` lacks.
 
 use flotilla_raft::{AppendResult, LogIndex, Rule};
-use flotilla_simulator::explain::narration::Deed;
+use flotilla_simulator::explain::wording::AddedLine;
 use flotilla_simulator::sim::{Happening, MessageSummary, OperationFailure, Outcome, Server};
 
 use super::claims::each_claim_of;
@@ -10,7 +10,55 @@ use super::headlines::{
 };
 use super::history::{Truth, each, english, ever, now};
 
-each_claim_of!(Deed, DEEDS, fn deed(at) {
+each_claim_of!(AddedLine, ADDED_LINES, fn added_line(at) {
+    AsksInVain(server, term) => [
+        at.reaches_too_few(server),
+        now!(at, Happening::Rule(_, Rule::StartPreVote { .. })),
+        at.term(server) == term,
+    ],
+    Deaf(leader) => [
+        at.server(leader).is_leader(),
+        !can_commit(at, leader, at.reach(leader)),
+        at.members(leader).for_commits().is_quorum(at.those(|other| at.world.carries(leader, other.id()))),
+    ],
+    StillWaits(what, leader) => [
+        at.is_operation(&english(&what), |record| record.outcome == Outcome::Pending),
+        !is_majority(at.acknowledged(leader, at.server(leader).log().last_index()), at.members(leader)),
+    ],
+    CannotAsk(server, _) => [known_leader(at, server).is_none() || !at.has_rafts_rules()],
+    FollowersLearn(servers, entry, _) => [at.is_entry(&entry, |index, term| at.was_on_quorum(index, term) && each(servers.0, |server| at.server(server).commit_index() >= index))],
+    CrashedUnsent(server, kinds, receivers) => [
+        at.is_down(server),
+        at.world.lost().iter().filter(|flight| flight.head().from == server).all(|flight| flight.sent() == at.world.now()),
+        each(receivers.0, |to| now!(at, Happening::Lost(head, _) if (head.from, head.to) == (server, to) && kinds.contains(head.kind().name()))),
+    ],
+    CrashedUnwritten(server, index) => [at.is_down(server), at.deleted(server).iter().any(|entry| entry.0 == index)],
+    Wiped(server) => [at.is_down(server), is_blank(at, server)],
+    RestartsEmpty(server) => [!at.is_down(server), is_blank(at, server)],
+    RestartTogether(servers) => [servers.0.len() > 1, each(servers.0, |server| !at.is_down(server) && at.server(server).starts() > 0)],
+    CatchUpTogether(servers, index) => [
+        servers.0.len() > 1,
+        index == at.last_committed(),
+        each(servers.0, |server| at.has_committed(server, index)),
+    ],
+    Joins(learners) => [leaders_members(at).any(|members| is_subset(learners.0, members.learners()))],
+    ChangeCommitted(voters, index) => [
+        is_declared_now(at, index),
+        any_members(at).any(|members| !members.is_joint() && members.voters() == voters.0),
+    ],
+    ChangeStuck(leader, team, needed) => [
+        !can_commit(at, leader, at.team(leader)),
+        is_share(&team, at.team(leader).union(keepers_of_change(at, leader)), at.members(leader)),
+        is_needed(at, &needed, at.members(leader)),
+    ],
+    ChangeAwaits(learners, leader) => [each(learners.0, |learner| at.members(leader).learners().contains(learner) && !at.team(leader).contains(learner))],
+    Retires(server) => [has_stepped_down(at, server), !at.members(server).is_voter(server)],
+    TransferFails(leader, successor) => [
+        at.were(leader, |before| before.node().and_then(Node::transfer).is_some_and(|(to, _)| to == successor)),
+        at.server(leader).node().and_then(Node::transfer).is_none(),
+        !(at.server(successor).is_leader() && at.term(successor) > at.term(leader)),
+    ],
+
     Campaigns(server, term) => [at.term(server) == term, now!(at, Happening::Rule(id, Rule::StartElection { .. }) if id == server)],
     Votes(voters, candidate, term) => [each(voters.0, |voter| {
         at.term(voter) >= term && ever!(at, Happening::Rule(id, Rule::GrantVote { to, .. }) if (id, to) == (voter, candidate))
@@ -21,7 +69,6 @@ each_claim_of!(Deed, DEEDS, fn deed(at) {
         at.were(voters.0, |voter| voter.hard_state().voted_for == Some(first)),
     ],
     RefusesLog(voters, candidate) => [each(voters.0, |voter| has_refused(at, voter, candidate))],
-    Refuses(voters, candidate) => [each(voters.0, |voter| has_refused(at, voter, candidate))],
     HasVotes(candidate, votes, needed) => [
         at.candidates(at.term(candidate)).contains(candidate),
         is_share(&votes, votes_received(at, candidate), at.members(candidate)),
@@ -89,6 +136,10 @@ each_claim_of!(Deed, DEEDS, fn deed(at) {
     ServesRead(leader, index, last) => [at.server(leader).log().last_index() == last, index <= at.server(leader).commit_index()],
     Confirmed(_, what) => [at.is_operation(&english(&what), |record| matches!(record.outcome, Outcome::Ok(_)) && record.ended == Some(at.world.now()))],
     Saved(write, request) => [at.is_operation(&write, |record| record.number == request && matches!(record.outcome, Outcome::Ok(_)))],
+    Abandoned(write, server, request) => [
+        at.is_operation(&write, |record| record.number == request && record.outcome == Outcome::Pending && record.asked_of == Some(server)),
+        at.server(server).request_wait(|waiting| World::operation_of(waiting) == request).is_none(),
+    ],
     Fails(what, request) => [at.is_operation(&english(&what), |record| record.number == request && matches!(record.outcome, Outcome::Failed(_)))],
     GetsNoReply(what, request) => [at.is_operation(&english(&what), |record| record.number == request && record.outcome == Outcome::Unknown)],
     Mismatches(what, key, request) => [at.is_operation(&english(&what), |record| {

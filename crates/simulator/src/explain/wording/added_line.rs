@@ -1,0 +1,124 @@
+//! The further sentences of the narration.
+
+use flotilla_raft::{LogIndex, MessageKind, NodeId, Term};
+use flotilla_text::i18n::{Translated, catalogue};
+
+use super::{EntryName, InWords, Needed, Several, Share};
+use crate::check::{Contradiction, Detail};
+
+catalogue! {
+    /// The extension of [`Line`](super::Line), which is released and cannot grow. A new sentence goes here.
+    pub enum AddedLine {
+        AsksInVain(server: NodeId, term: Term):
+            "{server} only asks whether it could win. Too few can reply, so it stays in term {term}.";
+        Deaf(leader: NodeId): "The messages of {leader} get out, but too few replies come back: it cannot confirm any write.";
+        /// `what` is an operation, such as "write x=1".
+        StillWaits(what: Translated, leader: NodeId): "“{what}” still waits: {leader} has too few replies so far.";
+        CannotAsk(server: NodeId, key: String): "{server} cannot read {key}: it knows no leader to ask.";
+        FollowersLearn(servers: Several, entry: EntryName, _index: LogIndex):
+            "{servers} learns from the leader that {entry} is committed, and applies it."
+            | "{servers} learn from the leader that {entry} is committed, and apply it." for servers;
+        /// `kinds` has names from the paper, such as "RequestVoteReply".
+        CrashedUnsent(server: NodeId, kinds: String, receivers: Several):
+            "{server} has crashed. Its {kinds} to {receivers} had not left yet, and is lost.";
+        CrashedUnwritten(server: NodeId, index: LogIndex): "{server} has crashed, and loses entry {index}: its disk had not stored it yet.";
+        Wiped(server: NodeId): "The disk of {server} is wiped: its log, its term and its vote are gone.";
+        RestartsEmpty(server: NodeId): "{server} restarts empty, because its disk was wiped.";
+        RestartTogether(servers: Several): "{servers} restart with the state on their disks.";
+        CatchUpTogether(servers: Several, _index: LogIndex):
+            "{servers} have caught up: they have got the committed entries that they missed.";
+        Joins(learners: Several):
+            "{learners} is now a learner: it gets the log, but does not vote."
+            | "{learners} are now learners: they get the log, but do not vote." for learners;
+        ChangeCommitted(voters: Several, _index: LogIndex):
+            "The membership change is committed: the only voter is {voters}."
+            | "The membership change is committed: the voters are {voters}." for voters;
+        /// `team` is a count such as "2 of 4 servers".
+        ChangeStuck(leader: NodeId, team: Share, needed: Needed):
+            "{leader} cannot commit the membership change: it can count on only {team}, and needs {needed}.";
+        ChangeAwaits(learners: Several, _leader: NodeId): "The membership change waits for {learners} to catch up.";
+        Retires(server: NodeId): "{server} has committed its own removal, and steps down.";
+        TransferFails(leader: NodeId, successor: NodeId): "{successor} has not taken over in time, so {leader} gives up the transfer.";
+
+        Campaigns(server: NodeId, term: Term): "{server} starts an election for term {term}.";
+        Votes(servers: Several, candidate: NodeId, term: Term):
+            "{servers} votes for {candidate} in term {term}." | "{servers} vote for {candidate} in term {term}." for servers;
+        RefusesTerm(servers: Several, candidate: NodeId, term: Term):
+            "{servers} is in term {term}, and refuses to vote for {candidate} because of the term."
+            | "{servers} are in term {term}, and refuse to vote for {candidate} because of the term." for servers;
+        RefusesSecondVote(servers: Several, candidate: NodeId, first: NodeId):
+            "{servers} refuses to vote for {candidate}, because it has voted for {first}."
+            | "{servers} refuse to vote for {candidate}, because they have voted for {first}." for servers;
+        RefusesLog(servers: Several, candidate: NodeId):
+            "{servers} compares the logs, and refuses to vote for {candidate}."
+            | "{servers} compare the logs, and refuse to vote for {candidate}." for servers;
+        /// `votes` is a count such as "2 of 5 servers".
+        HasVotes(candidate: NodeId, votes: Share, needed: Needed): "{candidate} has the votes of {votes}, and needs {needed}.";
+        SplitVote(term: Term, candidates: Several): "The vote in term {term} is split between {candidates}: none of them has enough votes.";
+        HasNoVote(server: NodeId, term: Term): "The votedFor of {server} is now empty in term {term}.";
+        CountsOtherTerm(server: NodeId, voter: NodeId, term: Term): "{server} counts a vote that {voter} sent in term {term}.";
+        CountsAgain(server: NodeId, voter: NodeId): "{server} counts the vote of {voter} again.";
+        LeadsOn(server: NodeId, term: Term): "{server} moves to term {term}, and remains leader.";
+        StepsDown(server: NodeId): "{server} steps down.";
+        /// `voters` is a list such as "S1, S4 and S5". The cluster has further servers, which do not vote.
+        CrashLeavesVoters(server: NodeId, left: usize, voters: Several):
+            "{server} has crashed. Only {voters} votes, and it is up: still a majority."
+            | "{server} has crashed. Only {voters} vote, and {left} of them are up: still a majority." for left;
+        Restarts(server: NodeId, term: Term): "{server} restarts in term {term}, without a vote.";
+        RestartsWithVote(server: NodeId, term: Term, candidate: NodeId): "{server} restarts in term {term}, with its vote for {candidate}.";
+        /// `terms` is a list such as "[1, 1, 2]".
+        HasLog(servers: Several, terms: String):
+            "The log of {servers} now has the terms {terms}." | "The logs of {servers} now have the terms {terms}." for servers;
+        HasEmptyLog(servers: Several): "The log of {servers} is empty." | "The logs of {servers} are empty." for servers;
+        Deletes(servers: Several, first: LogIndex):
+            "{servers} deletes its entries from index {first} on." | "{servers} delete their entries from index {first} on." for servers;
+        /// `kind` is a name from the paper, such as "RequestVoteReply".
+        GetsDelayed(server: NodeId, kind: MessageKind, sender: NodeId, term: Term):
+            "{server} now gets the delayed {kind} that {sender} sent in term {term}.";
+        GetsDelayedEntries(server: NodeId, sender: NodeId, term: Term, last: LogIndex):
+            "{server} now gets the delayed AppendEntries that {sender} sent in term {term}. That message ends at index {last}.";
+        RejectsTerm(servers: Several, leader: NodeId):
+            "{servers} does not accept {leader} as its leader, and rejects an AppendEntries."
+            | "{servers} do not accept {leader} as their leader, and reject an AppendEntries." for servers;
+        RejectsLog(server: NodeId, leader: NodeId, index: LogIndex):
+            "{server} rejects an AppendEntries from {leader} with prevLogIndex {index}.";
+        RejectsConflict(servers: Several, index: LogIndex, own: Term, term: Term):
+            "{servers} rejects the AppendEntries: its entry {index} is from term {own}, but the leader's is from term {term}."
+            | "{servers} reject the AppendEntries: their entry {index} is from term {own}, but the leader's is from term {term}." for servers;
+        CountsMissingCopy(leader: NodeId, server: NodeId, index: LogIndex):
+            "{leader} counts its entry {index} as stored on {server}, but the disk of {server} does not have it.";
+        Declares(server: NodeId, index: LogIndex): "{server} declares the entries up to index {index} committed.";
+        CommitsAlone(entry: EntryName): "{entry} is on the disk of the only voter: committed.";
+        SnapshotTogether(servers: Several): "{servers} replace old entries with a snapshot of the current values.";
+        Believes(servers: Several, index: LogIndex):
+            "{servers} now treats its entry {index} as committed." | "{servers} now treat their entry {index} as committed." for servers;
+        Applies(servers: Several, index: LogIndex, term: Term):
+            "{servers} applies entry {index} of term {term}." | "{servers} apply entry {index} of term {term}." for servers;
+        SkipsRetry(server: NodeId, index: LogIndex): "{server} skips entry {index}, which is a retry.";
+        ServesRead(leader: NodeId, index: LogIndex, last: LogIndex):
+            "{leader} confirms a read with commitIndex {index}, while its log ends at index {last}.";
+        /// `what` is an operation, such as "write x=1".
+        Confirmed(client: String, what: Translated): "Client {client} learns that “{what}” has succeeded.";
+        /// `write` is a key and its value, such as "x=1".
+        Saved(write: String, _request: u64): "The client hears that {write} is saved.";
+        Abandoned(write: String, server: NodeId, _request: u64):
+            "{server} will not confirm {write}, so the client does not know whether it takes effect.";
+        Fails(what: Translated, _request: u64): "The client hears that “{what}” has failed.";
+        GetsNoReply(what: Translated, _request: u64): "The client has got no reply to “{what}”, and gives up.";
+        Mismatches(what: Translated, key: String, _request: u64): "The client hears that “{what}” has failed: {key} is not as expected.";
+    }
+}
+
+catalogue! {
+    /// The second part of a sentence about a violation.
+    pub enum Damage {
+        Found(sentence: InWords<Box<Detail>>): "{sentence}";
+        WrongResult(sentence: InWords<Box<Contradiction>>, _operation: u64): "{sentence}";
+        /// `write` is a key and its value, such as "x=1", here and below.
+        StaleValue(server: NodeId, value: String, write: String, _operation: u64):
+            "A stale read: {server} replies {value}, although {write} was already saved.";
+        StaleNothing(server: NodeId, write: String, _operation: u64):
+            "A stale read: {server} finds no value, although {write} was already saved.";
+        LostWrite(write: String, _operation: u64): "Your write {write} is lost, although it was saved.";
+    }
+}
