@@ -1,13 +1,13 @@
 //! `flotilla run --why`: explains the open matters at the end of a run.
 
 use flotilla_raft::{LogIndex, NodeSet};
-use flotilla_simulator::explain::answer::WhyQuestion;
+use flotilla_simulator::explain::answer::{Reasoning, WhyQuestion};
 use flotilla_simulator::explain::narration::Sentence;
-use flotilla_simulator::explain::state::{EntryStatus, Explanation, NodeWhy, Subject};
-use flotilla_simulator::explain::wording::{Rounded, Say};
+use flotilla_simulator::explain::state::{Explanation, NodeWhy, Outlook, Subject};
+use flotilla_simulator::explain::wording::{Reason, Rounded, Say};
 use flotilla_simulator::scenario::{Advance, Run};
 use flotilla_simulator::sim::{ENDLESS, Outcome, Server};
-use flotilla_text::i18n::{Lang, list_with_and};
+use flotilla_text::i18n::{Lang, list_with_and, paragraph};
 
 /// The most operations that are explained.
 const OPERATIONS: usize = 10;
@@ -19,35 +19,64 @@ const HARMS: usize = 10;
 /// the first entry above the commitIndex of each server, and operations that wait or came out unknown.
 pub fn open_matters(run: &Run) -> String {
     let world = run.world();
-    let mut text = violations(run);
+    let mut matters = Matters {
+        text: violations(run),
+        named: Vec::new(),
+    };
     if world.leader().is_none() {
-        text += &explain(run, "", Subject::Leader);
+        let reasons = run.answer(Subject::Leader).reasons;
+        matters.add("", &reasons);
+        matters
+            .named
+            .push(("the lack of a leader".to_owned(), reasons));
     }
 
-    let entries = open_entries(run);
-    for entry in &entries {
-        text += &entry.say();
+    for entry in open_entries(run) {
+        entry.add_to(&mut matters);
     }
     for server in world.servers() {
         if is_unsettled(server, run) {
-            text += &explain(run, "", Subject::Node(server.id()));
+            matters.add("", &run.answer(Subject::Node(server.id())).reasons);
         }
     }
-    text + &open_operations(run, &entries)
+    add_open_operations(run, &mut matters);
+    matters.text
 }
 
-/// The explanation after its label. Empty if the run has none.
-fn explain(run: &Run, label: &str, subject: Subject) -> String {
-    run.why(subject)
-        .map_or_else(String::new, |why| format!("  {label}{why}\n"))
+/// The lines so far.
+struct Matters {
+    text: String,
+    /// The answers that a later one may quote, with their names. An operation quotes its entry, for example.
+    named: Vec<(String, Vec<Reason>)>,
 }
 
-/// The first entry above the commitIndex of some servers, which has the same explanation on each.
+impl Matters {
+    /// Adds a line. Where it would quote an earlier answer, it refers to that.
+    fn add(&mut self, label: &str, reasons: &[Reason]) {
+        let say = |reasons| Reason::say_all(reasons, Lang::English);
+        let quoted = self.named.iter().rev().find_map(|(name, quote)| {
+            let start = reasons
+                .windows(quote.len())
+                .position(|part| part == quote)?;
+            let reference = format!("See {name} above.");
+            Some([
+                say(&reasons[..start]),
+                reference,
+                say(&reasons[start + quote.len()..]),
+            ])
+        });
+
+        let words = quoted.map_or_else(|| say(reasons), |parts| paragraph(parts, Lang::English));
+        self.text += &format!("  {label}{words}\n");
+    }
+}
+
+/// The first entry above the commitIndex of some servers, which has the same answer on each.
 struct OpenEntry {
     index: LogIndex,
     last: LogIndex,
-    explanation: String,
-    outlook: Option<String>,
+    reasons: Vec<Reason>,
+    outlook: Option<Outlook>,
     servers: NodeSet,
 }
 
@@ -60,42 +89,36 @@ impl OpenEntry {
             return None;
         }
 
-        let why = run.why(Subject::Entry { node, index })?;
-        let outlook = match &why.answer {
-            Explanation::Entry(entry) if matches!(entry.state, EntryStatus::Waits { .. }) => {
-                entry.outlook.as_ref().map(ToString::to_string)
-            }
-            _ => None,
-        };
+        let Reasoning {
+            reasons, outlook, ..
+        } = run.answer(Subject::Entry { node, index });
         Some(Self {
             index,
             last,
-            explanation: why.to_string(),
-            outlook,
+            outlook: outlook.filter(|_| reasons.contains(&Reason::IsUncommitted)),
+            reasons,
             servers: node.into(),
         })
     }
 
     fn reads_like(&self, other: &Self) -> bool {
         (self.index, self.last) == (other.index, other.last)
-            && (&self.explanation, &self.outlook) == (&other.explanation, &other.outlook)
+            && (&self.reasons, &self.outlook) == (&other.reasons, &other.outlook)
     }
 
-    fn name(&self) -> String {
+    fn add_to(self, matters: &mut Matters) {
         let servers = list_with_and(self.servers.iter(), Lang::English);
-        format!("entry {} of {servers}", self.index)
-    }
-
-    fn say(&self) -> String {
-        let further = match self.last.0 - self.index.0 + 1 {
-            1 => String::new(),
-            count => format!(" (the first of {count} entries above its commitIndex)"),
+        let name = format!("entry {} of {servers}", self.index);
+        let label = match self.last.0 - self.index.0 + 1 {
+            1 => format!("{name}: "),
+            count => format!("{name} (the first of {count} entries above its commitIndex): "),
         };
-        let mut text = format!("  {}{further}: {}\n", self.name(), self.explanation);
+
+        matters.add(&label, &self.reasons);
         if let Some(outlook) = &self.outlook {
-            text += &format!("    {outlook}\n");
+            matters.text += &format!("    {outlook}\n");
         }
-        text
+        matters.named.push((name, self.reasons));
     }
 }
 
@@ -130,32 +153,22 @@ fn is_unsettled(server: &Server, run: &Run) -> bool {
     }
 }
 
-fn open_operations(run: &Run, entries: &[OpenEntry]) -> String {
+fn add_open_operations(run: &Run, matters: &mut Matters) {
     let operations = run.world().operations().iter();
     let mut open =
         operations.filter(|record| matches!(record.outcome, Outcome::Pending | Outcome::Unknown));
 
-    let mut text = String::new();
     for record in open.by_ref().take(OPERATIONS) {
         let number = record.number;
         // A key can have any characters, also a line feed.
         let key = record.operation.key().escape_debug();
         let label = format!("operation {number}, on key `{key}`: ");
-        let mut line = explain(run, &label, Subject::Operation(number));
-
-        // An operation that waits for an entry quotes the explanation of that entry.
-        if let Some(entry) = entries
-            .iter()
-            .find(|entry| line.contains(&entry.explanation))
-        {
-            line = line.replace(&entry.explanation, &format!("See {} above.", entry.name()));
-        }
-        text += &line;
+        matters.add(&label, &run.answer(Subject::Operation(number)).reasons);
     }
 
-    match open.count() {
-        0 => text,
-        more => format!("{text}  and {more} more operations\n"),
+    let more = open.count();
+    if more > 0 {
+        matters.text += &format!("  and {more} more operations\n");
     }
 }
 
@@ -197,8 +210,8 @@ pub fn last_headline(run: &Run) -> String {
 fn answer(run: Run, question: &WhyQuestion, event: u64) -> String {
     let lang = Lang::English;
     let scenario = run.script().clone();
-    let reasoning = run.answer(question, event);
-    let mut text = format!("    {question} {}\n", reasoning.answer(lang));
+    let reasoning = run.at_event(event).answer(question.clone());
+    let mut text = format!("    {question} {}\n", reasoning.say(lang));
 
     for cause in &reasoning.causes {
         let time = cause

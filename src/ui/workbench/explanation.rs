@@ -4,7 +4,6 @@
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::RoleView;
 use flotilla_raft::NodeId;
-use flotilla_simulator::explain::state::Why;
 use flotilla_simulator::scenario::Panel;
 use flotilla_text::i18n::labelled;
 use yew::prelude::*;
@@ -28,25 +27,20 @@ impl Workbench {
         let renderer = ValueRenderer::new(session, self.lang, on_select, &self.on_act);
         let texts = renderer.texts();
 
-        // An inspection costs more than a reason. It finds a message's RPC, and the fate of what is gone.
-        let why = session.why(selection.into());
-        let (explanation, inspected) = match &why {
-            Some(why) if selection.message().is_none() => (renderer.reason(why), None),
-            _ => {
-                let inspected = session.inspect(selection.into());
-                (renderer.explanation(selection, &inspected), Some(inspected))
-            }
-        };
+        // An inspection costs more than an answer. It finds a message's RPC, and the fate of what is gone.
+        let answer = session.answer_click(selection.into());
+        let is_gone = answer.reasons.is_empty();
+        let inspected =
+            (is_gone || selection.message().is_some()).then(|| session.inspect(selection.into()));
         let name = renderer.title(selection, inspected.as_ref());
+        let fate = inspected.as_ref().filter(|_| is_gone);
+        let fate = fate.map(|inspected| renderer.explanation(selection, inspected));
         let rpc = inspected
             .and_then(|inspected| inspected.rpc)
             .zip(selection.message());
 
         // While time runs, screen readers do not read every change.
         let live = if self.run.playing { "off" } else { "polite" };
-        let reasoning = session
-            .timeline(|timeline| timeline.run().reasoning(selection.into()))
-            .unwrap_or_default();
         let actions = self.selection_actions(selection, &name);
         html! {
             <ExplanationPanel name={name.clone()}>
@@ -59,13 +53,10 @@ impl Workbench {
                 </header>
                 <div class="caption-said" aria-label={texts.caption()} role="group" tabindex="0">
                     { self.way_back() }
-                    { self.reasons(&reasoning) }
-                    <p aria-live={live}>{ glossed(&explanation, self.lang) }</p>
-                    if let Some(outlook) = why.as_ref().and_then(Why::outlook) {
-                        <p class="outlook" aria-live={live}>{ outlook.say(self.lang) }</p>
-                    }
+                    { self.reasons(&answer, live) }
+                    if let Some(fate) = fate { <p aria-live={live}>{ glossed(&fate, self.lang) }</p> }
                     { for rpc.map(|(rpc, id)| renderer.rpc(&rpc, id)) }
-                    if self.has_tools() || self.shows_twins() { { self.background(&reasoning) } }
+                    if self.has_tools() || self.shows_twins() { { self.background(&answer) } }
                 </div>
                 { for actions }
             </ExplanationPanel>

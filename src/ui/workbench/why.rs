@@ -10,7 +10,7 @@ use flotilla_app::what_if::{RunChange, WhatIfMsg};
 use flotilla_rules::ChangedRule;
 use flotilla_simulator::explain::answer::{Cause, Reasoning};
 use flotilla_simulator::explain::wording::{CauseNote, Principle, Rounded};
-use flotilla_text::i18n::{catalogue, labelled, list, paragraph};
+use flotilla_text::i18n::{catalogue, labelled, list};
 use yew::prelude::*;
 
 use super::Workbench;
@@ -19,9 +19,6 @@ use crate::ui::widgets::button::button;
 use crate::ui::widgets::glossed::glossed;
 use crate::ui::widgets::hooks::{ANSWER, focus_new, why_button_id};
 use crate::ui::widgets::manual::plain_page;
-
-/// So many reasons answer the question. Further ones have a paragraph of their own.
-const ANSWER_REASONS: usize = 2;
 
 /// The id of the reasons.
 const REASONS: &str = "answer-reasons";
@@ -139,7 +136,7 @@ impl Workbench {
                 <header class="why-question row-flush"><h2>{ question }</h2><small>{ asked.at.rounded() }</small></header>
                 <div class="caption-said">
                     { self.way_back() }
-                    { self.reasons(&reasoning) }
+                    { self.reasons(&reasoning, "polite") }
                     { self.background(&reasoning) }
                 </div>
             </ExplanationPanel>
@@ -155,21 +152,16 @@ impl Workbench {
         }
     }
 
-    pub(super) fn reasons(&self, reasoning: &Reasoning) -> Html {
-        let (answer, details) = reasoning
-            .reasons
-            .split_at(reasoning.reasons.len().min(ANSWER_REASONS));
-        let paragraphs = [answer, details]
-            .into_iter()
-            .filter(|reasons| !reasons.is_empty())
-            .map(|reasons| {
-                let text = paragraph(
-                    reasons.iter().map(|reason| reason.say(self.lang)),
-                    self.lang,
-                );
-                html! { <p>{ glossed(&self.with_names(&text), self.lang) }</p> }
-            });
-        html! { if !answer.is_empty() { <div id={REASONS} class="why-answer" aria-live="polite">{ for paragraphs }</div> } }
+    /// `live` tells a screen reader whether to read changes out.
+    pub(super) fn reasons(&self, reasoning: &Reasoning, live: &'static str) -> Html {
+        html! {
+            if !reasoning.reasons.is_empty() {
+                <div id={REASONS} class="why-answer" aria-live={live}>
+                    for text in reasoning.paragraphs(self.lang) { <p>{ glossed(&self.with_names(&text), self.lang) }</p> }
+                    if let Some(outlook) = &reasoning.outlook { <p class="outlook">{ outlook.say(self.lang) }</p> }
+                </div>
+            }
+        }
     }
 
     /// The causes and the rule.

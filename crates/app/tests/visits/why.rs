@@ -67,7 +67,7 @@ fn an_answer_has_the_facts_of_its_moment_until_the_next_action() {
     let mut tab = Tab::new();
     tab.run_for(3_010);
     ask(&mut tab);
-    let answer = shown(&tab).unwrap().1.answer(Lang::English);
+    let answer = shown(&tab).unwrap().1.say(Lang::English);
     assert!(answer.contains("the votes of 3 of 5 servers"), "{answer}");
 
     tab.pause_server(1);

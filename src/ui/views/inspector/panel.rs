@@ -5,7 +5,6 @@ use flotilla_app::session::Session;
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::{Inspected, MomentKey};
 use flotilla_raft::NodeId;
-use flotilla_simulator::explain::state::Why;
 use flotilla_timeline::inspect::{FieldGroup, GroupName};
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -78,7 +77,7 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
             <div key={selection.key()}>
                 if let Some(server) = selection.node() { { state(session, Some(server), changes, renderer.lang) } }
                 if let Some((rpc, id)) = inspected.rpc.as_ref().zip(selection.message()) { { renderer.rpc(rpc, id) } }
-                if let Some(outlook) = inspected.why.as_ref().and_then(Why::outlook) {
+                if let Some(outlook) = &inspected.answer.outlook {
                     <p class="why outlook">{ outlook.say(renderer.lang) }</p>
                 }
                 <p class="why">{ renderer.explanation(selection, &inspected) }</p>

@@ -2,7 +2,7 @@
 
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::Inspected;
-use flotilla_simulator::explain::state::Why;
+use flotilla_simulator::explain::answer::Reasoning;
 use flotilla_simulator::explain::wording::Rounded;
 use flotilla_simulator::sim::{LossCause, REQUEST_CLIENTS};
 use flotilla_text::i18n::say;
@@ -48,14 +48,14 @@ impl ValueRenderer {
         title.unwrap_or_else(|| self.texts().operation().to_owned())
     }
 
-    pub(crate) fn reason(&self, why: &Why) -> String {
-        self.names.in_sentence(&why.sentence(self.lang), self.lang)
+    pub(crate) fn reason(&self, answer: &Reasoning) -> String {
+        self.names.in_sentence(&answer.say(self.lang), self.lang)
     }
 
     /// The reason, or else that the selection does not exist at this moment. For a message, says how it ended.
     pub(crate) fn explanation(&self, selection: Selection, inspected: &Inspected) -> String {
-        if let Some(why) = &inspected.why {
-            return self.reason(why);
+        if !inspected.answer.reasons.is_empty() {
+            return self.reason(&inspected.answer);
         }
 
         let texts = self.texts();

@@ -113,7 +113,8 @@ impl Asking {
         {
             let reasoning = timeline
                 .run_before(asked.event)
-                .answer(&asked.question, asked.event);
+                .at_event(asked.event)
+                .answer(asked.question.clone());
             self.answered = Some((asked, Rc::new(reasoning)));
         }
         self.answered.clone()

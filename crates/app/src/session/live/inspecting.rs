@@ -2,7 +2,8 @@
 //! last event, and its history.
 
 use flotilla_raft::{LogIndex, NodeId, NodeSet, Term};
-use flotilla_simulator::explain::state::{Subject, Why};
+use flotilla_simulator::explain::answer::Reasoning;
+use flotilla_simulator::explain::state::Subject;
 use flotilla_simulator::scenario::{Advance, Run};
 use flotilla_simulator::sim::Server;
 use flotilla_timeline::inspect::{EntryHistory, Inspection, MessageHistory, changes, inspect};
@@ -97,7 +98,7 @@ impl Inspecting {
         };
 
         Inspected {
-            why: run.why(subject),
+            answer: run.answer(subject),
             votes: votes(run, subject),
             way,
             ended,
@@ -228,7 +229,7 @@ fn entry_of(run: &Run, subject: Subject) -> Option<(LogIndex, Term)> {
 }
 
 /// Explains each other voter's decision, if `subject` is a candidate.
-fn votes(run: &Run, subject: Subject) -> Vec<(NodeId, Why)> {
+fn votes(run: &Run, subject: Subject) -> Vec<(NodeId, Reasoning)> {
     let Subject::Node(candidate) = subject else {
         return Vec::new();
     };
@@ -237,6 +238,6 @@ fn votes(run: &Run, subject: Subject) -> Vec<(NodeId, Why)> {
     let voters = asks.map_or(NodeSet::EMPTY, |node| node.configuration().electorate());
     voters
         .iter()
-        .filter_map(|voter| Some((voter, run.why(Subject::Vote { candidate, voter })?)))
+        .map(|voter| (voter, run.answer(Subject::Vote { candidate, voter })))
         .collect()
 }

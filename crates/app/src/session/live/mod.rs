@@ -476,6 +476,11 @@ impl Session {
         self.timeline(|timeline| (timeline.start(), timeline.moment()))
     }
 
+    /// The answer to a click on something, as it is at the playhead.
+    pub fn answer_click(&self, subject: Subject) -> Reasoning {
+        self.shown().run().answer(subject)
+    }
+
     /// Returns `None` if the subject does not exist at the playhead.
     pub fn why(&self, subject: Subject) -> Option<Why> {
         self.shown().run().why(subject)

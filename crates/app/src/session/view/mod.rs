@@ -21,8 +21,9 @@ pub use events::{EventLog, LoggedEvent};
 pub use flight::{FlightContent, FlightView, LostFlight};
 use flotilla_raft::{Configuration, Log, LogIndex, NodeId, NodeSet, Span, Term, Time};
 use flotilla_simulator::check::{Linearizability, Violation};
+use flotilla_simulator::explain::answer::Reasoning;
 use flotilla_simulator::explain::narration::Narration;
-use flotilla_simulator::explain::state::{OperationWait, Why};
+use flotilla_simulator::explain::state::OperationWait;
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::scenario::lesson::Variable;
 use flotilla_simulator::sim::kv::SharedCommand;
@@ -79,9 +80,9 @@ pub struct View {
 pub struct Inspected {
     /// `None` if the subject does not exist at this moment.
     pub inspection: Option<Inspection>,
-    pub why: Option<Why>,
+    pub answer: Reasoning,
     /// For a candidate, the reason for each voter's decision.
-    pub votes: Vec<(NodeId, Why)>,
+    pub votes: Vec<(NodeId, Reasoning)>,
     /// The number of the last event.
     pub event: u64,
     /// Changes in the last event. `None` while playing, for anything but a server, or if the replay

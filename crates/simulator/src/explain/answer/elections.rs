@@ -12,7 +12,7 @@ use crate::explain::observed::marks::is_stranded;
 use crate::explain::observed::{
     Ballot, Circumstance, Count, Period, Reign, ReignEnd, Rise, rules_of,
 };
-use crate::explain::wording::{CauseNote, Needed, Principle, Reason, Several, Share};
+use crate::explain::wording::{CauseNote, Principle, Reason, Several, Share};
 use crate::sim::{ClockRate, Server, is_starting_entry};
 
 pub(super) fn no_leader(why: &mut Reasoner<'_>) -> Option<Principle> {
@@ -89,7 +89,7 @@ pub(super) fn no_majority(why: &mut Reasoner<'_>) -> Option<Principle> {
 /// Says that a server's team is no quorum, and what keeps the other voters out of it.
 pub(super) fn too_few(why: &mut Reasoner<'_>, server: NodeId, count: Count) {
     let world = why.world;
-    why.say(Reason::TooFew(server, Share(count), Needed(count)));
+    why.say(Reason::TooFew(server, Share(count)));
     let missing = Passage::poll(server, count.others(), why.now());
     Hindrances::on(why, missing).barriers().name(why);
 
@@ -152,12 +152,9 @@ pub(super) fn win(why: &mut Reasoner<'_>, server: NodeId, term: Term) -> Option<
             _ => None,
         });
     match counted {
-        Some(votes) if repeated_voters(why, server, term).is_empty() => why.say(Reason::Votes(
-            server,
-            Share(votes),
-            Several(votes.nodes()),
-            Needed(votes),
-        )),
+        Some(votes) if repeated_voters(why, server, term).is_empty() => {
+            why.say(Reason::Votes(server, Share(votes)))
+        }
         _ => {
             why.say(Reason::RulesChanged);
             why.blame_changed_rules();
@@ -235,7 +232,11 @@ pub(super) fn abdication(why: &mut Reasoner<'_>, reign: &Reign) -> Option<Princi
 
             // Elections after the first successor's have made no difference.
             if let Some(rival) = &reign.rival {
-                why.say(Reason::Replaced(rival.ballot.candidate, rival.ballot.term));
+                why.say(Reason::Replaced(
+                    id,
+                    rival.ballot.candidate,
+                    rival.ballot.term,
+                ));
                 why.only_faults(|why| candidacy(why, &rival.candidacy));
                 return Some(Principle::HIGHER_TERM);
             }
@@ -252,7 +253,7 @@ pub(super) fn abdication(why: &mut Reasoner<'_>, reign: &Reign) -> Option<Princi
             Some(Principle::HIGHER_TERM)
         }
         ReignEnd::HeardTooFew(heard) => {
-            why.say(Reason::HeardTooFew(id, Share(heard), Needed(heard)));
+            why.say(Reason::HeardTooFew(id, Share(heard)));
             why.setting(CauseNote::CheckQuorumOn);
 
             let timeout = why.world.server(id)?.raft().election_timeout;
@@ -387,30 +388,19 @@ pub(super) fn refusal(why: &mut Reasoner<'_>, voter: NodeId, id: NodeId) -> Opti
             .map(|&(_, refusal)| refusal)
     })?;
 
+    let grounds = Reason::grounds(voter.into(), refusal);
     let principle = match refusal {
         VoteRefusal::LogNotUpToDate { candidate, own } if candidate < own => {
-            let server = why.world.server(voter)?;
-            // If each log has entries that the other lacks, a missing entry proves nothing.
-            let is_prefix = server.log().covers(candidate.1, candidate.0);
-            if !is_prefix && candidate.0 < own.0 {
-                why.say(Reason::LaterLastTerm(voter, own.0, id, candidate.0));
-            } else if let Some(write) = missing_write(why.world.server(id)?, server) {
-                why.say(Reason::LacksWrite(id, write, voter));
-            } else {
-                why.say(Reason::LacksEntry(id, own.1, own.0, voter));
+            let (own_term, _) = own;
+            match missing_write(why.world.server(id)?, candidate, why.world.server(voter)?) {
+                Some(write) => why.say(Reason::LacksWrite(id, write, voter)),
+                None => why.say_each(grounds),
             }
-
-            lag::lack(why, id, candidate, own.0);
+            lag::lack(why, id, candidate, own_term);
             Principle::UP_TO_DATE
         }
         _ => {
-            why.quote(
-                voter,
-                Rule::RefuseVote {
-                    to: id,
-                    why: refusal,
-                },
-            );
+            why.say_each(grounds);
             why.blame_changed_rules();
             Principle::ELECTION
         }
@@ -422,9 +412,18 @@ pub(super) fn refusal(why: &mut Reasoner<'_>, voter: NodeId, id: NodeId) -> Opti
     Some(principle)
 }
 
-/// The newest command in the voter's log that the candidate lacks.
-fn missing_write(candidate: &Server, voter: &Server) -> Option<String> {
+/// The newest command in the voter's log that the candidate lacks. Its request for the vote named this last entry.
+fn missing_write(
+    candidate: &Server,
+    (last_term, last_index): (Term, LogIndex),
+    voter: &Server,
+) -> Option<String> {
     let log = voter.log();
+    // If each log has entries that the other lacks, a missing entry proves nothing.
+    if !log.covers(last_index, last_term) {
+        return None;
+    }
+
     for index in (1..=log.last_index().0)
         .rev()
         .take(OPERATIONS_MAX)

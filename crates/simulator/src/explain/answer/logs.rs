@@ -11,7 +11,7 @@ use crate::explain::observed::majority::{configuration_of_commit, counted_for_co
 use crate::explain::observed::{
     Circumstance, Count, OperationEntry, Period, Removal, RemovedBy, rules_of,
 };
-use crate::explain::wording::{CauseNote, Needed, Principle, Reason, Several, Share};
+use crate::explain::wording::{CauseNote, Principle, Reason, Several, Share};
 use crate::sim::{Happening, MessageHead, MessageSummary, Server, World};
 
 /// The last message that the server has got in the world's last event.
@@ -108,13 +108,7 @@ pub(super) fn commit(why: &mut Reasoner<'_>, id: NodeId, index: LogIndex) -> Opt
         configuration_of_commit(world, leader, index),
         world.config().raft.policy,
     );
-    why.say(Reason::Copies(
-        id,
-        index,
-        Share(copies),
-        Several(holders),
-        Needed(copies),
-    ));
+    why.say(Reason::Copies(id, index, Share(copies)));
     let term = leader.log().term_at(index)?;
     wrong_commit(why, leader, index, term, copies);
 

@@ -1,13 +1,13 @@
-//! Answers *Why?* for a sentence of the narration.
+//! Why it happened: the answer to a headline or to a click. `Reasoning::of` composes both.
 //!
-//! A sentence carries a [`WhyQuestion`]. When the user asks, the run at that sentence's event answers it with
-//! [`Reason`]s. A reason about a harm has a [`Period`]: the time in which that harm was done. The `Chronicle` knows the
-//! `spells` during which each fault held, and `hindrances` decides which of them stood in the way then. The actions
-//! that began those spells are the [`Cause`]s.
+//! A headline carries a [`WhyQuestion`], which the run answers at that headline's event. The answer to a click begins
+//! with the `description` of the thing as it is now. A reason about a harm has a period: the time in which that harm was
+//! done. `hindrances` decides which faults stood in the way then, and the actions that began them are the [`Cause`]s.
 
 mod cause;
 mod clients;
 mod damage;
+mod description;
 mod elections;
 mod hindrances;
 mod lag;
@@ -18,19 +18,46 @@ mod reasoner;
 mod silence;
 
 pub use cause::Cause;
-use flotilla_text::i18n::{Lang, paragraph};
+pub(crate) use description::Description;
+use flotilla_text::i18n::Lang;
 pub use question::WhyQuestion;
 use reasoner::Reasoner;
 
 use crate::explain::Observers;
-use crate::explain::narration::short_form;
-use crate::explain::state::Subject;
+use crate::explain::narration::{Narration, short_form};
+use crate::explain::state::{Explanation, Outlook, Subject, Why};
 use crate::explain::wording::{Principle, Reason};
 
-/// The answer to a question, and how it came to this.
+/// So many reasons answer the question. Further ones have a paragraph of their own.
+const FIRST_REASONS: usize = 2;
+
+/// The thing that a user asks about.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Inquiry {
+    /// The run must be at the event of this headline.
+    Headline(WhyQuestion),
+    Click(Subject),
+}
+
+impl From<WhyQuestion> for Inquiry {
+    fn from(question: WhyQuestion) -> Self {
+        Self::Headline(question)
+    }
+}
+
+impl From<Subject> for Inquiry {
+    fn from(subject: Subject) -> Self {
+        Self::Click(subject)
+    }
+}
+
+/// An answer, its causes and its rule.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Reasoning {
+    /// Empty for a click on something that does not exist.
     pub reasons: Vec<Reason>,
+    /// For a click on an entry, whether it can still be lost.
+    pub outlook: Option<Outlook>,
     /// Settings come first, and then the moments in their order.
     pub causes: Vec<Cause>,
     /// `true` if something led to this that the run does not show, or no longer remembers.
@@ -39,82 +66,125 @@ pub struct Reasoning {
 }
 
 impl Reasoning {
-    /// The run must be at the event of the question's sentence.
-    pub(crate) fn of(question: &WhyQuestion, run: Observers<'_>) -> Self {
+    pub(crate) fn of(inquiry: &Inquiry, run: Observers<'_>, narration: &Narration) -> Self {
         let mut reasoner = Reasoner::new(run);
-        let why = &mut reasoner;
-        let principle = match *question {
-            WhyQuestion::NoLeader => elections::no_leader(why),
-            WhyQuestion::NoMajority => elections::no_majority(why),
-            WhyQuestion::Election(server) => elections::election(why, server),
-            WhyQuestion::CannotWin(server) => elections::cannot_win(why, server),
-            WhyQuestion::Win(server, term) => elections::win(why, server, term),
-            WhyQuestion::Vote(voter, candidate) => elections::vote(why, voter, candidate),
-            WhyQuestion::Refusal(voter, candidate) => elections::refusal(why, voter, candidate),
-            WhyQuestion::StepDown(server) => elections::step_down(why, server),
-            WhyQuestion::FailedTransfer(leader, successor) => {
-                elections::failed_transfer(why, leader, successor)
+        let subject = match *inquiry {
+            Inquiry::Headline(ref question) => {
+                let principle = trace_event(&mut reasoner, question);
+                return reasoner.finish(principle);
             }
-            WhyQuestion::Append(leader) => logs::append(why, leader),
-            WhyQuestion::Store(server) => logs::store(why, server),
-            WhyQuestion::Rejection(server) => lag::rejection(why, server),
-            WhyQuestion::Commit(leader, index) | WhyQuestion::Declaration(leader, index) => {
-                logs::commit(why, leader, index)
-            }
-            WhyQuestion::Learn(server) => logs::learn(why, server),
-            WhyQuestion::OwnTerm(leader, index) => logs::own_term(why, leader, index),
-            WhyQuestion::NoCommit(leader) => logs::no_commit(why, leader),
-            WhyQuestion::Unnoticed(index) => logs::unnoticed(why, index),
-            WhyQuestion::Unreached(leader, server) => logs::unreached(why, leader, server),
-            WhyQuestion::Overwrite(server) => logs::overwrite(why, server),
-            WhyQuestion::LostInCrash(server, index) => logs::lost_in_crash(why, server, index),
-            WhyQuestion::Behind(server) => lag::behind(why, server),
-            WhyQuestion::Snapshot(server) => lag::snapshot(why, server),
-            WhyQuestion::Compaction(server) => lag::compaction(why, server),
-            WhyQuestion::Read(server, operation) => clients::read(why, server, operation),
-            WhyQuestion::Unserved(server, operation) => clients::unserved(why, server, operation),
-            WhyQuestion::Retry(operation) => clients::retry(why, operation),
-            WhyQuestion::Members(leader) => members::change(why, leader),
-            WhyQuestion::ChangeWaits(leader) => members::waits(why, leader),
-            WhyQuestion::Unsent(server) => damage::unsent(why, server),
-            WhyQuestion::Empty(server) => damage::empty(why, server),
-            WhyQuestion::RandomFault => damage::random_fault(why),
-            WhyQuestion::Violation => damage::violation(why),
-            WhyQuestion::WrongResult(operation) => damage::wrong_result(why, operation),
-            WhyQuestion::LostWrite(operation) => damage::lost_write(why, operation),
+            Inquiry::Click(subject) => subject,
         };
-        reasoner.finish(principle)
+
+        let Some(state) = Why::in_run(subject, run) else {
+            return Self::default();
+        };
+        let is_lost = matches!(subject, Subject::Operation(number) if narration.is_lost(number));
+
+        // Something to which nothing has happened has neither causes nor a rule.
+        let mut answer = match trace_state(&mut reasoner, subject, &state, is_lost) {
+            Some(principle) => reasoner.finish(Some(principle)),
+            None => Self::default(),
+        };
+
+        // The loss of a saved write matters more than the reply that its client got.
+        let place = if is_lost { answer.reasons.len() } else { 0 };
+        let description = Description::of(&state, Some(run));
+        answer.reasons.splice(place..place, description);
+        answer.outlook = state.outlook().cloned();
+        answer
     }
 
-    /// Tells how a clicked thing came to be as it is now. `None` if nothing has happened to it.
-    pub(crate) fn of_subject(subject: Subject, is_lost: bool, run: Observers<'_>) -> Option<Self> {
-        if run.world.coverage().is_some() {
-            return None;
+    /// The reasons as one paragraph.
+    pub fn say(&self, lang: Lang) -> String {
+        Reason::say_all(&self.reasons, lang)
+    }
+
+    /// The answer itself, and then its details.
+    pub fn paragraphs(&self, lang: Lang) -> impl Iterator<Item = String> {
+        let (first, further) = self.reasons.split_at(self.reasons.len().min(FIRST_REASONS));
+        [first, further]
+            .into_iter()
+            .filter(|reasons| !reasons.is_empty())
+            .map(move |reasons| Reason::say_all(reasons, lang))
+    }
+}
+
+/// Finds the reasons and causes of the last event, and returns the rule behind it.
+fn trace_event(why: &mut Reasoner<'_>, question: &WhyQuestion) -> Option<Principle> {
+    match *question {
+        WhyQuestion::NoLeader => elections::no_leader(why),
+        WhyQuestion::NoMajority => elections::no_majority(why),
+        WhyQuestion::Election(server) => elections::election(why, server),
+        WhyQuestion::CannotWin(server) => elections::cannot_win(why, server),
+        WhyQuestion::Win(server, term) => elections::win(why, server, term),
+        WhyQuestion::Vote(voter, candidate) => elections::vote(why, voter, candidate),
+        WhyQuestion::Refusal(voter, candidate) => elections::refusal(why, voter, candidate),
+        WhyQuestion::StepDown(server) => elections::step_down(why, server),
+        WhyQuestion::FailedTransfer(leader, successor) => {
+            elections::failed_transfer(why, leader, successor)
         }
+        WhyQuestion::Append(leader) => logs::append(why, leader),
+        WhyQuestion::Store(server) => logs::store(why, server),
+        WhyQuestion::Rejection(server) => lag::rejection(why, server),
+        WhyQuestion::Commit(leader, index) | WhyQuestion::Declaration(leader, index) => {
+            logs::commit(why, leader, index)
+        }
+        WhyQuestion::Learn(server) => logs::learn(why, server),
+        WhyQuestion::OwnTerm(leader, index) => logs::own_term(why, leader, index),
+        WhyQuestion::NoCommit(leader) => logs::no_commit(why, leader),
+        WhyQuestion::Unnoticed(index) => logs::unnoticed(why, index),
+        WhyQuestion::Unreached(leader, server) => logs::unreached(why, leader, server),
+        WhyQuestion::Overwrite(server) => logs::overwrite(why, server),
+        WhyQuestion::LostInCrash(server, index) => logs::lost_in_crash(why, server, index),
+        WhyQuestion::Behind(server) => lag::behind(why, server),
+        WhyQuestion::Snapshot(server) => lag::snapshot(why, server),
+        WhyQuestion::Compaction(server) => lag::compaction(why, server),
+        WhyQuestion::Read(server, operation) => clients::read(why, server, operation),
+        WhyQuestion::Unserved(server, operation) => clients::unserved(why, server, operation),
+        WhyQuestion::Retry(operation) => clients::retry(why, operation),
+        WhyQuestion::Members(leader) => members::change(why, leader),
+        WhyQuestion::ChangeWaits(leader) => members::waits(why, leader),
+        WhyQuestion::Unsent(server) => damage::unsent(why, server),
+        WhyQuestion::Empty(server) => damage::empty(why, server),
+        WhyQuestion::RandomFault => damage::random_fault(why),
+        WhyQuestion::Violation => damage::violation(why),
+        WhyQuestion::WrongResult(operation) => damage::wrong_result(why, operation),
+        WhyQuestion::LostWrite(operation) => damage::lost_write(why, operation),
+    }
+}
 
-        let mut reasoner = Reasoner::new(run);
-        let why = &mut reasoner;
-        let principle = match subject {
-            Subject::Leader => match run.world.leader() {
-                Some(leader) => elections::state_of(why, leader),
-                None => elections::no_leader(why),
-            },
-            Subject::Node(server) => elections::state_of(why, server),
-            Subject::Entry { node, index } => logs::state_of(why, node, index),
-            Subject::Operation(number) if is_lost => {
-                why.say(Reason::WriteWasLost(
-                    short_form(&run.world.operation(number)?.operation),
-                    number,
-                ));
-                damage::lost_write(why, number)
-            }
-            Subject::Operation(number) => clients::state_of(why, number),
-            Subject::Message(_) | Subject::Vote { .. } => None,
-        }?;
-        Some(reasoner.finish(Some(principle)))
+/// The same for the present state of a clicked thing. It adds only the reasons that the description lacks.
+fn trace_state(
+    why: &mut Reasoner<'_>,
+    subject: Subject,
+    state: &Why,
+    is_lost: bool,
+) -> Option<Principle> {
+    let world = why.world;
+    // A real cluster may have other reasons than ours.
+    if world.coverage().is_some() {
+        return None;
     }
 
-    pub fn answer(&self, lang: Lang) -> String {
-        paragraph(self.reasons.iter().map(|reason| reason.say(lang)), lang)
+    match subject {
+        Subject::Leader => match world.leader() {
+            Some(leader) => elections::state_of(why, leader),
+            None => why.silently(elections::no_leader),
+        },
+        Subject::Node(server) => elections::state_of(why, server),
+        Subject::Entry { node, index } => logs::state_of(why, node, index),
+        Subject::Operation(number) if is_lost => {
+            let write = short_form(&world.operation(number)?.operation);
+            why.say(Reason::WriteWasLost(write, number));
+            damage::lost_write(why, number)
+        }
+        Subject::Operation(number) => match &state.answer {
+            Explanation::Operation(operation) if operation.settled.is_some() => {
+                why.silently(|why| clients::state_of(why, number))
+            }
+            _ => clients::state_of(why, number),
+        },
+        Subject::Message(_) | Subject::Vote { .. } => None,
     }
 }

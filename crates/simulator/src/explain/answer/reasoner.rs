@@ -70,6 +70,12 @@ impl<'a> Reasoner<'a> {
         }
     }
 
+    pub fn say_each(&mut self, reasons: Vec<Reason>) {
+        for reason in reasons {
+            self.say(reason);
+        }
+    }
+
     /// Gives a reason that follows from Raft's rules, unless a changed rule may have acted.
     pub fn say_by_rules(&mut self, reason: Reason) {
         if self.blame_changed_rules() {

@@ -691,6 +691,11 @@ impl Witness {
         Some(election)
     }
 
+    /// The votes that a server has counted in that election. A leader stops counting when it wins.
+    pub(crate) fn counted_votes(&self, node: NodeId) -> Option<Count> {
+        Some(self.nodes.get(node.index())?.election?.votes)
+    }
+
     /// The last change of the members that a server gave up since it was last elected.
     pub fn aborted_change(&self, node: NodeId) -> Option<AbortedChange> {
         self.nodes.get(node.index())?.aborted

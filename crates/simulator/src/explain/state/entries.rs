@@ -25,7 +25,7 @@ pub struct EntryWhy {
 }
 
 impl EntryWhy {
-    pub(crate) fn set_outlook(&mut self, outlook: Option<Outlook>) {
+    pub(super) fn set_outlook(&mut self, outlook: Option<Outlook>) {
         if let EntryStatus::Waits {
             what: Uncommitted::OlderTerm { is_safe, .. },
             ..

@@ -7,8 +7,10 @@ use flotilla_text::i18n::catalogue;
 
 use super::{
     EntryStatus, EntryWhy, Explanation, FollowerTimer, NodeWhy, OperationState, OperationWhy,
-    TrueOutcome, Uncommitted,
+    Subject, TrueOutcome, Uncommitted,
 };
+use crate::check::Property;
+use crate::explain::Observers;
 use crate::explain::observed::Witness;
 use crate::explain::observed::majority::log_end;
 use crate::sim::World;
@@ -46,6 +48,18 @@ impl Lapse {
                 && log_end(server) >= (term, index)
         });
         some_log_outranks_commit.then_some(Self::ImpossibleLogs)
+    }
+
+    /// The reasons that the world does not show.
+    pub(super) fn of_checks(subject: Subject, run: Observers<'_>) -> Option<Self> {
+        let mut violations = run.monitor.violations().iter();
+        if violations.any(|violation| violation.property != Property::Liveness) {
+            return Some(Self::Violation);
+        }
+
+        // The check of the starting state is a search, and concerns only entries.
+        let has_entry = matches!(subject, Subject::Entry { .. } | Subject::Operation(_));
+        (has_entry && (run.has_impossible_logs)(run.world.config())).then_some(Self::ImpossibleLogs)
     }
 
     pub(super) fn withdraw_forecasts(&self, answer: &mut Explanation) {

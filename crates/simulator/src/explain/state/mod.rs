@@ -25,10 +25,10 @@ pub use operations::{
     NotTaken, OperationState, OperationWait, OperationWhy, TrueOutcome, UnknownReason, waiting,
 };
 pub use outlook::Outlook;
-pub(crate) use outlook::outlook;
 pub use unrest::Unrest;
 pub(crate) use unrest::lately;
 
+use crate::explain::Observers;
 use crate::explain::observed::Witness;
 use crate::sim::World;
 
@@ -57,6 +57,27 @@ pub struct Why {
 }
 
 impl Why {
+    /// Like [`why`], with all that the safety checks know.
+    pub(crate) fn in_run(subject: Subject, run: Observers<'_>) -> Option<Self> {
+        let Observers {
+            world,
+            witness,
+            monitor,
+            ..
+        } = run;
+        let mut why = why_after(world, witness, subject, Lapse::of_checks(subject, run))?;
+        match &mut why.answer {
+            Explanation::Operation(operation) => {
+                operation.stale = monitor.stale_reads().contains(&operation.number);
+            }
+            Explanation::Entry(entry) if monitor.is_safe() => {
+                entry.set_outlook(outlook::outlook(world, witness, entry.node, entry.index));
+            }
+            _ => {}
+        }
+        Some(why)
+    }
+
     /// The future of the entry, if the subject is one.
     pub const fn outlook(&self) -> Option<&Outlook> {
         match &self.answer {
@@ -84,7 +105,7 @@ pub fn why(world: &World, witness: &Witness, subject: Subject) -> Option<Why> {
 }
 
 /// Like [`why`], for a caller that may know of a lapse which the world does not show.
-pub(crate) fn why_after(
+fn why_after(
     world: &World,
     witness: &Witness,
     subject: Subject,

@@ -47,7 +47,7 @@ impl Outlook {
 /// The outlook of the entry at `index` in the log of `node`, in a run that has violated no property.
 ///
 /// Returns `None` without such an entry, and after a [`Lapse`], when even a committed entry may be lost.
-pub(crate) fn outlook(
+pub(super) fn outlook(
     world: &World,
     witness: &Witness,
     node: NodeId,

@@ -9,16 +9,11 @@ mod hosts;
 mod line;
 mod messages;
 mod numbers;
-mod old_elections;
-mod old_entries;
-mod old_operations;
-mod old_servers;
-mod old_unrest;
-mod old_votes;
 mod operations;
 mod placeholders;
 mod principle;
 mod reasons;
+mod refusals;
 mod rules;
 mod typeset;
 mod waits;
@@ -29,56 +24,23 @@ pub use added_line::{AddedLine, Damage};
 pub use causes::CauseNote;
 pub use clause::{Clause, ClauseGroup};
 pub use event_log::{EventLine, event_line};
-use flotilla_raft::{Configuration, NodeId, NodeSet, Term};
-use flotilla_text::i18n::{Lang, add_sentence, list, list_with_and, say};
+use flotilla_raft::{Configuration, NodeSet};
+use flotilla_text::i18n::{Lang, list_with_and, say};
 pub(crate) use happenings::percent;
 pub use hosts::{HostEvent, by_host};
 pub use line::{EntryFate, EntryName, Line, Topic};
 pub use numbers::{Rounded, ServerGroup};
 pub use operations::{client_label, leg_arrives, leg_departs, leg_words, on_one_line};
-pub use placeholders::{InWords, Needed, Several, Share};
+pub use placeholders::{Addressee, InWords, Needed, Several, Share, Voters};
 pub use principle::Principle;
 pub use reasons::Reason;
 pub use typeset::typeset;
 
 use crate::explain::observed::{Count, QuorumSize};
-use crate::explain::state::{Explanation, Why};
 
 /// Says a value in a language.
 pub trait Say {
     fn say(&self, lang: Lang) -> String;
-}
-
-impl Why {
-    /// The explanation as a short paragraph in `lang`.
-    pub fn sentence(&self, lang: Lang) -> String {
-        let mut text = self.answer.say(lang);
-        if !self.wrong.is_correct() {
-            let rules = list(self.wrong.to_string().split(", "), lang);
-            let blame = say!(lang, "A wrong rule may be the cause: {rules}.", rules);
-            add_sentence(&mut text, &blame, lang);
-        }
-        text
-    }
-}
-
-impl fmt::Display for Why {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.sentence(Lang::English))
-    }
-}
-
-impl Say for Explanation {
-    fn say(&self, lang: Lang) -> String {
-        match self {
-            Self::Leader(why) => why.say(lang),
-            Self::Node(why) => why.say(lang),
-            Self::Entry(why) => why.say(lang),
-            Self::Message(why) => why.say(lang),
-            Self::Operation(why) => why.say(lang),
-            Self::Vote(why) => why.say(lang),
-        }
-    }
 }
 
 /// `3 of 5`; joint: `2 of S1–S3 and 1 of S3–S5`.
@@ -216,19 +178,11 @@ fn names(servers: NodeSet, lang: Lang) -> String {
     list_with_and(servers.iter(), lang)
 }
 
-fn replaced(leader: NodeId, (successor, term): (NodeId, Term), lang: Lang) -> String {
-    say!(
-        lang,
-        "{leader} has been replaced: {successor} has won the election of term {term} (§5.2).",
-        leader,
-        successor,
-        term
-    )
-}
-
 /// The source of a rule, as explanations cite it.
-#[derive(Clone, Copy)]
-enum Source {
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Source {
+    /// A section of the paper.
+    Paper(&'static str),
     /// A section of the dissertation.
     Dissertation(&'static str),
     /// A correction to a section of the dissertation.
@@ -240,6 +194,7 @@ enum Source {
 impl Say for Source {
     fn say(&self, lang: Lang) -> String {
         match self {
+            Self::Paper(section) => (*section).to_owned(),
             Self::Dissertation(section) => say!(lang, "dissertation {section}", section),
             Self::Correction(section) => say!(
                 lang,
@@ -250,13 +205,5 @@ impl Say for Source {
                 say!(lang, "Figure {number}, {title}", number = figure, title)
             }
         }
-    }
-}
-
-/// A sentence about the servers, given their names and their number. It is empty if there are none.
-fn those(servers: NodeSet, lang: Lang, sentence: impl Fn(&str, usize) -> String) -> String {
-    match servers.len() {
-        0 => String::new(),
-        count => sentence(&names(servers, lang), count),
     }
 }

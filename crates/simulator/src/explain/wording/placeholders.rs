@@ -2,12 +2,14 @@
 
 use std::fmt::Display;
 
-use flotilla_raft::{NodeId, NodeSet, Span, Time};
-use flotilla_text::i18n::{Lang, Placeholder, PluralCount};
+use flotilla_raft::{NodeId, NodeSet, Policy, Rule, Span, Time};
+use flotilla_text::i18n::{Lang, Placeholder, PluralCount, list, say};
 
+use super::rules::say_rule;
 use super::{Rounded, Say, ServerGroup, names, percent, quorum, share};
 use crate::check::{Contradiction, Detail};
 use crate::explain::observed::Count;
+use crate::explain::state::Lapse;
 use crate::sim::Probability;
 
 /// A longer list of servers is written with ranges.
@@ -36,6 +38,47 @@ impl Placeholder for Several {
 impl PluralCount for Several {
     fn plural_count(&self) -> u64 {
         self.0.len() as u64
+    }
+}
+
+/// The server that has got a message, or a stand-in if its name is not known. It must begin its sentence.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Addressee(pub Option<NodeId>);
+
+impl Placeholder for Addressee {
+    fn in_lang(&self, lang: Lang) -> impl Display {
+        match self.0 {
+            Some(server) => server.to_string(),
+            None => say!(
+                lang,
+                /// Stands for a name such as "S1" at the beginning of a sentence.
+                "The server"
+            ),
+        }
+    }
+}
+
+/// Like [`Several`], with a stand-in for a voter whose name is not known.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Voters(pub NodeSet);
+
+impl Placeholder for Voters {
+    fn in_lang(&self, lang: Lang) -> impl Display {
+        if self.0.is_empty() {
+            say!(
+                lang,
+                /// Stands for `voters` in the sentences that explain a refused vote.
+                "The voter"
+            )
+        } else {
+            Several(self.0).in_lang(lang).to_string()
+        }
+    }
+}
+
+impl PluralCount for Voters {
+    fn plural_count(&self) -> u64 {
+        self.0.len().max(1) as u64
     }
 }
 
@@ -93,7 +136,27 @@ impl Placeholder for InWords<Box<Contradiction>> {
     }
 }
 
-impl Placeholder for InWords<crate::sim::Happening> {
+impl Placeholder for InWords<Lapse> {
+    fn in_lang(&self, lang: Lang) -> impl Display {
+        self.0.say(lang)
+    }
+}
+
+/// The names of its changes, as files have them.
+impl Placeholder for InWords<Policy> {
+    fn in_lang(&self, lang: Lang) -> impl Display {
+        list(self.0.to_string().split(", "), lang)
+    }
+}
+
+impl Placeholder for InWords<(Addressee, Rule)> {
+    fn in_lang(&self, lang: Lang) -> impl Display {
+        let (Addressee(server), rule) = &self.0;
+        say_rule(*server, rule, lang)
+    }
+}
+
+impl<T: Say> Placeholder for InWords<T> {
     fn in_lang(&self, lang: Lang) -> impl Display {
         self.0.say(lang)
     }

@@ -1,11 +1,15 @@
-//! The sentences of an answer. They are in the past tense, because the run may have gone on.
+//! The sentences of an answer. A fact has one of them, whether a headline or a click asks for it.
+//!
+//! The sentences about the past come first. Those about the present state follow, by their subjects. "This entry",
+//! "this server" and "the operation" are the clicked things.
 
-use flotilla_raft::{LogIndex, NodeId, Span, Term, Time};
-use flotilla_text::i18n::catalogue;
+use flotilla_raft::{LogIndex, MembershipChange, NodeId, Policy, Rule, Span, Term, Time};
+use flotilla_text::i18n::{Lang, catalogue, paragraph};
 
-use super::{InWords, Needed, Several, Share};
+use super::{Addressee, InWords, Needed, Several, Share, Source, Voters};
 use crate::explain::observed::Period;
-use crate::sim::{ClockRate, Happening, Probability, SpanRange};
+use crate::explain::state::Lapse;
+use crate::sim::{ClockRate, Happening, MessageHead, Probability, SpanRange};
 
 catalogue! {
     pub enum Reason {
@@ -27,7 +31,7 @@ catalogue! {
         TooLate(round_trip: InWords<Span>, timeout: InWords<Span>): "So a reply took at least {round_trip}, but an election timeout lasts at most {timeout}.";
         Clock(server: NodeId, rate: ClockRate, _period: Period): "The clock of {server} ran at {rate} times the normal speed.";
         /// `team` is a count such as "2 of 5 servers".
-        TooFew(server: NodeId, team: Share, needed: Needed): "{server} could count on only {team}, and needed {needed}.";
+        TooFew(server: NodeId, team: Share): "{server} could count on only {team}, and needed {needed}.", needed = Needed(team.0);
         /// The sentences after this one tell the faults of that earlier time.
         Outage(server: NodeId, until: InWords<Time>): "Until {until}, too few servers had been able to answer {server}.";
 
@@ -39,12 +43,13 @@ catalogue! {
         LedUntilCrash(server: NodeId): "{server} had been the leader until it crashed, and a server always restarts as a follower.";
         SteppedDown(server: NodeId): "{server} had been the leader, but had stepped down.";
         Forced(server: NodeId): "An action made {server} time out.";
-        HandedOver(leader: NodeId, server: NodeId): "The leader {leader} had told {server} to take over.";
+        HandedOver(leader: NodeId, server: NodeId): "{leader} told {server} to start an election and take over (dissertation §3.10).";
         ShortTimeout(server: NodeId, timeout: InWords<Span>, heartbeat: InWords<Span>):
             "{server} could time out after {timeout}, and a heartbeat came only every {heartbeat}.";
         Outside(server: NodeId): "{server} had been removed, and a leader sends heartbeats only to members.";
         OnlyAsks(server: NodeId): "{server} sent PreVotes, and would raise its term only if a majority granted them.";
-        Votes(server: NodeId, votes: Share, voters: Several, needed: Needed): "{server} had the votes of {votes} ({voters}), and needed {needed}.";
+        Votes(server: NodeId, votes: Share):
+            "{server} had the votes of {votes} ({voters}), and needed {needed}.", voters = Several(votes.0.nodes()), needed = Needed(votes.0);
         SplitVote(term: Term, candidates: Several): "Nobody had won term {term}: {candidates} were candidates at once, and split the votes.";
         OutdatedCandidate(term: Term, candidate: NodeId, voters: Several):
             "Nobody had won term {term}: the log of the candidate {candidate} was behind that of {voters}.";
@@ -53,22 +58,19 @@ catalogue! {
             "{voter} had not voted for anybody else in this term, and the log of {candidate} was at least as up to date as its own.";
         /// `write` is a key and its value, such as "x=1", here and below.
         LacksWrite(candidate: NodeId, write: String, voter: NodeId): "{candidate} lacked {write}, which {voter} stored. So the log of {voter} was more up to date.";
-        LacksEntry(candidate: NodeId, index: LogIndex, term: Term, voter: NodeId):
-            "{candidate} lacked entry {index} of term {term}, which {voter} stored. So the log of {voter} was more up to date.";
-        LaterLastTerm(voter: NodeId, later: Term, candidate: NodeId, earlier: Term):
-            "The last entry of {voter} was from term {later}, and that of {candidate} only from term {earlier}. The later term makes a log more up to date, whatever its length.";
         HigherTerm(server: NodeId, own: Term, sender: NodeId, term: Term): "{server} was the leader of term {own}, and a message from {sender} had the higher term {term}.";
         RaisedTerm(candidate: NodeId, term: Term): "{candidate} had raised the term to {term} by asking for votes.";
-        Replaced(leader: NodeId, term: Term): "Meanwhile, {leader} had won term {term}.";
-        HeardTooFew(server: NodeId, heard: Share, needed: Needed): "Within an election timeout, {server} had heard from only {heard}, and needed {needed}.";
+        Replaced(old: NodeId, leader: NodeId, term: Term): "Meanwhile, {leader} won term {term}, and so replaced {old}.";
+        HeardTooFew(server: NodeId, heard: Share):
+            "Within an election timeout, {server} had heard from only {heard}, and needed {needed}.", needed = Needed(heard.0);
         RemovedItself(server: NodeId): "{server} had been removed from the voters.";
         Transferring(leader: NodeId, successor: NodeId): "{leader} had begun to hand over to {successor}, which must get the whole log and then win an election.";
 
         IsLeader(leader: NodeId, term: Term): "{leader} was the leader of term {term}, and only a leader creates entries. Its client gets the reply after the commit.";
         LogsMatched(server: NodeId, leader: NodeId): "The log of {server} matched that of the leader {leader} up to the new entries.";
         LogsDiffered(server: NodeId, leader: NodeId, index: LogIndex): "The message of {leader} continued after its entry {index}, and {server} did not have that entry.";
-        Copies(leader: NodeId, index: LogIndex, copies: Share, holders: Several, needed: Needed):
-            "{leader} counted entry {index} on {copies} ({holders}), and needed {needed}.";
+        Copies(leader: NodeId, index: LogIndex, copies: Share):
+            "{leader} counted entry {index} on {copies} ({holders}), and needed {needed}.", holders = Several(copies.0.nodes()), needed = Needed(copies.0);
         WithEarlier(index: LogIndex): "The entries before entry {index} are committed with it.";
         ToldByLeader(server: NodeId, leader: NodeId, index: LogIndex):
             "Only the leader counts the copies. A message from {leader} had just told {server} that the leader's commitIndex was {index}.";
@@ -76,7 +78,7 @@ catalogue! {
             "Entry {index} was from term {term}, and {leader} was the leader of term {own}. Its copies alone do not prove that no later leader overwrites it.";
         AwaitsReplies(leader: NodeId, servers: Several, index: LogIndex): "{leader} had no confirmation from {servers} for entry {index}.";
         HoldsFollowers(leader: NodeId): "The heartbeats of {leader} still arrived, and prevented an election.";
-        Uncounted(index: LogIndex, holders: Several): "{holders} had stored entry {index}, but no leader had counted enough copies.";
+        Uncounted(index: LogIndex, holders: Several): "{holders} stored entry {index}, but no leader counted enough copies.";
         Conflict(server: NodeId, index: LogIndex, leader: NodeId, term: Term):
             "{leader}, the leader of term {term}, had a different entry {index}, so {server} deleted its own from there on.";
         NotOnDisk(server: NodeId, index: LogIndex): "{server} crashed before its disk had stored entry {index}, and memory does not survive a crash.";
@@ -132,10 +134,487 @@ catalogue! {
         WriteWasLost(write: String, _operation: u64): "The write {write} was lost.";
         /// A whole sentence of the event log.
         Logged(sentence: InWords<Happening>): "{sentence}";
+
+        // Candidates, and the lack of a leader.
+        /// `votes` is a count such as "2 of 5 servers".
+        IsCandidate(server: NodeId, term: Term, votes: Share):
+            "{server} is a candidate in term {term}. It has votes from {votes} and needs {needed} (§5.2).", needed = Needed(votes.0);
+        /// `votes` is a count such as "2 of 5 servers".
+        IsPreCandidate(server: NodeId, term: Term, votes: Share):
+            "{server} is asking whether the others would vote for it in term {term} (PreVote). It has a yes from {votes} and needs {needed} (dissertation §9.6).", needed = Needed(votes.0);
+        /// "It" is the candidate.
+        OwnVoteWaits: "It counts its own vote once that vote is on disk.";
+        /// The servers refuse their votes. Their reasons follow.
+        Refusals(count: usize): "So far, one server has refused." | "So far, {count} servers have refused." for count;
+        CannotReply(servers: Several): "{servers} cannot reply." | "{servers} cannot reply." for servers;
+        NotReplied(servers: Several):
+            "{servers} has not replied yet." | "{servers} have not replied yet." for servers;
+        CandidateTimer(server: NodeId, time: InWords<Time>): "The election timer of {server} is set to run out at {time}.";
+
+        NoLeader: "There is no leader.";
+        NoWinnerYet: "There is no leader yet.";
+        ByHand: "Timeouts are by hand, so an election starts only when you time out a server.";
+        NoneUp: "Every voter is down or paused, so no server can win an election (§5.2).";
+        /// `running` is a count such as "2 of 5 servers".
+        TooFewUp(running: Share):
+            "Only {running} can take part in an election, but a candidate needs votes from {needed} (§5.2).", needed = Needed(running.0);
+        UpButRemoved(servers: Several):
+            "{servers} is up, but was removed from the configuration, so its vote does not count (§6)."
+            | "{servers} are up, but were removed from the configuration, so their votes do not count (§6)." for servers;
+        VotesOnHungDisks(servers: Several):
+            "A vote counts only when it is on disk, and the disk of {servers} hangs (§5.2)."
+            | "A vote counts only when it is on disk, and the disks of {servers} hang (§5.2)." for servers;
+        OutOfReach: "No server can get replies from a majority (§5.2).";
+        /// `reach` is a count such as "2 of 5 servers".
+        Closest(server: NodeId, reach: Share):
+            "{server} comes closest: it can get replies from {reach}, itself included, but needs {needed}.", needed = Needed(reach.0);
+        /// `reach` is a count such as "2 of 5 servers".
+        ClosestWithoutVote(server: NodeId, reach: Share):
+            "{server} comes closest: it can get replies from {reach}, but needs {needed}.", needed = Needed(reach.0);
+        InStep(timeout: Span):
+            "All servers have an election timeout of {timeout} and time out at the same moment. In every term each server votes for itself, so the vote is always split (§5.2).";
+        VoteIsSplit(term: Term): "The vote in term {term} is split (§5.2).";
+        SeveralAsk(term: Term): "Several servers are asking for votes in term {term} (§5.2).";
+        /// `votes` is a count such as "2 of 5 servers".
+        HasVotes(server: NodeId, votes: Share): "{server} has votes from {votes} and needs {needed}.", needed = Needed(votes.0);
+        /// The server asks for PreVotes. `votes` is a count such as "2 of 5 servers".
+        HasPreVotes(server: NodeId, votes: Share): "{server} has a yes from {votes} and needs {needed}.", needed = Needed(votes.0);
+        NextTimer(server: NodeId, time: InWords<Time>): "The next election timer to run out is now that of {server}, at {time}.";
+        TimesOutFirst(server: NodeId, left: InWords<Span>, time: InWords<Time>):
+            "No election is in progress. {server} will time out first, in {left}, at {time} (§5.2).";
+        FirstTimer(server: NodeId, left: InWords<Span>, time: InWords<Time>):
+            "No election is in progress. The next election timer to run out is now that of {server}, in {left}, at {time} (§5.2).";
+        /// `votes` is a count such as "2 of 5 servers".
+        WillGetPreVotes(server: NodeId, votes: Share):
+            "If nothing changes, {server} will then ask for PreVotes and get a yes from {votes}, and it needs {needed}.", needed = Needed(votes.0);
+        /// `votes` is a count such as "2 of 5 servers".
+        WillGetVotes(server: NodeId, votes: Share):
+            "If nothing changes, {server} will then get votes from {votes}, and it needs {needed}.", needed = Needed(votes.0);
+        /// The servers refuse their votes. Their reasons follow.
+        WillRefuse(count: usize):
+            "Of the others, one will refuse." | "Of the others, {count} will refuse." for count;
+        WillNotReply(servers: Several): "{servers} will not reply." | "{servers} will not reply." for servers;
+        DisksTooSlow: "The disks are too slow.";
+        TimeoutsTooShort: "The election timeouts are too short.";
+        ElectionTakesMessages(latency: SpanRange, timeout: SpanRange):
+            "An election takes two messages of {latency} each, but the election timeout is only {timeout} (§5.6).";
+        ElectionTakesWrites(write: SpanRange, latency: SpanRange, timeout: SpanRange):
+            "An election takes two disk writes of {write} each and two messages of {latency} each, but the election timeout is only {timeout} (§5.6).";
+        LateElections(time: InWords<Time>, count: u32):
+            "Since {time}, one election has timed out before the votes arrived."
+            | "Since {time}, {count} elections have timed out before the votes arrived." for count;
+        NobodyMay:
+            "No server is going to start an election. Each server is down, is paused, is not a voter, or has no election timer running (§6).";
+        LeaderUnseen: "The trace shows no leader, and it does not show what the servers are waiting for (§5.2).";
+
+        // The things that keep a cluster from settling.
+        KeepsDeposing(server: NodeId, time: InWords<Time>, count: u32):
+            "{server} keeps deposing the leaders: since {time}, its elections have ended the term of one leader (§5.1)."
+            | "{server} keeps deposing the leaders: since {time}, its elections have ended the terms of {count} leaders (§5.1)." for count;
+        /// A server keeps deposing the leaders.
+        PreVoteHelps: "PreVote prevents this (dissertation §9.6).";
+        LeaderIsCut(leader: NodeId, server: NodeId):
+            "The messages of the leader, {leader}, do not reach {server}, because the link from {leader} to {server} is cut.";
+        LeaderIsLossy(leader: NodeId, server: NodeId):
+            "The messages of the leader, {leader}, do not reach {server}, because the link from {leader} to {server} loses every message.";
+        LinksTooSlow(server: NodeId, others: Several, round_trip: InWords<Span>, timeout: InWords<Span>):
+            "The link between {server} and {others} is too slow: a round trip can take {round_trip}, and an election timeout can be as short as {timeout} (§5.6)."
+            | "The links of {server} to {others} are too slow: a round trip can take {round_trip}, and an election timeout can be as short as {timeout} (§5.6)." for others;
+        WritesTooSlow(servers: Several, write: InWords<Span>, timeout: InWords<Span>):
+            "The disk of {servers} is too slow: a write can take {write}, and an election timeout can be as short as {timeout} (§5.6)."
+            | "The disks of {servers} are too slow: a write can take {write}, and an election timeout can be as short as {timeout} (§5.6)." for servers;
+        RareHeartbeats(servers: Several, timeout: InWords<Span>, heartbeat: InWords<Span>):
+            "{servers} can time out after {timeout}, but a leader sends a heartbeat only every {heartbeat} (§5.6)."
+            | "{servers} can time out after {timeout}, but a leader sends a heartbeat only every {heartbeat} (§5.6)." for servers;
+
+        // Leaders, followers and stopped servers.
+        DownWithEmptyDisk(server: NodeId):
+            "{server} is down and does nothing until it restarts. Its disk is empty (Figure 2, persistent state).";
+        DownWithDisk(server: NodeId, term: Term):
+            "{server} is down and does nothing until it restarts. Its current term ({term}), its vote and its log remain on disk (Figure 2, persistent state).";
+        PausedInTerm(server: NodeId, term: Term):
+            "{server} is paused in term {term} and handles no messages. Its timers keep running, and those that expire will fire when it resumes (§5.5).";
+
+        Leads(server: NodeId, term: Term): "{server} is the leader of term {term} (§5.2).";
+        UnawareOfLeader(server: NodeId, leader: NodeId, term: Term):
+            "{server} has not heard yet that {leader} is the leader of term {term}.";
+        /// `reach` is a count such as "2 of 5 servers".
+        ReachesTooFew(server: NodeId, reach: Share):
+            "{server} can get replies from only {reach}, itself included, but needs {needed} to commit an entry.", needed = Needed(reach.0);
+        /// `reach` is a count such as "2 of 5 servers".
+        ReachesTooFewWithoutVote(server: NodeId, reach: Share):
+            "{server} is not a voter in its latest configuration. It can get replies from {reach}, but needs {needed} to commit an entry.", needed = Needed(reach.0);
+        /// "It" is the leader.
+        ChecksQuorum(time: InWords<Time>): "By Raft's rules, it steps down if no majority replies between two of its checks. The next check is at {time} (dissertation §6.2).";
+        /// "It" is the leader.
+        RemainsLeader: "By Raft's rules, it remains leader until it hears of a later term.";
+        /// "It" is the leader.
+        RemainsUntilRemoved: "By Raft's rules, it remains leader until it hears of a later term, or commits a configuration in which it has no vote (§6).";
+        GaveUpTransfer(time: InWords<Time>, server: NodeId, successor: NodeId):
+            "At {time}, {server} gave up the transfer of leadership, because {successor} had not taken over within an election timeout (dissertation §3.10).";
+        WaitsToTransfer(server: NodeId, successor: NodeId):
+            "{server} is waiting to transfer leadership to {successor}, which must get the whole log first. By Raft's rules, it gives up after an election timeout (dissertation §3.10).";
+        AbandonedChange(server: NodeId, time: InWords<Time>, change: InWords<MembershipChange>, learners: Several):
+            "At {time}, {server} abandoned the request “{change}”, because {learners} had not caught up and another change was waiting (dissertation §4.2.1)."
+            | "At {time}, {server} abandoned the request “{change}”, because {learners} had not caught up and another change was waiting (dissertation §4.2.1)." for learners;
+
+        ChangeWaitsForOwnTerm(term: Term):
+            "A membership change has to wait until the leader has committed an entry from term {term}, its current term ({source}).", source = InWords(Source::Correction("§4.1"));
+        ChangeWaitsForCommit(index: LogIndex):
+            "A membership change has to wait until the configuration at index {index} is committed (dissertation §4.1).";
+        ChangeWaitsForLearners(learners: Several, index: LogIndex):
+            "A membership change has to wait until {learners} has caught up to entry {index}. No voter is added before then (dissertation §4.2.1)."
+            | "A membership change has to wait until {learners} have caught up to entry {index}. No voter is added before then (dissertation §4.2.1)." for learners;
+        QueuedChanges(count: usize):
+            "Another change is queued behind the current one." | "Another {count} changes are queued behind the current one." for count;
+        MayAbandonChange:
+            "By Raft's rules, the leader abandons the current change if a new server does not reply for ten election timeouts, or is still behind after ten rounds of replication.";
+
+        Follows(server: NodeId, leader: NodeId, term: Term): "{server} follows {leader}, the leader of term {term}.";
+        FollowsCrashed(server: NodeId, leader: NodeId, term: Term):
+            "{server} still follows {leader}, the leader of term {term}. It has not noticed yet that {leader} is down.";
+        FollowsPaused(server: NodeId, leader: NodeId, term: Term):
+            "{server} still follows {leader}, the leader of term {term}. It has not noticed yet that {leader} is paused.";
+        FollowsFormer(server: NodeId, leader: NodeId, term: Term):
+            "{server} still follows {leader} in term {term}. It has not noticed yet that {leader} is no longer the leader of that term.";
+        FollowerVotedForItself(server: NodeId, term: Term):
+            "{server} is a follower in term {term} and knows of no leader. It voted for itself in this term.";
+        FollowerVoted(server: NodeId, term: Term, candidate: NodeId):
+            "{server} is a follower in term {term} and knows of no leader. It voted for {candidate} in this term.";
+        FollowsNobody(server: NodeId, term: Term): "{server} is a follower in term {term} and knows of no leader.";
+        /// "It" is the follower.
+        LearnedTerm(sender: NodeId): "It learned of this term from {sender} (§5.1).";
+        SteppedDownAt(server: NodeId, time: InWords<Time>): "{server} stepped down as the leader at {time}.";
+        /// "It" is the follower.
+        WillTimeOut(left: InWords<Span>, time: InWords<Time>):
+            "It will time out in {left}, at {time}, unless it first hears from a leader or grants a vote (§5.2).";
+        /// "Its" is the follower's.
+        FollowerTimer(left: InWords<Span>, time: InWords<Time>): "Its election timer is set to run out in {left}, at {time} (§5.2).";
+        TimerUnseen: "A follower starts an election when its election timer runs out (§5.2).";
+        /// "It" is the follower.
+        NoConfiguration: "It is waiting to learn the cluster's configuration (§6).";
+        /// "It" is the follower.
+        StartsNoElection: "It is not a voter, so it starts no election (§6).";
+        VotersAre(voters: Several): "The only voter is {voters}." | "The voters are {voters}." for voters;
+        LateSnapshots(first: InWords<Time>, last: InWords<Time>, count: u32, leader: NodeId):
+            "Between {first} and {last}, this follower received one snapshot. It came too late: {leader} had already discarded the entries that follow it (§7)."
+            | "Between {first} and {last}, this follower received {count} snapshots. Each came too late: {leader} had already discarded the entries that follow it (§7)." for count;
+
+        // Votes, and the grounds for a refusal.
+        RefusesVote(server: Addressee, to: NodeId): "{server} refuses to vote for {to}.";
+        RefusesPreVote(server: Addressee, to: NodeId): "{server} would not vote for {to}.";
+        GrantedVote(voter: NodeId, candidate: NodeId, term: Term): "{voter} voted for {candidate} in term {term} (§5.2, §5.4.1).";
+        OwnVote(voter: NodeId, term: Term): "{voter} voted for itself in term {term} (§5.2).";
+        WouldRefuse(voter: NodeId, candidate: NodeId): "{voter} would refuse its vote if {candidate} asked now.";
+        WouldGrant(voter: NodeId, candidate: NodeId): "{voter} would grant its vote if {candidate} asked now (§5.2, §5.4.1).";
+        NotAsked(voter: NodeId, candidate: NodeId):
+            "{voter} has not voted for {candidate}, and there is no way to tell now whether it would (§5.2).";
+
+        StaleTerm(voters: Voters, current: Term, term: Term):
+            "{voters} is already in term {current}, so a request for term {term} comes too late (§5.1)."
+            | "{voters} are already in term {current}, so a request for term {term} comes too late (§5.1)." for voters;
+        StillLeads(voter: NodeId): "{voter} believes that it is still the leader (dissertation §4.2.3).";
+        LiveLeader(voters: Voters, leader: NodeId):
+            "{voters} believes that {leader} is still the leader (dissertation §4.2.3)."
+            | "{voters} believe that {leader} is still the leader (dissertation §4.2.3)." for voters;
+        VotedForItself(voter: NodeId):
+            "{voter} has already voted for itself, and a server votes only once in a term (§5.2).";
+        AlreadyVoted(voters: Voters, candidate: NodeId):
+            "{voters} has already voted for {candidate}, and a server votes only once in a term (§5.2)."
+            | "{voters} have already voted for {candidate}, and a server votes only once in a term (§5.2)." for voters;
+        EqualLog(voters: Voters, index: LogIndex, term: Term):
+            "{voters} demands a log that is more up to date than its own, but both logs end with entry {index} from term {term} (§5.4.1)."
+            | "{voters} demand a log that is more up to date than their own, but all these logs end with entry {index} from term {term} (§5.4.1)." for voters;
+        EmptyLog(voters: Voters, index: LogIndex, term: Term):
+            "{voters} has a more up-to-date log: it ends with entry {index} from term {term}, and the candidate's log is empty (§5.4.1)."
+            | "{voters} have more up-to-date logs: they end with entry {index} from term {term}, and the candidate's log is empty (§5.4.1)." for voters;
+        OutdatedLog(voters: Voters, index: LogIndex, term: Term, candidate_index: LogIndex, candidate_term: Term):
+            "{voters} has a more up-to-date log: it ends with entry {index} from term {term}, and the candidate's log ends with entry {candidate_index} from term {candidate_term} (§5.4.1)."
+            | "{voters} have more up-to-date logs: they end with entry {index} from term {term}, and the candidate's log ends with entry {candidate_index} from term {candidate_term} (§5.4.1)." for voters;
+        LaterTermCounts: "The later term makes a log more up to date, whatever its length.";
+        Promised(voters: Voters, duration: InWords<Span>):
+            "{voters} has promised to grant no vote in the next {duration}, because a leader may hold a lease (dissertation §6.4.1)."
+            | "{voters} have promised to grant no vote in the next {duration}, because a leader may hold a lease (dissertation §6.4.1)." for voters;
+        VoterHasNoVote(voters: Voters):
+            "{voters} is not a voter according to its own log (dissertation §4.2.1)."
+            | "{voters} are not voters according to their own logs (dissertation §4.2.1)." for voters;
+
+        // Entries.
+        IsRetry(first: LogIndex): "This entry is a retry of entry {first}. The request takes effect only once (§8).";
+        LogIsEmpty: "There is no such entry. The log is empty (§5.3).";
+        LogEndsBefore(last: LogIndex): "There is no such entry. The log ends with entry {last} (§5.3).";
+        InSnapshot(index: LogIndex):
+            "This entry was committed, applied and then discarded. A snapshot covers the log up to entry {index} (§7).";
+
+        IsCommitted(index: LogIndex): "This entry is committed: this server's commitIndex is {index} (§5.3).";
+        NotApplied: "This server has not applied it yet.";
+        KnownTo(server: NodeId): "This entry is committed, and {server} knows that.";
+        /// It does not know that the entry is committed.
+        FollowerUnaware: "This server does not know yet, and will find out when it hears from a leader (§5.3).";
+        /// It does not know that the entry is committed.
+        Unaware: "This server does not know (§5.3).";
+        /// It does not know that the entry is committed.
+        DownUnaware: "This server is down, so it has no commitIndex (Figure 2, volatile state).";
+        /// It does not know that the entry is committed.
+        OutdatedUnaware(term: Term):
+            "This server does not know yet. It was elected in term {term}, and has not heard that this term is over (§5.1).";
+        /// It does not know that the entry is committed.
+        LeaderUnawareUntil(index: LogIndex, term: Term):
+            "This server is the leader, but does not know yet. It will find out when it commits entry {index}, which is from term {term}, its current term (§5.4.2).";
+        /// It does not know that the entry is committed.
+        LeaderUnaware(term: Term):
+            "This server is the leader, but does not know yet. It will find out when it commits an entry from term {term}, its current term (§5.4.2).";
+        CommittedUnknown(term: Term): "This entry from term {term} is committed.";
+        NobodyKnows:
+            "No server that is up knows this. The servers will find out only when a leader commits an entry from its own term (§5.4.2).";
+        UnknownToAll: "No server that is up knows this (§5.4.2).";
+        Unnoticed: "This entry is committed, but no server knows that yet (§5.4.2).";
+        UnnoticedByChangedRules: "By the changed rules, this entry is committed, but no server knows that yet (§5.4.2).";
+        /// "That" is that the entry is committed.
+        LeaderFindsOut: "Only a leader can find that out.";
+        CountsOwnTerm(leader: NodeId, term: Term):
+            "The leader, {leader}, counts replicas only for entries from term {term}, its current term (§5.4.2).";
+        IsDeclared: "A server has declared this entry committed.";
+        LacksMajority:
+            "But the run shows too few servers that stored it, or a later entry, during that entry's own term (§5.4.2).";
+        CommittedBy(leader: NodeId, term: Term, time: InWords<Time>):
+            "{leader}, the leader of term {term}, advanced its commitIndex over the entry at {time} (§5.4.2).";
+        CommittedOn(leader: NodeId, term: Term, time: InWords<Time>, servers: Several, index: LogIndex):
+            "{leader}, the leader of term {term}, advanced its commitIndex over the entry at {time}, when {servers} had stored the log up to entry {index} (§5.4.2)."
+            | "{leader}, the leader of term {term}, advanced its commitIndex over the entry at {time}, when {servers} had stored the log up to entry {index} (§5.4.2)." for servers;
+
+        EntrySuperseded(term: Term, other_term: Term):
+            "This entry will never be committed. It is from term {term}, and an entry from term {other_term} is already committed at the same index.";
+        Rivalled(term: Term, other_term: Term):
+            "This entry is from term {term}, but an entry from term {other_term} was declared committed at the same index (§5.3).";
+        ReplacedBySnapshot(server: NodeId):
+            "{server} has the committed entry in a snapshot. When that snapshot reaches this server, it will replace this log (§7).";
+        WillBeOverwritten(server: NodeId):
+            "{server} knows of that commit. This entry will be overwritten when a leader sends the committed one (§5.3).";
+
+        IsUncommitted: "This entry is uncommitted.";
+        NeedsLeader: "Only a leader can commit it.";
+        /// "It" is the entry.
+        Conflicts(term: Term, leader: NodeId, leader_term: Term, other_term: Term):
+            "It is from term {term}, but {leader}, the leader of term {leader_term}, has an entry from term {other_term} at this index. If {leader} remains leader and reaches this server, its entry will overwrite this one (§5.3).";
+        /// "It" is the entry.
+        NotOnLeader(term: Term, leader: NodeId, leader_term: Term):
+            "It is from term {term}, and {leader}, the leader of term {leader_term}, does not have it (§5.3).";
+        /// `stored` is a count such as "2 of 5 servers".
+        TooFewCopies(leader: NodeId, stored: Share):
+            "The leader, {leader}, knows that the entry is stored on {stored}, but needs {needed} (§5.3).", needed = Needed(stored.0);
+        /// "It" is the entry, and `stored` is a count such as "3 of 5 servers".
+        FromEarlierTerm(term: Term, stored: Share, leader: NodeId, leader_term: Term):
+            "It is from term {term} and is stored on {stored}. {leader}, the leader of term {leader_term}, does not commit an entry from an earlier term by counting replicas (§5.4.2).";
+        /// `stored` is a count such as "2 of 5 servers".
+        WithOwnEntry(leader: NodeId, index: LogIndex, stored: Share):
+            "{leader} can commit this entry indirectly, by committing its own entry {index}, which it knows to be stored on {stored}.";
+        /// `stored` is a count such as "3 of 5 servers".
+        StopsAtEarlierTerm(leader: NodeId, stored: Share, index: LogIndex, term: Term):
+            "The leader, {leader}, knows that the entry is stored on {stored}. But {leader} stops at entry {index}, which is from the earlier term {term}, and checks no later entry (§5.4.2).";
+        /// `stored` is a count such as "3 of 5 servers".
+        AtNextReply(leader: NodeId, stored: Share):
+            "The leader, {leader}, knows that the entry is stored on a majority ({stored}), and will commit it when the next reply arrives (§5.3).";
+        /// `stored` is a count such as "2 of 5 servers".
+        KnownCopies(leader: NodeId, stored: Share): "{leader} knows that the entry is stored on {stored} (§5.3).";
+        /// "It" is the entry.
+        CopiesUnseen(term: Term, leader: NodeId):
+            "It is from term {term}, and the trace does not show how many replicas {leader} has counted (§5.3).";
+
+        OwnDiskHangs: "The leader's own disk hangs, but heartbeats need no disk.";
+        CheckQuorumPasses: "CheckQuorum does not notice the fault.";
+        OwnDiskBusy: "The leader is still writing to its own disk.";
+        SendsAfterWrite: "The leader sends an entry only after it has written the entry to its own disk.";
+        AreDown(servers: Several): "{servers} is down." | "{servers} are down." for servers;
+        ArePaused(servers: Several): "{servers} is paused." | "{servers} are paused." for servers;
+        NoRepliesFrom(servers: Several): "The leader cannot get replies from {servers}.";
+        DisksHang(servers: Several): "The disk of {servers} hangs." | "The disks of {servers} hang." for servers;
+        AwaitsAcknowledgements(servers: Several):
+            "The leader is still waiting for an acknowledgement from {servers}."
+            | "The leader is still waiting for acknowledgements from {servers}." for servers;
+
+        DeletedByConflict(time: InWords<Time>, leader: NodeId, term: Term):
+            "The entry that used to be at this index was deleted at {time}, because it conflicted with an entry from {leader}, the leader of term {term} (§5.3).";
+        DeletedBySnapshot(time: InWords<Time>):
+            "The entry that used to be at this index was deleted at {time}, when a snapshot replaced the log (§7).";
+        DeletedWithoutRule(time: InWords<Time>):
+            "The entry that used to be at this index was deleted at {time}, although no rule of the paper calls for that.";
+        DeletedByLeader(time: InWords<Time>):
+            "The entry that used to be at this index was deleted at {time}. Its server was the leader, and a leader must never delete entries from its log (§5.3).";
+        LostInCrash(time: InWords<Time>):
+            "The entry that used to be at this index was lost at {time}, when its server crashed before the entry reached the disk.";
+        Unreported: "The server had not yet acknowledged the entry (Figure 2, persistent state).";
+        PerhapsReported: "The server may already have acknowledged the entry (Figure 2, persistent state).";
+
+        // Clients' operations.
+        Completed(count: u32):
+            "The operation completed in one attempt (§8)." | "The operation completed in {count} attempts (§8)." for count;
+        RepliedAfter(server: NodeId, duration: InWords<Span>): "The client got the reply from {server} after {duration}.";
+        Replied(server: NodeId): "The client got the reply from {server}.";
+        Took(duration: InWords<Span>): "The client got the reply after {duration}.";
+        IsStale: "This is a stale read: it misses a write that was saved before the read began.";
+        OtherValue: "The operation failed, because the key did not have the expected value (§8).";
+        NoKey: "The operation failed, because the key did not exist (§8).";
+        SentToFollower(server: NodeId): "The operation failed, because it was sent to {server}, which is not the leader (§8).";
+        ReadRefused(server: NodeId): "{server} refused the read, because it could not make sure that its state was current (§8).";
+        SentDuringTransfer(server: NodeId, successor: NodeId):
+            "The operation failed, because it was sent to {server}, which was transferring leadership to {successor} (dissertation §3.10).";
+
+        Queued: "The operation has not been sent yet, because its client is still waiting for the reply to an earlier one (dissertation §6.3).";
+        RequestToProxy(time: InWords<Time>): "The request is on its way from the client to the proxy, and will arrive at {time} (§8).";
+        RequestFromClient(server: NodeId, time: InWords<Time>):
+            "The request is on its way from the client to {server}, and will arrive at {time} (§8).";
+        RequestFromProxy(server: NodeId, time: InWords<Time>):
+            "The request is on its way from the proxy to {server}, and will arrive at {time} (§8).";
+        ReplyToProxy(server: NodeId, time: InWords<Time>):
+            "The reply is on its way from {server} to the proxy, and will arrive at {time} (§8).";
+        ReplyToClient(server: NodeId, time: InWords<Time>):
+            "The reply is on its way from {server} to the client, and will arrive at {time} (§8).";
+        ReplyFromProxy(time: InWords<Time>): "The reply is on its way from the proxy to the client, and will arrive at {time} (§8).";
+        AtPaused(server: NodeId): "The operation is waiting at {server}, which is paused (§8).";
+        AtServer(server: NodeId): "The operation is waiting at {server}.";
+        AtEntry(server: NodeId, index: LogIndex): "The operation is waiting at {server} for entry {index}.";
+        Waits: "The operation is waiting.";
+        /// "It" is the operation.
+        SentToDown(server: NodeId): "It was sent to {server}, which is down (§8).";
+        WasDown(server: NodeId): "{server} was down when the request arrived (§8).";
+        /// "It" is the operation.
+        Forgotten(server: NodeId): "It was sent to {server}, but is no longer pending there (§8).";
+        ConnectionRefused(server: NodeId): "{server} was down and refused the connection (§8).";
+        ConnectionReset(server: NodeId): "{server} crashed before it replied (§8).";
+        Redirects(server: NodeId, leader: NodeId): "{server} is not the leader, and redirects the request to {leader} (§8).";
+        NamesNoLeader(server: NodeId): "{server} is not the leader, and knows of no leader (§8).";
+        RefusesDuringTransfer(server: NodeId, successor: NodeId):
+            "{server} is transferring leadership to {successor}, and accepts no operations meanwhile (§8).";
+        AbandonsRequest(server: NodeId): "{server} accepted the request while it was the leader, but has abandoned it (§8).";
+        /// "It" is the operation.
+        NoneCouldServe: "None of the servers tried so far could serve it (§8).";
+        LastNamed(server: NodeId, leader: NodeId): "The last rejection came from {server}, which named {leader} as the leader.";
+        LastKnewNone(server: NodeId): "The last rejection came from {server}, which knew of no leader.";
+        LastTransferred(server: NodeId, successor: NodeId):
+            "The last rejection came from {server}, which was transferring leadership to {successor}.";
+        LastAbandoned(server: NodeId):
+            "The last rejection came from {server}, which had accepted the request as the leader and then abandoned it.";
+        NamedNoVoter(server: NodeId, leader: NodeId):
+            "{server} named {leader} as the leader, but the proxy tries only voters, and {leader} is not one.";
+        NamedSilent(server: NodeId, leader: NodeId):
+            "{server} named {leader} as the leader, but {leader} has not replied lately, so the proxy avoids it for a while.";
+        NamedTried(server: NodeId, leader: NodeId):
+            "{server} named {leader} as the leader, but the proxy has just tried {leader} without success.";
+        RefuseConnections(servers: Several):
+            "{servers} is down and refuses the connection." | "{servers} are down and refuse the connection." for servers;
+        ProxyTriesNext(server: NodeId, time: InWords<Time>): "The proxy will try {server} next, at {time}.";
+        ProxyRetries(time: InWords<Time>): "The proxy will retry at {time}.";
+        /// The sender is the client or the proxy.
+        WaitsUntil(time: InWords<Time>): "The sender will wait for a reply until {time}.";
+        ProxyFindsOut(time: InWords<Time>): "The proxy will receive the connection error at {time}.";
+
+        MustCommit(index: LogIndex): "Entry {index} must be committed and applied first (§5.3).";
+        AwaitsOwnTerm(term: Term):
+            "The leader has not yet committed an entry from term {term}, its current term. Until it has, it cannot tell which entries are committed (dissertation §6.4).";
+        MustConfirm: "Before it serves a read, the leader must confirm its leadership with a majority (dissertation §6.4).";
+        /// They have confirmed the leader's leadership.
+        ConfirmedBy(servers: Several):
+            "So far, only {servers} has confirmed it." | "So far, only {servers} have confirmed it." for servers;
+        /// None has confirmed the leader's leadership.
+        ConfirmedByNone: "So far, no voter has confirmed it.";
+        NextRound: "A round of confirmation is under way, but this read has to wait for the next one.";
+        MustAlsoApply(index: LogIndex): "The leader must also have applied entry {index}.";
+        NeverServes(server: NodeId, term: Term):
+            "Too few voters remain in its term. {server} will never serve the read as the leader of term {term} (dissertation §6.4).";
+        NoLeaseYet: "The leader has no lease yet.";
+        LeaseExpired(duration: InWords<Span>): "The leader's lease expired {duration} ago.";
+        LeaseGivenUp: "The leader has given up its lease.";
+        AskedLeader(leader: NodeId):
+            "This server has asked the leader, {leader}, how far it must apply the log before it serves the read (dissertation §6.4).";
+        CannotAsk:
+            "This server must ask a leader how far to apply the log before it serves the read, but it knows of no leader (dissertation §6.4).";
+        MustApply(index: LogIndex, applied: LogIndex):
+            "This server must apply the log up to entry {index} before it serves the read, and its lastApplied is only {applied} (dissertation §6.4).";
+
+        OutcomeUnknown: "The client does not know the outcome of this operation.";
+        AllTimedOut(count: u32): "The only attempt timed out." | "Each of the {count} attempts timed out." for count;
+        SomeTimedOut(timeouts: u32, count: u32):
+            "Of {count} attempt, {timeouts} timed out." | "Of {count} attempts, {timeouts} timed out." for count;
+        WasDownForIt(server: NodeId): "The operation failed, because it was sent to {server}, which was down.";
+        WaitsForLeader: "The request waits until a leader can accept it. Waiting requests then go there in their order (§8).";
+        RequestAbandoned(server: NodeId):
+            "{server} crashed or stepped down before it replied, so the client cannot know whether the write takes effect. A retry has the same session and number, so the write takes effect at most once (§8).";
+        Deposed(server: NodeId): "{server} accepted the request as the leader, but stepped down before it could reply.";
+        Withdrawn(server: NodeId, time: InWords<Time>, index: LogIndex):
+            "{server} accepted the request as the leader and appended entry {index}. At {time} it deleted that entry from its own log, which a leader must never do (§5.3).";
+        SessionExpired(server: NodeId): "{server} no longer knows the client's session.";
+        ProxyGaveUp(refusals: u32, count: u32):
+            "The proxy gave up after {refusals} of {count} attempt had been rejected (§8)."
+            | "The proxy gave up after {refusals} of {count} attempts had been rejected (§8)." for count;
+        HadNoOwnEntry(server: NodeId, term: Term):
+            "{server} could not serve the read, because it had not committed an entry from term {term}, in which it was the leader (dissertation §6.4).";
+        WasUnconfirmed(server: NodeId):
+            "{server} could not serve the read, because no majority had confirmed its leadership (dissertation §6.4).";
+        /// "It" is the leader.
+        HadNoLease: "It had no lease yet.";
+        /// "Its" is the leader's.
+        LeaseHadExpired(duration: InWords<Span>): "Its lease had expired {duration} earlier.";
+        /// "It" is the leader.
+        HadGivenUpLease: "It had given up its lease.";
+        WasUntold(server: NodeId):
+            "{server} could not serve the read, because no leader had told it how far to apply the log (dissertation §6.4).";
+        HadNotApplied(server: NodeId, index: LogIndex):
+            "{server} could not serve the read, because it had not applied the log up to entry {index} (dissertation §6.4).";
+        RetryIsHarmless: "A read changes nothing, so the client can safely retry (§8).";
+        MayTakeEffect: "The operation may have taken effect, or may still take effect (§8).";
+        MayBeCommitted: "The operation's entry may or may not be committed (§8).";
+        EarlierAttempt: "An earlier attempt may have taken effect (dissertation §6.3).";
+        TookEffect(index: LogIndex, term: Term):
+            "In fact, the operation took effect as entry {index} from term {term}, which is committed (§5.3).";
+        WasOverwritten(index: LogIndex, server: NodeId, time: InWords<Time>, leader: NodeId, term: Term):
+            "In fact, the operation did not take effect. It was entry {index} on {server}, and {leader}, the leader of term {term}, overwrote that entry at {time} (§5.3).";
+        OperationSupersededBy(index: LogIndex, server: NodeId, time: InWords<Time>, leader: NodeId, term: Term):
+            "In fact, the operation will never take effect. It was entry {index} on {server}, and {leader}, the leader of term {term}, committed a different entry at that index at {time} (§5.3).";
+        OperationSuperseded(index: LogIndex, server: NodeId):
+            "In fact, the operation will never take effect. It was entry {index} on {server}, and a different entry was committed at that index (§5.3).";
+        NeverAccepted: "In fact, the operation did not take effect, because no leader accepted it (§8).";
+
+        // Messages.
+        /// A whole sentence of the event log.
+        Purpose(sentence: InWords<MessageHead>): "{sentence}";
+        /// {source} is a citation, such as "Figure 2, RequestVote RPC".
+        See(source: InWords<Source>): "See {source}.";
+        WillBeLost(time: InWords<Time>): "The network will lose the message at {time}.";
+        ReceiverDown(server: Addressee, time: InWords<Time>): "{server} is down, so the message will be lost at {time}.";
+        ReceiverPaused(server: Addressee): "{server} is paused, so the message waits there.";
+        ArrivalUnseen: "It is not known yet whether the message arrives.";
+        Receives(server: Addressee, term: Term, time: InWords<Time>): "{server} is in term {term}, and receives the message at {time}.";
+        /// A whole sentence of the event log.
+        Reacts(sentence: InWords<(Addressee, Rule)>): "{sentence}";
+        /// "It" is a message.
+        DoesNothing(server: Addressee): "{server} does nothing with it.";
+        ResetsTimer(server: Addressee): "{server} resets its election timer.";
+        Sends(server: Addressee, count: usize): "{server} sends one message." | "{server} sends {count} messages." for count;
+        ResetsAndSends(server: Addressee, count: usize):
+            "{server} resets its election timer and sends one message."
+            | "{server} resets its election timer and sends {count} messages." for count;
+        LostByChance(time: InWords<Time>): "The message was lost at {time}, because the network loses some messages.";
+        LostAtCut(time: InWords<Time>, from: NodeId, to: NodeId): "The message was lost at {time}, because the link from {from} to {to} was cut.";
+        LostAtDown(time: InWords<Time>, to: NodeId): "The message was lost at {time}, because {to} was down when it arrived.";
+        LostUnsent(time: InWords<Time>): "The sender crashed at {time}, before the message left.";
+        LostOnPurpose(time: InWords<Time>): "The message was dropped on purpose at {time}.";
+        LeaderRetries: "The leader retries until it gets a reply (§5.3).";
+        NextElection(source: InWords<Source>): "A candidate that does not win starts another election ({source}).";
+        ReadTimesOut: "The message is not sent again, so the read waits until it times out (dissertation §6.4).";
+        NoEarlyElection: "Without this message, no server starts an election before an election timeout has passed (dissertation §3.10).";
+
+        NoForecast(sentence: InWords<Lapse>): "{sentence}";
+        WrongRule(rules: InWords<Policy>): "A wrong rule may be the cause: {rules}.";
     }
 }
 
 impl Reason {
+    /// The sentences as one paragraph.
+    pub fn say_all(reasons: &[Self], lang: Lang) -> String {
+        paragraph(reasons.iter().map(|reason| reason.say(lang)), lang)
+    }
+
     pub(crate) const fn is_fault(&self) -> bool {
         matches!(
             self,

@@ -1,12 +1,9 @@
 //! Puts the rules of the core in words. The event log, the view of Figure 2 and the explanations use them.
 
-use flotilla_raft::{
-    ChangeRefusal, CountedIn, MembershipChange, NoLease, NodeId, NodeSet, Rule, VoteRefusal,
-};
-use flotilla_text::i18n::{Lang, list, list_with_and, paragraph, say};
+use flotilla_raft::{ChangeRefusal, CountedIn, MembershipChange, NoLease, NodeId, NodeSet, Rule};
+use flotilla_text::i18n::{Lang, list, list_with_and, say};
 
-use super::old_votes::why_refused;
-use super::{Rounded, Say, Source};
+use super::{Addressee, Reason, Rounded, Say, Source};
 use crate::explain::observed::Count;
 
 /// Calls the server "The server". `Happening::Rule` names it.
@@ -16,25 +13,9 @@ impl Say for Rule {
     }
 }
 
-/// The name of a server, or a stand-in. It must begin its sentence.
-pub(super) fn subject(node: Option<NodeId>, lang: Lang) -> String {
-    match node {
-        Some(node) => node.to_string(),
-        None => say!(
-            lang,
-            /// Stands for a name such as "S1" at the beginning of a sentence.
-            "The server"
-        ),
-    }
-}
-
 /// Says what a server does by a rule, in one or two sentences.
 pub(crate) fn say_rule(node: Option<NodeId>, rule: &Rule, lang: Lang) -> String {
-    let server = subject(node, lang);
-    let refuses = |refusal: String, why: VoteRefusal| {
-        let reason = node.map_or_else(|| why.say(lang), |node| why_refused(node.into(), why, lang));
-        paragraph([refusal, reason], lang)
-    };
+    let server = Addressee(node);
     match *rule {
         Rule::HigherTerm { from, new, .. } => say!(
             lang,
@@ -62,10 +43,9 @@ pub(crate) fn say_rule(node: Option<NodeId>, rule: &Rule, lang: Lang) -> String 
             to,
             campaign_term
         ),
-        Rule::RefusePreVote { to, why } => refuses(
-            say!(lang, "{server} would not vote for {to}.", server, to),
-            why,
-        ),
+        Rule::RefusePreVote { to, why } => {
+            Reason::say_all(&Reason::refusal(node, to, true, why), lang)
+        }
         Rule::CountPreVote {
             from, votes, of, ..
         }
@@ -120,10 +100,9 @@ pub(crate) fn say_rule(node: Option<NodeId>, rule: &Rule, lang: Lang) -> String 
             to,
             term
         ),
-        Rule::RefuseVote { to, why } => refuses(
-            say!(lang, "{server} refuses to vote for {to}.", server, to),
-            why,
-        ),
+        Rule::RefuseVote { to, why } => {
+            Reason::say_all(&Reason::refusal(node, to, false, why), lang)
+        }
         Rule::CountVote {
             from, votes, of, ..
         } if Some(from) == node => say!(

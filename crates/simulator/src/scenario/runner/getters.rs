@@ -5,15 +5,14 @@ use std::sync::Arc;
 use flotilla_raft::Time;
 
 use super::{Advance, Failure, Run};
-use crate::check::{Monitor, Property, Violation};
-use crate::explain::answer::{Reasoning, WhyQuestion};
+use crate::check::{Monitor, Violation};
+use crate::explain::answer::{Inquiry, Reasoning};
 use crate::explain::narration::{Narration, has_lost_write};
 use crate::explain::observed::Witness;
 use crate::explain::observed::hops::Hops;
-use crate::explain::state::{self, Explanation, Lapse, Subject, Why};
+use crate::explain::state::{Subject, Why};
 use crate::metrics::Tallies;
 use crate::scenario::script::{Fact, Scenario, Verb};
-use crate::scenario::start_flaw::StartFlaw;
 use crate::sim::{Activity, ENDLESS, World};
 
 impl Run {
@@ -65,47 +64,22 @@ impl Run {
 
     /// Explains the subject as it is now; `None` if it does not exist.
     pub fn why(&self, subject: Subject) -> Option<Why> {
-        let mut why = state::why_after(&self.world, &self.witness, subject, self.lapse(subject))?;
-        match &mut why.answer {
-            Explanation::Operation(operation) => {
-                operation.stale = self.monitor.stale_reads().contains(&operation.number);
-            }
-            Explanation::Entry(entry) if self.monitor.is_safe() => {
-                let outlook = state::outlook(&self.world, &self.witness, entry.node, entry.index);
-                entry.set_outlook(outlook);
-            }
-            _ => {}
-        }
-        Some(why)
+        Why::in_run(subject, self.observers())
     }
 
-    /// Answers a question about the event with this number. The run must not be past that event.
+    /// Answers *Why?* for a click, or for the headline of the last event.
     #[doc(hidden)]
-    pub fn answer(mut self, question: &WhyQuestion, event: u64) -> Reasoning {
+    pub fn answer(&self, inquiry: impl Into<Inquiry>) -> Reasoning {
+        Reasoning::of(&inquiry.into(), self.observers(), &self.narration)
+    }
+
+    /// The run at the event with this number. It must not be past that event.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn at_event(mut self, event: u64) -> Self {
         self.extend();
         while self.world.events() < event && self.advance(ENDLESS) != Advance::Idle {}
-        Reasoning::of(question, self.observers())
-    }
-
-    /// Tells how the subject came to be as [`Run::why`] describes it.
-    #[doc(hidden)]
-    pub fn reasoning(&self, subject: Subject) -> Option<Reasoning> {
-        let is_lost =
-            matches!(subject, Subject::Operation(number) if self.narration.is_lost(number));
-        Reasoning::of_subject(subject, is_lost, self.observers())
-    }
-
-    /// The reason for which Raft's guarantees do not hold, if the world alone does not show it.
-    fn lapse(&self, subject: Subject) -> Option<Lapse> {
-        let mut violations = self.monitor.violations().iter();
-        if violations.any(|violation| violation.property != Property::Liveness) {
-            return Some(Lapse::Violation);
-        }
-        // The check of the starting state is a search, and concerns only entries.
-        let has_entry = matches!(subject, Subject::Entry { .. } | Subject::Operation(_));
-        let flaw = has_entry.then(|| StartFlaw::of(self.world.config()))?;
-        matches!(flaw, Some(StartFlaw::Logs(_) | StartFlaw::Commit { .. }))
-            .then_some(Lapse::ImpossibleLogs)
+        self
     }
 
     /// `true` for a write whose client was told that it is saved, and that the cluster has lost.

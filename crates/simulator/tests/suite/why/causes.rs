@@ -174,7 +174,7 @@ fn ask(experiment: &Experiment, actions: &[Action], seed: u64) -> Option<Answer>
             && let Some(question) = narration.question
             && question.to_string().contains(&experiment.question)
         {
-            let reasoning = run.clone().answer(&question, narration.event);
+            let reasoning = run.answer(question.clone());
             return Some(Answer {
                 question,
                 reasoning,
@@ -204,7 +204,7 @@ fn flaw(experiment: &Experiment, actions: &[Action], seed: u64) -> Option<String
 
     let causes = reasoning.causes.iter();
     let causes = causes.map(|cause| cause.say(run.scenario(), Lang::English));
-    let answer = [reasoning.answer(Lang::English)].into_iter().chain(causes);
+    let answer = [reasoning.say(Lang::English)].into_iter().chain(causes);
     let answer = Vec::from_iter(answer).join(" ");
     if !answer.contains(&experiment.says) {
         flaws.push(format!("does not say “{}”", experiment.says));

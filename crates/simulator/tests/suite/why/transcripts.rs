@@ -129,16 +129,15 @@ fn transcript(mut run: Run) -> String {
             if let Some(question) = &narration.question {
                 text += &format!(
                     "  {question}{}",
-                    answer(&run.clone().answer(question, narration.event), &run)
+                    answer(&run.answer(question.clone()), &run)
                 );
             }
         }
     }
 
     for number in run.world().requests() {
-        if let Some(reasoning) = run.reasoning(Subject::Operation(number)) {
-            text += &format!("A click on request {number}:{}", answer(&reasoning, &run));
-        }
+        let reasoning = run.answer(Subject::Operation(number));
+        text += &format!("A click on request {number}:{}", answer(&reasoning, &run));
     }
     text
 }

@@ -172,7 +172,7 @@ fn judge_sentence(sentence: &Sentence, truth: &Truth<'_>, verdicts: &mut Verdict
 
 fn judge_answer(question: &WhyQuestion, truth: &Truth<'_>, verdicts: &mut Verdicts) {
     let run = truth.run;
-    let reasoning = run.clone().answer(question, run.world().events());
+    let reasoning = run.answer(question.clone());
     let said = format!("{question} {reasoning:?}");
 
     verdicts.add(run, &said, Some(answers::question(question, truth)));

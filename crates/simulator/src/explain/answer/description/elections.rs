@@ -1,0 +1,281 @@
+//! Describes candidates, votes, and the lack of a leader.
+
+use flotilla_raft::{NodeId, NodeSet, Span, VoteRefusal};
+
+use super::{Describe, Description};
+use crate::explain::observed::VoteForecast;
+use crate::explain::state::{Contender, LeaderWhy, Unrest, VoteWhy};
+use crate::explain::wording::{InWords, Reason, Several, Share};
+
+impl Describe for Contender {
+    fn describe(&self, to: &mut Description<'_>) {
+        let server = self.node;
+        to.say(if self.pre_vote {
+            Reason::IsPreCandidate(server, self.term, Share(self.votes))
+        } else {
+            Reason::IsCandidate(server, self.term, Share(self.votes))
+        });
+        if self.own_vote_waits {
+            to.say(Reason::OwnVoteWaits);
+        }
+        to.say_each(
+            self.told_by
+                .map(|leader| Reason::HandedOver(leader, server)),
+        );
+
+        refusals(&self.refused, Reason::Refusals, to);
+        to.say_of(self.unreachable, Reason::CannotReply);
+        to.say_of(self.unanswered, Reason::NotReplied);
+        to.say_each(
+            self.again
+                .map(|at| Reason::CandidateTimer(server, InWords(at))),
+        );
+    }
+}
+
+impl Describe for VoteForecast {
+    fn describe(&self, to: &mut Description<'_>) {
+        to.say(if self.pre_vote {
+            Reason::WillGetPreVotes(self.candidate, Share(self.votes))
+        } else {
+            Reason::WillGetVotes(self.candidate, Share(self.votes))
+        });
+        refusals(&self.refused, Reason::WillRefuse, to);
+        to.say_of(self.silent, Reason::WillNotReply);
+    }
+}
+
+/// Says the number of refusals, and each ground once, with all voters that have it.
+fn refusals(
+    refused: &[(NodeId, VoteRefusal)],
+    number: fn(usize) -> Reason,
+    to: &mut Description<'_>,
+) {
+    if !refused.is_empty() {
+        to.say(number(refused.len()));
+    }
+
+    let mut grounds: Vec<(VoteRefusal, NodeSet)> = Vec::new();
+    for &(voter, why) in refused {
+        match grounds.iter_mut().find(|(known, _)| *known == why) {
+            Some((_, voters)) => _ = voters.insert(voter),
+            None => grounds.push((why, voter.into())),
+        }
+    }
+    for (why, voters) in grounds {
+        to.say_each(Reason::grounds(voters, why));
+    }
+}
+
+impl Describe for LeaderWhy {
+    fn describe(&self, to: &mut Description<'_>) {
+        match self {
+            Self::Leads(_) | Self::Unseen => {}
+            Self::Campaign(_) | Self::Split { is_over: false, .. } => to.say(Reason::NoWinnerYet),
+            _ => to.say(Reason::NoLeader),
+        }
+        election(self, to);
+    }
+}
+
+/// The sentences after "There is no leader."
+fn election(state: &LeaderWhy, to: &mut Description<'_>) {
+    match *state {
+        LeaderWhy::ByHand => to.say(Reason::ByHand),
+        LeaderWhy::Leads(ref leads) => leads.describe(to),
+        LeaderWhy::TooFewUp(up) if up.nodes().is_empty() => to.say(Reason::NoneUp),
+        LeaderWhy::TooFewUp(up) => to.say(Reason::TooFewUp(Share(up))),
+        LeaderWhy::TooFewMembersUp { up, removed } => {
+            election(&LeaderWhy::TooFewUp(up), to);
+            to.say_of(removed, Reason::UpButRemoved);
+        }
+        LeaderWhy::DisksHang(servers) => to.say_of(servers, Reason::VotesOnHungDisks),
+        LeaderWhy::OutOfReach { node, reach } => {
+            to.say(Reason::OutOfReach);
+            to.say(if reach.nodes().contains(node) {
+                Reason::Closest(node, Share(reach))
+            } else {
+                Reason::ClosestWithoutVote(node, Share(reach))
+            });
+        }
+        LeaderWhy::InStep { timeout } => to.say(Reason::InStep(timeout)),
+        LeaderWhy::Split {
+            term,
+            ref contenders,
+            is_over,
+            next,
+        } => {
+            to.say(if is_over {
+                Reason::VoteIsSplit(term)
+            } else {
+                Reason::SeveralAsk(term)
+            });
+            to.say_each(contenders.iter().map(tally));
+            to.say_each(next.map(|(server, at)| Reason::NextTimer(server, InWords(at))));
+        }
+        LeaderWhy::Campaign(ref contender) => contender.describe(to),
+        LeaderWhy::Timeout {
+            node,
+            due,
+            left,
+            ref ballot,
+        } => {
+            to.say(match ballot {
+                Some(_) => Reason::TimesOutFirst(node, InWords(left), InWords(due)),
+                None => Reason::FirstTimer(node, InWords(left), InWords(due)),
+            });
+            ballot.describe(to);
+        }
+        LeaderWhy::OutOfTime {
+            late,
+            write,
+            latency,
+            timeout,
+            ref now,
+        } => {
+            // Disks that delayed the past elections may be instant by now.
+            let has_writes = write.high() > Span::ZERO;
+            let by_disks = (late.by_disks, write.high()) > (late.by_network, latency.high());
+            to.say(if has_writes && by_disks {
+                Reason::DisksTooSlow
+            } else {
+                Reason::TimeoutsTooShort
+            });
+            to.say(if has_writes {
+                Reason::ElectionTakesWrites(write, latency, timeout)
+            } else {
+                Reason::ElectionTakesMessages(latency, timeout)
+            });
+
+            let count = late.by_disks + late.by_network;
+            if count > 0 {
+                to.say(Reason::LateElections(InWords(late.since), count));
+            }
+            election(now, to);
+        }
+        LeaderWhy::Unsettled {
+            ref causes,
+            ref now,
+        } => {
+            causes.describe(to);
+            election(now, to);
+        }
+        LeaderWhy::NobodyMay => to.say(Reason::NobodyMay),
+        LeaderWhy::Unseen => to.say(Reason::LeaderUnseen),
+    }
+}
+
+/// The votes of one candidate among several.
+const fn tally(contender: &Contender) -> Reason {
+    if contender.pre_vote {
+        Reason::HasPreVotes(contender.node, Share(contender.votes))
+    } else {
+        Reason::HasVotes(contender.node, Share(contender.votes))
+    }
+}
+
+impl Describe for VoteWhy {
+    fn describe(&self, to: &mut Description<'_>) {
+        match *self {
+            Self::Refused {
+                candidate,
+                voter,
+                pre_vote,
+                why,
+                ..
+            } => {
+                to.say_each(Reason::refusal(Some(voter), candidate, pre_vote, why));
+            }
+            Self::Granted {
+                candidate,
+                voter,
+                term,
+            } if voter == candidate => to.say(Reason::OwnVote(voter, term)),
+            Self::Granted {
+                candidate,
+                voter,
+                term,
+            } => to.say(Reason::GrantedVote(voter, candidate, term)),
+            Self::WouldRefuse {
+                candidate,
+                voter,
+                why,
+            } => {
+                to.say(Reason::WouldRefuse(voter, candidate));
+                to.say_each(Reason::grounds(voter.into(), why));
+            }
+            Self::WouldGrant { candidate, voter } => to.say(Reason::WouldGrant(voter, candidate)),
+            Self::NotAsked { candidate, voter } => to.say(Reason::NotAsked(voter, candidate)),
+        }
+    }
+}
+
+/// The ground of a voter whose name is not known.
+impl Describe for VoteRefusal {
+    fn describe(&self, to: &mut Description<'_>) {
+        to.say_each(Reason::grounds(NodeSet::EMPTY, *self));
+    }
+}
+
+impl Describe for [Unrest] {
+    fn describe(&self, to: &mut Description<'_>) {
+        for cause in self {
+            cause.describe(to);
+        }
+    }
+}
+
+impl Describe for Unrest {
+    fn describe(&self, to: &mut Description<'_>) {
+        match *self {
+            Self::Deposes {
+                server,
+                leaders,
+                since,
+                has_pre_vote,
+            } => {
+                to.say(Reason::KeepsDeposing(server, InWords(since), leaders));
+                if !has_pre_vote {
+                    to.say(Reason::PreVoteHelps);
+                }
+            }
+            Self::Unheard {
+                leader,
+                server,
+                is_cut: true,
+            } => to.say(Reason::LeaderIsCut(leader, server)),
+            Self::Unheard { leader, server, .. } => to.say(Reason::LeaderIsLossy(leader, server)),
+            Self::SlowLinks {
+                server,
+                others,
+                round_trip,
+                timeout,
+            } => {
+                to.say(Reason::LinksTooSlow(
+                    server,
+                    Several(others),
+                    InWords(round_trip),
+                    InWords(timeout),
+                ));
+            }
+            Self::SlowDisks {
+                servers,
+                write,
+                timeout,
+            } => {
+                to.say_of(servers, |servers| {
+                    Reason::WritesTooSlow(servers, InWords(write), InWords(timeout))
+                });
+            }
+            Self::RareHeartbeats {
+                servers,
+                heartbeat,
+                timeout,
+            } => {
+                to.say_of(servers, |servers| {
+                    Reason::RareHeartbeats(servers, InWords(timeout), InWords(heartbeat))
+                });
+            }
+        }
+    }
+}

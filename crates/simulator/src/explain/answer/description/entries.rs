@@ -1,0 +1,324 @@
+//! Describes entries: whether they are committed, what they wait for, and why they are gone.
+
+use flotilla_raft::{LogIndex, Term};
+
+use super::{Describe, Description};
+use crate::explain::Observers;
+use crate::explain::observed::{Commit, Removal, RemovedBy};
+use crate::explain::state::{EntryStatus, EntryWhy, MissingCopies, Uncommitted};
+use crate::explain::wording::{InWords, Reason, Several, Share};
+use crate::sim::Server;
+
+impl Describe for EntryWhy {
+    fn describe(&self, to: &mut Description<'_>) {
+        status(&self.state, Some(self.index), to);
+        to.say_each(self.retry_of.map(Reason::IsRetry));
+        self.removed.describe(to);
+    }
+}
+
+impl Describe for EntryStatus {
+    fn describe(&self, to: &mut Description<'_>) {
+        status(self, None, to);
+    }
+}
+
+fn status(state: &EntryStatus, index: Option<LogIndex>, to: &mut Description<'_>) {
+    match *state {
+        EntryStatus::Absent {
+            last: LogIndex::ZERO,
+        } => to.say(Reason::LogIsEmpty),
+        EntryStatus::Absent { last } => to.say(Reason::LogEndsBefore(last)),
+        EntryStatus::InSnapshot { snapshot } => to.say(Reason::InSnapshot(snapshot)),
+        EntryStatus::Committed {
+            commit_index,
+            first,
+            applied,
+            ..
+        } => {
+            to.say(Reason::IsCommitted(commit_index));
+            if !applied {
+                to.say(Reason::NotApplied);
+            }
+            first.describe(to);
+        }
+        EntryStatus::CommittedElsewhere {
+            by, commit_index, ..
+        } => {
+            to.say(Reason::KnownTo(by));
+            to.say(match commit_index {
+                Some(_) => Reason::FollowerUnaware,
+                None => Reason::DownUnaware,
+            });
+        }
+        EntryStatus::LeaderUnaware {
+            by,
+            current_term,
+            own,
+            is_outdated,
+            ..
+        } => {
+            to.say(Reason::KnownTo(by));
+            to.say(match own {
+                _ if is_outdated => Reason::OutdatedUnaware(current_term),
+                Some(own) => Reason::LeaderUnawareUntil(own, current_term),
+                None => Reason::LeaderUnaware(current_term),
+            });
+        }
+        EntryStatus::CommittedUnknown { term, first } => {
+            to.say(Reason::CommittedUnknown(term));
+            first.describe(to);
+            to.say(Reason::NobodyKnows);
+        }
+        EntryStatus::CommittedUncounted {
+            term,
+            ref what,
+            by_majority,
+        } => {
+            to.say(if by_majority {
+                Reason::Unnoticed
+            } else {
+                Reason::UnnoticedByChangedRules
+            });
+            if let Some((index, run)) = index.zip(to.run) {
+                to.say_each(uncounted_copies(index, term, run));
+            }
+            why_unnoticed(what, term, to);
+        }
+        EntryStatus::Declared {
+            first,
+            lacks_majority,
+            ..
+        } => {
+            to.say(Reason::IsDeclared);
+            first.describe(to);
+            if lacks_majority {
+                to.say(Reason::LacksMajority);
+            }
+        }
+        EntryStatus::Superseded {
+            term,
+            committed,
+            by,
+            is_dropped,
+        } => {
+            to.say(Reason::EntrySuperseded(term, committed));
+            to.say(match by {
+                None => Reason::NobodyKnows,
+                Some(by) if is_dropped => Reason::ReplacedBySnapshot(by),
+                Some(by) => Reason::WillBeOverwritten(by),
+            });
+        }
+        EntryStatus::Waits { term, ref what } => {
+            to.say(Reason::IsUncommitted);
+            why_uncommitted(what, term, to);
+        }
+        EntryStatus::Unguaranteed {
+            ref facts,
+            ref lapse,
+        } => {
+            without_forecast(facts, index, to);
+            to.say(Reason::NoForecast(InWords(lapse.clone())));
+        }
+    }
+}
+
+/// The copies that have committed an entry: its own, or those of an entry of a later term.
+fn uncounted_copies(index: LogIndex, term: Term, run: Observers<'_>) -> Vec<Reason> {
+    let (deciding, term) = match run.witness.last_committed_entry() {
+        Some((last, later)) if later > term => (last, later),
+        _ => (index, term),
+    };
+
+    let servers = run.world.servers().iter();
+    let holders = servers.filter(|server| server.keeps(deciding, term));
+    let holders = Several(holders.map(Server::id).collect());
+    // Wiped disks may have taken all copies with them.
+    if holders.0.is_empty() {
+        return Vec::new();
+    }
+
+    let mut reasons = vec![Reason::Uncounted(deciding, holders)];
+    if deciding > index {
+        reasons.push(Reason::WithEarlier(deciding));
+    }
+    reasons
+}
+
+fn without_forecast(state: &EntryStatus, index: Option<LogIndex>, to: &mut Description<'_>) {
+    match *state {
+        EntryStatus::CommittedElsewhere { by, .. } | EntryStatus::LeaderUnaware { by, .. } => {
+            to.say_each([Reason::KnownTo(by), Reason::Unaware]);
+        }
+        EntryStatus::CommittedUnknown { term, first } => {
+            to.say(Reason::CommittedUnknown(term));
+            first.describe(to);
+            to.say(Reason::UnknownToAll);
+        }
+        EntryStatus::Superseded {
+            term, committed, ..
+        } => to.say(Reason::Rivalled(term, committed)),
+        EntryStatus::Waits {
+            term,
+            what: ref what @ (Uncommitted::NotOnLeader { .. } | Uncommitted::AtNextAnswer { .. }),
+        } => {
+            to.say(Reason::IsUncommitted);
+            why_unnoticed(what, term, to);
+        }
+        EntryStatus::Absent { .. }
+        | EntryStatus::InSnapshot { .. }
+        | EntryStatus::Committed { .. }
+        | EntryStatus::CommittedUncounted { .. }
+        | EntryStatus::Declared { .. }
+        | EntryStatus::Waits { .. }
+        | EntryStatus::Unguaranteed { .. } => status(state, index, to),
+    }
+}
+
+/// The reasons for which no leader's commitIndex covers an entry of that term. They make no forecast, and do not call the
+/// entry uncommitted.
+fn why_unnoticed(what: &Uncommitted, term: Term, to: &mut Description<'_>) {
+    match *what {
+        Uncommitted::NoLeader(ref why) => {
+            to.say(Reason::LeaderFindsOut);
+            why.describe(to);
+        }
+        Uncommitted::NotOnLeader {
+            leader,
+            leader_term,
+            ..
+        } => to.say(Reason::NotOnLeader(term, leader, leader_term)),
+        Uncommitted::OlderTerm {
+            leader,
+            current_term,
+            missing,
+            ..
+        } => {
+            to.say(Reason::CountsOwnTerm(leader, current_term));
+            missing.describe(to);
+        }
+        Uncommitted::AtNextAnswer { leader, on } => to.say(Reason::KnownCopies(leader, Share(on))),
+        Uncommitted::TooFew { .. }
+        | Uncommitted::Stopped { .. }
+        | Uncommitted::Replaced { .. }
+        | Uncommitted::Unseen { .. } => why_uncommitted(what, term, to),
+    }
+}
+
+/// The sentences after "This entry is uncommitted.", for an entry of that term.
+fn why_uncommitted(what: &Uncommitted, term: Term, to: &mut Description<'_>) {
+    match *what {
+        Uncommitted::NoLeader(ref why) => {
+            to.say(Reason::NeedsLeader);
+            why.describe(to);
+        }
+        Uncommitted::NotOnLeader {
+            leader,
+            leader_term,
+            found,
+        } => to.say(match found {
+            Some(found) => Reason::Conflicts(term, leader, leader_term, found),
+            None => Reason::NotOnLeader(term, leader, leader_term),
+        }),
+        Uncommitted::TooFew {
+            leader,
+            on,
+            missing,
+        } => {
+            to.say(Reason::TooFewCopies(leader, Share(on)));
+            missing.describe(to);
+        }
+        Uncommitted::OlderTerm {
+            leader,
+            current_term,
+            own,
+            missing,
+            stored,
+            ..
+        } => {
+            to.say(Reason::FromEarlierTerm(
+                term,
+                Share(stored),
+                leader,
+                current_term,
+            ));
+            to.say_each(own.map(|(index, on)| Reason::WithOwnEntry(leader, index, Share(on))));
+            missing.describe(to);
+        }
+        Uncommitted::Stopped {
+            leader,
+            on,
+            at,
+            entry_term,
+        } => {
+            to.say(Reason::StopsAtEarlierTerm(
+                leader,
+                Share(on),
+                at,
+                entry_term,
+            ));
+        }
+        Uncommitted::AtNextAnswer { leader, on } => to.say(Reason::AtNextReply(leader, Share(on))),
+        Uncommitted::Replaced {
+            leader,
+            on,
+            by: (successor, later),
+        } => {
+            to.say(Reason::KnownCopies(leader, Share(on)));
+            to.say(Reason::Replaced(leader, successor, later));
+        }
+        Uncommitted::Unseen { leader } => to.say(Reason::CopiesUnseen(term, leader)),
+    }
+}
+
+impl Describe for MissingCopies {
+    fn describe(&self, to: &mut Description<'_>) {
+        if self.own_hangs {
+            to.say(Reason::OwnDiskHangs);
+            if self.check_quorum {
+                to.say(Reason::CheckQuorumPasses);
+            }
+        } else if self.own_disk {
+            to.say(Reason::OwnDiskBusy);
+        }
+        if self.unsent {
+            to.say(Reason::SendsAfterWrite);
+        }
+
+        to.say_of(self.down, Reason::AreDown);
+        to.say_of(self.paused, Reason::ArePaused);
+        to.say_of(self.cut, Reason::NoRepliesFrom);
+        to.say_of(self.hung, Reason::DisksHang);
+        to.say_of(self.under_way, Reason::AwaitsAcknowledgements);
+    }
+}
+
+impl Describe for Commit {
+    fn describe(&self, to: &mut Description<'_>) {
+        let time = InWords(self.at);
+        to.say(match self.on {
+            Some(on) if !on.is_empty() => {
+                Reason::CommittedOn(self.leader, self.term, time, Several(on), self.index)
+            }
+            _ => Reason::CommittedBy(self.leader, self.term, time),
+        });
+    }
+}
+
+impl Describe for Removal {
+    fn describe(&self, to: &mut Description<'_>) {
+        let time = InWords(self.at);
+        match self.by {
+            RemovedBy::Conflict(leader, term) => {
+                to.say(Reason::DeletedByConflict(time, leader, term))
+            }
+            RemovedBy::Snapshot => to.say(Reason::DeletedBySnapshot(time)),
+            RemovedBy::NoRule => to.say(Reason::DeletedWithoutRule(time)),
+            RemovedBy::ItsLeader => to.say(Reason::DeletedByLeader(time)),
+            RemovedBy::Crash => to.say_each([Reason::LostInCrash(time), Reason::Unreported]),
+            RemovedBy::CrashAfterAnswer => {
+                to.say_each([Reason::LostInCrash(time), Reason::PerhapsReported])
+            }
+        }
+    }
+}

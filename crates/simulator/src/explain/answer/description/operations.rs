@@ -1,0 +1,330 @@
+//! Describes a client's operation: how it ended, or where it waits and why.
+
+use flotilla_raft::{NoLease, NodeId, Refusal, RequestWait, Time};
+
+use super::{Describe, Description};
+use crate::explain::observed::{Removal, RemovedBy};
+use crate::explain::state::{NotTaken, OperationState, OperationWhy, TrueOutcome, UnknownReason};
+use crate::explain::wording::{InWords, Reason, Several};
+use crate::sim::{DeclineReason, DeclinedHint, LegEnd, OperationFailure};
+
+impl Describe for OperationWhy {
+    fn describe(&self, to: &mut Description<'_>) {
+        situation(self, to);
+        if self.stale {
+            to.say(Reason::IsStale);
+        }
+        to.say_each(
+            self.transfer
+                .map(|(leader, successor)| Reason::RefusesDuringTransfer(leader, successor)),
+        );
+        to.say_each(next_step(self));
+    }
+}
+
+fn situation(operation: &OperationWhy, to: &mut Description<'_>) {
+    match operation.state {
+        OperationState::Done { by, after, tries } => {
+            to.say(Reason::Completed(tries));
+            match (by, after) {
+                (Some(by), Some(after)) => to.say(Reason::RepliedAfter(by, InWords(after))),
+                (Some(by), None) => to.say(Reason::Replied(by)),
+                (None, Some(after)) => to.say(Reason::Took(InWords(after))),
+                (None, None) => {}
+            }
+        }
+        OperationState::NotDone(ref failure) => to.say(match *failure {
+            OperationFailure::Mismatch(Some(_)) => Reason::OtherValue,
+            OperationFailure::Mismatch(None) => Reason::NoKey,
+            OperationFailure::NotLeader(server) if operation.reads => Reason::ReadRefused(server),
+            OperationFailure::NotLeader(server) => Reason::SentToFollower(server),
+            OperationFailure::Down(server) => Reason::WasDownForIt(server),
+        }),
+        OperationState::WaitsForLeader => to.say(Reason::WaitsForLeader),
+        OperationState::Abandoned(server) => to.say(Reason::RequestAbandoned(server)),
+        OperationState::HandedOver {
+            node,
+            to: successor,
+        } => to.say(Reason::SentDuringTransfer(node, successor)),
+        OperationState::Unknown(unknown) => {
+            unknown.describe(to);
+            match operation.settled {
+                Some(settled) => settled.describe(to),
+                None if operation.reads => to.say(Reason::RetryIsHarmless),
+                None => to.say_each(possible_outcome(unknown)),
+            }
+        }
+        OperationState::Queued { .. } => to.say(Reason::Queued),
+        OperationState::OnItsWay {
+            from,
+            to: end,
+            arrives,
+            ..
+        } => to.say(on_its_way(from, end, InWords(arrives))),
+        OperationState::AtPausedNode(server) => to.say(Reason::AtPaused(server)),
+        OperationState::AtNode {
+            node,
+            entry: Some(ref entry),
+            ..
+        } => {
+            to.say(Reason::AtEntry(node, entry.index));
+            entry.describe(to);
+        }
+        OperationState::AtNode { node, wait, .. } => {
+            to.say(Reason::AtServer(node));
+            wait.describe(to);
+        }
+        OperationState::AtReplacedLeader {
+            node,
+            term,
+            by: (successor, later),
+            is_hopeless,
+        } => {
+            to.say_each([Reason::AtServer(node), Reason::MustConfirm]);
+            to.say(Reason::Replaced(node, successor, later));
+            if is_hopeless {
+                to.say(Reason::NeverServes(node, term));
+            }
+        }
+        OperationState::NotTaken { node, why, .. } => {
+            to.say(Reason::Waits);
+            to.say(match why {
+                NotTaken::Down => Reason::SentToDown(node),
+                NotTaken::WasDown => Reason::WasDown(node),
+                NotTaken::Forgotten => Reason::Forgotten(node),
+            });
+        }
+        OperationState::NoLeaderKnown {
+            refused,
+            declined,
+            disconnected,
+            ..
+        } => {
+            to.say_each([Reason::Waits, Reason::NoneCouldServe]);
+            match (declined, refused) {
+                (Some(declined), _) => declined.describe(to),
+                (None, Some((server, refusal))) => to.say(last_refusal(server, refusal)),
+                (None, None) => {}
+            }
+            to.say_of(disconnected, Reason::RefuseConnections);
+        }
+        OperationState::Disconnected { node, refused, .. } => {
+            to.say(Reason::Waits);
+            to.say(if refused {
+                Reason::ConnectionRefused(node)
+            } else {
+                Reason::ConnectionReset(node)
+            });
+        }
+        OperationState::Refused { node, refusal, .. } => {
+            to.say(Reason::Waits);
+            to.say(match refusal {
+                Refusal::NotLeader {
+                    leader: Some(leader),
+                } => Reason::Redirects(node, leader),
+                Refusal::NotLeader { leader: None } => Reason::NamesNoLeader(node),
+                Refusal::HandsOver { to } => Reason::RefusesDuringTransfer(node, to),
+                Refusal::Deposed => Reason::AbandonsRequest(node),
+            });
+        }
+    }
+}
+
+/// The next step of the client or the proxy, if it is known.
+fn next_step(operation: &OperationWhy) -> Option<Reason> {
+    if let Some((server, at)) = operation.next {
+        return Some(Reason::ProxyTriesNext(server, InWords(at)));
+    }
+    match operation.state {
+        OperationState::AtNode { again, .. } => Some(Reason::ProxyRetries(InWords(again?))),
+        OperationState::NotTaken { until, .. } => Some(Reason::WaitsUntil(InWords(until?))),
+        OperationState::Disconnected { arrives, .. } => {
+            Some(Reason::ProxyFindsOut(InWords(arrives)))
+        }
+        _ => None,
+    }
+}
+
+/// A request travels towards a server, and a reply away from it.
+const fn on_its_way(from: LegEnd, to: LegEnd, time: InWords<Time>) -> Reason {
+    match (from, to) {
+        (LegEnd::Proxy, LegEnd::Node(server)) => Reason::RequestFromProxy(server, time),
+        (_, LegEnd::Node(server)) => Reason::RequestFromClient(server, time),
+        (LegEnd::Node(server), LegEnd::Proxy) => Reason::ReplyToProxy(server, time),
+        (LegEnd::Node(server), LegEnd::Client) => Reason::ReplyToClient(server, time),
+        (_, LegEnd::Proxy) => Reason::RequestToProxy(time),
+        (_, LegEnd::Client) => Reason::ReplyFromProxy(time),
+    }
+}
+
+const fn last_refusal(server: NodeId, refusal: Refusal) -> Reason {
+    match refusal {
+        Refusal::NotLeader {
+            leader: Some(leader),
+        } => Reason::LastNamed(server, leader),
+        Refusal::NotLeader { leader: None } => Reason::LastKnewNone(server),
+        Refusal::HandsOver { to } => Reason::LastTransferred(server, to),
+        Refusal::Deposed => Reason::LastAbandoned(server),
+    }
+}
+
+impl Describe for DeclinedHint {
+    fn describe(&self, to: &mut Description<'_>) {
+        to.say(match self.why {
+            DeclineReason::NoVoter => Reason::NamedNoVoter(self.by, self.leader),
+            DeclineReason::Silent => Reason::NamedSilent(self.by, self.leader),
+            DeclineReason::Asked => Reason::NamedTried(self.by, self.leader),
+        });
+    }
+}
+
+/// Follows a sentence that names the server.
+impl Describe for RequestWait {
+    fn describe(&self, to: &mut Description<'_>) {
+        match *self {
+            Self::Commit { index } => to.say(Reason::MustCommit(index)),
+            Self::OwnTerm { term } => to.say(Reason::AwaitsOwnTerm(term)),
+            Self::Round {
+                index,
+                begun,
+                answered,
+                no_lease,
+            } => {
+                no_lease.describe(to);
+                to.say(Reason::MustConfirm);
+                to.say(match answered.len() {
+                    _ if !begun => Reason::NextRound,
+                    0 => Reason::ConfirmedByNone,
+                    _ => Reason::ConfirmedBy(Several(answered)),
+                });
+                to.say(Reason::MustAlsoApply(index));
+            }
+            Self::Forwarded { to: Some(leader) } => to.say(Reason::AskedLeader(leader)),
+            Self::Forwarded { to: None } => to.say(Reason::CannotAsk),
+            Self::Apply { index, applied } => to.say(Reason::MustApply(index, applied)),
+        }
+    }
+}
+
+impl Describe for NoLease {
+    fn describe(&self, to: &mut Description<'_>) {
+        to.say(match *self {
+            Self::NotYet => Reason::NoLeaseYet,
+            Self::Expired { ago } => Reason::LeaseExpired(InWords(ago)),
+            Self::GivenAway => Reason::LeaseGivenUp,
+        });
+    }
+}
+
+impl Describe for UnknownReason {
+    fn describe(&self, to: &mut Description<'_>) {
+        to.say(Reason::OutcomeUnknown);
+        match *self {
+            Self::TimedOut {
+                timeouts,
+                tries,
+                waited,
+            } => {
+                to.say(if timeouts == tries && tries > 0 {
+                    Reason::AllTimedOut(tries)
+                } else {
+                    Reason::SomeTimedOut(timeouts, tries)
+                });
+                if let Some((server, wait)) = waited {
+                    waited_in_vain(server, wait, to);
+                }
+            }
+            Self::Deposed { node } => to.say(Reason::Deposed(node)),
+            Self::Withdrawn { entry, at } => {
+                to.say(Reason::Withdrawn(entry.node, InWords(at), entry.index))
+            }
+            Self::SessionExpired { node } => to.say(Reason::SessionExpired(node)),
+            Self::Refused {
+                refusals,
+                tries,
+                declined,
+            } => {
+                to.say(Reason::ProxyGaveUp(refusals, tries));
+                declined.describe(to);
+            }
+        }
+    }
+}
+
+/// The reason for which a read got no reply from the server at which it waited.
+fn waited_in_vain(server: NodeId, wait: RequestWait, to: &mut Description<'_>) {
+    match wait {
+        // For a read through the log, the sentence about its entry gives the reason.
+        RequestWait::Commit { .. } => {}
+        RequestWait::OwnTerm { term } => to.say(Reason::HadNoOwnEntry(server, term)),
+        RequestWait::Round { no_lease, .. } => {
+            to.say(Reason::WasUnconfirmed(server));
+            to.say_each(no_lease.map(|why| match why {
+                NoLease::NotYet => Reason::HadNoLease,
+                NoLease::Expired { ago } => Reason::LeaseHadExpired(InWords(ago)),
+                NoLease::GivenAway => Reason::HadGivenUpLease,
+            }));
+        }
+        RequestWait::Forwarded { .. } => to.say(Reason::WasUntold(server)),
+        RequestWait::Apply { index, .. } => to.say(Reason::HadNotApplied(server, index)),
+    }
+}
+
+/// The possible outcomes of a write, where none is certain.
+const fn possible_outcome(unknown: UnknownReason) -> Option<Reason> {
+    match unknown {
+        UnknownReason::TimedOut { .. } => Some(Reason::MayTakeEffect),
+        UnknownReason::Deposed { .. } | UnknownReason::Withdrawn { .. } => {
+            Some(Reason::MayBeCommitted)
+        }
+        UnknownReason::SessionExpired { .. } => Some(Reason::EarlierAttempt),
+        UnknownReason::Refused { .. } => None,
+    }
+}
+
+impl Describe for TrueOutcome {
+    fn describe(&self, to: &mut Description<'_>) {
+        match *self {
+            Self::Done { entry, commit } => {
+                to.say(Reason::TookEffect(entry.index, entry.term));
+                commit.describe(to);
+            }
+            Self::Overwritten {
+                entry,
+                removal:
+                    Some(Removal {
+                        at,
+                        by: RemovedBy::Conflict(leader, term),
+                        ..
+                    }),
+                ..
+            } => {
+                to.say(Reason::WasOverwritten(
+                    entry.index,
+                    entry.node,
+                    InWords(at),
+                    leader,
+                    term,
+                ));
+            }
+            Self::Overwritten {
+                entry,
+                removal,
+                commit,
+            } => {
+                to.say(match commit {
+                    Some(by) => Reason::OperationSupersededBy(
+                        entry.index,
+                        entry.node,
+                        InWords(by.at),
+                        by.leader,
+                        by.term,
+                    ),
+                    None => Reason::OperationSuperseded(entry.index, entry.node),
+                });
+                removal.describe(to);
+            }
+            Self::NeverTaken => to.say(Reason::NeverAccepted),
+        }
+    }
+}

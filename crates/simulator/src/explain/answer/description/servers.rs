@@ -1,0 +1,212 @@
+//! Describes leaders, followers and stopped servers.
+
+use flotilla_raft::{Configuration, HardState};
+
+use super::{Describe, Description};
+use crate::explain::observed::{AbortedChange, Outdated, RoleChange};
+use crate::explain::state::{
+    ChangeWait, FollowerFacts, FollowerTimer, LeaderFacts, NodeWhy, UnnoticedChange,
+};
+use crate::explain::wording::{InWords, Reason, Share};
+
+impl Describe for NodeWhy {
+    fn describe(&self, to: &mut Description<'_>) {
+        match self {
+            Self::Down { node, disk } if *disk == HardState::default() => {
+                to.say(Reason::DownWithEmptyDisk(*node))
+            }
+            Self::Down { node, disk } => to.say(Reason::DownWithDisk(*node, disk.current_term)),
+            Self::Paused { node, term } => to.say(Reason::PausedInTerm(*node, *term)),
+            Self::Leads(leads) => leads.describe(to),
+            Self::Campaigns(contender) => contender.describe(to),
+            Self::Follows(follows) => follows.describe(to),
+            Self::Unsettled { causes, now } => {
+                now.describe(to);
+                causes.describe(to);
+            }
+        }
+    }
+}
+
+impl Describe for LeaderFacts {
+    fn describe(&self, to: &mut Description<'_>) {
+        let server = self.node;
+        to.say(Reason::Leads(server, self.term));
+        if let Some(election) = self.election {
+            // The released type also has the votes that came after the win.
+            let deciding = to.run.and_then(|run| run.witness.counted_votes(server));
+            to.say(Reason::Votes(
+                server,
+                Share(deciding.unwrap_or(election.votes)),
+            ));
+            to.say_of(election.repeated, |voters| {
+                Reason::CountedTwice(server, voters)
+            });
+        }
+        to.say_each(
+            self.newer
+                .map(|(leader, term)| Reason::UnawareOfLeader(server, leader, term)),
+        );
+
+        lack_of_quorum(self, to);
+        transfers(self, to);
+        membership_changes(self, to);
+    }
+}
+
+fn lack_of_quorum(leader: &LeaderFacts, to: &mut Description<'_>) {
+    let LeaderFacts { node, reach, .. } = *leader;
+    if reach.is_quorum() {
+        return;
+    }
+
+    to.say(if reach.nodes().contains(node) {
+        Reason::ReachesTooFew(node, Share(reach))
+    } else {
+        Reason::ReachesTooFewWithoutVote(node, Share(reach))
+    });
+    to.say(match leader.looks {
+        Some(at) => Reason::ChecksQuorum(InWords(at)),
+        None if leader.change.is_some() || !reach.of().voters().contains(node) => {
+            Reason::RemainsUntilRemoved
+        }
+        None => Reason::RemainsLeader,
+    });
+}
+
+fn transfers(leader: &LeaderFacts, to: &mut Description<'_>) {
+    if let Some((successor, is_told)) = leader.transfer {
+        to.say(if is_told {
+            Reason::HandedOver(leader.node, successor)
+        } else {
+            Reason::WaitsToTransfer(leader.node, successor)
+        });
+    }
+    if let Some((successor, at)) = leader.failed_transfer {
+        to.say(Reason::GaveUpTransfer(InWords(at), leader.node, successor));
+    }
+}
+
+fn membership_changes(leader: &LeaderFacts, to: &mut Description<'_>) {
+    if let Some(AbortedChange {
+        change,
+        learners,
+        at,
+    }) = leader.aborted
+    {
+        to.say_of(learners, |learners| {
+            Reason::AbandonedChange(leader.node, InWords(at), InWords(change), learners)
+        });
+    }
+
+    let Some((wait, queued)) = leader.change else {
+        return;
+    };
+    wait.describe(to);
+    if queued > 0 {
+        to.say(Reason::QueuedChanges(queued));
+        if matches!(wait, ChangeWait::CatchUp { .. }) {
+            to.say(Reason::MayAbandonChange);
+        }
+    }
+}
+
+impl Describe for ChangeWait {
+    fn describe(&self, to: &mut Description<'_>) {
+        match *self {
+            Self::OwnTerm { term } => to.say(Reason::ChangeWaitsForOwnTerm(term)),
+            Self::Commit { index } => to.say(Reason::ChangeWaitsForCommit(index)),
+            Self::CatchUp {
+                learners,
+                target,
+                missing,
+            } => {
+                to.say_of(learners, |learners| {
+                    Reason::ChangeWaitsForLearners(learners, target)
+                });
+                missing.describe(to);
+            }
+        }
+    }
+}
+
+impl Describe for FollowerFacts {
+    fn describe(&self, to: &mut Description<'_>) {
+        let Self {
+            node: server, term, ..
+        } = *self;
+        to.say(match (self.leader, self.voted_for) {
+            (Some(leader), _) => match self.unnoticed {
+                None => Reason::Follows(server, leader, term),
+                Some(UnnoticedChange::Down) => Reason::FollowsCrashed(server, leader, term),
+                Some(UnnoticedChange::Paused) => Reason::FollowsPaused(server, leader, term),
+                Some(UnnoticedChange::LeadsNoMore) => Reason::FollowsFormer(server, leader, term),
+            },
+            (None, Some(voted)) if voted == server => Reason::FollowerVotedForItself(server, term),
+            (None, Some(voted)) => Reason::FollowerVoted(server, term, voted),
+            (None, None) => Reason::FollowsNobody(server, term),
+        });
+
+        last_role_change(self, to);
+        self.waits.describe(to);
+        self.outdated.describe(to);
+    }
+}
+
+/// The last event that made it a follower, unless the other sentences tell it.
+fn last_role_change(follower: &FollowerFacts, to: &mut Description<'_>) {
+    let server = follower.node;
+    let Some((at, change)) = follower.turn else {
+        return;
+    };
+
+    let stepped_down = Reason::SteppedDownAt(server, InWords(at));
+    match change {
+        RoleChange::HigherTerm { from, term }
+            if term == follower.term && follower.leader != Some(from) =>
+        {
+            to.say(Reason::LearnedTerm(from));
+        }
+        RoleChange::QuorumLost { voters, .. } => {
+            to.say_each([stepped_down, Reason::HeardTooFew(server, Share(voters))])
+        }
+        RoleChange::Removed { .. } => to.say_each([stepped_down, Reason::RemovedItself(server)]),
+        _ => {}
+    }
+}
+
+impl Describe for Outdated {
+    fn describe(&self, to: &mut Description<'_>) {
+        let Self {
+            leader,
+            snapshots,
+            since,
+            last,
+        } = *self;
+        to.say(Reason::LateSnapshots(
+            InWords(since),
+            InWords(last),
+            snapshots,
+            leader,
+        ));
+    }
+}
+
+/// Follows a sentence about the follower.
+impl Describe for FollowerTimer {
+    fn describe(&self, to: &mut Description<'_>) {
+        match *self {
+            Self::Until { due, left } => to.say(Reason::WillTimeOut(InWords(left), InWords(due))),
+            Self::Set { due, left } => to.say(Reason::FollowerTimer(InWords(left), InWords(due))),
+            Self::NoVoter(members) if members == Configuration::default() => {
+                to.say(Reason::NoConfiguration)
+            }
+            Self::NoVoter(members) => {
+                to.say(Reason::StartsNoElection);
+                to.say_of(members.electorate(), Reason::VotersAre);
+            }
+            Self::Unseen => to.say(Reason::TimerUnseen),
+            Self::ByHand => to.say(Reason::ByHand),
+        }
+    }
+}

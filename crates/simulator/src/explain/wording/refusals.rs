@@ -1,0 +1,59 @@
+//! A refused vote. The event log, the answer to a headline and the answer to a click all take its words from here.
+
+use flotilla_raft::{LogIndex, NodeId, NodeSet, VoteRefusal};
+
+use super::{Addressee, InWords, Reason, Voters};
+
+impl Reason {
+    /// Says that a server refuses a vote or a PreVote, and why.
+    pub(crate) fn refusal(
+        voter: Option<NodeId>,
+        candidate: NodeId,
+        is_pre_vote: bool,
+        why: VoteRefusal,
+    ) -> Vec<Self> {
+        let mut reasons = vec![if is_pre_vote {
+            Self::RefusesPreVote(Addressee(voter), candidate)
+        } else {
+            Self::RefusesVote(Addressee(voter), candidate)
+        }];
+        reasons.extend(Self::grounds(voter.into_iter().collect(), why));
+        reasons
+    }
+
+    /// Says why these servers refuse. It follows a sentence that names the candidate.
+    pub(crate) fn grounds(servers: NodeSet, why: VoteRefusal) -> Vec<Self> {
+        let voters = Voters(servers);
+        let ground = match why {
+            VoteRefusal::StaleTerm { candidate, current } => {
+                Self::StaleTerm(voters, current, candidate)
+            }
+            VoteRefusal::LiveLeader { leader } if servers == leader.into() => {
+                Self::StillLeads(leader)
+            }
+            VoteRefusal::LiveLeader { leader } => Self::LiveLeader(voters, leader),
+            VoteRefusal::AlreadyVoted { for_node } if servers == for_node.into() => {
+                Self::VotedForItself(for_node)
+            }
+            VoteRefusal::AlreadyVoted { for_node } => Self::AlreadyVoted(voters, for_node),
+            VoteRefusal::LogNotUpToDate {
+                candidate,
+                own: (term, index),
+            } => match candidate {
+                // Equal logs are a reason only by a wrong rule.
+                _ if candidate == (term, index) => Self::EqualLog(voters, index, term),
+                (_, LogIndex::ZERO) => Self::EmptyLog(voters, index, term),
+                (last_term, last_index) => {
+                    let ends = Self::OutdatedLog(voters, index, term, last_index, last_term);
+                    if last_term < term && last_index >= index {
+                        return vec![ends, Self::LaterTermCounts];
+                    }
+                    ends
+                }
+            },
+            VoteRefusal::Promised { left } => Self::Promised(voters, InWords(left)),
+            VoteRefusal::NoVote => Self::VoterHasNoVote(voters),
+        };
+        vec![ground]
+    }
+}
