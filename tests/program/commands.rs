@@ -1361,6 +1361,18 @@ fn why_says_each_matter_once_and_tells_every_harm() {
         "{deaf}"
     );
 
+    let leaderless = why("title = 'T'\nnodes = 3\nuntil = '2s'\nstep = [{ at = '10ms', timeout = 'S1' }, { at = '1s', isolate = 'S1' },
+        { request = { put = 'x', value = '1' } }, { at = '1100ms', crash = 'all' }, { restart = 'S1' }]");
+    assert_eq!(
+        leaderless.matches("There is no leader.").count(),
+        1,
+        "{leaderless}"
+    );
+    assert!(
+        leaderless.contains("See the lack of a leader above."),
+        "{leaderless}"
+    );
+
     let hidden = why(include_str!("../data/why/hidden-stale-read.toml"));
     let (harm, last) = hidden.split_once("last headline").unwrap();
     assert!(

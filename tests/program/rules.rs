@@ -165,7 +165,7 @@ fn explanation_names_the_cause() {
         (after_election(removal), "S2 is up, but was removed"),
         (
             repeated_vote.to_owned(),
-            "(S1 and S2), although a majority is 3 (§5.2). It counted the vote of S2 more than once.",
+            "(S1 and S2), and needed 3. A changed rule let S1 count the vote of S2 more than once.",
         ),
     ] {
         let (_, told, err) = flotilla("run --why -", &file);

@@ -237,7 +237,7 @@ impl FigurePlay {
             }
             FigurePress::Step => {
                 self.leave_script()?;
-                self.session.act(Act::Hop)
+                self.session.act(Act::Step)
             }
             FigurePress::Server(id) => self.take_action(Act::Click(id)),
             FigurePress::Heal => self.take_action(Act::Do(Verb::Heal(None))),

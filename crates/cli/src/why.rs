@@ -2,7 +2,7 @@
 
 use flotilla_raft::{LogIndex, NodeSet};
 use flotilla_simulator::explain::answer::{Reasoning, WhyQuestion};
-use flotilla_simulator::explain::narration::Sentence;
+use flotilla_simulator::explain::narration::{HeadlineQuestion, Sentence};
 use flotilla_simulator::explain::state::{Explanation, NodeWhy, Outlook, Subject};
 use flotilla_simulator::explain::wording::{Reason, Rounded, Say};
 use flotilla_simulator::scenario::{Advance, Run};
@@ -174,7 +174,12 @@ fn add_open_operations(run: &Run, matters: &mut Matters) {
 
 /// Each harm of the run and the last headline that has a reason, with their reasons and causes.
 pub fn last_headline(run: &Run) -> String {
-    let Some((sentence, question, event)) = &run.narration().last_question else {
+    let Some(HeadlineQuestion {
+        sentence,
+        question,
+        event,
+    }) = &run.narration().last_question
+    else {
         return String::new();
     };
 

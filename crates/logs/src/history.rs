@@ -30,10 +30,10 @@ impl TermHistory {
         Self::new(term, leader, logs.voters(leader), logs.majority())
     }
 
-    /// The voters are the first of the `willing` servers.
-    pub(super) fn new(term: Term, leader: NodeId, willing: NodeSet, majority: usize) -> Self {
-        debug_assert!(willing.len() >= majority);
-        let voters = iter::once(leader).chain(willing.difference(leader.into()).iter());
+    /// The voters are the first of the `supporters`, which would all vote for it.
+    pub(super) fn new(term: Term, leader: NodeId, supporters: NodeSet, majority: usize) -> Self {
+        debug_assert!(supporters.len() >= majority);
+        let voters = iter::once(leader).chain(supporters.difference(leader.into()).iter());
         Self {
             term,
             leader,

@@ -1,12 +1,12 @@
 //! Decides whether logs can occur, by going through the terms backwards.
 //!
 //! An empty log never prevents a vote. So it is best if a server gets its entries as late as possible, and all at once.
-//! Going backwards, a server is *filled* until the search meets the leader that can have sent it its whole log; before
+//! Going backwards, a server is *non-empty* until the search meets the leader that can have sent it its whole log; before
 //! that, it was empty. A term with entries leaves no choice: its leader is a server that has all of them. The only
-//! choice is which filled server, if any, led a *spare* term, one without entries. A state is thus a set of servers.
+//! choice is which non-empty server, if any, led an *entryless* term, of which no entry remains. A state is thus a set of servers.
 //!
 //! These histories have no entries beyond the given ones. An entry that is lost later helps in only one way: a server
-//! wins a spare term and appends it, and its higher rank lets the server win another spare term. Before logs are called
+//! wins an entryless term and appends it, and its higher rank lets the server win another entryless term. Before logs are called
 //! impossible, a second, lenient search allows that, and ignores that the entry must disappear again. If only this
 //! search succeeds, the answer is "undecided".
 
@@ -51,7 +51,7 @@ impl Possibility {
         // An exam may assume that there was no term after the highest one, so a history without one is better.
         let without_later_terms = search.run(0);
         let lost = match without_later_terms.or_else(|_| search.run(logs.all().len())) {
-            Ok(spare_leaders) => return Self::Possible(search.history(&spare_leaders)),
+            Ok(entryless_terms) => return Self::Possible(search.history(&entryless_terms)),
             Err(SearchFailure::OverBudget) => return Self::Undecided,
             Err(SearchFailure::Lost(lost)) => lost,
         };
@@ -118,8 +118,11 @@ pub fn term_without_leader(logs: &Logs, current_terms: &[Term]) -> Option<Term> 
     }
 }
 
-/// The leaders of spare terms, from the last term to the first.
-type SpareLeaders = Vec<(Term, NodeId)>;
+#[derive(Clone, Copy)]
+struct EntrylessTerm {
+    term: Term,
+    leader: NodeId,
+}
 
 enum SearchFailure {
     Lost(LostElection),
@@ -128,10 +131,11 @@ enum SearchFailure {
 
 #[derive(Clone)]
 struct SearchState {
-    filled: NodeSet,
-    /// Servers that won a later term thanks to a lost entry. Each must win an earlier spare term to append that entry.
+    non_empty: NodeSet,
+    /// Servers that won a later term thanks to a lost entry. Each must win an earlier entryless term to append that entry.
     debtors: NodeSet,
-    spare_leaders: SpareLeaders,
+    /// From the last term to the first.
+    entryless_terms: Vec<EntrylessTerm>,
 }
 
 /// The given logs without their entries of later terms.
@@ -149,27 +153,40 @@ impl LogsAtTerm<'_> {
         rank(self.logs[id.index()])
     }
 
-    /// The rank of the leader at its election.
-    fn elected_rank(&self, leader: NodeId) -> Rank {
-        let log = self.logs[leader.index()];
-        rank(&log[..log.partition_point(|&term| term < self.term)])
+    fn length(&self, id: NodeId) -> usize {
+        self.logs[id.index()].len()
     }
 
-    /// The filled server that has all entries of this term; `None` in a spare term.
-    fn author(&self, filled: NodeSet) -> Option<NodeId> {
-        let holders = filled.iter().filter(|&id| self.rank(id).0 == self.term);
+    /// A server's log when this term began.
+    fn earlier_log(&self, id: NodeId) -> &[Term] {
+        let log = self.logs[id.index()];
+        &log[..log.partition_point(|&term| term < self.term)]
+    }
+
+    /// The rank of the leader at its election.
+    fn elected_rank(&self, leader: NodeId) -> Rank {
+        rank(self.earlier_log(leader))
+    }
+
+    /// The non-empty server that has all entries of this term; `None` in an entryless term.
+    fn author(&self, non_empty: NodeSet) -> Option<NodeId> {
+        let holders = non_empty
+            .iter()
+            .filter(|&id| self.logs[id.index()].last() == Some(&self.term));
         holders.min_by_key(|&id| std::cmp::Reverse(self.rank(id)))
     }
 
-    /// The servers that were filled before the leader copied its log.
-    fn before(&self, filled: NodeSet, leader: NodeId) -> NodeSet {
-        let before = filled.difference(self.followers[leader.index()]).iter();
-        before.filter(|&id| self.elected_rank(id).1 > 0).collect()
+    /// The servers that were non-empty before the leader copied its log.
+    fn before(&self, non_empty: NodeSet, leader: NodeId) -> NodeSet {
+        let before = non_empty.difference(self.followers[leader.index()]).iter();
+        before
+            .filter(|&id| !self.earlier_log(id).is_empty())
+            .collect()
     }
 
-    /// The filled servers that refuse a leader with this rank.
-    fn ahead(&self, filled: NodeSet, leader: NodeId, rank: Rank) -> NodeSet {
-        let others = filled.difference(leader.into()).iter();
+    /// The non-empty servers that refuse a leader with this rank.
+    fn ahead(&self, non_empty: NodeSet, leader: NodeId, rank: Rank) -> NodeSet {
+        let others = non_empty.difference(leader.into()).iter();
         others.filter(|&id| self.rank(id) > rank).collect()
     }
 }
@@ -278,27 +295,27 @@ impl<'a> Search<'a> {
         })
     }
 
-    fn filled_at_end(&self) -> NodeSet {
+    fn non_empty_at_end(&self) -> NodeSet {
         self.logs.servers_with(&|log| !log.is_empty())
     }
 
-    /// Finds the fewest leaders of spare terms with which every leader has a majority.
-    fn run(&self, later_terms: usize) -> Result<SpareLeaders, SearchFailure> {
+    /// Finds the fewest leaders of entryless terms with which every leader has a majority.
+    fn run(&self, later_terms: usize) -> Result<Vec<EntrylessTerm>, SearchFailure> {
         let mut states = vec![SearchState {
-            filled: self.filled_at_end(),
+            non_empty: self.non_empty_at_end(),
             debtors: NodeSet::EMPTY,
-            spare_leaders: Vec::new(),
+            entryless_terms: Vec::new(),
         }];
-        let mut spare_terms = later_terms as u64;
+        let mut terms_between = later_terms as u64;
         let mut work = 0;
 
         for (place, &term) in self.terms.iter().enumerate().rev() {
-            // No server needs two spare terms in a row.
-            for spare in (1..=spare_terms.min(self.logs.all().len() as u64)).rev() {
-                let moment = self.moment(Term(term.0 + spare));
+            // No server needs two entryless terms in a row.
+            for distance in (1..=terms_between.min(self.logs.all().len() as u64)).rev() {
+                let moment = self.moment(Term(term.0 + distance));
                 for state in states.clone() {
-                    self.undo_spare_term(&moment, &state, place, &mut states);
-                    work += state.filled.len() * states.len();
+                    self.undo_entryless_term(&moment, &state, place, &mut states);
+                    work += state.non_empty.len() * states.len();
                     if work > BUDGET {
                         return Err(SearchFailure::OverBudget);
                     }
@@ -307,49 +324,53 @@ impl<'a> Search<'a> {
 
             states = self.undo_term(&self.moment(term), states)?;
             let earlier = self.terms[..place].last().copied().unwrap_or_default();
-            spare_terms = term.0 - earlier.0 - 1;
+            terms_between = term.0 - earlier.0 - 1;
         }
-        Ok(states.swap_remove(0).spare_leaders)
+        Ok(states.swap_remove(0).entryless_terms)
     }
 
-    /// Adds the states from which a leader of this spare term leads to `state`. The term follows `self.terms[place]`.
-    fn undo_spare_term(
+    /// Adds the states from which a leader of this entryless term leads to `state`. The term follows `self.terms[place]`.
+    fn undo_entryless_term(
         &self,
         moment: &LogsAtTerm<'_>,
         state: &SearchState,
         place: usize,
         states: &mut Vec<SearchState>,
     ) {
-        // The server with the lost entry needs a later leader to overwrite it, so it is none of the filled ones.
-        let may_lose_entry = self.is_lenient && state.filled != self.logs.servers();
-        for leader in state.filled.iter() {
-            let filled = moment.before(state.filled, leader);
-            let wins_with = |rank| self.has_majority(moment, moment.ahead(filled, leader, rank));
-            let mut debtors = state.debtors.intersection(filled);
+        // The server with the lost entry needs a later leader to overwrite it, so it is none of the non-empty ones.
+        let may_lose_entry = self.is_lenient && state.non_empty != self.logs.servers();
+        for leader in state.non_empty.iter() {
+            let non_empty = moment.before(state.non_empty, leader);
+            let wins_with = |rank| self.has_majority(moment, moment.ahead(non_empty, leader, rank));
+            let mut debtors = state.debtors.intersection(non_empty);
             if wins_with(moment.rank(leader)) {
                 debtors.remove(leader);
-            } else if may_lose_entry && wins_with((self.spare_term_before(place), usize::MAX)) {
+            } else if may_lose_entry && wins_with((self.entryless_term_before(place), usize::MAX)) {
                 debtors.insert(leader);
             } else {
                 continue;
             }
 
-            if filled != state.filled || debtors.len() < state.debtors.len() {
-                let spare_leaders = [&state.spare_leaders[..], &[(moment.term, leader)]].concat();
+            if non_empty != state.non_empty || debtors.len() < state.debtors.len() {
+                let mut entryless_terms = state.entryless_terms.clone();
+                entryless_terms.push(EntrylessTerm {
+                    term: moment.term,
+                    leader,
+                });
                 keep_shorter(
                     states,
                     SearchState {
-                        filled,
+                        non_empty,
                         debtors,
-                        spare_leaders,
+                        entryless_terms,
                     },
                 );
             }
         }
     }
 
-    /// The highest spare term below `self.terms[place]`, or 0.
-    fn spare_term_before(&self, place: usize) -> Term {
+    /// The highest entryless term below `self.terms[place]`, or 0.
+    fn entryless_term_before(&self, place: usize) -> Term {
         let consecutive = self.terms[..=place]
             .chunk_by(|one, next| one.next() == *next)
             .next_back();
@@ -366,12 +387,12 @@ impl<'a> Search<'a> {
         let mut closest: Option<LostElection> = None;
         for state in states {
             let leader = moment
-                .author(state.filled)
-                .expect("no entry leaves all filled servers before its term");
-            let filled = moment.before(state.filled, leader);
-            let ahead = moment.ahead(filled, leader, moment.elected_rank(leader));
+                .author(state.non_empty)
+                .expect("no entry leaves all non-empty servers before its term");
+            let non_empty = moment.before(state.non_empty, leader);
+            let ahead = moment.ahead(non_empty, leader, moment.elected_rank(leader));
             if self.has_majority(moment, ahead) && moment.author(state.debtors).is_none() {
-                keep_shorter(&mut earlier, SearchState { filled, ..state });
+                keep_shorter(&mut earlier, SearchState { non_empty, ..state });
             } else if closest.is_none_or(|lost| ahead.len() < lost.ahead.len()) {
                 closest = Some(self.lost(moment, leader, ahead));
             }
@@ -382,29 +403,32 @@ impl<'a> Search<'a> {
         }
     }
 
-    fn history(&self, spare_leaders: &SpareLeaders) -> History {
-        let with_entries = self.terms.iter().map(|&term| (term, None));
-        let spare = spare_leaders.iter().map(|&(term, id)| (term, Some(id)));
-        let mut terms: Vec<_> = with_entries.chain(spare).collect();
-        terms.sort_by_key(|&(term, _)| term);
+    fn history(&self, entryless_terms: &[EntrylessTerm]) -> History {
+        let mut terms = self.terms.clone();
+        terms.extend(entryless_terms.iter().map(|entryless| entryless.term));
+        terms.sort_by_key(|&term| term);
 
-        let mut filled = self.filled_at_end();
+        let mut non_empty = self.non_empty_at_end();
         let mut history = History::new();
-        for (term, spare_leader) in terms.into_iter().rev() {
+        for term in terms.into_iter().rev() {
             let moment = self.moment(term);
-            let leader = spare_leader
-                .or(moment.author(filled))
+            let entryless = entryless_terms
+                .iter()
+                .find(|entryless| entryless.term == term);
+            let leader = entryless
+                .map(|entryless| entryless.leader)
+                .or(moment.author(non_empty))
                 .expect("the search passed this term");
-            let followers = filled.intersection(moment.followers[leader.index()]);
-            filled = moment.before(filled, leader);
+            let followers = non_empty.intersection(moment.followers[leader.index()]);
+            non_empty = moment.before(non_empty, leader);
             let rank = moment.elected_rank(leader);
-            let willing = moment
+            let supporters = moment
                 .present
-                .difference(moment.ahead(filled, leader, rank));
+                .difference(moment.ahead(non_empty, leader, rank));
             history.push(TermHistory {
-                appends: moment.rank(leader).1 - rank.1,
-                copies: followers.iter().map(|id| (id, moment.rank(id).1)).collect(),
-                ..TermHistory::new(term, leader, willing, self.logs.majority())
+                appends: moment.length(leader) - moment.earlier_log(leader).len(),
+                copies: followers.iter().map(|id| (id, moment.length(id))).collect(),
+                ..TermHistory::new(term, leader, supporters, self.logs.majority())
             });
         }
         history.reverse();
@@ -414,9 +438,10 @@ impl<'a> Search<'a> {
 
 /// Of two ways to a state that are equally short, this keeps the new one, whose terms are lower.
 fn keep_shorter(states: &mut Vec<SearchState>, new: SearchState) {
-    let is_same = |old: &&mut SearchState| (old.filled, old.debtors) == (new.filled, new.debtors);
+    let is_same =
+        |old: &&mut SearchState| (old.non_empty, old.debtors) == (new.non_empty, new.debtors);
     match states.iter_mut().find(is_same) {
-        Some(old) if new.spare_leaders.len() <= old.spare_leaders.len() => *old = new,
+        Some(old) if new.entryless_terms.len() <= old.entryless_terms.len() => *old = new,
         Some(_) => {}
         None => states.push(new),
     }

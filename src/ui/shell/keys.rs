@@ -14,14 +14,14 @@ use crate::ui::widgets::dom;
 pub(crate) enum Shortcut {
     Toggle,
     /// *Step* or ‹.
-    Hop {
+    Step {
         back: bool,
     },
     Write,
     CrashLeader,
     RestartAll,
     /// Moves by one event.
-    Step {
+    Event {
         back: bool,
     },
     /// Moves to the next or previous important event.
@@ -223,8 +223,8 @@ fn single_key_shortcut(event: &KeyboardEvent, target: &Element) -> Option<Shortc
         }
 
         // Only these keys repeat while they are held.
-        (".", false) => Shortcut::Step { back: false },
-        (",", false) => Shortcut::Step { back: true },
+        (".", false) => Shortcut::Event { back: false },
+        (",", false) => Shortcut::Event { back: true },
         ("ArrowRight", false) => Shortcut::Turn {
             back: false,
             is_held,
@@ -240,8 +240,8 @@ fn single_key_shortcut(event: &KeyboardEvent, target: &Element) -> Option<Shortc
         ("p", false) | ("ArrowLeft", true) => Shortcut::Jump { back: true },
         ("Home", _) => Shortcut::Start,
         ("End", _) => Shortcut::End,
-        ("s", false) => Shortcut::Hop { back: false },
-        ("b", false) => Shortcut::Hop { back: true },
+        ("s", false) => Shortcut::Step { back: false },
+        ("b", false) => Shortcut::Step { back: true },
         ("w", false) => Shortcut::Write,
         ("c", false) => Shortcut::CrashLeader,
         ("r", false) => Shortcut::RestartAll,

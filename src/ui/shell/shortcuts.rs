@@ -35,13 +35,13 @@ pub(super) fn press(bench: &Workbench, key: Shortcut) {
 
         (Shortcut::Undo, _) => Act::Undo,
         (Shortcut::Redo, _) => Act::Redo,
-        (Shortcut::Hop { back }, _) if bench.has_step() => hop(back),
-        (Shortcut::Hop { .. }, _) => return,
+        (Shortcut::Step { back }, _) if bench.has_step() => step(back),
+        (Shortcut::Step { .. }, _) => return,
 
         // A challenge stands only at its stops.
         _ if bench.session.is_challenge() => match key {
-            Shortcut::Toggle => Act::Hop,
-            Shortcut::Turn { back, is_held } if back || !is_held => hop(back),
+            Shortcut::Toggle => Act::Step,
+            Shortcut::Turn { back, is_held } if back || !is_held => step(back),
             _ => return,
         },
 
@@ -61,10 +61,12 @@ pub(super) fn press(bench: &Workbench, key: Shortcut) {
                 .send(Msg::Learn(LearnMsg::Card(CardMsg::Turn { back })));
         }
         (Shortcut::Turn { back, .. }, Screen::Present) if bench.has_stops() => Act::Turn { back },
-        (Shortcut::Turn { back, .. }, Screen::Present) if bench.has_step() => hop(back),
+        (Shortcut::Turn { back, .. }, Screen::Present) if bench.has_step() => step(back),
         (Shortcut::Turn { back, .. }, Screen::Present) | (Shortcut::Jump { back }, _) => jump(back),
-        (Shortcut::Step { back: false } | Shortcut::Turn { back: false, .. }, _) => Act::Step,
-        (Shortcut::Step { back: true } | Shortcut::Turn { back: true, .. }, _) => Act::StepBack,
+        (Shortcut::Event { back: false } | Shortcut::Turn { back: false, .. }, _) => Act::NextEvent,
+        (Shortcut::Event { back: true } | Shortcut::Turn { back: true, .. }, _) => {
+            Act::PreviousEvent
+        }
 
         (Shortcut::Write | Shortcut::CrashLeader | Shortcut::RestartAll, _)
             if !bench.has_hops() =>
@@ -93,6 +95,6 @@ pub(super) fn press(bench: &Workbench, key: Shortcut) {
     bench.on_act.emit(act);
 }
 
-const fn hop(back: bool) -> Act {
-    if back { Act::HopBack } else { Act::Hop }
+const fn step(back: bool) -> Act {
+    if back { Act::StepBack } else { Act::Step }
 }

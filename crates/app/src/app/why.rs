@@ -95,7 +95,7 @@ impl App {
     pub(super) fn uncover_before(&self, act: &Act) {
         let goes_on = matches!(
             act,
-            Act::Hop | Act::HopBack | Act::Play | Act::PlayUntil(_) | Act::GoToStop(_)
+            Act::Step | Act::StepBack | Act::Play | Act::PlayUntil(_) | Act::GoToStop(_)
         );
         if goes_on && self.has_floating_answer() {
             // Closing cannot fail.

@@ -70,8 +70,8 @@ impl Playback {
     /// Only a stop has a caption, so every move in time leads to one. An explanation may need a moment between them.
     pub(crate) fn act(&self, act: &Act) {
         let step = match *act {
-            Act::Hop | Act::Step | Act::Play | Act::Find { back: false, .. } => Act::Hop,
-            Act::HopBack | Act::StepBack | Act::Find { back: true, .. } => Act::HopBack,
+            Act::Step | Act::NextEvent | Act::Play | Act::Find { back: false, .. } => Act::Step,
+            Act::StepBack | Act::PreviousEvent | Act::Find { back: true, .. } => Act::StepBack,
             Act::Why(_) | Act::WhyOfTwin(_) => act.clone(),
             Act::Halt if self.changed.is_explaining() || self.twin.is_explaining() => Act::Halt,
             Act::Halt => return self.jump(self.stop()),

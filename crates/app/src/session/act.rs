@@ -127,13 +127,13 @@ pub enum Act {
     Play,
     Halt,
     /// *Step*: plays to the next stop and pauses.
-    Hop,
-    /// ‹: goes back to the previous stop and pauses. All actions stay.
-    HopBack,
-    /// Advances by one event and pauses.
     Step,
-    /// Goes back to just after the last event, or else the one before, and pauses.
+    /// ‹: goes back to the previous stop and pauses. All actions stay.
     StepBack,
+    /// Advances by one event and pauses.
+    NextEvent,
+    /// Goes back to just after the last event, or else the one before, and pauses.
+    PreviousEvent,
     /// Goes to this time, even beyond the simulated end of the branch.
     Seek(Time),
     /// Goes to just after this event and pauses.

@@ -54,7 +54,7 @@ fn watch(tab: &mut Tab) {
 
 fn step(tab: &mut Tab, times: usize) {
     for _ in 0..times {
-        tab.act(Act::Hop);
+        tab.act(Act::Step);
         watch(tab);
     }
 }
@@ -328,13 +328,13 @@ fn undo_takes_back_each_action_and_forgets_it() {
         let mut digests = Vec::new();
         for act in [
             Act::Do(Verb::Timeout(server.into())),
-            Act::Hop,
-            Act::Hop,
+            Act::Step,
+            Act::Step,
             Act::WriteTo(server),
             Act::Click(node(1 + (round + 1) % 5)),
-            Act::Hop,
+            Act::Step,
         ] {
-            if act != Act::Hop {
+            if act != Act::Step {
                 digests.push(run(&tab).world().digest());
             }
             tab.act(act);

@@ -130,7 +130,7 @@ fn shown_run(tab: &Tab) -> ShownRun {
 }
 
 pub fn step(tab: &mut Tab) {
-    tab.act(Act::Hop);
+    tab.act(Act::Step);
     while tab.app.session().is_playing() {
         tab.send(Msg::Tick(0.1));
     }
@@ -175,7 +175,7 @@ fn undo_removes_the_last_action(mut tab: Tab) {
     tab.crash(4);
     let after = shown_run(&tab);
 
-    for moves in [[Act::Hop, Act::Hop], [Act::HopBack, Act::HopBack]] {
+    for moves in [[Act::Step, Act::Step], [Act::StepBack, Act::StepBack]] {
         for act in moves {
             tab.act(act);
         }
@@ -202,7 +202,7 @@ fn going_back_keeps_actions(mut tab: Tab, venue: Venue) {
     tab.crash(4);
     let actions = own_steps(tab.app.session());
 
-    tab.act(Act::HopBack);
+    tab.act(Act::StepBack);
     assert!(world(&tab).server(node(4)).unwrap().is_up());
     assert_eq!(own_steps(tab.app.session()), actions);
 
@@ -221,7 +221,7 @@ fn step_plays_to_the_next_stop(mut tab: Tab) {
     let first = shown_run(&tab);
     step(&mut tab);
     assert!(shown_run(&tab).moment > first.moment);
-    tab.act(Act::HopBack);
+    tab.act(Act::StepBack);
     assert_eq!(shown_run(&tab), first);
 }
 
@@ -317,7 +317,7 @@ fn any_action(random: &mut Pcg64) -> Act {
 
 fn wander(tab: &mut Tab, random: &mut Pcg64, venue: Venue) {
     match random.random_range(0..6) {
-        0 => tab.act(Act::HopBack),
+        0 => tab.act(Act::StepBack),
         1 | 2 => step(tab),
         3 if venue != Venue::Challenge => tab.run_for(random.random_range(0..15_000)),
         _ => {}
@@ -413,7 +413,7 @@ fn stops_protect_their_actions_and_outlast_an_undo() {
     assert_eq!(tab.app.session().caption().as_deref(), Some("Here"));
     step(&mut tab);
     assert_eq!(tab.app.session().moment(), second);
-    tab.act(Act::HopBack);
+    tab.act(Act::StepBack);
     assert_eq!(tab.app.session().moment(), first);
 }
 

@@ -54,7 +54,7 @@ fn candidate_crashes_at_a_stop_and_the_lecture_returns() {
     let prepared = world(&tab).digest();
     tab.send(Msg::Present);
 
-    for moves_on in [Act::Hop, Act::Play] {
+    for moves_on in [Act::Step, Act::Play] {
         tab.act(Act::GoToStop(0));
         assert!(!tab.app.session().has_left_prepared_run());
         tab.act(Act::Click(node(3)));

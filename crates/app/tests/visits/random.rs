@@ -340,7 +340,7 @@ fn button(tab: &Tab, number: u8) -> Option<Msg> {
         (Screen::Lab | Screen::Teach | Screen::Report | Screen::Proof, 0) => Msg::Prepare,
         (Screen::Lab | Screen::Teach | Screen::Prepare, 1) => Msg::Present,
         (Screen::Lab, _) => Msg::Sheet(Some(Sheet::Help)),
-        (Screen::WhatIf, _) => Msg::Act(Act::Hop),
+        (Screen::WhatIf, _) => Msg::Act(Act::Step),
         (Screen::Contents, _) => Msg::Learn(LearnMsg::Review),
         (Screen::Recap(_), _) => Msg::Learn(LearnMsg::OpenTile(number.into())),
         (Screen::Card, _) if learn.shown_card().is_none() => Msg::Learn(LearnMsg::Identify(
@@ -358,16 +358,16 @@ fn button(tab: &Tab, number: u8) -> Option<Msg> {
         (Screen::Rules, 1) => Msg::Rules(RulesMsg::Watch(1)),
         (Screen::Rules, _) => Msg::UseRules(RulesUse::Try),
         (Screen::Demonstration, 0) => Msg::UseRules(RulesUse::Present),
-        (Screen::Demonstration, _) => Msg::Act(Act::Step),
+        (Screen::Demonstration, _) => Msg::Act(Act::NextEvent),
         (Screen::Question, 0) => Msg::Exam(ExamMsg::Ask("1 1\n1\n1 2".into())),
         (Screen::Exercise, 0) => Msg::Exam(ExamMsg::NextExercise),
         (Screen::Question | Screen::Exercise, _) => {
             Msg::Exam(ExamMsg::Prove(Proven::Claim(Claim::Wins(node(number)))))
         }
         (Screen::Prepare, _) => Msg::Act(Act::Lecture(LectureAct::Show(number.into()))),
-        (Screen::Present, 0) => Msg::Act(Act::HopBack),
+        (Screen::Present, 0) => Msg::Act(Act::StepBack),
         (Screen::Present, 1) => Msg::Act(Act::Turn { back: false }),
-        (Screen::Present, _) => Msg::Act(Act::Hop),
+        (Screen::Present, _) => Msg::Act(Act::Step),
         (Screen::Composer, 0) => Msg::Composer(ComposerMsg::AddExercises),
         (Screen::Composer, _) => Msg::UseHomework(HomeworkUse::Try),
         (Screen::Grading, _) => Msg::Grading(GradingMsg::WatchRow(number.into(), None)),

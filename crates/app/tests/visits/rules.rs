@@ -44,7 +44,7 @@ fn reader_predicts_and_watches_both_runs_to_the_harm() {
     assert_eq!(tab.address(), "rules/forget-vote/run");
     let stops = tab.app.rules().judged().unwrap().stops.clone();
     for stop in &stops[1..] {
-        tab.act(Act::Step);
+        tab.act(Act::NextEvent);
         for _ in 0..100 {
             tab.send(Msg::Tick(0.1));
         }

@@ -23,7 +23,7 @@ fn act(tab: &mut Tab, verb: &str) {
 
 fn step(tab: &mut Tab, times: usize) {
     for _ in 0..times {
-        tab.act(Act::Hop);
+        tab.act(Act::Step);
         while tab.app.session().is_playing() {
             tab.send(Msg::Tick(0.1));
         }

@@ -6,8 +6,10 @@ use flotilla_app::session::act::Act;
 use flotilla_app::session::view::RequestFlaw;
 use flotilla_app::session::{AskedQuestion, WhyAct};
 use flotilla_course::AnswerTopic;
+use flotilla_raft::{LogIndex, NodeId};
 use flotilla_simulator::explain::answer::Reasoning;
-use flotilla_simulator::explain::wording::Principle;
+use flotilla_simulator::explain::state::Subject;
+use flotilla_simulator::explain::wording::{Principle, Reason};
 use flotilla_text::i18n::Lang;
 use flotilla_timeline::Timeline;
 
@@ -105,5 +107,35 @@ fn each_rule_links_to_a_short_answer() {
             answers.any(|answer| answer.id == principle.answer),
             "{principle:?}"
         );
+    }
+}
+
+#[test]
+fn a_click_has_the_sentence_of_the_headline() {
+    let mut tab = Tab::new();
+    tab.run_for(3_010);
+    let (_, win) = shown(&tab).unwrap();
+    // All five votes have arrived by now.
+    tab.run_for(3_000);
+    let leader = tab.app.session().answer_click(Subject::Leader);
+    assert!(matches!(win.reasons[0], Reason::Votes(..)), "{win:?}");
+    assert!(leader.reasons.contains(&win.reasons[0]), "{leader:?}");
+
+    let mut tab = played("deaf-leader");
+    ask(&mut tab);
+    let (_, commit) = shown(&tab).unwrap();
+    assert!(
+        matches!(commit.reasons[0], Reason::Uncounted(..)),
+        "{commit:?}"
+    );
+
+    let entry = Subject::Entry {
+        node: NodeId::from_index(0),
+        index: LogIndex(2),
+    };
+    for subject in [Subject::Operation(1), entry] {
+        let clicked = tab.app.session().answer_click(subject);
+        assert!(clicked.reasons.contains(&commit.reasons[0]), "{clicked:?}");
+        assert_eq!(clicked.causes, commit.causes);
     }
 }

@@ -64,7 +64,7 @@ fn grade(lecturer: &mut Tab, file: &str) -> Rc<Grades> {
 }
 
 fn step(tab: &mut Tab) {
-    tab.act(Act::Hop);
+    tab.act(Act::Step);
     while tab.app.session().is_playing() {
         tab.send(Msg::Tick(0.5));
     }

@@ -22,17 +22,17 @@ pub(super) fn arrange(
     lines: &mut Vec<PlainLine>,
     notes: &mut Vec<ReadingNote>,
 ) -> Result<(), Unreadable> {
-    let mut filled = lines.clone();
-    filled.retain(|line| !is_blank(&line.text));
-    let Some((table, arranged)) = first_table(&filled, notes)? else {
+    let mut non_blank = lines.clone();
+    non_blank.retain(|line| !is_blank(&line.text));
+    let Some((table, arranged)) = first_table(&non_blank, notes)? else {
         return Ok(());
     };
-    let after = &filled[table.end..];
+    let after = &non_blank[table.end..];
     if let Some(row) = after.iter().find(|line| line.text.contains('|')) {
         return Err(LogsProblem::UnclearColumns.at(row.number));
     }
 
-    let whole = |new: Vec<PlainLine>| [&filled[..table.start], &new, after].concat();
+    let whole = |new: Vec<PlainLine>| [&non_blank[..table.start], &new, after].concat();
     match arranged {
         Ok(arranged) => {
             *lines = whole(arranged);
@@ -46,7 +46,7 @@ pub(super) fn arrange(
             }
             Err(Unreadable {
                 choices,
-                ..question.at(filled[table.start].number)
+                ..question.at(non_blank[table.start].number)
             })
         }
     }

@@ -92,12 +92,7 @@ macro_rules! observers {
             monitor: &$run.monitor,
             is_lesson: $run.scenario.lesson.is_some(),
             has_impossible_start: |config| StartFlaw::as_cause(config).is_some(),
-            has_impossible_logs: |config| {
-                matches!(
-                    StartFlaw::of(config),
-                    Some(StartFlaw::Logs(_) | StartFlaw::Commit { .. })
-                )
-            },
+            has_impossible_logs: StartFlaw::has_impossible_logs,
         }
     };
 }

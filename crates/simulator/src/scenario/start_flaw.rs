@@ -35,17 +35,25 @@ impl StartFlaw {
         Self::find(config)
     }
 
+    /// `true` if the logs cannot occur, or if a server has committed an entry that can be lost.
+    pub(crate) fn has_impossible_logs(config: &Config) -> bool {
+        match Self::find(config) {
+            Some(Self::Logs(_) | Self::Commit { .. }) => true,
+            Some(Self::Terms { .. }) => {
+                let starts = all_starts(config);
+                unsafe_commit(&logs_of(&starts), &starts).is_some()
+            }
+            Some(Self::Votes { .. }) | None => false,
+        }
+    }
+
     fn find(config: &Config) -> Option<Self> {
         if config.start.is_empty() {
             return None;
         }
 
-        let mut starts = Vec::new();
-        for id in config.nodes.iter() {
-            let given = config.start.iter().find(|start| start.id == id);
-            starts.push(given.cloned().unwrap_or(StartState::fresh(id)));
-        }
-        let logs = Logs::new(starts.iter().map(|start| start.log.clone()).collect());
+        let starts = all_starts(config);
+        let logs = logs_of(&starts);
 
         // The model of the elections has no membership changes.
         if starts.iter().any(|start| !start.configurations.is_empty()) {
@@ -129,6 +137,21 @@ fn missing_votes(logs: &Logs, starts: &[StartState]) -> Option<StartFlaw> {
 
 fn can_vote_in(start: &StartState, term: Term) -> bool {
     start.term < term || (start.term == term && start.voted_for.is_none())
+}
+
+/// The given states, and a fresh one for each other server.
+fn all_starts(config: &Config) -> Vec<StartState> {
+    let start_of = |id| {
+        config
+            .start_of(id)
+            .cloned()
+            .unwrap_or(StartState::fresh(id))
+    };
+    config.nodes.iter().map(start_of).collect()
+}
+
+fn logs_of(starts: &[StartState]) -> Logs {
+    Logs::new(starts.iter().map(|start| start.log.clone()).collect())
 }
 
 fn unsafe_commit(logs: &Logs, starts: &[StartState]) -> Option<StartFlaw> {

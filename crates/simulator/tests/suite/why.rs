@@ -133,7 +133,7 @@ fn split_vote_lists_each_count() {
     });
     assert_eq!(
         refused,
-        "S2 refused to vote for S1 in term 1. S2 has already voted for itself, and a server votes only once in a term (§5.2)."
+        "S2 refuses to vote for S1. S2 has already voted for itself, and a server votes only once in a term (§5.2)."
     );
 }
 
@@ -185,10 +185,10 @@ fn leader_names_voters_and_its_isolation() {
     else {
         panic!("S1 leads");
     };
-    let said = run.why(Subject::Leader).expect("there is an answer");
-    let all = "S1 is the leader of term 1. It received votes from 5 of 5 servers (S1, S2, S3, S4 and S5) and needed 3 (§5.2).";
-    assert_eq!(said.to_string(), all);
-    assert!(leads.election.is_some_and(|won| won.votes.is_quorum()));
+    let said = run.answer(Subject::Leader).say(Lang::English);
+    let deciding = "S1 is the leader of term 1 (§5.2). S1 had the votes of 3 of 5 servers (";
+    assert!(said.starts_with(deciding), "{said}");
+    assert_eq!(leads.election.map(|won| won.votes.nodes().len()), Some(5));
     assert!(leads.reach.is_quorum());
     run.run_to(at_millis(1_050));
     let why = run
@@ -201,7 +201,7 @@ fn leader_names_voters_and_its_isolation() {
         ),
         "{why}"
     );
-    let waits = "This entry is uncommitted. The leader, S1, knows that the entry is stored on 1 of 5 servers, but needs 3 to commit it (§5.3). The leader cannot get replies from S2, S3, S4 and S5.";
+    let waits = "This entry is uncommitted. The leader, S1, knows that the entry is stored on 1 of 5 servers, but needs 3 (§5.3). The leader cannot get replies from S2, S3, S4 and S5.";
     says(&run, entry(s(1), 2), waits);
     let operation = format!("The operation is waiting at S1 for entry 2. {waits}");
     says(&run, Subject::Operation(1), &operation);
@@ -291,7 +291,7 @@ fn explains_leader_stickiness_and_lease() {
     says(
         &run,
         vote,
-        "S2 refused to vote for S3 in term 2. S2 believes that S1 is still the leader (dissertation §4.2.3).",
+        "S2 refuses to vote for S3. S2 believes that S1 is still the leader (dissertation §4.2.3).",
     );
     let mut run = run_of(file("lease_promises"));
     let promised = until(&mut run, vote_of(3, 3), |answer| {
@@ -1041,7 +1041,7 @@ fn refusal_in_flight_gives_reason() {
     for disk in ["", "[disk]\nsync = \"3ms\""] {
         let (said, mut run, head) = refusal(disk, "timeout = [\"S1\", \"S2\"]");
         let expected = format!(
-            "{0}, in term 1, refuses {1} its vote. {0} has already voted for ",
+            "{0} refuses to vote for {1}. {0} has already voted for ",
             head.from, head.to
         );
         assert!(said.starts_with(&expected), "{said}");
@@ -1054,7 +1054,7 @@ fn refusal_in_flight_gives_reason() {
         "timeout = \"S1\"\n[[step]]\nat = \"500ms\"\ntimeout = \"S2\"",
     );
     assert!(
-        said.contains(" that it would not vote for S2 in term 2. ")
+        said.contains(" would not vote for S2. ")
             && said.contains(" is still the leader (dissertation §4.2.3). "),
         "{said}"
     );
@@ -1480,7 +1480,7 @@ fn explains_wait_for_hung_disk() {
     is_said_in_every_language(&why);
     assert_eq!(
         why.to_string(),
-        "This entry is uncommitted. The leader, S1, knows that the entry is stored on 0 of 5 servers, but needs 3 to commit it (§5.3). The leader's own disk hangs, but heartbeats need no disk. CheckQuorum does not notice the fault. The leader sends an entry only after it has written the entry to its own disk."
+        "This entry is uncommitted. The leader, S1, knows that the entry is stored on 0 of 5 servers, but needs 3 (§5.3). The leader's own disk hangs, but heartbeats need no disk. CheckQuorum does not notice the fault. The leader sends an entry only after it has written the entry to its own disk."
     );
     let waits = waiting(run.world(), run.witness(), 1).expect("it has not been answered");
     assert_eq!(waits.reason(Lang::English), "the disk of S1 hangs");
@@ -1515,7 +1515,7 @@ crash = "S2"
             node: s(3),
             index: LogIndex(2),
         },
-        "This entry is committed: a majority stored it, or a later entry, during that entry's own term. No server knows this yet (§5.4.2). Only a leader can find that out. There is no leader. No server can get replies from a majority (§5.2). S1 comes closest: it can get replies from 1 of 3 servers, itself included, but needs 2.",
+        "This entry is committed, but no server knows that yet (§5.4.2). Only a leader can find that out. There is no leader. No server can get replies from a majority (§5.2). S1 comes closest: it can get replies from 1 of 3 servers, itself included, but needs 2.",
     );
 }
 
@@ -1723,7 +1723,7 @@ node = [{ id = "S1", log = [1] }, { id = "S2", log = [1] }, { id = "S3", log = [
 step = [{ at = "1ms", timeout = "S1" }, { at = "22ms", isolate = "S1" }]"#,
     );
     run.run_to(at_millis(100));
-    let sentence = "This entry is committed: a majority stored it, or a later entry, during that entry's own term. No server knows this yet (§5.4.2). The leader, S1, counts replicas only for entries from term 2, its current term (§5.4.2). The leader cannot get replies from S2 and S3.";
+    let sentence = "This entry is committed, but no server knows that yet (§5.4.2). The leader, S1, counts replicas only for entries from term 2, its current term (§5.4.2). The leader cannot get replies from S2 and S3.";
     says(&run, entry(s(1), 1), sentence);
     let why = run.why(entry(s(1), 1)).expect("it is there");
     assert_eq!(

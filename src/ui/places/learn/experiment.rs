@@ -94,7 +94,7 @@ pub(in crate::ui::places) fn experiment(bench: &Rc<Workbench>) -> Html {
                 <span class="problem" role="alert">if state.learn().homework.has_refused_text { { texts.too_long(LabNotes::MAX_CHARS) } }</span>
             </label>
             <ol class="kept-moments stack">{ for (1..).zip(&notes.moments).map(|(number, moment)| kept(app, number, moment, texts)) }</ol>
-            { ways_on(app, reading, LessonTexts::new(lang)) }
+            { next_steps(app, reading, LessonTexts::new(lang)) }
         </aside>
     };
     beside_lab(bench, column)
@@ -124,7 +124,7 @@ fn kept(app: &AppHandle, number: usize, moment: &KeptMoment, texts: ExperimentTe
     }
 }
 
-fn ways_on(app: &AppHandle, reading: &LessonState, texts: LessonTexts) -> Html {
+fn next_steps(app: &AppHandle, reading: &LessonState, texts: LessonTexts) -> Html {
     let place = reading.place;
     let previous = place
         .checked_sub(1)

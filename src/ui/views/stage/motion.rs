@@ -367,7 +367,7 @@ step = [
         let (leader, mut before, mut seen) =
             (NodeId::from_index(0), session.scene(None), Vec::new());
         while before.now < 700_000.0 {
-            session.act(Act::Step).unwrap();
+            session.act(Act::NextEvent).unwrap();
             let (scene, mut motions) = (session.scene(Some(&before)), Motions::default());
             assert!(scene.take == before.take, "a step is no jump");
             motions.follow(&before, &scene);
@@ -381,7 +381,7 @@ step = [
         ];
         let firsts = story.map(|mover| seen.iter().position(|seen| *seen == mover));
         assert!(firsts[0].is_some() && firsts.is_sorted(), "{firsts:?}");
-        session.act(Act::StepBack).unwrap();
+        session.act(Act::PreviousEvent).unwrap();
         assert!(session.scene(None).take != before.take);
     }
 }

@@ -192,9 +192,16 @@ impl Workbench {
         let texts = TransportTexts::new(self.lang);
         let steps = [
             jumps.then(|| self.step(true, texts.previous_event(), "p", icon::NEXT, jump(true))),
-            singles
-                .then(|| self.step(true, texts.one_event_back(), ",", icon::STEP, Act::StepBack)),
-            singles.then(|| self.step(false, texts.one_event(), ".", icon::STEP, Act::Step)),
+            singles.then(|| {
+                self.step(
+                    true,
+                    texts.one_event_back(),
+                    ",",
+                    icon::STEP,
+                    Act::PreviousEvent,
+                )
+            }),
+            singles.then(|| self.step(false, texts.one_event(), ".", icon::STEP, Act::NextEvent)),
             jumps.then(|| self.step(false, texts.next_event(), "n", icon::NEXT, jump(false))),
         ];
         steps.into_iter().map(Option::unwrap_or_default).collect()

@@ -19,7 +19,7 @@ impl Workbench {
         let name = TransportTexts::new(self.lang).step_back();
         html! {
             <button type="button" class="quiet icon-button mirrored" aria-label={name} title={format!("{name} (b)")}
-                onclick={self.acts(Act::HopBack)}>
+                onclick={self.acts(Act::StepBack)}>
                 { icon(icon::NEXT) }
             </button>
         }
@@ -30,7 +30,7 @@ impl Workbench {
         html! {
             <button type="button" id={STEP} class={classes!("hop", is_primary.then_some("primary"))} title={format!("{name} (s)")}
                 aria-busy={self.run.is_stepping.then_some("true")} aria-disabled={self.run.is_at_last_stop.then_some("true")}
-                onclick={self.acts(Act::Hop)}>
+                onclick={self.acts(Act::Step)}>
                 { name }{ icon(icon::NEXT) }
             </button>
         }

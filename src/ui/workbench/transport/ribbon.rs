@@ -91,8 +91,8 @@ fn key(event: &KeyboardEvent, time: &TimeView) -> Option<Act> {
     Some(match (Arrow::of(event), event.shift_key()) {
         (Some(Arrow::Left | Arrow::Down), true) => jump(true),
         (Some(Arrow::Right | Arrow::Up), true) => jump(false),
-        (Some(Arrow::Left | Arrow::Down), false) => Act::StepBack,
-        (Some(Arrow::Right | Arrow::Up), false) => Act::Step,
+        (Some(Arrow::Left | Arrow::Down), false) => Act::PreviousEvent,
+        (Some(Arrow::Right | Arrow::Up), false) => Act::NextEvent,
         (Some(Arrow::Home), _) => Act::Seek(Time::ZERO),
         (Some(Arrow::End), _) => Act::SeekEnd,
         _ if event.key() == "PageDown" => Act::Seek(Time(now.saturating_sub(page))),

@@ -73,8 +73,8 @@ impl SessionState {
         }
 
         let starts_at_playhead = match act {
-            Act::Hop | Act::HopBack => !self.follows_presentation(),
-            Act::Step | Act::StepBack | Act::Find { .. } | Act::Undo | Act::Redo => true,
+            Act::Step | Act::StepBack => !self.follows_presentation(),
+            Act::NextEvent | Act::PreviousEvent | Act::Find { .. } | Act::Undo | Act::Redo => true,
             _ => false,
         };
         if starts_at_playhead && self.under_way().is_some() {
@@ -105,7 +105,7 @@ impl SessionState {
                 // At the stop, the message would be gone.
                 (Act::DoToMessage(..), StopSource::Hops) => self.shown.player.halt(),
                 // A second press must not skip the caption.
-                (Act::Hop, StopSource::Captions(_)) => {
+                (Act::Step, StopSource::Captions(_)) => {
                     self.shown.finish_step();
                     return Ok(());
                 }
@@ -157,22 +157,22 @@ impl SessionState {
                 self.shown.play_until(at, share);
             }
             Act::Demonstrate(at) => self.shown.play_until(at, Some(1.0)),
-            Act::Hop | Act::HopBack if self.follows_presentation() => {
-                self.turn(act == Act::HopBack)?
+            Act::Step | Act::StepBack if self.follows_presentation() => {
+                self.turn(act == Act::StepBack)?
             }
             Act::Turn { back } => self.return_to_stops(|state| state.turn(back))?,
-            Act::Hop => self.step(),
-            Act::HopBack => self.shown.step_back(),
+            Act::Step => self.step(),
+            Act::StepBack => self.shown.step_back(),
             Act::GoToStop(index) => self.return_to_stops(|state| {
                 state.shown.turn(Turn::Jump(index));
                 Ok(())
             })?,
 
-            Act::Step => {
+            Act::NextEvent => {
                 self.shown.player.halt();
                 self.shown.playhead.take_event();
             }
-            Act::StepBack => self.shown.pause_and_jump(Timeline::step_back),
+            Act::PreviousEvent => self.shown.pause_and_jump(Timeline::step_back),
             Act::Seek(at) => self.shown.jump(|timeline| timeline.seek(at)),
             Act::SeekEvent(number) => self
                 .shown

@@ -114,7 +114,7 @@ fn lines(session: &Session) -> Vec<LoggedEvent> {
 
 fn step_to_loss(session: &Session) -> Time {
     loop {
-        session.act(Act::Step).unwrap();
+        session.act(Act::NextEvent).unwrap();
         let now = session.view().now;
         if deaths(session).iter().any(|(_, at)| *at == now) {
             return now;
@@ -127,12 +127,12 @@ fn losses_are_drawn_once_after_any_navigation() {
     let session = at(2);
     step_to_loss(&session);
     let (event, lost) = (events(&session), deaths(&session).last().copied().unwrap());
-    do_all(&session, Act::Step);
-    do_all(&session, Act::StepBack);
+    do_all(&session, Act::NextEvent);
+    do_all(&session, Act::PreviousEvent);
     assert_eq!(events(&session), event);
     assert_eq!(deaths(&session), [lost]);
-    do_all(&session, Act::StepBack);
-    do_all(&session, Act::Step);
+    do_all(&session, Act::PreviousEvent);
+    do_all(&session, Act::NextEvent);
     let deaths = deaths(&session);
     assert_eq!(deaths.iter().filter(|death| **death == lost).count(), 1);
 }
@@ -141,7 +141,7 @@ fn losses_are_drawn_once_after_any_navigation() {
 fn jump_before_loss_draws_no_loss() {
     let session = at(2);
     while !world(&session).lost().is_empty() {
-        do_all(&session, Act::Step);
+        do_all(&session, Act::NextEvent);
     }
     let before = session.view().now;
     let id = world(&session).flights().next().unwrap().id();
@@ -190,8 +190,8 @@ fn event_log_is_independent_of_navigation() {
     do_all(&session, Act::SeekEnd);
     rest(&session);
     assert_ends_alike(&lines(&session), &late);
-    do_all(&session, Act::StepBack);
-    do_all(&session, Act::Step);
+    do_all(&session, Act::PreviousEvent);
+    do_all(&session, Act::NextEvent);
     rest(&session);
     assert_ends_alike(&lines(&session), &late);
     do_all(&session, find(MarkKind::Leader, true));
@@ -230,11 +230,14 @@ fn queued_moves_start_from_seek_target() {
     do_all(&there, find.clone());
     for (steps, expected) in [
         (vec![find], events(&there)),
-        (vec![Act::Step], event + 1),
-        (vec![Act::Step, Act::Step], event + 2),
+        (vec![Act::NextEvent], event + 1),
+        (vec![Act::NextEvent, Act::NextEvent], event + 2),
         // Time has passed since the last event, so the first step back leads to that event.
-        (vec![Act::StepBack], event),
-        (vec![Act::StepBack, Act::StepBack, Act::StepBack], event - 2),
+        (vec![Act::PreviousEvent], event),
+        (
+            vec![Act::PreviousEvent, Act::PreviousEvent, Act::PreviousEvent],
+            event - 2,
+        ),
     ] {
         let session = under_way();
         assert!(session.time().under_way.is_some());
@@ -251,7 +254,7 @@ fn queued_moves_start_from_seek_target() {
 #[test]
 fn cancelled_seek_drops_queued_steps() {
     let session = under_way();
-    session.act(Act::Step).unwrap();
+    session.act(Act::NextEvent).unwrap();
     session.act(Act::Stop).unwrap();
     let event = events(&session);
     rest(&session);
@@ -485,10 +488,10 @@ fn twin_follows_every_move() {
     // The twin's scenario ends at 30 s.
     for act in [
         Act::Play,
-        Act::Hop,
-        Act::Seek(Time(31 * SECOND)),
-        Act::HopBack,
         Act::Step,
+        Act::Seek(Time(31 * SECOND)),
+        Act::StepBack,
+        Act::NextEvent,
     ] {
         let before = lead.now();
         lead.act(act).unwrap();

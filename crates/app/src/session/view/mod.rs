@@ -26,6 +26,7 @@ use flotilla_simulator::explain::narration::Narration;
 use flotilla_simulator::explain::state::OperationWait;
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::scenario::lesson::Variable;
+pub use flotilla_simulator::sim::EventKind;
 use flotilla_simulator::sim::kv::SharedCommand;
 use flotilla_simulator::sim::{ClockRate, NetworkChange, OperationRecord, RequestState, SpanRange};
 use flotilla_timeline::inspect::{self, EventTime, Inspection, MessageFate, Milestones};
@@ -37,8 +38,6 @@ pub use scene::{
     SceneSnapshot, Spotlight,
 };
 pub use time::{BranchView, Remark, TimeView, UndoTarget};
-
-pub use crate::sim::EventKind;
 
 /// Identifies the moment while time stands: the branch, the time, and the number of events.
 pub type MomentKey = (Option<flotilla_timeline::BranchId>, Time, u64);

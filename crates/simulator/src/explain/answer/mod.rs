@@ -87,10 +87,10 @@ impl Reasoning {
             None => Self::default(),
         };
 
-        // The loss of a saved write matters more than the reply that its client got.
-        let place = if is_lost { answer.reasons.len() } else { 0 };
-        let description = Description::of(&state, Some(run));
-        answer.reasons.splice(place..place, description);
+        answer
+            .reasons
+            .splice(..0, Description::of(&state, Some(run)));
+        answer.reasons.sort_by_key(place);
         answer.outlook = state.outlook().cloned();
         answer
     }
@@ -107,6 +107,16 @@ impl Reasoning {
             .into_iter()
             .filter(|reasons| !reasons.is_empty())
             .map(move |reasons| Reason::say_all(reasons, lang))
+    }
+}
+
+/// A wrong result comes first in the answer to a click. The routine of a reply and a mere suspicion come last.
+const fn place(reason: &Reason) -> u8 {
+    match reason {
+        Reason::IsStale | Reason::IsStaleFailure => 0,
+        Reason::Completed(_) | Reason::RepliedAfter(..) | Reason::Replied(_) | Reason::Took(_) => 2,
+        Reason::WrongRule(_) => 3,
+        _ => 1,
     }
 }
 

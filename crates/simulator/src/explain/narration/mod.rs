@@ -56,9 +56,9 @@ pub struct Narration {
     /// `None` if the sentence only repeats an action.
     #[doc(hidden)]
     pub question: Option<WhyQuestion>,
-    /// The latest headline that had a question, with its event.
+    /// The latest headline that had a question.
     #[doc(hidden)]
-    pub last_question: Option<(Arc<Sentence>, WhyQuestion, u64)>,
+    pub last_question: Option<HeadlineQuestion>,
     /// At a stop of *Step*, a second sentence about the same hop.
     #[doc(hidden)]
     pub addition: Option<Arc<Sentence>>,
@@ -79,6 +79,13 @@ pub struct Narration {
     acted: u64,
     /// The last event whose row in the story tells all that its action did.
     told_by_row: u64,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct HeadlineQuestion {
+    pub sentence: Arc<Sentence>,
+    pub question: WhyQuestion,
+    pub event: u64,
 }
 
 /// A sentence at its moment.
@@ -327,7 +334,11 @@ impl Narration {
             None => told,
         });
         if let Some(question) = &self.question {
-            self.last_question = Some((self.sentence.clone(), question.clone(), self.event));
+            self.last_question = Some(HeadlineQuestion {
+                sentence: self.sentence.clone(),
+                question: question.clone(),
+                event: self.event,
+            });
         }
     }
 

@@ -33,11 +33,13 @@ pub(crate) fn forecast(world: &World, candidate: NodeId, at: Time) -> Option<Vot
         .filter(|server| !server.disk_hangs())?;
     let configuration = *server.node()?.configuration();
     let others = configuration.electorate().difference(candidate.into());
-    let awaited: NodeSet = others
+    let reached: NodeSet = others
         .iter()
-        .filter(|&id| {
-            reaches(world, candidate, id) && !world.server(id).is_some_and(Server::disk_hangs)
-        })
+        .filter(|&id| reaches(world, candidate, id))
+        .collect();
+    let awaited: NodeSet = reached
+        .iter()
+        .filter(|&id| !world.server(id).is_some_and(Server::disk_hangs))
         .collect();
 
     let mut trial = TrialElection {
@@ -63,7 +65,9 @@ pub(crate) fn forecast(world: &World, candidate: NodeId, at: Time) -> Option<Vot
         if let Some(pre_vote) = trial.pre_vote
             && trial.awaited.is_empty()
         {
-            return Some(VoteForecast {
+            // A PreVote needs no write, so a voter whose disk hangs may still reply.
+            let is_certain = !pre_vote || awaited == reached;
+            return is_certain.then_some(VoteForecast {
                 candidate,
                 at,
                 pre_vote,

@@ -8,12 +8,18 @@ use crate::sim::{Happening, LegEnd, MessageHead, OperationStep, Server, World};
 /// Follows the events of a run. It never looks ahead, so the stops are the same in both directions.
 #[derive(Clone, Copy, Default, Debug)]
 pub struct Hops {
-    /// The arrival and the number of the last message of the wave that is arriving. A wave has the messages of one kind
-    /// that were in flight together.
-    wave: Option<(Time, u64)>,
+    /// A wave has the messages of one kind that were in flight together.
+    wave: Option<WaveEnd>,
     /// The event that ended the last hop.
     end: u64,
     began: u64,
+}
+
+/// The last message of the wave that is arriving.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+struct WaveEnd {
+    at: Time,
+    message: u64,
 }
 
 impl Hops {
@@ -40,7 +46,10 @@ impl Hops {
                 }
                 Happening::Rule(_, Rule::LeaderCommit { .. }) => {
                     ends = true;
-                    self.wave = Some((world.now(), 0));
+                    self.wave = Some(WaveEnd {
+                        at: world.now(),
+                        message: 0,
+                    });
                 }
                 Happening::Rule(_, rule) if is_decisive(rule) => ends = true,
                 // Under load, the waves never end.
@@ -58,9 +67,9 @@ impl Hops {
         }
 
         ends |= matches!(world.happenings().first(), Some(Happening::Durable { .. }));
-        ends |= self
-            .wave
-            .is_some_and(|(at, id)| at < world.now() || message.is_some_and(|head| head.id == id));
+        ends |= self.wave.is_some_and(|end| {
+            end.at < world.now() || message.is_some_and(|head| head.id == end.message)
+        });
         if ends && !has_instant_leg(world) {
             self.wave = None;
             self.end = world.events();
@@ -78,7 +87,10 @@ impl Hops {
         }
 
         self.wave.get_or_insert_with(|| {
-            last_of_wave(message.kind(), world).unwrap_or((world.now(), message.id))
+            last_of_wave(message.kind(), world).unwrap_or(WaveEnd {
+                at: world.now(),
+                message: message.id,
+            })
         });
     }
 }
@@ -112,7 +124,7 @@ fn has_instant_leg(world: &World) -> bool {
 }
 
 /// The last message of a kind that could have left together with the one that has just arrived.
-fn last_of_wave(kind: MessageKind, world: &World) -> Option<(Time, u64)> {
+fn last_of_wave(kind: MessageKind, world: &World) -> Option<WaveEnd> {
     let latest = world.now() + world.network().latency.high();
     // A message to a server that is down counts: a restart at the stop must not catch it.
     world
@@ -121,7 +133,10 @@ fn last_of_wave(kind: MessageKind, world: &World) -> Option<(Time, u64)> {
             let message = flight.message();
             message.kind() == kind && !world.server(message.to).is_some_and(Server::is_paused)
         })
-        .map(|flight| (flight.lost_at().unwrap_or(flight.arrives()), flight.id()))
-        .filter(|&(at, _)| at <= latest)
+        .map(|flight| WaveEnd {
+            at: flight.lost_at().unwrap_or(flight.arrives()),
+            message: flight.id(),
+        })
+        .filter(|end| end.at <= latest)
         .max()
 }

@@ -69,7 +69,8 @@ struct Remembered {
     removals: VecDeque<Removal>,
     refusals: VecDeque<Refused>,
     /// The last term in which others voted for it, and those voters.
-    votes: (Term, NodeSet),
+    voted_in: Term,
+    voters: NodeSet,
     /// The voters that it has counted in its last election, and those that it has counted more than once.
     counted: NodeSet,
     repeated: NodeSet,
@@ -363,12 +364,13 @@ impl Witness {
         let pre_vote = match head.says {
             MessageSummary::RequestVoteReply { granted: true } => {
                 let candidate = self.node_mut(head.to);
-                if candidate.votes.0 < head.term {
-                    candidate.votes = (head.term, NodeSet::EMPTY);
+                if candidate.voted_in < head.term {
+                    candidate.voted_in = head.term;
+                    candidate.voters = NodeSet::EMPTY;
                 }
                 // A vote for an earlier term may have waited for a slow disk.
-                if candidate.votes.0 == head.term {
-                    candidate.votes.1.insert(head.from);
+                if candidate.voted_in == head.term {
+                    candidate.voters.insert(head.from);
                 }
                 return;
             }
@@ -651,7 +653,7 @@ impl Witness {
 
     /// The times at which election timeouts began the latest elections.
     pub(crate) fn election_starts(&self) -> impl Iterator<Item = Time> {
-        self.succession.starts.iter().map(|start| start.2)
+        self.succession.starts.iter().map(|start| start.at)
     }
 
     /// The wrong rules that may have acted so far. Without the others, the run would be the same.
@@ -683,10 +685,9 @@ impl Witness {
     pub fn election(&self, node: NodeId) -> Option<WonElection> {
         let remembered = self.nodes.get(node.index())?;
         let mut election = remembered.election?;
-        let (term, votes) = remembered.votes;
-        if term == election.term {
+        if remembered.voted_in == election.term {
             let counted = election.votes;
-            election.votes = Count::new(votes.union(counted.nodes()), *counted.of());
+            election.votes = Count::new(remembered.voters.union(counted.nodes()), *counted.of());
         }
         Some(election)
     }

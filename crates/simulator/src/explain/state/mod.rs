@@ -65,13 +65,19 @@ impl Why {
             monitor,
             ..
         } = run;
-        let mut why = why_after(world, witness, subject, Lapse::of_checks(subject, run))?;
+        let lapse = Lapse::of_checks(subject, run);
+        let are_logs_possible = lapse != Some(Lapse::ImpossibleLogs);
+        let mut why = why_after(world, witness, subject, lapse)?;
         match &mut why.answer {
             Explanation::Operation(operation) => {
                 operation.stale = monitor.stale_reads().contains(&operation.number);
             }
             Explanation::Entry(entry) if monitor.is_safe() => {
-                entry.set_outlook(outlook::outlook(world, witness, entry.node, entry.index));
+                let outlook = outlook::outlook(world, witness, entry.node, entry.index);
+                // From impossible logs follows a way to lose an entry, but no promise.
+                entry.set_outlook(
+                    outlook.filter(|outlook| are_logs_possible || !outlook.is_promise()),
+                );
             }
             _ => {}
         }

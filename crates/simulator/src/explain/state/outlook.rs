@@ -33,6 +33,10 @@ catalogue! {
 }
 
 impl Outlook {
+    pub(super) const fn is_promise(&self) -> bool {
+        matches!(self, Self::Committed | Self::Safe | Self::Doomed)
+    }
+
     /// Returns `None` if the logs do not tell.
     pub const fn fate(&self) -> Option<Fate> {
         match self {

@@ -60,7 +60,7 @@ catalogue! {
         LacksWrite(candidate: NodeId, write: String, voter: NodeId): "{candidate} lacked {write}, which {voter} stored. So the log of {voter} was more up to date.";
         HigherTerm(server: NodeId, own: Term, sender: NodeId, term: Term): "{server} was the leader of term {own}, and a message from {sender} had the higher term {term}.";
         RaisedTerm(candidate: NodeId, term: Term): "{candidate} had raised the term to {term} by asking for votes.";
-        Replaced(old: NodeId, leader: NodeId, term: Term): "Meanwhile, {leader} won term {term}, and so replaced {old}.";
+        Replaced(leader: NodeId, successor: NodeId, term: Term): "{leader} has been replaced: {successor} has won the election of term {term} (§5.2).";
         HeardTooFew(server: NodeId, heard: Share):
             "Within an election timeout, {server} had heard from only {heard}, and needed {needed}.", needed = Needed(heard.0);
         RemovedItself(server: NodeId): "{server} had been removed from the voters.";
@@ -331,6 +331,9 @@ catalogue! {
         OutdatedLog(voters: Voters, index: LogIndex, term: Term, candidate_index: LogIndex, candidate_term: Term):
             "{voters} has a more up-to-date log: it ends with entry {index} from term {term}, and the candidate's log ends with entry {candidate_index} from term {candidate_term} (§5.4.1)."
             | "{voters} have more up-to-date logs: they end with entry {index} from term {term}, and the candidate's log ends with entry {candidate_index} from term {candidate_term} (§5.4.1)." for voters;
+        PrefersOwnLog(voters: Voters, index: LogIndex, term: Term, candidate_index: LogIndex, candidate_term: Term):
+            "By a changed rule, {voters} prefers its own log: it ends with entry {index} from term {term}, and the candidate's log ends with entry {candidate_index} from term {candidate_term} (§5.4.1)."
+            | "By a changed rule, {voters} prefer their own logs: they end with entry {index} from term {term}, and the candidate's log ends with entry {candidate_index} from term {candidate_term} (§5.4.1)." for voters;
         LaterTermCounts: "The later term makes a log more up to date, whatever its length.";
         Promised(voters: Voters, duration: InWords<Span>):
             "{voters} has promised to grant no vote in the next {duration}, because a leader may hold a lease (dissertation §6.4.1)."
@@ -453,6 +456,7 @@ catalogue! {
         Replied(server: NodeId): "The client got the reply from {server}.";
         Took(duration: InWords<Span>): "The client got the reply after {duration}.";
         IsStale: "This is a stale read: it misses a write that was saved before the read began.";
+        IsStaleFailure: "This result is stale: it misses a write that was saved before the operation began.";
         OtherValue: "The operation failed, because the key did not have the expected value (§8).";
         NoKey: "The operation failed, because the key did not exist (§8).";
         SentToFollower(server: NodeId): "The operation failed, because it was sent to {server}, which is not the leader (§8).";

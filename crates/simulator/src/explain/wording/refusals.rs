@@ -43,6 +43,9 @@ impl Reason {
                 // Equal logs are a reason only by a wrong rule.
                 _ if candidate == (term, index) => Self::EqualLog(voters, index, term),
                 (_, LogIndex::ZERO) => Self::EmptyLog(voters, index, term),
+                (last_term, last_index) if candidate > (term, index) => {
+                    Self::PrefersOwnLog(voters, index, term, last_index, last_term)
+                }
                 (last_term, last_index) => {
                     let ends = Self::OutdatedLog(voters, index, term, last_index, last_term);
                     if last_term < term && last_index >= index {

@@ -31,9 +31,7 @@ fn entry_is_committed_before_any_server_knows() {
     assert_eq!(run.witness().committed_index(), LogIndex(2));
     assert_eq!(
         told(&run, entry(s(1), 2)),
-        "This entry is committed: a majority stored it, or a later entry, during that entry's own term. No server \
-         knows this yet (§5.4.2). The leader, S1, knows that the entry is stored on 1 of 5 servers, but needs 3 to \
-         advance its commitIndex (§5.3). The leader cannot get replies from S2, S3, S4 and S5."
+        "This entry is committed, but no server knows that yet (§5.4.2). The leader, S1, knows that the entry is stored on 1 of 5 servers, but needs 3 (§5.3). The leader cannot get replies from S2, S3, S4 and S5."
     );
 }
 
@@ -55,7 +53,7 @@ fn commit_needs_the_copies_that_the_rules_require() {
     );
     let on_two = explained("vote_quorum = 4, commit_quorum = 2", "['S3', 'S4', 'S5']");
     assert!(
-        on_two.starts_with("This entry is committed: as many servers as"),
+        on_two.starts_with("By the changed rules, this entry is committed"),
         "{on_two}"
     );
 }

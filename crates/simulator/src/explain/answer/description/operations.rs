@@ -12,7 +12,11 @@ impl Describe for OperationWhy {
     fn describe(&self, to: &mut Description<'_>) {
         situation(self, to);
         if self.stale {
-            to.say(Reason::IsStale);
+            to.say(if self.reads {
+                Reason::IsStale
+            } else {
+                Reason::IsStaleFailure
+            });
         }
         to.say_each(
             self.transfer

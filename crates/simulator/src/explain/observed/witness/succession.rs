@@ -15,7 +15,7 @@ pub(super) struct Succession {
     /// The winner of the highest term that has had a leader.
     pub latest: Option<(NodeId, Term)>,
     /// The latest elections that began with an election timeout.
-    pub starts: VecDeque<(NodeId, Term, Time)>,
+    pub starts: VecDeque<TimedOutElection>,
     pub deposals: Option<Deposals>,
 }
 
@@ -26,6 +26,14 @@ pub(crate) struct Deposals {
     pub leaders: u32,
     pub since: Time,
     pub last: Time,
+}
+
+/// An election that a timeout began.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct TimedOutElection {
+    candidate: NodeId,
+    term: Term,
+    pub at: Time,
 }
 
 impl Succession {
@@ -41,7 +49,11 @@ impl Succession {
                 if self.starts.len() == STARTS {
                     self.starts.pop_front();
                 }
-                self.starts.push_back((node, term, world.now()));
+                self.starts.push_back(TimedOutElection {
+                    candidate: node,
+                    term,
+                    at: world.now(),
+                });
             }
             Rule::HigherTerm { from, old, new } if self.latest == Some((node, old)) => {
                 self.deposed(world, from, new);
@@ -52,8 +64,8 @@ impl Succession {
 
     /// The latest leader hears of `term` from `sender`, which may only pass it on.
     fn deposed(&mut self, world: &World, sender: NodeId, term: Term) {
-        let starts = self.starts.iter().filter(|start| start.1 == term);
-        let starters = Vec::from_iter(starts.map(|start| start.0));
+        let starts = self.starts.iter().filter(|start| start.term == term);
+        let starters = Vec::from_iter(starts.map(|start| start.candidate));
         let by = match starters[..] {
             _ if starters.contains(&sender) => sender,
             [only] => only,

@@ -5,8 +5,11 @@ use flotilla_simulator::explain::observed::marks;
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::Server;
 
-use super::Verdicts;
+use super::claims::Verdicts;
 use super::oracle::{Moment, is_majority, is_subset};
+
+/// Some run shows each of these rare marks.
+pub const CLAIMS: &[&str] = &["red outline", "mark of an unknown commit"];
 
 pub fn check(run: &Run, at: &Moment, verdicts: &mut Verdicts) {
     let (world, witness) = (run.world(), run.witness());
@@ -16,7 +19,7 @@ pub fn check(run: &Run, at: &Moment, verdicts: &mut Verdicts) {
         .max_by_key(|&id| at.term(id));
     for server in world.servers() {
         let (id, log) = (server.id(), server.log());
-        let mut claim = |kind, is_true| verdicts.add(run, &id.to_string(), Some((kind, is_true)));
+        let mut claim = |kind, is_true| verdicts.demand(run, kind, is_true, || id.to_string());
         let differing = marks::differing(world, witness, server);
         for (index, entry) in log.iter_from(log.first_index()) {
             let committed = at.commit(index).map(|commit| commit.term);

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use flotilla_raft::{Configuration, Log, LogIndex, NodeId, NodeSet, Term};
+use flotilla_raft::{Configuration, Log, LogIndex, NodeId, NodeSet, Term, Time};
 use flotilla_simulator::sim::kv::SharedCommand;
 use flotilla_simulator::sim::{Server, World};
 
@@ -24,7 +24,7 @@ pub struct Commit {
     pub term: Term,
     pub leader: NodeId,
     pub leader_term: Term,
-    pub millis: u64,
+    pub at: Time,
     /// The servers whose disks had the entry then.
     pub keepers: NodeSet,
 }
@@ -56,7 +56,7 @@ impl Oracle {
                     term,
                     leader: id,
                     leader_term: state.current_term,
-                    millis: world.now().0 / 1_000,
+                    at: world.now(),
                     keepers: keepers.map(Server::id).collect(),
                 });
             }

@@ -1,20 +1,24 @@
 //! Judges sentences that say "never". The run goes on, also through further faults, and no later event may refute them.
 
 use flotilla_raft::{LogIndex, NodeId, Term};
-use flotilla_simulator::explain::state::Subject;
+use flotilla_simulator::explain::answer::Reasoning;
+use flotilla_simulator::explain::state::Outlook;
+use flotilla_simulator::explain::wording::Reason;
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::{Outcome, Server};
 
-use super::Verdicts;
-use super::explanations::{sentences, subjects};
-use super::reading::{id, read};
+use super::claims::Verdicts;
+use super::history::Truth;
 
-/// A sentence with one of these is a forecast.
-const FORECAST_WORDS: [&str; 4] = [" will ", " remains leader", "is safe", "can never"];
-/// These begin sentences that hold under any rules: one quotes Raft, and the other describes a pause.
-const GENERAL: [&str; 2] = ["By Raft's rules", "Its timers keep running"];
+/// Some run makes each of these promises.
+pub const CLAIMS: &[&str] = &[
+    "never committed",
+    "never lost",
+    "never takes effect",
+    "never served",
+];
 
-#[derive(Clone, Copy, PartialEq)]
+#[derive(Clone, Copy, PartialEq, Debug)]
 enum Never {
     Committed(LogIndex, Term),
     Lost(LogIndex, Term),
@@ -24,75 +28,50 @@ enum Never {
     Served(u64, NodeId, Term),
 }
 
-/// The promises of a run so far, each with its first sentence.
+/// The promises of a run so far.
 #[derive(Default)]
-pub struct Promises(Vec<(Never, String)>);
+pub struct Promises(Vec<Never>);
 
 impl Promises {
-    /// Notes the promises of this moment, and returns the other forecasts.
-    pub fn collect(&mut self, run: &Run) -> Vec<(Subject, String)> {
-        let mut others = Vec::new();
-        for subject in subjects(run) {
-            let why = run.why(subject).expect("there is such a thing");
-            let outlook = why.outlook().map(ToString::to_string);
-            let whole = format!("{why} {}", outlook.unwrap_or_default());
-            for sentence in sentences(whole.trim()) {
-                let is_forecast = FORECAST_WORDS.iter().any(|word| sentence.contains(word));
-                if !is_forecast || GENERAL.iter().any(|words| sentence.starts_with(words)) {
-                    continue;
-                }
-                let said = format!("{subject:?}: {sentence}");
-                match Never::of(run, subject, &whole, &sentence) {
-                    Some(new) if self.0.iter().any(|(old, _)| *old == new) => {}
-                    Some(new) => self.0.push((new, said)),
-                    None => others.push((subject, sentence)),
-                }
+    /// Notes the promises of an answer, which `at` has read.
+    pub fn collect(&mut self, answer: &Reasoning, at: &Truth<'_>) {
+        let of_outlook = answer.outlook.as_ref().and_then(|outlook| match outlook {
+            Outlook::Committed | Outlook::Safe => Some(Never::Lost(at.index(), at.entry_term()?)),
+            Outlook::Doomed => Some(Never::Committed(at.index(), at.entry_term()?)),
+            _ => None,
+        });
+        let of_reasons = answer.reasons.iter().filter_map(|reason| match *reason {
+            Reason::EntrySuperseded(term, _) => Some(Never::Committed(at.index(), term)),
+            Reason::NeverServes(server, term) => {
+                Some(Never::Served(at.operation().number, server, term))
+            }
+            Reason::WasOverwritten(..)
+            | Reason::OperationSuperseded(..)
+            | Reason::OperationSupersededBy(..)
+            | Reason::NeverAccepted => Some(Never::Done(at.operation().number)),
+            _ => None,
+        });
+
+        for promise in of_reasons.chain(of_outlook) {
+            if !self.0.contains(&promise) {
+                self.0.push(promise);
             }
         }
-        others
     }
 
-    /// Compares the promises with the run's last event.
+    /// Compares the promises with the run's last event. They rest on disks that keep their data.
     pub fn check(&self, run: &Run, verdicts: &mut Verdicts) {
-        for (promise, said) in &self.0 {
-            verdicts.add(run, said, Some(promise.judge(run)));
+        if run.world().servers().iter().any(Server::was_wiped) {
+            return;
+        }
+        for promise in &self.0 {
+            let (claim, is_kept) = promise.judge(run);
+            verdicts.demand(run, claim, is_kept, || format!("{promise:?}"));
         }
     }
 }
 
 impl Never {
-    fn of(run: &Run, subject: Subject, whole: &str, sentence: &str) -> Option<Self> {
-        let world = run.world();
-        let entry = || {
-            let (node, index) = match subject {
-                Subject::Entry { node, index } => (node, index),
-                _ => {
-                    let [node, index, _] =
-                        read(whole, "The operation is waiting at {} for entry {}. {}")?;
-                    (id(node), super::reading::index(index))
-                }
-            };
-            Some((index, world.server(node)?.log().term_at(index)?))
-        };
-        if sentence.contains(" never be committed") {
-            return entry().map(|(index, term)| Self::Committed(index, term));
-        }
-        if sentence.starts_with("This entry is safe") {
-            return entry().map(|(index, term)| Self::Lost(index, term));
-        }
-        let Subject::Operation(number) = subject else {
-            return None;
-        };
-        if sentence.contains(" will never take effect") {
-            return Some(Self::Done(number));
-        }
-        let [node, t] = read(
-            sentence,
-            "{} will never serve the read as the leader of term {}",
-        )?;
-        Some(Self::Served(number, id(node), super::reading::term(t)))
-    }
-
     fn judge(self, run: &Run) -> (&'static str, bool) {
         let world = run.world();
         let committed_terms = |index| {

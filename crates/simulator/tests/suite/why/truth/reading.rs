@@ -1,18 +1,6 @@
-//! Reads the names and numbers of a sentence.
+//! Reads the names and numbers that a released `Line` keeps as text, such as "2 of S1–S3 and 1 of S3–S5".
 
-use flotilla_raft::{LogIndex, NodeId, NodeSet, Term};
-
-/// Finds the first pattern that fits `$said`, and evaluates to the pattern and the result of its check.
-macro_rules! claims {
-    ($said:expr; $( $pattern:literal, [$($value:pat),*] => $is_true:expr; )+) => {
-        None $( .or_else(|| {
-            let [$($value),*] = super::reading::read($said, $pattern)?;
-            Some(($pattern, $is_true))
-        }) )+
-    };
-}
-
-pub(super) use claims;
+use flotilla_raft::{NodeId, NodeSet};
 
 /// The texts that stand in the place of each `{}`, if the sentence fits the pattern.
 pub fn read<'s, const N: usize>(said: &'s str, pattern: &str) -> Option<[&'s str; N]> {
@@ -37,14 +25,6 @@ pub fn id(text: &str) -> NodeId {
 pub fn number(text: &str) -> usize {
     text.parse()
         .unwrap_or_else(|_| panic!("{text:?} is no number"))
-}
-
-pub fn term(text: &str) -> Term {
-    Term(number(text) as u64)
-}
-
-pub fn index(text: &str) -> LogIndex {
-    LogIndex(number(text) as u64)
 }
 
 /// Reads `S1–S3, S5` and `S1, S2 and S5`.

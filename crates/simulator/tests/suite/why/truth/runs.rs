@@ -84,6 +84,31 @@ const OTHER_VERBS: &[&str] = &[
     "stop = 'chaos'",
 ];
 
+/// S1 leads three servers from the start, and these steps follow. Random visits do not lead to such states.
+const RARE_STATES: &[&str] = &[
+    "{ at = '1s', isolate = 'S1' }, { put = { key = 'x', value = '1', node = 'S1' } }, { at = '2s', heal = true }]",
+    "{ at = '1s', cut = { from = ['S2', 'S3'], to = 'S1' } }, { put = { key = 'x', value = '1', node = 'S1' } }]
+     raft = { mutant = 'leader-drops-stuck-entry' }",
+    "{ at = '1s', manual_timeouts = true }, { isolate = 'S1' }, { put = { key = 'x', value = '1' } }]\nproxy = { retries = 2 }",
+    "{ at = '1s', manual_timeouts = true }, { crash = 'S1' }, { put = { key = 'x', value = '1' } }]
+     proxy = { detect_down = true, retries = 1 }",
+    "{ at = '1s', link = { from = 'S1', to = 'S3', loss = 1.0 } }]\nraft = { pre_vote = true }",
+    "]\nraft = { heartbeat = '400ms' }",
+    "{ at = '1s', cut = { from = ['S2', 'S3'], to = 'S1' } }, { remove = 'S1' }, { get = { key = 'x', node = 'S1' } },
+     { at = '1500ms', crash = 'S2' }, { timeout = 'S3' }, { at = '2s', crash = 'S1' }, { restart = 'S1' }]",
+    "{ at = '1s', node = { id = 'S3', disk_hangs = true } }, { put = { key = 'x', value = '1' } },
+     { at = '1100ms', get = { key = 'x', node = 'S3' } }]",
+    "{ at = '500ms', crash = 'S3' }, { load = { clients = 3, rate = 30, writes = 1, until = '4s' } },
+     { at = '1s', link = { between = ['S3', 'S1'], latency = '100ms' } }, { restart = 'S3' }]
+     raft = { snapshot_after = 2, snapshot_keeps = 0, pre_vote = true }",
+];
+
+/// S1 can win only after another leader has made some followers delete entries.
+const FIVE_LOGS: &str = "title = 'Five logs'\nuntil = '1ms'\nnode = [
+    { id = 'S1', term = 7, log = [3] }, { id = 'S2', term = 7, log = [1, 2, 4, 6, 7] }, { id = 'S3', term = 7, log = [1, 5] },
+    { id = 'S4', term = 7, log = [1, 2, 4, 6, 7] }, { id = 'S5', term = 7, log = [1] },
+]";
+
 pub fn prepared() -> Vec<Run> {
     let folders = [
         "tests/data/why",
@@ -91,7 +116,13 @@ pub fn prepared() -> Vec<Run> {
         "crates/rules/runs",
     ];
     let files = folders.into_iter().flat_map(scenario_files);
-    let runs = files.map(|file| run_of(scenario(&fs::read_to_string(file).unwrap())));
+    let mut texts = Vec::from_iter(files.map(|file| fs::read_to_string(file).unwrap()));
+    texts.extend(RARE_STATES.iter().map(|rest| {
+        format!("title = 'Rare'\nnodes = 3\nuntil = '5s'\nstep = [{{ at = '10ms', timeout = 'S1' }}, {rest}")
+    }));
+    texts.push(FIVE_LOGS.to_owned());
+
+    let runs = texts.iter().map(|text| run_of(scenario(text)));
     runs.chain([Run::of_trace(&RecordedFollower::new())])
         .collect()
 }

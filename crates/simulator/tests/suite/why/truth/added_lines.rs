@@ -1,16 +1,20 @@
 //! The claims of the sentences that `Line` lacks.
 
-use flotilla_raft::{AppendResult, LogIndex, Rule};
+use flotilla_raft::{AppendResult, LogIndex, Node, Rule};
 use flotilla_simulator::explain::wording::AddedLine;
-use flotilla_simulator::sim::{Happening, MessageSummary, OperationFailure, Outcome, Server};
+use flotilla_simulator::sim::{
+    Happening, MessageSummary, OperationFailure, Outcome, Server, World,
+};
 
-use super::claims::each_claim_of;
+use super::claims::claims_of;
 use super::headlines::{
-    committer, has_refused, has_stepped_down, is_declared_now, is_needed, is_share, votes_received,
+    any_members, can_commit, committer, has_refused, has_stepped_down, is_blank, is_declared_now,
+    is_needed, is_share, keepers_of_change, known_leader, leaders_members, votes_received,
 };
 use super::history::{Truth, each, english, ever, now};
+use super::oracle::{is_majority, is_subset};
 
-each_claim_of!(AddedLine, ADDED_LINES, fn added_line(at) {
+claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
     AsksInVain(server, term) => [
         at.reaches_too_few(server),
         now!(at, Happening::Rule(_, Rule::StartPreVote { .. })),

@@ -1,6 +1,8 @@
 //! Keeps the whole past of a run, which the product does not.
 
+use std::cell::OnceCell;
 use std::ops::Deref;
+use std::rc::Rc;
 
 use flotilla_raft::{LogIndex, NodeId, NodeSet, Payload, Role, Term, Time};
 use flotilla_simulator::explain::wording::EntryName;
@@ -9,7 +11,9 @@ use flotilla_simulator::sim::kv::{Operation, Response};
 use flotilla_simulator::sim::{Happening, OperationRecord, Outcome, Server, World};
 use flotilla_text::i18n::{Lang, Translated};
 
-use super::super::oracle::{Moment, Oracle};
+use super::click::Referents;
+use super::future::Future;
+use super::oracle::{Moment, Oracle};
 
 /// `true` if the judged event has a happening with this pattern.
 macro_rules! now {
@@ -40,6 +44,9 @@ pub struct Truth<'a> {
     pub worlds: &'a [(World, usize)],
     /// The term in whose colour the page draws the entry that the sentence names.
     pub colour: Term,
+    pub referents: Referents,
+    /// It is made when the first forecast needs it.
+    pub future: Rc<OnceCell<Option<Future>>>,
 }
 
 impl History {
@@ -60,6 +67,8 @@ impl History {
             moment: self.oracle.observe(run.world()),
             worlds: &self.worlds,
             colour: Term::ZERO,
+            referents: Referents::default(),
+            future: Rc::default(),
         }
     }
 }

@@ -8,10 +8,10 @@ use flotilla_simulator::sim::{
     EventId, Happening, OperationRecord, Outcome, RequestState, Server, World,
 };
 
-use super::super::Verdicts;
-use super::super::oracle::is_majority;
+use super::claims::Verdicts;
 use super::history::{Truth, each, now};
 use super::judge_sentence;
+use super::oracle::is_majority;
 
 /// Each of these occurs in some run.
 pub const CLAIMS: &[&str] = &[
@@ -46,13 +46,9 @@ impl StoryReader {
         judge_other_rows(&told, at, verdicts);
 
         let mut demand = |claim, is_met| {
-            let verdict = Some((claim, is_met));
-            let said = if is_met {
-                String::new()
-            } else {
+            verdicts.demand(at.run, claim, is_met, || {
                 format!("{told:?} for {:?}", at.world.happenings())
-            };
-            verdicts.add(at.run, &said, verdict);
+            });
         };
 
         let is_in_order = rows.is_sorted_by_key(|row| (row.event, row.number));

@@ -1,25 +1,23 @@
 //! The claims of each headline, at the event that it describes.
 
 use flotilla_raft::{
-    Configuration, LogIndex, MessageKind, Node, NodeId, NodeSet, Refusal, Rule, RuleChange, Term,
+    Configuration, LogIndex, MessageKind, NodeId, NodeSet, Refusal, Rule, RuleChange, Term,
 };
 use flotilla_simulator::check::Linearizability;
 use flotilla_simulator::explain::narration::BrokenAssumption;
-use flotilla_simulator::explain::wording::{
-    AddedLine, Damage, EntryName, Line, Needed, Share, event_line,
-};
+use flotilla_simulator::explain::wording::{Damage, EntryName, Line, Needed, Share, event_line};
 use flotilla_simulator::sim::{
     ClockRate, Happening, LossCause, MessageSummary, OperationStep, Outcome, ReadMode,
     RequestState, Server,
 };
 use flotilla_text::i18n::{Lang, Placeholder, Translated};
 
-use super::super::oracle::{counts, is_majority, is_subset, needs};
-use super::super::reading::{id, ids, read};
-use super::claims::each_claim_of;
+use super::claims::claims_of;
 use super::history::{Truth, each, english, ever, now};
+use super::oracle::{counts, is_majority, is_subset, needs};
+use super::reading::{id, ids, read};
 
-each_claim_of!(Line, LINES, fn line(at) {
+claims_of!(Line, LINES, fn line(at) {
     NobodyLeads => [at.world.leader().is_none()],
     Campaigns(server, term) => [
         now!(at, Happening::Rule(id, Rule::StartElection { .. }) if id == server),
@@ -224,7 +222,7 @@ each_claim_of!(Line, LINES, fn line(at) {
     Event(sentence) => [at.world.happenings().iter().filter_map(|happening| event_line(happening, at.world)).any(|line| line.text(Lang::English) == english(&sentence))],
 });
 
-each_claim_of!(Damage, DAMAGES, fn damage(at) {
+claims_of!(Damage, DAMAGES, fn damage(at) {
     Found(detail) => [at.run.monitor().violations().iter().any(|violation| violation.detail == *detail.0)],
     WrongResult(_, number) => [matches!(at.run.monitor().linearizability(), Linearizability::Broken(broken) if broken.operation == number)],
     StaleValue(server, value, write, number) => [is_stale(at, server, &value, &write, number)],
@@ -236,7 +234,7 @@ each_claim_of!(Damage, DAMAGES, fn damage(at) {
     ],
 });
 
-each_claim_of!(BrokenAssumption, ASSUMPTIONS, fn assumption(at) {
+claims_of!(BrokenAssumption, ASSUMPTIONS, fn assumption(at) {
     WipedDisk(servers) => [each(servers.0, |server| ever!(at, Happening::Wiped(id) if id == server))],
     ChangedRule => [!at.has_rafts_rules()],
     LocalReads => [at.world.config().raft.reads == ReadMode::Local],
@@ -347,7 +345,7 @@ fn largest_team(at: &Truth<'_>) -> NodeSet {
     teams.max_by_key(|team| team.len()).unwrap_or_default()
 }
 
-fn keepers_of_change(at: &Truth<'_>, leader: NodeId) -> NodeSet {
+pub fn keepers_of_change(at: &Truth<'_>, leader: NodeId) -> NodeSet {
     let log = at.server(leader).log();
     let (index, _) = log
         .configuration_at(log.last_index())
@@ -413,18 +411,18 @@ pub fn has_stepped_down(at: &Truth<'_>, server: NodeId) -> bool {
     was_leader(at, server) && !at.server(server).is_leader()
 }
 
-fn known_leader(at: &Truth<'_>, server: NodeId) -> Option<NodeId> {
+pub fn known_leader(at: &Truth<'_>, server: NodeId) -> Option<NodeId> {
     at.server(server).node()?.leader()
 }
 
-fn leaders_members<'a>(at: &'a Truth<'_>) -> impl Iterator<Item = Configuration> + 'a {
+pub fn leaders_members<'a>(at: &'a Truth<'_>) -> impl Iterator<Item = Configuration> + 'a {
     at.those(Server::is_leader)
         .iter()
         .map(|leader| at.members(leader))
 }
 
 /// The configurations before and after the event.
-fn any_members<'a>(at: &'a Truth<'_>) -> impl Iterator<Item = Configuration> + 'a {
+pub fn any_members<'a>(at: &'a Truth<'_>) -> impl Iterator<Item = Configuration> + 'a {
     at.past().take(2).flat_map(|world| {
         world
             .servers()
@@ -434,7 +432,7 @@ fn any_members<'a>(at: &'a Truth<'_>) -> impl Iterator<Item = Configuration> + '
 }
 
 /// A changed rule may ask for all voters.
-fn can_commit(at: &Truth<'_>, leader: NodeId, servers: NodeSet) -> bool {
+pub fn can_commit(at: &Truth<'_>, leader: NodeId, servers: NodeSet) -> bool {
     if at.world.config().raft.policy.commits_by_majority() {
         is_majority(servers, at.members(leader))
     } else {
@@ -536,7 +534,7 @@ fn is_dropped(
     now!(at, Happening::Lost(head, LossCause::Dropped) if (head.from, head.to) == (from, to) && is_such(head.says))
 }
 
-fn is_blank(at: &Truth<'_>, server: NodeId) -> bool {
+pub fn is_blank(at: &Truth<'_>, server: NodeId) -> bool {
     ever!(at, Happening::Wiped(id) if id == server)
         && at.server(server).log().is_empty()
         && at.term(server) == Term::ZERO

@@ -1,0 +1,43 @@
+//! The claims of each question.
+
+use flotilla_raft::{LogIndex, Rule};
+use flotilla_simulator::explain::answer::WhyQuestion;
+use flotilla_simulator::sim::{Happening, LossCause};
+
+use super::causes::step_of;
+use super::claims::claims_of;
+use super::headlines::{has_refused, has_stepped_down};
+use super::history::{Truth, now};
+use super::reasons::is_ok;
+
+// A question claims that its subject has happened.
+claims_of!(WhyQuestion, QUESTIONS, fn question(at) {
+    NoLeader => [at.world.leader().is_none()],
+    NoMajority => [!at.can_decide()],
+    Election(server) => [now!(at, Happening::Rule(id, Rule::StartElection { .. } | Rule::StartPreVote { .. }) if id == server)],
+    CannotWin(server) => [at.reaches_too_few(server)],
+    Win(server, term) => [at.leads(server, term)],
+    Vote(voter, candidate) => [now!(at, Happening::Rule(id, Rule::GrantVote { to, .. }) if (id, to) == (voter, candidate))],
+    Refusal(voter, candidate) => [has_refused(at, voter, candidate)],
+    StepDown(server) => [has_stepped_down(at, server)],
+    FailedTransfer(leader, successor) => [now!(at, Happening::Rule(id, Rule::AbortTransfer { to }) if (id, to) == (leader, successor))],
+    Append(server) | Store(server) | Behind(server) => [now!(at, Happening::Wrote { node, log: Some(_), .. } if node == server)],
+    Rejection(server) => [now!(at, Happening::Rule(id, Rule::LogMismatch { .. }) | Happening::Rule(_, Rule::BackUp { of: id, .. }) if id == server)],
+    Commit(leader, index) => [at.has_rafts_rules() && at.server(leader).commit_index() >= index],
+    Declaration(leader, index) => [at.server(leader).commit_index() >= index],
+    Learn(server) => [now!(at, Happening::Rule(id, Rule::FollowerCommit { .. }) if id == server)],
+    OwnTerm(leader, index) => [at.server(leader).commit_index() < index],
+    NoCommit(leader) | Members(leader) | ChangeWaits(leader) => [at.has_ever_led(leader)],
+    Unnoticed(index) => [at.those(|server| server.commit_index() >= index).is_empty()],
+    Unreached(leader, server) => [!at.world.carries(leader, server)],
+    Overwrite(server) | LostInCrash(server, _) => [!at.deleted(server).is_empty()],
+    Snapshot(server) | Compaction(server) => [at.server(server).log().base().0 > LogIndex::ZERO],
+    Read(server, number) => [at.world.operation(number).is_some_and(|record| record.operation.is_read() && record.answered_by == Some(server))],
+    Unserved(_, number) => [!is_ok(at, number)],
+    Retry(number) => [at.world.operation(number).is_some_and(|record| record.tries > 1)],
+    Unsent(server) => [now!(at, Happening::Lost(head, LossCause::Unsent) if head.from == server)],
+    Empty(server) => [at.server(server).log().is_empty()],
+    RandomFault => [at.world.in_chaos() && step_of(at, at.world.events()).is_none()],
+    Violation | LostWrite(_) => [!at.run.monitor().is_safe()],
+    WrongResult(_) => [at.run.monitor().linearizability().verdict() == Some(false)],
+});

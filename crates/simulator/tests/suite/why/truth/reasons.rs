@@ -1,0 +1,931 @@
+//! The claims of each reason, in the order of `Reason`.
+
+use flotilla_raft::{
+    Configuration, Log, LogIndex, MessageKind, NoLease, Node, NodeId, NodeSet, Payload, Refusal,
+    RequestWait, Role, Rule, RuleChange, Span, Term, Time, VoteRefusal,
+};
+use flotilla_simulator::explain::observed::{Count, Period};
+use flotilla_simulator::explain::state::{Lapse, Outlook};
+use flotilla_simulator::explain::wording::{Reason, Share, Voters};
+use flotilla_simulator::sim::kv::SharedCommand;
+use flotilla_simulator::sim::{
+    ClockRate, Happening, LegEnd, LegLoad, LossCause, MessageHead, MessageSummary, NetworkConfig,
+    OperationAnswer, OperationFailure, OperationStep, Outcome, Probability, ReadMode, RequestState,
+    Server, World,
+};
+
+use super::claims::claims_of;
+use super::future::Replies;
+use super::headlines::has_refused;
+use super::history::{Truth, each, ever, now};
+use super::oracle::{is_majority, is_subset, needs};
+
+/// `true` if the clicked operation has had a step with this pattern.
+macro_rules! stepped {
+    ($at:ident, $($pattern:tt)+) => {
+        $at.steps().any(|step| matches!(step, $($pattern)+))
+    };
+}
+
+claims_of!(Reason, REASONS, fn reason(at) {
+    Down(servers, period) => [each(servers.0, |id| held_for(at, period, id, |server| !server.is_up()))],
+    Paused(servers, period) => [each(servers.0, |id| held_for(at, period, id, Server::is_paused))],
+    Isolated(server, period) => [held(at, period, |world| {
+        world.servers().iter().all(|other| other.id() == server || is_apart(world, server, other.id()))
+    })],
+    CutOffFromMajority(server, others, period) => [is_majority(others.0, at.world.configuration())
+        && each(others.0, |other| held(at, period, |world| is_apart(world, server, other)))],
+    CutOff(server, others, period) => [each(others.0, |other| held(at, period, |world| is_apart(world, server, other)))],
+    CutTo(server, others, period) => [each(others.0, |other| held(at, period, |world| is_cut(world, server, other)))],
+    CutFrom(server, others, period) => [each(others.0, |other| held(at, period, |world| is_cut(world, other, server)))],
+    DiskHung(servers, period) => [each(servers.0, |id| held_for(at, period, id, Server::disk_hangs))],
+    SlowDisk(servers, sync, period) => [is_slow(at, sync.high())
+        && each(servers.0, |id| held_for(at, period, id, |server| at.world.disk_of(server).sync == sync))],
+    Dropped(server, others, period) => [each(others.0, |other| at.happenings().any(|(time, happening)| {
+        period.contains(time) && matches!(*happening, Happening::Lost(head, LossCause::Dropped) if is_between(head, server, other))
+    }))],
+    Delayed(server, others, period) => [each(others.0, |other| at.happenings().any(|(time, happening)| {
+        period.contains(time) && matches!(*happening, Happening::Delayed(head, _) if is_between(head, server, other))
+    }))],
+    Lossy(server, others, loss, period) => [each(others.0, |other| held_on_link(at, period, server, other, |link| link.loss == loss.0))],
+    SlowLinks(server, others, latency, period) => [is_slow(at, latency.high())
+        && each(others.0, |other| held_on_link(at, period, server, other, |link| link.latency == latency))],
+    TooLate(round_trip, timeout) => [round_trip.0 > timeout.0
+        && at.all().iter().any(|id| at.server(id).raft().election_timeout.high() == timeout.0)],
+    Clock(server, rate, period) => [rate != ClockRate::TRUE && held_for(at, period, server, |server| server.clock_rate() == rate)],
+    TooFew(server, team) => [!team.0.is_quorum(), is_in_use(at, team.0), team.0.nodes() == at.team(server).intersection(team.0.of().electorate())],
+    Outage(_, until) => [at.happenings().any(|(time, happening)| time == until.0
+        && matches!(happening, Happening::Restarted(_) | Happening::Resumed(_) | Happening::Crashed(_) | Happening::LinkHealed(..) | Happening::Partitioned(_) | Happening::DiskGoesOn(_)))],
+
+    NoLeaderYet => [at.past().any(|world| world.leader().is_none())],
+    Silence(server, leader, duration) => [at.has_ever_led(leader) && was_silent(at, server, leader, duration.0)],
+    RefusedLeader(server, leader) => [at.has_ever_led(leader) && ever!(at, Happening::Rule(id, Rule::RefuseStaleTerm { .. }) if id == server)],
+    LeaderCrashed(leader) => [at.has_ever_led(leader) && ever!(at, Happening::Crashed(id) if id == leader)],
+    LeaderSteppedDown(leader) => [ever!(at, Happening::Rule(id, Rule::StepDown { .. }) if id == leader)],
+    LedUntilCrash(server) => [at.has_ever_led(server) && ever!(at, Happening::Crashed(id) if id == server)],
+    SteppedDown(server) => [ever!(at, Happening::Rule(id, Rule::StepDown { .. }) if id == server)],
+    Replaced(old, leader, term) => [has_won(at, leader, term), at.past().any(|world| world.server(old).is_some_and(|old| old.is_leader() && old.hard_state().current_term < term))],
+    Forced(server) => [at.past().any(|world| world.happenings().contains(&Happening::ElectionTimeout(server)) && world.cause().0 == 0)],
+    HandedOver(leader, server) => [ever!(at, Happening::Rule(id, Rule::SendTimeoutNow { to }) if (id, to) == (leader, server))],
+    ShortTimeout(server, timeout, heartbeat) => [at.server(server).raft().election_timeout.low() == timeout.0 && !at.those(|leader| leader.raft().heartbeat == heartbeat.0).is_empty()],
+    Outside(server) => [at.all().iter().any(|leader| at.has_ever_led(leader) && !at.members(leader).members().contains(server))],
+    OnlyAsks(server) => [now!(at, Happening::Rule(id, Rule::StartPreVote { .. }) if id == server)],
+    Votes(server, votes) => [
+        is_in_use(at, votes.0),
+        !at.has_rafts_rules() || votes.0.nodes() == deciding_votes(at, server).intersection(votes.0.of().electorate()),
+        !at.has_rafts_rules() || is_majority(votes.0.nodes(), *votes.0.of()),
+    ],
+    SplitVote(term, candidates) => [has_no_winner(at, term) && candidates.0.len() > 1 && each(candidates.0, |candidate| has_campaigned(at, candidate, term))],
+    OutdatedCandidate(term, candidate, voters) => [has_no_winner(at, term) && has_campaigned(at, candidate, term) && each(voters.0, |voter| has_refused(at, voter, candidate))],
+    VotesMissing(term, candidate) => [has_no_winner(at, term) && has_campaigned(at, candidate, term)],
+    FreeVote(voter, candidate) => [now!(at, Happening::Delivered(MessageHead { from, says: MessageSummary::RequestVote { last }, .. })
+        if from == candidate && last >= end(at.log_before(voter)))],
+    LacksWrite(candidate, write, voter) => [
+        at.entries(&write).iter().any(|&(index, term)| at.server(voter).log().covers(index, term) && !at.server(candidate).log().covers(index, term))],
+    HigherTerm(server, own, sender, term) => [own < term && has_won(at, server, own) && now!(at, Happening::Delivered(head) if (head.from, head.to, head.term) == (sender, server, term))],
+    RaisedTerm(candidate, term) => [has_campaigned(at, candidate, term)],
+    HeardTooFew(server, heard) => [
+        !heard.0.is_quorum(),
+        is_in_use(at, heard.0),
+        ever!(at, Happening::Rule(id, Rule::QuorumLost { heard: nodes, .. }) if id == server && is_subset(heard.0.nodes(), nodes)),
+    ],
+    RemovedItself(server) => [at.past().any(|world| world.server(server).is_some_and(|own| !world.configuration_of(own).is_voter(server))), has_ever_stepped_down(at, server)],
+    Transferring(leader, successor) => [ever!(at, Happening::Rule(id, Rule::StartTransfer { to }) if (id, to) == (leader, successor))],
+
+    IsLeader(leader, term) => [at.leads(leader, term)],
+    LogsMatched(server, leader) => [now!(at, Happening::Delivered(MessageHead { from, to, says: MessageSummary::AppendEntries { previous, .. }, .. })
+        if (from, to) == (leader, server) && at.log_before(server).covers(previous.0, previous.1))],
+    LogsDiffered(server, leader, index) => [ever!(at, Happening::Rule(id, Rule::LogMismatch { from, prev_log_index, .. }) if (id, from, prev_log_index) == (server, leader, index))],
+    Copies(leader, index, copies) => [
+        is_in_use(at, copies.0),
+        !at.has_rafts_rules() || is_majority(copies.0.nodes(), *copies.0.of()) && is_every_confirmation(at, leader, index, copies.0),
+        !at.has_rafts_rules() || at.were(copies.0.nodes(), |holder| holder.keeps(index, at.term(leader))),
+    ],
+    WithEarlier(index) => [index <= at.last_committed() || is_stored_enough(at, index)],
+    ToldByLeader(server, leader, index) => [now!(at, Happening::Delivered(MessageHead { from, to, says: MessageSummary::AppendEntries { commit, .. }, .. })
+        if (from, to, commit) == (leader, server, index))],
+    EarlierTerm(index, term, leader, own) => [term < own && at.leads(leader, own) && at.server(leader).log().term_at(index) == Some(term)],
+    AwaitsReplies(leader, servers, index) => [each(servers.0, |server| !at.acknowledged(leader, index).contains(server))],
+    HoldsFollowers(leader) => [at.server(leader).is_leader() && each(at.all(), |other| at.world.carries(leader, other) && at.term(other) <= at.term(leader))],
+    Uncounted(index, holders) => [each(holders.0, |holder| at.server(holder).log().last_index() >= index && at.server(holder).commit_index() < index)],
+    Conflict(server, index, leader, term) => [has_won(at, leader, term) && ever!(at, Happening::Rule(id, Rule::TruncateConflict { first, .. }) if (id, first) == (server, index))],
+    NotOnDisk(server, index) => [at.were(server, |server| !server.is_up() && server.log().last_index() < index)],
+    NeverCommitted(server, _) => [at.run.monitor().is_safe() && (at.is_down(server) || at.deleted(server).iter().all(|&(index, term)| !at.is_committed(index, term)))],
+    MissedCommit(server, leader, index) => [at.past().any(|world| commits_without(world, leader, index, server))],
+    ForgotCommitIndex(server) => [at.worlds.windows(2).any(|pair| {
+        let [before, after] = [&pair[0].0, &pair[1].0].map(|world| world.server(server));
+        before.is_some_and(|before| before.commit_index() > LogIndex::ZERO) && after.is_some_and(|after| !after.is_up())
+    })],
+    StartedEmpty(server) => [ever!(at, Happening::Added(id) if id == server)],
+    Discarded(server, index, leader) => [at.log_before(server).last_index().next() == index && at.server(leader).log().get(index).is_none()],
+    Applied(server, index) => [at.server(server).last_applied() == index],
+
+    LocalRead(_) => [reads(at) == ReadMode::Local],
+    ReadInLog(server) => [reads(at) == ReadMode::Log && (at.has_ever_led(server) || !at.has_rafts_rules())],
+    ConfirmedRead(_) => [reads(at) == ReadMode::ReadIndex && ever!(at, Happening::Rule(_, Rule::ReadConfirmed { .. }))],
+    LeaseRead(_) => [reads(at) == ReadMode::Lease],
+    Overlapped(write, read) => [at.is_operation(&write, |write| {
+        let read = at.world.operation(read).unwrap();
+        write.began < read.ended && write.ended.is_none_or(|ended| Some(ended) > read.began)
+    })],
+    MissedWrite(server, write, read) => [!replier(at, server, read).keeps_write(at, &write)],
+    StillLed(server, term, read) => [replier(at, server, read).0.is_leader() && replier(at, server, read).0.hard_state().current_term == term],
+    UnawareOfCommit(server, write, read) => [replier(at, server, read).keeps_write(at, &write)],
+    RepliedEarly(server, read) => [{
+        let Replier(leader) = replier(at, server, read);
+        !at.has_rafts_rules() && leader.is_leader() && leader.log().term_at(leader.commit_index()) < Some(leader.hard_state().current_term)
+    }],
+    CrashedBeforeReply(server, number) => [!is_ok(at, number) && at.happenings().any(|(time, happening)| {
+        *happening == Happening::Crashed(server) && time >= at.world.operation(number).unwrap().asked
+    })],
+    NotLeader(server) | NoLeaderToAsk(server) => [at.were(server, |server| !server.is_leader())],
+    NoReply(_, number) => [!is_ok(at, number)],
+    SameSession(number) => [is_ok(at, number)],
+    SessionGone(operation) => [ever!(at, Happening::Operation { number, step: OperationStep::SessionExpired(_) } if number == operation)],
+
+    UsedAtOnce(leader, index) => [at.server(leader).log().get(index).and_then(|entry| entry.configuration()).is_some_and(|new| new.voters() == at.members(leader).voters())],
+    Joint(old, new) => [at.world.leader().is_some_and(|leader| (at.members(leader).outgoing(), at.members(leader).voters()) == (old.0, new.0))],
+    LearnsFirst(learners) => [ever!(at, Happening::Rule(_, Rule::UseConfiguration { configuration, .. }) if is_subset(learners.0, configuration.learners()))],
+
+    CrashedAtOnce(server) => [at.is_down(server) && at.world.lost().iter().any(|flight| flight.sent() == at.world.now())],
+    RandomFaults => [at.world.in_chaos()],
+    DiskLost(servers) => [each(servers.0, |server| at.server(server).was_wiped())],
+    LostCopy(server, index, count) => [at.server(server).was_wiped()
+        && (!at.has_rafts_rules() || count >= 1 && at.commit(index).is_some_and(|commit| at.were(server, |server| server.keeps(index, commit.term))))],
+    VotedWithout(voter, leader, index) => [!at.has_committed(leader, index) && ever!(at, Happening::Rule(id, Rule::GrantVote { to, .. }) if (id, to) == (voter, leader))],
+    Declared(leader, index, holders) => [ever!(at, Happening::Rule(id, Rule::LeaderCommit { new, .. }) if id == leader && new >= index)
+        && each(holders.0, |holder| holder == leader || ever!(at, Happening::Delivered(head) if (head.from, head.to) == (holder, leader)))],
+    GotVotes(voters, leader, term) => [each(voters.0, |voter| has_voted(at, voter, leader, term))],
+    VotedTwice(voter, term, candidates) => [candidates.0.len() > 1 && each(candidates.0, |candidate| has_voted(at, voter, candidate, term))],
+    NoSharedServer(leader, index) => [!at.has_committed(leader, index) && (!at.has_rafts_rules() || !at.those(Server::was_wiped).is_empty())],
+    WonWithFew(leader, term) => [has_won(at, leader, term) && !at.has_rafts_rules()],
+    CountedTwice(leader, voters) => [!at.has_rafts_rules() && is_subset(voters.0, deciding_votes(at, leader))],
+    VotedDespiteLog(voters, candidate) => [each(voters.0, |voter| at.past().any(|world| {
+        world.happenings().iter().any(|happening| matches!(*happening, Happening::Delivered(MessageHead { from, to, says: MessageSummary::RequestVote { last }, .. })
+            if (from, to) == (candidate, voter) && last < end(world.server(voter).unwrap().log())))
+    }))],
+    CommittedWithFew(leader, index) => [!at.has_rafts_rules() && at.were(leader, |leader| leader.commit_index() >= index)],
+    CommittedEarlierTerm(leader, index, term) => [at.were(leader, |leader| {
+        leader.commit_index() == index && leader.log().term_at(index) == Some(term) && term < leader.hard_state().current_term
+    })],
+    CountedMissing(leader, index, servers) => [each(servers.0, |id| {
+        at.server(leader).log().term_at(index).is_some_and(|term| !at.server(id).keeps(index, term))
+    })],
+    MajorityTooFew => [!at.has_rafts_rules()],
+    RulesChanged => [!at.has_rafts_rules()],
+    ClocksApart => [at.all().iter().any(|id| at.were(id, |server| server.clock_rate() != ClockRate::TRUE))],
+    ImpossibleStart => [!at.world.config().start.is_empty()],
+    SeveralBroken => [2 <= [
+        !at.has_rafts_rules(),
+        !at.those(Server::was_wiped).is_empty(),
+        matches!(reads(at), ReadMode::Local | ReadMode::Lease),
+        !at.world.config().start.is_empty(),
+    ].into_iter().filter(|&is_broken| is_broken).count()],
+    WriteWasLost(write, number) => [!at.run.monitor().is_safe() && at.is_operation(&write, |record| record.number == number) && is_ok(at, number)],
+    Logged(sentence) => [at.happenings().any(|(_, happening)| *happening == sentence.0)],
+
+    IsCandidate(server, term, votes) => [at.candidates(term).contains(server), has_votes(at, server, votes)],
+    IsPreCandidate(server, term, votes) => [asks_first(at, server), at.term(server).next() == term, has_votes(at, server, votes)],
+    OwnVoteWaits => [at.server(at.actor()).durable_hard_state() != at.server(at.actor()).hard_state()],
+    Refusals(count) => [count <= at.those(|voter| has_declined(at, voter.id(), |candidate, _| candidate == at.actor())).len()],
+    CannotReply(servers) => [servers.0.intersection(at.reach(at.actor())).is_empty()],
+    NotReplied(servers) => [is_subset(servers.0, at.reach(at.actor())), servers.0.intersection(counted_votes(at, at.actor())).is_empty()],
+    CandidateTimer(server, time) => [timer(at, server) == Some(time.0)],
+    NoLeader | NoWinnerYet => [each(at.all(), |id| !at.running().contains(id) || !at.server(id).is_leader() || !at.those(|other| at.term(other.id()) > at.term(id)).is_empty())],
+    ByHand => [at.world.has_manual_timeouts()],
+    NoneUp => [at.running().iter().all(|id| !could_win(at, id)), configurations(at).any(|members| members.electorate().intersection(at.running()).is_empty())],
+    TooFewUp(up) => [
+        at.running().iter().all(|id| !could_win(at, id)),
+        configurations(at).any(|members| counts(at, up, at.running(), members) && !members.is_quorum(at.running())),
+    ],
+    UpButRemoved(servers) => [is_subset(servers.0, at.running()), configurations(at).any(|members| members.members().intersection(servers.0).is_empty())],
+    VotesOnHungDisks(servers) | DisksHang(servers) => [is_subset(servers.0, at.those(Server::disk_hangs))],
+    OutOfReach => [at.running().iter().all(|id| !may_campaign(at, id) || at.reaches_too_few(id))],
+    Closest(server, reach) | ClosestWithoutVote(server, reach) => [counts(at, reach, at.reach(server), at.members(server)), at.reaches_too_few(server)],
+    InStep(timeout) => [at.running().iter().filter(|&id| may_campaign(at, id)).all(|id| {
+        let range = at.server(id).raft().election_timeout;
+        (range.low(), range.high()) == (timeout, timeout) && each(at.running(), |other| timer(at, other).is_none_or(|due| Some(due) == timer(at, id)))
+    })],
+    VoteIsSplit(term) => [at.candidates(term).len() > 1, each(at.candidates(term), |id| !at.members(id).is_quorum(counted_votes(at, id)))],
+    SeveralAsk(term) => [1 < at.candidates(term).len() + at.those(|server| asks_first(at, server.id()) && at.term(server.id()).next() == term).len()],
+    HasVotes(server, votes) => [!asks_first(at, server), has_votes(at, server, votes)],
+    HasPreVotes(server, votes) => [asks_first(at, server), has_votes(at, server, votes)],
+    NextTimer(server, time) => [is_next_timer(at, server, time.0)],
+    FirstTimer(server, left, time) => [is_next_timer(at, server, time.0), at.world.now() + left.0 == time.0],
+    TimesOutFirst(server, left, time) => [at.world.now() + left.0 == time.0, at.will_by(time.0, |future| future.first_candidate() == Some((server, time.0)))],
+    WillGetPreVotes(server, votes) | WillGetVotes(server, votes) => [
+        will_get_replies(at, |replies| counts(at, votes, replies.yes, at.members(server))),
+    ],
+    WillRefuse(count) => [will_get_replies(at, |replies| replies.no.len() >= count)],
+    WillNotReply(servers) => [will_get_replies(at, |replies| replies.yes.union(replies.no).intersection(servers.0).is_empty())],
+    DisksTooSlow => [!at.those(|server| at.world.disk_of(server).sync.high() > Span::ZERO).is_empty()],
+    TimeoutsTooShort => [ever!(at, Happening::Rule(_, Rule::StartElection { .. } | Rule::StartPreVote { .. }))],
+    ElectionTakesMessages(latency, timeout) => [latency.high() * 2 >= timeout.low() || has_other_clock(at)],
+    ElectionTakesWrites(write, latency, timeout) => [(write.high() + latency.high()) * 2 >= timeout.low() || has_other_clock(at)],
+    LateElections(since, count) => [count as usize <= at.happenings().filter(|&(time, happening)| time > since.0 && matches!(happening, Happening::ElectionTimeout(_))).count()],
+    NobodyMay => [at.running().iter().all(|id| !may_campaign(at, id) || at.server(id).is_leader() || timer(at, id).is_none())],
+    LeaderUnseen | CopiesUnseen(..) | ArrivalUnseen => [at.world.coverage().is_some()],
+
+    KeepsDeposing(server, since, count) => [
+        count as usize <= at.happenings().filter(|&(time, happening)| time >= since.0 && matches!(happening, Happening::Rule(_, Rule::StepDown { .. }))).count(),
+        ever!(at, Happening::Rule(id, Rule::StartElection { .. }) if id == server),
+    ],
+    PreVoteHelps => [!at.those(|server| !server.raft().pre_vote).is_empty()],
+    LeaderIsCut(leader, server) => [at.server(leader).is_leader(), !at.world.carries(leader, server)],
+    LeaderIsLossy(leader, server) => [at.server(leader).is_leader(), at.world.link(leader, server).loss.numerator() == Probability::ONE],
+    LinksTooSlow(server, others, round_trip, timeout) => [
+        round_trip.0 >= timeout.0,
+        each(others.0, |other| at.world.link(server, other).latency.high() + at.world.link(other, server).latency.high() >= timeout.0),
+    ],
+    WritesTooSlow(servers, write, timeout) => [write.0 * 2 > timeout.0, each(servers.0, |id| at.world.disk_of(at.server(id)).sync.high() * 2 > timeout.0)],
+    RareHeartbeats(servers, timeout, heartbeat) => [
+        timeout.0 <= heartbeat.0,
+        each(servers.0, |id| at.server(id).clock_rate().true_span(at.server(id).raft().election_timeout.low()) <= heartbeat.0),
+    ],
+
+    DownWithEmptyDisk(server) => [at.is_down(server), at.term(server) == Term::ZERO, at.server(server).log().is_empty() || !at.has_rafts_rules()],
+    DownWithDisk(server, term) => [at.is_down(server), at.server(server).durable_hard_state().current_term == term],
+    PausedInTerm(server, term) => [at.server(server).is_paused(), at.term(server) == term],
+    Leads(server, term) => [at.leads(server, term)],
+    UnawareOfLeader(server, leader, term) => [at.leads(leader, term), at.term(server) < term],
+    ReachesTooFew(server, reach) => [at.members(server).is_voter(server), counts(at, reach, at.reach(server), at.members(server)), !reach.0.is_quorum()],
+    ReachesTooFewWithoutVote(server, reach) => [!at.members(server).is_voter(server), counts(at, reach, at.reach(server), at.members(server)), !reach.0.is_quorum()],
+    ChecksQuorum(time) => [at.server(at.actor()).raft().check_quorum, timer(at, at.actor()) == Some(time.0)],
+    RemainsLeader => [at.will(|future| future.end_of(at.actor()).is_none_or(|end| matches!(end, Rule::HigherTerm { .. })))],
+    RemainsUntilRemoved => [at.will(|future| !matches!(future.end_of(at.actor()), Some(Rule::QuorumLost { .. })))],
+    GaveUpTransfer(time, server, successor) => [happened_at(at, time.0, |happening| *happening == Happening::Rule(server, Rule::AbortTransfer { to: successor }))],
+    WaitsToTransfer(server, successor) => [node(at, server).transfer() == Some((successor, false))],
+    AbandonedChange(server, time, change, learners) => [
+        happened_at(at, time.0, |happening| *happening == Happening::Rule(server, Rule::AbortChange { change: change.0, learners: learners.0 })),
+    ],
+    ChangeWaitsForOwnTerm(term) => [at.leads(at.actor(), term), !has_committed_own_entry(at.server(at.actor()))],
+    ChangeWaitsForCommit(index) => [at.server(at.actor()).commit_index() < index],
+    ChangeWaitsForLearners(learners, _) => [is_subset(learners.0, at.members(at.actor()).learners())],
+    QueuedChanges(count) => [node(at, at.actor()).waiting_change().is_some_and(|(_, queued)| queued == count)],
+    MayAbandonChange => [!at.members(at.actor()).learners().is_empty()],
+    Follows(server, leader, term) => [follows(at, server, leader, term), at.leads(leader, term) || at.world.coverage().is_some()],
+    FollowsCrashed(server, leader, term) => [follows(at, server, leader, term), at.is_down(leader)],
+    FollowsPaused(server, leader, term) => [follows(at, server, leader, term), at.leads(leader, term), at.server(leader).is_paused()],
+    FollowsFormer(server, leader, term) => [follows(at, server, leader, term), !at.leads(leader, term)],
+    FollowerVotedForItself(server, term) => [knows_no_leader(at, server, term), at.server(server).hard_state().voted_for == Some(server)],
+    FollowerVoted(server, term, candidate) => [knows_no_leader(at, server, term), at.votes(candidate, term).contains(server)],
+    FollowsNobody(server, term) => [knows_no_leader(at, server, term)],
+    LearnedTerm(sender) => [ever!(at, Happening::Delivered(head) if (head.from, head.to, head.term) == (sender, at.actor(), at.term(at.actor())))],
+    SteppedDownAt(server, time) => [happened_at(at, time.0, |happening| matches!(*happening, Happening::Rule(id, Rule::StepDown { .. }) if id == server))],
+    WillTimeOut(left, time) => [
+        at.world.now() + left.0 == time.0,
+        at.will_by(time.0, |future| future.timeout(at.actor()) == Some(time.0) || future.hears_leader_or_votes(at.actor())),
+    ],
+    FollowerTimer(left, time) => [at.world.now() + left.0 == time.0, timer(at, at.actor()).max(Some(at.world.now())) == Some(time.0)],
+    TimerUnseen => [timer(at, at.actor()).is_none()],
+    NoConfiguration => [at.members(at.actor()).members().is_empty()],
+    StartsNoElection => [!at.members(at.actor()).is_voter(at.actor())],
+    VotersAre(voters) => [voters.0 == at.members(at.actor()).electorate()],
+    LateSnapshots(first, _, count, _) => [count as usize <= at.happenings().filter(|&(time, happening)| {
+        time >= first.0 && matches!(*happening, Happening::Rule(_, Rule::SendSnapshot { to, .. }) if to == at.actor())
+    }).count()],
+
+    RefusesVote(voter, candidate) => [has_refused(at, voter.0.unwrap(), candidate)],
+    RefusesPreVote(voter, candidate) => [ever!(at, Happening::Rule(id, Rule::RefusePreVote { to, .. }) if (Some(id), to) == (voter.0, candidate))],
+    GrantedVote(voter, candidate, term) => [at.votes(candidate, term).contains(voter) || !at.has_rafts_rules()],
+    OwnVote(voter, term) => [at.term(voter) == term, at.votes(voter, term).contains(voter) || !at.has_rafts_rules()],
+    // The ground of a refusal follows, and has claims of its own.
+    WouldRefuse(voter, candidate) => [at.server(voter).is_up(), at.server(candidate).is_up()],
+    WouldGrant(voter, candidate) => [!at.has_rafts_rules() || end(at.server(candidate).log()) >= end(at.server(voter).log())],
+    NotAsked(voter, candidate) => [!at.server(candidate).is_up() || !at.running().contains(voter) || at.server(voter).disk_hangs() || voter == candidate || at.world.coverage().is_some()],
+    StaleTerm(voters, current, term) => [term <= current, !at.has_rafts_rules() || was_or_will_be(at, voters, |voter| voter.hard_state().current_term == current)],
+    StillLeads(leader) | LiveLeader(_, leader) => [at.were(leader, Server::is_leader)],
+    VotedForItself(voter) => [was_or_will_be(at, Voters(voter.into()), |own| own.hard_state().voted_for == Some(voter))],
+    AlreadyVoted(voters, candidate) => [was_or_will_be(at, voters, |voter| voter.hard_state().voted_for == Some(candidate))],
+    EqualLog(voters, index, term) => [!at.has_rafts_rules(), was_or_will_be(at, voters, |voter| end(voter.log()) == (term, index))],
+    EmptyLog(voters, index, term) => [was_or_will_be(at, voters, |voter| end(voter.log()) == (term, index))],
+    OutdatedLog(voters, index, term, last_index, last_term) => [
+        (last_term, last_index) < (term, index),
+        was_or_will_be(at, voters, |voter| end(voter.log()) == (term, index)),
+        at.past().flat_map(World::servers).any(|server| end(server.log()) == (last_term, last_index)),
+    ],
+    PrefersOwnLog(voters, index, term, last_index, last_term) => [
+        !at.has_rafts_rules(),
+        (last_term, last_index) > (term, index),
+        was_or_will_be(at, voters, |voter| end(voter.log()) == (term, index)),
+    ],
+    LaterTermCounts => [at.past().flat_map(World::servers).any(|server| server.log().last_term() > Term(1))],
+    Promised(..) => [reads(at) == ReadMode::Lease],
+    VoterHasNoVote(_) => [at.world.config().raft.policy.contains(RuleChange::LearnerRefusesVote)],
+
+    IsRetry(first) => [first < at.index(), session(at, first).is_some(), session(at, first) == session(at, at.index())],
+    LogIsEmpty => [at.this_server().log().last_index() == LogIndex::ZERO],
+    LogEndsBefore(last) => [at.this_server().log().last_index() == last, last < at.index()],
+    InSnapshot(index) => [at.index() <= index, index <= at.last_committed(), at.this_server().snapshot_index() == index],
+    IsCommitted(index) => [is_committed(at), at.index() <= index, at.this_server().commit_index() == index],
+    NotApplied => [at.this_server().last_applied() < at.index()],
+    KnownTo(server) => [is_committed(at), knows(at, server), !knows(at, at.this_server().id())],
+    FollowerUnaware => [at.this_server().is_up(), !at.this_server().is_leader()],
+    Unaware => [!knows(at, at.this_server().id())],
+    DownUnaware => [!at.this_server().is_up()],
+    OutdatedUnaware(term) => [at.leads(at.this_server().id(), term), !at.those(|server| at.term(server.id()) > term).is_empty() || !at.has_guarantees()],
+    LeaderUnawareUntil(index, term) => [at.leads(at.this_server().id(), term), !at.is_outdated(at.this_server().id()), at.this_server().log().term_at(index) == Some(term)],
+    LeaderUnaware(term) => [at.leads(at.this_server().id(), term), at.this_server().log().last_term() < term],
+    CommittedUnknown(term) => [at.entry_term() == Some(term), is_committed(at)],
+    NobodyKnows | UnknownToAll => [each(at.all(), |id| !knows(at, id))],
+    Unnoticed => [at.was_on_quorum(at.index(), at.entry_term().unwrap()), each(at.all(), |id| !knows(at, id))],
+    UnnoticedByChangedRules => [!at.has_rafts_rules(), at.was_on_quorum(at.index(), at.entry_term().unwrap()), each(at.all(), |id| !knows(at, id))],
+    LeaderFindsOut | NeedsLeader => [!at.this_server().is_leader()],
+    CountsOwnTerm(leader, term) => [at.entry_term() < Some(term), at.leads(leader, term)],
+    IsDeclared => [at.index() <= at.last_committed()],
+    LacksMajority => [!at.has_guarantees() || !at.world.config().start.is_empty()],
+    CommittedBy(leader, term, time) => [has_committed_first(at, leader, term, time.0)],
+    CommittedOn(leader, term, time, servers, index) => [
+        has_committed_first(at, leader, term, time.0),
+        !at.has_guarantees() || at.commit(index).is_some_and(|commit| is_subset(servers.0, commit.keepers.union(at.those(|other| at.term(other.id()) > term)))),
+    ],
+    EntrySuperseded(term, other) => [at.entry_term() == Some(term), term != other, at.is_committed(at.index(), other)],
+    Rivalled(term, other) => [at.entry_term() == Some(term), term != other, at.past().flat_map(World::servers).any(|server| server.log().term_at(at.index()) == Some(other))],
+    ReplacedBySnapshot(server) => [at.server(server).snapshot_index() >= at.index()],
+    WillBeOverwritten(server) => [knows(at, server)],
+    IsUncommitted => [!at.has_guarantees() || at.commit(at.index()).is_none() && !is_on_majority_in_own_term(at)],
+    Conflicts(term, leader, led, other) => [at.entry_term() == Some(term), at.leads(leader, led), at.server(leader).log().term_at(at.index()) == Some(other)],
+    NotOnLeader(term, leader, led) => [at.entry_term() == Some(term), at.leads(leader, led), at.server(leader).log().term_at(at.index()) != Some(term)],
+    TooFewCopies(leader, stored) => [counts_copies(at, leader, stored, at.index()), !stored.0.is_quorum(), at.entry_term() == Some(at.term(leader)) || !at.has_rafts_rules()],
+    FromEarlierTerm(term, stored, leader, led) => [at.entry_term() == Some(term), term < led, at.leads(leader, led), counts(at, stored, at.keepers(at.index(), term), at.members(leader))],
+    WithOwnEntry(leader, index, stored) => [at.server(leader).log().term_at(index) == Some(at.term(leader)), counts_copies(at, leader, stored, index)],
+    StopsAtEarlierTerm(leader, stored, index, term) => [!at.has_rafts_rules(), counts_copies(at, leader, stored, at.index()), at.server(leader).log().term_at(index) == Some(term)],
+    AtNextReply(leader, stored) => [counts_copies(at, leader, stored, at.index()), stored.0.is_quorum(), at.will(|future| future.commits_at_next_reply(leader))],
+    KnownCopies(leader, stored) => [counts_copies(at, leader, stored, at.index())],
+    OwnDiskHangs => [at.server(at.actor()).disk_hangs()],
+    CheckQuorumPasses => [at.server(at.actor()).raft().check_quorum],
+    OwnDiskBusy => [at.server(at.actor()).writes_under_way() > 0],
+    SendsAfterWrite => [at.server(at.actor()).raft().write_before_send],
+    AreDown(servers) => [servers.0.intersection(at.those(Server::is_up)).is_empty()],
+    ArePaused(servers) => [is_subset(servers.0, at.those(Server::is_paused))],
+    NoRepliesFrom(servers) => [servers.0.intersection(at.reach(at.actor())).is_empty()],
+    AwaitsAcknowledgements(servers) => [is_subset(servers.0, at.reach(at.actor()))],
+    DeletedByConflict(time, leader, term) => [was_deleted(at, time.0), happened_at(at, time.0, |happening| matches!(happening, Happening::Delivered(head) if (head.from, head.term) == (leader, term)))],
+    DeletedBySnapshot(time) => [was_deleted(at, time.0), happened_at(at, time.0, |happening| matches!(happening, Happening::Rule(_, Rule::InstallSnapshot { .. })))],
+    DeletedWithoutRule(time) | DeletedByLeader(time) => [was_deleted(at, time.0), !at.has_rafts_rules() || at.world.coverage().is_some()],
+    LostInCrash(time) => [was_deleted(at, time.0), happened_at(at, time.0, |happening| *happening == Happening::Crashed(at.this_server().id()))],
+    Unreported => [!at.world.config().raft.policy.contains(RuleChange::AckBeforeFsync)],
+    PerhapsReported => [at.world.config().raft.policy.contains(RuleChange::AckBeforeFsync)],
+
+    Completed(count) => [matches!(at.operation().outcome, Outcome::Ok(_)), count as usize == attempts(at)],
+    RepliedAfter(server, duration) => [at.operation().answered_by == Some(server), Some(at.operation().asked + duration.0) <= at.operation().ended],
+    Replied(server) => [at.operation().answered_by == Some(server)],
+    Took(duration) => [Some(at.operation().asked + duration.0) <= at.operation().ended],
+    IsStale => [at.operation().operation.is_read(), at.run.monitor().linearizability().verdict() == Some(false)],
+    IsStaleFailure => [matches!(at.operation().outcome, Outcome::Failed(_)), at.run.monitor().linearizability().verdict() == Some(false)],
+    OtherValue => [matches!(at.operation().outcome, Outcome::Failed(OperationFailure::Mismatch(Some(_))))],
+    NoKey => [at.operation().outcome == Outcome::Failed(OperationFailure::Mismatch(None))],
+    SentToFollower(server) | ReadRefused(server) => [at.operation().outcome == Outcome::Failed(OperationFailure::NotLeader(server))],
+    SentDuringTransfer(server, successor) => [
+        matches!(at.operation().outcome, Outcome::Failed(_)),
+        ever!(at, Happening::Rule(id, Rule::TransferUnderWay { to }) if (id, to) == (server, successor)),
+    ],
+    Queued => [attempts(at) == 0, at.world.operations().iter().any(|other| other.client == at.operation().client && other.number < at.operation().number && other.ended.is_none())],
+    RequestToProxy(time) => [travels(at, LegEnd::Client, LegEnd::Proxy, time.0)],
+    RequestFromClient(server, time) => [travels(at, LegEnd::Client, LegEnd::Node(server), time.0)],
+    RequestFromProxy(server, time) => [travels(at, LegEnd::Proxy, LegEnd::Node(server), time.0)],
+    ReplyToProxy(server, time) => [travels(at, LegEnd::Node(server), LegEnd::Proxy, time.0)],
+    ReplyToClient(server, time) => [travels(at, LegEnd::Node(server), LegEnd::Client, time.0)],
+    ReplyFromProxy(time) => [travels(at, LegEnd::Proxy, LegEnd::Client, time.0)],
+    AtPaused(server) => [at.server(server).is_paused(), at.operation().asked_of == Some(server)],
+    AtServer(server) => [at.wait_at(server).is_some()],
+    AtEntry(server, index) => [at.wait_at(server) == Some(RequestWait::Commit { index })],
+    MustCommit(index) => [at.wait() == Some(RequestWait::Commit { index })],
+    Waits => [at.operation().outcome == Outcome::Pending],
+    SentToDown(server) => [at.is_down(server), at.operation().asked_of == Some(server)],
+    WasDown(server) => [stepped!(at, OperationStep::NodeDown(id) if id == server)],
+    Forgotten(server) => [at.operation().asked_of == Some(server), at.wait_at(server).is_none()],
+    ConnectionRefused(server) => [has_reply(at, server, &OperationAnswer::ConnectionRefused)],
+    ConnectionReset(server) => [has_reply(at, server, &OperationAnswer::ConnectionReset)],
+    Redirects(server, leader) => [has_reply(at, server, &OperationAnswer::Refused(Refusal::NotLeader { leader: Some(leader) }))],
+    NamesNoLeader(server) => [has_reply(at, server, &OperationAnswer::Refused(Refusal::NotLeader { leader: None }))],
+    RefusesDuringTransfer(server, successor) => [ever!(at, Happening::Rule(id, Rule::StartTransfer { to }) if (id, to) == (server, successor))],
+    AbandonsRequest(server) => [has_reply(at, server, &OperationAnswer::Refused(Refusal::Deposed))],
+    NoneCouldServe => [!stepped!(at, OperationStep::Ok)],
+    LastNamed(server, leader) => [last_refusal(at) == Some((server, Refusal::NotLeader { leader: Some(leader) }))],
+    LastKnewNone(server) => [last_refusal(at) == Some((server, Refusal::NotLeader { leader: None }))],
+    LastTransferred(server, successor) => [last_refusal(at) == Some((server, Refusal::HandsOver { to: successor }))],
+    LastAbandoned(server) => [last_refusal(at) == Some((server, Refusal::Deposed))],
+    NamedNoVoter(server, leader) | NamedSilent(server, leader) => [has_named(at, server, leader)],
+    NamedTried(server, leader) => [has_named(at, server, leader), stepped!(at, OperationStep::Tried { node, .. } if node == leader)],
+    RefuseConnections(servers) => [each(servers.0, |id| at.is_down(id))],
+    ProxyTriesNext(server, time) => [at.will_by(time.0, |future| future.next_attempt(at.operation().number) == Some((server, time.0)))],
+    ProxyRetries(time) => [at.will_by(time.0, |future| future.next_attempt(at.operation().number).is_some_and(|(_, next)| next == time.0))],
+    WaitsUntil(time) => [at.will_by(time.0, |future| {
+        let end = future.steps(at.operation().number).find(|(_, step)| !matches!(step, OperationStep::NodeDown(_)));
+        matches!(end, Some((end, OperationStep::TimedOut(_))) if end == time.0)
+    })],
+    ProxyFindsOut(time) => [at.will_by(time.0, |future| future.has_arrival(at.operation().number, time.0))],
+    AwaitsOwnTerm(term) => [at.leads(at.this_server().id(), term), !has_committed_own_entry(at.this_server())],
+    MustConfirm => [at.this_server().is_leader(), at.operation().operation.is_read()],
+    ConfirmedBy(servers) => [matches!(at.wait(), Some(RequestWait::Round { answered, .. }) if answered == servers.0), !at.members(at.this_server().id()).for_commits().is_quorum(servers.0)],
+    ConfirmedByNone => [matches!(at.wait(), Some(RequestWait::Round { answered: NodeSet::EMPTY, .. }))],
+    NextRound => [matches!(at.wait(), Some(RequestWait::Round { begun: false, .. }))],
+    MustAlsoApply(index) => [index <= at.this_server().commit_index()],
+    NeverServes(server, term) => [at.leads(server, term), !at.members(server).is_quorum(at.those(|voter| voter.durable_hard_state().current_term <= term))],
+    NoLeaseYet => [matches!(at.wait(), Some(RequestWait::Round { no_lease: Some(NoLease::NotYet), .. }))],
+    LeaseExpired(duration) => [matches!(at.wait(), Some(RequestWait::Round { no_lease: Some(NoLease::Expired { ago }), .. }) if ago == duration.0)],
+    LeaseGivenUp => [ever!(at, Happening::Rule(id, Rule::SendTimeoutNow { .. }) if id == at.this_server().id())],
+    AskedLeader(leader) => [ever!(at, Happening::Rule(id, Rule::ForwardRead { to }) if (id, to) == (at.this_server().id(), leader))],
+    CannotAsk => [node(at, at.this_server().id()).leader().is_none()],
+    MustApply(index, applied) => [at.this_server().last_applied() == applied, applied < index],
+    OutcomeUnknown => [at.operation().outcome == Outcome::Unknown],
+    AllTimedOut(count) => [count as usize == attempts(at), count as usize == timeouts(at)],
+    SomeTimedOut(timed_out, count) => [count as usize == attempts(at), timed_out as usize == timeouts(at)],
+    WasDownForIt(server) => [stepped!(at, OperationStep::ConnectionRefused(id) | OperationStep::NodeDown(id) if id == server)],
+    WaitsForLeader => [at.world.request_state(at.operation().number) == Some(RequestState::WaitsForLeader)],
+    RequestAbandoned(server) => [stepped!(at, OperationStep::ConnectionReset(id) | OperationStep::Refused(id, Refusal::Deposed) if id == server)],
+    Deposed(server) => [at.operation().direct == Some(server), has_ever_stepped_down(at, server)],
+    Withdrawn(server, time, index) => [!at.has_rafts_rules(), happened_at(at, time.0, |happening| {
+        matches!(*happening, Happening::Wrote { node, log: Some((first, _, 1..)), .. } if node == server && first <= index)
+    })],
+    SessionExpired(server) => [stepped!(at, OperationStep::SessionExpired(id) if id == server)],
+    ProxyGaveUp(refusals, count) => [count as usize == attempts(at), timeouts(at) == 0, (1..=count).contains(&refusals)],
+    HadNoOwnEntry(server, term) => [at.has_waited(server, |wait| wait == RequestWait::OwnTerm { term })],
+    WasUnconfirmed(server) => [at.has_waited(server, |wait| matches!(wait, RequestWait::Round { .. }))],
+    HadNoLease => [at.has_waited(at.actor(), |wait| matches!(wait, RequestWait::Round { no_lease: Some(NoLease::NotYet), .. }))],
+    LeaseHadExpired(_) => [at.has_waited(at.actor(), |wait| matches!(wait, RequestWait::Round { no_lease: Some(NoLease::Expired { .. }), .. }))],
+    HadGivenUpLease => [ever!(at, Happening::Rule(id, Rule::SendTimeoutNow { .. }) if id == at.actor())],
+    WasUntold(server) => [at.has_waited(server, |wait| matches!(wait, RequestWait::Forwarded { .. }))],
+    HadNotApplied(server, index) => [at.has_waited(server, |wait| matches!(wait, RequestWait::Apply { index: wanted, .. } if wanted == index))],
+    RetryIsHarmless => [at.operation().operation.is_read()],
+    MayTakeEffect | MayBeCommitted | EarlierAttempt => [!at.operation().operation.is_read(), attempts(at) > 0],
+    TookEffect(index, term) => [!at.has_guarantees() || at.is_committed(index, term), has_had_entry(at, index)],
+    WasOverwritten(index, _, time, leader, term) => [has_had_entry(at, index), was_deleted(at, time.0), at.commit(index).is_some(), at.has_led(leader, term)],
+    OperationSupersededBy(index, _, time, leader, term) => [has_had_entry(at, index), has_committed_first(at, leader, term, time.0)],
+    OperationSuperseded(index, _) => [has_had_entry(at, index), at.commit(index).is_some()],
+    NeverAccepted => [(1..=at.last_committed().0).all(|index| !has_had_entry(at, LogIndex(index)))],
+
+    Purpose(head) => [head.0 == at.message()],
+    See(_) => [at.world.message(at.message().id).is_some()],
+    WillBeLost(time) => [at.will_by(time.0, |future| future.loss(at.message().id) == Some(time.0))],
+    ReceiverDown(server, time) => [at.is_down(server.0.unwrap()), at.will_by(time.0, |future| future.loss(at.message().id) == Some(time.0))],
+    ReceiverPaused(server) => [at.server(server.0.unwrap()).is_paused()],
+    Receives(server, term, time) => [server.0 == Some(at.message().to), at.term(at.message().to) == term, at.world.message(at.message().id).unwrap().arrives() == time.0],
+    Reacts(reaction) => [at.will(|future| {
+        let (_, rule) = reaction.0;
+        future.delivery(at.message().id).is_none() || future.rules_of(at.message().to).any(|(_, later)| later == rule)
+    })],
+    DoesNothing(_) => [on_delivery(at, |then| !then.iter().any(|happening| matches!(happening, Happening::Rule(..) | Happening::Sent(_))))],
+    ResetsTimer(_) => [on_delivery(at, |then| messages_sent(then) == 0)],
+    // A message that depends on a write leaves in a later event.
+    Sends(_, count) | ResetsAndSends(_, count) => [on_delivery(at, |then| messages_sent(then) <= count)],
+    LostByChance(time) => [was_lost(at, time.0, LossCause::Loss)],
+    LostAtCut(time, from, to) => [was_lost(at, time.0, LossCause::Cut), (at.message().from, at.message().to) == (from, to)],
+    LostAtDown(time, to) => [was_lost(at, time.0, LossCause::Down), at.is_down(to)],
+    LostUnsent(time) => [was_lost(at, time.0, LossCause::Unsent)],
+    LostOnPurpose(time) => [was_lost(at, time.0, LossCause::Dropped)],
+    LeaderRetries => [matches!(at.message().kind(), MessageKind::AppendEntries | MessageKind::AppendEntriesReply | MessageKind::InstallSnapshot | MessageKind::InstallSnapshotReply)],
+    NextElection(_) => [matches!(at.message().kind(), MessageKind::RequestVote | MessageKind::RequestVoteReply | MessageKind::PreVote | MessageKind::PreVoteReply)],
+    ReadTimesOut => [matches!(at.message().kind(), MessageKind::ReadIndex | MessageKind::ReadIndexReply)],
+    NoEarlyElection => [at.message().kind() == MessageKind::TimeoutNow],
+
+    NoForecast(lapse) => [match lapse.0 {
+        Lapse::Violation => !at.run.monitor().is_safe(),
+        Lapse::ChangedRule => !at.has_rafts_rules(),
+        Lapse::LostDisk(server) => at.server(server).was_wiped(),
+        Lapse::Recorded => at.world.coverage().is_some(),
+        Lapse::ImpossibleLogs => !at.world.config().start.is_empty(),
+    }],
+    WrongRule(rules) => [!rules.0.is_correct(), rules.0.changes().all(|change| at.world.config().raft.policy.contains(change))],
+});
+
+// `promises` checks the futures that these name.
+claims_of!(Outlook, OUTLOOKS, fn outlook(at) {
+    Committed => [at.index() <= at.last_committed() || at.was_on_quorum(at.index(), at.entry_term().unwrap())],
+    Safe | Doomed => [at.has_guarantees()],
+    Uncertain(winner, voters, count) => [
+        !at.server(winner).log().covers(at.index(), at.entry_term().unwrap()),
+        count == voters.0.len(),
+        is_majority(voters.0.union(winner.into()), at.members(winner)),
+        voters.0.iter().all(|voter| end(at.server(voter).log()) <= end(at.server(winner).log())),
+    ],
+    UncertainLater(winner) => [!at.server(winner).log().covers(at.index(), at.entry_term().unwrap())],
+    EarlierTermAtWork => [at.commit(at.index()).is_none() || !at.world.config().start.is_empty()],
+    Unwritten => [!at.those(|server| server.writes_under_way() > 0).is_empty()],
+    OtherMembers => [ever!(at, Happening::Added(_) | Happening::Rule(_, Rule::UseConfiguration { .. }))],
+});
+
+/// `true` if the world was such at some time of the period. A state lasts from its event to the next one.
+fn held(at: &Truth<'_>, period: Period, is_such: impl Fn(&World) -> bool) -> bool {
+    let mut next = Time(u64::MAX);
+    at.past().any(|world| {
+        let until = std::mem::replace(&mut next, world.now());
+        world.now() <= period.end && until > period.start && is_such(world)
+    })
+}
+
+fn held_for(at: &Truth<'_>, period: Period, id: NodeId, is_such: impl Fn(&Server) -> bool) -> bool {
+    held(at, period, |world| world.server(id).is_some_and(&is_such))
+}
+
+fn held_on_link(
+    at: &Truth<'_>,
+    period: Period,
+    one: NodeId,
+    other: NodeId,
+    is_such: impl Fn(NetworkConfig) -> bool,
+) -> bool {
+    held(at, period, |world| {
+        are_in(world, one, other)
+            && (is_such(world.link(one, other)) || is_such(world.link(other, one)))
+    })
+}
+
+fn are_in(world: &World, one: NodeId, other: NodeId) -> bool {
+    world.server(one).is_some() && world.server(other).is_some()
+}
+
+fn is_cut(world: &World, from: NodeId, to: NodeId) -> bool {
+    are_in(world, from, to) && !world.carries(from, to)
+}
+
+pub fn is_apart(world: &World, one: NodeId, other: NodeId) -> bool {
+    is_cut(world, one, other) && is_cut(world, other, one)
+}
+
+/// `true` if some server has used the voters of this count, so that "2 of 3" does not pass among five servers.
+fn is_in_use(at: &Truth<'_>, count: Count) -> bool {
+    let voters = |of: Configuration| (of.outgoing(), of.voters());
+    at.past().any(|world| {
+        world
+            .servers()
+            .iter()
+            .any(|server| voters(world.configuration_of(server)) == voters(*count.of()))
+    })
+}
+
+/// The leader itself, and the servers whose votes had reached it when it won.
+fn deciding_votes(at: &Truth<'_>, candidate: NodeId) -> NodeSet {
+    let has_won = |world: &&World| {
+        let mut happenings = world.happenings().iter();
+        happenings.any(|happening| matches!(*happening, Happening::Rule(id, Rule::BecomeLeader { .. }) if id == candidate))
+    };
+    let until_win = at.past().skip_while(|world| !has_won(world));
+    let votes = until_win
+        .flat_map(World::happenings)
+        .filter_map(|happening| match *happening {
+            Happening::Delivered(head)
+                if (head.to, head.term) == (candidate, at.term(candidate))
+                    && head.says == (MessageSummary::RequestVoteReply { granted: true }) =>
+            {
+                Some(head.from)
+            }
+            _ => None,
+        });
+    votes.chain([candidate]).collect()
+}
+
+/// `true` unless the leader has a confirmation of the entry from a voter that the count leaves out.
+fn is_every_confirmation(at: &Truth<'_>, leader: NodeId, index: LogIndex, copies: Count) -> bool {
+    !at.server(leader).is_leader()
+        || at
+            .acknowledged(leader, index)
+            .intersection(copies.others())
+            .is_empty()
+}
+
+/// A server as it was when its reply to a read reached the client.
+struct Replier<'a>(&'a Server);
+
+fn replier<'a>(at: &Truth<'a>, server: NodeId, read: u64) -> Replier<'a> {
+    let reply = Happening::Operation {
+        number: read,
+        step: OperationStep::Ok,
+    };
+    let mut worlds = at.worlds.iter().map(|(world, _)| world);
+    let then = worlds.find(|world| world.happenings().contains(&reply));
+    Replier(then.unwrap().server(server).unwrap())
+}
+
+impl Replier<'_> {
+    fn keeps_write(&self, at: &Truth<'_>, write: &str) -> bool {
+        let records = at.world.operations().iter();
+        let mut writes =
+            records.filter(|record| at.is_operation(write, |named| named.number == record.number));
+        writes.any(|write| {
+            let mut entries = at.run.witness().entries_of(write.number).flatten();
+            entries.any(|entry| self.0.log().covers(entry.index, entry.term))
+        })
+    }
+}
+
+fn end(log: &Log<SharedCommand>) -> (Term, LogIndex) {
+    (log.last_term(), log.last_index())
+}
+
+pub fn reads(at: &Truth<'_>) -> ReadMode {
+    at.world.config().raft.reads
+}
+
+pub fn is_ok(at: &Truth<'_>, operation: u64) -> bool {
+    matches!(
+        at.world.operation(operation).unwrap().outcome,
+        Outcome::Ok(_)
+    )
+}
+
+fn is_slow(at: &Truth<'_>, duration: Span) -> bool {
+    duration * 4 >= at.world.config().raft.election_timeout.low()
+}
+
+fn is_between(head: MessageHead, one: NodeId, other: NodeId) -> bool {
+    NodeSet::from_iter([head.from, head.to]) == NodeSet::from_iter([one, other])
+}
+
+fn has_won(at: &Truth<'_>, server: NodeId, won: Term) -> bool {
+    ever!(at, Happening::Rule(id, Rule::BecomeLeader { term }) if (id, term) == (server, won))
+}
+
+fn has_no_winner(at: &Truth<'_>, term: Term) -> bool {
+    each(at.all(), |server| !has_won(at, server, term))
+}
+
+fn has_campaigned(at: &Truth<'_>, server: NodeId, wanted: Term) -> bool {
+    ever!(at, Happening::Rule(id, Rule::StartElection { term }) if (id, term) == (server, wanted))
+}
+
+/// `true` if no heartbeat arrived during `duration` before the server's last timeout.
+fn was_silent(at: &Truth<'_>, server: NodeId, leader: NodeId, duration: Span) -> bool {
+    let mut before = at
+        .happenings()
+        .skip_while(|(_, happening)| **happening != Happening::ElectionTimeout(server));
+    let Some((timeout, _)) = before.next() else {
+        return false;
+    };
+
+    let since = Time(timeout.0 - duration.0);
+    !before.take_while(|(time, _)| *time > since).any(|(_, happening)| {
+        matches!(happening, Happening::Delivered(head) if (head.from, head.to, head.kind()) == (leader, server, MessageKind::AppendEntries) && has_won(at, leader, head.term))
+    })
+}
+
+pub fn commits_without(world: &World, leader: NodeId, index: LogIndex, server: NodeId) -> bool {
+    let term_at = |id| {
+        world
+            .server(id)
+            .and_then(|server| server.log().term_at(index))
+    };
+    let mut happenings = world.happenings().iter();
+    happenings.any(|happening| matches!(*happening, Happening::Rule(id, Rule::LeaderCommit { new, .. }) if (id, new) == (leader, index)))
+        && term_at(server) != term_at(leader)
+}
+
+/// A candidate votes for itself without a message.
+fn has_voted(at: &Truth<'_>, voter: NodeId, candidate: NodeId, election: Term) -> bool {
+    voter == candidate
+        || ever!(at, Happening::Rule(id, Rule::GrantVote { to, term }) if (id, to, term) == (voter, candidate, election))
+}
+
+fn node<'a>(at: &'a Truth<'_>, server: NodeId) -> &'a Node<SharedCommand> {
+    at.server(server).node().expect("the server is up")
+}
+
+fn happened_at(at: &Truth<'_>, time: Time, is_such: impl Fn(&Happening) -> bool) -> bool {
+    at.happenings()
+        .any(|(then, happening)| then == time && is_such(happening))
+}
+
+fn has_ever_stepped_down(at: &Truth<'_>, server: NodeId) -> bool {
+    ever!(at, Happening::Rule(id, Rule::StepDown { .. }) if id == server)
+}
+
+fn configurations(at: &Truth<'_>) -> impl Iterator<Item = Configuration> {
+    at.all().iter().map(|id| at.members(id))
+}
+
+/// `true` if `said` counts the voters among `servers`. By Raft's rules, it must also need the smallest majority.
+fn counts(at: &Truth<'_>, Share(said): Share, servers: NodeSet, members: Configuration) -> bool {
+    (said.of().outgoing(), said.of().voters()) == (members.outgoing(), members.voters())
+        && said.nodes() == servers.intersection(members.electorate())
+        && (!at.has_rafts_rules() || needs(&said.needs().to_string(), members))
+}
+
+fn counts_copies(at: &Truth<'_>, leader: NodeId, said: Share, index: LogIndex) -> bool {
+    at.server(leader).is_leader()
+        && (!at.has_rafts_rules()
+            || counts(at, said, at.acknowledged(leader, index), at.members(leader)))
+}
+
+fn counted_votes(at: &Truth<'_>, candidate: NodeId) -> NodeSet {
+    node(at, candidate).votes().unwrap_or_default()
+}
+
+fn asks_first(at: &Truth<'_>, server: NodeId) -> bool {
+    at.server(server)
+        .node()
+        .is_some_and(|node| matches!(node.role(), Role::PreCandidate { .. }))
+}
+
+fn has_votes(at: &Truth<'_>, candidate: NodeId, said: Share) -> bool {
+    let votes = counted_votes(at, candidate);
+    // A PreVote leaves no trace in the voter.
+    let are_cast = asks_first(at, candidate)
+        || !at.has_rafts_rules()
+        || is_subset(votes, at.votes(candidate, at.term(candidate)));
+    are_cast && counts(at, said, votes, at.members(candidate))
+}
+
+fn has_declined(
+    at: &Truth<'_>,
+    voter: NodeId,
+    is_such: impl Fn(NodeId, VoteRefusal) -> bool,
+) -> bool {
+    ever!(at, Happening::Rule(id, Rule::RefuseVote { to, why } | Rule::RefusePreVote { to, why }) if id == voter && is_such(to, why))
+}
+
+/// `true` if each voter has been such. In a forecast, it may also become so before the request arrives.
+fn was_or_will_be(
+    at: &Truth<'_>,
+    Voters(voters): Voters,
+    is_such: impl Fn(&Server) -> bool,
+) -> bool {
+    at.were(voters, is_such)
+        || at.referents.is_forecast && will_get_replies(at, |replies| is_subset(voters, replies.no))
+}
+
+fn will_get_replies(at: &Truth<'_>, is_such: impl FnOnce(Replies) -> bool) -> bool {
+    at.will(|future| future.replies().is_none_or(is_such))
+}
+
+fn may_campaign(at: &Truth<'_>, server: NodeId) -> bool {
+    node(at, server).may_campaign()
+}
+
+/// `true` if the running servers whose logs are no better would be enough to elect it.
+fn could_win(at: &Truth<'_>, candidate: NodeId) -> bool {
+    let votes = at.those(|voter| end(voter.log()) <= end(at.server(candidate).log()));
+    may_campaign(at, candidate)
+        && at
+            .members(candidate)
+            .is_quorum(votes.intersection(at.running()))
+}
+
+fn timer(at: &Truth<'_>, server: NodeId) -> Option<Time> {
+    Some(at.server(server).election_timer()?.fires)
+}
+
+/// After a pause, a timer can be overdue.
+fn is_next_timer(at: &Truth<'_>, server: NodeId, time: Time) -> bool {
+    let due = |id| timer(at, id).map(|due| due.max(at.world.now()));
+    let mut rivals = at
+        .running()
+        .iter()
+        .filter(|&id| may_campaign(at, id) && !at.server(id).is_leader());
+    due(server) == Some(time) && rivals.all(|id| due(id).is_none_or(|other| other >= time))
+}
+
+fn has_other_clock(at: &Truth<'_>) -> bool {
+    !at.those(|server| server.clock_rate() != ClockRate::TRUE)
+        .is_empty()
+}
+
+fn follows(at: &Truth<'_>, server: NodeId, leader: NodeId, term: Term) -> bool {
+    at.term(server) == term
+        && node(at, server).leader() == Some(leader)
+        && (at.has_led(leader, term) || !at.has_guarantees())
+}
+
+fn knows_no_leader(at: &Truth<'_>, server: NodeId, term: Term) -> bool {
+    at.term(server) == term
+        && matches!(node(at, server).role(), Role::Follower)
+        && node(at, server).leader().is_none()
+}
+
+fn has_committed_own_entry(leader: &Server) -> bool {
+    leader.log().term_at(leader.commit_index()) == Some(leader.hard_state().current_term)
+}
+
+fn session(at: &Truth<'_>, index: LogIndex) -> Option<impl PartialEq> {
+    match &at.this_server().log().get(index)?.payload {
+        Payload::Command(command) => command.session,
+        _ => None,
+    }
+}
+
+/// Without Raft's guarantees, the first commitIndex that covered this index may have covered another entry.
+fn is_committed(at: &Truth<'_>) -> bool {
+    at.entry_term().is_some_and(|term| {
+        at.is_committed(at.index(), term)
+            || !at.has_guarantees() && at.was_on_quorum(at.index(), term)
+    })
+}
+
+fn is_stored_enough(at: &Truth<'_>, index: LogIndex) -> bool {
+    let mut terms = at
+        .world
+        .servers()
+        .iter()
+        .filter_map(|server| server.log().term_at(index));
+    terms.any(|term| at.was_on_quorum(index, term))
+}
+
+/// `false` while the servers use different configurations.
+fn is_on_majority_in_own_term(at: &Truth<'_>) -> bool {
+    let term = at.entry_term().unwrap();
+    let members = at.members(at.this_server().id());
+    let keepers = at.those(|server| server.keeps(at.index(), term) && at.term(server.id()) == term);
+    // A given starting state does not say in which term a server stored its entries.
+    at.all().iter().any(|id| at.has_led(id, term))
+        && configurations(at).all(|other| other == members)
+        && is_majority(keepers, members)
+}
+
+fn knows(at: &Truth<'_>, server: NodeId) -> bool {
+    at.server(server).commit_index() >= at.index()
+}
+
+fn has_committed_first(at: &Truth<'_>, leader: NodeId, term: Term, time: Time) -> bool {
+    let is_first = at.commit(at.index()).is_some_and(|commit| {
+        (commit.leader, commit.leader_term, commit.at) == (leader, term, time)
+    });
+    (is_first || !at.has_guarantees())
+        && happened_at(
+            at,
+            time,
+            |happening| matches!(*happening, Happening::Rule(id, Rule::LeaderCommit { new, .. }) if id == leader && new >= at.index()),
+        )
+}
+
+/// `true` if this server's log has lost its entry at this index in an event at that time.
+fn was_deleted(at: &Truth<'_>, time: Time) -> bool {
+    let id = at.this_server().id();
+    at.worlds.windows(2).any(|pair| {
+        let [before, after] = [&pair[0].0, &pair[1].0];
+        let term_in = |world: &World| world.server(id)?.log().term_at(at.index());
+        // A changed rule may delete an entry, and append it again at once.
+        after.now() == time
+            && term_in(before).is_some()
+            && (term_in(before) != term_in(after) || !at.has_rafts_rules())
+    })
+}
+
+/// `true` if some log has had the clicked operation at this index.
+fn has_had_entry(at: &Truth<'_>, index: LogIndex) -> bool {
+    let record = at.operation();
+    let mut entries = at
+        .past()
+        .flat_map(World::servers)
+        .filter_map(|server| server.log().get(index));
+    entries.any(|entry| matches!(&entry.payload, Payload::Command(command) if command.session == Some((record.client, record.sequence)) || record.operation.is_read() && command.operation == record.operation))
+}
+
+fn attempts(at: &Truth<'_>) -> usize {
+    at.steps()
+        .filter(|step| matches!(step, OperationStep::Tried { .. }))
+        .count()
+}
+
+fn timeouts(at: &Truth<'_>) -> usize {
+    at.steps()
+        .filter(|step| matches!(step, OperationStep::TimedOut(_)))
+        .count()
+}
+
+fn last_refusal(at: &Truth<'_>) -> Option<(NodeId, Refusal)> {
+    at.steps().find_map(|step| match step {
+        OperationStep::Refused(server, refusal) => Some((server, refusal)),
+        _ => None,
+    })
+}
+
+fn has_named(at: &Truth<'_>, server: NodeId, leader: NodeId) -> bool {
+    stepped!(at, OperationStep::Refused(id, Refusal::NotLeader { leader: Some(named) }) if (id, named) == (server, leader))
+}
+
+fn travels(at: &Truth<'_>, from: LegEnd, to: LegEnd, time: Time) -> bool {
+    let number = at.operation().number;
+    at.world
+        .legs()
+        .any(|leg| (leg.operation, leg.from, leg.to) == (number, from, to))
+        && at.will_by(time, |future| future.has_arrival(number, time))
+}
+
+/// `true` if this reply to the clicked operation is on its way.
+fn has_reply(at: &Truth<'_>, server: NodeId, reply: &OperationAnswer) -> bool {
+    let mut legs = at
+        .world
+        .legs()
+        .filter(|leg| leg.operation == at.operation().number);
+    legs.any(|leg| {
+        leg.from == LegEnd::Node(server)
+            && matches!(&leg.load, LegLoad::Answer { answer, .. } if answer == reply)
+    })
+}
+
+fn on_delivery(at: &Truth<'_>, is_such: impl FnOnce(&[Happening]) -> bool) -> bool {
+    at.will(|future| future.delivery(at.message().id).is_none_or(is_such))
+}
+
+fn messages_sent(happenings: &[Happening]) -> usize {
+    happenings
+        .iter()
+        .filter(|happening| matches!(happening, Happening::Sent(_)))
+        .count()
+}
+
+fn was_lost(at: &Truth<'_>, time: Time, cause: LossCause) -> bool {
+    happened_at(at, time, |happening| {
+        *happening == Happening::Lost(at.message(), cause)
+    })
+}
