@@ -1361,8 +1361,8 @@ fn why_says_each_matter_once_and_tells_every_harm() {
         "{deaf}"
     );
 
-    let leaderless = why("title = 'T'\nnodes = 3\nuntil = '2s'\nstep = [{ at = '10ms', timeout = 'S1' }, { at = '1s', isolate = 'S1' },
-        { request = { put = 'x', value = '1' } }, { at = '1100ms', crash = 'all' }, { restart = 'S1' }]");
+    let leaderless = why("title = 'T'\nuntil = '2s'\nstep = [{ at = '10ms', timeout = 'S1' }, { at = '1s', crash = ['S3', 'S4', 'S5'] },
+        { request = { put = 'x', value = '1' } }, { at = '1100ms', crash = 'S1' }]");
     assert_eq!(
         leaderless.matches("There is no leader.").count(),
         1,

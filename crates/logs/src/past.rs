@@ -1,14 +1,14 @@
 //! Decides whether logs can occur, by going through the terms backwards.
 //!
 //! An empty log never prevents a vote. So it is best if a server gets its entries as late as possible, and all at once.
-//! Going backwards, a server is *non-empty* until the search meets the leader that can have sent it its whole log; before
-//! that, it was empty. A term with entries leaves no choice: its leader is a server that has all of them. The only
-//! choice is which non-empty server, if any, led an *entryless* term, of which no entry remains. A state is thus a set of servers.
+//! Going backwards, a server is *non-empty* until the search meets the leader that can have sent it its whole log. A term
+//! with entries leaves no choice: its leader is a server that has all of them. The only choice is which non-empty server,
+//! if any, led an *entryless* term, of which no entry remains. A state is thus a set of servers.
 //!
 //! These histories have no entries beyond the given ones. An entry that is lost later helps in only one way: a server
-//! wins an entryless term and appends it, and its higher rank lets the server win another entryless term. Before logs are called
-//! impossible, a second, lenient search allows that, and ignores that the entry must disappear again. If only this
-//! search succeeds, the answer is "undecided".
+//! wins an entryless term and appends it, and its higher rank lets the server win another such term. Before logs are
+//! called impossible, a second, lenient search allows that, and ignores that the entry must disappear again. If only
+//! this search succeeds, the answer is "undecided".
 
 use flotilla_raft::{NodeId, NodeSet, Term};
 use flotilla_text::i18n::{Lang, paragraph, say};

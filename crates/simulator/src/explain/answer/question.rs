@@ -174,9 +174,8 @@ impl WhyQuestion {
             Votes(voters, candidate, _) => Self::Vote(actor_among(voters.0, world)?, candidate),
             RefusesTerm(voters, candidate, _)
             | RefusesSecondVote(voters, candidate, _)
-            | RefusesLog(voters, candidate) => {
-                Self::Refusal(actor_among(voters.0, world)?, candidate)
-            }
+            | RefusesLog(voters, candidate)
+            | Refuses(voters, candidate) => Self::Refusal(actor_among(voters.0, world)?, candidate),
             // A leader of an earlier term may be left in a minority.
             SplitVote(_, candidates) if world.leader().is_some() => {
                 candidates.0.iter().find_map(|candidate| {

@@ -36,7 +36,7 @@ fn decision(server: &Server, rule: &Rule) -> Option<Sentence> {
             }
             VoteRefusal::LogNotUpToDate { .. } => AddedLine::RefusesLog(id.into(), to),
             VoteRefusal::LiveLeader { .. } | VoteRefusal::Promised { .. } | VoteRefusal::NoVote => {
-                return Some(Line::RefuseVotes(ServerGroup(id.into()), 1, to).into());
+                AddedLine::Refuses(id.into(), to)
             }
         },
 

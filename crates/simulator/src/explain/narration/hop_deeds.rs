@@ -4,7 +4,7 @@ use flotilla_raft::{NodeId, NodeSet, Rule, Term};
 
 use super::{Sentence, Utterance, deeds};
 use crate::explain::Observers;
-use crate::explain::wording::{AddedLine, Line, ServerGroup, Several};
+use crate::explain::wording::{AddedLine, Several};
 use crate::sim::Happening;
 
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
@@ -64,8 +64,7 @@ impl HopDeeds {
     pub(super) fn other_side(&self) -> Option<Sentence> {
         Some(match self.chosen.as_ref()?.sentence {
             Sentence::Added(AddedLine::Votes(_, candidate, _)) => {
-                let Several(voters) = self.voters(candidate, None)?;
-                Line::RefuseVotes(ServerGroup(voters), voters.len(), candidate).into()
+                AddedLine::Refuses(self.voters(candidate, None)?, candidate).into()
             }
             Sentence::Added(AddedLine::RefusesLog(_, candidate)) => {
                 let mut replies = self.replies.iter();

@@ -36,7 +36,7 @@ pub(crate) use violations::{has_lost_write, is_lost, missed_write};
 use crate::explain::Observers;
 use crate::explain::answer::WhyQuestion;
 use crate::explain::observed::hops::Hops;
-use crate::explain::wording::{Damage, Line, Say, typeset};
+use crate::explain::wording::{AddedLine, Damage, Line, Say, typeset};
 use crate::sim::World;
 
 /// The latest line of a run's narration.
@@ -258,6 +258,9 @@ impl Narration {
             told.retain(|earlier: &Utterance| !sentence.includes(&earlier.sentence));
             told.push(Utterance::now(sentence, term, run));
         }
+
+        // A write is abandoned because of the crash, which therefore comes first.
+        told.sort_by_key(|told| matches!(told.sentence, Sentence::Added(AddedLine::Abandoned(..))));
         told
     }
 

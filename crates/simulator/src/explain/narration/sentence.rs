@@ -207,8 +207,7 @@ impl Sentence {
 
         let place = match &mut plural {
             Self::Line(
-                Line::RefuseVotes(ServerGroup(own), count, _)
-                | Line::Store(ServerGroup(own), count, _)
+                Line::Store(ServerGroup(own), count, _)
                 | Line::Reject(ServerGroup(own), count, _)
                 | Line::Learn(ServerGroup(own), count, _),
             ) => {
@@ -223,6 +222,7 @@ impl Sentence {
                 | AddedLine::RefusesTerm(own, ..)
                 | AddedLine::RefusesSecondVote(own, ..)
                 | AddedLine::RefusesLog(own, _)
+                | AddedLine::Refuses(own, _)
                 | AddedLine::HasLog(own, _)
                 | AddedLine::HasEmptyLog(own)
                 | AddedLine::Deletes(own, _)

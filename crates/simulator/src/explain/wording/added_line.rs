@@ -52,6 +52,8 @@ catalogue! {
         RefusesLog(servers: Several, candidate: NodeId):
             "{servers} compares the logs, and refuses to vote for {candidate}."
             | "{servers} compare the logs, and refuse to vote for {candidate}." for servers;
+        Refuses(servers: Several, candidate: NodeId):
+            "{servers} refuses to vote for {candidate}." | "{servers} refuse to vote for {candidate}." for servers;
         /// `votes` is a count such as "2 of 5 servers".
         HasVotes(candidate: NodeId, votes: Share, needed: Needed): "{candidate} has the votes of {votes}, and needs {needed}.";
         SplitVote(term: Term, candidates: Several): "The vote in term {term} is split between {candidates}: none of them has enough votes.";

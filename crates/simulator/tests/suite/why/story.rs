@@ -35,6 +35,27 @@ const WAITING_REQUESTS: &str = "until = '1200ms'\nstep = [{ at = '400ms', crash 
     { request = { put = 'x', value = '1' } }, { request = { get = 'x' } }]";
 
 #[test]
+fn an_abandoned_write_follows_the_crash_and_a_wait_is_told_once() {
+    let mut run = test_support::run(
+        "title = 'T'\nuntil = '2s'\nstep = [{ at = '400ms', isolate = 'leader' },
+         { at = '410ms', request = { put = 'x', value = '1' } }, { at = '1500ms', crash = 'S3' }]",
+    );
+    run.run_to_end();
+    let rows = run.narration().story.rows();
+    let rows = Vec::from_iter(rows.map(|row| row.say(run.scenario(), Lang::English)));
+
+    let waits = rows
+        .iter()
+        .filter(|row| row.starts_with("S3 cannot commit x=1"));
+    assert_eq!(waits.count(), 1, "{rows:#?}");
+    let [.., crash, outcome] = &rows[..] else {
+        panic!("{rows:#?}");
+    };
+    assert!(crash.starts_with("S3 has crashed"), "{rows:#?}");
+    assert!(outcome.starts_with("S3 will not confirm x=1"), "{rows:#?}");
+}
+
+#[test]
 fn a_write_and_a_crash_take_few_rows() {
     let rows = story(
         "until = '1s'\nstep = [{ at = '400ms', request = { put = 'x', value = '1' } }, { at = '990ms', crash = 'S3' }]",

@@ -34,8 +34,8 @@ use promises::Promises;
 pub use questions::QUESTIONS;
 use story::StoryReader;
 
-/// The released enum keeps these. `AddedLine::Votes` also names the term, and a request's write ends only with a reply.
-const RETIRED: [&str; 2] = ["Line::GrantVotes", "Line::GetsNoReply"];
+/// The released enum keeps these. `AddedLine` words votes and refusals, and a request's write ends only with a reply.
+const RETIRED: [&str; 3] = ["Line::GrantVotes", "Line::RefuseVotes", "Line::GetsNoReply"];
 
 /// None of these runs leads to such a state. The claims apply as soon as one does.
 const UNSEEN: &[&str] = &[

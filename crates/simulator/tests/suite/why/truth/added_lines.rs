@@ -72,7 +72,7 @@ claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
         each(voters.0, |voter| has_refused(at, voter, candidate)),
         at.were(voters.0, |voter| voter.hard_state().voted_for == Some(first)),
     ],
-    RefusesLog(voters, candidate) => [each(voters.0, |voter| has_refused(at, voter, candidate))],
+    RefusesLog(voters, candidate) | Refuses(voters, candidate) => [each(voters.0, |voter| has_refused(at, voter, candidate))],
     HasVotes(candidate, votes, needed) => [
         at.candidates(at.term(candidate)).contains(candidate),
         is_share(&votes, votes_received(at, candidate), at.members(candidate)),
