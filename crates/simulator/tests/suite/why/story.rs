@@ -35,24 +35,27 @@ const WAITING_REQUESTS: &str = "until = '1200ms'\nstep = [{ at = '400ms', crash 
     { request = { put = 'x', value = '1' } }, { request = { get = 'x' } }]";
 
 #[test]
-fn an_abandoned_write_follows_the_crash_and_a_wait_is_told_once() {
-    let mut run = test_support::run(
-        "title = 'T'\nuntil = '2s'\nstep = [{ at = '400ms', isolate = 'leader' },
-         { at = '410ms', request = { put = 'x', value = '1' } }, { at = '1500ms', crash = 'S3' }]",
+fn an_abandoned_write_follows_the_crash() {
+    let rows = story(
+        "until = '410ms'\nstep = [{ at = '400ms', request = { put = 'x', value = '1' } },
+         { at = '405ms', crash = 'leader' }]",
     );
-    run.run_to_end();
-    let rows = run.narration().story.rows();
-    let rows = Vec::from_iter(rows.map(|row| row.say(run.scenario(), Lang::English)));
+    assert_rows(
+        &rows[rows.len() - 2..],
+        &["The leader S3 has crashed", "S3 will not confirm x=1"],
+    );
+}
 
+#[test]
+fn a_wait_is_told_once_although_another_leader_wins() {
+    let rows = story(
+        "until = '2s'\nstep = [{ at = '400ms', isolate = 'leader' },
+         { at = '410ms', request = { put = 'x', value = '1' } }]",
+    );
     let waits = rows
         .iter()
         .filter(|row| row.starts_with("S3 cannot commit x=1"));
     assert_eq!(waits.count(), 1, "{rows:#?}");
-    let [.., crash, outcome] = &rows[..] else {
-        panic!("{rows:#?}");
-    };
-    assert!(crash.starts_with("S3 has crashed"), "{rows:#?}");
-    assert!(outcome.starts_with("S3 will not confirm x=1"), "{rows:#?}");
 }
 
 #[test]
