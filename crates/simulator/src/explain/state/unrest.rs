@@ -169,12 +169,17 @@ fn time_for_vote(
 
 /// `true` if every candidate can time out before the votes of a majority arrive.
 pub(super) fn can_all_be_late(world: &World) -> bool {
-    !is_some_voter_in_time(world, SpanRange::high, SpanRange::low)
+    do_delays_matter(world) && !is_some_voter_in_time(world, SpanRange::high, SpanRange::low)
 }
 
 /// `true` if every candidate does so with average delays and timeouts.
 pub(super) fn are_all_usually_late(world: &World) -> bool {
-    !is_some_voter_in_time(world, middle, middle)
+    do_delays_matter(world) && !is_some_voter_in_time(world, middle, middle)
+}
+
+/// `false` if cuts and hanging disks together leave every candidate without a majority, however long it waits.
+fn do_delays_matter(world: &World) -> bool {
+    is_some_voter_in_time(world, |_| Span::ZERO, SpanRange::high)
 }
 
 fn middle(range: SpanRange) -> Span {
