@@ -110,8 +110,9 @@ pub(super) fn late_at(leader: &Server, world: &World) -> Option<Sentence> {
             && matches!(wait, Some(RequestWait::Commit { index }) if index > leader.commit_index())
     })?;
 
-    // A changed rule can keep a leader waiting that has all replies.
-    if !world.config().raft.policy.is_correct() {
+    // A changed rule can keep a leader waiting that has all replies. So can a log without an entry of its own term.
+    let has_own_entry = leader.log().last_term() == leader.hard_state().current_term;
+    if !world.config().raft.policy.is_correct() || !has_own_entry {
         return None;
     }
     let record = world.operation(number)?;
