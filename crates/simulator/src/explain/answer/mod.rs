@@ -33,19 +33,19 @@ const FIRST_REASONS: usize = 2;
 
 /// The thing that a user asks about.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Inquiry {
+pub enum WhyTarget {
     /// The run must be at the event of this headline.
     Headline(WhyQuestion),
     Click(Subject),
 }
 
-impl From<WhyQuestion> for Inquiry {
+impl From<WhyQuestion> for WhyTarget {
     fn from(question: WhyQuestion) -> Self {
         Self::Headline(question)
     }
 }
 
-impl From<Subject> for Inquiry {
+impl From<Subject> for WhyTarget {
     fn from(subject: Subject) -> Self {
         Self::Click(subject)
     }
@@ -66,14 +66,14 @@ pub struct Reasoning {
 }
 
 impl Reasoning {
-    pub(crate) fn of(inquiry: &Inquiry, run: Observers<'_>, narration: &Narration) -> Self {
+    pub(crate) fn of(target: &WhyTarget, run: Observers<'_>, narration: &Narration) -> Self {
         let mut reasoner = Reasoner::new(run);
-        let subject = match *inquiry {
-            Inquiry::Headline(ref question) => {
+        let subject = match *target {
+            WhyTarget::Headline(ref question) => {
                 let principle = trace_event(&mut reasoner, question);
                 return reasoner.finish(principle);
             }
-            Inquiry::Click(subject) => subject,
+            WhyTarget::Click(subject) => subject,
         };
 
         let Some(state) = Why::in_run(subject, run) else {

@@ -6,7 +6,7 @@ use flotilla_raft::Time;
 
 use super::{Advance, Failure, Run};
 use crate::check::{Monitor, Violation};
-use crate::explain::answer::{Inquiry, Reasoning};
+use crate::explain::answer::{Reasoning, WhyTarget};
 use crate::explain::narration::{Narration, has_lost_write};
 use crate::explain::observed::Witness;
 use crate::explain::observed::hops::Hops;
@@ -69,8 +69,8 @@ impl Run {
 
     /// Answers *Why?* for a click, or for the headline of the last event.
     #[doc(hidden)]
-    pub fn answer(&self, inquiry: impl Into<Inquiry>) -> Reasoning {
-        Reasoning::of(&inquiry.into(), self.observers(), &self.narration)
+    pub fn answer(&self, target: impl Into<WhyTarget>) -> Reasoning {
+        Reasoning::of(&target.into(), self.observers(), &self.narration)
     }
 
     /// The run at the event with this number. It must not be past that event.
