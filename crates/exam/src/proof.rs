@@ -10,7 +10,7 @@ mod usual;
 
 use director::Director;
 use flotilla_raft::{LogIndex, NodeId, Term};
-use flotilla_simulator::explain::wording::Rounded;
+use flotilla_simulator::explain::why::Rounded;
 use flotilla_simulator::scenario::{
     Advance, ByNode, ExpectedLeader, ExpectedRole, Fact, Run, Scenario,
 };

@@ -9,7 +9,8 @@ use flotilla_app::session::{AskedQuestion, Attention, WhyAct};
 use flotilla_app::what_if::{RunChange, WhatIfMsg};
 use flotilla_rules::ChangedRule;
 use flotilla_simulator::explain::answer::{Cause, Reasoning};
-use flotilla_simulator::explain::wording::{CauseNote, Principle, Rounded};
+use flotilla_simulator::explain::why::Rounded;
+use flotilla_simulator::explain::wording::{CauseNote, Principle};
 use flotilla_text::i18n::{catalogue, labelled, list};
 use yew::prelude::*;
 

@@ -3,7 +3,8 @@
 
 use std::collections::BTreeMap;
 
-use flotilla_simulator::explain::wording::{Say, by_host, event_line, leg_words};
+use flotilla_simulator::explain::why::Say;
+use flotilla_simulator::explain::wording::{by_host, event_line, leg_words};
 use flotilla_simulator::sim::{
     Flight, Happening, Host, Leg, LegLoad, MessageHead, MessageSummary, World,
 };

@@ -13,7 +13,7 @@ use flotilla_app::session::Session;
 use flotilla_app::session::act::Act;
 use flotilla_app::what_if::{ChangedRun, ComparedSide, LASTING, Survey, WhatIfMsg, saved_writes};
 use flotilla_raft::Time;
-use flotilla_simulator::explain::wording::Rounded;
+use flotilla_simulator::explain::why::Rounded;
 use flotilla_text::i18n::{labelled, paragraph};
 pub(crate) use texts::WhatIfTexts;
 use yew::prelude::*;

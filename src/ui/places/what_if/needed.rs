@@ -3,7 +3,7 @@
 use flotilla_app::Msg;
 use flotilla_app::what_if::{NeededRules, RunChange, RunComparison, WhatIfMsg};
 use flotilla_raft::RuleChange;
-use flotilla_simulator::explain::wording::Rounded;
+use flotilla_simulator::explain::why::Rounded;
 use flotilla_text::i18n::paragraph;
 use yew::prelude::*;
 

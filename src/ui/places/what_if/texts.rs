@@ -4,7 +4,7 @@ use flotilla_app::session::Session;
 use flotilla_app::what_if::{Differing, MetRole, RunChange, Surprise};
 use flotilla_raft::{NodeId, Span, Term};
 use flotilla_rules::ChangedRule;
-use flotilla_simulator::explain::wording::Rounded;
+use flotilla_simulator::explain::why::Rounded;
 use flotilla_simulator::scenario::Step;
 use flotilla_simulator::sim::{ReadMode, SpanRange};
 use flotilla_text::i18n::catalogue;

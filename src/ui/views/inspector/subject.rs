@@ -3,10 +3,11 @@
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::Inspected;
 use flotilla_simulator::explain::answer::Reasoning;
-use flotilla_simulator::explain::wording::Rounded;
-use flotilla_simulator::sim::{LossCause, REQUEST_CLIENTS};
+use flotilla_simulator::explain::why::Rounded;
+use flotilla_simulator::explain::wording::Reason;
+use flotilla_simulator::sim::REQUEST_CLIENTS;
 use flotilla_text::i18n::say;
-use flotilla_timeline::inspect::MessageFate;
+use flotilla_timeline::inspect::{MessageFate, RpcMessage};
 
 use super::value::ValueRenderer;
 
@@ -68,14 +69,20 @@ impl ValueRenderer {
             return sentence.to_owned();
         };
 
-        let at = &end.at.rounded();
-        match fate {
-            MessageFate::Delivered => texts.arrived(at),
-            MessageFate::Lost(LossCause::Loss) => texts.was_lost(at),
-            MessageFate::Lost(LossCause::Cut) => texts.was_cut(at),
-            MessageFate::Lost(LossCause::Down) => texts.found_down(at),
-            MessageFate::Lost(LossCause::Dropped) => texts.was_dropped(at),
-            MessageFate::Lost(LossCause::Unsent) => texts.was_unsent(at),
+        let MessageFate::Lost(cause) = fate else {
+            return texts.arrived(&end.at.rounded());
+        };
+        let mut messages = inspected
+            .rpc
+            .iter()
+            .flat_map(|rpc| [&rpc.request, &rpc.reply])
+            .flatten();
+        match messages.find(|known| Some(known.id) == selection.message()) {
+            Some(RpcMessage { message, .. }) => {
+                let loss = Reason::loss(message.from, message.to, cause, end.at);
+                self.names.in_sentence(&loss.say(self.lang), self.lang)
+            }
+            None => texts.looking().to_owned(),
         }
     }
 }

@@ -11,15 +11,6 @@ catalogue! {
         unsent: "This message has not been sent yet.";
         /// "It" is a message.
         arrived(at: &str): "It arrived at {at}.";
-        /// "It" is a message.
-        was_lost(at: &str): "The network lost it at {at}.";
-        /// "It" is a message.
-        was_cut(at: &str): "It was lost at {at}: the link was cut.";
-        /// "It" is a message.
-        found_down(at: &str): "It was lost at {at}: its receiver was down.";
-        /// "It" is a message.
-        was_unsent(time: &str): "The sender crashed at {time}, before the message left.";
-        was_dropped(at: &str): "You or the scenario dropped it at {at}.";
         gone: "It does not exist at this moment.";
         /// The label of the server to which a client has sent its operation itself.
         sent_to: "sent straight to";

@@ -1,7 +1,7 @@
 //! The texts of the transport bar and of the remarks under the headline.
 
 use flotilla_app::session::view::{Remark, UndoTarget};
-use flotilla_simulator::explain::wording::Rounded;
+use flotilla_simulator::explain::why::Rounded;
 use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::sim::kv::Operation;
 use flotilla_text::i18n::{Text, catalogue, list, text};

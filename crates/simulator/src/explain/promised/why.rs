@@ -20,7 +20,9 @@ pub use crate::explain::state::{
     UnknownReason, UnnoticedChange, Unrest, VoteWhy, Why, waiting, why,
 };
 #[doc(inline)]
-pub use crate::explain::wording::{Rounded, Say, ServerGroup};
+pub use crate::explain::wording::ServerGroup;
+#[doc(inline)]
+pub use crate::explain::wording::traits::{Rounded, Say};
 
 /// Says what a server does by a rule: `The server becomes leader of term 2 (§5.2).`
 pub fn rule_sentence(rule: &Rule, lang: Lang) -> String {

@@ -15,6 +15,7 @@ mod principle;
 mod reasons;
 mod refusals;
 mod rules;
+pub(super) mod traits;
 mod typeset;
 mod waits;
 
@@ -29,19 +30,15 @@ use flotilla_text::i18n::{Lang, list_with_and, say};
 pub(crate) use happenings::percent;
 pub use hosts::{HostEvent, by_host};
 pub use line::{EntryFate, EntryName, Line, Topic};
-pub use numbers::{Rounded, ServerGroup};
+pub use numbers::ServerGroup;
 pub use operations::{client_label, leg_arrives, leg_departs, leg_words, on_one_line};
 pub use placeholders::{Addressee, InWords, Needed, Several, Share, Voters};
 pub use principle::Principle;
 pub use reasons::Reason;
+pub(crate) use traits::{Rounded, Say};
 pub use typeset::typeset;
 
 use crate::explain::observed::{Count, QuorumSize};
-
-/// Says a value in a language.
-pub trait Say {
-    fn say(&self, lang: Lang) -> String;
-}
 
 /// `3 of 5`; joint: `2 of S1–S3 and 1 of S3–S5`.
 impl Say for Count {

@@ -5,10 +5,7 @@ use std::fmt;
 use flotilla_raft::{NodeId, NodeSet, Span, Time};
 use flotilla_text::util::joined::joined;
 
-/// Writes a time without microseconds, which tell a reader nothing.
-pub trait Rounded {
-    fn rounded(self) -> String;
-}
+use super::Rounded;
 
 /// `1.250 s`, as the clock of the page shows it.
 impl Rounded for Time {

@@ -1,9 +1,8 @@
 //! Describes a message: its purpose, and its fate.
 
-use flotilla_raft::{MessageKind, VoteRefusal};
+use flotilla_raft::{MessageKind, NodeId, Time, VoteRefusal};
 
 use super::{Describe, Description};
-use crate::explain::observed::Loss;
 use crate::explain::state::{MessageForecast, MessageWhy};
 use crate::explain::wording::{Addressee, InWords, Reason, Source};
 use crate::sim::{LossCause, MessageHead, MessageSummary};
@@ -23,7 +22,12 @@ impl Describe for MessageWhy {
             }
             Self::Lost { loss, refusal } => {
                 purpose(&loss.message, *refusal, to);
-                to.say(why_lost(loss));
+                to.say(Reason::loss(
+                    loss.message.from,
+                    loss.message.to,
+                    loss.cause,
+                    loss.at,
+                ));
                 to.say(after_loss(&loss.message));
             }
         }
@@ -45,15 +49,17 @@ fn purpose(message: &MessageHead, refusal: Option<VoteRefusal>, to: &mut Descrip
     }
 }
 
-const fn why_lost(loss: &Loss) -> Reason {
-    let MessageHead { from, to, .. } = loss.message;
-    let time = InWords(loss.at);
-    match loss.cause {
-        LossCause::Loss => Reason::LostByChance(time),
-        LossCause::Cut => Reason::LostAtCut(time, from, to),
-        LossCause::Down => Reason::LostAtDown(time, to),
-        LossCause::Unsent => Reason::LostUnsent(time),
-        LossCause::Dropped => Reason::LostOnPurpose(time),
+impl Reason {
+    /// Says why a message was lost. The page also says this of a message that only a replay has found.
+    pub const fn loss(from: NodeId, to: NodeId, cause: LossCause, at: Time) -> Self {
+        let time = InWords(at);
+        match cause {
+            LossCause::Loss => Self::LostByChance(time),
+            LossCause::Cut => Self::LostAtCut(time, from, to),
+            LossCause::Down => Self::LostAtDown(time, to),
+            LossCause::Unsent => Self::LostUnsent(time),
+            LossCause::Dropped => Self::LostOnPurpose(time),
+        }
     }
 }
 
