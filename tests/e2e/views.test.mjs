@@ -302,3 +302,29 @@ walk("the space-time diagram shows events and their causes", async (page) => {
   await page.keyboard.press("d");
   await region(page, words.cluster).waitFor();
 });
+
+/** In the page: adds a cell to the logs as a new entry does, and makes the browser style it. */
+function addCell() {
+  const cell = document.querySelector("td.roped");
+  const copy = cell.cloneNode(true);
+  cell.after(copy);
+  copy.getBoundingClientRect();
+}
+
+walk("a new entry makes the browser restyle few elements", async (page) => {
+  await stand(page, 410_000);
+  await button(page, words.write).click();
+  await stand(page, 600_000);
+  await openTab(page, words.figure2);
+  // A rule with `:has()` costs nothing until its element has appeared.
+  await page.locator("[data-node]").first().hover();
+  await page.locator(".stage-tip").waitFor();
+
+  const browser = page.context().browser();
+  await browser.startTracing(page, { categories: ["devtools.timeline"] });
+  await page.evaluate(addCell);
+  const { traceEvents } = JSON.parse(await browser.stopTracing());
+  const counted = traceEvents.filter(({ name }) => name === "UpdateLayoutTree").map(({ args }) => args.elementCount);
+  assert(counted.length > 0, "the trace has no restyling");
+  assert(Math.max(...counted) <= 100, `${counted} elements are restyled`);
+}, { viewport: { width: 1440, height: 900 } });
