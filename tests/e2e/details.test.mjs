@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import {
-  button, counts, dropFiles, fromMenu, goes, hasFocus, openCard, openTab, pick, reads, region, seek, stand,
+  button, counts, dropFiles, fromMenu, goes, hasFocus, openCard, openTab, pick, reads, region, requests, seek, stand,
   tab, words,
 } from "./user.mjs";
 
@@ -157,4 +157,17 @@ walk("an entry's card says whether it can be lost", async (page) => {
   await reads(page.locator(".caption .outlook"), /^This entry is safe/);
   await entries.last().click();
   await reads(page.locator(".caption .outlook"), /^This entry may still be lost: S1 /);
+}, LAPTOP);
+
+walk("a request's client has no number in its fields or on the stage", async (page) => {
+  await stand(page, 600_000, WRITE);
+  await button(page, words.write).click();
+  await stand(page, 800_000);
+  await requests(page).getByRole("button").click();
+  const inspector = await openTab(page, words.inspector);
+  await says(inspector, /client your client clientId/);
+
+  await button(page, words.whatIf).click();
+  await button(page, "With PreVote").click();
+  await region(page, "With PreVote").getByRole("img", { name: /^your client/ }).waitFor();
 }, LAPTOP);

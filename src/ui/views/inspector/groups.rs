@@ -2,6 +2,7 @@
 
 use flotilla_raft::NodeId;
 use flotilla_simulator::explain::why::Rounded;
+use flotilla_simulator::explain::words::client_label;
 use flotilla_timeline::inspect::{
     Field, FieldChange, FieldGroup, FieldValue, GroupName, Milestones,
 };
@@ -52,7 +53,13 @@ impl ValueRenderer {
             (None, "askedDirectly") => self.texts().sent_to().to_owned(),
             (None, name) => name.to_owned(),
         };
-        html! { <div class="row"><dt data-term={term_of(field.name)}>{ name }</dt><dd>{ self.value(&field.value) }</dd></div> }
+        let value = match (field.name, &field.value) {
+            ("client", FieldValue::Text(client)) => {
+                self.value(&FieldValue::Text(client_label(client, self.lang)))
+            }
+            (_, value) => self.value(value),
+        };
+        html! { <div class="row"><dt data-term={term_of(field.name)}>{ name }</dt><dd>{ value }</dd></div> }
     }
 
     fn fields_by_server(

@@ -4,8 +4,9 @@ use flotilla_app::session::view::{
     NewestOperation, Quorums, RoleView, Scene, SceneClient, SceneServer,
 };
 use flotilla_raft::{NodeId, Term, Time};
-use flotilla_simulator::sim::Outcome;
+use flotilla_simulator::explain::words::client_label;
 use flotilla_simulator::sim::kv::{Operation, Response};
+use flotilla_simulator::sim::{Outcome, REQUEST_CLIENTS};
 use flotilla_text::i18n::{Lang, catalogue, list, paragraph};
 
 use crate::ui::views::operations::texts::OperationsTexts;
@@ -221,6 +222,7 @@ pub(super) fn client_lines(client: &SceneClient, scene: &Scene, lang: Lang) -> V
 
     let mut name = match client.clients {
         1 => texts.client().to_owned(),
+        _ if newest.client.starts_with(REQUEST_CLIENTS) => client_label(&newest.client, lang),
         _ => texts.named_client(&newest.client),
     };
     let mut wordings = Vec::new();
