@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
-import { becomes, button, counts, fromMenu, hasFocus, node, reads, region, stand, state, words } from "./user.mjs";
+import { becomes, button, counts, drawn, fromMenu, hasFocus, node, reads, region, stand, state, words } from "./user.mjs";
 
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
 const PHONE = { viewport: { width: 390, height: 740 }, hasTouch: true, isMobile: true };
@@ -89,3 +89,49 @@ walk("a presentation answers in large type, and Escape closes the answer first",
   await counts(answer, 0);
   await hasFocus(button(page.locator(".presentation"), "Why?"));
 }, LAPTOP);
+
+/** The boxes of the servers in the window, once the stage has drawn itself at its present size. */
+async function seats(page) {
+  await drawn(page);
+  await drawn(page);
+  const boxes = await Promise.all(["S1", "S2", "S3", "S4", "S5"].map((id) => node(page, id).boundingBox()));
+  return boxes.map(({ x, y, width }) => [x, y, width].map(Math.round));
+}
+
+const SEATED_WINDOWS = {
+  "a small laptop": { viewport: { width: 1280, height: 590 } },
+  "a laptop": LAPTOP,
+  "a larger laptop": { viewport: { width: 1440, height: 900 } },
+  "a wide window": { viewport: { width: 1920, height: 1080 } },
+  "an upright tablet": { ...PHONE, viewport: { width: 820, height: 1180 } },
+  "a phone": { ...PHONE, viewport: { width: 390, height: 844 } },
+  "a low phone": { ...PHONE, viewport: { width: 390, height: 664 } },
+};
+
+for (const [name, options] of Object.entries(SEATED_WINDOWS)) {
+  walk(`the side panel moves no server in ${name}`, async (page) => {
+    const openers = {
+      "Why?": () => button(page.locator(".words"), "Why?").click(),
+      "a server's name": () => button(region(page, words.logs), "S1").click(),
+      "the story": () => button(page, /^Show the story so far/).click(),
+    };
+
+    await stand(page, 410_000);
+    // The row of requests makes the logs higher.
+    for (const hasRequest of [false, true]) {
+      if (hasRequest) await button(page, words.write).click();
+      await wait(page, 200);
+      await page.evaluate(() => scrollTo(0, 0));
+      const before = await seats(page);
+
+      for (const [opener, open] of Object.entries(openers)) {
+        await open();
+        await page.locator(".details").waitFor();
+        assert.deepEqual(await seats(page), before, `${opener} has opened the panel`);
+        await button(page, "Close the details").click();
+        await counts(page.locator(".details"), 0);
+        assert.deepEqual(await seats(page), before, `the panel of ${opener} is closed`);
+      }
+    }
+  }, options);
+}

@@ -30,7 +30,7 @@ use actions::{ActionTexts, Actions};
 use arrangement::{Arrangement, use_arrangement};
 use details::Details;
 use flotilla_app::Msg;
-use flotilla_app::details::WHY;
+use flotilla_app::details::{STORY, WHY};
 use flotilla_app::screen::Screen;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::names::ServerNames;
@@ -41,6 +41,7 @@ use flotilla_raft::{NodeId, NodeSet};
 use flotilla_simulator::scenario::lesson::AllowedVerbs;
 use flotilla_text::i18n::{between_sentences, width_in_letters};
 use flotilla_timeline::{MarkKind, MarkKinds};
+use main_view::MainView;
 use pictures::camera::PictureSettings;
 use recorded::RecordedBar;
 pub(crate) use safety::is_guarantee;
@@ -172,7 +173,9 @@ impl Workbench {
             "lab",
             self.run.is_trace.then_some("trace"),
             has_details.then_some("has-details"),
-            explains_logs.then_some("explains-logs")
+            explains_logs.then_some("explains-logs"),
+            self.keeps_ring().then_some("keeps-ring"),
+            self.yields_actions().then_some("yields-actions")
         );
 
         html! {
@@ -199,6 +202,19 @@ impl Workbench {
                 if is_ready { <TermTooltip /> }
             </main>
         }
+    }
+
+    /// `true` if the panel leaves the ring its size in an upright window. The other tabs need more height.
+    fn keeps_ring(&self) -> bool {
+        let tab = self.arrangement.details.tab.as_deref();
+        matches!(tab, Some(WHY | STORY)) && self.arrangement.main_view == MainView::Cluster
+    }
+
+    /// `true` if the story takes the place of the row of actions on a phone.
+    fn yields_actions(&self) -> bool {
+        let Arrangement { details, cut, .. } = &self.arrangement;
+        let has_actions = self.run.recorded.is_none() && !self.run.is_watched;
+        has_actions && cut.is_none() && details.tab.as_deref() == Some(STORY)
     }
 
     /// The style sheet sizes the regions by the number of servers.

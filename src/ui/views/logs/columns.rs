@@ -12,7 +12,7 @@ const ROW_MIN: f64 = 22.0;
 const ROW_MAX: f64 = 46.0;
 /// Lower rows have smaller letters, and no line above the indices.
 const COMPACT: f64 = 31.0;
-/// A narrower table is compact too.
+/// A narrower table is compact too. `details.css` has the same width.
 const COMPACT_WIDTH: f64 = 420.0;
 /// The height above the first row, in a usual and in a compact table.
 const HEAD: f64 = 54.0;
