@@ -121,7 +121,7 @@ for (const [name, options] of Object.entries(SEATED_WINDOWS)) {
     for (const hasRequest of [false, true]) {
       if (hasRequest) await button(page, words.write).click();
       await wait(page, 200);
-      await page.evaluate(() => scrollTo(0, 0));
+      await page.evaluate(() => window.scrollTo(0, 0));
       const before = await seats(page);
 
       for (const [opener, open] of Object.entries(openers)) {

@@ -324,7 +324,7 @@ walk("a new entry makes the browser restyle few elements", async (page) => {
   await browser.startTracing(page, { categories: ["devtools.timeline"] });
   await page.evaluate(addCell);
   const { traceEvents } = JSON.parse(await browser.stopTracing());
-  const counted = traceEvents.filter(({ name }) => name === "UpdateLayoutTree").map(({ args }) => args.elementCount);
-  assert(counted.length > 0, "the trace has no restyling");
+  const counted = traceEvents.filter(({ name }) => name === "UpdateLayoutTree").map(({ args }) => args.elementCount ?? 0);
+  assert(Math.max(...counted) > 0, "the trace has no restyling");
   assert(Math.max(...counted) <= 100, `${counted} elements are restyled`);
 }, { viewport: { width: 1440, height: 900 } });
