@@ -82,7 +82,7 @@ impl ValueRenderer {
                 let loss = Reason::loss(message.from, message.to, cause, end.at);
                 self.names.in_sentence(&loss.say(self.lang), self.lang)
             }
-            None => texts.looking().to_owned(),
+            None => texts.gone().to_owned(),
         }
     }
 }
