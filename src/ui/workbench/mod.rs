@@ -54,7 +54,6 @@ use yew::prelude::*;
 
 use crate::ui::browser::AppHandle;
 use crate::ui::texts::PageTexts;
-
 use crate::ui::views::cluster::Stage;
 use crate::ui::views::cluster::menus::Menus;
 use crate::ui::views::operations::form::{OperationForm, use_operation_form};

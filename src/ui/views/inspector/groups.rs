@@ -2,7 +2,7 @@
 
 use flotilla_raft::NodeId;
 use flotilla_simulator::explain::why::Rounded;
-use flotilla_simulator::explain::words::client_label;
+use flotilla_simulator::explain::wording::client_label;
 use flotilla_timeline::inspect::{
     Field, FieldChange, FieldGroup, FieldValue, GroupName, Milestones,
 };

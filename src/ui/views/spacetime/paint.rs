@@ -280,12 +280,12 @@ impl<'a> DiagramPainter<'a> {
         let events = &stretch.events;
         let view = self.view;
         let mut lines = Vec::new();
-        for (line, freight) in events.lines().iter().zip(&stretch.freights) {
+        for (line, content) in events.lines().iter().zip(&stretch.contents) {
             let ends = self.lanes.of_line(line, events);
             if ends[1].x >= NAMES && ends[0].x <= view.size.0 {
                 lines.push(PlacedLine {
                     line,
-                    freight: freight.as_ref().filter(|freight| is_notable(freight)),
+                    content: content.as_ref().filter(|content| is_notable(content)),
                     ends,
                 });
             }
@@ -293,7 +293,7 @@ impl<'a> DiagramPainter<'a> {
 
         let is_marked = lines
             .iter()
-            .filter(|placed| placed.freight.is_some())
+            .filter(|placed| placed.content.is_some())
             .count()
             <= MARKED_MAX;
         self.lines(&lines, is_marked);
@@ -301,7 +301,7 @@ impl<'a> DiagramPainter<'a> {
         self.draw_labels();
         self.event_signs(events);
         if is_marked {
-            self.freights(&lines);
+            self.contents(&lines);
         }
     }
 
@@ -331,7 +331,7 @@ impl<'a> DiagramPainter<'a> {
         let mut strokes: Vec<(_, Vec<_>)> = Vec::new();
         let mut crosses = Vec::new();
         for placed in lines {
-            let colour = match (placed.term(), placed.freight) {
+            let colour = match (placed.term(), placed.content) {
                 (
                     _,
                     Some(FlightContent::Operation {
@@ -341,7 +341,7 @@ impl<'a> DiagramPainter<'a> {
                 (Term::ZERO, _) => &theme.muted,
                 (term, _) => theme.term(term),
             };
-            let style: (&str, _) = (colour, is_marked && placed.freight.is_some());
+            let style: (&str, _) = (colour, is_marked && placed.content.is_some());
             match strokes.iter_mut().find(|stroke| stroke.0 == style) {
                 Some((_, segments)) => segments.push(placed.ends),
                 None => strokes.push((style, vec![placed.ends])),
@@ -362,10 +362,10 @@ impl<'a> DiagramPainter<'a> {
     }
 
     /// Draws the stage's mark on each notable line that has a free place for it.
-    fn freights(&self, lines: &[PlacedLine]) {
+    fn contents(&self, lines: &[PlacedLine]) {
         let notable = lines
             .iter()
-            .filter_map(|placed| Some((placed, placed.freight?)));
+            .filter_map(|placed| Some((placed, placed.content?)));
         let brush = Brush {
             pen: self.pen,
             sizes: Sizes {
@@ -376,20 +376,20 @@ impl<'a> DiagramPainter<'a> {
 
         let labels = self.labels.borrow();
         let mut taken: Vec<Point> = Vec::new();
-        for (placed, freight) in notable {
+        for (placed, content) in notable {
             // The marks stand half-way between two lanes, where no sign is.
             let [from, to] = placed.ends;
             let lanes = (to.y - from.y).abs() / self.lanes.pitch;
             let mut places = (0..(lanes + 0.4) as u8)
                 .rev()
                 .map(|lane| from.towards(to, (f64::from(lane) + 0.5) / lanes))
-                .filter(|&at| !labels.iter().any(|label| label.is_under(freight, at)));
+                .filter(|&at| !labels.iter().any(|label| label.is_under(content, at)));
             if let Some(at) =
                 places.find(|at| taken.iter().all(|other| other.distance(*at) >= MARKS_APART))
             {
-                brush.freight(at, freight, placed.term());
+                brush.content(at, content, placed.term());
                 taken.push(at);
-                self.note(LegendSign::of_freight(freight));
+                self.note(LegendSign::of_content(content));
             }
         }
     }
@@ -519,13 +519,13 @@ struct LaneLabel {
 
 impl LaneLabel {
     /// `true` if the mark of this message would cover the label.
-    fn is_under(&self, freight: &FlightContent, at: Point) -> bool {
+    fn is_under(&self, content: &FlightContent, at: Point) -> bool {
         /// Half the width of a chip with a usual command, and of a round mark.
         const CHIP_REACH: f64 = 42.0;
         const TOKEN_REACH: f64 = 9.0;
 
         let is_chip = matches!(
-            freight,
+            content,
             FlightContent::Entries { .. }
                 | FlightContent::Snapshot { .. }
                 | FlightContent::Operation { answer: None, .. }
@@ -539,7 +539,7 @@ impl LaneLabel {
 struct PlacedLine<'a> {
     line: &'a DiagramLine,
     /// `None` for routine, which gets a thin line without a mark.
-    freight: Option<&'a FlightContent>,
+    content: Option<&'a FlightContent>,
     ends: [Point; 2],
 }
 
@@ -553,9 +553,9 @@ impl PlacedLine<'_> {
 }
 
 /// Heartbeats and their echoes are routine.
-const fn is_notable(freight: &FlightContent) -> bool {
+const fn is_notable(content: &FlightContent) -> bool {
     !matches!(
-        freight,
+        content,
         FlightContent::Heartbeat | FlightContent::Appended { is_news: false, .. }
     )
 }

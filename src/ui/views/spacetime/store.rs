@@ -2,7 +2,7 @@
 //! they stay in view.
 
 use flotilla_app::session::view::FlightContent;
-use flotilla_app::session::{Deadline, freight_of};
+use flotilla_app::session::{Deadline, content_of};
 use flotilla_raft::Time;
 use flotilla_timeline::spacetime::SpaceTime;
 use flotilla_timeline::{Branch, Moment};
@@ -28,21 +28,21 @@ const AROUND: f64 = 0.5;
 pub(super) struct ReplayedStretch {
     pub events: SpaceTime,
     /// The content of each line, as the stage shows it.
-    pub freights: Vec<Option<FlightContent>>,
+    pub contents: Vec<Option<FlightContent>>,
 }
 
 impl ReplayedStretch {
     /// Replays towards `until`, up to the deadline. Returns `true` if work remains.
     fn grow(&mut self, branch: &Branch, until: Time) -> bool {
         let deadline = Deadline::after_ms(CLOCK, MILLIS);
-        let freights = &mut self.freights;
+        let contents = &mut self.contents;
         while !self
             .events
             .work_observed(branch, until, SLICE, &mut |world, lines| {
-                freights.extend(
-                    lines[freights.len()..]
+                contents.extend(
+                    lines[contents.len()..]
                         .iter()
-                        .map(|line| freight_of(line, world)),
+                        .map(|line| content_of(line, world)),
                 );
             })
         {
@@ -128,7 +128,7 @@ impl StretchCache {
             .filter(|next| recent.contains(&next.events.begin()));
         let mut next = next.unwrap_or_else(|| ReplayedStretch {
             events: SpaceTime::from(branch, early).in_language(view.lang),
-            freights: Vec::new(),
+            contents: Vec::new(),
         });
 
         let has_work = next.grow(branch, late);

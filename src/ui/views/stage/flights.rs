@@ -70,11 +70,11 @@ impl Frame<'_> {
 
         for (_, origin, progress) in self.motions.iter() {
             if let MotionOrigin::Request(request) = origin {
-                brush.freight(self.spot(request, progress), &request.freight, request.term);
+                brush.content(self.spot(request, progress), &request.content, request.term);
             } else if let MotionOrigin::Flight(flight, end) = origin {
                 brush.broken(
                     self.spot(flight, *end),
-                    &flight.freight,
+                    &flight.content,
                     flight.term,
                     ease(progress),
                 );
@@ -107,7 +107,7 @@ impl Frame<'_> {
     fn marks(&self, brush: Brush, flights: &[(&FlightView, f64)]) {
         let extent = |&(flight, progress): &(&FlightView, f64)| Extent {
             middle: self.spot(flight, progress),
-            width: brush.sizes.freight_width(&flight.freight),
+            width: brush.sizes.content_width(&flight.content),
         };
         let extents = Vec::from_iter(flights.iter().map(extent));
 
@@ -117,7 +117,7 @@ impl Frame<'_> {
 
         for place in order {
             let flight = flights[place].0;
-            let has_entries = matches!(flight.freight, FlightContent::Entries { .. });
+            let has_entries = matches!(flight.content, FlightContent::Entries { .. });
             // In the stream of a load, the commands would flicker.
             let is_narrow = has_entries
                 && (self.scene.is_under_load
@@ -129,9 +129,9 @@ impl Frame<'_> {
                 brush.sizes
             };
             self.lit(brush, StageThing::Flight(flight), &|| {
-                Brush { sizes, ..brush }.freight(
+                Brush { sizes, ..brush }.content(
                     extents[place].middle,
-                    &flight.freight,
+                    &flight.content,
                     flight.term,
                 )
             });
@@ -146,7 +146,7 @@ impl Frame<'_> {
         let dot = |&(flight, progress): &(&FlightView, f64)| {
             let from = layout.position(flight.from);
             let to = layout.position(flight.to);
-            let has_entries = matches!(flight.freight, FlightContent::Entries { .. });
+            let has_entries = matches!(flight.content, FlightContent::Entries { .. });
             let side = if has_entries { 10.0 } else { 5.0 };
             (layout.way(from, to, (1.0, 1.0)).at(progress), side)
         };
@@ -168,7 +168,7 @@ impl Frame<'_> {
         let head = self.spot(flight, progress);
 
         let side = |side: f64| head.along(tail.direction(head), 0.0, side * 4.0 * unit);
-        let colour = match flight.freight {
+        let colour = match flight.content {
             FlightContent::Operation {
                 answer: Some(true), ..
             } => &brush.pen.theme.good,

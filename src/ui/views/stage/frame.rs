@@ -170,7 +170,7 @@ impl Frame<'_> {
     /// Returns the place of a flight at a part of its way. Answers keep to the right of requests.
     pub fn spot(&self, flight: &FlightView, progress: f64) -> Point {
         let way = self.way(flight.from, flight.to);
-        let aside = if flight.freight.is_reply() {
+        let aside = if flight.content.is_reply() {
             7.0 * self.layout.sizes.unit
         } else {
             0.0

@@ -259,13 +259,13 @@ impl Brush<'_> {
     }
 
     /// Draws a message or an operation with its middle at `at`.
-    pub fn freight(&self, at: Point, freight: &FlightContent, term: Term) {
+    pub fn content(&self, at: Point, content: &FlightContent, term: Term) {
         let Self { pen, sizes } = self;
         let theme = pen.theme;
         let unit = sizes.unit.max(if sizes.has_commands() { 0.7 } else { 0.4 });
 
         let stored = |is_yes| self.answer(Token::Copy, at, 8.0 * unit, term, [is_yes, false]);
-        match *freight {
+        match *content {
             FlightContent::RequestVote { pre } => {
                 self.question(Token::Vote, at, if pre { 8.0 } else { 10.0 } * unit, term);
             }
@@ -344,7 +344,7 @@ impl Brush<'_> {
 
     /// Draws a lost message in two halves that drift apart and sink. The halves have no text: readers
     /// take a broken `y=7` for `y=-7`.
-    pub fn broken(&self, at: Point, freight: &FlightContent, term: Term, progress: f64) {
+    pub fn broken(&self, at: Point, content: &FlightContent, term: Term, progress: f64) {
         let sizes = Sizes {
             chip_text: ChipText::Nothing,
             chip: (1.5 * self.sizes.chip.1, self.sizes.chip.1),
@@ -365,7 +365,7 @@ impl Brush<'_> {
                     .into_iter()
                     .chain([(60.0 * side, 60.0), (60.0 * side, -60.0)]);
                 self.pen.shape(Point::default(), 1.0, half).close().clip();
-                let draw = || Self { sizes, ..*self }.freight(Point::default(), freight, term);
+                let draw = || Self { sizes, ..*self }.content(Point::default(), content, term);
                 self.pen.faint(1.0 - progress * progress, &draw);
             });
         }

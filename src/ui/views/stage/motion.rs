@@ -327,7 +327,7 @@ fn request_flight(number: u64, operation: &Operation, server: NodeId) -> FlightV
         to: LegEnd::Node(server),
         kind: None,
         term: Term::ZERO,
-        freight: FlightContent::Operation {
+        content: FlightContent::Operation {
             number,
             label: Label::of_operation(operation),
             answer: None,

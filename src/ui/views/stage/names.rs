@@ -53,12 +53,12 @@ impl BurstName<'_> {
 
 /// A burst is the requests of one kind from a server, or the replies of one kind to it.
 fn burst(flight: &FlightView) -> (Option<MessageKind>, LegEnd, LegendSign) {
-    let hub = if flight.freight.is_reply() {
+    let hub = if flight.content.is_reply() {
         flight.to
     } else {
         flight.from
     };
-    (flight.kind, hub, LegendSign::of_freight(&flight.freight))
+    (flight.kind, hub, LegendSign::of_content(&flight.content))
 }
 
 impl<'a> Frame<'a> {
@@ -78,7 +78,7 @@ impl<'a> Frame<'a> {
     fn may_carry_name(&self, flight: &FlightView) -> bool {
         let scene = self.scene;
         let is_replication = matches!(
-            flight.freight,
+            flight.content,
             FlightContent::Entries { .. }
                 | FlightContent::Appended { .. }
                 | FlightContent::ReadIndex { .. }
@@ -87,7 +87,7 @@ impl<'a> Frame<'a> {
         // The entries of a load are a stream, in which a name would flicker.
         let is_stream = is_replication && scene.is_under_load && scene.is_playing;
         // So would the name of a heartbeat, unless time stands.
-        let is_still_heartbeat = flight.freight == FlightContent::Heartbeat && !scene.is_playing;
+        let is_still_heartbeat = flight.content == FlightContent::Heartbeat && !scene.is_playing;
         flight.kind.is_some() && (!flight.is_routine || is_still_heartbeat) && !is_stream
     }
 
@@ -142,7 +142,7 @@ impl<'a> Frame<'a> {
         let progress = self.scene.progress(flight);
         let direction = self.way(flight.from, flight.to).direction(0.5);
         let down = (sizes.chip.1 + size.1) / 2.0 + 2.0;
-        let mark = sizes.freight_width(&flight.freight).unwrap_or(sizes.chip.1);
+        let mark = sizes.content_width(&flight.content).unwrap_or(sizes.chip.1);
         let right = (mark + size.0) / 2.0 + 6.0;
         let mut sides = [(0.0, -down), (0.0, down), (right, 0.0), (-right, 0.0)];
         if direction.x.abs() < 0.5 {
@@ -203,7 +203,7 @@ impl<'a> Frame<'a> {
 /// `None` for an operation.
 pub(super) fn message_name(flight: &FlightView, lang: Lang) -> Option<&'static str> {
     let texts = SceneTexts::new(lang);
-    Some(match flight.freight {
+    Some(match flight.content {
         FlightContent::Heartbeat => texts.heartbeat(),
         FlightContent::Vote {
             pre: false,

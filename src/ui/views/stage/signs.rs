@@ -77,9 +77,9 @@ impl LegendSign {
     ];
     const NETWORK: [Self; 4] = [Self::Unsent, Self::Lost, Self::Cut, Self::River];
 
-    pub(crate) const fn of_freight(freight: &FlightContent) -> Self {
+    pub(crate) const fn of_content(content: &FlightContent) -> Self {
         use flotilla_raft::InstallResult;
-        match freight {
+        match content {
             FlightContent::RequestVote { pre: true } => Self::PreVote,
             FlightContent::RequestVote { pre: false } => Self::RequestVote,
             FlightContent::Vote { granted: false, .. } => Self::Refused,
@@ -163,11 +163,11 @@ impl LegendSign {
                 0.3,
             ),
             _ => {
-                if let Some(freight) =
-                    sample_freights(term).find(|freight| Self::of_freight(freight) == self)
+                if let Some(content) =
+                    sample_contents(term).find(|content| Self::of_content(content) == self)
                 {
-                    let is_operation = matches!(freight, FlightContent::Operation { .. });
-                    brush.freight(at, &freight, if is_operation { Term::ZERO } else { term });
+                    let is_operation = matches!(content, FlightContent::Operation { .. });
+                    brush.content(at, &content, if is_operation { Term::ZERO } else { term });
                 }
             }
         }
@@ -216,7 +216,7 @@ fn sample_chip(term: Term) -> Chip {
     }
 }
 
-fn sample_freights(term: Term) -> impl Iterator<Item = FlightContent> {
+fn sample_contents(term: Term) -> impl Iterator<Item = FlightContent> {
     let chip = sample_chip(term);
     let index = LogIndex(7);
     let vote = |pre, granted| FlightContent::Vote { pre, granted };
@@ -257,7 +257,7 @@ fn sample_freights(term: Term) -> impl Iterator<Item = FlightContent> {
 
 /// Returns two lists for the legend: the signs of servers, and of messages.
 pub(crate) fn legend(lang: Lang) -> [Html; 2] {
-    let messages = sample_freights(Term(2)).map(|freight| LegendSign::of_freight(&freight));
+    let messages = sample_contents(Term(2)).map(|content| LegendSign::of_content(&content));
     let messages = Vec::from_iter(messages.chain(LegendSign::NETWORK));
     [&LegendSign::SERVERS[..], &messages].map(|signs| list(signs, Term(2), lang))
 }

@@ -105,8 +105,8 @@ impl Sizes {
     }
 
     /// The width of a flight's mark, if that is a chip or a stack of them.
-    pub fn freight_width(&self, freight: &FlightContent) -> Option<f64> {
-        match freight {
+    pub fn content_width(&self, content: &FlightContent) -> Option<f64> {
+        match content {
             FlightContent::Entries { chips, .. } => {
                 let (behind, front) = chips.iter().flatten().enumerate().last()?;
                 Some(self.around(front.letters()).chip.0 + behind as f64 * self.stack_step())

@@ -170,13 +170,13 @@ impl Frame<'_> {
             },
             HitTarget::Label(_) => return None,
             HitTarget::Flight(flight, _) if flight.is_unsent => texts.unsent(name(flight.from)?),
-            HitTarget::Flight(flight, _) => match flight.freight {
+            HitTarget::Flight(flight, _) => match flight.content {
                 FlightContent::Entries {
                     chips: [Some(chip), None, _],
                     ..
                 } if chip.label.letters() > 0 => texts.copy(&chip.label.text(), name(flight.to)?),
                 _ => {
-                    let meaning = LegendSign::of_freight(&flight.freight).get(lang);
+                    let meaning = LegendSign::of_content(&flight.content).get(lang);
                     let way = format!("{} → {}", name(flight.from)?, name(flight.to)?);
                     labelled(&way, meaning, lang)
                 }

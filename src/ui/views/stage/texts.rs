@@ -4,7 +4,7 @@ use flotilla_app::session::view::{
     NewestOperation, Quorums, RoleView, Scene, SceneClient, SceneServer,
 };
 use flotilla_raft::{NodeId, Term, Time};
-use flotilla_simulator::explain::words::client_label;
+use flotilla_simulator::explain::wording::client_label;
 use flotilla_simulator::sim::kv::{Operation, Response};
 use flotilla_simulator::sim::{Outcome, REQUEST_CLIENTS};
 use flotilla_text::i18n::{Lang, catalogue, list, paragraph};

@@ -47,8 +47,8 @@ impl Frame<'_> {
         };
         tag_frame(pen, middle, TAG, colour);
 
-        let mut freight = flight.freight.clone();
-        if let FlightContent::Entries { chips, count } = &mut freight {
+        let mut content = flight.content.clone();
+        if let FlightContent::Entries { chips, count } = &mut content {
             // Only the last entry has room.
             *chips = [chips.iter().flatten().next_back().copied(), None, None];
             *count = 1;
@@ -59,7 +59,7 @@ impl Frame<'_> {
         };
         let mark = middle.moved(0.0, -6.0);
         pen.faint(if is_lost { 0.35 } else { 1.0 }, &|| {
-            brush.freight(mark, &freight, flight.term)
+            brush.content(mark, &content, flight.term)
         });
         if is_lost {
             let strokes = [-9.0, 9.0].map(|side| [mark.moved(-side, -9.0), mark.moved(side, 9.0)]);

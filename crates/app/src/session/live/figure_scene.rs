@@ -47,7 +47,7 @@ impl Scene {
             if self.hidden.has(PicturePart::Terms) {
                 flight.term = ONLY_TERM;
             }
-            if let FlightContent::Entries { chips, .. } = &mut flight.freight {
+            if let FlightContent::Entries { chips, .. } = &mut flight.content {
                 for chip in chips.iter_mut().flatten() {
                     simplify_chip(chip, figure);
                 }

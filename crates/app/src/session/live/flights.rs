@@ -41,18 +41,18 @@ fn is_lost_in_crash(flight: &sim::Flight, world: &World) -> bool {
 }
 
 /// Returns the content of a line of the space-time diagram, if the line is in flight or was just lost.
-pub fn freight_of(line: &DiagramLine, world: &World) -> Option<FlightContent> {
+pub fn content_of(line: &DiagramLine, world: &World) -> Option<FlightContent> {
     if let DiagramContent::Operation { .. } = line.cargo {
-        return Some(of_leg(world.legs().find(|leg| leg.id == line.id)?, world)?.freight);
+        return Some(of_leg(world.legs().find(|leg| leg.id == line.id)?, world)?.content);
     }
     let lost = world.lost().iter().find(|lost| lost.id() == line.id);
-    Some(freight(lost.or_else(|| world.message(line.id))?, world))
+    Some(content(lost.or_else(|| world.message(line.id))?, world))
 }
 
 fn of_message(flight: &sim::Flight, world: &World) -> FlightView {
     let message = flight.message();
-    let freight = freight(flight, world);
-    let is_routine = match freight {
+    let content = content(flight, world);
+    let is_routine = match content {
         FlightContent::Heartbeat | FlightContent::Appended { is_news: false, .. } => true,
         FlightContent::Entries { .. } | FlightContent::Snapshot { .. } => {
             world.server(message.to).is_none_or(|to| !to.is_up())
@@ -66,7 +66,7 @@ fn of_message(flight: &sim::Flight, world: &World) -> FlightView {
         to: LegEnd::Node(message.to),
         kind: Some(message.kind()),
         term: message.term,
-        freight,
+        content,
         is_routine,
         is_held: flight.is_held(),
         is_unsent: false,
@@ -76,7 +76,7 @@ fn of_message(flight: &sim::Flight, world: &World) -> FlightView {
     }
 }
 
-fn freight(flight: &sim::Flight, world: &World) -> FlightContent {
+fn content(flight: &sim::Flight, world: &World) -> FlightContent {
     let message = flight.message();
     match message.body {
         Body::RequestVote { .. } => FlightContent::RequestVote { pre: false },
@@ -146,7 +146,7 @@ fn of_leg(leg: &sim::Leg, world: &World) -> Option<FlightView> {
         to: leg.to,
         kind: None,
         term: Term::ZERO,
-        freight: FlightContent::Operation {
+        content: FlightContent::Operation {
             number: record.number,
             label: Label::of_operation(&record.operation),
             answer,

@@ -50,7 +50,7 @@ use std::sync::Arc;
 
 pub use asking::{AskedQuestion, WhyAct};
 pub use deadline::Deadline;
-pub use flights::freight_of;
+pub use flights::content_of;
 use flotilla_exam::Logs;
 use flotilla_raft::Time;
 use flotilla_simulator::check::Suspects;

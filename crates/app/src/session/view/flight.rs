@@ -66,7 +66,7 @@ pub struct FlightView {
     pub kind: Option<MessageKind>,
     /// The sender's term; 0 for an operation.
     pub term: Term,
-    pub freight: FlightContent,
+    pub content: FlightContent,
     /// `true` for a heartbeat, its reply, and entries that are sent again and again to a server that is down.
     pub is_routine: bool,
     pub is_held: bool,
@@ -82,7 +82,7 @@ pub struct FlightView {
 impl FlightView {
     /// The message, or the operation that a request or an answer belongs to.
     pub const fn selection(&self) -> Selection {
-        match self.freight {
+        match self.content {
             FlightContent::Operation { number, .. } => Selection::Operation(number),
             _ => Selection::Message(self.id),
         }

@@ -1,7 +1,6 @@
 //! The lines about entries: appended, lost on the way, committed or removed.
 
 use flotilla_raft::{Entry, LogIndex, NodeId, NodeSet, Payload, Rule, Term};
-use flotilla_text::i18n::Lang;
 
 use super::servers::running_servers;
 use super::{Sentence, translated};
@@ -365,7 +364,8 @@ fn entry_name(
 pub(crate) fn short_form(operation: &Operation) -> String {
     on_one_line(&match operation {
         Operation::Put { key, value } => format!("{}={}", shortened(key), shortened(value)),
-        Operation::Cas { .. } => operation.text(Lang::English),
+        // The table of logs has the same name for it, in every language.
+        Operation::Cas { key, value, .. } => format!("{}→{}", shortened(key), shortened(value)),
         other => other.to_string(),
     })
 }

@@ -89,6 +89,7 @@ pub fn english(words: &Translated) -> String {
 fn is_called(operation: &Operation, name: &str) -> bool {
     let short = match operation {
         Operation::Put { key, value } => format!("{key}={value}"),
+        Operation::Cas { key, value, .. } => format!("{key}→{value}"),
         other => other.to_string(),
     };
 
