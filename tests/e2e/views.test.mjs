@@ -49,7 +49,7 @@ walk("messages, servers, entries and operations are explained", async (page) => 
   await stand(page, 178_000, 'title = "T"\nseed = 1');
   await openTab(page, words.networkPanel);
   await button(page, "RequestVoteReply").first().click();
-  await why.getByText(/grants S\d its vote in term 1\. .* receives the message at 0\.\d+ s\. .* See Figure 2, RequestVote RPC\./).waitFor();
+  await reads(why, /grants S\d its vote in term 1\. .* receives the message at 0\.\d+ s\.\s.* See Figure 2, RequestVote RPC\./s);
   await button(page, words.inspect).click();
   const inspector = region(page, words.inspector);
   await inspector.getByRole("heading", { name: "RequestVote RPC" }).waitFor();
