@@ -2,8 +2,8 @@
 //!
 //! An empty log never prevents a vote. So it is best if a server gets its entries as late as possible, and all at once.
 //! Going backwards, a server is *non-empty* until the search meets the leader that can have sent it its whole log. A term
-//! with entries leaves no choice: its leader is a server that has all of them. The only choice is which non-empty server,
-//! if any, led an *entryless* term, of which no entry remains. A state is thus a set of servers.
+//! with entries leaves no choice: its leader is a server that has all of them. A term without entries is *entryless*.
+//! The search chooses only which non-empty server, if any, led such a term. A state is thus a set of servers.
 //!
 //! These histories have no entries beyond the given ones. An entry that is lost later helps in only one way: a server
 //! wins an entryless term and appends it, and its higher rank lets the server win another such term. Before logs are

@@ -1,4 +1,4 @@
-//! Why it happened: the answer to a headline or to a click. `Reasoning::of` composes both.
+//! Answers *Why?* for a headline or for a click. `Reasoning::of` composes both.
 //!
 //! A headline carries a [`WhyQuestion`], which the run answers at that headline's event. The answer to a click begins
 //! with the `description` of the thing as it is now. A reason about a harm has a period: the time in which that harm was
@@ -28,7 +28,7 @@ use crate::explain::narration::{Narration, short_form};
 use crate::explain::state::{Explanation, Outlook, Subject, Why};
 use crate::explain::wording::{Principle, Reason};
 
-/// So many reasons answer the question. Further ones have a paragraph of their own.
+/// The number of reasons in an answer's first paragraph.
 const FIRST_REASONS: usize = 2;
 
 /// The thing that a user asks about.

@@ -45,7 +45,7 @@ impl Sentence {
         }
     }
 
-    /// See [`Line::entry`].
+    /// The command that the sentence names, and the state of its entry.
     pub fn entry(&self) -> Option<(&str, EntryFate)> {
         match self {
             Self::Line(line) => line.entry(),
@@ -56,7 +56,7 @@ impl Sentence {
         }
     }
 
-    /// See [`Line::topic`].
+    /// `None` for a sentence that continues what is going on.
     pub fn topic(&self) -> Option<Topic> {
         match self {
             Self::Line(line) => line.topic(),

@@ -1,4 +1,4 @@
-//! What is observed: the past that the servers no longer show, and the plain facts of a moment.
+//! Remembers the past that the servers no longer show, and finds the plain facts of a moment.
 //!
 //! The [`Witness`] remembers votes, commits, removed entries and lost messages. The `Chronicle` remembers what causes
 //! rest on: the `spells` of each fault, and how each server came to lead or to fall behind. `dry_run` and `forecast`

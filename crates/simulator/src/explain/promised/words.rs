@@ -10,7 +10,7 @@ pub use crate::explain::wording::{EventLine, event_line, leg_arrives, leg_depart
 pub use crate::sim::EventKind;
 use crate::sim::{Happening, MessageHead, World};
 
-/// One sentence about the latest important event of a run, for somebody who is new to Raft.
+/// The narration tells a newcomer the latest important event of a run in one sentence.
 pub mod narration {
     #[doc(inline)]
     pub use crate::explain::narration::Narration;

@@ -1,4 +1,4 @@
-//! How a thing stands now, and what it waits for: "S1 follows S2, the leader of term 3".
+//! Finds the present state of a server, an entry, a message or an operation: "S1 follows S2, the leader of term 3".
 //!
 //! [`why`] takes a [`World`] at a moment and a [`Subject`], and gives an explanation as data. A forecast that rests on
 //! Raft's guarantees is withdrawn where they do not hold (`guarantees`).

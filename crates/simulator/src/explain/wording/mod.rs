@@ -1,4 +1,4 @@
-//! How it is worded: the texts of headlines, of reasons and of the event log, and the names and numbers in them.
+//! Defines the texts of headlines, of reasons and of the event log, and writes the names and numbers in them.
 
 mod added_line;
 mod causes;

@@ -74,6 +74,12 @@ fn every_kind_of_sentence_occurs_and_is_true() {
         runs::act_randomly(run, &mut |run| reader.check(run));
     }
 
+    for seed in 0..seeds / 12 {
+        let run = runs::lab_with_logs(seed);
+        let mut reader = Reader::new(&run, &mut verdicts);
+        runs::act_randomly(run, &mut |run| reader.check(run));
+    }
+
     let kinds = [
         headlines::LINES,
         headlines::DAMAGES,
@@ -154,6 +160,11 @@ impl<'v> Reader<'v> {
             truth.referents = Referents::of(subject);
             let answer = run.answer(subject);
             judge_reasoning(&answer, &mut truth, self.verdicts);
+
+            let said = answer.say(Lang::English);
+            let claim = "no microseconds, and no number of an operation";
+            self.verdicts
+                .demand(run, claim, !has_idle_number(&said), || said.clone());
             self.promises.collect(&answer, &truth);
         }
         self.promises.check(run, self.verdicts);
@@ -202,6 +213,9 @@ fn judge_reasoning(reasoning: &Reasoning, truth: &mut Truth<'_>, verdicts: &mut 
     for reason in &reasoning.reasons {
         truth.referents.read(reason);
         verdicts.add(run, reasons::reason(reason, truth), said);
+
+        let may_be_said = !reasons::rests_on_guarantees(reason) || truth.has_rafts_rules();
+        verdicts.demand(run, "a forecast rests on Raft's rules", may_be_said, said);
     }
     if let Some(outlook) = &reasoning.outlook {
         verdicts.add(run, reasons::outlook(outlook, truth), || {
@@ -211,4 +225,13 @@ fn judge_reasoning(reasoning: &Reasoning, truth: &mut Truth<'_>, verdicts: &mut 
     for cause in &reasoning.causes {
         verdicts.add(run, causes::cause(cause, truth), || format!("{cause:?}"));
     }
+}
+
+/// `true` if the text has a number that tells a reader nothing.
+fn has_idle_number(said: &str) -> bool {
+    let mut after_points = said.split('.').skip(1);
+    let mut after_operations = said.split("operation ").skip(1);
+    said.contains("µs")
+        || after_points.any(|rest| rest.chars().take_while(char::is_ascii_digit).count() > 3)
+        || after_operations.any(|rest| rest.starts_with(char::is_numeric))
 }

@@ -8,12 +8,12 @@ use flotilla_simulator::sim::{
     EventId, Happening, MessageHead, OperationRecord, OperationStep, Server, World,
 };
 
-use super::future::Future;
+use super::future::Continuation;
 use super::history::Truth;
 
 /// Clicks are many, so most things get one only after an action, and at one event in this number.
 const CLICKS_EVERY: u64 = 37;
-/// So many entries at the end of each log get a click, and as many messages and operations.
+/// The number of messages and of operations that get a click. Each log gets two clicks more, at its end.
 const LATEST: usize = 4;
 
 /// The things that the sentences of an answer refer to.
@@ -217,13 +217,13 @@ impl Truth<'_> {
 
 impl Truth<'_> {
     /// `true` if a copy of the run does this, or if the run's future is open.
-    pub fn will(&self, is_true: impl FnOnce(&Future) -> bool) -> bool {
-        let future = self.future.get_or_init(|| Future::of(self.run));
+    pub fn will(&self, is_true: impl FnOnce(&Continuation) -> bool) -> bool {
+        let future = self.future.get_or_init(|| Continuation::of(self.run));
         future.as_ref().is_none_or(is_true)
     }
 
     /// The same for something that is due at a time.
-    pub fn will_by(&self, time: Time, is_true: impl FnOnce(&Future) -> bool) -> bool {
+    pub fn will_by(&self, time: Time, is_true: impl FnOnce(&Continuation) -> bool) -> bool {
         self.will(|future| !future.reaches(time) || is_true(future))
     }
 

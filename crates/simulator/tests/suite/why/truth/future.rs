@@ -7,7 +7,7 @@ use flotilla_simulator::sim::{Happening, MessageSummary, OperationStep};
 /// Longer than two election timeouts, and than the proxy's timeout with its pause.
 const HORIZON: Span = Span::from_millis(700);
 
-pub struct Future {
+pub struct Continuation {
     events: Vec<LaterEvent>,
     end: Time,
 }
@@ -26,7 +26,7 @@ pub struct Replies {
     pub no: NodeSet,
 }
 
-impl Future {
+impl Continuation {
     /// `None` if a step or a random fault may still come. A forecast holds only if nothing changes.
     pub fn of(now: &Run) -> Option<Self> {
         let world = now.world();

@@ -12,7 +12,7 @@ use flotilla_simulator::sim::{Happening, OperationRecord, Outcome, Server, World
 use flotilla_text::i18n::{Lang, Translated};
 
 use super::click::Referents;
-use super::future::Future;
+use super::future::Continuation;
 use super::oracle::{Moment, Oracle};
 
 /// `true` if the judged event has a happening with this pattern.
@@ -46,7 +46,7 @@ pub struct Truth<'a> {
     pub colour: Term,
     pub referents: Referents,
     /// It is made when the first forecast needs it.
-    pub future: Rc<OnceCell<Option<Future>>>,
+    pub future: Rc<OnceCell<Option<Continuation>>>,
 }
 
 impl History {

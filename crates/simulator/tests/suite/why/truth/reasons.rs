@@ -490,6 +490,29 @@ claims_of!(Reason, REASONS, fn reason(at) {
     WrongRule(rules) => [!rules.0.is_correct(), rules.0.changes().all(|change| at.world.config().raft.policy.contains(change))],
 });
 
+/// `true` for a forecast that no copy of the run has made.
+pub const fn rests_on_guarantees(reason: &Reason) -> bool {
+    use Reason::*;
+    matches!(
+        reason,
+        WillTimeOut(..)
+            | IsRetry(_)
+            | FollowerUnaware
+            | LeaderUnawareUntil(..)
+            | LeaderUnaware(_)
+            | NobodyKnows
+            | EntrySuperseded(..)
+            | ReplacedBySnapshot(_)
+            | WillBeOverwritten(_)
+            | Conflicts(..)
+            | AtNextReply(..)
+            | NeverServes(..)
+            | WasOverwritten(..)
+            | OperationSuperseded(..)
+            | OperationSupersededBy(..)
+    )
+}
+
 // `promises` checks the futures that these name.
 claims_of!(Outlook, OUTLOOKS, fn outlook(at) {
     Committed => [at.index() <= at.last_committed() || at.was_on_quorum(at.index(), at.entry_term().unwrap())],

@@ -274,6 +274,20 @@ pub fn lab(seed: u64) -> Run {
     run
 }
 
+/// A lab whose five servers start with short logs of term 1.
+pub fn lab_with_logs(seed: u64) -> Run {
+    let random = &mut Random(seed);
+    let mut text = "title = 'T'".to_owned();
+    for number in 1..=5 {
+        let log = pick(random, &["[]", "[1]", "[1, 1]"]);
+        text += &format!("\n[[node]]\nid = 'S{number}'\nterm = 1\nlog = {log}");
+    }
+
+    let mut run = Run::live(scenario(&text).config.clone(), seed);
+    run.client_named("c1");
+    run
+}
+
 pub fn act_randomly(mut run: Run, check: &mut dyn FnMut(&Run)) {
     let random = &mut Random(!run.world().seed());
     for number in 0..ACTS {
