@@ -3,7 +3,7 @@
 use std::ops::ControlFlow::Continue;
 
 use super::effect::{Effect, Output};
-use super::leader::{Leader, Leadership};
+use super::leader::{Leader, LeaderFlow};
 use super::rule::Rule;
 use super::state::State;
 use super::types::{LogIndex, NodeId, Term};
@@ -73,7 +73,7 @@ impl<C: Clone> State<C> {
         &mut self,
         leader: &mut Leader,
         out: &mut Output<C>,
-    ) -> Leadership {
+    ) -> LeaderFlow {
         match self.next_commit(leader) {
             NextCommit::Nothing => {}
             NextCommit::UpTo(new) => {

@@ -31,7 +31,7 @@ pub struct Leader {
 
 /// The result of a leader's function that may end the leadership. The function borrows the [`Leader`],
 /// so its caller changes the role.
-pub(super) type Leadership = ControlFlow<StepDown>;
+pub(super) type LeaderFlow = ControlFlow<StepDown>;
 
 pub(super) struct StepDown;
 

@@ -12,7 +12,7 @@ use std::ops::ControlFlow::{Break, Continue};
 use super::configuration::{ChangeRefusal, Configuration, MembershipChange};
 use super::durability::SendAfter;
 use super::effect::Output;
-use super::leader::{Leader, Leadership, StepDown};
+use super::leader::{Leader, LeaderFlow, StepDown};
 use super::log::Payload;
 use super::message::Body;
 use super::node::Node;
@@ -293,7 +293,7 @@ impl<C: Clone> State<C> {
         &mut self,
         leader: &mut Leader,
         out: &mut Output<C>,
-    ) -> Leadership {
+    ) -> LeaderFlow {
         if self.configuration_index() > self.commit_index {
             return Continue(());
         }
@@ -312,7 +312,7 @@ impl<C: Clone> State<C> {
     /// "The leader steps down (returns to follower state) once it has committed the C_new log
     /// entry" (§6). It orders a follower with the whole log to campaign at once (dissertation
     /// §3.10).
-    fn retire(&mut self, leader: &mut Leader, out: &mut Output<C>) -> Leadership {
+    fn retire(&mut self, leader: &mut Leader, out: &mut Output<C>) -> LeaderFlow {
         let index = self.configuration_index();
         out.rules.push(Rule::LeaderRemoved { index });
         let has_all = |&id: &NodeId| leader.match_index(id) == Some(self.log.last_index());

@@ -8,7 +8,7 @@
 use std::ops::ControlFlow::{Break, Continue};
 
 use super::effect::{Effect, Output};
-use super::leader::{Leader, Leadership, StepDown};
+use super::leader::{Leader, LeaderFlow, StepDown};
 use super::message::{Body, Message};
 use super::node::Node;
 use super::progress::Progress;
@@ -22,7 +22,7 @@ impl<C: Clone> State<C> {
         &mut self,
         leader: &mut Leader,
         out: &mut Output<C>,
-    ) -> Leadership {
+    ) -> LeaderFlow {
         self.abort_transfer(leader, out);
         if self.settings.check_quorum {
             self.check_quorum(leader, out)?;
@@ -32,7 +32,7 @@ impl<C: Clone> State<C> {
 
     /// If no majority has answered within an election timeout, the others may have elected a new
     /// leader.
-    fn check_quorum(&self, leader: &mut Leader, out: &mut Output<C>) -> Leadership {
+    fn check_quorum(&self, leader: &mut Leader, out: &mut Output<C>) -> LeaderFlow {
         let mut heard = std::mem::take(&mut leader.heard);
         heard.insert(self.id);
         let configuration = self.configuration.for_commits();

@@ -4,7 +4,7 @@ use std::ops::ControlFlow::Continue;
 
 use super::durability::SendAfter;
 use super::effect::{Effect, Output, RequestId};
-use super::leader::{Leader, Leadership};
+use super::leader::{Leader, LeaderFlow};
 use super::log::{Entry, Payload};
 use super::message::{AppendResult, Body};
 use super::node::{Node, Role};
@@ -161,7 +161,7 @@ impl<C: Clone> Node<C> {
         term: Term,
         round: u64,
         out: &mut Output<C>,
-        handle: impl FnOnce(&mut State<C>, &mut Leader, &mut Output<C>) -> Leadership,
+        handle: impl FnOnce(&mut State<C>, &mut Leader, &mut Output<C>) -> LeaderFlow,
     ) {
         let state = &mut self.state;
         let is_stale = term < state.current_term();
@@ -194,7 +194,7 @@ impl<C: Clone> State<C> {
         result: AppendResult,
         round: u64,
         out: &mut Output<C>,
-    ) -> Leadership {
+    ) -> LeaderFlow {
         let result = wrong::received_result(self, leader, from, result);
         match result {
             AppendResult::Matched { match_index } => {
@@ -225,7 +225,7 @@ impl<C: Clone> State<C> {
         of: NodeId,
         match_index: LogIndex,
         out: &mut Output<C>,
-    ) -> Leadership {
+    ) -> LeaderFlow {
         if leader.progress[of.index()].matched(match_index) {
             out.rules.push(Rule::MatchAdvanced { of, match_index });
             self.advance_commit_index(leader, out)?;

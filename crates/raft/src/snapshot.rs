@@ -14,7 +14,7 @@ use super::configuration::Configuration;
 use super::durability::SendAfter;
 use super::effect::{Effect, Output, ReplacedLog, SnapshotWrite, WriteSeq};
 use super::follower::NO_ROUND;
-use super::leader::{Leader, Leadership};
+use super::leader::{Leader, LeaderFlow};
 use super::log::Log;
 use super::message::{Body, InstallResult, SnapshotChunk};
 use super::node::Node;
@@ -228,7 +228,7 @@ impl<C: Clone> State<C> {
         last_index: LogIndex,
         result: InstallResult,
         out: &mut Output<C>,
-    ) -> Leadership {
+    ) -> LeaderFlow {
         match result {
             InstallResult::Received { bytes } => {
                 if leader.progress[from.index()].snapshot_received(last_index, bytes) {

@@ -5,7 +5,7 @@ use flotilla_app::details::WHY;
 use flotilla_app::effect::WhyButton;
 use flotilla_app::screen::Screen;
 use flotilla_app::session::act::Act;
-use flotilla_app::session::{AskedQuestion, Attention, WhyAct};
+use flotilla_app::session::{AskedQuestion, ButtonAttention, WhyAct};
 use flotilla_app::what_if::{RunChange, WhatIfMsg};
 use flotilla_rules::ChangedRule;
 use flotilla_simulator::explain::answer::{Cause, Reasoning};
@@ -71,18 +71,18 @@ impl Workbench {
 
         html! {
             <button type="button" class="why" id={why_button_id(button)} aria-disabled={hint.map(|_| "true")} title={hint} {onclick}
-                onpointerenter={self.on_hold(Attention::Pointer)} onpointerleave={self.on_let_go(Attention::Pointer)}
-                onfocus={self.on_hold(Attention::Focus)} onblur={self.on_let_go(Attention::Focus)}>{ self.texts().why() }</button>
+                onpointerenter={self.on_hold(ButtonAttention::Pointer)} onpointerleave={self.on_let_go(ButtonAttention::Pointer)}
+                onfocus={self.on_hold(ButtonAttention::Focus)} onblur={self.on_let_go(ButtonAttention::Focus)}>{ self.texts().why() }</button>
         }
     }
 
-    fn on_hold<E: 'static>(&self, attention: Attention) -> Callback<E> {
+    fn on_hold<E: 'static>(&self, attention: ButtonAttention) -> Callback<E> {
         let session = self.session.clone();
         let shown = self.view.narration.clone();
         Callback::from(move |_| session.hold_headline(attention, &shown))
     }
 
-    fn on_let_go<E: 'static>(&self, attention: Attention) -> Callback<E> {
+    fn on_let_go<E: 'static>(&self, attention: ButtonAttention) -> Callback<E> {
         let session = self.session.clone();
         Callback::from(move |_| session.let_go_of_headline(attention))
     }

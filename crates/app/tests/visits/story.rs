@@ -7,7 +7,7 @@ use flotilla_app::route::{CardRoute, Route};
 use flotilla_app::screen::Screen;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::view::Remark;
-use flotilla_app::session::{AskedQuestion, Attention, WhyAct};
+use flotilla_app::session::{AskedQuestion, ButtonAttention, WhyAct};
 use flotilla_app::{Msg, StoryMsg};
 use flotilla_course::CHALLENGES;
 use flotilla_raft::Time;
@@ -123,18 +123,18 @@ fn the_headline_waits_while_the_user_is_at_its_button() {
     let mut tab = Tab::new();
     let session = tab.app.session().clone();
     let first = session.view().narration;
-    session.hold_headline(Attention::Pointer, &first);
-    session.hold_headline(Attention::Focus, &first);
+    session.hold_headline(ButtonAttention::Pointer, &first);
+    session.hold_headline(ButtonAttention::Focus, &first);
     while session.story().rows().len() < 2 {
         tab.send(Msg::Tick(0.1));
     }
 
-    session.let_go_of_headline(Attention::Pointer);
+    session.let_go_of_headline(ButtonAttention::Pointer);
     assert_eq!(headline(&tab), first.say(Lang::English));
-    session.let_go_of_headline(Attention::Focus);
+    session.let_go_of_headline(ButtonAttention::Focus);
     assert!(headline(&tab).contains("wins term 1"));
 
-    session.hold_headline(Attention::Focus, &session.view().narration);
+    session.hold_headline(ButtonAttention::Focus, &session.view().narration);
     tab.crash(1);
     assert!(headline(&tab).starts_with("S1 has crashed"));
 }

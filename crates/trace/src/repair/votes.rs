@@ -8,7 +8,7 @@ use super::{Doubt, ElectionState, RunLines};
 
 /// The evidence on one candidate in one term.
 #[derive(Default)]
-struct Candidacy {
+struct CandidateEvidence {
     /// The position of its first line as leader.
     won_at: Option<usize>,
     /// The servers that showed a vote for it before it won.
@@ -23,14 +23,14 @@ struct Candidacy {
 struct ElectionEvidence {
     states: Vec<ElectionState>,
     /// By term and candidate. Every vote in `states` has one.
-    candidacies: HashMap<(u64, u64), Candidacy>,
+    candidacies: HashMap<(u64, u64), CandidateEvidence>,
     last_loss: Option<usize>,
 }
 
 impl ElectionEvidence {
     fn of(lines: &RunLines<'_>) -> Self {
         let states = lines.standings();
-        let mut candidacies: HashMap<_, Candidacy> = HashMap::new();
+        let mut candidacies: HashMap<_, CandidateEvidence> = HashMap::new();
         let mut last: HashMap<u64, ElectionState> = HashMap::new();
         for (position, (event, state)) in lines.iter().zip(&states).enumerate() {
             let before = last.insert(event.node, *state).unwrap_or_default();
@@ -59,7 +59,7 @@ impl ElectionEvidence {
     }
 
     /// The candidacy for which a line votes.
-    fn candidacy(&self, position: usize) -> &Candidacy {
+    fn candidacy(&self, position: usize) -> &CandidateEvidence {
         let state = self.states[position];
         &self.candidacies[&(state.term, state.vote)]
     }

@@ -24,7 +24,7 @@ pub(crate) enum RowRequest {
 }
 
 #[derive(Properties, PartialEq)]
-pub(super) struct RowProps {
+pub(super) struct StoryRowProps {
     pub(super) row: Arc<StoryRow>,
     pub(super) session: Session,
     pub(super) is_current: bool,
@@ -37,10 +37,10 @@ pub(super) struct RowProps {
 }
 
 #[component]
-pub(super) fn Row(props: &RowProps) -> Html {
+pub(super) fn Row(props: &StoryRowProps) -> Html {
     let lang = use_lang();
     let texts = PageTexts::new(lang);
-    let RowProps { row, session, .. } = props;
+    let StoryRowProps { row, session, .. } = props;
 
     let words = session.timeline(|timeline| row.say(timeline.branch().script(), lang));
     let words = session.names().in_sentence(&words, lang);

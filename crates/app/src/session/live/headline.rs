@@ -9,7 +9,7 @@ use crate::session::controls::StopSource;
 
 /// The way in which the user is at the button *Why?*.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Attention {
+pub enum ButtonAttention {
     Pointer,
     Focus,
 }
@@ -18,20 +18,20 @@ pub enum Attention {
 pub(super) struct ShownHeadline {
     /// It stays while the user is at its button, so that a press asks about the sentence that they have read.
     held: Option<Narration>,
-    attention: Vec<Attention>,
+    attention: Vec<ButtonAttention>,
     /// The events of the headlines after which a stop has told a deed. Such a headline is outdated, and does not return.
     outdated: BTreeSet<u64>,
 }
 
 impl ShownHeadline {
-    pub(super) fn hold(&mut self, attention: Attention, shown: &Narration) {
+    pub(super) fn hold(&mut self, attention: ButtonAttention, shown: &Narration) {
         if !self.attention.contains(&attention) {
             self.attention.push(attention);
         }
         self.held.get_or_insert_with(|| shown.clone());
     }
 
-    pub(super) fn let_go(&mut self, attention: Attention) {
+    pub(super) fn let_go(&mut self, attention: ButtonAttention) {
         self.attention.retain(|&other| other != attention);
         if self.attention.is_empty() {
             self.held = None;

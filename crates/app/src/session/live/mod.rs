@@ -65,7 +65,7 @@ pub use flotilla_timeline::share::AUTOMATIC;
 use flotilla_timeline::share::{Lecture, Presentation, SharedRun};
 use flotilla_timeline::{Moment, Timeline};
 pub use frame_request::FrameRequest;
-pub use headline::Attention;
+pub use headline::ButtonAttention;
 pub use lecturing::LectureView;
 use open_run::OpenRun;
 use player::PlayState;
@@ -259,11 +259,11 @@ impl Session {
     }
 
     /// Keeps the `shown` headline until [`Self::let_go_of_headline`], or until the user acts. The run goes on meanwhile.
-    pub fn hold_headline(&self, attention: Attention, shown: &Narration) {
+    pub fn hold_headline(&self, attention: ButtonAttention, shown: &Narration) {
         self.shown_mut().headline.hold(attention, shown);
     }
 
-    pub fn let_go_of_headline(&self, attention: Attention) {
+    pub fn let_go_of_headline(&self, attention: ButtonAttention) {
         self.touch().shown.headline.let_go(attention);
     }
 

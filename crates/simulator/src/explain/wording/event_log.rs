@@ -14,11 +14,11 @@ pub struct EventLine {
     pub kind: EventKind,
     /// `true` for events that happen all the time, such as heartbeats and messages.
     pub routine: bool,
-    content: LineContent,
+    content: EventLineContent,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-enum LineContent {
+enum EventLineContent {
     Happening(Happening),
     Operation(OperationLine),
     /// An act of a user or a script.
@@ -29,9 +29,9 @@ impl EventLine {
     /// Whole sentences, or the label of an act. The text stays on one line, whatever clients write.
     pub fn text(&self, lang: Lang) -> String {
         match &self.content {
-            LineContent::Happening(happening) => happening.say(lang),
-            LineContent::Operation(line) => line.say(lang),
-            LineContent::Act(texts) => texts.get(lang),
+            EventLineContent::Happening(happening) => happening.say(lang),
+            EventLineContent::Operation(line) => line.say(lang),
+            EventLineContent::Act(texts) => texts.get(lang),
         }
     }
 
@@ -41,7 +41,7 @@ impl EventLine {
             node: None,
             kind: EventKind::Fault,
             routine: false,
-            content: LineContent::Act(Translated::new(text)),
+            content: EventLineContent::Act(Translated::new(text)),
         }
     }
 }
@@ -55,9 +55,12 @@ pub fn event_line(happening: &Happening, world: &World) -> Option<EventLine> {
         _ if importance == Importance::Silent => return None,
         Happening::Operation { number, step } => {
             let line = OperationLine::of(number, step, world)?;
-            (line.node(), LineContent::Operation(line))
+            (line.node(), EventLineContent::Operation(line))
         }
-        _ => (facts.site.node(), LineContent::Happening(happening.clone())),
+        _ => (
+            facts.site.node(),
+            EventLineContent::Happening(happening.clone()),
+        ),
     };
     Some(EventLine {
         node,

@@ -29,7 +29,7 @@ struct Laboratory {
     lasting: Vec<String>,
     faults: BTreeMap<String, Fault>,
     #[serde(rename = "experiment")]
-    experiments: Vec<Experiment>,
+    experiments: Vec<CauseExperiment>,
 }
 
 #[derive(Deserialize)]
@@ -40,7 +40,7 @@ struct Fault {
 
 #[derive(Deserialize, Default)]
 #[serde(default, deny_unknown_fields)]
-struct Experiment {
+struct CauseExperiment {
     name: String,
     nodes: u64,
     settings: String,
@@ -68,30 +68,30 @@ fn laboratory() -> Laboratory {
 }
 
 #[derive(Clone)]
-struct Action {
+struct TimedVerb {
     millis: u64,
     verb: String,
     is_cause: bool,
 }
 
-struct Answer {
+struct AnsweredRun {
     question: WhyQuestion,
     reasoning: Reasoning,
     run: Run,
 }
 
-fn actions_of(experiment: &Experiment) -> Vec<Action> {
+fn actions_of(experiment: &CauseExperiment) -> Vec<TimedVerb> {
     let causes = experiment.causes.iter().map(|step| (step, true));
     let others = experiment.others.iter().map(|step| (step, false));
     let actions = others
         .chain(causes)
-        .map(|((after, verb), is_cause)| Action {
+        .map(|((after, verb), is_cause)| TimedVerb {
             millis: START + after,
             verb: verb.clone(),
             is_cause,
         });
 
-    let first_election = Action {
+    let first_election = TimedVerb {
         millis: 10,
         verb: "timeout = 'S1'".to_owned(),
         is_cause: false,
@@ -99,7 +99,7 @@ fn actions_of(experiment: &Experiment) -> Vec<Action> {
     sorted(actions.chain([first_election]).collect())
 }
 
-fn sorted(mut actions: Vec<Action>) -> Vec<Action> {
+fn sorted(mut actions: Vec<TimedVerb>) -> Vec<TimedVerb> {
     actions.sort_by_key(|action| action.millis);
     actions
 }
@@ -110,13 +110,13 @@ fn pick<'a, T>(random: &mut Random, choices: &'a [T]) -> &'a T {
 
 /// Adds faults before the experiment, after its harm, and on a server that has no part in it.
 fn with_idle_faults(
-    experiment: &Experiment,
+    experiment: &CauseExperiment,
     laboratory: &Laboratory,
     random: &mut Random,
-) -> Vec<Action> {
+) -> Vec<TimedVerb> {
     let mut actions = actions_of(experiment);
     let mut add = |millis, verb: &str, server: &str| {
-        actions.push(Action {
+        actions.push(TimedVerb {
             millis,
             verb: verb.replace("$V", server),
             is_cause: false,
@@ -152,7 +152,7 @@ fn with_idle_faults(
 }
 
 /// The answer to the experiment's question, at the first event that raises it.
-fn ask(experiment: &Experiment, actions: &[Action], seed: u64) -> Option<Answer> {
+fn ask(experiment: &CauseExperiment, actions: &[TimedVerb], seed: u64) -> Option<AnsweredRun> {
     let steps = actions
         .iter()
         .map(|action| format!("{{ at = '{}ms', {} }},\n", action.millis, action.verb));
@@ -175,7 +175,7 @@ fn ask(experiment: &Experiment, actions: &[Action], seed: u64) -> Option<Answer>
             && question.to_string().contains(&experiment.question)
         {
             let reasoning = run.answer(question.clone());
-            return Some(Answer {
+            return Some(AnsweredRun {
                 question,
                 reasoning,
                 run,
@@ -186,15 +186,15 @@ fn ask(experiment: &Experiment, actions: &[Action], seed: u64) -> Option<Answer>
 }
 
 /// Says what is wrong with the answer, if anything is.
-fn flaw(experiment: &Experiment, actions: &[Action], seed: u64) -> Option<String> {
-    let Some(Answer { reasoning, run, .. }) = ask(experiment, actions, seed) else {
+fn flaw(experiment: &CauseExperiment, actions: &[TimedVerb], seed: u64) -> Option<String> {
+    let Some(AnsweredRun { reasoning, run, .. }) = ask(experiment, actions, seed) else {
         return Some("the event does not happen".to_owned());
     };
 
     let named = BTreeSet::from_iter(reasoning.causes.iter().filter_map(|cause| cause.step()));
     let mut flaws = Vec::new();
     for (step, action) in actions.iter().enumerate() {
-        let Action { millis, verb, .. } = action;
+        let TimedVerb { millis, verb, .. } = action;
         match (action.is_cause, named.contains(&step)) {
             (true, false) => flaws.push(format!("omits `{verb}` at {millis} ms")),
             (false, true) => flaws.push(format!("blames `{verb}` at {millis} ms")),
@@ -286,11 +286,11 @@ fn later_crashes_never_take_the_blame_for_the_first() {
             .into_iter()
             .chain(again)
             .chain([(600, "restart = 'S3'")]);
-        let experiment = Experiment {
+        let experiment = CauseExperiment {
             nodes: 3,
             others: steps.map(|(at, verb)| (at, verb.to_owned())).collect(),
             question: "Why did S3 have to catch up".to_owned(),
-            ..Experiment::default()
+            ..CauseExperiment::default()
         };
 
         let reasoning = ask(&experiment, &actions_of(&experiment), 1)
