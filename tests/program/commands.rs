@@ -1044,7 +1044,8 @@ expect = { safe = true }
          S2 knows of that commit. This entry will be overwritten when a leader sends the committed one (§5.3).\n  \
          operation 1, on key `x`: The client does not know the outcome of this operation. The only attempt timed out. \
          In fact, the operation will never take effect. \
-         It was entry 2 on S1, and S5, the leader of term 2, committed a different entry at that index at 1.201 s (§5.3).\n  \
+         It was entry 2 on S1, and a different entry was committed at that index (§5.3). \
+         S5, the leader of term 2, committed that other entry at 1.201 s.\n  \
          last headline: Client c1 got no reply: “write x=1” may or may not have happened.\n    \
          Why did S1 not serve the request? The client had got no result from S1. \
          S1 could count on only 1 of 5 servers, and needed 3. S1 was cut off from all other servers.\n      \

@@ -364,6 +364,9 @@ impl World {
         let server = &mut self.servers[id];
         let config = self.config.disk.changed(server.own_settings);
         let starts = server.starts;
+        if let Some(change) = &write.log {
+            server.deleted_term = change.removed.first().map(|entry| entry.term);
+        }
         let done = server.disk.write(write, now, config);
 
         // Without latency, this write and all earlier ones are durable now. A snapshot removes log

@@ -134,6 +134,8 @@ pub struct Server {
     pub(super) started_with: RaftConfig,
     pub(super) starts: u32,
     was_wiped: bool,
+    /// The term of the first entry that the last change of its log has deleted, if there was one.
+    pub(crate) deleted_term: Option<Term>,
     pub(super) disk: Disk,
     pub(super) clock: ServerClock,
     pub(super) election_timer: QueuedTimer,
@@ -160,6 +162,7 @@ impl Server {
             started_with: RaftConfig::default(),
             starts: 0,
             was_wiped: false,
+            deleted_term: None,
             disk: Disk::new(seed, id, persistent.hard_state),
             power: Power::Down(persistent),
             clock,

@@ -210,8 +210,8 @@ fn leader_names_voters_and_its_isolation() {
     let said = run.why(Subject::Operation(1)).expect("it was asked");
     is_said_in_every_language(&said);
     let said = said.to_string();
-    let expected = "The client does not know the outcome of this operation. The only attempt timed out. In fact, the operation will never take effect. It was entry 2 on S1, and S";
-    assert!(said.starts_with(expected), "{said}");
+    let expected = "The client does not know the outcome of this operation. The only attempt timed out. In fact, the operation will never take effect. It was entry 2 on S1, and a different entry was committed at that index (§5.3). S5, the leader of term 2, committed that other entry at 1.186 s.";
+    assert_eq!(said, expected);
 }
 
 #[test]
@@ -397,7 +397,7 @@ fn explains_learner_and_compacted_entry() {
         .expect("it is there")
         .to_string();
     assert!(
-        why.contains(" It is not a voter, so it starts no election (§6). The voters are "),
+        why.contains(" It is not a voter, so it starts no election (§6). In its configuration, the voters are "),
         "{why}"
     );
     let mut run = run_of(file("snapshot_catch_up"));
@@ -1614,7 +1614,7 @@ fn explains_permanently_split_votes() {
     for until in [100, 3_010] {
         assert_eq!(
             leaderless(same, until),
-            "There is no leader. All servers have an election timeout of 150 ms and time out at the same moment. In every term each server votes for itself, so the vote is always split (§5.2)."
+            "There is no leader. All running voters have an election timeout of 150 ms and time out at the same moment. In every term each of them votes for itself, so the vote is always split (§5.2)."
         );
     }
     leaderless("", 100);

@@ -174,8 +174,11 @@ pub(super) fn name_last_outage(
     period: Period,
 ) -> bool {
     let voters = quorum.of().electorate();
-    let suspects = suspects(why, Passage::poll(server, voters, period));
-    let ends = suspects.iter().filter_map(|suspect| suspect.spell.ended);
+    let poll = Passage::poll(server, voters, period);
+    let spells = suspects(why, poll).into_iter().map(|suspect| suspect.spell);
+    let ends = spells
+        .filter(|spell| poll.is_barrier(spell))
+        .filter_map(|spell| spell.ended);
     let mut ends = Vec::from_iter(ends.map(|ended| ended.at));
     ends.retain(|&end| period.start < end && end <= period.end);
     ends.sort_by_key(|&end| Reverse(end));
@@ -423,7 +426,12 @@ impl<'a> Hindrances<'a> {
             let mut spells = cuts.flat_map(|cut| why.spells.during(cut, period));
             spells.any(|other| other.began.action() == spell.began.action())
         };
-        let everyone = NodeSet::from_iter(why.world.servers().iter().map(Server::id));
+        let is_added_later = |id| {
+            let start = why.backlog(id).empty.filter(|empty| !empty.is_wiped);
+            start.is_some_and(|start| start.occasion.at > period.end)
+        };
+        let servers = why.world.servers().iter().map(Server::id);
+        let everyone = NodeSet::from_iter(servers.filter(|&id| !is_added_later(id)));
         let those = |is_such: &dyn Fn(NodeId) -> bool| -> NodeSet {
             everyone.iter().filter(|&other| is_such(other)).collect()
         };

@@ -114,7 +114,7 @@ impl Reasoning {
 const fn place(reason: &Reason) -> u8 {
     match reason {
         Reason::IsStale | Reason::IsStaleFailure => 0,
-        Reason::Completed(_) | Reason::RepliedAfter(..) | Reason::Replied(_) | Reason::Took(_) => 2,
+        Reason::Completed(_) | Reason::RepliedAfter(..) => 2,
         Reason::WrongRule(_) => 3,
         _ => 1,
     }

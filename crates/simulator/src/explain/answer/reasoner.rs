@@ -193,9 +193,9 @@ impl<'a> Reasoner<'a> {
         !suspects.is_correct()
     }
 
-    /// The search for a cause has found nothing.
+    /// The search for a cause has found nothing. A changed rule may complete an answer, but it is none by itself.
     pub fn give_up(&mut self) {
-        if !self.blame_changed_rules() {
+        if !self.blame_changed_rules() || self.found.reasons.is_empty() {
             self.admit_gap();
         }
     }

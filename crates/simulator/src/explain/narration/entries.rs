@@ -51,7 +51,10 @@ pub(super) fn erased_commit(world: &World, witness: &Witness) -> Option<(NodeId,
             return None;
         };
         let committed = committed_term(world, witness, first)?;
-        (world.server(node)?.log().term_at(first)? != committed).then_some((node, first, committed))
+        let server = world.server(node)?;
+        let is_erased =
+            server.deleted_term == Some(committed) && server.log().term_at(first)? != committed;
+        is_erased.then_some((node, first, committed))
     })
 }
 

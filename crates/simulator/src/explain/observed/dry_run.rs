@@ -1,17 +1,18 @@
 //! Finds out what would happen: gives an input to a copy of a node, and drops the copy.
 
 use flotilla_raft::{
-    Effect, Input, Message, Node, NodeId, NodeSet, Output, Rule, Time, VoteRefusal,
+    Effect, Input, Message, Node, NodeId, NodeSet, Output, Rule, Span, Time, VoteRefusal,
 };
 
 use crate::sim::kv::SharedCommand;
 use crate::sim::{Server, World};
 
-/// The result of an input: the rules that fire, the messages that leave when the disk has what they promise, and
-/// `true` if the election timer starts again.
+/// The result of an input.
 #[derive(Debug, Default)]
 pub(crate) struct Reaction {
+    /// Without those that wait for a slow disk: another event may come first.
     pub(crate) rules: Vec<Rule>,
+    /// They leave when the disk has what they promise.
     pub(crate) messages: Vec<Message<SharedCommand>>,
     pub(crate) resets_timer: bool,
 }
@@ -30,16 +31,22 @@ pub(crate) fn step(
     let mut node: Node<SharedCommand> = server.node()?.clone();
     let now = server.clock_shows(at);
     let mut reaction = Reaction::default();
+    let is_disk_slow = world.disk_of(server).sync.high() > Span::ZERO;
     let mut next = Some(input);
     while let Some(input) = next.take() {
+        let is_later = is_disk_slow && matches!(input, Input::Durable(_));
         let mut output = Output::default();
         node.step(now, input, &mut output);
-        reaction.rules.extend(output.rules);
+        if !is_later {
+            reaction.rules.extend(output.rules);
+        }
         for effect in output.effects {
             match effect {
                 Effect::Send(message) => reaction.messages.push(message),
                 Effect::ArmElectionTimer => reaction.resets_timer = true,
-                Effect::Persist(write) => next = Some(Input::Durable(write.seq)),
+                Effect::Persist(write) if !server.disk_hangs() => {
+                    next = Some(Input::Durable(write.seq))
+                }
                 _ => {}
             }
         }

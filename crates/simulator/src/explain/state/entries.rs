@@ -152,7 +152,7 @@ pub enum Uncommitted {
         /// The term of the entry at `at`.
         entry_term: Term,
     },
-    /// Enough voters have it, and the leader commits it with the next answer that it gets.
+    /// Enough voters have it, and the leader commits it when it learns of the next replica.
     AtNextAnswer {
         leader: NodeId,
         /// The voters that the leader counts.

@@ -1,6 +1,6 @@
 //! Explains a client's operation: what it waits for, or why it came out as it did.
 
-use flotilla_raft::{NodeId, NodeSet, Refusal, RequestWait, Span, Term, Time};
+use flotilla_raft::{NodeId, NodeSet, Refusal, RequestWait, RuleChange, Span, Term, Time};
 
 use super::entries::{awaited_copies, entry_why};
 use super::{EntryStatus, EntryWhy};
@@ -403,14 +403,20 @@ fn settled(
         return None;
     }
 
+    let policy = world.config().raft.policy;
     match last {
         Some(entry) => Some(TrueOutcome::Overwritten {
             entry,
             removal: witness.removal_after(entry),
             commit: witness.commit(entry.index),
         }),
-        // A read leaves no trace in a log.
-        None => (!record.operation.is_read()).then_some(TrueOutcome::NeverTaken),
+        // The witness sees only the entries that leaders append, and a read leaves none.
+        None if record.operation.is_read()
+            || policy.contains(RuleChange::FollowerAppendsCommand) =>
+        {
+            None
+        }
+        None => Some(TrueOutcome::NeverTaken),
     }
 }
 

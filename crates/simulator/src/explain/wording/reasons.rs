@@ -143,7 +143,7 @@ catalogue! {
         IsPreCandidate(server: NodeId, term: Term, votes: Share):
             "{server} is asking whether the others would vote for it in term {term} (PreVote). It has a yes from {votes} and needs {needed} (dissertation §9.6).", needed = Needed(votes.0);
         /// "It" is the candidate.
-        OwnVoteWaits: "It counts its own vote once that vote is on disk.";
+        OwnVoteWaits: "It counts its own vote once its disk has finished writing that vote.";
         /// The servers refuse their votes. Their reasons follow.
         Refusals(count: usize): "So far, one server has refused." | "So far, {count} servers have refused." for count;
         CannotReply(servers: Several): "{servers} cannot reply." | "{servers} cannot reply." for servers;
@@ -172,7 +172,7 @@ catalogue! {
         ClosestWithoutVote(server: NodeId, reach: Share):
             "{server} comes closest: it can get replies from {reach}, but needs {needed}.", needed = Needed(reach.0);
         InStep(timeout: Span):
-            "All servers have an election timeout of {timeout} and time out at the same moment. In every term each server votes for itself, so the vote is always split (§5.2).";
+            "All running voters have an election timeout of {timeout} and time out at the same moment. In every term each of them votes for itself, so the vote is always split (§5.2).";
         VoteIsSplit(term: Term): "The vote in term {term} is split (§5.2).";
         SeveralAsk(term: Term): "Several servers are asking for votes in term {term} (§5.2).";
         /// `votes` is a count such as "2 of 5 servers".
@@ -295,7 +295,9 @@ catalogue! {
         NoConfiguration: "It is waiting to learn the cluster's configuration (§6).";
         /// "It" is the follower.
         StartsNoElection: "It is not a voter, so it starts no election (§6).";
-        VotersAre(voters: Several): "The only voter is {voters}." | "The voters are {voters}." for voters;
+        /// "Its" is the follower's. It may lack later configurations.
+        VotersAre(voters: Several):
+            "In its configuration, the only voter is {voters}." | "In its configuration, the voters are {voters}." for voters;
         LateSnapshots(first: InWords<Time>, last: InWords<Time>, count: u32, leader: NodeId):
             "Between {first} and {last}, this follower received one snapshot. It came too late: {leader} had already discarded the entries that follow it (§7)."
             | "Between {first} and {last}, this follower received {count} snapshots. Each came too late: {leader} had already discarded the entries that follow it (§7)." for count;
@@ -308,7 +310,7 @@ catalogue! {
         WouldRefuse(voter: NodeId, candidate: NodeId): "{voter} would refuse its vote if {candidate} asked now.";
         WouldGrant(voter: NodeId, candidate: NodeId): "{voter} would grant its vote if {candidate} asked now (§5.2, §5.4.1).";
         NotAsked(voter: NodeId, candidate: NodeId):
-            "{voter} has not voted for {candidate}, and there is no way to tell now whether it would (§5.2).";
+            "Flotilla cannot tell now whether {voter} would vote for {candidate} (§5.2).";
 
         StaleTerm(voters: Voters, current: Term, term: Term):
             "{voters} is already in term {current}, so a request for term {term} comes too late (§5.1)."
@@ -416,8 +418,8 @@ catalogue! {
         StopsAtEarlierTerm(leader: NodeId, stored: Share, index: LogIndex, term: Term):
             "The leader, {leader}, knows that the entry is stored on {stored}. But {leader} stops at entry {index}, which is from the earlier term {term}, and checks no later entry (§5.4.2).";
         /// `stored` is a count such as "3 of 5 servers".
-        AtNextReply(leader: NodeId, stored: Share):
-            "The leader, {leader}, knows that the entry is stored on a majority ({stored}), and will commit it when the next reply arrives (§5.3).";
+        AtNextCount(leader: NodeId, stored: Share):
+            "The leader, {leader}, knows that the entry is stored on a majority ({stored}). It counts the replicas again when it learns of a new one, and will commit the entry then (§5.3).";
         /// `stored` is a count such as "2 of 5 servers".
         KnownCopies(leader: NodeId, stored: Share): "{leader} knows that the entry is stored on {stored} (§5.3).";
         /// "It" is the entry.
@@ -453,8 +455,6 @@ catalogue! {
         Completed(count: u32):
             "The operation completed in one attempt (§8)." | "The operation completed in {count} attempts (§8)." for count;
         RepliedAfter(server: NodeId, duration: InWords<Span>): "The client got the reply from {server} after {duration}.";
-        Replied(server: NodeId): "The client got the reply from {server}.";
-        Took(duration: InWords<Span>): "The client got the reply after {duration}.";
         IsStale: "This is a stale read: it misses a write that was saved before the read began.";
         IsStaleFailure: "This result is stale: it misses a write that was saved before the operation began.";
         OtherValue: "The operation failed, because the key did not have the expected value (§8).";
@@ -573,10 +573,10 @@ catalogue! {
             "In fact, the operation took effect as entry {index} from term {term}, which is committed (§5.3).";
         WasOverwritten(index: LogIndex, server: NodeId, time: InWords<Time>, leader: NodeId, term: Term):
             "In fact, the operation did not take effect. It was entry {index} on {server}, and {leader}, the leader of term {term}, overwrote that entry at {time} (§5.3).";
-        OperationSupersededBy(index: LogIndex, server: NodeId, time: InWords<Time>, leader: NodeId, term: Term):
-            "In fact, the operation will never take effect. It was entry {index} on {server}, and {leader}, the leader of term {term}, committed a different entry at that index at {time} (§5.3).";
         OperationSuperseded(index: LogIndex, server: NodeId):
             "In fact, the operation will never take effect. It was entry {index} on {server}, and a different entry was committed at that index (§5.3).";
+        SupersededBy(leader: NodeId, term: Term, time: InWords<Time>):
+            "{leader}, the leader of term {term}, committed that other entry at {time}.";
         NeverAccepted: "In fact, the operation did not take effect, because no leader accepted it (§8).";
 
         // Messages.

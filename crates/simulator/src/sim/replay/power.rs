@@ -48,8 +48,10 @@ impl Replayer<'_> {
 
         let change = state.log.as_ref()?;
         let entries = self.replay.recording.entries(change);
+        let deleted_term = node.log().term_at(change.first);
         let removed = node.observe_log(change.first, entries) as u64;
         let last = node.log().last_index();
+        self.world.servers[id].deleted_term = deleted_term;
 
         // The new entries have not been reported as committed or applied yet.
         let node = self.node(id);

@@ -258,7 +258,7 @@ fn why_uncommitted(what: &Uncommitted, term: Term, to: &mut Description<'_>) {
                 entry_term,
             ));
         }
-        Uncommitted::AtNextAnswer { leader, on } => to.say(Reason::AtNextReply(leader, Share(on))),
+        Uncommitted::AtNextAnswer { leader, on } => to.say(Reason::AtNextCount(leader, Share(on))),
         Uncommitted::Replaced {
             leader,
             on,

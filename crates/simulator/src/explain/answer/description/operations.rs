@@ -30,11 +30,8 @@ fn situation(operation: &OperationWhy, to: &mut Description<'_>) {
     match operation.state {
         OperationState::Done { by, after, tries } => {
             to.say(Reason::Completed(tries));
-            match (by, after) {
-                (Some(by), Some(after)) => to.say(Reason::RepliedAfter(by, InWords(after))),
-                (Some(by), None) => to.say(Reason::Replied(by)),
-                (None, Some(after)) => to.say(Reason::Took(InWords(after))),
-                (None, None) => {}
+            if let (Some(by), Some(after)) = (by, after) {
+                to.say(Reason::RepliedAfter(by, InWords(after)));
             }
         }
         OperationState::NotDone(ref failure) => to.say(match *failure {
@@ -316,16 +313,10 @@ impl Describe for TrueOutcome {
                 removal,
                 commit,
             } => {
-                to.say(match commit {
-                    Some(by) => Reason::OperationSupersededBy(
-                        entry.index,
-                        entry.node,
-                        InWords(by.at),
-                        by.leader,
-                        by.term,
-                    ),
-                    None => Reason::OperationSuperseded(entry.index, entry.node),
-                });
+                to.say(Reason::OperationSuperseded(entry.index, entry.node));
+                to.say_each(
+                    commit.map(|by| Reason::SupersededBy(by.leader, by.term, InWords(by.at))),
+                );
                 removal.describe(to);
             }
             Self::NeverTaken => to.say(Reason::NeverAccepted),

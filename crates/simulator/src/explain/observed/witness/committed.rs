@@ -3,7 +3,7 @@
 //! An entry is committed once a majority has stored it during the entry's own term. The entries before it in that log
 //! are committed with it (§5.3, §5.4.2). If changed rules require another number of copies, that number counts.
 
-use flotilla_raft::{Log, LogIndex, NodeId, SharedVec, Term};
+use flotilla_raft::{Log, LogIndex, Node, NodeId, SharedVec, Term};
 
 use crate::explain::observed::Count;
 use crate::sim::kv::SharedCommand;
@@ -49,14 +49,29 @@ impl TermPrefix {
     }
 }
 
-/// The last entry of a term that a server received during that term.
+/// The entries of a term that a server received during that term.
 #[derive(Clone, Copy, Debug)]
 struct OwnTermCopy {
     server: NodeId,
     term: Term,
+    /// The leader whose entries these are, if the server knew it. A changed rule can give a term two leaders.
+    leader: Option<NodeId>,
+    /// The first entry of the term after the committed ones. A changed rule can shift it in one log.
+    first: LogIndex,
     written: LogIndex,
     /// The last of these entries that has reached the disk, or 0.
     stored: LogIndex,
+}
+
+impl OwnTermCopy {
+    fn has_stored(&self, index: LogIndex) -> bool {
+        (self.first..=self.stored).contains(&index)
+    }
+
+    fn has_leader_of(&self, other: &Self) -> bool {
+        let leaders = self.leader.zip(other.leader);
+        self.term == other.term && leaders.is_none_or(|(one, other)| one == other)
+    }
 }
 
 #[derive(Clone, Debug, Default)]
@@ -95,8 +110,8 @@ impl CommittedEntries {
                 && log.term_at(stored) == Some(copy.term)
             {
                 copy.stored = stored;
-                let term = copy.term;
-                let last = self.last_on_quorum(world, server, term, stored);
+                let copy = *copy;
+                let last = self.last_on_quorum(world, server, copy);
                 self.prefix.extend(log, last);
             }
         }
@@ -110,39 +125,41 @@ impl CommittedEntries {
         if server.log().last_term() != term || written <= self.prefix.last {
             return;
         }
-        let mut copies = self.copies.iter_mut();
-        if let Some(copy) = copies.find(|copy| (copy.server, copy.term) == (server.id(), term)) {
-            copy.written = written;
-            return;
-        }
-        if self.copies.len() == COPIES {
-            self.copies.remove(0);
-        }
-        self.copies.push(OwnTermCopy {
+        let mut uncommitted = (self.prefix.last.0 + 1..written.0).map(LogIndex);
+        let first = uncommitted.find(|&index| server.log().term_at(index) == Some(term));
+        let new = OwnTermCopy {
+            first: first.unwrap_or(written),
             server: server.id(),
             term,
+            leader: server.node().and_then(Node::leader),
             written,
             stored: LogIndex::ZERO,
-        });
+        };
+
+        let mut copies = self.copies.iter_mut();
+        match copies.find(|copy| (copy.server, copy.term) == (server.id(), term)) {
+            Some(copy) if copy.has_leader_of(&new) => copy.written = written,
+            Some(copy) => *copy = new,
+            None => {
+                if self.copies.len() == COPIES {
+                    self.copies.remove(0);
+                }
+                self.copies.push(new);
+            }
+        }
     }
 
-    /// The last entry of `term`, up to `most`, that a quorum of the server's configuration has stored; or 0.
-    fn last_on_quorum(
-        &self,
-        world: &World,
-        server: &Server,
-        term: Term,
-        most: LogIndex,
-    ) -> LogIndex {
+    /// The last entry in the server's `own` copy that a quorum of its configuration has stored; or 0.
+    fn last_on_quorum(&self, world: &World, server: &Server, own: OwnTermCopy) -> LogIndex {
         let members = world.configuration_of(server);
         let policy = world.config().raft.policy;
-        let copies = self.copies.iter().filter(|copy| copy.term == term);
+        let copies = self.copies.iter().filter(|copy| copy.has_leader_of(&own));
 
         let mut last = LogIndex::ZERO;
-        for index in copies.clone().map(|copy| copy.stored.min(most)) {
-            let holders = copies.clone().filter(|copy| copy.stored >= index);
+        for index in copies.clone().map(|copy| copy.stored.min(own.stored)) {
+            let holders = copies.clone().filter(|copy| copy.has_stored(index));
             let holders = holders.map(|copy| copy.server).collect();
-            if Count::of_copies(holders, members, policy).is_quorum() {
+            if own.has_stored(index) && Count::of_copies(holders, members, policy).is_quorum() {
                 last = last.max(index);
             }
         }

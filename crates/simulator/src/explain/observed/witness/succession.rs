@@ -4,6 +4,7 @@ use std::collections::VecDeque;
 
 use flotilla_raft::{NodeId, Rule, Term, Time};
 
+use crate::explain::observed::rules_of;
 use crate::explain::state::lately;
 use crate::sim::World;
 
@@ -55,7 +56,9 @@ impl Succession {
                     at: world.now(),
                 });
             }
-            Rule::HigherTerm { from, old, new } if self.latest == Some((node, old)) => {
+            Rule::HigherTerm { from, old, new }
+                if self.latest == Some((node, old)) && has_stepped_down(world, node) =>
+            {
                 self.deposed(world, from, new);
             }
             _ => {}
@@ -84,4 +87,9 @@ impl Succession {
             last: now,
         });
     }
+}
+
+/// `false` for a server that had lost its office before this event, such as in a crash.
+fn has_stepped_down(world: &World, server: NodeId) -> bool {
+    rules_of(server, world).any(|rule| matches!(rule, Rule::StepDown { .. }))
 }
