@@ -22,21 +22,25 @@ use flotilla_simulator::scenario::{Advance, Run, Scenario};
 use flotilla_text::i18n::Lang;
 use test_support::{FOREVER, run_of, scenario};
 
-/// The scenario files in a folder of the project.
-pub fn scenario_files(folder: &str) -> Vec<PathBuf> {
+/// The files in a folder of the project.
+pub fn files_in(folder: &str) -> Vec<PathBuf> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR"))
         .join("../..")
         .join(folder);
-    let mut files = Vec::from_iter(
-        fs::read_dir(folder)
-            .unwrap()
-            .map(|file| file.unwrap().path()),
-    );
+    let paths = fs::read_dir(folder)
+        .unwrap()
+        .map(|file| file.unwrap().path());
+    let mut files = Vec::from_iter(paths.filter(|path| path.is_file()));
+    files.sort();
+    files
+}
+
+pub fn scenario_files(folder: &str) -> Vec<PathBuf> {
+    let mut files = files_in(folder);
     files.retain(|file| {
         file.extension()
             .is_some_and(|extension| extension == "toml")
     });
-    files.sort();
     assert!(!files.is_empty());
     files
 }

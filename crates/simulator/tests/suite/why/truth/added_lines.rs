@@ -13,6 +13,7 @@ use super::headlines::{
 };
 use super::history::{Truth, each, english, ever, now};
 use super::oracle::{is_majority, is_subset};
+use super::reasons::has_campaigned;
 
 claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
     AsksInVain(server, term) => [
@@ -36,7 +37,7 @@ claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
         at.world.lost().iter().filter(|flight| flight.head().from == server).all(|flight| flight.sent() == at.world.now()),
         each(receivers.0, |to| now!(at, Happening::Lost(head, _) if (head.from, head.to) == (server, to) && kinds.contains(head.kind().name()))),
     ],
-    CrashedUnwritten(server, index) => [at.is_down(server), at.deleted(server).iter().any(|entry| entry.0 == index)],
+    CrashedUnwritten(server, index) => [at.is_down(server), at.has_lost(server, index)],
     Wiped(server) => [at.is_down(server), is_blank(at, server)],
     RestartsEmpty(server) => [!at.is_down(server), is_blank(at, server)],
     RestartTogether(servers) => [servers.0.len() > 1, each(servers.0, |server| !at.is_down(server) && at.server(server).starts() > 0)],
@@ -80,7 +81,8 @@ claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
     ],
     SplitVote(term, candidates) => [
         candidates.0.len() > 1,
-        each(candidates.0, |candidate| at.term(candidate) == term && at.votes(candidate, term).contains(candidate)),
+        each(candidates.0, |candidate| at.term(candidate) == term && has_campaigned(at, candidate, term)),
+        !at.has_rafts_rules() || each(candidates.0, |candidate| at.votes(candidate, term).contains(candidate)),
         each(at.all(), |server| !at.leads(server, term)),
         each(candidates.0, |candidate| !at.members(candidate).is_quorum(votes_received(at, candidate))),
     ],

@@ -62,7 +62,7 @@ claims_of!(CauseNote, CAUSES, fn note(at) {
     ShortTimeouts => [at.world.config().raft.election_timeout.low() <= at.world.config().raft.heartbeat + at.world.config().network.latency.high()],
     FixedTimeouts => [at.world.config().raft.election_timeout.low() == at.world.config().raft.election_timeout.high()],
     SnapshotAfter(count) => [count > 0 && at.world.config().raft.snapshot_after == count],
-    ChangedRules(rules) => [!rules.is_correct() && rules.changes().all(|change| at.world.config().raft.policy.contains(change))],
+    ChangedRules(rules) => [!rules.is_correct() && rules.changes().all(|change| at.has_change(change))],
     StartingLogs => [!at.world.config().start.is_empty()],
 });
 

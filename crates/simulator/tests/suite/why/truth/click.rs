@@ -55,8 +55,7 @@ impl Referents {
             AtServer(server) => self.server = Some(server),
             AtEntry(server, index)
             | WasOverwritten(index, server, ..)
-            | OperationSuperseded(index, server)
-            | OperationSupersededBy(index, server, ..) => {
+            | OperationSuperseded(index, server) => {
                 self.server = Some(server);
                 self.index = Some(index);
             }

@@ -199,11 +199,11 @@ impl Continuation {
         })
     }
 
-    pub fn commits_at_next_reply(&self, leader: NodeId) -> bool {
-        let reply = self.happenings().find(|(_, happening)| {
-            matches!(happening, Happening::Delivered(head) if head.to == leader && matches!(head.says, MessageSummary::AppendEntriesReply(_)))
-        });
-        reply.is_none_or(|(time, _)| {
+    pub fn commits_at_next_replica(&self, leader: NodeId) -> bool {
+        let replica = self
+            .rules_of(leader)
+            .find(|(_, rule)| matches!(rule, Rule::MatchAdvanced { .. }));
+        replica.is_none_or(|(time, _)| {
             self.rules_of(leader)
                 .any(|(at, rule)| at <= time && matches!(rule, Rule::LeaderCommit { .. }))
         })

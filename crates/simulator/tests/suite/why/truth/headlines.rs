@@ -230,7 +230,7 @@ claims_of!(Damage, DAMAGES, fn damage(at) {
     LostWrite(write, number) => [
         !at.run.monitor().is_safe(),
         at.is_operation(&write, |record| record.number == number && matches!(record.outcome, Outcome::Ok(_))),
-        at.entries(&write).iter().all(|&(index, term)| at.keepers(index, term).is_empty() || !at.those(|server| server.is_leader() && !server.log().covers(index, term)).is_empty()),
+        at.entries_of(number).iter().all(|&(index, term)| at.keepers(index, term).is_empty() || !at.those(|server| server.is_leader() && !server.log().covers(index, term)).is_empty()),
     ],
 });
 
@@ -263,12 +263,7 @@ fn counts_votes(at: &Truth<'_>, said: &str, winner: NodeId) -> bool {
 
 /// The servers whose votes have reached a candidate since its election began. It counts its own once that is on its disk.
 pub fn votes_received(at: &Truth<'_>, candidate: NodeId) -> NodeSet {
-    let counts_any_term = at
-        .world
-        .config()
-        .raft
-        .policy
-        .contains(RuleChange::CountStaleVotes);
+    let counts_any_term = at.has_change(RuleChange::CountStaleVotes);
     let mut voters = NodeSet::EMPTY;
     for world in at.past() {
         for happening in world.happenings().iter().rev() {
@@ -371,12 +366,7 @@ pub fn is_share(said: &Share, servers: NodeSet, members: Configuration) -> bool 
 
 /// Reads `3` and `2 of the old and 2 of the new`. A changed rule may ask for all voters.
 pub fn is_needed(at: &Truth<'_>, said: &Needed, members: Configuration) -> bool {
-    let takes_all = at
-        .world
-        .config()
-        .raft
-        .policy
-        .contains(RuleChange::CommitNeedsAll);
+    let takes_all = at.has_change(RuleChange::CommitNeedsAll);
     let size = |group: NodeSet| {
         if takes_all {
             group.len()

@@ -4,10 +4,10 @@ use std::cell::OnceCell;
 use std::ops::Deref;
 use std::rc::Rc;
 
-use flotilla_raft::{LogIndex, NodeId, NodeSet, Payload, Role, Term, Time};
+use flotilla_raft::{Entry, LogIndex, NodeId, NodeSet, Payload, Role, RuleChange, Term, Time};
 use flotilla_simulator::explain::wording::EntryName;
 use flotilla_simulator::scenario::Run;
-use flotilla_simulator::sim::kv::{Operation, Response};
+use flotilla_simulator::sim::kv::{Operation, Response, SharedCommand};
 use flotilla_simulator::sim::{Happening, OperationRecord, Outcome, Server, World};
 use flotilla_text::i18n::{Lang, Translated};
 
@@ -137,6 +137,10 @@ impl Truth<'_> {
         self.world.config().raft.policy.is_correct()
     }
 
+    pub fn has_change(&self, change: RuleChange) -> bool {
+        self.world.config().raft.policy.contains(change)
+    }
+
     pub fn candidates(&self, term: Term) -> NodeSet {
         self.those(|server| {
             let is_candidate = server
@@ -173,21 +177,34 @@ impl Truth<'_> {
 
     /// The entries with this name, in the logs before and after the event.
     pub fn entries(&self, name: &str) -> Vec<(LogIndex, Term)> {
-        let mut found = Vec::new();
-        for log in self
+        self.entries_where(|index, payload| {
+            matches!(payload, Payload::Command(command) if is_called(&command.operation, name))
+                || name == format!("#{index}")
+        })
+    }
+
+    /// The same for one operation. Two operations can have the same name.
+    pub fn entries_of(&self, operation: u64) -> Vec<(LogIndex, Term)> {
+        let record = self.world.operation(operation).unwrap();
+        let session = Some((record.client, record.sequence));
+        self.entries_where(
+            |_, payload| matches!(payload, Payload::Command(command) if command.session == session),
+        )
+    }
+
+    fn entries_where(
+        &self,
+        is_such: impl Fn(LogIndex, &Payload<SharedCommand>) -> bool,
+    ) -> Vec<(LogIndex, Term)> {
+        let logs = self
             .past()
             .take(2)
             .flat_map(World::servers)
-            .map(Server::log)
-        {
-            for (index, entry) in log.iter_from(log.first_index()) {
-                let is_named = matches!(&entry.payload, Payload::Command(command) if is_called(&command.operation, name));
-                if is_named || name == format!("#{index}") {
-                    found.push((index, entry.term));
-                }
-            }
-        }
-        found
+            .map(Server::log);
+        logs.flat_map(|log| log.iter_from(log.first_index()))
+            .filter(|(index, entry)| is_such(*index, &entry.payload))
+            .map(|(index, entry)| (index, entry.term))
+            .collect()
     }
 
     /// `true` if the named entry has the sentence's colour, and is such.
@@ -203,13 +220,21 @@ impl Truth<'_> {
 
     /// The entries that the event has taken from a server's log.
     pub fn deleted(&self, id: NodeId) -> Vec<(LogIndex, Term)> {
-        let before = self.log_before(id);
-        let entries = before
-            .iter_from(before.first_index())
-            .map(|(index, entry)| (index, entry.term));
+        let (before, after) = (self.log_before(id), self.server(id).log());
+        // Two leaders of one term make different entries with the same index and term.
+        let stays = |index, entry: &Entry<_>| {
+            after.covers(index, entry.term) && after.get(index).is_none_or(|now| now == entry)
+        };
+        let entries = before.iter_from(before.first_index());
         entries
-            .filter(|&(index, term)| !self.server(id).log().covers(index, term))
+            .filter(|&(index, entry)| !stays(index, entry))
+            .map(|(index, entry)| (index, entry.term))
             .collect()
+    }
+
+    /// `true` if the event has cut a server's log before this index. The entry may have been in a snapshot.
+    pub fn has_lost(&self, id: NodeId, index: LogIndex) -> bool {
+        self.server(id).log().last_index() < index && index <= self.log_before(id).last_index()
     }
 
     /// `true` if an operation with this name, such as `x=1` or `write x=1`, is such.

@@ -12,7 +12,8 @@ use super::reading::{ids, number, read};
 pub struct Oracle {
     /// The committed entries, from index 1.
     commits: Vec<Commit>,
-    leaders: BTreeMap<Term, NodeId>,
+    /// A changed rule can give a term several.
+    leaders: BTreeMap<Term, NodeSet>,
     /// The servers that have voted for a candidate in a term.
     votes: BTreeMap<(Term, NodeId), NodeSet>,
     /// The logs before the last event, and after it.
@@ -36,7 +37,10 @@ impl Oracle {
             let (id, state) = (server.id(), server.hard_state());
             self.logs[1].insert(id, server.log().clone());
             if server.is_leader() {
-                self.leaders.insert(state.current_term, id);
+                self.leaders
+                    .entry(state.current_term)
+                    .or_default()
+                    .insert(id);
             }
             if let Some(candidate) = state.voted_for {
                 self.votes
@@ -110,11 +114,17 @@ impl Moment<'_> {
     }
 
     pub fn has_led(&self, id: NodeId, term: Term) -> bool {
-        self.past.leaders.get(&term) == Some(&id)
+        self.past
+            .leaders
+            .get(&term)
+            .is_some_and(|leaders| leaders.contains(id))
     }
 
     pub fn has_ever_led(&self, id: NodeId) -> bool {
-        self.past.leaders.values().any(|&leader| leader == id)
+        self.past
+            .leaders
+            .values()
+            .any(|leaders| leaders.contains(id))
     }
 
     /// `true` if a leader of a later term has left an entry in a log.
@@ -147,12 +157,26 @@ impl Moment<'_> {
         self.commit(index).is_some_and(|commit| commit.term == term)
     }
 
-    /// `true` if the disks of a majority of some server's configuration have the entry.
+    /// `true` if the disks of a majority have the entry. A configuration counts from its own index on, so the entry's
+    /// own counts, and also the present one of a server that has the entry.
     pub fn is_on_majority(&self, index: LogIndex, term: Term) -> bool {
         let keepers = self.those(|server| server.keeps(index, term));
-        keepers
-            .iter()
-            .any(|id| is_majority(keepers, self.members(id)))
+        keepers.iter().any(|id| {
+            is_majority(keepers, self.members(id))
+                || is_majority(keepers, self.members_at(id, index))
+        })
+    }
+
+    fn members_at(&self, id: NodeId, index: LogIndex) -> Configuration {
+        let server = self.server(id);
+        let in_log = server
+            .log()
+            .configuration_at(index)
+            .map(|(_, members)| members);
+        let in_snapshot = server.snapshot().map(|snapshot| snapshot.configuration);
+        in_log
+            .or(in_snapshot)
+            .unwrap_or(Configuration::new(self.world.config().nodes))
     }
 
     /// `true` if the log or the snapshot of a server has the committed entries up to `index`.

@@ -47,7 +47,6 @@ impl Promises {
             }
             Reason::WasOverwritten(..)
             | Reason::OperationSuperseded(..)
-            | Reason::OperationSupersededBy(..)
             | Reason::NeverAccepted => Some(Never::Done(at.operation().number)),
             _ => None,
         });

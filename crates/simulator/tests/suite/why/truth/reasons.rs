@@ -132,7 +132,7 @@ claims_of!(Reason, REASONS, fn reason(at) {
     StillLed(server, term, read) => [replier(at, server, read).0.is_leader() && replier(at, server, read).0.hard_state().current_term == term],
     UnawareOfCommit(server, write, read) => [replier(at, server, read).keeps_write(at, &write)],
     RepliedEarly(server, read) => [{
-        let Replier(leader) = replier(at, server, read);
+        let ServerAtReply(leader) = replier(at, server, read);
         !at.has_rafts_rules() && leader.is_leader() && leader.log().term_at(leader.commit_index()) < Some(leader.hard_state().current_term)
     }],
     CrashedBeforeReply(server, number) => [!is_ok(at, number) && at.happenings().any(|(time, happening)| {
@@ -186,7 +186,11 @@ claims_of!(Reason, REASONS, fn reason(at) {
 
     IsCandidate(server, term, votes) => [at.candidates(term).contains(server), has_votes(at, server, votes)],
     IsPreCandidate(server, term, votes) => [asks_first(at, server), at.term(server).next() == term, has_votes(at, server, votes)],
-    OwnVoteWaits => [at.server(at.actor()).durable_hard_state() != at.server(at.actor()).hard_state()],
+    OwnVoteWaits => [
+        at.server(at.actor()).writes_under_way() > 0,
+        // A candidate that stays in its term writes the same vote again.
+        at.server(at.actor()).durable_hard_state() != at.server(at.actor()).hard_state() || at.has_change(RuleChange::ElectionInSameTerm),
+    ],
     Refusals(count) => [count <= at.those(|voter| has_declined(at, voter.id(), |candidate, _| candidate == at.actor())).len()],
     CannotReply(servers) => [servers.0.intersection(at.reach(at.actor())).is_empty()],
     NotReplied(servers) => [is_subset(servers.0, at.reach(at.actor())), servers.0.intersection(counted_votes(at, at.actor())).is_empty()],
@@ -202,9 +206,9 @@ claims_of!(Reason, REASONS, fn reason(at) {
     VotesOnHungDisks(servers) | DisksHang(servers) => [is_subset(servers.0, at.those(Server::disk_hangs))],
     OutOfReach => [at.running().iter().all(|id| !may_campaign(at, id) || at.reaches_too_few(id))],
     Closest(server, reach) | ClosestWithoutVote(server, reach) => [counts(at, reach, at.reach(server), at.members(server)), at.reaches_too_few(server)],
-    InStep(timeout) => [at.running().iter().filter(|&id| may_campaign(at, id)).all(|id| {
+    InStep(timeout) => [each(running_voters(at), |id| {
         let range = at.server(id).raft().election_timeout;
-        (range.low(), range.high()) == (timeout, timeout) && each(at.running(), |other| timer(at, other).is_none_or(|due| Some(due) == timer(at, id)))
+        (range.low(), range.high()) == (timeout, timeout) && each(running_voters(at), |other| timer(at, other) == timer(at, id))
     })],
     VoteIsSplit(term) => [at.candidates(term).len() > 1, each(at.candidates(term), |id| !at.members(id).is_quorum(counted_votes(at, id)))],
     SeveralAsk(term) => [1 < at.candidates(term).len() + at.those(|server| asks_first(at, server.id()) && at.term(server.id()).next() == term).len()],
@@ -292,7 +296,8 @@ claims_of!(Reason, REASONS, fn reason(at) {
     // The ground of a refusal follows, and has claims of its own.
     WouldRefuse(voter, candidate) => [at.server(voter).is_up(), at.server(candidate).is_up()],
     WouldGrant(voter, candidate) => [!at.has_rafts_rules() || end(at.server(candidate).log()) >= end(at.server(voter).log())],
-    NotAsked(voter, candidate) => [!at.server(candidate).is_up() || !at.running().contains(voter) || at.server(voter).disk_hangs() || voter == candidate || at.world.coverage().is_some()],
+    NotAsked(voter, candidate) => [!at.server(candidate).is_up() || !at.running().contains(voter) || at.server(voter).disk_hangs() || voter == candidate || at.world.coverage().is_some()
+        || at.has_change(RuleChange::IgnoreOutsideCandidates) && !at.members(voter).is_voter(candidate)],
     StaleTerm(voters, current, term) => [term <= current, !at.has_rafts_rules() || was_or_will_be(at, voters, |voter| voter.hard_state().current_term == current)],
     StillLeads(leader) | LiveLeader(_, leader) => [at.were(leader, Server::is_leader)],
     VotedForItself(voter) => [was_or_will_be(at, Voters(voter.into()), |own| own.hard_state().voted_for == Some(voter))],
@@ -311,7 +316,7 @@ claims_of!(Reason, REASONS, fn reason(at) {
     ],
     LaterTermCounts => [at.past().flat_map(World::servers).any(|server| server.log().last_term() > Term(1))],
     Promised(..) => [reads(at) == ReadMode::Lease],
-    VoterHasNoVote(_) => [at.world.config().raft.policy.contains(RuleChange::LearnerRefusesVote)],
+    VoterHasNoVote(_) => [at.has_change(RuleChange::LearnerRefusesVote)],
 
     IsRetry(first) => [first < at.index(), session(at, first).is_some(), session(at, first) == session(at, at.index())],
     LogIsEmpty => [at.this_server().log().last_index() == LogIndex::ZERO],
@@ -350,7 +355,7 @@ claims_of!(Reason, REASONS, fn reason(at) {
     FromEarlierTerm(term, stored, leader, led) => [at.entry_term() == Some(term), term < led, at.leads(leader, led), counts(at, stored, at.keepers(at.index(), term), at.members(leader))],
     WithOwnEntry(leader, index, stored) => [at.server(leader).log().term_at(index) == Some(at.term(leader)), counts_copies(at, leader, stored, index)],
     StopsAtEarlierTerm(leader, stored, index, term) => [!at.has_rafts_rules(), counts_copies(at, leader, stored, at.index()), at.server(leader).log().term_at(index) == Some(term)],
-    AtNextReply(leader, stored) => [counts_copies(at, leader, stored, at.index()), stored.0.is_quorum(), at.will(|future| future.commits_at_next_reply(leader))],
+    AtNextCount(leader, stored) => [counts_copies(at, leader, stored, at.index()), stored.0.is_quorum(), at.will(|future| future.commits_at_next_replica(leader))],
     KnownCopies(leader, stored) => [counts_copies(at, leader, stored, at.index())],
     OwnDiskHangs => [at.server(at.actor()).disk_hangs()],
     CheckQuorumPasses => [at.server(at.actor()).raft().check_quorum],
@@ -364,13 +369,11 @@ claims_of!(Reason, REASONS, fn reason(at) {
     DeletedBySnapshot(time) => [was_deleted(at, time.0), happened_at(at, time.0, |happening| matches!(happening, Happening::Rule(_, Rule::InstallSnapshot { .. })))],
     DeletedWithoutRule(time) | DeletedByLeader(time) => [was_deleted(at, time.0), !at.has_rafts_rules() || at.world.coverage().is_some()],
     LostInCrash(time) => [was_deleted(at, time.0), happened_at(at, time.0, |happening| *happening == Happening::Crashed(at.this_server().id()))],
-    Unreported => [!at.world.config().raft.policy.contains(RuleChange::AckBeforeFsync)],
-    PerhapsReported => [at.world.config().raft.policy.contains(RuleChange::AckBeforeFsync)],
+    Unreported => [!at.has_change(RuleChange::AckBeforeFsync)],
+    PerhapsReported => [at.has_change(RuleChange::AckBeforeFsync)],
 
     Completed(count) => [matches!(at.operation().outcome, Outcome::Ok(_)), count as usize == attempts(at)],
     RepliedAfter(server, duration) => [at.operation().answered_by == Some(server), Some(at.operation().asked + duration.0) <= at.operation().ended],
-    Replied(server) => [at.operation().answered_by == Some(server)],
-    Took(duration) => [Some(at.operation().asked + duration.0) <= at.operation().ended],
     IsStale => [at.operation().operation.is_read(), at.run.monitor().linearizability().verdict() == Some(false)],
     IsStaleFailure => [matches!(at.operation().outcome, Outcome::Failed(_)), at.run.monitor().linearizability().verdict() == Some(false)],
     OtherValue => [matches!(at.operation().outcome, Outcome::Failed(OperationFailure::Mismatch(Some(_))))],
@@ -452,8 +455,8 @@ claims_of!(Reason, REASONS, fn reason(at) {
     MayTakeEffect | MayBeCommitted | EarlierAttempt => [!at.operation().operation.is_read(), attempts(at) > 0],
     TookEffect(index, term) => [!at.has_guarantees() || at.is_committed(index, term), has_had_entry(at, index)],
     WasOverwritten(index, _, time, leader, term) => [has_had_entry(at, index), was_deleted(at, time.0), at.commit(index).is_some(), at.has_led(leader, term)],
-    OperationSupersededBy(index, _, time, leader, term) => [has_had_entry(at, index), has_committed_first(at, leader, term, time.0)],
     OperationSuperseded(index, _) => [has_had_entry(at, index), at.commit(index).is_some()],
+    SupersededBy(leader, term, time) => [has_committed_first(at, leader, term, time.0)],
     NeverAccepted => [(1..=at.last_committed().0).all(|index| !has_had_entry(at, LogIndex(index)))],
 
     Purpose(head) => [head.0 == at.message()],
@@ -487,7 +490,7 @@ claims_of!(Reason, REASONS, fn reason(at) {
         Lapse::Recorded => at.world.coverage().is_some(),
         Lapse::ImpossibleLogs => !at.world.config().start.is_empty(),
     }],
-    WrongRule(rules) => [!rules.0.is_correct(), rules.0.changes().all(|change| at.world.config().raft.policy.contains(change))],
+    WrongRule(rules) => [!rules.0.is_correct(), rules.0.changes().all(|change| at.has_change(change))],
 });
 
 /// `true` for a forecast that no copy of the run has made.
@@ -505,11 +508,10 @@ pub const fn rests_on_guarantees(reason: &Reason) -> bool {
             | ReplacedBySnapshot(_)
             | WillBeOverwritten(_)
             | Conflicts(..)
-            | AtNextReply(..)
+            | AtNextCount(..)
             | NeverServes(..)
             | WasOverwritten(..)
             | OperationSuperseded(..)
-            | OperationSupersededBy(..)
     )
 }
 
@@ -526,7 +528,8 @@ claims_of!(Outlook, OUTLOOKS, fn outlook(at) {
     UncertainLater(winner) => [!at.server(winner).log().covers(at.index(), at.entry_term().unwrap())],
     EarlierTermAtWork => [at.commit(at.index()).is_none() || !at.world.config().start.is_empty()],
     Unwritten => [!at.those(|server| server.writes_under_way() > 0).is_empty()],
-    OtherMembers => [ever!(at, Happening::Added(_) | Happening::Rule(_, Rule::UseConfiguration { .. }))],
+    OtherMembers => [ever!(at, Happening::Added(_) | Happening::Rule(_, Rule::UseConfiguration { .. }))
+        || !at.those(|server| server.log().configuration_at(server.log().last_index()).is_some()).is_empty()],
 });
 
 /// `true` if the world was such at some time of the period. A state lasts from its event to the next one.
@@ -609,19 +612,19 @@ fn is_every_confirmation(at: &Truth<'_>, leader: NodeId, index: LogIndex, copies
 }
 
 /// A server as it was when its reply to a read reached the client.
-struct Replier<'a>(&'a Server);
+struct ServerAtReply<'a>(&'a Server);
 
-fn replier<'a>(at: &Truth<'a>, server: NodeId, read: u64) -> Replier<'a> {
+fn replier<'a>(at: &Truth<'a>, server: NodeId, read: u64) -> ServerAtReply<'a> {
     let reply = Happening::Operation {
         number: read,
         step: OperationStep::Ok,
     };
     let mut worlds = at.worlds.iter().map(|(world, _)| world);
     let then = worlds.find(|world| world.happenings().contains(&reply));
-    Replier(then.unwrap().server(server).unwrap())
+    ServerAtReply(then.unwrap().server(server).unwrap())
 }
 
-impl Replier<'_> {
+impl ServerAtReply<'_> {
     fn keeps_write(&self, at: &Truth<'_>, write: &str) -> bool {
         let records = at.world.operations().iter();
         let mut writes =
@@ -664,7 +667,7 @@ fn has_no_winner(at: &Truth<'_>, term: Term) -> bool {
     each(at.all(), |server| !has_won(at, server, term))
 }
 
-fn has_campaigned(at: &Truth<'_>, server: NodeId, wanted: Term) -> bool {
+pub fn has_campaigned(at: &Truth<'_>, server: NodeId, wanted: Term) -> bool {
     ever!(at, Happening::Rule(id, Rule::StartElection { term }) if (id, term) == (server, wanted))
 }
 
@@ -775,6 +778,13 @@ fn may_campaign(at: &Truth<'_>, server: NodeId) -> bool {
     node(at, server).may_campaign()
 }
 
+fn running_voters(at: &Truth<'_>) -> NodeSet {
+    at.running()
+        .iter()
+        .filter(|&id| may_campaign(at, id))
+        .collect()
+}
+
 /// `true` if the running servers whose logs are no better would be enough to elect it.
 fn could_win(at: &Truth<'_>, candidate: NodeId) -> bool {
     let votes = at.those(|voter| end(voter.log()) <= end(at.server(candidate).log()));
@@ -862,7 +872,13 @@ fn has_committed_first(at: &Truth<'_>, leader: NodeId, term: Term, time: Time) -
     let is_first = at.commit(at.index()).is_some_and(|commit| {
         (commit.leader, commit.leader_term, commit.at) == (leader, term, time)
     });
-    (is_first || !at.has_guarantees())
+    let is_given = at
+        .world
+        .config()
+        .start
+        .iter()
+        .any(|start| start.commit >= at.index());
+    (is_first || is_given || !at.has_guarantees())
         && happened_at(
             at,
             time,
@@ -876,10 +892,17 @@ fn was_deleted(at: &Truth<'_>, time: Time) -> bool {
     at.worlds.windows(2).any(|pair| {
         let [before, after] = [&pair[0].0, &pair[1].0];
         let term_in = |world: &World| world.server(id)?.log().term_at(at.index());
+        // A snapshot in memory has the entry, too, but not its term.
+        let has_one = |world: &World| {
+            world
+                .server(id)
+                .is_some_and(|server| server.log().last_index() >= at.index())
+        };
+        let has_changed = term_in(before).is_some() && term_in(before) != term_in(after);
         // A changed rule may delete an entry, and append it again at once.
         after.now() == time
-            && term_in(before).is_some()
-            && (term_in(before) != term_in(after) || !at.has_rafts_rules())
+            && has_one(before)
+            && (!has_one(after) || has_changed || !at.has_rafts_rules())
     })
 }
 

@@ -1,25 +1,26 @@
 //! The runs that the narrator is checked on: prepared ones for rare situations, and random visits to the lab.
 
 use std::fs;
-use std::sync::Arc;
+use std::rc::Rc;
 
-use flotilla_raft::{
-    Configuration, HardState, LogIndex, NodeId, NodeSet, ObservedRole, Policy, RuleChange, Span,
-    Term, Time,
-};
-use flotilla_simulator::scenario::{Advance, RecordedCluster, Run};
-use flotilla_simulator::sim::{
-    Coverage, LogChange, NodeEvent, NodeState, Observation, Observed, Recording,
-};
-use test_support::{Random, run_of, s, scenario};
+use flotilla_app::session::recorded::{CheckedLog, LogFile, RecordedRun};
+use flotilla_raft::{Policy, RuleChange, Span};
+use flotilla_simulator::scenario::{Run, Scenario, Verb};
+use flotilla_simulator::sim::Config;
+use flotilla_trace::{CheckedRun, Split};
+use test_support::{Random, scenario};
 
-use crate::why::transcripts::scenario_files;
+use super::visit::Visit;
+use crate::why::transcripts::{files_in, scenario_files};
 
 /// Every third run has the next changed rule, so these seeds try each.
 pub const SEEDS: u64 = 300;
+/// Later seeds whose visits reach rare states, such as two leaders of one term with different entries.
+pub const RARE_SEEDS: &[u64] = &[
+    439, 498, 597, 777, 840, 951, 1398, 1407, 1608, 1674, 2628, 2688, 2773, 2873, 2880, 3035, 3228,
+    3248, 3357, 3380, 3846,
+];
 const ACTS: u64 = 30;
-/// The history keeps a world for each event.
-const EVENTS_MAX: u64 = 2_500;
 
 /// `$V` is often the leader, `$A` is any server, `$D` one that is down or paused, `$R` an open request, and `#` a fresh number.
 const USUAL_VERBS: &[&str] = &[
@@ -101,15 +102,61 @@ const RARE_STATES: &[&str] = &[
     "{ at = '500ms', crash = 'S3' }, { load = { clients = 3, rate = 30, writes = 1, until = '4s' } },
      { at = '1s', link = { between = ['S3', 'S1'], latency = '100ms' } }, { restart = 'S3' }]
      raft = { snapshot_after = 2, snapshot_keeps = 0, pre_vote = true }",
+    "{ at = '1s', manual_timeouts = true }, { cut = { from = ['S2', 'S3'], to = 'S1' } }, { get = { key = 'x', node = 'S1' } }]
+     raft = { reads = 'lease', clock_bound = 100 }\nnetwork = { latency = '30ms' }",
+    "{ at = '1s', transfer = 'S2' }, { drop = { kind = 'TimeoutNow' } }, { get = { key = 'x', node = 'S1' } },
+     { at = '1005ms', manual_timeouts = true }]
+     raft = { reads = 'lease' }",
+    "{ at = '500ms', crash = 'S3' }, { every = '10ms', times = 12, put = { key = 'x', value = '1', client = 'c2' } },
+     { at = '1s', restart = 'S3' }, { manual_timeouts = true }, { at = '1080ms', get = { key = 'x', node = 'S3' } },
+     { at = '1130ms', isolate = 'S3' }]
+     raft = { max_batch = 1, max_inflight = 1 }\nnetwork = { latency = '10ms' }",
+    "{ at = '1s', link = { between = ['S1', ['S2', 'S3']], latency = '2s' } }, { put = { key = 'x', value = '1' } },
+     { at = '1100ms', timeout = 'S2' }, { at = '1300ms', manual_timeouts = true }]",
+    "{ at = '1s', cut = { from = ['S2', 'S3'], to = 'S1' } }, { remove = 'S1' }, { at = '1050ms', crash = 'S1' },
+     { heal = true }, { isolate = 'S3' }, { restart = 'S1' }]",
 ];
 
-/// S1 can win only after another leader has made some followers delete entries.
-const FIVE_LOGS: &str = "title = 'Five logs'\nuntil = '1ms'\nnode = [
-    { id = 'S1', term = 7, log = [3] }, { id = 'S2', term = 7, log = [1, 2, 4, 6, 7] }, { id = 'S3', term = 7, log = [1, 5] },
-    { id = 'S4', term = 7, log = [1, 2, 4, 6, 7] }, { id = 'S5', term = 7, log = [1] },
-]";
+/// These need other servers, or logs at the start.
+const RARE_CLUSTERS: &[&str] = &[
+    "title = 'S1 can win only after another leader has made some followers delete entries'\nuntil = '1ms'\nnode = [
+         { id = 'S1', term = 7, log = [3] }, { id = 'S2', term = 7, log = [1, 2, 4, 6, 7] }, { id = 'S3', term = 7, log = [1, 5] },
+         { id = 'S4', term = 7, log = [1, 2, 4, 6, 7] }, { id = 'S5', term = 7, log = [1] },
+     ]",
+    "title = 'S2 and S3 do not know that they are voters'\nuntil = '1ms'\nnode = [
+         { id = 'S1', down = true, log = [{ term = 1, voters = ['S1'], learners = ['S2', 'S3'] }, { term = 1, voters = ['S1', 'S2', 'S3'] }] },
+         { id = 'S2', commit = 1, log = [{ term = 1, voters = ['S1'], learners = ['S2', 'S3'] }] },
+         { id = 'S3', commit = 1, log = [{ term = 1, voters = ['S1'], learners = ['S2', 'S3'] }] },
+     ]",
+    "title = 'A removal turns two copies into a majority'\nnodes = 4\nstep = [
+         { at = '10ms', timeout = 'S1' }, { at = '1s', crash = ['S3', 'S4'] }, { put = { key = 'x', value = '1', node = 'S1' } },
+         { at = '1100ms', node = { id = 'all', sync = '200ms' } }, { remove = 'S4' },
+     ]",
+];
 
-pub fn prepared() -> Vec<Run> {
+/// A real server votes, stores two entries, deletes one, and commits the other.
+const RARE_LOG: &str = r#"
+{"name": "InitState", "nid": 1, "role": "Follower", "term": 0, "vote": -1, "commit": 0, "log": []}
+{"name": "InitState", "nid": 2, "role": "Follower", "term": 0, "vote": -1, "commit": 0, "log": []}
+{"name": "State", "nid": 1, "role": "Follower", "term": 1, "vote": 2, "commit": 0, "log": []}
+{"name": "State", "nid": 1, "role": "Follower", "term": 1, "vote": 2, "commit": 0, "log": [1, 1]}
+{"name": "State", "nid": 1, "role": "Follower", "term": 1, "vote": 2, "commit": 0, "log": [1]}
+{"name": "State", "nid": 1, "role": "Follower", "term": 1, "vote": 2, "commit": 1, "log": [1]}
+"#;
+
+/// The lab turns a `put` into a `request` and a `crash` into an `unplug`, except in homework. So homework has all four.
+const HOMEWORK: &str = "
+[lesson]
+id = 'any'
+
+[[lesson.card]]
+id = 'any'
+at = '1ms'
+text = 'Act as you like.'
+ask = 'Remove the leader.'
+goal = { leader = 'none' }";
+
+pub fn prepared() -> Vec<Scenario> {
     let folders = [
         "tests/data/why",
         "examples/wrong-rules",
@@ -120,104 +167,60 @@ pub fn prepared() -> Vec<Run> {
     texts.extend(RARE_STATES.iter().map(|rest| {
         format!("title = 'Rare'\nnodes = 3\nuntil = '5s'\nstep = [{{ at = '10ms', timeout = 'S1' }}, {rest}")
     }));
-    texts.push(FIVE_LOGS.to_owned());
+    texts.extend(RARE_CLUSTERS.iter().map(|&text| text.to_owned()));
 
-    let runs = texts.iter().map(|text| run_of(scenario(text)));
-    runs.chain([Run::of_trace(&RecordedFollower::new())])
+    Vec::from_iter(texts.iter().map(|text| Scenario::clone(&scenario(text))))
+}
+
+/// Each run in the logs of real clusters. The folders also have logs that the reader must refuse.
+pub fn recorded() -> Vec<RecordedRun> {
+    let folders = ["tests/data/traces", "tests/data/traces/cases"];
+    let files = folders.into_iter().flat_map(files_in);
+    let texts = files.map(|file| fs::read_to_string(file).unwrap());
+    let logs = texts
+        .chain([RARE_LOG.to_owned()])
+        .filter_map(checked_log)
+        .map(Rc::new);
+    logs.flat_map(|log| (0..log.runs.len()).map(move |place| RecordedRun::new(log.clone(), place)))
         .collect()
 }
 
-/// A real server that votes, stores two entries, deletes one, and commits the other.
-struct RecordedFollower(Arc<Recording>, Arc<[(NodeId, String)]>);
+fn checked_log(text: String) -> Option<CheckedLog> {
+    let read = flotilla_trace::read(&[&text], Split::AtTestsAndNewStarts).ok()?;
+    let runs = read.runs.into_iter().map(|trace| {
+        let mut run = Run::of_trace(&trace);
+        run.run_to(trace.end());
+        CheckedRun::new(trace, &run)
+    });
 
-impl RecordedFollower {
-    fn new() -> Self {
-        let state = |voted_for, commit, log: Option<(u64, &[Term])>| NodeState {
-            hard_state: HardState {
-                current_term: Term(1),
-                voted_for,
-            },
-            durable: true,
-            role: ObservedRole::Follower,
-            commit: LogIndex(commit),
-            applied: LogIndex::ZERO,
-            configuration: Configuration::new(NodeSet::first(2)),
-            snapshot: LogIndex::ZERO,
-            log: log.map(|(first, terms)| LogChange {
-                first: LogIndex(first),
-                terms: terms.to_vec(),
-                commands: Vec::new(),
-            }),
-        };
-
-        let vote = Some(s(2));
-        let states = [
-            state(vote, 0, None),
-            state(vote, 0, Some((1, &[Term(1); 2]))),
-            state(vote, 0, Some((2, &[]))),
-            state(vote, 1, None),
-        ];
-        let events = (1..).zip(states).map(|(at, state)| Observation {
-            at: Time(at),
-            what: Observed::Node {
-                node: s(1),
-                seen: NodeEvent::State,
-                state,
-            },
-            certain: Coverage::ALL,
-        });
-
-        let recording = Recording {
-            start: vec![(s(1), state(None, 0, None)), (s(2), state(None, 0, None))],
-            events: events.collect(),
-            sight: Coverage::ALL,
-            vouched: 0..0,
-            disputed: Vec::new(),
-            commands: Default::default(),
-        };
-        Self(recording.into(), Arc::new([]))
-    }
+    Some(CheckedLog {
+        files: Rc::new([LogFile::new("raft.log".to_owned(), text)]),
+        runs: runs.collect(),
+        remarks: read.remarks,
+    })
 }
 
-impl RecordedCluster for RecordedFollower {
-    fn recording(&self) -> &Arc<Recording> {
-        &self.0
+/// Plays a scenario, and then ends its faults. An entry that is called lost or safe for ever must stay so.
+pub fn play_and_recover(mut visit: Visit<'_>) {
+    visit.play_until(visit.run().scenario().until);
+    for verb in ["heal = true", "restart = 'all'", "manual_timeouts = false"] {
+        visit.act(verb_of(verb));
     }
-
-    fn server_names(&self) -> &Arc<[(NodeId, String)]> {
-        &self.1
-    }
-
-    fn end(&self) -> Time {
-        Time(10)
-    }
+    visit.play_until(visit.run().world().now() + Span::from_secs(1));
 }
 
-pub fn play(mut run: Run, check: &mut dyn FnMut(&Run)) {
-    let until = run.scenario().until;
-    play_until(&mut run, until, check);
-}
-
-/// Returns `false` if the run has become too long.
-fn play_until(run: &mut Run, until: Time, check: &mut dyn FnMut(&Run)) -> bool {
-    while run.world().events() < EVENTS_MAX {
-        match run.advance(until) {
-            Advance::Event => check(run),
-            Advance::Script => {}
-            Advance::Idle => {
-                run.rest_until(until);
-                return true;
-            }
-        }
-    }
-    false
+fn verb_of(text: &str) -> Verb {
+    let script = scenario(&format!(
+        "title = 'T'\nnodes = 7\nstep = [{{ at = '1ms', {text} }}]"
+    ));
+    script.steps[0].verb.clone()
 }
 
 fn pick<T: Copy>(random: &mut Random, choices: &[T]) -> T {
     choices[random.below(choices.len() as u64) as usize]
 }
 
-pub fn lab(seed: u64) -> Run {
+pub fn lab(seed: u64) -> Scenario {
     let random = &mut Random(seed);
     let nodes = pick(random, &[1, 3, 3, 3, 4, 5, 5, 5]);
     let reads = pick(
@@ -269,13 +272,11 @@ pub fn lab(seed: u64) -> Run {
         raft.policy = Policy::CORRECT.with_quorums(pick(random, &[2, 4]), 2);
     }
 
-    let mut run = Run::live(config, seed);
-    run.client_named("c1");
-    run
+    open_lab(config, seed)
 }
 
 /// A lab whose five servers start with short logs of term 1.
-pub fn lab_with_logs(seed: u64) -> Run {
+pub fn lab_with_logs(seed: u64) -> Scenario {
     let random = &mut Random(seed);
     let mut text = "title = 'T'".to_owned();
     for number in 1..=5 {
@@ -283,20 +284,25 @@ pub fn lab_with_logs(seed: u64) -> Run {
         text += &format!("\n[[node]]\nid = 'S{number}'\nterm = 1\nlog = {log}");
     }
 
-    let mut run = Run::live(scenario(&text).config.clone(), seed);
-    run.client_named("c1");
-    run
+    open_lab(scenario(&text).config.clone(), seed)
 }
 
-pub fn act_randomly(mut run: Run, check: &mut dyn FnMut(&Run)) {
-    let random = &mut Random(!run.world().seed());
+fn open_lab(config: Config, seed: u64) -> Scenario {
+    let mut lab = Scenario::live(config, seed);
+    lab.lesson = scenario(&format!("title = 'T'{HOMEWORK}")).lesson.clone();
+    lab
+}
+
+pub fn act_randomly(mut visit: Visit<'_>) {
+    let random = &mut Random(!visit.run().world().seed());
     for number in 0..ACTS {
         let pause = Span::from_millis(pick(random, &[0, 0, 8, 25, 70, 200, 400]));
-        let until = run.world().now() + pause;
-        if !play_until(&mut run, until, check) {
+        visit.play_until(visit.run().world().now() + pause);
+        if visit.is_too_long() {
             return;
         }
 
+        let run = visit.run();
         let world = run.world();
         let any = world.servers()[random.below(world.servers().len() as u64) as usize].id();
         let victim = pick(random, &[any, world.leader().unwrap_or(any)]);
@@ -311,11 +317,6 @@ pub fn act_randomly(mut run: Run, check: &mut dyn FnMut(&Run)) {
             .replace("$D", &stopped.map_or(any, |server| server.id()).to_string())
             .replace("$R", &world.open_requests().next().unwrap_or(1).to_string())
             .replace('#', &number.to_string());
-
-        // The page offers only what is possible.
-        let script = scenario(&format!(
-            "title = 'T'\nnodes = 7\nstep = [{{ at = '1ms', {verb} }}]"
-        ));
-        let _ = run.improvise_observed(script.steps[0].verb.clone(), check);
+        visit.act(verb_of(&verb));
     }
 }

@@ -1,7 +1,7 @@
 //! Compares the story with the world's events: no action and no turning point goes unsaid, and every row is true.
 
 use flotilla_raft::{MessageKind, NodeId, Term};
-use flotilla_simulator::explain::narration::{Sentence, Sequel, StoryRow};
+use flotilla_simulator::explain::narration::{RunStory, Sentence, Sequel, StoryRow};
 use flotilla_simulator::explain::wording::{AddedLine, Damage, Line};
 use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::sim::{
@@ -10,8 +10,8 @@ use flotilla_simulator::sim::{
 
 use super::claims::Verdicts;
 use super::history::{Truth, each, now};
-use super::judge_sentence;
 use super::oracle::is_majority;
+use super::reader::judge_sentence;
 
 /// Each of these occurs in some run.
 pub const CLAIMS: &[&str] = &[
@@ -36,11 +36,11 @@ pub struct StoryReader {
 }
 
 impl StoryReader {
-    pub fn check(&mut self, at: &Truth<'_>, verdicts: &mut Verdicts) {
+    pub fn check(&mut self, story: &RunStory, at: &Truth<'_>, verdicts: &mut Verdicts) {
         let Some(before) = at.past().nth(1) else {
             return;
         };
-        let rows = Vec::from_iter(at.run.narration().story.rows().map(|row| &**row));
+        let rows = Vec::from_iter(story.rows().map(|row| &**row));
         let of_event = rows.iter().filter(|row| row.event == at.world.events());
         let told = Vec::from_iter(of_event.filter_map(|row| row.sentence()));
         judge_other_rows(&told, at, verdicts);

@@ -1,0 +1,163 @@
+//! Reads all that the session shows at one event, and hands each sentence to its claims.
+
+use flotilla_app::session::Session;
+use flotilla_raft::Term;
+use flotilla_simulator::explain::answer::{Reasoning, WhyQuestion};
+use flotilla_simulator::explain::narration::{DeedReporter, Narration, Sentence};
+use flotilla_simulator::explain::state::Subject;
+use flotilla_text::i18n::Lang;
+
+use super::claims::Verdicts;
+use super::click::{self, Referents};
+use super::history::{History, Truth};
+use super::promises::Promises;
+use super::story::StoryReader;
+use super::visit::run_of;
+use super::{added_lines, causes, headlines, marks, questions, reasons};
+
+pub struct PageReader<'v> {
+    history: History,
+    reporter: DeedReporter,
+    story: StoryReader,
+    promises: Promises,
+    verdicts: &'v mut Verdicts,
+}
+
+impl<'v> PageReader<'v> {
+    pub fn new(session: &Session, verdicts: &'v mut Verdicts) -> Self {
+        let mut reader = Self {
+            history: History::new(run_of(session).world()),
+            reporter: DeedReporter::default(),
+            story: StoryReader::default(),
+            promises: Promises::default(),
+            verdicts,
+        };
+        reader.check(session);
+        reader
+    }
+
+    pub fn check(&mut self, session: &Session) {
+        let run = &run_of(session);
+        let world = run.world();
+        let mut truth = self.history.observe(run);
+
+        // A challenge goes step by step at every event, and the lab only at a stop of *Step*.
+        let mut headlines = vec![session.view().narration, run.narration().step_by_step()];
+        headlines.dedup();
+        for headline in &headlines {
+            judge_headline(headline, session, &mut truth, self.verdicts);
+        }
+        if world.coverage().is_none() {
+            self.story.check(&session.story(), &truth, self.verdicts);
+            for sentence in self.reporter.report(world) {
+                judge_sentence(&sentence, &truth, self.verdicts);
+            }
+        }
+
+        let subjects = click::subjects(world);
+        if subjects.contains(&Subject::Leader) && truth.has_guarantees() {
+            marks::check(run, &truth, self.verdicts);
+        }
+        for subject in subjects {
+            truth.referents = Referents::of(subject);
+            let answer = session.answer_click(subject);
+            judge_reasoning(&answer, &mut truth, self.verdicts);
+
+            let said = answer.say(Lang::English);
+            let claim = "no microseconds, and no number of an operation";
+            self.verdicts
+                .demand(run, claim, !has_idle_number(&said), || said.clone());
+            self.promises.collect(&answer, &truth);
+        }
+        self.promises.check(run, self.verdicts);
+    }
+}
+
+pub fn judge_sentence(sentence: &Sentence, truth: &Truth<'_>, verdicts: &mut Verdicts) {
+    let mut add = |finding| verdicts.add(truth.run, finding, || sentence.to_string());
+
+    if let Sentence::Violation(broken, _) | Sentence::Erasure(broken, _) = sentence {
+        for assumption in broken {
+            add(headlines::assumption(assumption, truth));
+        }
+    }
+
+    add(match sentence {
+        Sentence::Line(line) | Sentence::Erasure(_, line) => headlines::line(line, truth),
+        Sentence::Added(line) => added_lines::added_line(line, truth),
+        Sentence::Violation(broken, damage) => {
+            let (kind, false_claim) = headlines::damage(damage, truth);
+            let lacks_assumption = broken.is_empty().then_some("an assumption is broken");
+            (kind, false_claim.or(lacks_assumption))
+        }
+    });
+}
+
+fn judge_headline(
+    headline: &Narration,
+    session: &Session,
+    truth: &mut Truth<'_>,
+    verdicts: &mut Verdicts,
+) {
+    if headline.event == truth.world.events() {
+        truth.colour = headline.term;
+        judge_sentence(&headline.sentence, truth, verdicts);
+        if let Some((asked, reasoning)) = session.answer(headline) {
+            judge_answer(&asked.question, &reasoning, truth, verdicts);
+        }
+    }
+
+    truth.colour = Term::ZERO;
+    if let Some(addition) = &headline.addition {
+        judge_sentence(addition, truth, verdicts);
+    }
+}
+
+fn judge_answer(
+    question: &WhyQuestion,
+    reasoning: &Reasoning,
+    truth: &mut Truth<'_>,
+    verdicts: &mut Verdicts,
+) {
+    let run = truth.run;
+    let said = || format!("{question} {reasoning:?}");
+
+    verdicts.add(run, questions::question(question, truth), said);
+    let is_answered = !reasoning.reasons.is_empty() || reasoning.is_incomplete;
+    verdicts.demand(
+        run,
+        "a question gets a reason, or an admission",
+        is_answered,
+        said,
+    );
+    judge_reasoning(reasoning, truth, verdicts);
+}
+
+fn judge_reasoning(reasoning: &Reasoning, truth: &mut Truth<'_>, verdicts: &mut Verdicts) {
+    let run = truth.run;
+    let said = || reasoning.say(Lang::English);
+    for reason in &reasoning.reasons {
+        truth.referents.read(reason);
+        verdicts.add(run, reasons::reason(reason, truth), said);
+
+        let may_be_said = !reasons::rests_on_guarantees(reason) || truth.has_rafts_rules();
+        verdicts.demand(run, "a forecast rests on Raft's rules", may_be_said, said);
+    }
+    if let Some(outlook) = &reasoning.outlook {
+        verdicts.add(run, reasons::outlook(outlook, truth), || {
+            outlook.to_string()
+        });
+    }
+    for cause in &reasoning.causes {
+        verdicts.add(run, causes::cause(cause, truth), || format!("{cause:?}"));
+    }
+}
+
+/// `true` if the text has a number that tells a reader nothing.
+fn has_idle_number(said: &str) -> bool {
+    let mut after_points = said.split('.').skip(1);
+    let mut after_operations = said.split("operation ").skip(1);
+    said.contains("µs")
+        || after_points.any(|rest| rest.chars().take_while(char::is_ascii_digit).count() > 3)
+        || after_operations.any(|rest| rest.starts_with(char::is_numeric))
+}
