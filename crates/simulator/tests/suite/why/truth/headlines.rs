@@ -208,7 +208,12 @@ claims_of!(Line, LINES, fn line(at) {
 
     GrantVotes(..) => [false],
     RefuseVotes(voters, count, candidate) => [count == voters.0.len(), each(voters.0, |voter| has_refused(at, voter, candidate))],
-    Store(servers, count, index) => [count == servers.0.len(), each(servers.0, |server| at.server(server).log().last_index() >= index)],
+    Store(servers, count, index) => [
+        count == servers.0.len(),
+        // A heartbeat of the same hop may have deleted the entries again.
+        each(servers.0, |server| at.server(server).log().last_index() >= index
+            || at.has_change(RuleChange::TruncateOnHeartbeat) && at.were(server, |before| before.log().last_index() >= index)),
+    ],
     Reject(servers, count, index) => [
         count == servers.0.len(),
         each(servers.0, |server| {

@@ -182,7 +182,7 @@ impl Moment<'_> {
     /// `true` if the log or the snapshot of a server has the committed entries up to `index`.
     pub fn has_committed(&self, id: NodeId, index: LogIndex) -> bool {
         let log = self.server(id).log();
-        index <= log.base().0
+        index < log.base().0
             || log
                 .term_at(index)
                 .is_some_and(|term| self.is_committed(index, term))
