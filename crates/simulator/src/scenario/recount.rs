@@ -4,6 +4,7 @@ use flotilla_raft::RuleChange;
 use flotilla_text::i18n::catalogue;
 
 use super::lesson::{Card, Task};
+use super::runner::Run;
 use super::script::{Expectation, Fact, Scenario, Verb};
 use crate::check::{Detail, Property, Violation};
 use crate::sim::Config;
@@ -13,6 +14,7 @@ catalogue! {
     pub enum RecountNote {
         ByRules: "This file changes how many servers a commit needs, and Flotilla counts that many. Earlier versions counted a majority, so a result or a grade may differ from theirs.";
         Undeclared: "Earlier versions of Flotilla may not have reported this violation, because no server knew that the entry was committed.";
+        UnlikeCopies: "Earlier versions of Flotilla may have reported a violation of Leader Completeness here, because they counted different entries of one term as copies of each other.";
     }
 }
 
@@ -39,6 +41,18 @@ impl RecountNote {
             Detail::NotAllKeep(..) => Some(Self::ByRules),
             _ => None,
         }
+    }
+
+    /// The note for a finished run that expects a violation of Leader Completeness in vain.
+    pub fn of_failed(run: &Run) -> Option<Self> {
+        let mut violations = run.monitor().violations().iter();
+        let mut steps = run.scenario().steps.iter();
+        let is_affected = steps
+            .any(|step| matches!(&step.verb, Verb::Expect(expected) if expects_loss(expected)))
+            && !run.scenario().config.raft.policy.is_correct()
+            && !run.monitor().is_safe()
+            && violations.all(|found| found.property != Property::LeaderCompleteness);
+        is_affected.then_some(Self::UnlikeCopies)
     }
 }
 

@@ -1,9 +1,11 @@
 //! Tests the difference between an entry that is committed, one that a server knows to be, and one that is only declared so.
 
-use flotilla_raft::{LogIndex, Term};
+use std::collections::BTreeMap;
+
+use flotilla_raft::{LogIndex, NodeId, Term};
 use flotilla_simulator::check::Property;
 use flotilla_simulator::explain::observed::marks::is_stranded;
-use flotilla_simulator::scenario::{RecountNote, Run};
+use flotilla_simulator::scenario::{Advance, RecountNote, Run};
 use test_support::{at_millis, run_of, s, scenario};
 
 use super::{entry, steps, told};
@@ -130,4 +132,60 @@ fn leader_completeness_covers_undeclared_entries() {
     assert_eq!(on_two, [Property::LeaderCompleteness]);
     let on_one = violations("{ at = '45ms', drop = { kind = 'AppendEntries' } }, { crash = 'S1' }");
     assert_eq!(on_one, []);
+}
+
+/// A follower appends commands itself, so it can have entries of a term at other indices than the leader's log.
+fn shifted_logs(seed: u64, last_step: &str) -> Run {
+    run_of(scenario(&format!(
+        "title = 'T'\nseed = {seed}\nuntil = '5s'\nraft = {{ mutant = 'follower-appends-command', election_timeout = '100ms..140ms' }}
+         step = [{{ at = '1ms', chaos = {{ until = '4s' }} }}, {{ load = {{ until = '4s', rate = 10 }} }}, {last_step}]"
+    )))
+}
+
+#[test]
+fn only_copies_at_the_same_index_commit_an_entry() {
+    for seed in 1..=100 {
+        let mut run = shifted_logs(seed, "");
+        // The indices of each server's entries from a term, as they last were during that term.
+        let mut stored = BTreeMap::<(Term, NodeId), Vec<LogIndex>>::new();
+        let mut committed = LogIndex::ZERO;
+
+        while run.advance(at_millis(5_000)) != Advance::Idle {
+            for server in run.world().servers() {
+                let term = server.hard_state().current_term;
+                let entries = server.log().iter_from(committed.next());
+                let own = entries.filter(|(_, entry)| entry.term == term);
+                stored.insert((term, server.id()), own.map(|(index, _)| index).collect());
+            }
+            let mut copies = BTreeMap::new();
+            for (&(term, _), indices) in &stored {
+                for &index in indices {
+                    *copies.entry((index, term)).or_insert(0) += 1;
+                }
+            }
+            let on_majority = copies.iter().filter(|&(_, &count)| count >= 3);
+            committed = on_majority
+                .map(|(&(index, _), _)| index)
+                .fold(committed, LogIndex::max);
+
+            assert_eq!(
+                run.witness().committed_index(),
+                committed,
+                "seed {seed}, event {}",
+                run.world().events()
+            );
+        }
+    }
+}
+
+#[test]
+fn file_that_expects_the_loss_of_unlike_copies_gets_a_note() {
+    let note = |last_step| {
+        let mut run = shifted_logs(85, last_step);
+        run.run_to_end();
+        RecountNote::of_failed(&run)
+    };
+    let expects_loss = "{ at = '5s', expect = { violates = 'leader-completeness' } }";
+    assert_eq!(note(expects_loss), Some(RecountNote::UnlikeCopies));
+    assert_eq!(note(""), None);
 }

@@ -56,7 +56,7 @@ struct OwnTermCopy {
     term: Term,
     /// The leader whose entries these are, if the server knew it. A changed rule can give a term two leaders.
     leader: Option<NodeId>,
-    /// The first entry of the term after the committed ones. A changed rule can shift it in one log.
+    /// No entry before this one is of the term. A changed rule can shift the term in one log.
     first: LogIndex,
     written: LogIndex,
     /// The last of these entries that has reached the disk, or 0.
@@ -68,9 +68,15 @@ impl OwnTermCopy {
         (self.first..=self.stored).contains(&index)
     }
 
+    /// `true` if the same server now has other entries of this term.
+    fn is_replaced_by(&self, new: &Self) -> bool {
+        (self.server, self.term) == (new.server, new.term)
+            && !(self.first == new.first && self.has_leader_of(new))
+    }
+
     fn has_leader_of(&self, other: &Self) -> bool {
         let leaders = self.leader.zip(other.leader);
-        self.term == other.term && leaders.is_none_or(|(one, other)| one == other)
+        leaders.is_none_or(|(one, other)| one == other)
     }
 }
 
@@ -100,7 +106,7 @@ impl CommittedEntries {
         if world.coverage().is_some() {
             return;
         }
-        self.note_written(server);
+        self.note_written(world, server);
         let log = server.log();
         for place in 0..self.copies.len() {
             let copy = &mut self.copies[place];
@@ -119,45 +125,62 @@ impl CommittedEntries {
         self.copies.retain(|copy| copy.written > last);
     }
 
-    fn note_written(&mut self, server: &Server) {
+    fn note_written(&mut self, world: &World, server: &Server) {
         let term = server.hard_state().current_term;
-        let written = server.log().last_index();
-        if server.log().last_term() != term || written <= self.prefix.last {
+        let log = server.log();
+        if log.last_term() != term {
             return;
         }
-        let mut uncommitted = (self.prefix.last.0 + 1..written.0).map(LogIndex);
-        let first = uncommitted.find(|&index| server.log().term_at(index) == Some(term));
+
+        // By Raft's rules, all logs begin a term at the same index, and the search would only slow every write down. A
+        // snapshot hides the beginning.
+        let (_, snapshot_term) = log.base();
+        let first = if world.config().raft.policy.is_correct() || snapshot_term == term {
+            LogIndex::ZERO
+        } else {
+            log.first_index_of_term_at(log.last_index())
+        };
         let new = OwnTermCopy {
-            first: first.unwrap_or(written),
             server: server.id(),
             term,
             leader: server.node().and_then(Node::leader),
-            written,
+            first,
+            written: log.last_index(),
             stored: LogIndex::ZERO,
         };
 
-        let mut copies = self.copies.iter_mut();
-        match copies.find(|copy| (copy.server, copy.term) == (server.id(), term)) {
-            Some(copy) if copy.has_leader_of(&new) => copy.written = written,
-            Some(copy) => *copy = new,
-            None => {
-                if self.copies.len() == COPIES {
-                    self.copies.remove(0);
-                }
-                self.copies.push(new);
-            }
+        self.copies.retain(|copy| !copy.is_replaced_by(&new));
+        if new.written <= self.prefix.last {
+            return;
         }
+        let mut copies = self.copies.iter_mut();
+        if let Some(copy) = copies.find(|copy| (copy.server, copy.term) == (server.id(), term)) {
+            copy.written = new.written;
+            return;
+        }
+        if self.copies.len() == COPIES {
+            self.copies.remove(0);
+        }
+        self.copies.push(new);
     }
 
     /// The last entry in the server's `own` copy that a quorum of its configuration has stored; or 0.
     fn last_on_quorum(&self, world: &World, server: &Server, own: OwnTermCopy) -> LogIndex {
         let members = world.configuration_of(server);
         let policy = world.config().raft.policy;
-        let copies = self.copies.iter().filter(|copy| copy.has_leader_of(&own));
+        let copies = self.copies.iter().filter(|copy| copy.term == own.term);
+        // Two leaders of one term may both append a no-op at the same index.
+        let is_same_entry = |copy: &OwnTermCopy, index| {
+            let entry = || world.server(copy.server)?.log().get(index);
+            copy.has_leader_of(&own)
+                || entry().is_some_and(|entry| server.log().get(index) == Some(entry))
+        };
 
         let mut last = LogIndex::ZERO;
         for index in copies.clone().map(|copy| copy.stored.min(own.stored)) {
-            let holders = copies.clone().filter(|copy| copy.has_stored(index));
+            let holders = copies
+                .clone()
+                .filter(|copy| copy.has_stored(index) && is_same_entry(copy, index));
             let holders = holders.map(|copy| copy.server).collect();
             if own.has_stored(index) && Count::of_copies(holders, members, policy).is_quorum() {
                 last = last.max(index);
