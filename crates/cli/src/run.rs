@@ -233,9 +233,6 @@ impl RunReport {
         let is_ok = run.is_ok();
 
         let mut wrong = failure_lines(file, run.failures());
-        if let Some(note) = RecountNote::of_failed(run) {
-            wrong += &format!("{file}: {}\n", note.get(Lang::English));
-        }
         for violation in run.unexpected_violations() {
             let property = violation.property;
             let at = violation.at;

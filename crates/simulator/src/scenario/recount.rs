@@ -4,9 +4,9 @@ use flotilla_raft::RuleChange;
 use flotilla_text::i18n::catalogue;
 
 use super::lesson::{Card, Task};
-use super::runner::Run;
 use super::script::{Expectation, Fact, Scenario, Verb};
 use crate::check::{Detail, Property, Violation};
+use crate::explain::observed::can_mix_logs;
 use crate::sim::Config;
 
 catalogue! {
@@ -14,24 +14,20 @@ catalogue! {
     pub enum RecountNote {
         ByRules: "This file changes how many servers a commit needs, and Flotilla counts that many. Earlier versions counted a majority, so a result or a grade may differ from theirs.";
         Undeclared: "Earlier versions of Flotilla may not have reported this violation, because no server knew that the entry was committed.";
-        UnlikeCopies: "Earlier versions of Flotilla may have reported a violation of Leader Completeness here, because they counted different entries of one term as copies of each other.";
+        UnlikeCopies: "The rules of this file can give the logs different entries of one term. Earlier versions counted these as copies of each other, so a result or a grade may differ from theirs.";
     }
 }
 
 impl RecountNote {
     /// The note for a file whose expectations, answers or goals may depend on the number of copies.
     pub fn of(scenario: &Scenario) -> Option<Self> {
-        let mut steps = scenario.steps.iter();
-        let differs = |expected| may_differ(expected, &scenario.config);
-        let expects =
-            steps.any(|step| matches!(&step.verb, Verb::Expect(expected) if differs(expected)));
-        let measures = scenario
-            .measures
-            .iter()
-            .any(|measure| differs(&measure.from) || differs(&measure.to));
-        let mut cards = scenario.lesson.iter().flat_map(|lesson| &lesson.cards);
-        let is_affected = expects || measures || cards.any(|card| is_affected(card, scenario));
-        is_affected.then_some(Self::ByRules)
+        if has_any(scenario, may_differ) || has_goal_of_fewer_copies(scenario) {
+            return Some(Self::ByRules);
+        }
+        has_any(scenario, |expected, config| {
+            can_mix_logs(config) && expects_loss(expected)
+        })
+        .then_some(Self::UnlikeCopies)
     }
 
     /// The note for a violation that a saved file may not expect.
@@ -42,35 +38,42 @@ impl RecountNote {
             _ => None,
         }
     }
+}
 
-    /// The note for a finished run that expects a violation of Leader Completeness in vain.
-    pub fn of_failed(run: &Run) -> Option<Self> {
-        let mut violations = run.monitor().violations().iter();
-        let mut steps = run.scenario().steps.iter();
-        let is_affected = steps
-            .any(|step| matches!(&step.verb, Verb::Expect(expected) if expects_loss(expected)))
-            && !run.scenario().config.raft.policy.is_correct()
-            && !run.monitor().is_safe()
-            && violations.all(|found| found.property != Property::LeaderCompleteness);
-        is_affected.then_some(Self::UnlikeCopies)
+/// `true` if a step, a measured stretch or a card has such an expectation.
+fn has_any(scenario: &Scenario, is_such: fn(&Expectation, &Config) -> bool) -> bool {
+    let differs = |expected| is_such(expected, &scenario.config);
+    let mut steps = scenario.steps.iter();
+    let mut measures = scenario.measures.iter();
+    steps.any(|step| matches!(&step.verb, Verb::Expect(expected) if differs(expected)))
+        || measures.any(|measure| differs(&measure.from) || differs(&measure.to))
+        || cards(scenario)
+            .any(|(card, config)| card_has_any(card, |expected| is_such(expected, config)))
+}
+
+fn card_has_any(card: &Card, is_such: impl Fn(&Expectation) -> bool) -> bool {
+    match &card.task {
+        Task::Look(until) => until.iter().any(is_such),
+        Task::Predict { answers, .. } => {
+            answers.iter().flat_map(|answer| &answer.holds).any(is_such)
+        }
+        Task::Do { goal, .. } => is_such(goal),
+        Task::Exercise { .. } | Task::Step(_) | Task::Puzzle(_) | Task::Experiment { .. } => false,
     }
 }
 
-fn is_affected(card: &Card, scenario: &Scenario) -> bool {
-    let config = &card.scenario.as_deref().unwrap_or(scenario).config;
-    let differs = |expected| may_differ(expected, config);
-    match &card.task {
-        Task::Look(until) => until.iter().any(differs),
-        Task::Predict { answers, .. } => {
-            let mut conditions = answers.iter().flat_map(|answer| &answer.holds);
-            conditions.any(differs)
-        }
-        // With fewer copies than a majority, more runs reach the goal.
-        Task::Do { goal, .. } => {
-            differs(goal) || !config.raft.policy.commits_by_majority() && expects_loss(goal)
-        }
-        Task::Exercise { .. } | Task::Step(_) | Task::Puzzle(_) | Task::Experiment { .. } => false,
-    }
+/// With fewer copies than a majority, more runs reach such a goal.
+fn has_goal_of_fewer_copies(scenario: &Scenario) -> bool {
+    cards(scenario).any(|(card, config)| {
+        !config.raft.policy.commits_by_majority()
+            && matches!(&card.task, Task::Do { goal, .. } if expects_loss(goal))
+    })
+}
+
+/// Each card with the settings of its run.
+fn cards(scenario: &Scenario) -> impl Iterator<Item = (&Card, &Config)> {
+    let cards = scenario.lesson.iter().flat_map(|lesson| &lesson.cards);
+    cards.map(move |card| (card, &card.scenario.as_deref().unwrap_or(scenario).config))
 }
 
 fn may_differ(expectation: &Expectation, config: &Config) -> bool {

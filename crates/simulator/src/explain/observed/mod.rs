@@ -35,6 +35,7 @@ pub use witness::{
     AbortedChange, Campaign, Commit, FailedElections, Loss, OperationEntry, OperationHistory,
     Outdated, Removal, RemovedBy, RoleChange, Witness, WonElection,
 };
+pub(crate) use wrong_rules::can_mix_logs;
 
 /// The entry of a server in a list that grows with the cluster.
 pub(crate) fn place_of<T: Clone + Default>(by_server: &mut Vec<T>, server: NodeId) -> &mut T {

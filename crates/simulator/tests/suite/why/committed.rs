@@ -180,11 +180,7 @@ fn only_copies_at_the_same_index_commit_an_entry() {
 
 #[test]
 fn file_that_expects_the_loss_of_unlike_copies_gets_a_note() {
-    let note = |last_step| {
-        let mut run = shifted_logs(85, last_step);
-        run.run_to_end();
-        RecountNote::of_failed(&run)
-    };
+    let note = |last_step| RecountNote::of(shifted_logs(1, last_step).scenario());
     let expects_loss = "{ at = '5s', expect = { violates = 'leader-completeness' } }";
     assert_eq!(note(expects_loss), Some(RecountNote::UnlikeCopies));
     assert_eq!(note(""), None);

@@ -5,7 +5,7 @@
 
 use flotilla_raft::{Log, LogIndex, Node, NodeId, SharedVec, Term};
 
-use crate::explain::observed::Count;
+use crate::explain::observed::{Count, can_mix_logs};
 use crate::sim::kv::SharedCommand;
 use crate::sim::{Server, World};
 
@@ -54,7 +54,7 @@ impl TermPrefix {
 struct OwnTermCopy {
     server: NodeId,
     term: Term,
-    /// The leader whose entries these are, if the server knew it. A changed rule can give a term two leaders.
+    /// The leader whose entries these are. `None` if the server did not know it, or if a term has only one.
     leader: Option<NodeId>,
     /// No entry before this one is of the term. A changed rule can shift the term in one log.
     first: LogIndex,
@@ -132,18 +132,18 @@ impl CommittedEntries {
             return;
         }
 
-        // By Raft's rules, all logs begin a term at the same index, and the search would only slow every write down. A
-        // snapshot hides the beginning.
+        let can_differ = can_mix_logs(world.config());
+        // A snapshot hides where the term begins.
         let (_, snapshot_term) = log.base();
-        let first = if world.config().raft.policy.is_correct() || snapshot_term == term {
-            LogIndex::ZERO
-        } else {
+        let first = if can_differ && snapshot_term != term {
             log.first_index_of_term_at(log.last_index())
+        } else {
+            LogIndex::ZERO
         };
         let new = OwnTermCopy {
             server: server.id(),
             term,
-            leader: server.node().and_then(Node::leader),
+            leader: server.node().and_then(Node::leader).filter(|_| can_differ),
             first,
             written: log.last_index(),
             stored: LogIndex::ZERO,

@@ -220,7 +220,8 @@ impl Truth<'_> {
 
     /// The entries that the event has taken from a server's log.
     pub fn deleted(&self, id: NodeId) -> Vec<(LogIndex, Term)> {
-        let (before, after) = (self.log_before(id), self.server(id).log());
+        let before = self.log_before(id);
+        let after = self.server(id).log();
         // Two leaders of one term make different entries with the same index and term.
         let stays = |index, entry: &Entry<_>| {
             after.covers(index, entry.term) && after.get(index).is_none_or(|now| now == entry)
