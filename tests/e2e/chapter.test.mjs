@@ -90,5 +90,5 @@ walk("each figure fits a phone, and the lab keeps its language", async (page) =>
   await page.waitForURL(/index\.html#figure\/candidate$/);
   await loaded(page);
   await page.locator("a[href='answers/es/how-raft-works.html#figure-candidate']").click();
-  await eventually(async () => assert(await figure(page, "candidate").locator("img").evaluate(isInSight)));
+  await eventually(async () => assert(await server(figure(page, "candidate"), 1).evaluate(isInSight)));
 }, { viewport: { width: 360, height: 664 }, hasTouch: true, isMobile: true });
