@@ -228,7 +228,7 @@ fn reports_skipped_checks_with_reason() {
         ),
         (
             "[[step]]\nat = \"1s\"\ncrash = [\"S2\", \"S3\", \"S4\"]",
-            "seed 1; liveness not judged: S2 is down, and the others cannot elect a leader",
+            "seed 1; liveness not judged: S2 is down, and no connected group of the others can elect a leader",
         ),
     ] {
         let folder = Folder::new().with("t.toml", format!("title = \"t\"\n{rest}"));
@@ -1048,8 +1048,8 @@ expect = { safe = true }
          last headline: Client c1 got no reply: “write x=1” may or may not have happened.\n    \
          Why did S1 not serve the request? The client had got no result from S1. \
          S1 could count on only 1 of 5 servers, and needed 3. S1 was cut off from all other servers.\n      \
-         1.000 s  A step of the scenario: isolate S1.\n      \
-         1.000 s  A step of the scenario: send “write x=1” to S1.\n"
+         1.000 s  S1 is isolated.\n      \
+         1.000 s  Action: send “write x=1” to S1.\n"
     );
 
     let joins = r#"title = "S4 is to join, and is down"
@@ -1068,10 +1068,7 @@ crash = "S4"
     assert!(ran.out.contains(" S4 is down.\n"), "{}", ran.out);
 
     let told = folder.run(["--story", "cut.toml"]).out;
-    assert!(
-        told.contains(" s  A step of the scenario: isolate S1.\n"),
-        "{told}"
-    );
+    assert!(told.contains(" s  S1 is isolated.\n"), "{told}");
     assert!(told.contains(" s  S1 wins term 1 with "), "{told}");
 
     let asks = r#"title = "Who leads?"

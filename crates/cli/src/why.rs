@@ -224,7 +224,7 @@ pub fn last_headline(run: &Run) -> String {
             harms.push(narration.sentence.clone());
             if harms.len() <= HARMS {
                 text += &format!("  at {}: {}\n", narration.at.rounded(), narration.sentence);
-                text += &answer(replay.clone(), question, narration.event);
+                text += &answer(question, &replay.answer(question.clone()), run);
             }
         }
     }
@@ -232,7 +232,8 @@ pub fn last_headline(run: &Run) -> String {
         text += &format!("  and {} more harms\n", harms.len() - HARMS);
     }
 
-    text += &setbacks(run, sentence);
+    let mut asked = vec![*event];
+    text += &setbacks(run, sentence, &mut asked);
 
     // Later actions may have outdated it.
     let replay = replay.at_event(*event);
@@ -241,8 +242,10 @@ pub fn last_headline(run: &Run) -> String {
     } else {
         String::new()
     };
+    let reasoning = replay.answer(question.clone());
     text + &format!("  last headline: {sentence}{time}\n")
-        + &answer(replay, question, *event)
+        + &answer(question, &reasoning, run)
+        + &further_answers(&reasoning, run, &mut asked)
         + &recovery(run, *event).unwrap_or_default()
 }
 
@@ -258,7 +261,7 @@ fn recovery(run: &Run, event: u64) -> Option<String> {
 }
 
 /// The first requests, leaders, transfers and membership changes that got stuck, unless the last headline tells them.
-fn setbacks(run: &Run, last_headline: &Sentence) -> String {
+fn setbacks(run: &Run, last_headline: &Sentence, asked: &mut Vec<u64>) -> String {
     let rows = run.narration().story.rows();
     let mut setbacks = rows
         .filter_map(|row| Some((row, row.sentence()?, row.question.as_ref()?)))
@@ -271,13 +274,16 @@ fn setbacks(run: &Run, last_headline: &Sentence) -> String {
         replay = replay.at_event(row.event);
         text += &format!("  at {}: {sentence}\n", row.at.rounded());
 
-        let answer = answer(replay.clone(), question, row.event);
+        let reasoning = replay.answer(question.clone());
+        let answer = answer(question, &reasoning, run);
         text += if answer == last_answer {
             "    The reasons are the same.\n"
         } else {
             &answer
         };
         last_answer = answer;
+        asked.push(row.event);
+        text += &further_answers(&reasoning, run, asked);
     }
 
     let more = setbacks.count();
@@ -304,17 +310,31 @@ const fn is_setback(sentence: &Sentence) -> bool {
     )
 }
 
-fn answer(run: Run, question: &WhyQuestion, event: u64) -> String {
+fn further_answers(reasoning: &Reasoning, run: &Run, asked: &mut Vec<u64>) -> String {
+    let answers = run.further_answers(reasoning, asked);
+    answers
+        .iter()
+        .map(|(question, reasoning)| answer(question, reasoning, run))
+        .collect()
+}
+
+fn answer(question: &WhyQuestion, reasoning: &Reasoning, run: &Run) -> String {
     let lang = Lang::English;
-    let scenario = run.script().clone();
-    let reasoning = run.at_event(event).answer(question.clone());
-    let mut text = format!("    {question} {}\n", reasoning.say(lang));
+    let rule = reasoning
+        .written_answer()
+        .map(|rule| rule.text.get(lang).to_owned());
+    let sentences = reasoning
+        .reasons
+        .iter()
+        .map(|reason| reason.say(lang))
+        .chain(rule);
+    let mut text = format!("    {question} {}\n", paragraph(sentences, lang));
 
     for cause in &reasoning.causes {
         let time = cause
             .occasion
             .map_or("setting".to_owned(), |occasion| occasion.at.rounded());
-        text += &format!("    {time:>9}  {}\n", cause.say(&scenario, lang));
+        text += &format!("    {time:>9}  {}\n", cause.say(run.script(), lang));
     }
     if let Some(caveat) = reasoning.caveat(lang) {
         text += &format!("    {caveat}\n");

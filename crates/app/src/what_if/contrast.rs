@@ -37,7 +37,7 @@ pub enum RunFact {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Gravity {
     WrongReply,
-    /// Of a property of the paper's Figure 3, or of linearizability.
+    /// Of a property of the paper's Figure 3, of linearizability, or of a write's taking effect once.
     Violation,
     StuckCluster,
     Request,
@@ -215,7 +215,7 @@ fn of_violations(both: [&RunOutcome; 2]) -> Vec<Contrast> {
             }
         });
 
-        let gravity = if property.is_in_figure_3() {
+        let gravity = if property.is_in_figure_3() || property == Property::ExactlyOnce {
             Gravity::Violation
         } else {
             Gravity::FailedCheck

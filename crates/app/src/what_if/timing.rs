@@ -4,7 +4,7 @@ use flotilla_raft::{Span, Time};
 use flotilla_simulator::scenario::{Scenario, Verb};
 
 use super::change::is_action;
-use super::contrast::{ComparedOutcomes, Contrast};
+use super::contrast::{ComparedOutcomes, Contrast, Gravity};
 use super::{ComparedSide, RunChange, Survey};
 use crate::session::Deadline;
 
@@ -52,9 +52,13 @@ impl WeighedOutcomes {
         !always_recurs && !contrast.gravity.is_about_safety()
     }
 
-    /// The run that is worse, unless that is chance.
+    /// The run that is worse, unless that is chance. Two durations prove nothing until their timing is checked.
     pub fn blamed(&self, contrast: &Contrast) -> Option<ComparedSide> {
-        contrast.worse.filter(|_| !self.depends_on_timing(contrast))
+        let is_unproven = contrast.gravity == Gravity::Standstill
+            && self.shifted.iter().flatten().next().is_none();
+        contrast
+            .worse
+            .filter(|_| !is_unproven && !self.depends_on_timing(contrast))
     }
 
     /// The gravest difference for clients. If that is chance, a harm that holds takes its place.

@@ -406,3 +406,20 @@ fn an_impossible_retry_says_what_became_of_its_write() {
     ));
     assert_eq!(surprises_without(1), [Surprise::NothingToRetry]);
 }
+
+#[test]
+fn a_write_that_takes_effect_twice_outweighs_a_standstill() {
+    let mut tab = lab_with(
+        "title = 'Retry'\nuntil = '2s'\nraft.append_once = true\nstep = [
+            { at = '10ms', timeout = 'S1' },
+            { at = '300ms', request = { put = 'n', value = '7' } },
+            { at = '318ms', crash = 'S1' },
+            { at = '1200ms', request = { put = 'n', value = '8' } },
+            { at = '1400ms', retry = 1 },
+        ]",
+    );
+
+    let ranked = try_all_rules(&mut tab);
+
+    assert_eq!(times_named(&ranked.shown, "no-client-dedup"), 1, "{ranked:?}");
+}

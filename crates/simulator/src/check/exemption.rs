@@ -10,8 +10,8 @@ catalogue! {
     pub enum LivenessExemption {
         Chaos: "random faults are still on";
         Load: "the load is still running";
-        Down(server: NodeId): "{server} is down, and the others cannot elect a leader";
-        Paused(server: NodeId): "{server} is paused, and the others cannot elect a leader";
+        Down(server: NodeId): "{server} is down, and no connected group of the others can elect a leader";
+        Paused(server: NodeId): "{server} is paused, and no connected group of the others can elect a leader";
         Unsafe: "safety is violated, and some servers are down, paused or cannot reach each other";
         DiskHangs(server: NodeId): "the disk of {server} hangs";
         Cut(from: NodeId, to: NodeId): "the link from {from} to {to} is cut";

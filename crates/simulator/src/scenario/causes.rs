@@ -35,13 +35,9 @@ impl Cause {
         if let Some(step) = self.step().and_then(|index| scenario.steps.get(index)) {
             let verb = self.with_names(&step.verb);
             return if let Some(server) = self.crashed_leader(&verb) {
-                say!(
-                    lang,
-                    "A step of the scenario: crash {server}, the leader.",
-                    server
-                )
+                say!(lang, "The leader {server} crashes.", server)
             } else if is_setting(&verb) {
-                say!(lang, "A step of the scenario: {event}", event)
+                event
             } else {
                 as_step(&verb, lang)
             };
@@ -116,8 +112,33 @@ pub(super) fn as_your_action(verb: &Verb, lang: Lang) -> String {
 }
 
 pub(super) fn as_step(verb: &Verb, lang: Lang) -> String {
-    let action = with_addressee(verb, lang);
-    say!(lang, "A step of the scenario: {action}.", action)
+    usual_step(verb, lang).unwrap_or_else(|| {
+        let action = with_addressee(verb, lang);
+        say!(lang, "Action: {action}.", action)
+    })
+}
+
+/// A whole sentence for the steps that nobody could take for a server's own deed.
+fn usual_step(verb: &Verb, lang: Lang) -> Option<String> {
+    let only = |selector: &Selector| selector.named().next().filter(|_| selector.0.len() == 1);
+    Some(match verb {
+        Verb::Crash(selector) | Verb::Unplug(selector) => {
+            say!(lang, "{server} crashes.", server = only(selector)?)
+        }
+        Verb::Restart(selector) => say!(lang, "{server} restarts.", server = only(selector)?),
+        Verb::Isolate(selector) => say!(lang, "{server} is isolated.", server = only(selector)?),
+        Verb::Partition(groups) => say!(
+            lang,
+            "The network is partitioned: {groups}.",
+            groups = joined(groups, " | ")
+        ),
+        Verb::Heal(None) => say!(lang, "The network heals."),
+        Verb::Request {
+            operation: write @ Operation::Put { .. },
+            node: None,
+        } => say!(lang, "A client writes {write}.", write = short_form(write)),
+        _ => return None,
+    })
 }
 
 /// The words of a verb, and for a request the server that it goes to.

@@ -6,6 +6,7 @@ mod causes;
 mod expect;
 mod first_violation;
 mod format;
+mod further_answers;
 pub mod lesson;
 mod recorded;
 mod recount;

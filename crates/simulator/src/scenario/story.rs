@@ -88,7 +88,7 @@ fn setting(step: &Step, lang: Lang) -> Option<String> {
     Some(if step.is_by_user() {
         say!(lang, "Your action: {action}.", action)
     } else {
-        say!(lang, "A step of the scenario: {action}.", action)
+        say!(lang, "Action: {action}.", action)
     })
 }
 

@@ -32,7 +32,7 @@ impl FeaturedCache {
             .is_some_and(|old| Arc::ptr_eq(old, sentence));
 
         if !has_sentence || logs != self.logs {
-            let named = sentence.named_indices(world, run.witness());
+            let named = view.narration.named_indices(world, run.witness());
             self.entries = Rc::new(FeaturedEntries {
                 named: named.iter().map(|index| index.0).collect(),
                 latest: logs.iter().flat_map(|logs| latest(logs, run)).collect(),

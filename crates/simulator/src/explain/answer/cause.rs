@@ -24,6 +24,15 @@ impl Cause {
         }
     }
 
+    /// A step or an event is one cause, however many links it cuts.
+    pub(crate) fn is_same_as(&self, other: &Self) -> bool {
+        match (self.occasion, other.occasion) {
+            (Some(own), Some(other)) => own.action() == other.action(),
+            (None, None) => self.note == other.note,
+            (Some(_), None) | (None, Some(_)) => false,
+        }
+    }
+
     /// The index of its step in the script.
     pub fn step(&self) -> Option<usize> {
         match self.occasion?.initiator {
@@ -50,7 +59,9 @@ impl Cause {
             | CauseNote::LuckyTimer(server) => WhyQuestion::Election(server),
             CauseNote::Won(server, term) => WhyQuestion::Win(server, term),
             CauseNote::SteppedDown(server) => WhyQuestion::StepDown(server),
-            CauseNote::CommittedWithout(leader, index, _) => WhyQuestion::Commit(leader, index),
+            CauseNote::Committed(leader, index) | CauseNote::CommittedWithout(leader, index, _) => {
+                WhyQuestion::Commit(leader, index)
+            }
             CauseNote::Compacted(server, _) => WhyQuestion::Compaction(server),
             _ => return None,
         })

@@ -1,6 +1,6 @@
 //! Answers the questions about clients' operations.
 
-use flotilla_raft::{NodeId, NodeSet, Refusal, RequestWait};
+use flotilla_raft::{NodeId, NodeSet, Refusal, RequestWait, Time};
 
 use super::hindrances;
 use super::reasoner::Reasoner;
@@ -88,8 +88,13 @@ pub(super) fn unserved(why: &mut Reasoner<'_>, id: NodeId, operation: u64) -> Op
             return Some(not_leader(why, id, record, period));
         }
         why.say(Reason::NoReply(id, operation));
-        return hindrances::name_lack_of_quorum(why, id, confirmed, period)
-            .then_some(Principle::MAJORITY);
+        return hindrances::name_lack_of_quorum(why, id, confirmed, period).then(|| {
+            if record.operation.is_read() {
+                rule_of_waiting_read(why, id, period.end)
+            } else {
+                Principle::MAJORITY
+            }
+        });
     }
     if let Some((successor, _)) = server.node()?.transfer() {
         return Some(transferring(why, id, successor));
@@ -105,6 +110,29 @@ pub(super) fn unserved(why: &mut Reasoner<'_>, id: NodeId, operation: u64) -> Op
         return logs::no_commit(why, id, awaited);
     }
     Some(not_leader(why, id, record, period))
+}
+
+/// The rule by which a leader had to hear from a majority before it served a read.
+pub(super) fn rule_of_waiting_read(why: &mut Reasoner<'_>, leader: NodeId, at: Time) -> Principle {
+    if handed_over_lease(why, leader, at) {
+        Principle::LEASE
+    } else {
+        Principle::READ
+    }
+}
+
+/// Names the transfer with which a leader had to give up its lease. Returns `false` unless its successor had taken over.
+pub(super) fn handed_over_lease(why: &mut Reasoner<'_>, leader: NodeId, at: Time) -> bool {
+    let reign = why.career(leader).and_then(|career| career.reign.as_ref());
+    let Some(rival) = reign.and_then(|reign| reign.rival.as_ref()) else {
+        return false;
+    };
+    let told = rival.candidacy.occasion.at;
+
+    why.world.config().raft.reads == ReadMode::Lease
+        && rival.candidacy.told_by == Some(leader)
+        && told <= at
+        && why.rest_on_last(Circumstance::Transfer, told).is_some()
 }
 
 fn transferring(why: &mut Reasoner<'_>, id: NodeId, successor: NodeId) -> Principle {
@@ -277,11 +305,9 @@ fn overwritten(why: &mut Reasoner<'_>, operation: u64) -> Option<Principle> {
 }
 
 pub(super) fn retry(why: &mut Reasoner<'_>, operation: u64) -> Option<Principle> {
-    match why.world.operation(operation)?.outcome {
-        Outcome::Ok(_) => why.say(Reason::SameSession(operation)),
-        Outcome::Pending | Outcome::Failed(_) | Outcome::Unknown => {
-            why.say(Reason::SessionGone(operation))
-        }
+    let is_saved = matches!(why.world.operation(operation)?.outcome, Outcome::Ok(_));
+    if !is_saved {
+        why.say(Reason::SessionGone(operation));
     }
     why.rest_on_request(operation);
 
@@ -297,6 +323,10 @@ pub(super) fn retry(why: &mut Reasoner<'_>, operation: u64) -> Option<Principle>
             why,
             Passage::round_trip(leader, to, Period::new(record.asked, end)),
         );
+        // A refused attempt leaves nothing that a session could recognise.
+        if is_saved && why.run.witness.entries_of(operation).count() == 1 {
+            return Some(Principle::TRANSFER);
+        }
     }
     if let Some(first) = why.run.witness.entries_of(operation).flatten().last()
         && let Some(reign) = why.leadership.reign_in(first.term)

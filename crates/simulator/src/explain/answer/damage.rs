@@ -3,7 +3,7 @@
 use flotilla_raft::{LogIndex, NodeId, NodeSet, Rule, Term};
 
 use super::reasoner::Reasoner;
-use super::{elections, lag, logs, silence};
+use super::{clients, elections, lag, logs, silence};
 use super::{hindrances, liveness};
 use crate::check::Property;
 use crate::explain::facts::{ClientKnowledge, Passage, missed_write};
@@ -38,6 +38,11 @@ pub(super) fn empty(why: &mut Reasoner<'_>, server: NodeId) -> Option<Principle>
     Some(Principle::DISKS)
 }
 
+pub(super) fn restart(why: &mut Reasoner<'_>, server: NodeId) -> Option<Principle> {
+    why.rest_on_last(Circumstance::Down(server), why.world.now())?;
+    Some(Principle::REPLAY)
+}
+
 /// Only the disk of a server that is down can be wiped, so the crash before it is a cause, too.
 pub(super) fn rest_on_wipe(why: &mut Reasoner<'_>, server: NodeId, wipe: EmptyDisk) {
     why.moment(wipe.occasion, CauseNote::Wiped(server));
@@ -56,6 +61,7 @@ pub(super) fn random_fault(why: &mut Reasoner<'_>) -> Option<Principle> {
 }
 
 pub(super) fn violation(why: &mut Reasoner<'_>) -> Option<Principle> {
+    why.follow_chain();
     let world = why.world;
     let erased = world
         .happenings()
@@ -175,6 +181,7 @@ fn name_voters(why: &mut Reasoner<'_>, ballot: &Ballot) {
 }
 
 pub(super) fn lost_write(why: &mut Reasoner<'_>, operation: u64) -> Option<Principle> {
+    why.follow_chain();
     why.rest_on_request(operation);
     match why.run.witness.entries_of(operation).next().flatten() {
         Some(entry) => lost_entry(why, entry.index),
@@ -267,6 +274,7 @@ fn wrong_commit(why: &mut Reasoner<'_>, commit: Commit, index: LogIndex, term: T
 }
 
 pub(super) fn wrong_result(why: &mut Reasoner<'_>, operation: u64) -> Option<Principle> {
+    why.follow_chain();
     let read = why.world.operation(operation)?;
     let server = read.answered_by.or(read.asked_of)?;
     why.rest_on_request(operation);
@@ -289,6 +297,10 @@ pub(super) fn wrong_result(why: &mut Reasoner<'_>, operation: u64) -> Option<Pri
     why.relies_on(server, server, period.end);
     if stale_state(why, read, write).is_none() {
         why.admit_gap();
+    }
+    let has_changed_rule = principle == Some(Principle::SAFETY);
+    if has_changed_rule && clients::handed_over_lease(why, server, period.end) {
+        return Some(Principle::LEASE);
     }
     principle
 }

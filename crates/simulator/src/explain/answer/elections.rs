@@ -3,7 +3,7 @@
 use flotilla_raft::{LogIndex, NodeId, NodeSet, Role, Rule, Term, Time, VoteRefusal};
 
 use super::reasoner::Reasoner;
-use super::silence::{self, candidacy, ended_reign};
+use super::silence::{self, candidacy, earlier_candidacy, ended_reign};
 use super::{damage, lag, logs};
 use super::{hindrances, members};
 use crate::explain::facts::{
@@ -11,16 +11,16 @@ use crate::explain::facts::{
     fastest_quorum, is_stranded, missed_voters, punctual_voters, reach, running_servers, team,
     unimpeded,
 };
-use crate::explain::narration::lacked_write;
 use crate::explain::observed::majority::{log_end, newest_configuration};
 use crate::explain::observed::{
     Ballot, Circumstance, Count, Period, Reign, ReignEnd, Rise, is_slow, rules_of,
 };
 use crate::explain::state::has_guarantees;
-use crate::explain::wording::{CauseNote, Principle, Reason, Several, Share};
+use crate::explain::wording::{CauseNote, InWords, Principle, Reason, Several, Share};
 use crate::sim::{ClockRate, Server};
 
 pub(super) fn no_leader(why: &mut Reasoner<'_>) -> Option<Principle> {
+    why.follow_chain();
     let world = why.world;
     let reign = why.leadership.latest_reign();
     match reign {
@@ -144,9 +144,6 @@ fn deadlock(why: &mut Reasoner<'_>, connected: NodeSet, ahead: NodeSet) -> Optio
         .filter_map(|id| world.server(id))
         .max_by_key(|voter| log_end(voter))?;
     for server in connected.iter().filter_map(|id| world.server(id)) {
-        if let Some(write) = lacked_write(server, log_end(server), voter) {
-            why.say(Reason::LacksWrite(server.id(), write, voter.id()));
-        }
         why.only_faults(|why| {
             lag::lack(why, server.id(), log_end(server), voter.log().last_term())
         });
@@ -186,13 +183,54 @@ fn late_votes(why: &mut Reasoner<'_>, candidate: &Server) -> bool {
 pub(super) fn no_majority(why: &mut Reasoner<'_>) -> Option<Principle> {
     match best_team(running_servers(why.world), why.world) {
         Some((_, team)) if team.is_quorum() => return None,
-        Some((server, team)) => too_few(why, server.id(), team, None),
+        Some((server, team)) => too_few_anywhere(why, server.id(), team),
         None => {
             let voters = newest_configuration(why.world).electorate();
             hindrances::name(why, Passage::at_servers(voters, why.now()));
         }
     }
     Some(Principle::MAJORITY)
+}
+
+/// Names each group of voters, and those that have stopped. One server cannot stand for all: behind its cut links, it
+/// does not miss a server that has crashed.
+fn too_few_anywhere(why: &mut Reasoner<'_>, server: NodeId, best: Count) {
+    let world = why.world;
+    let voters = best.of().electorate();
+    let mut groups = Vec::new();
+    for voter in running_servers(world) {
+        let group = team(voter, world).intersection(voters);
+        if group.contains(voter.id()) && !groups.contains(&group) {
+            groups.push(group);
+        }
+    }
+    if groups.len() < 2 {
+        return too_few(why, server, best, None);
+    }
+
+    let members = NodeSet::from_iter(groups.iter().flat_map(|group| group.iter()));
+    let are_apart = members.len() == groups.iter().map(|group| group.len()).sum::<usize>();
+    if are_apart
+        && groups
+            .iter()
+            .all(|&group| !best.with_nodes(group).is_majority())
+    {
+        why.say(Reason::NoGroupIsEnough(
+            InWords(groups.clone()),
+            Share(best),
+        ));
+        why.silently(|why| too_few(why, server, best, None));
+    } else {
+        too_few(why, server, best, None);
+    }
+
+    for first in groups.iter().filter_map(|group| group.iter().next()) {
+        let cuts = Hindrances::on(why.run, Passage::poll(first, members, why.now())).barriers();
+        why.silently(|why| cuts.name(why));
+    }
+    Hindrances::on(why.run, Passage::at_servers(voters, why.now()))
+        .barriers()
+        .name(why);
 }
 
 /// Says that a server's team is no quorum, and what keeps the other voters out of it. The count includes those that
@@ -265,6 +303,14 @@ pub(super) fn election(why: &mut Reasoner<'_>, server: NodeId) -> Option<Princip
     } else if !last.occasion.is_by_action() {
         failed_election(why, server, last.term, last.reign.as_ref());
     }
+    if !why
+        .world
+        .configuration_of(why.world.server(server)?)
+        .is_voter(server)
+    {
+        why.rest_on_last(Circumstance::Membership(server), why.world.now());
+        return Some(Principle::REMOVED_LEADER);
+    }
     Some(pre_vote(why, server).unwrap_or(Principle::TIMEOUT))
 }
 
@@ -294,7 +340,6 @@ fn pre_vote(why: &mut Reasoner<'_>, server: NodeId) -> Option<Principle> {
         return None;
     };
 
-    why.say(Reason::OnlyAsks(server));
     // A server that may have been removed asks first in any case.
     if why.world.server(server)?.raft().pre_vote {
         why.setting(CauseNote::PreVoteOn);
@@ -324,16 +369,24 @@ pub(super) fn win(why: &mut Reasoner<'_>, server: NodeId, term: Term) -> Option<
     damage::double_votes(why, term, rise.ballot.votes.nodes());
 
     let last = &rise.candidacy;
+    // The fault that removed the last leader is direct. Failed elections belong to the candidacy.
     if last.reign.is_some() {
         candidacy(why, last);
     } else {
-        why.silently(|why| candidacy(why, last));
+        earlier_candidacy(why, last);
     }
-    if !last.occasion.is_by_action() {
-        failed_election(why, server, term, last.reign.as_ref());
-    }
-    why.silently(|why| regained_majority(why, rise));
-    Some(Principle::ELECTION)
+    regained_majority(why, rise);
+
+    let has_outdated_leader = why
+        .world
+        .servers()
+        .iter()
+        .any(|other| other.is_leader() && other.hard_state().current_term < term);
+    Some(if has_outdated_leader && has_guarantees(why.run) {
+        Principle::TWO_LEADERS
+    } else {
+        Principle::ELECTION
+    })
 }
 
 /// The voters that a changed rule has counted more than once.
@@ -568,7 +621,7 @@ pub(super) fn vote(why: &mut Reasoner<'_>, voter: NodeId, candidate: NodeId) -> 
     }
 
     let last = why.career(candidate)?.last.as_deref()?;
-    why.silently(|why| candidacy(why, last));
+    earlier_candidacy(why, last);
     Some(Principle::UP_TO_DATE)
 }
 
@@ -584,19 +637,19 @@ pub(super) fn refusal(why: &mut Reasoner<'_>, voter: NodeId, id: NodeId) -> Opti
             .map(|&(_, refusal)| refusal)
     })?;
 
-    let grounds = Reason::grounds(voter.into(), refusal);
+    why.say_each(Reason::grounds(voter.into(), refusal));
     let principle = match refusal {
         VoteRefusal::LogNotUpToDate { candidate, own } if candidate < own => {
             let (own_term, _) = own;
-            match lacked_write(why.world.server(id)?, candidate, why.world.server(voter)?) {
-                Some(write) => why.say(Reason::LacksWrite(id, write, voter)),
-                None => why.say_each(grounds),
-            }
             lag::lack(why, id, candidate, own_term);
-            Principle::UP_TO_DATE
+            let ends_in_snapshot = why.world.server(voter)?.log().base() == (own.1, own_term);
+            if ends_in_snapshot {
+                Principle::COMPACTION
+            } else {
+                Principle::UP_TO_DATE
+            }
         }
         _ => {
-            why.say_each(grounds);
             why.blame_changed_rules();
             Principle::ELECTION
         }
@@ -618,7 +671,7 @@ pub(super) fn refusal(why: &mut Reasoner<'_>, voter: NodeId, id: NodeId) -> Opti
     }
 
     let last = why.career(id)?.last.as_deref()?;
-    why.silently(|why| candidacy(why, last));
+    earlier_candidacy(why, last);
     why.relies_on(id, voter, why.world.now());
     Some(principle)
 }
@@ -650,7 +703,11 @@ pub(super) fn state_of(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> 
         match server.node().map(|node| node.role()) {
             Some(Role::Leader(_)) if is_stranded(world, server) => logs::no_commit(why, id, None),
             Some(Role::Leader(_)) => {
-                rise_of(why, why.career(id)?.reign.as_ref()?);
+                let reign = why.career(id)?.reign.as_ref()?;
+                rise_of(why, reign);
+                if let Some(rise) = &reign.rise {
+                    candidacy(why, &rise.candidacy);
+                }
                 Some(Principle::ELECTION)
             }
             Some(Role::Candidate { .. } | Role::PreCandidate { .. }) => election(why, id),
@@ -664,13 +721,12 @@ pub(super) fn state_of(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> 
     })
 }
 
-/// Adds the election with which a reign began, and what led to it.
+/// Adds the election with which a reign began.
 pub(super) fn rise_of(why: &mut Reasoner<'_>, reign: &Reign) {
-    why.moment(reign.won, CauseNote::Won(reign.leader, reign.term));
-    if let Some(rise) = &reign.rise {
-        why.silently(|why| {
+    why.earlier(reign.won, CauseNote::Won(reign.leader, reign.term), |why| {
+        if let Some(rise) = &reign.rise {
             candidacy(why, &rise.candidacy);
             regained_majority(why, rise);
-        });
-    }
+        }
+    });
 }

@@ -113,15 +113,15 @@ pub(super) fn lack(why: &mut Reasoner<'_>, id: NodeId, end: (Term, LogIndex), te
 
 fn missed_commit(why: &mut Reasoner<'_>, id: NodeId, missed: MissedCommit) -> bool {
     why.say(Reason::MissedCommit(id, missed.leader, missed.index));
-    why.moment(
-        missed.occasion,
-        CauseNote::CommittedWithout(missed.leader, missed.index, id),
-    );
 
     let commit = missed.occasion.at;
-    let appended = logs::origin_of(why, missed.leader, missed.index, missed.term);
+    let note = CauseNote::CommittedWithout(missed.leader, missed.index, id);
+    let appended = why.earlier(missed.occasion, note, |why| {
+        logs::origin_of(why, missed.leader, missed.index, missed.term)
+    });
     let period = Period::new(appended.unwrap_or(commit), commit);
-    kept_from(why, missed.leader, id.into(), period)
+    logs::lost_unwritten(why, id, missed.index, period)
+        || kept_from(why, missed.leader, id.into(), period)
 }
 
 fn missed_uncommitted(why: &mut Reasoner<'_>, id: NodeId, end: LogIndex, term: Term) -> Option<()> {
@@ -134,9 +134,11 @@ fn missed_uncommitted(why: &mut Reasoner<'_>, id: NodeId, end: LogIndex, term: T
 
     // A crash of the leader that came before the entry could arrive is part of the period.
     let left = reign.end.as_ref().map(|(left, _)| left.at);
-    let end = left.unwrap_or(why.world.now());
-    let period = Period::new(start, end.max(logs::trip(why, start).end));
-    kept_from(why, reign.leader, id.into(), period).then_some(())
+    let until = left.unwrap_or(why.world.now());
+    let period = Period::new(start, until.max(logs::trip(why, start).end));
+    (logs::lost_unwritten(why, id, end.next(), period)
+        || kept_from(why, reign.leader, id.into(), period))
+    .then_some(())
 }
 
 /// Names what kept a leader's entry from these servers. A leader that waits for a reply sends no further entries, so

@@ -5,7 +5,7 @@ use flotilla_raft::{LogIndex, NodeId, NodeSet, RequestWait, Rule, Term, Time};
 use super::hindrances;
 use super::reasoner::Reasoner;
 use super::silence::{candidacy, ended_reign};
-use super::{elections, lag, members};
+use super::{WhyQuestion, clients, elections, lag, members};
 use crate::explain::facts::{
     Hindrances, OPERATIONS_MAX, Passage, confirmers, holds_back, is_deaf, is_overwritten_copy,
     is_stranded, missed_voters, team,
@@ -15,8 +15,8 @@ use crate::explain::observed::majority::{
     configuration_at, configuration_of_commit, counted_for_commit,
 };
 use crate::explain::observed::{
-    Career, Circumstance, Count, OperationEntry, Period, Reign, ReignEnd, Removal, RemovedBy,
-    rules_of,
+    Career, Circumstance, Count, Initiator, Occasion, OperationEntry, Period, Reign, ReignEnd,
+    Removal, RemovedBy, rules_of,
 };
 use crate::explain::wording::{CauseNote, InWords, Principle, Reason, Several, Share};
 use crate::sim::{Happening, MessageHead, MessageSummary, Server, World};
@@ -125,7 +125,7 @@ pub(super) fn commit(why: &mut Reasoner<'_>, id: NodeId, index: LogIndex) -> Opt
     wrong_commit(why, leader, index, term, copies);
 
     if let Some(since) = origin(why, leader, index) {
-        waited_for(why, id, copies, why.since(since));
+        waited_for(why, id, index, copies, why.since(since));
     }
 
     if inherited.is_some() {
@@ -198,14 +198,25 @@ fn wrong_commit(
 }
 
 /// Names what held up a commit: a time without a majority, or else delays on the way to the copies that it counted.
-fn waited_for(why: &mut Reasoner<'_>, leader: NodeId, copies: Count, period: Period) {
+fn waited_for(
+    why: &mut Reasoner<'_>,
+    leader: NodeId,
+    index: LogIndex,
+    copies: Count,
+    period: Period,
+) {
     let is_late = trip(why, period.start).end < period.end;
     if !hindrances::name_last_outage(why, leader, copies, period) && is_late {
-        let counted = Passage::poll(leader, copies.nodes(), period)
-            .answered_by(copies.nodes())
-            .timed();
-        let delays = Hindrances::on(why.run, counted).delays();
-        if !delays.is_empty() {
+        // The period of a configuration begins with its request, which may come long before its entry.
+        let entry = why
+            .world
+            .server(leader)
+            .and_then(|leader| leader.log().get(index));
+        let is_timed = entry.is_none_or(|entry| entry.configuration().is_none());
+        let counted = Passage::poll(leader, copies.nodes(), period).answered_by(copies.nodes());
+        let delays =
+            Hindrances::on(why.run, if is_timed { counted.timed() } else { counted }).delays();
+        if is_timed && !delays.is_empty() {
             why.say(Reason::CommitTook(InWords(period.end.since(period.start))));
         }
         hindrances::name_wait(why, delays, copies);
@@ -249,8 +260,15 @@ pub(super) fn learn(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
         hindrances::name(why, Passage::one_way(message.from, id, why.since(since)));
     }
 
-    // A headline about the commit came before, so its delays belong to this answer, too.
-    if let Some(appended) = appended {
+    let question = Some(WhyQuestion::Commit(commit.leader, commit.index));
+    if let Some(row) = why.story.rows().rfind(|row| row.question == question) {
+        let occasion = Occasion {
+            event: row.event,
+            at: row.at,
+            initiator: Initiator::Servers,
+        };
+        why.moment(occasion, CauseNote::Committed(commit.leader, commit.index));
+    } else if let Some(appended) = appended {
         late_commit(why, index, appended);
     }
     Some(Principle::LEARN)
@@ -262,7 +280,13 @@ pub(super) fn late_commit(why: &mut Reasoner<'_>, index: LogIndex, appended: Tim
     let commit = why.run.witness.commit(index)?;
     let voters = configuration_at(world, world.server(commit.leader)?, commit.index);
     let copies = Count::of_copies(commit.on?, voters, world.config().raft.policy);
-    waited_for(why, commit.leader, copies, Period::new(appended, commit.at));
+    waited_for(
+        why,
+        commit.leader,
+        index,
+        copies,
+        Period::new(appended, commit.at),
+    );
     Some(())
 }
 
@@ -279,6 +303,9 @@ pub(super) fn own_term(why: &mut Reasoner<'_>, id: NodeId, index: LogIndex) -> O
         why.setting(CauseNote::NoNoOp);
     }
     origin(why, leader, index);
+    if let Some(earlier) = why.leadership.reign_in(leader.log().term_at(index)?) {
+        why.silently(|why| ended_reign(why, earlier, None));
+    }
     elections::rise_of(why, why.career(id)?.reign.as_ref()?);
     Some(Principle::OWN_TERM)
 }
@@ -340,7 +367,17 @@ pub(super) fn no_commit(
                 .only(|spell| why.end_of(spell).is_some())
                 .name(why);
         }
-        return Some(deafness(why, leader).unwrap_or(Principle::MAJORITY));
+        let waits_for_read = awaited.is_none()
+            && world.open_requests().any(|number| {
+                let wait = leader.request_wait(|request| World::operation_of(request) == number);
+                matches!(wait, Some(RequestWait::Round { .. }))
+            });
+        let rule = if waits_for_read {
+            clients::rule_of_waiting_read(why, id, world.now())
+        } else {
+            Principle::MAJORITY
+        };
+        return Some(deafness(why, leader).unwrap_or(rule));
     }
     if !is_open || !leader.is_leader() {
         return None;
@@ -572,6 +609,24 @@ pub(super) fn lost_in_crash(
         request_of(why, |entry| entry.index.0 == lost && entry.term == term);
     }
     Some(unwritten(why, id, index, removal))
+}
+
+/// Says that a server had got an entry in the period, but lost it in a crash. Returns `false` if it had not.
+pub(super) fn lost_unwritten(
+    why: &mut Reasoner<'_>,
+    id: NodeId,
+    index: LogIndex,
+    period: Period,
+) -> bool {
+    let removal = why
+        .run
+        .witness
+        .removal(id, index)
+        .filter(|removal| removal.by == RemovedBy::Crash && period.contains(removal.at));
+    if let Some(removal) = removal {
+        unwritten(why, id, index, removal);
+    }
+    removal.is_some()
 }
 
 fn unwritten(why: &mut Reasoner<'_>, id: NodeId, index: LogIndex, removal: Removal) -> Principle {

@@ -3,6 +3,8 @@
 //! A headline carries a [`WhyQuestion`], which the run answers at that headline's event. The answer to a click begins
 //! with the `description` of the thing as it is now. A reason about a harm has a period: the time in which that harm was
 //! done. `hindrances` decides which faults stood in the way then, and the actions that began them are the [`Cause`]s.
+//!
+//! An answer goes one step back. An earlier event is one cause with its own question, and brings no further causes.
 
 mod cause;
 mod clients;
@@ -67,7 +69,7 @@ pub struct Reasoning {
 
 impl Reasoning {
     pub(crate) fn of(target: &WhyTarget, run: Observers<'_>, narration: &Narration) -> Self {
-        let mut reasoner = Reasoner::new(run, narration.failed_terms());
+        let mut reasoner = Reasoner::new(run, narration);
         let subject = match *target {
             WhyTarget::Headline(ref question) => {
                 let principle = trace_event(&mut reasoner, question);
@@ -103,6 +105,11 @@ impl Reasoning {
     /// The reasons as one paragraph.
     pub fn say(&self, lang: Lang) -> String {
         Reason::say_all(&self.reasons, lang)
+    }
+
+    /// The rule, if it is a part of the answer. A text without a place for the rule must then add its sentence.
+    pub fn written_answer(&self) -> Option<Principle> {
+        self.principle.filter(|principle| principle.is_answer())
     }
 
     /// The answer itself, and then its details.
@@ -142,7 +149,9 @@ fn trace_event(why: &mut Reasoner<'_>, question: &WhyQuestion) -> Option<Princip
         }
         WhyQuestion::Append(leader) => logs::append(why, leader),
         WhyQuestion::Store(server) => logs::store(why, server),
-        WhyQuestion::Rejection(server) => lag::rejection(why, server),
+        WhyQuestion::Rejection(server) | WhyQuestion::BackUp(_, server) => {
+            lag::rejection(why, server)
+        }
         WhyQuestion::Commit(leader, index) | WhyQuestion::Declaration(leader, index) => {
             logs::commit(why, leader, index)
         }
@@ -169,6 +178,7 @@ fn trace_event(why: &mut Reasoner<'_>, question: &WhyQuestion) -> Option<Princip
         }
         WhyQuestion::Unsent(server) => damage::unsent(why, server),
         WhyQuestion::Empty(server) => damage::empty(why, server),
+        WhyQuestion::Restart(server) => damage::restart(why, server),
         WhyQuestion::RandomFault => damage::random_fault(why),
         WhyQuestion::Violation => damage::violation(why),
         WhyQuestion::WrongResult(operation) => damage::wrong_result(why, operation),

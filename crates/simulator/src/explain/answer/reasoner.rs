@@ -4,6 +4,7 @@ use flotilla_raft::{NodeId, NodeSet, Rule, Time};
 
 use super::{Cause, Reasoning};
 use crate::explain::facts::FailedTerms;
+use crate::explain::narration::{Narration, RunStory};
 use crate::explain::observed::{
     Backlog, Career, Circumstance, Initiator, Leadership, Observers, Occasion, Period, Spell,
     Spells,
@@ -11,7 +12,7 @@ use crate::explain::observed::{
 use crate::explain::wording::{CauseNote, InWords, LinkDirection, Principle, Reason};
 use crate::sim::{Happening, Server, World};
 
-/// An answer shows every action, fault and setting. What the servers made of them fills the list up to this length.
+/// A chain shows every action, fault and setting. What the servers made of them fills the list up to this length.
 const CAUSES_SHOWN: usize = 6;
 
 pub(super) struct Reasoner<'a> {
@@ -20,6 +21,9 @@ pub(super) struct Reasoner<'a> {
     pub leadership: &'a Leadership,
     pub spells: &'a Spells,
     pub failed_terms: FailedTerms,
+    pub story: &'a RunStory,
+    /// `true` if an earlier event brings its own causes.
+    follows_chain: bool,
     found: Reasoning,
     contacts: Vec<Contact>,
     /// `true` once a reason says what a changed rule has let happen.
@@ -35,13 +39,15 @@ struct Contact {
 }
 
 impl<'a> Reasoner<'a> {
-    pub fn new(run: Observers<'a>, failed_terms: FailedTerms) -> Self {
+    pub fn new(run: Observers<'a>, narration: &'a Narration) -> Self {
         Self {
             run,
             world: run.world,
             leadership: &run.chronicle.leadership,
             spells: &run.chronicle.spells,
-            failed_terms,
+            failed_terms: narration.failed_terms(),
+            story: &narration.story,
+            follows_chain: false,
             found: Reasoning::default(),
             contacts: Vec::new(),
             knows_effect_of_rule: false,
@@ -106,7 +112,35 @@ impl<'a> Reasoner<'a> {
         self.say(Reason::Logged(InWords(Happening::Rule(server, rule))));
     }
 
-    /// Follows an earlier matter for its causes. Its reasons would make the answer too long.
+    /// A violation and the lack of a leader are the ends of chains, and no single step explains them.
+    pub const fn follow_chain(&mut self) {
+        self.follows_chain = true;
+    }
+
+    /// Adds an earlier event as one row. The causes that `trace` finds belong to that row's own question, so they are
+    /// kept only in a chain, or if there is no such question.
+    pub fn earlier<T>(
+        &mut self,
+        occasion: Occasion,
+        note: CauseNote,
+        trace: impl FnOnce(&mut Self) -> T,
+    ) -> T {
+        self.moment(occasion, note);
+        let has_question =
+            occasion.initiator == Initiator::Servers && occasion.event < self.world.events();
+        if self.follows_chain || !has_question {
+            return self.silently(trace);
+        }
+
+        let found = self.found.clone();
+        let contacts = self.contacts.len();
+        let result = trace(self);
+        self.found = found;
+        self.contacts.truncate(contacts);
+        result
+    }
+
+    /// Keeps only the causes of something that the answer says in other words.
     pub fn silently<T>(&mut self, follow: impl FnOnce(&mut Self) -> T) -> T {
         let said = self.found.reasons.len();
         let result = follow(self);
@@ -114,7 +148,7 @@ impl<'a> Reasoner<'a> {
         result
     }
 
-    /// Follows an earlier matter, and keeps only those of its reasons that name a fault.
+    /// Keeps the causes, and those reasons that name a fault.
     pub fn only_faults<T>(&mut self, follow: impl FnOnce(&mut Self) -> T) -> T {
         let said = self.found.reasons.len();
         let result = follow(self);
@@ -136,14 +170,9 @@ impl<'a> Reasoner<'a> {
         self.add(Cause::new(None, note));
     }
 
-    /// A step or an event is one cause, however many links it cuts.
     fn add(&mut self, new: Cause) {
         let mut causes = self.found.causes.iter_mut();
-        let known = causes.find(|known| match (known.occasion, new.occasion) {
-            (Some(known), Some(new)) => known.action() == new.action(),
-            (None, None) => known.note == new.note,
-            (Some(_), None) | (None, Some(_)) => false,
-        });
+        let known = causes.find(|known| known.is_same_as(&new));
         match known {
             Some(known) => known.servers = known.servers.union(new.servers),
             None => self.found.causes.push(new),
@@ -235,9 +264,11 @@ impl<'a> Reasoner<'a> {
         reasons.reverse();
 
         let causes = &mut self.found.causes;
-        let roots = causes.iter().filter(|cause| cause.is_root()).count();
-        causes.sort_by_key(|cause| !cause.is_root());
-        causes.truncate(CAUSES_SHOWN.max(roots));
+        if self.follows_chain {
+            let roots = causes.iter().filter(|cause| cause.is_root()).count();
+            causes.sort_by_key(|cause| !cause.is_root());
+            causes.truncate(CAUSES_SHOWN.max(roots));
+        }
         causes.sort_by_key(|cause| cause.occasion.map(|occasion| occasion.event));
 
         Reasoning {

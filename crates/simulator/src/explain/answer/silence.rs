@@ -32,7 +32,7 @@ pub(super) fn candidacy(why: &mut Reasoner<'_>, candidacy: &Candidacy) {
         Some(reign) if has_left(why, server, reign, period) => {}
         Some(reign) if still_refuses(why, candidacy, reign.leader, period) => {}
         Some(reign) => {
-            let silence = InWords(at.since(period.start));
+            let silence = at.since(period.start);
             why.say(Reason::Silence(server, reign.leader, silence));
             if !missed_heartbeats(why, server, reign.leader, period) {
                 is_hasty = clock(why, server, period, |rate| rate > ClockRate::TRUE);
@@ -56,6 +56,16 @@ pub(super) fn candidacy(why: &mut Reasoner<'_>, candidacy: &Candidacy) {
     why.moment(candidacy.occasion, note);
 }
 
+/// Adds the start of an election as one row.
+pub(super) fn earlier_candidacy(why: &mut Reasoner<'_>, began: &Candidacy) {
+    let note = if began.occasion.initiator == Initiator::Servers {
+        CauseNote::Campaigned(began.server, began.term)
+    } else {
+        CauseNote::TimedOut(began.server)
+    };
+    why.earlier(began.occasion, note, |why| candidacy(why, began));
+}
+
 /// Says that heartbeats did arrive, but that an earlier election had put the server into a higher term.
 fn still_refuses(
     why: &mut Reasoner<'_>,
@@ -71,9 +81,7 @@ fn still_refuses(
 
     why.say(Reason::RefusedLeader(id, leader));
     match why.career(id).and_then(|career| career.first.as_deref()) {
-        Some(first) if first.occasion.event < later.occasion.event => {
-            why.silently(|why| candidacy(why, first))
-        }
+        Some(first) if first.occasion.event < later.occasion.event => earlier_candidacy(why, first),
         _ => why.give_up(),
     }
     true
@@ -147,8 +155,9 @@ pub(super) fn ended_reign(why: &mut Reasoner<'_>, reign: &Reign, listener: Optio
         if matches!(end, ReignEnd::Removed) {
             why.say(Reason::RemovedItself(leader));
         }
-        why.moment(*left, CauseNote::SteppedDown(leader));
-        why.silently(|why| elections::abdication(why, reign));
+        why.earlier(*left, CauseNote::SteppedDown(leader), |why| {
+            elections::abdication(why, reign)
+        });
     }
     true
 }

@@ -325,16 +325,28 @@ impl<'a> Hindrances<'a> {
         let mut blamed = choose(barriers, &mut unexplained);
 
         // The delays of a disk and of a link add up, so neither hides the other.
-        let (disks, links) = delays
+        let (disks, links): (_, Vec<_>) = delays
             .into_iter()
             .partition(|delay| matches!(delay.spell.circumstance, Circumstance::SlowDisk(_)));
         blamed.extend(choose(disks, &mut unexplained.clone()));
-        blamed.extend(choose(links, &mut unexplained));
+
+        // The latency of a lost message does not matter. An exchange goes on after a loss, and then it does.
+        let (mut slow, losses): (Vec<_>, _) = links
+            .into_iter()
+            .partition(|link| matches!(link.spell.circumstance, Circumstance::SlowLink(..)));
+        let mut despite_latency = unexplained.clone();
+        let losses = choose(losses, &mut unexplained);
+        if passage.trip == Trip::OneWay {
+            slow.retain(|link| losses.iter().all(|loss| loss.receiver != link.receiver));
+        }
+        blamed.extend(losses);
+        blamed.extend(choose(slow, &mut despite_latency));
 
         let mut open = passage.receivers.iter();
         let has_forgotten = open.any(|receiver| {
             let mut suspects = passage.suspects(receiver).into_iter();
             !unexplained[receiver.index()].is_explained()
+                && !despite_latency[receiver.index()].is_explained()
                 && suspects
                     .any(|suspect| run.chronicle.spells.has_forgotten(suspect, passage.period))
         });

@@ -21,7 +21,8 @@ mod violations;
 use std::sync::Arc;
 
 pub use deeds::DeedReporter;
-pub(crate) use entries::{lacked_write, short_form, write_at};
+use entries::lacked_write;
+pub(crate) use entries::{short_form, write_at};
 use flotilla_raft::{LogIndex, NodeSet, Term, Time};
 use flotilla_text::i18n::{Lang, Translated, list, paragraph};
 use hop_deeds::HopDeeds;
@@ -324,13 +325,15 @@ impl Narration {
 
     fn add_to_story(&mut self, told: &Utterance, world: &World) {
         let repeats_action = told.event == self.told_by_row
-            && told.question.is_none()
+            && matches!(told.question, None | Some(WhyQuestion::Restart(_)))
             && told.sentence.weight() == Weight::Routine;
         if told.sentence.topic() == Some(Topic::Crash) {
             self.story
                 .withdraw_count(told.at, told.event == self.told_by_row);
         }
-        if !repeats_action && world.coverage().is_none() {
+        if repeats_action {
+            self.story.ask_about_action(told);
+        } else if world.coverage().is_none() {
             self.story.add(told);
         }
     }
@@ -365,7 +368,10 @@ impl Narration {
             Some(joined) => Utterance::now(joined, told.term, run),
             None => told,
         });
-        if let Some(question) = &self.question {
+        // The answer about a restart is the same in every run.
+        if let Some(question) = &self.question
+            && !matches!(question, WhyQuestion::Restart(_))
+        {
             self.last_question = Some(HeadlineQuestion {
                 sentence: self.sentence.clone(),
                 question: question.clone(),

@@ -1,32 +1,64 @@
 //! Finds the entries that a sentence names, so that the table of logs can show their commands.
 
 use flotilla_raft::LogIndex;
-use flotilla_text::i18n::Lang;
 
-use super::{Sentence, short_form};
+use super::{Narration, Sentence, WhyQuestion, short_form};
 use crate::explain::facts::OPERATIONS_MAX;
 use crate::explain::observed::Witness;
-use crate::explain::wording::{AddedLine, Line};
+use crate::explain::wording::{AddedLine, Damage, Line};
 use crate::sim::World;
 
-impl Sentence {
-    /// The indices that the sentence gives, and those of the recent writes that it quotes.
+impl Narration {
+    /// The entries that the headline is about: by their index, by their write, or as those for which a leader waits.
     #[doc(hidden)]
     pub fn named_indices(&self, world: &World, witness: &Witness) -> Vec<LogIndex> {
-        // The released lines keep a write, or a list of writes, only as text.
-        let words = self.say(Lang::default());
-        let mut quoted = Vec::new();
-        let mut indices = Vec::from_iter(self.index());
+        let mut indices = Vec::from_iter(self.sentence.index());
 
-        for record in world.operations().iter().rev().take(OPERATIONS_MAX) {
-            let command = short_form(&record.operation);
-            if quotes(&words, &command) && !quoted.contains(&command) {
-                let entries = witness.entries_of(record.number).flatten();
-                indices.extend(entries.map(|entry| entry.index));
-                quoted.push(command);
-            }
+        let mut recent = world.operations().iter().rev().take(OPERATIONS_MAX);
+        let write = self
+            .sentence
+            .write()
+            .and_then(|write| recent.find(|record| short_form(&record.operation) == write));
+        if let Some(number) = self
+            .sentence
+            .request()
+            .or(write.map(|record| record.number))
+        {
+            indices.extend(
+                witness
+                    .entries_of(number)
+                    .flatten()
+                    .map(|entry| entry.index),
+            );
+        }
+
+        if let Some(WhyQuestion::NoCommit(leader)) = self.question
+            && let Some(leader) = world.server(leader)
+        {
+            let open = leader.commit_index().0 + 1..=leader.log().last_index().0;
+            indices.extend(open.rev().take(OPERATIONS_MAX).map(LogIndex));
         }
         indices
+    }
+}
+
+impl Sentence {
+    fn write(&self) -> Option<&str> {
+        match self {
+            Self::Line(Line::SavedOnce(write))
+            | Self::Added(
+                AddedLine::LosesForWrite(.., write)
+                | AddedLine::RejectsWrite(.., write)
+                | AddedLine::Overtaken(_, write, _),
+            )
+            | Self::Violation(
+                _,
+                Damage::StaleValue(.., write, _)
+                | Damage::StaleNothing(_, write, _)
+                | Damage::LostWrite(write, _),
+            ) => Some(write),
+            _ => self.entry().map(|(write, _)| write),
+        }
     }
 
     const fn index(&self) -> Option<LogIndex> {
@@ -36,14 +68,6 @@ impl Sentence {
             Self::Violation(..) => None,
         }
     }
-}
-
-/// A sentence about `max=10` does not quote `x=1`.
-fn quotes(words: &str, command: &str) -> bool {
-    words.match_indices(command).any(|(start, _)| {
-        !words[..start].ends_with(char::is_alphanumeric)
-            && !words[start + command.len()..].starts_with(char::is_alphanumeric)
-    })
 }
 
 const fn index_in_line(line: &Line) -> Option<LogIndex> {

@@ -23,6 +23,7 @@ catalogue! {
         Append(leader: NodeId): "Why did {leader} append this entry?";
         Store(server: NodeId): "Why did {server} accept the entries?";
         Rejection(server: NodeId): "Why did {server} reject the AppendEntries?";
+        BackUp(leader: NodeId, follower: NodeId): "Why did {leader} go back in the log of {follower}?";
         Commit(leader: NodeId, index: LogIndex): "Why did {leader} commit entry {index}?";
         Declaration(leader: NodeId, index: LogIndex): "Why did {leader} declare entry {index} committed?";
         Learn(server: NodeId): "Why did {server} learn of the commit only now?";
@@ -45,6 +46,7 @@ catalogue! {
         LostInCrash(server: NodeId, index: LogIndex, count: u64):
             "Why did {server} lose entry {index}?" | "Why did {server} lose its entries from index {index} on?" for count;
         Empty(server: NodeId): "Why did {server} restart empty?";
+        Restart(server: NodeId): "Why must {server} rebuild its store?";
         RandomFault: "Why did this happen without an action?";
         Violation: "Why did this go wrong?";
         WrongResult(_operation: u64): "Why did the client get a wrong result?";
@@ -53,6 +55,32 @@ catalogue! {
 }
 
 impl WhyQuestion {
+    /// The server whose check of Figure 2 answers the question.
+    pub const fn decider(&self) -> Option<NodeId> {
+        use WhyQuestion::*;
+        match *self {
+            Election(server)
+            | Win(server, _)
+            | Vote(server, _)
+            | Refusal(server, _)
+            | StepDown(server)
+            | Append(server)
+            | Store(server)
+            | Rejection(server)
+            | BackUp(server, _)
+            | Commit(server, _)
+            | Declaration(server, _)
+            | Learn(server)
+            | OwnTerm(server, _)
+            | Overwrite(server) => Some(server),
+            NoLeader | NoMajority | LateElection(_) | CannotWin(_) | FailedTransfer(..)
+            | NoCommit(_) | Unnoticed(_) | Unreached(..) | Behind(_) | Snapshot(_)
+            | Compaction(_) | Read(..) | Unserved(..) | Retry(_) | Members(_) | ChangeWaits(_)
+            | ChangeDropped(_) | ChangeSuperseded(..) | Unsent(_) | LostInCrash(..) | Empty(_)
+            | Restart(_) | RandomFault | Violation | WrongResult(_) | LostWrite(_) => None,
+        }
+    }
+
     /// The sentence must be about the world's last event. A real cluster may have other reasons than ours, so the
     /// sentences of a recorded run have no question.
     pub(crate) fn about(sentence: &Sentence, run: Observers<'_>) -> Option<Self> {
@@ -102,8 +130,8 @@ impl WhyQuestion {
             Appends(leader, _) => Self::Append(leader),
             Store(servers, ..) => Self::Store(actor_among(servers.0, world)?),
             Reject(servers, ..) => Self::Rejection(actor_among(servers.0, world)?),
-            BacksUp(_) => last_rule(world, |_, rule| match *rule {
-                Rule::BackUp { of, .. } => Some(Self::Rejection(of)),
+            BacksUp(_) => last_rule(world, |leader, rule| match *rule {
+                Rule::BackUp { of, .. } => Some(Self::BackUp(leader, of)),
                 _ => None,
             })?,
             Committed(..)
@@ -155,10 +183,9 @@ impl WhyQuestion {
 
             CrashedBeforeSending(server, _) => Self::Unsent(server),
             CrashedTooMany(..) | CrashedLast(_) | TooFewWork(..) => Self::NoMajority,
-            LeaderCrashed(_) | Crashed(..) | EnoughWork(..) | CrashedPlain(_) | Restarted(_)
-            | Paused(_) | Resumed(_) | Isolated(_) | Partitioned(_) | Healed => {
-                random_fault(world)?
-            }
+            Restarted(server) => random_fault(world).unwrap_or(Self::Restart(server)),
+            LeaderCrashed(_) | Crashed(..) | EnoughWork(..) | CrashedPlain(_) | Paused(_)
+            | Resumed(_) | Isolated(_) | Partitioned(_) | Healed => random_fault(world)?,
 
             // These only repeat an action.
             Writes(..) | StartsRead(..) | Asks(..) | RequestsWrite(_) | RequestsRead(_)

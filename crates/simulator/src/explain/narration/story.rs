@@ -111,6 +111,18 @@ impl RunStory {
         }
     }
 
+    /// The row of an action takes over the question of the sentence that only repeats it.
+    pub(super) fn ask_about_action(&mut self, repetition: &Utterance) {
+        let action = self
+            .recent()
+            .find(|(_, row)| row.event == repetition.event && row.step().is_some());
+        if let Some(index) = action.map(|(index, _)| index)
+            && repetition.question.is_some()
+        {
+            self.row_mut(index).question = repetition.question.clone();
+        }
+    }
+
     /// Counts the operations that the load's clients have completed in the world's last event.
     pub(super) fn count_load(&mut self, world: &World) {
         for happening in world.happenings() {
@@ -283,7 +295,10 @@ impl RunStory {
         match stage {
             Candidacy => {
                 let timeouts = self.trailing(|row| matches!(row.stage(), Some(Candidacy | Rival)));
-                if timeouts > 1 {
+                // Servers that time out at once make one attempt.
+                if timeouts > 1
+                    && self.rows[self.rows.len() - timeouts].at < self.rows[self.rows.len() - 1].at
+                {
                     let until = self.rows[self.rows.len() - 1].at;
                     self.remove_last(timeouts - 1);
                     self.row_mut(self.rows.len() - 1).sequel = Some(Sequel::Timeouts(until));

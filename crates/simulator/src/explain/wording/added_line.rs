@@ -63,7 +63,7 @@ catalogue! {
             "{read} The read began before {write} was saved, so it may miss that write.";
         Deaf(leader: NodeId): "The messages of {leader} get out, but too few replies come back: it cannot confirm any write.";
         /// `what` is an operation, such as "write x=1".
-        StillWaits(what: Translated, leader: NodeId): "“{what}” still waits: {leader} has too few replies so far.";
+        StillWaits(what: Translated, leader: NodeId): "“{what}” still waits: {leader} counts too few copies so far.";
         /// `writes` is a list such as "x=1, x=2".
         CommitsInherited(leader: NodeId, writes: Translated):
             "{leader} commits an entry of its own term, and that commit covers {writes} too.";

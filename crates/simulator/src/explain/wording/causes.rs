@@ -41,6 +41,7 @@ catalogue! {
         Campaigned(server: NodeId, term: Term): "{server} tried to win term {term}.";
         Won(server: NodeId, term: Term): "{server} won term {term}.";
         SteppedDown(server: NodeId): "{server} stepped down.";
+        Committed(leader: NodeId, index: LogIndex): "{leader} committed entry {index}.";
         CommittedWithout(leader: NodeId, index: LogIndex, server: NodeId): "{leader} committed entry {index} without {server}.";
         Compacted(server: NodeId, index: LogIndex): "{server} replaced the entries up to index {index} with a snapshot.";
 

@@ -169,6 +169,13 @@ impl Placeholder for InWords<Probability> {
     }
 }
 
+/// The groups of a partition.
+impl Placeholder for InWords<Vec<NodeSet>> {
+    fn in_lang(&self, lang: Lang) -> impl Display {
+        Vec::from_iter(self.0.iter().map(|group| list(group.iter(), lang))).join(" | ")
+    }
+}
+
 impl Placeholder for InWords<Box<Detail>> {
     fn in_lang(&self, lang: Lang) -> impl Display {
         self.0.say(lang)

@@ -3,7 +3,7 @@
 //! The sentences about the past come first. Those about the present state follow, by their subjects. "This entry",
 //! "this server" and "the operation" are the clicked things.
 
-use flotilla_raft::{LogIndex, MembershipChange, NodeId, Policy, Rule, Span, Term, Time};
+use flotilla_raft::{LogIndex, MembershipChange, NodeId, NodeSet, Policy, Rule, Span, Term, Time};
 use flotilla_text::i18n::{Lang, catalogue, paragraph};
 
 use super::{Addressee, InWords, Lapse, Needed, OnLinks, Several, Share, Source, Voters};
@@ -39,13 +39,15 @@ catalogue! {
         Clock(server: NodeId, rate: ClockRate, _period: Period): "The clock of {server} ran at {rate} times the normal speed.";
         /// `team` is a count such as "2 of 5 servers".
         TooFew(server: NodeId, team: Share, _awaited: LogIndex): "{server} could count on only {team}, and needed {needed}.", needed = Needed(team.0);
+        /// `groups` is a list such as "S1, S2 | S4, S5".
+        NoGroupIsEnough(groups: InWords<Vec<NodeSet>>, _largest: Share): "No group of working voters was a majority: {groups}.";
         /// "That" is the count in the sentence before.
         HadConfirmed(servers: Several, index: LogIndex, _leader: NodeId): "That includes {servers}, which had already confirmed entry {index}.";
         /// The sentences after this one tell the faults of that earlier time.
         Outage(server: NodeId, until: InWords<Time>): "Until {until}, too few servers had been able to answer {server}.";
 
         NoLeaderYet: "All servers start as followers, and there was no leader yet to send them heartbeats.";
-        Silence(server: NodeId, leader: NodeId, duration: InWords<Span>): "{server} had got no heartbeat from the leader {leader} for {duration}.";
+        Silence(server: NodeId, leader: NodeId, _duration: Span): "{server} had timed out before a heartbeat from the leader {leader} arrived.";
         RefusedLeader(server: NodeId, leader: NodeId): "{server} had rejected the heartbeats of the leader {leader}, because its own term was higher.";
         LeaderCrashed(leader: NodeId): "The leader {leader} had crashed, so its heartbeats had stopped.";
         LedUntilCrash(server: NodeId): "{server} had been the leader until it crashed, and a server always restarts as a follower.";
@@ -57,7 +59,6 @@ catalogue! {
         Outside(server: NodeId): "{server} had been removed, and a leader sends heartbeats only to members.";
         PreVotesGranted(server: NodeId, votes: Share):
             "{server} had first sent PreVotes. It had a yes from {votes}, and needed {needed}.", needed = Needed(votes.0);
-        OnlyAsks(server: NodeId): "{server} sent PreVotes, and would raise its term only if a majority granted them.";
         Votes(server: NodeId, votes: Share):
             "{server} had the votes of {votes} ({voters}), and needed {needed}.", voters = Several(votes.0.nodes()), needed = Needed(votes.0);
         SplitVote(term: Term, candidates: Several): "Nobody had won term {term}: {candidates} were candidates at once, and split the votes.";
@@ -67,8 +68,6 @@ catalogue! {
         CouldNotWin(candidate: NodeId, index: LogIndex): "{candidate} could not have won anyway, because it lacked the committed entry {index} (§5.4.1).";
         FreeVote(voter: NodeId, candidate: NodeId):
             "{voter} had not voted for anybody else in this term, and the log of {candidate} was at least as up to date as its own.";
-        /// `write` is a key and its value, such as "x=1", here and below.
-        LacksWrite(candidate: NodeId, write: String, voter: NodeId): "{candidate} lacked {write}, which {voter} stored. So the log of {voter} was more up to date.";
         HigherTerm(server: NodeId, own: Term, sender: NodeId, term: Term): "{server} was the leader of term {own}, and a message from {sender} had the higher term {term}.";
         RaisedTerm(candidate: NodeId, term: Term): "{candidate} had raised the term to {term} by asking for votes.";
         Replaced(leader: NodeId, successor: NodeId, term: Term): "{leader} has been replaced: {successor} has won the election of term {term} (§5.2).";
@@ -84,6 +83,7 @@ catalogue! {
         Copies(leader: NodeId, index: LogIndex, copies: Share):
             "{leader} counted entry {index} on {copies} ({holders}), and needed {needed}.", holders = Several(copies.0.nodes()), needed = Needed(copies.0);
         CommitTook(duration: InWords<Span>): "The commit took {duration}.";
+        /// `write` is a key and its value, such as "x=1", here and below.
         NeededOwnEntry(write: String, index: LogIndex, leader: NodeId, own: LogIndex):
             "{write} is entry {index}, from an earlier term. So {leader} could commit it only together with entry {own}, from its own term.";
         AppendedTooLate(server: NodeId, successor: NodeId, term: Term):
@@ -121,7 +121,6 @@ catalogue! {
         NoLeaderToAsk(server: NodeId): "A follower serves a read only after the leader has told it what is committed. {server} had no leader that told it.";
         NoReply(server: NodeId, _operation: u64): "The client had got no result from {server}.";
         AwaitedLeader(leader: NodeId, term: Term, time: InWords<Time>): "The request had to wait until {leader} won term {term}, at {time}.";
-        SameSession(_operation: u64): "Each attempt had the same session and number, so the servers could recognise a repetition.";
         SessionGone(_operation: u64): "The servers had forgotten the client's session, so they could not tell a retry from a new write.";
 
         UsedAtOnce(leader: NodeId, index: LogIndex): "{leader} appended the new configuration as entry {index}. A server uses it at once, without waiting for the commit.";
@@ -275,7 +274,7 @@ catalogue! {
         /// "It" is the leader.
         RemainsLeader: "By Raft's rules, it remains leader until it hears of a later term.";
         GaveUpTransfer(time: InWords<Time>, server: NodeId, successor: NodeId):
-            "At {time}, {server} gave up the transfer of leadership, because {successor} had not taken over within an election timeout (dissertation §3.10).";
+            "At {time}, {server} gave up the transfer of leadership, because it had not heard within an election timeout that {successor} had taken over (dissertation §3.10).";
         WaitsToTransfer(server: NodeId, successor: NodeId):
             "{server} is waiting to transfer leadership to {successor}, which must get the whole log first. By Raft's rules, it gives up after an election timeout (dissertation §3.10).";
         AbandonedChange(server: NodeId, time: InWords<Time>, change: InWords<MembershipChange>, learners: Several):
@@ -621,6 +620,31 @@ impl Reason {
         paragraph(reasons.iter().map(|reason| reason.say(lang)), lang)
     }
 
+    /// `true` if the sentence only words a check of Figure 2 that this server has made.
+    pub fn is_check_of(&self, decider: NodeId) -> bool {
+        match *self {
+            Self::Votes(server, _)
+            | Self::PreVotesGranted(server, _)
+            | Self::FreeVote(server, _)
+            | Self::HigherTerm(server, ..)
+            | Self::IsLeader(server, _)
+            | Self::LogsMatched(server, _)
+            | Self::LogsDiffered(server, ..)
+            | Self::Copies(server, ..)
+            | Self::ToldByLeader(server, ..)
+            | Self::EarlierTerm(_, _, server, _)
+            | Self::Conflict(server, ..)
+            | Self::StillLeads(server)
+            | Self::VotedForItself(server) => server == decider,
+            Self::StaleTerm(voters, ..)
+            | Self::LiveLeader(voters, _)
+            | Self::AlreadyVoted(voters, _)
+            | Self::EmptyLog(voters, ..)
+            | Self::OutdatedLog(voters, ..) => voters.0 == decider.into(),
+            _ => false,
+        }
+    }
+
     pub(crate) const fn is_fault(&self) -> bool {
         matches!(
             self,
@@ -643,6 +667,7 @@ impl Reason {
                 | Self::SlowLinks(..)
                 | Self::Clock(..)
                 | Self::ShortTimeout(..)
+                | Self::NotOnDisk(..)
                 | Self::Forced(_)
                 | Self::Outside(_)
         )

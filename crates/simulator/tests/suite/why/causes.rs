@@ -45,6 +45,7 @@ struct CauseExperiment {
     nodes: u64,
     settings: String,
     causes: Vec<(u64, String)>,
+    further: Vec<(u64, String)>,
     others: Vec<(u64, String)>,
     question: String,
     from: u64,
@@ -90,7 +91,14 @@ fn laboratory() -> Laboratory {
 struct TimedVerb {
     millis: u64,
     verb: String,
-    is_cause: bool,
+    part: Part,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Part {
+    Direct,
+    Further,
+    None,
 }
 
 struct AnsweredRun {
@@ -100,20 +108,22 @@ struct AnsweredRun {
 }
 
 fn actions_of(experiment: &CauseExperiment) -> Vec<TimedVerb> {
-    let causes = experiment.causes.iter().map(|step| (step, true));
-    let others = experiment.others.iter().map(|step| (step, false));
+    let causes = experiment.causes.iter().map(|step| (step, Part::Direct));
+    let further = experiment.further.iter().map(|step| (step, Part::Further));
+    let others = experiment.others.iter().map(|step| (step, Part::None));
     let actions = others
         .chain(causes)
-        .map(|((after, verb), is_cause)| TimedVerb {
+        .chain(further)
+        .map(|((after, verb), part)| TimedVerb {
             millis: START + after,
             verb: verb.clone(),
-            is_cause,
+            part,
         });
 
     let first_election = TimedVerb {
         millis: 10,
         verb: "timeout = 'S1'".to_owned(),
-        is_cause: false,
+        part: Part::None,
     };
     sorted(actions.chain([first_election]).collect())
 }
@@ -138,7 +148,7 @@ fn with_idle_faults(
         actions.push(TimedVerb {
             millis,
             verb: verb.replace("$V", server),
-            is_cause: false,
+            part: Part::None,
         })
     };
 
@@ -230,13 +240,25 @@ fn flaw(experiment: &CauseExperiment, actions: &[TimedVerb], seed: u64) -> Optio
     };
 
     let named = BTreeSet::from_iter(reasoning.causes.iter().filter_map(|cause| cause.step()));
+    let further = run.further_answers(&reasoning, &mut Vec::new());
+    let further = BTreeSet::from_iter(
+        further
+            .iter()
+            .flat_map(|(_, answer)| &answer.causes)
+            .filter_map(|cause| cause.step()),
+    );
     let mut flaws = Vec::new();
     for (step, action) in actions.iter().enumerate() {
         let TimedVerb { millis, verb, .. } = action;
-        match (action.is_cause, named.contains(&step)) {
-            (true, false) => flaws.push(format!("omits `{verb}` at {millis} ms")),
-            (false, true) => flaws.push(format!("blames `{verb}` at {millis} ms")),
-            (true, true) | (false, false) => {}
+        match (action.part, named.contains(&step)) {
+            (Part::Direct, false) => flaws.push(format!("omits `{verb}` at {millis} ms")),
+            (Part::Further | Part::None, true) => {
+                flaws.push(format!("blames `{verb}` at {millis} ms"))
+            }
+            (Part::Further, false) if !further.contains(&step) => {
+                flaws.push(format!("no further answer names `{verb}` at {millis} ms"))
+            }
+            (Part::Direct, true) | (Part::Further | Part::None, false) => {}
         }
     }
 
@@ -280,7 +302,11 @@ fn no_event_happens_without_one_of_its_causes() {
     let mut needless = Vec::new();
     for experiment in &laboratory().experiments {
         let actions = actions_of(experiment);
-        for (step, action) in actions.iter().enumerate().filter(|(_, it)| it.is_cause) {
+        for (step, action) in actions
+            .iter()
+            .enumerate()
+            .filter(|(_, action)| action.part != Part::None)
+        {
             let mut fewer = actions.clone();
             fewer.remove(step);
 

@@ -11,6 +11,7 @@
 //! ```
 //!
 //! Each answer to that question must have the words after `names`, and none may have those after `never names`.
+//! A written answer appears as its id, such as `[two-leaders]`.
 //! `told once`, `never told` and `in order: A … B` are about the whole story, followed by the last answer about the leader.
 
 use std::fs;
@@ -181,6 +182,9 @@ fn answer(reasoning: &Reasoning, run: &Run) -> String {
         .iter()
         .map(|reason| format!(" {reason}"))
         .collect();
+    if let Some(rule) = reasoning.written_answer() {
+        text += &format!(" [{}]", rule.answer);
+    }
     let causes = reasoning.causes.iter().map(|cause| {
         let words = cause.say(run.scenario(), Lang::English);
         match cause.occasion {

@@ -49,6 +49,7 @@ claims_of!(CauseNote, CAUSES, fn note(at) {
     Campaigned(server, wanted) => [now!(at, Happening::Rule(id, Rule::StartElection { term } | Rule::StartPreVote { campaign_term: term }) if (id, term) == (server, wanted) || !at.has_rafts_rules())],
     Won(server, term) => [at.world.happenings().contains(&Happening::Rule(server, Rule::BecomeLeader { term }))],
     SteppedDown(server) => [now!(at, Happening::Rule(id, Rule::StepDown { .. }) if id == server)],
+    Committed(leader, index) => [now!(at, Happening::Rule(id, Rule::LeaderCommit { new, .. }) if (id, new) == (leader, index))],
     CommittedWithout(leader, index, server) => [commits_without(at.world, leader, index, server)],
     Compacted(server, last) => [now!(at, Happening::Rule(id, Rule::TakeSnapshot { index }) if (id, index) == (server, last))],
 

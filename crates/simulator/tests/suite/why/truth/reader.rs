@@ -123,7 +123,10 @@ pub fn judge_answer(
     let said = || format!("{question} {reasoning:?}");
 
     verdicts.add(run, questions::question(question, truth), said);
-    let is_answered = !reasoning.reasons.is_empty() || reasoning.is_incomplete;
+    let is_answered = !reasoning.reasons.is_empty()
+        || reasoning.is_incomplete
+        || matches!(question, WhyQuestion::Retry(_) | WhyQuestion::Restart(_))
+            && reasoning.written_answer().is_some();
     verdicts.demand(
         run,
         "a question gets a reason, or an admission",

@@ -75,11 +75,16 @@ claims_of!(Reason, REASONS, fn reason(at) {
         team.0.nodes() == team_for(at, server, awaited).intersection(team.0.of().electorate()),
     ],
     HadConfirmed(servers, index, leader) => [is_subset(servers.0, at.acknowledged(leader, index).difference(at.team(leader)))],
+    NoGroupIsEnough(groups, largest) => [
+        is_in_use(at, largest.0),
+        groups.0.iter().all(|&group| !is_majority(group, *largest.0.of()) && group.difference(at.running()).is_empty()),
+        groups.0.windows(2).all(|pair| each(pair[0], |one| at.reach(one).intersection(pair[1]).is_empty())),
+    ],
     Outage(_, until) => [at.happenings().any(|(time, happening)| time == until.0
         && matches!(happening, Happening::Restarted(_) | Happening::Resumed(_) | Happening::Crashed(_) | Happening::LinkHealed(..) | Happening::Partitioned(_) | Happening::DiskGoesOn(_)))],
 
     NoLeaderYet => [at.past().any(|world| world.leader().is_none())],
-    Silence(server, leader, duration) => [at.has_ever_led(leader) && was_silent(at, server, leader, duration.0)],
+    Silence(server, leader, duration) => [at.has_ever_led(leader) && was_silent(at, server, leader, duration)],
     RefusedLeader(server, leader) => [at.has_ever_led(leader) && ever!(at, Happening::Rule(id, Rule::RefuseStaleTerm { .. }) if id == server)],
     LeaderCrashed(leader) => [at.has_ever_led(leader) && ever!(at, Happening::Crashed(id) if id == leader)],
     LedUntilCrash(server) => [at.has_ever_led(server) && ever!(at, Happening::Crashed(id) if id == server)],
@@ -90,7 +95,6 @@ claims_of!(Reason, REASONS, fn reason(at) {
     ShortTimeout(server, timeout, heartbeat) => [at.server(server).raft().election_timeout.low() == timeout.0 && !at.those(|leader| leader.raft().heartbeat == heartbeat.0).is_empty()],
     Outside(server) => [was_removed(at, server)],
     PreVotesGranted(server, votes) => [votes.0.is_quorum(), each(votes.0.nodes(), |voter| voter == server || ever!(at, Happening::Rule(id, Rule::GrantPreVote { to, .. }) if (id, to) == (voter, server)))],
-    OnlyAsks(server) => [now!(at, Happening::Rule(id, Rule::StartPreVote { .. }) if id == server)],
     Votes(server, votes) => [
         is_in_use(at, votes.0),
         !at.has_rafts_rules() || votes.0.nodes() == deciding_votes(at, server).intersection(votes.0.of().electorate()),
@@ -102,8 +106,6 @@ claims_of!(Reason, REASONS, fn reason(at) {
     CouldNotWin(candidate, index) => [at.has_guarantees(), index <= at.last_committed(), !at.has_committed(candidate, index)],
     FreeVote(voter, candidate) => [now!(at, Happening::Delivered(MessageHead { from, says: MessageSummary::RequestVote { last }, .. })
         if from == candidate && last >= end(at.log_before(voter)))],
-    LacksWrite(candidate, write, voter) => [
-        at.entries(&write).iter().any(|&(index, term)| at.server(voter).log().covers(index, term) && !at.server(candidate).log().covers(index, term))],
     HigherTerm(server, own, sender, term) => [own < term && has_won(at, server, own) && now!(at, Happening::Delivered(head) if (head.from, head.to, head.term) == (sender, server, term))],
     RaisedTerm(candidate, term) => [has_campaigned(at, candidate, term)],
     HeardTooFew(server, heard) => [
@@ -177,7 +179,6 @@ claims_of!(Reason, REASONS, fn reason(at) {
     NotLeader(server) | NoLeaderToAsk(server) => [at.were(server, |server| !server.is_leader())],
     NoReply(_, number) => [!is_ok(at, number)],
     AwaitedLeader(leader, term, time) => [happened_at(at, time.0, |happening| *happening == Happening::Rule(leader, Rule::BecomeLeader { term }))],
-    SameSession(number) => [is_ok(at, number)],
     SessionGone(operation) => [ever!(at, Happening::Operation { number, step: OperationStep::SessionExpired(_) } if number == operation)],
 
     UsedAtOnce(leader, index) => [at.server(leader).log().get(index).and_then(|entry| entry.configuration()).is_some_and(|new| new.voters() == at.members(leader).voters())],
