@@ -124,7 +124,9 @@ const VIEWS = {
   "figure 2": panel(words.figure2),
   "let me decide": async (page) => {
     await seek(page, 0);
-    const figure = await openTab(page, words.figure2);
+    await openTab(page, words.figure2);
+    await button(page, "Back to the explanation").click();
+    const figure = page.locator(".why-tab");
     await figure.getByRole("checkbox").check();
     await page.keyboard.press("s");
     await button(figure, "Refuse the vote").click();

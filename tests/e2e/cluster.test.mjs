@@ -137,7 +137,7 @@ walk("a minority leader commits nothing and healing repairs its log", async (pag
   // The old leader takes a write that is sent to it, but cannot commit it.
   const length = async () => (await stateOf(page, leader)).log.length;
   const before = await length();
-  await fromMore(page, `Write to ${leader}, the old leader`);
+  await button(page, `Write to ${leader}, the old leader`).click();
   await eventually(async () => assert((await length()) > before));
   assert.equal((await stateOf(page, leader)).state.x, "1");
   await button(page, words.heal).click();

@@ -16,7 +16,7 @@ const pass = async (page, millis) => stand(page, (await state(page)).simulated_u
 
 walk("PreVote keeps the leader that a returning server deposes", async (page) => {
   await pass(page, 400);
-  await fromMore(page, "Isolate S1");
+  await choose(page, "S1", words.isolate);
   await pass(page, 1_500);
   await button(page, words.heal).click();
   await button(page, words.whatIf).click();

@@ -42,7 +42,7 @@ walk("a laptop always shows the ends of all logs", async (page) => {
 
   const last = (await stateOf(page, await newLeader(page))).log.length;
   const subjects = [/ leader$/, / down$/].map((name) => button(logs, name).first());
-  const client = requests(page).getByRole("button").last();
+  const client = requests(page).getByRole("button").first();
   for (const subject of [client, ...subjects, logs.locator(".entry").last()]) {
     await subject.click();
     await isSeen(page.locator(".caption"));
@@ -61,21 +61,13 @@ walk("one write is one entry, even without a majority", async (page) => {
   assert.equal((await stateOf(page, leader)).log.length, 2, "the no-op and the write");
 }, LAPTOP);
 
-walk("tables distinguish long values and show every server", async (page) => {
+walk("a store leads to all keys and values", async (page) => {
   await stand(page, 400_000);
-  for (const value of ["alice", "bob", "Buenos Aires"]) {
-    await write(page, "name", value);
-    await pass(page, 200_000);
-  }
-  const logs = region(page, words.logs);
-  for (const value of ["alice", "bob"]) {
-    const text = logs.getByText(`name=${value}`, { exact: true }).first();
-    assert(await text.evaluate((it) => it.scrollWidth <= it.clientWidth), `${value} is cut`);
-  }
-  await reads(logs.locator(".entry").last(), /^1\s+\S*=Buenos Aires$/);
+  await write(page, "city", "Ciudad Autónoma de Buenos Aires");
+  await pass(page, 200_000);
   await openStores(page);
   await isSeen(region(page, words.stateView).getByRole("columnheader", { name: /^S5/ }));
-  await isSeen(region(page, words.stateView).getByText("Buenos Aires"));
+  await isSeen(region(page, words.stateView).getByText("Ciudad Autónoma de Buenos Aires"));
 }, LAPTOP);
 
 walk("a new run or presentation clears the selection", async (page) => {

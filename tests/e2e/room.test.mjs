@@ -5,12 +5,11 @@ import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import { isInSight, misdrawnLogs } from "./layout.mjs";
 import {
-  button, choose, counts, fromHeader, inClock, newLeader, reads, region, requests, stand, state, step, words, write,
+  button, choose, counts, drawn, fromHeader, inClock, newLeader, reads, region, requests, stand, state, step, words, write,
 } from "./user.mjs";
 
 const LAPTOP = { viewport: { width: 1366, height: 650 }, reducedMotion: "reduce" };
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, reducedMotion: "reduce" };
-const LOW_PHONE = { ...PHONE, viewport: { width: 375, height: 667 } };
 
 const WRITES = [
   "data1=hola", "name=Ada", "city=Medellín", "balance=100", "城市=北京", "país=Perú", "user=Alexander", "user=Alexandra",
@@ -57,16 +56,13 @@ function visibleTexts() {
   };
 }
 
-/** The commands can be told apart, each store accounts for all its keys, and no request is cut. */
+/** The commands are whole, each store accounts for all its keys, and no request is cut. */
 function showsData(page, commands) {
   return eventually(async () => {
     const { entries, stores, requests } = await page.evaluate(visibleTexts);
-    const shown = commands.map((command) => {
-      const lines = entries.find(({ title }) => title.includes(` ${command},`))?.lines ?? [];
-      assert(lines.every(Boolean) && /[\p{L}\d]/u.test(lines.join("")), `${command} shows as “${lines}”`);
-      return lines.join("");
-    });
-    assert.equal(new Set(shown).size, commands.length, `${commands} show as ${shown}`);
+    for (const command of commands) {
+      assert.equal(entries.find(({ title }) => title.includes(` ${command},`))?.lines.join(""), command);
+    }
 
     const { nodes } = await state(page);
     const storeOf = (id) => nodes.find((node) => node.id === id).state;
@@ -83,39 +79,98 @@ function showsData(page, commands) {
   });
 }
 
-for (const [where, options, latest, hasPanel] of [
-  ["on a laptop", LAPTOP, 6, false],
-  ["beside the panel", LAPTOP, 3, true],
-  ["on a phone", PHONE, 3, false],
-  ["on a low phone", LOW_PHONE, 3, false],
-]) {
-  walk(`the latest ${latest} writes can be told apart ${where}`, async (page) => {
-    await stand(page, 410_000);
-    if (hasPanel) {
-      const seats = await boxes(page.locator("[data-node]"));
-      await fromHeader(page, words.details);
-      await region(page, words.story).waitFor();
-      assert.deepEqual(await boxes(page.locator("[data-node]")), seats);
+/** In the page: the texts beside the ring that leave their box, or lie over another text. */
+function cutOrCovered() {
+  const problems = [];
+  const texts = [];
+  const walker = document.createTreeWalker(document.querySelector(".side"), NodeFilter.SHOW_TEXT);
+  while (walker.nextNode()) {
+    const { data, parentElement } = walker.currentNode;
+    const box = parentElement.closest(".entry-mark, .store, .slot, .under-logs > *, .requests, td, th");
+    if (!data.trim() || !box || parentElement.closest(".visually-hidden, .overwritten")) continue;
+
+    const range = document.createRange();
+    range.selectNode(walker.currentNode);
+    for (const { left, right, top, bottom, height } of range.getClientRects()) {
+      // A line is higher than its letters.
+      const text = { data, left: left + 1, right: right - 1, top: top + height / 4, bottom: bottom - height / 4 };
+      const edges = [box, parentElement.closest("bdi") ?? box].map((around) => around.getBoundingClientRect());
+      const leaves = (edge) => text.left < edge.left || text.right > edge.right || text.top < edge.top || text.bottom > edge.bottom;
+      const meets = (other) => text.left < other.right && other.left < text.right && text.top < other.bottom && other.top < text.bottom;
+      if (edges.some(leaves) || /\S…|…\S/.test(data)) problems.push(`“${data}” is cut`);
+      for (const other of texts.filter(meets)) problems.push(`“${data}” lies over “${other.data}”`);
+      texts.push(text);
     }
+  }
+  for (const term of document.querySelectorAll(".logs .entry-mark b")) {
+    if (!term.checkVisibility()) problems.push("an entry has no term");
+  }
+  return problems;
+}
 
-    for (const [count, command] of WRITES.entries()) {
-      if (count === 4) await button(page, words.crashLeader).click();
-      // The isolated leader still takes one write, which stays open.
-      if (count === 12) await choose(page, await newLeader(page), words.isolate);
-      if (count === 4 || count === 13) await pass(page, 1_500);
+/** A leader is cut off, and both sides get writes. The network heals after 1.4 s. */
+function conflictAmong(nodes) {
+  const request = (command, at, node) => {
+    const [key, value] = command.split("=");
+    return `{ at = "${at}ms", request = { put = "${key}", value = "${value}", node = "${node}" } }`;
+  };
+  const steps = [
+    '{ manual_timeouts = true }, { timeout = "S1" }',
+    ...WRITES.slice(0, 11).map((command, count) => request(command, 100 + 40 * count, "S1")),
+    '{ at = "700ms", isolate = "S1" }',
+    request(WRITES[11], 710, "S1"),
+    '{ at = "800ms", timeout = "S2" }',
+    ...WRITES.slice(12).map((command, count) => request(command, 900 + 40 * count, "S2")),
+    '{ at = "1400ms", heal = true }',
+  ];
+  return `title = "T"\nnodes = ${nodes}\nstep = [${steps}]`;
+}
 
-      await write(page, ...command.split("="));
-      for (const millis of [25, 100]) {
-        await pass(page, millis);
-        await showsData(page, WRITES.slice(0, count + 1).slice(-latest));
+for (const locale of ["es", "zh"]) {
+  walk(`no screen cuts or covers a word of the logs: ${locale}`, async (page) => {
+    const problems = new Set();
+    for (const nodes of [3, 5, 9]) {
+      await page.evaluate((scenario) => window.flotilla.load(scenario), conflictAmong(nodes));
+      for (const at of [905_000, 1_300_000, 1_440_000]) {
+        await page.evaluate((at) => [window.flotilla.pause(), window.flotilla.run_until(at)], at);
+        for (const [width, height] of [[360, 640], [390, 844], [820, 1100], [1024, 700], [1366, 650], [2560, 1300]]) {
+          await page.setViewportSize({ width, height });
+          await drawn(page);
+          await drawn(page);
+          const found = [...(await page.evaluate(cutOrCovered)), ...(await page.evaluate(misdrawnLogs))];
+          for (const problem of found) problems.add(`${nodes} servers at ${width} × ${height}: ${problem}`);
+        }
       }
     }
-
-    await reads(requests(page), /\d+ more\s+✓ saved\s+cidade=São Paulo\s+waits/);
-    await button(requests(page), /^\d+ more/).click();
-    await counts(page.locator(".request:not(.is-fold)"), WRITES.length);
-  }, options);
+    assert.deepEqual([...problems], []);
+  }, { ...LAPTOP, locale });
 }
+
+walk("the latest writes are whole, and the stores one press away", async (page) => {
+  const writes = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((number) => `stock=25${number}`);
+  await stand(page, 410_000);
+  await writeAll(page, ["name=Ada", ...writes]);
+  await showsData(page, writes.slice(-6));
+  await counts(page.locator(".logs .store"), 5);
+
+  const seats = await boxes(page.locator("[data-node]"));
+  await page.locator(".decision-line").click();
+  await region(page, /^Why did/).waitFor();
+  assert.deepEqual(await boxes(page.locator("[data-node]")), seats);
+  await showsData(page, writes.slice(-3));
+
+  for (const [width, height, whole] of [[360, 640, 2], [390, 664, 3]]) {
+    await page.setViewportSize({ width, height });
+    await showsData(page, writes.slice(-whole));
+  }
+  assert(await page.locator(".entry").first().evaluate(isInSight), "the answer covers the logs");
+  assert.equal(await page.evaluate(() => document.documentElement.scrollHeight), 664);
+
+  await button(page, "Stores").click();
+  await reads(page.locator(".logs .store").last(), /name: Ada\s+stock: 259/);
+  await button(requests(page), /^9 more/).click();
+  await counts(page.locator(".request:not(.is-fold)"), 10);
+}, { ...LAPTOP, hasTouch: true });
 
 walk("an old entry shows its command while the headline names it", async (page) => {
   await stand(page, 410_000);
@@ -187,15 +242,14 @@ for (const [where, options] of [["a laptop", LAPTOP], ["a phone", PHONE]]) {
     await stand(page, 889_000);
     const columns = await boxes(page.locator(".log-index"));
     await step(page);
-    const badge = page.getByRole("img", { name: /^The decision of S\d: rejects \(terms 1 ≠ 2\)/ });
-    await reads(badge, /terms\s+1 ≠ 2\s+S\d: rejects/);
+    const line = page.locator(".decision-line");
+    await reads(line, /S\d compares the terms of entry 3: 1\s≠\s2\. It rejects/);
     assert.deepEqual(await boxes(page.locator(".log-index")), columns);
 
     const outlined = await page.locator(".decision-spot + .entry").evaluateAll((all) => all.map((entry) => entry.dataset.entry));
     assert.match(`${outlined}`, /^[12]-3,4-3$/);
-    assert(await badge.evaluate(isInSight));
-    const [{ left, right }] = await boxes(badge);
-    for (const box of await boxes(page.locator(".entry, .store"))) assert(box.right <= left || box.left >= right);
+    assert(await line.evaluate(isInSight));
+    assert.deepEqual(await page.evaluate(cutOrCovered), []);
     await showsData(page, ["y=4", "y=5"]);
   }, options);
 }

@@ -52,7 +52,7 @@ for (const [device, options] of Object.entries({
     const answer = region(page, "Why: With the changed rules");
     await button(region(page, "With the changed rules"), "Why?").click();
     await hasFocus(answer.locator("#answer"));
-    await reads(answer, /A step of the scenario/);
+    await reads(answer, /Action: /);
     await isUsable(page);
     await answer.locator("button.why-moment").first().click();
     await button(answer, /^Back to/).click();

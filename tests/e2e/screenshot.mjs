@@ -68,7 +68,8 @@ function gif(frames) {
 async function film(page) {
   await page.setViewportSize(FILM_WINDOW);
   await stand(page, 166_000, REFUSED_VOTE);
-  await openTab(page, words.figure2);
+  await fromHeader(page, words.details);
+  await tab(page, words.why).click();
   await page.mouse.move(0, 0);
   await sleep(SETTLED_MS);
 

@@ -229,7 +229,7 @@ export async function between(page, one, other, part = 0.5) {
   return from.map((start, axis) => start + part * (to[axis] - start));
 }
 
-/** The chips of the user's requests. */
+/** The line with the user's requests. */
 export const requests = (page) => region(page, "Your requests");
 
 /** Opens the table of all keys and values. */
@@ -298,7 +298,9 @@ export async function openTab(page, name) {
     await tab(page, words.why).waitFor();
     // Only a recorded run has a tab for its events.
     const isSwitch = name === words.events && (await tab(page, name).count()) === 0;
-    await tab(page, isSwitch ? words.story : name).click();
+    const isInWhy = name === words.figure2;
+    await tab(page, isSwitch ? words.story : isInWhy ? words.why : name).click();
+    if (isInWhy) await button(page, name).click();
     if (isSwitch) await page.getByRole("checkbox", { name: words.everyEvent }).check();
   }
   const view = region(page, name);

@@ -138,7 +138,6 @@ walk("nine logs show full writes and the leader's indices", async (page) => {
 walk("Figure 2 counts rule firings and jumps to them", async (page) => {
   await stand(page, 1_000_000, 'title = "T"\nseed = 1\n[[step]]\nat = "600ms"\nput = { key = "x", value = "1" }');
   const figure = await openTab(page, words.figure2);
-  await button(figure, "All rules").click();
   const line = (name) => figure.locator(".figure-line").filter({ has: button(page, name) });
   const fired = (name, count) => reads(line(name).locator(".figure-count"), new RegExp(`^${count}$`));
   const [leads, commits] = [/^Become leader with the votes/, /^When a majority stores an entry of the current term/];

@@ -17,7 +17,7 @@ pub const PRESENTATION: &str = "presentation";
 const OPEN_KEY: &str = "flotilla-details";
 const TAB_KEY: &str = "flotilla-details-tab";
 
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct DetailsState {
     /// A selection also opens the panel, for as long as it lasts.
     pub is_open: bool,
@@ -25,6 +25,10 @@ pub struct DetailsState {
     pub tab: String,
     /// `true` if the tab *Story* shows the event log instead.
     pub shows_every_event: bool,
+    /// `true` if the tab *Why* shows the rules of Figure 2 instead.
+    pub shows_rules: bool,
+    /// `true` if it shows the message and all checks of a decision.
+    pub unfolds_decision: bool,
 }
 
 impl DetailsState {
@@ -32,12 +36,13 @@ impl DetailsState {
         Self {
             is_open: true,
             tab: tab.to_owned(),
-            shows_every_event: false,
+            ..Self::default()
         }
     }
 
     pub(crate) fn open_at(&mut self, tab: &str) {
         self.is_open = true;
+        self.shows_rules = false;
         tab.clone_into(&mut self.tab);
     }
 
@@ -52,9 +57,8 @@ impl DetailsState {
 
     /// `true` if the open tab says nothing about this selection, so that *Why* must take its place.
     pub fn hides(&self, selection: Selection) -> bool {
-        let follows_selection = self.tab == WHY
-            || self.tab == Panel::Inspector.name()
-            || self.tab == Panel::Figure.name() && selection.node().is_some();
+        let follows_selection = self.tab == Panel::Inspector.name()
+            || self.tab == WHY && (!self.shows_rules || selection.node().is_some());
         self.is_open && !follows_selection
     }
 
@@ -63,6 +67,7 @@ impl DetailsState {
         let tab = match storage.recall(StorageArea::Browser, TAB_KEY) {
             // Older pages had the comparison as a tab. The tree of branches leads to it.
             Some(tab) if tab == "comparison" => BRANCH_TREE.to_owned(),
+            Some(tab) if tab == Panel::Figure.name() => WHY.to_owned(),
             tab => tab.unwrap_or_default(),
         };
 
@@ -76,6 +81,7 @@ impl DetailsState {
                 tab
             },
             shows_every_event,
+            ..Self::default()
         }
     }
 

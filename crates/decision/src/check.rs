@@ -2,7 +2,7 @@
 
 use flotilla_raft::{LogIndex, NodeId, Role, Term, VoteRefusal};
 use flotilla_simulator::explain::observed::Count;
-use flotilla_simulator::explain::wording::Clause;
+use flotilla_simulator::explain::wording::{Clause, Principle};
 use flotilla_text::i18n::catalogue;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -189,6 +189,38 @@ impl Ruling {
 }
 
 impl Operands {
+    /// The rule behind the check, for a decision that raises no question of its own.
+    pub const fn principle(self) -> Principle {
+        match self {
+            Self::HigherTerm { .. } | Self::TermIsCurrent { .. } => Principle::HIGHER_TERM,
+            Self::HasOffice {
+                needed: Office::Leader,
+                ..
+            }
+            | Self::LeaderAppend { .. }
+            | Self::Accepted { .. }
+            | Self::Copies { .. } => Principle::COMMIT,
+            Self::HasOffice { .. }
+            | Self::Yield { .. }
+            | Self::VoteIsFree { .. }
+            | Self::Granted(_)
+            | Self::Votes(_)
+            | Self::NewLeader { .. } => Principle::ELECTION,
+            Self::PreviousEntry { .. } | Self::NewEntries(_) | Self::Rejected { .. } => {
+                Principle::REPAIR
+            }
+            Self::Conflict(_) => Principle::OVERWRITE,
+            Self::FollowCommit { .. } => Principle::LEARN,
+            Self::TermIsNew { .. } | Self::PreVotes(_) => Principle::PRE_VOTE,
+            Self::NoLiveLeader(_) | Self::Campaign { .. } => Principle::TIMEOUT,
+            Self::UpToDate { .. } => Principle::UP_TO_DATE,
+            Self::OwnTerm { .. } => Principle::OWN_TERM,
+            Self::SnapshotIsNew { .. }
+            | Self::SnapshotIsComplete(_)
+            | Self::SnapshotEntry { .. } => Principle::INSTALL_SNAPSHOT,
+        }
+    }
+
     /// Raft's ruling for a server that reaches this check.
     pub fn demand(self) -> Ruling {
         match self {

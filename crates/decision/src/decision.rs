@@ -1,6 +1,7 @@
 //! All that one server did with one input.
 
 use flotilla_raft::{Message, Node, NodeId, Rule, Time};
+use flotilla_simulator::explain::answer::WhyQuestion;
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::kv::SharedCommand;
 use flotilla_simulator::sim::{LegEnd, World};
@@ -121,6 +122,7 @@ impl Decision {
         let only_commits = matches!(self.rules.first(), Some(Rule::FollowerCommit { .. }));
 
         self.deviation()
+            .or_else(|| find(&|check| matches!(check.actual, Ruling::DeleteFrom(_))))
             .or_else(|| {
                 find(&|check| match check.operands {
                     Operands::HigherTerm { .. } => only_steps_down || !self.input.is_call(),
@@ -136,6 +138,23 @@ impl Decision {
                 })
             })
             .or(self.checks.last())
+    }
+
+    /// `true` if a check of this decision is the answer.
+    pub fn answers(&self, question: &WhyQuestion) -> bool {
+        question.decider() == Some(self.server) && self.check_for(Some(question)).is_some()
+    }
+
+    /// The check that answers a question about this decision. A deposed leader also answers the message that deposes it.
+    pub fn check_for(&self, question: Option<&WhyQuestion>) -> Option<&RuleCheck> {
+        let higher_term = self
+            .checks
+            .iter()
+            .find(|check| matches!(check.operands, Operands::HigherTerm { .. }));
+        match question {
+            Some(WhyQuestion::StepDown(_)) => higher_term,
+            _ => self.deciding(),
+        }
     }
 
     /// The core's reports that no check covers.

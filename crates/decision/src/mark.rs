@@ -1,14 +1,19 @@
-//! The deciding comparison, as the logs draw it: the things compared, and the sign between them.
+//! The deciding comparison, as the logs draw it: the things compared, and a line that says the result.
 
-use flotilla_raft::{LogIndex, MessageKind, NodeId, Term};
+use flotilla_raft::{Entry, LogIndex, MessageKind, NodeId, Term};
 use flotilla_simulator::explain::answer::WhyQuestion;
 use flotilla_simulator::explain::why::Say;
 use flotilla_simulator::sim::World;
-use flotilla_text::i18n::{Lang, Translated, catalogue, say};
+use flotilla_simulator::sim::kv::SharedCommand;
+use flotilla_text::i18n::{Lang, Translated, catalogue, paragraph};
 
+use crate::changes::VariableChange;
 use crate::check::{Operands, RuleCheck, Ruling};
 use crate::decision::Decision;
 use crate::wording::compared;
+
+/// No table shows more entries in a row with their commands.
+const LOST_MAX: usize = 16;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct DecisionMark {
@@ -18,8 +23,9 @@ pub struct DecisionMark {
     pub spots: Vec<MarkSpot>,
     /// `false` if a check has stopped the server.
     pub passes: bool,
-    label: MarkLabel,
-    formula: Translated,
+    /// The first of the entries that the server has deleted.
+    pub lost: Vec<(LogIndex, Entry<SharedCommand>)>,
+    comparison: MarkComparison,
     outcome: MarkOutcome,
 }
 
@@ -33,78 +39,67 @@ pub struct MarkSpot {
 }
 
 catalogue! {
-    /// The things compared, in about twelve letters.
-    enum MarkLabel {
-        Terms: "terms" as "mark";
-        StaleTerm: "stale term" as "mark";
-        HigherTerm: "higher term" as "mark";
-        /// The number of the missing entry follows.
-        NoEntry: "no entry" as "mark";
-        /// The index of the entry before the new ones follows.
-        Previous: "previous" as "mark";
-        /// Compares leaderCommit with commitIndex.
-        Commit: "leaderCommit" as "mark";
-        /// The name of a server follows.
-        VotedFor: "voted for" as "mark";
-        LastTerms: "last terms" as "mark";
-        Lengths: "lengths" as "mark";
-        NextIndex: "nextIndex" as "mark";
-        Copies: "copies" as "mark";
-        EarlierTerm: "earlier term" as "mark";
+    /// `formula` is a comparison such as "1 < 2". Keep these short: they share one line with an outcome.
+    enum MarkComparison {
+        MessageTerm(server: NodeId, formula: String): "{server} compares the message's term with its own: {formula}.";
+        EntryTerms(server: NodeId, index: LogIndex, formula: String): "{server} compares the terms of entry {index}: {formula}.";
+        NoEntry(server: NodeId, index: LogIndex): "{server} has no entry {index}.";
+        NoPrevious(server: NodeId): "{server} needs no previous entry.";
+        Commit(server: NodeId, formula: String): "{server} compares leaderCommit with commitIndex: {formula}.";
+        VotedFor(server: NodeId, candidate: NodeId): "{server} has already voted for {candidate}.";
+        LastTerms(server: NodeId, formula: String): "{server} compares the last terms: {formula}.";
+        Lengths(server: NodeId, formula: String): "{server} compares the lengths: {formula}.";
+        NextIndex(server: NodeId, follower: NodeId, old: LogIndex, new: LogIndex): "{server} sets the nextIndex of {follower}: {old} → {new}.";
+        /// `count` is "3 of 5".
+        Copies(server: NodeId, count: Translated): "{server} counts only confirmed copies: {count}.";
+        EarlierTerm(server: NodeId, formula: String): "{server} compares the entry's term with its own: {formula}.";
     }
 }
 
 catalogue! {
-    /// The deed of the deciding server, in about twelve letters.
+    /// "It" is the deciding server. Keep these short.
     enum MarkOutcome {
-        Accepts: "accepts" as "mark";
-        /// It accepts the message, and deletes conflicting entries.
-        Overwrites: "overwrites" as "mark";
-        /// It applies committed entries.
-        Applies: "applies" as "mark";
-        Rejects: "rejects" as "mark";
-        Votes: "votes" as "mark";
-        WouldVote: "would vote" as "mark";
-        Refuses: "no vote" as "mark";
-        Commits: "commits" as "mark";
-        Waits: "no commit" as "mark";
-        Retries: "tries again" as "mark";
-        /// It adopts the higher term of a reply.
-        Adopts: "adopts it" as "mark";
-        Ignores: "ignores it" as "mark";
+        Accepts: "It accepts.";
+        Overwrites: "It overwrites.";
+        Applies: "It applies.";
+        Rejects: "It rejects.";
+        Votes: "It grants its vote.";
+        WouldVote: "It would vote.";
+        Refuses: "It refuses its vote.";
+        Commits: "It commits.";
+        Waits: "It waits.";
+        Retries: "It tries again.";
+        Adopts: "It adopts the term.";
+        Ignores: "It ignores the message.";
     }
 }
 
 impl DecisionMark {
-    pub fn label(&self, lang: Lang) -> &'static str {
-        self.label.get(lang)
+    /// The comparison and its outcome. They name servers by their ids.
+    pub fn sentences(&self, lang: Lang) -> [String; 2] {
+        [self.comparison.say(lang), self.outcome.get(lang).to_owned()]
     }
 
-    /// Such as `1 ≠ 2` or `3 of 5`. It may name servers by their ids.
-    pub fn formula(&self, lang: Lang) -> String {
-        self.formula.get(lang)
-    }
-
-    pub fn outcome(&self, lang: Lang) -> &'static str {
-        self.outcome.get(lang)
-    }
-
-    /// For a screen reader.
     pub fn say(&self, lang: Lang) -> String {
-        say!(
-            lang,
-            /// "The decision of S2: rejects (terms 1 ≠ 2)."
-            "The decision of {server}: {outcome} ({label} {formula}).",
-            server = self.server,
-            outcome = self.outcome(lang),
-            label = self.label(lang),
-            formula = self.formula(lang)
-        )
+        paragraph(self.sentences(lang), lang)
+    }
+
+    /// The entry that a server has just lost at this index.
+    pub fn lost_at(&self, server: NodeId, index: LogIndex) -> Option<&Entry<SharedCommand>> {
+        let (_, entry) = self.lost.iter().find(|(lost, _)| *lost == index)?;
+        (server == self.server).then_some(entry)
     }
 
     /// `false` once a marked entry has changed.
     pub fn fits(&self, world: &World) -> bool {
-        self.spots.iter().all(|spot| spot.fits(world))
+        let is_lost = |spot: &MarkSpot| {
+            spot.index
+                .and_then(|index| self.lost_at(spot.server, index))
+                .is_some()
+        };
+        self.spots
+            .iter()
+            .all(|spot| spot.fits(world) || is_lost(spot))
     }
 
     /// `world` is from before the decision.
@@ -114,17 +109,17 @@ impl DecisionMark {
         }
 
         let mut check = decision.deciding()?;
-        // These entries are gone or new afterwards, so the logs could not show the comparison.
+        // These checks compare no two entries.
         if matches!(
             check.operands,
-            Operands::Conflict(_) | Operands::NewEntries(_)
+            Operands::Conflict(None) | Operands::NewEntries(_)
         ) {
             let mut checks = decision.checks.iter();
             check =
                 checks.find(|check| matches!(check.operands, Operands::PreviousEntry { .. }))?;
         }
 
-        let (label, formula) = words(check)?;
+        let comparison = comparison(decision.server, check)?;
         let mut spots = entries(check.operands, decision, world);
         if spots.is_empty() {
             spots.push(MarkSpot::at_server(decision.server));
@@ -133,23 +128,40 @@ impl DecisionMark {
             server: decision.server,
             spots,
             passes: check.actual != Ruling::Stop,
-            label,
-            formula,
+            lost: lost_entries(decision),
+            comparison,
             outcome: outcome(check, decision)?,
         })
     }
 }
 
 impl Decision {
+    /// The mark of [`Self::check_for`].
+    pub fn mark_for(&self, question: Option<&WhyQuestion>) -> Option<DecisionMark> {
+        let check = self.check_for(question)?;
+        if Some(check) == self.deciding() {
+            return self.mark.clone();
+        }
+        Some(DecisionMark {
+            server: self.server,
+            spots: vec![MarkSpot::at_server(self.server)],
+            passes: true,
+            lost: Vec::new(),
+            comparison: comparison(self.server, check)?,
+            outcome: outcome(check, self)?,
+        })
+    }
+
     /// The question about the marked deed, if *Why?* has one.
     pub fn why_question(&self) -> Option<WhyQuestion> {
         let mark = self.mark.as_ref()?;
         let server = self.server;
         let index = mark.spots.first()?.index;
         Some(match mark.outcome {
-            MarkOutcome::Rejects if mark.label != MarkLabel::StaleTerm => {
+            MarkOutcome::Rejects if !matches!(mark.comparison, MarkComparison::MessageTerm(..)) => {
                 WhyQuestion::Rejection(server)
             }
+            MarkOutcome::Retries => WhyQuestion::BackUp(server, self.message()?.from),
             MarkOutcome::Overwrites => WhyQuestion::Overwrite(server),
             MarkOutcome::Votes => WhyQuestion::Vote(server, self.message()?.from),
             MarkOutcome::Refuses => WhyQuestion::Refusal(server, self.message()?.from),
@@ -157,7 +169,7 @@ impl Decision {
                 WhyQuestion::Declaration(server, index?)
             }
             MarkOutcome::Commits => WhyQuestion::Commit(server, index?),
-            MarkOutcome::Waits if mark.label == MarkLabel::EarlierTerm => {
+            MarkOutcome::Waits if matches!(mark.comparison, MarkComparison::EarlierTerm(..)) => {
                 WhyQuestion::OwnTerm(server, index?)
             }
             MarkOutcome::Accepts
@@ -165,7 +177,6 @@ impl Decision {
             | MarkOutcome::Applies
             | MarkOutcome::WouldVote
             | MarkOutcome::Waits
-            | MarkOutcome::Retries
             | MarkOutcome::Adopts
             | MarkOutcome::Ignores => return None,
         })
@@ -199,65 +210,64 @@ impl MarkSpot {
     }
 }
 
-fn words(check: &RuleCheck) -> Option<(MarkLabel, Translated)> {
-    let (label, formula) = match (check.operands, check.actual) {
-        (Operands::HigherTerm { term, current }, _) => {
-            (MarkLabel::HigherTerm, compared(term, current))
+fn lost_entries(decision: &Decision) -> Vec<(LogIndex, Entry<SharedCommand>)> {
+    let mut lost = Vec::new();
+    for change in &decision.changes {
+        if let VariableChange::Deleted(first, last) = *change {
+            let indices = (first.0..=last.0).take(LOST_MAX).map(LogIndex);
+            lost.extend(
+                indices
+                    .filter_map(|index| Some((index, decision.before.log().get(index)?.clone()))),
+            );
         }
-        (Operands::TermIsCurrent { term, current }, _) if term >= current => {
-            (MarkLabel::Terms, compared(term, current))
-        }
-        (Operands::TermIsCurrent { term, current } | Operands::TermIsNew { term, current }, _) => {
-            (MarkLabel::StaleTerm, compared(term, current))
-        }
+    }
+    lost
+}
 
-        (Operands::PreviousEntry { index, base, .. }, _)
-            if index == LogIndex::ZERO || index < base =>
-        {
-            (MarkLabel::Previous, index.to_string())
-        }
-        (
-            Operands::PreviousEntry {
-                index, term, found, ..
-            },
-            _,
-        ) => match found {
-            None => (MarkLabel::NoEntry, index.to_string()),
-            Some(own) if own == term => (MarkLabel::Terms, format!("{own} = {term}")),
-            Some(own) => (MarkLabel::Terms, format!("{own} ≠ {term}")),
-        },
-        (
-            Operands::FollowCommit {
-                leader_commit,
-                commit,
-                ..
-            },
-            _,
-        ) => (MarkLabel::Commit, compared(leader_commit, commit)),
+fn comparison(server: NodeId, check: &RuleCheck) -> Option<MarkComparison> {
+    use MarkComparison::*;
 
-        (Operands::VoteIsFree { vote, .. }, _) => (MarkLabel::VotedFor, vote?.to_string()),
-        (Operands::UpToDate { candidate, own }, _) if candidate.0 != own.0 => {
-            (MarkLabel::LastTerms, compared(own.0, candidate.0))
+    Some(match check.operands {
+        Operands::HigherTerm { term, current }
+        | Operands::TermIsCurrent { term, current }
+        | Operands::TermIsNew { term, current } => MessageTerm(server, compared(term, current)),
+        Operands::PreviousEntry { index, base, .. } if index == LogIndex::ZERO || index < base => {
+            NoPrevious(server)
         }
-        (Operands::UpToDate { candidate, own }, _) => {
-            (MarkLabel::Lengths, compared(own.1, candidate.1))
+        Operands::PreviousEntry {
+            index, found: None, ..
+        } => NoEntry(server, index),
+        Operands::PreviousEntry {
+            index,
+            term,
+            found: Some(own),
+            ..
         }
-
-        (Operands::Rejected { follower, next, .. }, Ruling::NextIndex(new)) => {
-            (MarkLabel::NextIndex, format!("{follower}: {next} → {new}"))
+        | Operands::Conflict(Some((index, own, term))) => {
+            let sign = if own == term { '=' } else { '≠' };
+            EntryTerms(server, index, format!("{own} {sign} {term}"))
         }
-        (Operands::Copies { count, .. }, _) => {
-            return Some((
-                MarkLabel::Copies,
-                Translated::new(move |lang| count.say(lang)),
-            ));
+        Operands::FollowCommit {
+            leader_commit,
+            commit,
+            ..
+        } => Commit(server, compared(leader_commit, commit)),
+        Operands::VoteIsFree { vote, .. } => VotedFor(server, vote?),
+        Operands::UpToDate { candidate, own } if candidate.0 != own.0 => {
+            LastTerms(server, compared(own.0, candidate.0))
         }
-        (Operands::OwnTerm { term, current, .. }, _) if term < current => {
-            (MarkLabel::EarlierTerm, compared(term, current))
+        Operands::UpToDate { candidate, own } => Lengths(server, compared(own.1, candidate.1)),
+        Operands::Rejected { follower, next, .. } if let Ruling::NextIndex(new) = check.actual => {
+            NextIndex(server, follower, next, new)
+        }
+        Operands::Copies { count, .. } => {
+            Copies(server, Translated::new(move |lang| count.say(lang)))
+        }
+        Operands::OwnTerm { term, current, .. } if term < current => {
+            EarlierTerm(server, compared(term, current))
         }
         _ => return None,
-    };
-    Some((label, Translated::new(move |_| formula.clone())))
+    })
 }
 
 /// Empty if the check compares no entries. A message can be older than its sender's log, which then gets no mark.
@@ -269,7 +279,8 @@ fn entries(operands: Operands, decision: &Decision, world: &World) -> Vec<MarkSp
 
     let mut spots = Vec::new();
     match operands {
-        Operands::PreviousEntry { index, term, .. } => {
+        Operands::PreviousEntry { index, term, .. }
+        | Operands::Conflict(Some((index, _, term))) => {
             spots.push(own(index));
             let sender = sender.filter(|sender| sender.log().term_at(index) == Some(term));
             spots.extend(sender.map(|sender| MarkSpot::at(sender.id(), index, world)));

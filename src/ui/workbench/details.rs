@@ -11,13 +11,14 @@ use crate::ui::browser::AppHandle;
 use crate::ui::texts::PageTexts;
 use crate::ui::widgets::arrows::Arrow;
 use crate::ui::widgets::dom;
-use crate::ui::widgets::hooks::{RUN, focus};
+use crate::ui::widgets::hooks::{RUN, focus, focus_new};
 use crate::ui::widgets::tabs::{Tab, Tabs};
 use crate::ui::widgets::text::use_lang;
 
 /// The id of the header's button.
 pub(crate) const DETAILS: &str = "details";
 
+const PANEL: &str = "details-panel";
 /// In pixels.
 const WIDTH_MIN: i32 = 320;
 const WIDTH_MAX: i32 = 900;
@@ -57,6 +58,9 @@ pub(crate) fn use_details(app: &AppHandle) -> DetailsControls {
                 app.send(Msg::ChooseTab(WHY));
             }
             app.send(Msg::ShowDetails(is_open));
+            if is_open {
+                focus_new(PANEL.to_owned());
+            }
         }),
         on_tab: use_callback(app.clone(), |tab, app| app.send(Msg::OpenTab(tab))),
     }
@@ -130,7 +134,7 @@ pub(crate) fn Details(props: &DetailsProps) -> Html {
     let onclick = props.controls.on_close();
 
     html! {
-        <div ref={node} class="details tile column-fills">
+        <div ref={node} id={PANEL} class="details tile column-fills" tabindex="-1">
             <Tabs label={texts.details()} tabs={props.tabs.clone()} chosen={props.controls.tab.clone().unwrap_or_default()}
                 on_choose={&props.controls.on_tab} />
             <button type="button" class="quiet icon-button details-close" aria-label={texts.close_details()}

@@ -64,7 +64,7 @@ impl Workbench {
                     { self.way_back() }
                     { self.reasons(&answer, live) }
                     if let Some(fate) = fate { <p aria-live={live}>{ glossed(&fate, self.lang) }</p> }
-                    if let Some(card) = card { <article class="decision">{ card.heading() }{ card.steps() }</article> }
+                    if let Some(card) = card { <article class="decision">{ card.heading() }{ card.steps(None) }</article> }
                     { for rpc.map(|(rpc, id)| renderer.rpc(&rpc, id)) }
                     if self.has_tools() || self.shows_twins() { { self.background(&answer) } }
                 </div>

@@ -38,7 +38,6 @@ use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::{MomentKey, TimeView, View};
 use flotilla_app::session::{RunView, Session};
 use flotilla_raft::{NodeId, NodeSet};
-use flotilla_simulator::scenario::Panel;
 use flotilla_simulator::scenario::lesson::AllowedVerbs;
 use flotilla_text::i18n::{between_sentences, width_in_letters};
 use flotilla_timeline::{MarkKind, MarkKinds};
@@ -82,6 +81,8 @@ pub(crate) struct Workbench {
     pub(crate) on_select: Callback<Option<Selection>>,
     on_node: Callback<Option<NodeId>>,
     on_row_request: Callback<RowRequest>,
+    /// Explains the decision that the logs mark.
+    on_mark: Callback<MouseEvent>,
     /// For the shown run and for its twin, where they stand beside each other.
     sides: [SideCallbacks; 2],
     pub(crate) arrangement: Arrangement,
@@ -109,7 +110,7 @@ pub(crate) fn use_workbench(app: &AppHandle) -> Rc<Workbench> {
     let on_select = use_callback(app.clone(), |selection: Option<Selection>, app| {
         let is_hidden = selection.is_some_and(|selection| app.state().details().hides(selection));
         if is_hidden {
-            app.send(Msg::ChooseTab(WHY));
+            app.send(Msg::ShowRules(false));
         }
         app.send(Msg::Select(selection));
     });
@@ -133,6 +134,7 @@ pub(crate) fn use_workbench(app: &AppHandle) -> Rc<Workbench> {
         arrangement: use_arrangement(app, &view),
         operation: use_operation_form(&on_act, &session, state.lang()),
         on_row_request: story::use_row_requests(app),
+        on_mark: why::use_mark_question(app),
         until: use_mut_ref(|| MarkKind::Leader.into()),
         repetition: use_state(|| None),
         picture_settings: use_state(PictureSettings::default),
@@ -164,17 +166,11 @@ impl Workbench {
         } = &self.arrangement;
         let is_ready = self.loaded == Loaded::Views;
         let has_details = details.tab.is_some();
-        let explains_logs = matches!(
-            self.selected,
-            Some(Selection::Entry { .. } | Selection::Operation(_))
-        );
         let class = classes!(
             "lab",
             self.run.is_trace.then_some("trace"),
             has_details.then_some("has-details"),
-            explains_logs.then_some("explains-logs"),
-            self.keeps_ring().then_some("keeps-ring"),
-            self.yields_actions().then_some("yields-actions")
+            self.shares_deck().then_some("shares-deck")
         );
 
         html! {
@@ -203,21 +199,10 @@ impl Workbench {
         }
     }
 
-    /// `true` if the panel leaves the ring its size in an upright window. The other tabs need more height.
-    fn keeps_ring(&self) -> bool {
+    /// `true` if the panel lies within the deck of an upright window. The other tabs need more height.
+    fn shares_deck(&self) -> bool {
         let tab = self.arrangement.details.tab.as_deref();
         matches!(tab, Some(WHY | STORY)) && self.arrangement.main_view == MainView::Cluster
-    }
-
-    /// `true` if the story or a decision takes the place of the row of actions on a phone.
-    fn yields_actions(&self) -> bool {
-        let Arrangement { details, cut, .. } = &self.arrangement;
-        let has_actions = self.run.recorded.is_none() && !self.run.is_watched;
-        let is_long = details
-            .tab
-            .as_deref()
-            .is_some_and(|tab| tab == STORY || tab == Panel::Figure.name());
-        has_actions && cut.is_none() && is_long
     }
 
     /// The style sheet sizes the regions by the number of servers.
@@ -377,13 +362,13 @@ impl Workbench {
                 .shown_card()
                 .is_some_and(|card| card.is_in_story());
         html! {
-            <div class="act row">
+            <div class={classes!("act", "row", (self.screen == Screen::Lab).then_some("of-lab"))}>
                 if let Some(groups) = &arrangement.cut {
                     { self.cutting(groups) }
                 } else if self.loaded >= Loaded::Controls {
                     <Actions menus={self.menus()} groups={Rc::clone(&self.view.groups)}
                         arrangement={arrangement.clone()} operation={self.operation.clone()}
-                        is_card={self.is_card()} {is_in_story} may={may.unwrap_or(AllowedVerbs::Not(Vec::new()))}
+                        is_card={self.is_card()} is_lab={self.screen == Screen::Lab} {is_in_story} may={may.unwrap_or(AllowedVerbs::Not(Vec::new()))}
                         read_from={self.run.read_from} under_load={self.run.under_load} in_chaos={self.run.in_chaos}
                         undo={self.time.undo.clone()} redo={self.time.redo.clone()} />
                 }

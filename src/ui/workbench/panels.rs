@@ -19,7 +19,6 @@ use crate::ui::views::branches::Branches;
 use crate::ui::views::branches::texts::BranchesTexts;
 use crate::ui::views::chart::ChartInputs;
 use crate::ui::views::cluster::menu_text::MenuText;
-use crate::ui::views::decision::{DecisionTab, shown_decision};
 use crate::ui::views::events::Events;
 use crate::ui::views::events::texts::EventsTexts;
 use crate::ui::views::figure2::Figure;
@@ -58,9 +57,7 @@ impl Workbench {
         }
 
         tabs.push(self.tab(WHY, self.texts().why_tab(), Self::why_tab));
-        tabs.extend(
-            [Panel::Inspector, Panel::Figure, Panel::Network].map(|panel| self.view_tab(panel)),
-        );
+        tabs.extend([Panel::Inspector, Panel::Network].map(|panel| self.view_tab(panel)));
 
         // A recorded run has its report instead of a story, so its events have that tab to themselves.
         if self.run.is_trace {
@@ -93,7 +90,7 @@ impl Workbench {
             Panel::Logs => (LogsTexts::new(lang).title(), Self::logs),
             Panel::State => (LogsTexts::new(lang).stores(), Self::state),
             Panel::Inspector => (texts.inspector(), Self::inspector),
-            Panel::Figure => (texts.figure(), Self::figure),
+            Panel::Figure => (texts.figure(), Self::why_tab),
             Panel::History => (MainView::Clients.get(lang), Self::history),
             Panel::Metrics => (texts.metrics(), Self::metrics),
             Panel::Network => (texts.network(), Self::network),
@@ -181,7 +178,7 @@ impl Workbench {
         };
         html! {
             <Logs logs={ByAddress::new(&self.view.logs)} committed={self.view.committed} {declared} {groups} {stores}
-                decision={self.session.decision_mark()} featured={&self.view.featured} previews_cut={cut.is_some()} outsiders={self.outsiders()} {variables}
+                decision={self.session.decision_mark()} has_decisions={!run.is_trace} on_why={self.on_mark()} featured={&self.view.featured} previews_cut={cut.is_some()} outsiders={self.outsiders()} {variables}
                 labels={self.labels()} is_short={self.is_card()} hidden={self.session.hidden()} spotlight={self.session.spotlight()}
                 marks_conflicts={self.session.marks_conflicts()} {foresees} is_moving={!run.under_load } take={self.session.take()}
                 suspects={self.session.suspects()} selected={self.selected} on_select={&self.on_select} />
@@ -209,14 +206,12 @@ impl Workbench {
         }
     }
 
-    fn figure(&self) -> Html {
-        let all_rules = html! {
+    pub(super) fn all_rules(&self) -> Html {
+        html! {
             <Figure session={self.session.clone()} at={(self.session.run_id(), self.still.0, self.view.events)}
                 node={self.selected_node()} nodes={self.node_ids()}
                 on_select={&self.on_node} />
-        };
-        let content = shown_decision(&self.session, self.selected_node(), self.lang, &self.on_act);
-        html! { <DecisionTab session={self.session.clone()} {content} {all_rules} asks={self.session.lets_user_decide()} /> }
+        }
     }
 
     fn chart_inputs(&self) -> ChartInputs {

@@ -105,7 +105,7 @@ impl Workbench {
                     { side.foot }
                 </section>
                 if self.session.is_explaining() {
-                    <TwinAnswer name={side.name} selected={self.selected} on_act={&self.on_act}>{ self.why_tab() }</TwinAnswer>
+                    <TwinAnswer name={side.name} selected={self.selected} on_act={&self.on_act}>{ self.picked_or_answer() }</TwinAnswer>
                 }
             </>
         }

@@ -1,14 +1,14 @@
-//! *Why?*: the question, its answer, how it came to this, and the rule.
+//! *Why?*: the question, the check that answers it, how it came to this, and the rule.
 
 use flotilla_app::Msg;
 use flotilla_app::details::WHY;
 use flotilla_app::effect::WhyButton;
 use flotilla_app::screen::Screen;
 use flotilla_app::session::act::Act;
-use flotilla_app::session::{AskedQuestion, ButtonAttention, WhyAct};
+use flotilla_app::session::{AskedQuestion, ButtonAttention, DecisionView, WhyAct};
 use flotilla_app::what_if::{RunChange, WhatIfMsg};
 use flotilla_rules::ChangedRule;
-use flotilla_simulator::explain::answer::{Cause, Reasoning};
+use flotilla_simulator::explain::answer::{Cause, Reasoning, WhyQuestion};
 use flotilla_simulator::explain::why::Rounded;
 use flotilla_simulator::explain::wording::{CauseNote, Principle};
 use flotilla_text::i18n::{catalogue, labelled, list};
@@ -16,6 +16,8 @@ use yew::prelude::*;
 
 use super::Workbench;
 use super::explanation::ExplanationPanel;
+use crate::ui::browser::AppHandle;
+use crate::ui::views::decision::{self, DecisionCard, DecisionTexts, WhyTab};
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::glossed::glossed;
 use crate::ui::widgets::hooks::{ANSWER, focus_new, why_button_id};
@@ -34,11 +36,27 @@ catalogue! {
         go_there: "Go to this moment";
         back(time: &str): "Back to {time}";
         rule: "Raft's rule";
-        read_more: "Read more about this rule";
     }
 }
 
+#[hook]
+pub(super) fn use_mark_question(app: &AppHandle) -> Callback<MouseEvent> {
+    use_callback(app.clone(), |_, app| {
+        let act = app
+            .state()
+            .session()
+            .question_of_mark()
+            .map_or(WhyAct::Open, WhyAct::Ask);
+        app.send(Msg::AskWhy(WhyButton::Headline, act));
+    })
+}
+
 impl Workbench {
+    /// `None` where a press on the mark could not show an answer.
+    pub(super) fn on_mark(&self) -> Option<Callback<MouseEvent>> {
+        (self.app.state().offers_why() && !self.shows_twins()).then(|| self.on_mark.clone())
+    }
+
     /// The button beside the headline.
     pub(crate) fn why(&self) -> Html {
         self.why_button(AskedQuestion::of(&self.view.narration))
@@ -63,13 +81,22 @@ impl Workbench {
         } else {
             WhyButton::Twin
         };
-        let hint = asked
+        let has_decision = || {
+            matches!(
+                self.session.decision_view(),
+                DecisionView::Card {
+                    decision: Some(_),
+                    ..
+                }
+            )
+        };
+        let act = asked
+            .map(WhyAct::Ask)
+            .or_else(|| has_decision().then_some(WhyAct::Open));
+        let hint = act
             .is_none()
             .then(|| WhyTexts::new(self.lang).needs_no_reason());
-        let onclick = asked.map(|asked| {
-            self.app
-                .on(move |_| Msg::AskWhy(button, WhyAct::Ask(asked.clone())))
-        });
+        let onclick = act.map(|act| self.app.on(move |_| Msg::AskWhy(button, act.clone())));
 
         html! {
             <button type="button" class="why" id={why_button_id(button)} aria-disabled={hint.map(|_| "true")} title={hint} {onclick}
@@ -103,7 +130,7 @@ impl Workbench {
         })
     }
 
-    /// The answer in a place without *Details*. It lies over the logs, so the servers stay where they are.
+    /// The answer in a place without *Details*. It lies over the ring, so the logs stay in sight.
     pub(crate) fn floating_answer(&self) -> Html {
         let close = WhyTexts::new(self.lang).close();
         html! {
@@ -118,6 +145,24 @@ impl Workbench {
     }
 
     pub(super) fn why_tab(&self) -> Html {
+        // A presented trace has no answers.
+        let shows_rules =
+            self.app.state().details().shows_rules || self.run.is_trace && !self.has_tools();
+        let content = if shows_rules {
+            self.all_rules()
+        } else if let Some(quiz) = decision::quiz(&self.session, self.lang, &self.on_act) {
+            html! { <ExplanationPanel name={DecisionTexts::new(self.lang).let_me()}>{ quiz }</ExplanationPanel> }
+        } else if self.has_tools() {
+            self.picked_or_answer()
+        } else {
+            self.answer()
+        };
+        html! {
+            <WhyTab session={self.session.clone()} {content} {shows_rules} on_rules={self.app.on(Msg::ShowRules)} asks={self.session.lets_user_decide()} />
+        }
+    }
+
+    pub(super) fn picked_or_answer(&self) -> Html {
         match self.selected {
             Some(selection) => self.explanation(selection),
             None => self.answer(),
@@ -125,25 +170,111 @@ impl Workbench {
     }
 
     fn answer(&self) -> Html {
-        let Some((asked, reasoning)) = self.session.answer(&self.view.narration) else {
-            return html! {
-                <ExplanationPanel name={self.texts().why()}>
-                    <div class="caption-said">{ self.way_back() }<p>{ WhyTexts::new(self.lang).no_question() }</p></div>
-                </ExplanationPanel>
-            };
+        let view = self.session.decision_view();
+        let decision = match &view {
+            DecisionView::Card { decision, .. } => decision.as_deref(),
+            DecisionView::TooFast | DecisionView::Question(..) => None,
         };
+        let (asked, reasoning) = self.session.answer(&self.view.narration).unzip();
+        let (title, at) = match (&asked, decision) {
+            (Some(asked), _) => (asked.question.say(self.lang), asked.at),
+            (None, Some(decision)) => (decision.title(self.lang), decision.at),
+            (None, None) => return self.no_answer(&view),
+        };
+        let title = self.with_names(&title);
 
-        let question = self.with_names(&asked.question.say(self.lang));
+        // The check comes first if it answers the question. No sentence repeats it then.
+        let question = asked.as_ref().map(|asked| &asked.question);
+        let mut reasoning = reasoning.as_deref().cloned().unwrap_or_default();
+        let answering =
+            decision.filter(|decision| question.is_none_or(|question| decision.answers(question)));
+        if let Some(decision) = answering {
+            reasoning
+                .reasons
+                .retain(|reason| !reason.is_check_of(decision.server));
+            reasoning.principle = reasoning
+                .principle
+                .or_else(|| Some(decision.deciding()?.operands.principle()));
+        }
+        let [check, rest] = self.decision(&view, question, answering.is_some());
+        let reasons = self.reasons(&reasoning, "polite");
+
         html! {
-            <ExplanationPanel name={question.clone()} described_by={(!reasoning.reasons.is_empty()).then_some(REASONS)}>
-                <header class="why-question row-flush"><h2>{ question }</h2><small>{ asked.at.rounded() }</small></header>
+            <ExplanationPanel name={title.clone()} described_by={(!reasoning.reasons.is_empty()).then_some(REASONS)}>
+                <header class="why-question row-flush"><h2>{ title }</h2><small>{ at.rounded() }</small></header>
                 <div class="caption-said">
                     { self.way_back() }
-                    { self.reasons(&reasoning, "polite") }
+                    { self.quiz_hint() }
+                    if answering.is_some() { { check }{ reasons } } else { { reasons }{ check } }
+                    { rest }
                     { self.background(&reasoning) }
                 </div>
             </ExplanationPanel>
         }
+    }
+
+    fn no_answer(&self, view: &DecisionView) -> Html {
+        let words = match view {
+            DecisionView::TooFast => DecisionTexts::new(self.lang).too_fast(),
+            DecisionView::Card { .. } | DecisionView::Question(..) => {
+                WhyTexts::new(self.lang).no_question()
+            }
+        };
+        html! {
+            <ExplanationPanel name={self.texts().why()}>
+                <div class="caption-said">{ self.way_back() }{ self.quiz_hint() }<p>{ words }</p></div>
+            </ExplanationPanel>
+        }
+    }
+
+    fn quiz_hint(&self) -> Html {
+        html! { if self.session.lets_user_decide() == Some(true) { <p class="hint">{ DecisionTexts::new(self.lang).press_step() }</p> } }
+    }
+
+    /// The deciding check, if it is the answer or the logs mark it, and the rest of the decision, which unfolds.
+    fn decision(
+        &self,
+        view: &DecisionView,
+        question: Option<&WhyQuestion>,
+        is_answer: bool,
+    ) -> [Html; 2] {
+        let DecisionView::Card {
+            decision: Some(decision),
+            others,
+            is_undelivered,
+            ..
+        } = view
+        else {
+            return Default::default();
+        };
+        let texts = DecisionTexts::new(self.lang);
+        let mut card = DecisionCard::new(&self.session, decision, self.lang);
+        card.stressed = decision.check_for(question);
+        let apart = card
+            .stressed
+            .filter(|_| is_answer || decision.mark.is_some());
+
+        let is_unfolded = self.app.state().details().unfolds_decision;
+        let on_unfold = self.app.on(move |_| Msg::UnfoldDecision(!is_unfolded));
+        // A card, a slide and a twin decide where their playhead stands.
+        let can_move = self.has_tools() || self.screen == Screen::Present;
+        let live = if self.run.playing { "off" } else { "polite" };
+
+        let check = apart.map(|check| html! { <ol class="decision decision-checks" aria-live={live}>{ card.check(check) }</ol> });
+        let rest = html! {
+            <article class="decision">
+                <button type="button" class="link decision-fold" aria-expanded={is_unfolded.to_string()} onclick={on_unfold}>{ texts.unfold() }</button>
+                if is_unfolded {
+                    { card.heading() }
+                    if can_move { { decision::other_servers(&card, others, &self.on_act) } }
+                    { card.message() }
+                    { card.steps(apart) }
+                    { decision::changed_rules(&self.session, texts) }
+                }
+                if can_move { { decision::sequel(&card, *is_undelivered, &self.on_act) } }
+            </article>
+        };
+        [check.unwrap_or_default(), rest]
     }
 
     pub(super) fn way_back(&self) -> Html {
@@ -187,12 +318,12 @@ impl Workbench {
         let what_if = self.what_if(cause, &sentence);
         let class = cause.is_root().then_some("is-root");
         let Some(occasion) = cause.occasion else {
-            return html! { <li {class}><p class="why-moment"><span>{ sentence }</span><small>{ texts.setting() }</small></p>{ what_if }</li> };
+            return html! { <li {class}><p class="why-moment"><span>{ sentence }</span>{ " " }<small>{ texts.setting() }</small></p>{ what_if }</li> };
         };
 
         // A card decides where its playhead stands.
         if self.is_card() {
-            return html! { <li {class}><p class="why-moment"><span>{ sentence }</span><small>{ occasion.at.rounded() }</small></p></li> };
+            return html! { <li {class}><p class="why-moment"><span>{ sentence }</span>{ " " }<small>{ occasion.at.rounded() }</small></p></li> };
         }
 
         let visit = |question| self.on_why(WhyAct::Visit(occasion, question));
@@ -255,7 +386,7 @@ impl Workbench {
             <>
                 <h3 class="why-heading">{ texts.rule() }</h3>
                 <p class="why-rule">{ glossed(principle.text.get(self.lang), self.lang) }</p>
-                <p><a {href} target="_blank">{ texts.read_more() }</a></p>
+                <p><a {href} target="_blank">{ principle.question.get(self.lang) }</a></p>
             </>
         }
     }

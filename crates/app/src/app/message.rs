@@ -111,6 +111,9 @@ pub enum Msg {
 
     Sheet(Option<Sheet>),
     ShowDetails(bool),
+    /// Switches the tab *Why* between its answer and the rules of Figure 2.
+    ShowRules(bool),
+    UnfoldDecision(bool),
     ChooseTab(&'static str),
     /// Opens Details at this tab, and moves the focus there.
     OpenTab(&'static str),

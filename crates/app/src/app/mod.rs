@@ -16,7 +16,6 @@ use std::rc::Rc;
 
 use flotilla_course::FigureMoment;
 use flotilla_course::challenge::LogChallenge;
-use flotilla_simulator::scenario::Panel;
 use flotilla_simulator::sim::Config;
 use flotilla_simulator::sim::obstacle::Obstacle;
 use flotilla_text::i18n::Lang;
@@ -27,7 +26,7 @@ use why::AnswerOrigin;
 
 use crate::composer::{Composer, ComposerMsg};
 use crate::context::Context;
-use crate::details::DetailsState;
+use crate::details::{DetailsState, WHY};
 use crate::editor::Editor;
 use crate::effect::{FocusTarget, PageEffect, Timer};
 use crate::exam::Exam;
@@ -360,6 +359,13 @@ impl App {
                 }
                 self.cx.sheet = sheet;
             }
+            Msg::ShowRules(is_on) => self.change_details(|details| {
+                details.open_at(WHY);
+                details.shows_rules = is_on;
+            }),
+            Msg::UnfoldDecision(is_on) => {
+                self.change_details(|details| details.unfolds_decision = is_on)
+            }
             Msg::ShowDetails(is_open) => self.change_details(|details| details.is_open = is_open),
             Msg::ChooseTab(tab) => self.change_details(|details| details.tab = tab.to_owned()),
             Msg::OpenTab(tab) => self.open_tab(tab),
@@ -412,7 +418,7 @@ impl App {
 
         // The question must be in sight.
         if act == Act::Step && self.session().lets_user_decide() == Some(true) {
-            self.change_details(|details| details.open_at(Panel::Figure.name()));
+            self.change_details(|details| details.open_at(WHY));
         }
 
         let opens_run = matches!(act, Act::Open(_) | Act::Lecture(_));

@@ -30,7 +30,7 @@ impl App {
             .is_some_and(|session| !session.run().is_trace)
     }
 
-    /// `true` while an answer lies over the logs, in a place without *Details*.
+    /// `true` while an answer lies over the ring, in a place without *Details*.
     pub fn has_floating_answer(&self) -> bool {
         matches!(
             self.screen(),
@@ -93,7 +93,7 @@ impl App {
         true
     }
 
-    /// An answer that lies over the logs must not hide what happens next.
+    /// An answer that lies over the ring must not hide what happens next.
     pub(super) fn uncover_before(&self, act: &Act) {
         let goes_on = matches!(
             act,

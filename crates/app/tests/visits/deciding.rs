@@ -5,8 +5,9 @@ use std::rc::Rc;
 use flotilla_app::Msg;
 use flotilla_app::screen::Screen;
 use flotilla_app::session::act::{Act, LectureAct};
-use flotilla_app::session::{DecisionAct, DecisionView};
+use flotilla_app::session::{AskedQuestion, DecisionAct, DecisionView, WhyAct};
 use flotilla_decision::{Decision, Decisions, QuizAnswer};
+use flotilla_raft::NodeId;
 use flotilla_simulator::scenario::Verb;
 use flotilla_text::i18n::Lang;
 use test_support::{FOREVER, Random};
@@ -71,11 +72,11 @@ fn repair_goes_from_reply_to_reply() {
     assert_eq!(
         marks,
         [
-            "The decision of S2: rejects (terms 1 ≠ 2).",
-            "The decision of S4: tries again (nextIndex S2: 4 → 3).",
-            "The decision of S2: rejects (terms 1 ≠ 2).",
-            "The decision of S4: tries again (nextIndex S2: 3 → 2).",
-            "The decision of S2: overwrites (terms 1 = 1).",
+            "S2 compares the terms of entry 3: 1 ≠ 2. It rejects.",
+            "S4 sets the nextIndex of S2: 4 → 3. It tries again.",
+            "S2 compares the terms of entry 2: 1 ≠ 2. It rejects.",
+            "S4 sets the nextIndex of S2: 3 → 2. It tries again.",
+            "S2 compares the terms of entry 2: 1 ≠ 2. It overwrites.",
         ]
     );
 }
@@ -90,7 +91,8 @@ fn other_server_of_the_step_takes_headline_mark_and_card() {
     else {
         panic!("no card");
     };
-    assert!(headline(&tab).starts_with(&decision.unwrap().server.to_string()));
+    let question = tab.app.session().view().narration.question.unwrap();
+    assert!(decision.unwrap().answers(&question));
     assert_eq!(others.len(), 3);
 
     let other = others[2].server;
@@ -99,7 +101,7 @@ fn other_server_of_the_step_takes_headline_mark_and_card() {
     assert!(headline(&tab).starts_with(&format!("{other} votes")));
     assert_eq!(
         mark(&tab),
-        format!("The decision of {other}: votes (lengths 0 = 0).")
+        format!("{other} compares the lengths: 0 = 0. It grants its vote.")
     );
 }
 
@@ -182,14 +184,19 @@ fn every_stop_with_a_decision_shows_it() {
             ]
             .iter()
             .any(|part| words.contains(part));
-            if first_named.is_some_and(|first| shown.server != first) && !is_about_others {
+            let subjects = told
+                .sentence
+                .servers()
+                .or(first_named.map(|first: NodeId| first.into()));
+            if subjects.is_some_and(|subjects| !subjects.contains(shown.server)) && !is_about_others
+            {
                 unshown.push(format!("{words} / {}", shown.title(Lang::English)));
             }
             assert!(
                 tab.app
                     .session()
                     .decision_mark()
-                    .is_none_or(|mark| Some(mark) == shown.mark)
+                    .is_none_or(|mark| Some(mark) == shown.mark_for(told.question.as_ref()))
             );
         }
     }
@@ -291,4 +298,45 @@ fn clause_has_an_address_in_rules() {
     );
     tab.visit("rules");
     assert_eq!(tab.address(), "rules");
+}
+
+#[test]
+fn one_press_of_why_follows_the_repair() {
+    let mut tab = conflict();
+    step_until(&mut tab, "S2 rejects");
+    let asked = AskedQuestion::of(&tab.app.session().view().narration).unwrap();
+    tab.act(Act::Why(WhyAct::Ask(asked)));
+
+    step_until(&mut tab, "overwrites");
+
+    let session = tab.app.session();
+    let (asked, _) = session.answer(&session.view().narration).unwrap();
+    assert!(asked.question.to_string().ends_with("delete entries?"));
+    assert!(card(&tab).unwrap().answers(&asked.question));
+}
+
+#[test]
+fn lost_entries_stay_until_the_next_stop() {
+    let mut tab = conflict();
+    step_until(&mut tab, "overwrites");
+
+    let lost = tab.app.session().decision_mark().unwrap().lost;
+    let lost = lost.iter().map(|(index, entry)| (index.0, entry.term.0));
+    assert_eq!(Vec::from_iter(lost), [(2, 1), (3, 1)]);
+
+    tab.run_for(200);
+    assert!(headline(&tab).contains("overwrites"));
+    assert_eq!(mark(&tab), "");
+}
+
+#[test]
+fn mark_of_a_deposed_leader_shows_the_higher_term() {
+    let mut tab =
+        scenario("nodes = 3\nstep = [{ timeout = 'S1' }, { at = '100ms', timeout = 'S2' }]");
+    step_until(&mut tab, "steps down");
+
+    assert_eq!(
+        mark(&tab),
+        "S1 compares the message's term with its own: 2 > 1. It adopts the term."
+    );
 }

@@ -51,7 +51,7 @@ fn a_cause_has_its_own_answer_and_one_press_returns() {
     assert_eq!(tab.app.session().view().events, crash.event);
     assert_eq!(shown(&tab).unwrap().0, question);
 
-    let commit = &reasoning.causes[2];
+    let commit = &reasoning.causes[1];
     tab.act(Act::Why(WhyAct::Visit(
         commit.occasion.unwrap(),
         commit.question(),
@@ -104,7 +104,8 @@ fn each_rule_links_to_a_short_answer() {
             .filter(|topic| topic.id == principle.topic)
             .flat_map(|topic| &topic.answers);
         assert!(
-            answers.any(|answer| answer.id == principle.answer),
+            answers.any(|answer| answer.id == principle.answer
+                && answer.ask == principle.question.get(Lang::English)),
             "{principle:?}"
         );
     }

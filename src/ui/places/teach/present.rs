@@ -75,8 +75,8 @@ pub(in crate::ui::places) fn presentation(bench: &Rc<Workbench>) -> Html {
                 <div class="stage-slot" id={CLUSTER} tabindex="-1">{ bench.cluster() }</div>
                 if beside != Panel::Nothing { <div class="side">{ bench.view_tab(beside).panel.emit(()) }</div> }
             </div>
-            { bench.why_of_latest() }
-            { bench.floating_answer() }
+            // That view is the answer already.
+            if beside != Panel::Figure { { bench.why_of_latest() }{ bench.floating_answer() } }
             <div class="presenter row-lines apart">
                 <p class="detour row-lines" aria-live="polite">{ detour(bench) }</p>
                 <div class="row-lines">

@@ -50,6 +50,14 @@ fn log_marks(lang: Lang) -> Html {
             LogsTexts::new(lang).copies(2, 5).into(),
             LogsTexts::new(lang).copies_are(),
         ),
+        (
+            html! { <span class="entry is-compared">{ entry_mark(Term(2), stored) }</span> },
+            texts.compared(),
+        ),
+        (
+            html! { <span class="is-lost">{ entry_mark(Term(2), stored) }</span> },
+            texts.just_deleted(),
+        ),
         ("no-op".into(), texts.no_op()),
         ("+S6".into(), texts.members()),
         ("↻".into(), texts.retry()),

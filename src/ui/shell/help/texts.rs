@@ -40,6 +40,8 @@ catalogue! {
         committed: "the server knows that it is committed";
         applied: "applied to the state machine";
         committed_fact: "above the columns: these entries are committed, even if a server does not know it yet";
+        compared: "A server has just compared the framed entries. The line under the logs says the result, and leads to its explanation.";
+        just_deleted: "The server has just deleted this entry. The next step shows what has taken its place.";
         no_op: "a no-op entry: it has no command, and begins the term of a leader";
         members: "a new configuration: + gives a server a vote, − removes it, and a learner gets the log but has no vote";
         retry: "a retry: the request takes effect only once";

@@ -15,7 +15,7 @@ pub(crate) struct DecisionCard<'a> {
     session: &'a Session,
     pub(super) decision: &'a Decision,
     /// The deciding check, or the one that a wrong answer has missed.
-    pub(super) stressed: Option<&'a RuleCheck>,
+    pub(crate) stressed: Option<&'a RuleCheck>,
     pub(super) names: ServerNames,
     pub(super) texts: DecisionTexts,
 }
@@ -39,7 +39,7 @@ impl<'a> DecisionCard<'a> {
         html! { <h3>{ self.with_names(&self.decision.title(self.texts.lang())) }</h3> }
     }
 
-    pub(super) fn message(&self) -> Html {
+    pub(crate) fn message(&self) -> Html {
         // The fields have no buttons.
         let renderer = ValueRenderer::new(
             self.session,
@@ -52,7 +52,8 @@ impl<'a> DecisionCard<'a> {
         }
     }
 
-    pub(crate) fn steps(&self) -> Html {
+    /// All that the server does, without a check that stands `apart`.
+    pub(crate) fn steps(&self, apart: Option<&RuleCheck>) -> Html {
         let Self {
             decision, texts, ..
         } = *self;
@@ -76,7 +77,7 @@ impl<'a> DecisionCard<'a> {
         html! {
             <>
                 <ol class="decision-checks">
-                    for check in &decision.checks { { self.check(check) } }
+                    for check in decision.checks.iter().filter(|&check| Some(check) != apart) { { self.check(check) } }
                     for rule in decision.further_rules() {
                         <li>{ sign("→", texts.done()) }<p>{ self.with_names(&Happening::Rule(decision.server, *rule).say(lang)) }</p></li>
                     }
@@ -90,7 +91,7 @@ impl<'a> DecisionCard<'a> {
         }
     }
 
-    fn check(&self, check: &RuleCheck) -> Html {
+    pub(crate) fn check(&self, check: &RuleCheck) -> Html {
         let texts = self.texts;
         let lang = texts.lang();
         let is_reached = check.actual != Ruling::NotReached;

@@ -1,4 +1,4 @@
-//! The tab *Figure 2*: the card of one decision, or a question about the next one. *All rules* leads to the whole figure.
+//! The parts of the tab *Why* that show a decision, or a question about the next one, and the frame of that tab.
 
 mod card;
 mod question;
@@ -10,83 +10,58 @@ pub(crate) use card::DecisionCard;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::{DecisionAct, DecisionView, Session};
 use flotilla_decision::{Decision, Quiz};
-use flotilla_raft::NodeId;
 use flotilla_rules::ChangedRule;
 use flotilla_text::i18n::{Lang, labelled};
-use texts::DecisionTexts;
+pub(crate) use texts::DecisionTexts;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::ui::views::figure2::state::state;
 use crate::ui::views::figure2::texts::FigureTexts;
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::checkbox::checkbox;
-use crate::ui::widgets::hooks::{CLUSTER, use_act, use_kept_focus};
+use crate::ui::widgets::hooks::use_act;
 use crate::ui::widgets::panel::panel;
 use crate::ui::widgets::text::use_lang;
 
 #[derive(Properties, PartialEq)]
-pub(crate) struct DecisionTabProps {
+pub(crate) struct WhyTabProps {
     pub(crate) session: Session,
     pub(crate) content: Html,
-    pub(crate) all_rules: Html,
+    /// `true` if the content is the list of the rules of Figure 2.
+    pub(crate) shows_rules: bool,
+    pub(crate) on_rules: Callback<bool>,
     /// The state of *Let me decide*, if the run offers it.
     pub(crate) asks: Option<bool>,
 }
 
 #[component]
-pub(crate) fn DecisionTab(props: &DecisionTabProps) -> Html {
+pub(crate) fn WhyTab(props: &WhyTabProps) -> Html {
     let texts = DecisionTexts::new(use_lang());
     let title = FigureTexts::new(texts.lang()).title();
     let on_act = use_act();
-    let wants_all = use_state_eq(|| false);
     let scroller = use_node_ref();
-    use_kept_focus(&scroller, &[CLUSTER]);
 
     // Each question and each verdict comes into sight.
     let quiz = props.session.is_in_quiz().then(|| props.session.moment());
-    use_effect_with(
-        (quiz, wants_all.setter(), scroller.clone()),
-        |(quiz, wants_all, scroller)| {
-            if quiz.is_some() {
-                wants_all.set(false);
-                if let Some(page) = scroller.cast::<Element>() {
-                    page.set_scroll_top(0);
-                }
-            }
-        },
-    );
+    use_effect_with((quiz, scroller.clone()), |(quiz, scroller)| {
+        if quiz.is_some()
+            && let Some(page) = scroller.cast::<Element>()
+        {
+            page.set_scroll_top(0);
+        }
+    });
 
-    // A recorded run does not show how its servers decided.
-    if props.session.run().is_trace {
-        return panel(
-            "panel-figure",
-            title,
-            Html::default(),
-            props.all_rules.clone(),
-        );
-    }
-
-    let shows_all = *wants_all;
-    let switch = if shows_all {
-        texts.back()
-    } else {
-        texts.all_rules()
-    };
-    let content = html! {
-        <>
-            if shows_all {
-                { props.all_rules.clone() }
-            } else {
-                <div ref={scroller} class="scroller decision-page" role="group" aria-label={title} tabindex="0">{ props.content.clone() }</div>
-            }
+    let shows_rules = props.shows_rules;
+    let switch = if shows_rules { texts.back() } else { title };
+    html! {
+        <div ref={scroller} class="why-tab">
+            if shows_rules { { panel("panel-figure", title, Html::default(), props.content.clone()) } } else { { props.content.clone() } }
             <div class="decision-foot row apart">
-                <span>if !shows_all { { let_me_decide(props.asks, texts.lang(), &on_act) } }</span>
-                { button("link", switch, Callback::from(move |_| wants_all.set(!shows_all))) }
+                <span>if !shows_rules { { let_me_decide(props.asks, texts.lang(), &on_act) } }</span>
+                { button("link", switch, props.on_rules.reform(move |_| !shows_rules)) }
             </div>
-        </>
-    };
-    panel("panel-figure", title, Html::default(), content)
+        </div>
+    }
 }
 
 pub(crate) fn let_me_decide(asks: Option<bool>, lang: Lang, on_act: &Callback<Act>) -> Html {
@@ -94,78 +69,51 @@ pub(crate) fn let_me_decide(asks: Option<bool>, lang: Lang, on_act: &Callback<Ac
     html! { if let Some(asks) = asks { { checkbox(DecisionTexts::new(lang).let_me(), asks, &on_ask) } } }
 }
 
-/// The session's decision or question. The state of the `selected` server follows it.
-pub(crate) fn shown_decision(
-    session: &Session,
-    selected: Option<NodeId>,
-    lang: Lang,
-    on_act: &Callback<Act>,
-) -> Html {
+/// A question of *Let me decide*, or the whole card after its answer. `None` while neither is due.
+pub(crate) fn quiz(session: &Session, lang: Lang, on_act: &Callback<Act>) -> Option<Html> {
+    if !session.is_in_quiz() {
+        return None;
+    }
     let texts = DecisionTexts::new(lang);
-    let view = session.decision_view();
-    let verdict = match &view {
-        DecisionView::Card {
-            decision: Some(decision),
-            answer: Some(answer),
-            ..
-        } => question::verdict(decision, answer, texts),
-        _ if session.lets_user_decide() == Some(true)
-            && !session.is_in_quiz()
-            && !session.is_playing() =>
-        {
-            html! { <p class="hint">{ texts.press_step() }</p> }
-        }
-        _ => Html::default(),
-    };
 
-    let body = match view {
-        DecisionView::TooFast => html! { <p class="hint">{ texts.too_fast() }</p> },
-        DecisionView::Card { decision: None, .. } => {
-            html! { <p class="hint">{ texts.nothing() }</p> }
-        }
-        DecisionView::Question(decision, quiz) => {
-            question::ask(&DecisionCard::new(session, &decision, lang), &quiz, on_act)
-        }
+    let (verdict, body) = match session.decision_view() {
+        DecisionView::TooFast | DecisionView::Card { decision: None, .. } => return None,
+        DecisionView::Question(decision, quiz) => (
+            None,
+            question::ask(&DecisionCard::new(session, &decision, lang), &quiz, on_act),
+        ),
         DecisionView::Card {
             decision: Some(decision),
-            others,
             answer,
-            is_undelivered,
+            ..
         } => {
             let mut card = DecisionCard::new(session, &decision, lang);
-            let missed = answer.and_then(|answer| Quiz::of(&decision)?.missed(&answer, &decision));
+            let missed = answer
+                .as_ref()
+                .and_then(|answer| Quiz::of(&decision)?.missed(answer, &decision));
             card.stressed = missed.or(card.stressed);
-
-            html! {
+            let body = html! {
                 <article class="decision">
-                    { card.heading() }
-                    if !session.is_in_quiz() { { other_servers(&card, &others, on_act) } }
-                    { card.message() }
-                    { card.steps() }
-                    if session.is_in_quiz() {
-                        <p>{ button("link", texts.next(), on_act.reform(|_| Act::Step)) }</p>
-                    } else {
-                        { sequel(&card, is_undelivered, on_act) }
-                    }
+                    { card.heading() }{ card.message() }{ card.steps(None) }
+                    <p>{ button("link", texts.next(), on_act.reform(|_| Act::Step)) }</p>
                 </article>
-            }
+            };
+            (
+                answer.map(|answer| question::verdict(&decision, &answer, texts)),
+                body,
+            )
         }
     };
-
-    html! {
-        <>
-            <div aria-live="polite">{ verdict }</div>
-            { body }
-            { changed_rules(session, texts) }
-            if let Some(server) = selected {
-                <h3 class="why-heading">{ texts.state_of(&session.names().of(server)) }</h3>
-                { state(session, selected, &[], lang) }
-            }
-        </>
-    }
+    Some(
+        html! { <div class="caption-said"><div aria-live="polite">{ verdict }</div>{ body }</div> },
+    )
 }
 
-fn other_servers(card: &DecisionCard, others: &[Rc<Decision>], on_act: &Callback<Act>) -> Html {
+pub(crate) fn other_servers(
+    card: &DecisionCard,
+    others: &[Rc<Decision>],
+    on_act: &Callback<Act>,
+) -> Html {
     let offer = |other: &Decision| {
         let mut name = card.names.of(other.server);
         let decides_twice = other.server == card.decision.server
@@ -192,7 +140,7 @@ fn other_servers(card: &DecisionCard, others: &[Rc<Decision>], on_act: &Callback
     }
 }
 
-fn sequel(card: &DecisionCard, is_undelivered: bool, on_act: &Callback<Act>) -> Html {
+pub(crate) fn sequel(card: &DecisionCard, is_undelivered: bool, on_act: &Callback<Act>) -> Html {
     let Some(sent) = card.decision.sequel() else {
         return Html::default();
     };
@@ -206,7 +154,7 @@ fn sequel(card: &DecisionCard, is_undelivered: bool, on_act: &Callback<Act>) -> 
     }
 }
 
-fn changed_rules(session: &Session, texts: DecisionTexts) -> Html {
+pub(crate) fn changed_rules(session: &Session, texts: DecisionTexts) -> Html {
     let lang = texts.lang();
     let config = session.run().config;
     html! {

@@ -3,14 +3,13 @@
 use flotilla_text::i18n::catalogue;
 
 catalogue! {
-    pub(super) DecisionTexts {
-        nothing: "No server decides anything in this headline. Press Step to see the next decision.";
+    pub(crate) DecisionTexts {
+        unfold: "The message and the other checks";
         too_fast: "Pause the run to see how a server decides.";
         also: "Also in this step:";
         /// The server gets a message from the sender.
         gets_from(server: &str, sender: &str): "{server} (from {sender})";
-        all_rules: "All rules";
-        back: "Back to the decision";
+        back: "Back to the explanation";
 
         holds: "yes" as "check";
         fails: "no" as "check";

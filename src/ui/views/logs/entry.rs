@@ -1,7 +1,7 @@
 //! One entry of a log, as a cell of the table.
 
 use flotilla_app::session::selection::Selection;
-use flotilla_app::session::view::{CommandWords, Label, LogView};
+use flotilla_app::session::view::{CommandWords, EntryForm, Label, LogView};
 use flotilla_raft::{Configuration, Entry, LogIndex, NodeId, Payload, Term};
 use flotilla_simulator::explain::wording::ServerGroup;
 use flotilla_simulator::sim::is_starting_entry;
@@ -9,20 +9,19 @@ use flotilla_simulator::sim::kv::SharedCommand;
 use flotilla_text::i18n::{Lang, labelled, list};
 use yew::prelude::*;
 
-use super::command::ShownCommand;
 use crate::ui::views::logs::texts::{EntryState, LogsTexts};
 use crate::ui::widgets::text::command_text;
 use crate::ui::widgets::theme::{term_colour, term_style};
 
-/// A chip outside the table has so many letters of its command at most.
-const LETTERS_MAX: usize = 14;
+/// The command of a wide entry.
+pub(super) type ShownCommand = (CommandWords, EntryForm);
 
 /// A chip with the term and `x=1`, for the legend.
 pub(crate) fn entry_mark(term: Term, state: EntryState) -> Html {
     chip(
         term,
         state,
-        Some(&ShownCommand::BesideTerm("x=1".to_owned())),
+        Some(&(CommandWords::of_text("x=1"), EntryForm::OneLine)),
     )
 }
 
@@ -41,13 +40,22 @@ pub(crate) fn entry_chip_of(
     entry: &Entry<SharedCommand>,
     state: EntryState,
 ) -> Html {
-    let command = words(index, entry)
-        .map(|words| ShownCommand::BesideTerm(words.in_one_line(LETTERS_MAX, &[])));
+    let command = words(index, entry).map(|words| (words, EntryForm::OneLine));
     chip(entry.term, state, command.as_ref())
 }
 
+/// An entry that its server has just deleted. It lies over its former place.
+pub(super) fn lost_entry(
+    index: LogIndex,
+    entry: &Entry<SharedCommand>,
+    form: Option<EntryForm>,
+) -> Html {
+    let command = words(index, entry).zip(form);
+    html! { <span class="overwritten stays">{ chip(entry.term, EntryState::STORED, command.as_ref()) }</span> }
+}
+
 /// `None` if the command is not known.
-fn words(index: LogIndex, entry: &Entry<SharedCommand>) -> Option<CommandWords> {
+pub(super) fn words(index: LogIndex, entry: &Entry<SharedCommand>) -> Option<CommandWords> {
     match &entry.payload {
         _ if is_starting_entry(index, entry) => None,
         Payload::Unknown => None,
@@ -60,20 +68,15 @@ fn words(index: LogIndex, entry: &Entry<SharedCommand>) -> Option<CommandWords> 
 
 /// An entry is outlined while it is only stored, and filled once its server knows that it is committed.
 fn chip(term: Term, state: EntryState, command: Option<&ShownCommand>) -> Html {
-    let lines = command.map_or(&[][..], ShownCommand::lines);
-    let form = match command {
-        None => Some("bare"),
-        Some(ShownCommand::BesideTerm(_)) => None,
-        Some(ShownCommand::WithoutTerm(_)) => Some("without-term"),
-        Some(ShownCommand::Stacked(_)) => Some("stacked"),
+    let (form, lines) = match command {
+        None => (Some("bare"), ["", ""]),
+        Some((words, EntryForm::TwoLines)) => (Some("stacked"), words.in_two_lines()),
+        Some((words, EntryForm::OneLine | EntryForm::SmallLine)) => (None, ["", words.text()]),
     };
     let class = classes!(
         "entry-mark",
         form,
-        lines
-            .last()
-            .is_some_and(|line| line == Label::NO_OP)
-            .then_some("noop"),
+        (lines[1] == Label::NO_OP).then_some("noop"),
         // Other scripts have wider letters.
         lines
             .iter()
@@ -84,7 +87,7 @@ fn chip(term: Term, state: EntryState, command: Option<&ShownCommand>) -> Html {
         state.applied.then_some("applied"),
     );
 
-    let lines = lines.iter().filter(|line| !line.is_empty());
+    let lines = lines.into_iter().filter(|line| !line.is_empty());
     html! {
         <span {class} style={term_style(term)} aria-hidden="true">
             <b>{ term.0 }</b>{ for lines.map(|line| html! { <bdi>{ line }</bdi> }) }
@@ -245,7 +248,8 @@ pub(crate) fn fold_mark([lowest, highest]: [Term; 2], is_committed: bool) -> Htm
     );
     html! {
         <span class={classes!("fold-mark", is_committed.then_some("committed"))} {style} aria-hidden="true">
-            { lowest.0 }if lowest != highest { { "–" }{ highest.0 } }
+            // A fold has room for three digits.
+            if lowest == highest { { lowest.0 } } else if highest.0 < 10 { { lowest.0 }{ "–" }{ highest.0 } } else { { "…" } }
         </span>
     }
 }

@@ -1,7 +1,5 @@
 //! The logs of a run's servers, in the `table` that *Exam questions* uses too.
 
-mod columns;
-mod command;
 mod decision;
 pub(crate) mod entry;
 mod remarks;
@@ -14,7 +12,6 @@ use std::cell::RefCell;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-use command::{CommandRoom, EntryForm};
 use decision::TableDecision;
 use entry::{EntryButton, entry_state, members_text, words_in};
 pub(crate) use entry::{entry_mark, fold_mark, snapshot_mark};
@@ -22,23 +19,24 @@ use flotilla_app::by_address::ByAddress;
 use flotilla_app::session::names::ServerNames;
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::{
-    Banks, CommandWords, FeaturedEntries, LogView, RowTerms, Spotlight, VariableColumn,
+    Banks, CommandWords, EntryForm, FeaturedEntries, LogView, RowTerms, Spotlight, VariableColumn,
     VariableValue,
 };
 use flotilla_decision::DecisionMark;
-use flotilla_raft::{LogIndex, NodeId, NodeSet, Payload, Term};
+use flotilla_raft::{Entry, LogIndex, NodeId, NodeSet, Payload, Term};
 use flotilla_simulator::check::Suspects;
 use flotilla_simulator::scenario::lesson::{PicturePart, PictureParts, Variable};
 use flotilla_simulator::sim::first_copy;
-use flotilla_text::i18n::{Lang, labelled};
+use flotilla_simulator::sim::kv::SharedCommand;
+use flotilla_text::i18n::Lang;
 pub(crate) use sketch::sketched_logs;
 use stores::StoreColumn;
 pub(crate) use stores::Stores;
-use table::{LogTable, TableContent, TableRow};
+use table::{CommandRoom, LogTable, TableContent, TableRow};
 use texts::LogsTexts;
 use yew::prelude::*;
 
-use crate::ui::widgets::hooks::{use_is_twin, use_server_names, use_size};
+use crate::ui::widgets::hooks::{use_is_twin, use_server_names};
 use crate::ui::widgets::panel::panel;
 use crate::ui::widgets::text::use_lang;
 use crate::ui::widgets::theme::term_style;
@@ -46,10 +44,8 @@ use crate::ui::widgets::theme::term_style;
 /// The width of a letter in a heading and in a value, in pixels.
 const HEADING_LETTER: f64 = 6.7;
 const VALUE_LETTER: f64 = 7.8;
-/// In a narrower table, the three indices take the place of the stores.
-const WIDTH_FOR_ALL: f64 = 600.0;
 /// A narrower column has no room for the words "on its way".
-const AWAITED_WIDTH: f64 = 44.0;
+const AWAITED_WIDTH: f64 = 64.0;
 /// Under a load, every cell changes all the time, so each further column costs time in every frame.
 const LOAD_COLUMNS_MAX: usize = 7;
 
@@ -70,6 +66,9 @@ pub(crate) struct LogsProps {
     pub(crate) declared: LogIndex,
     pub(crate) featured: Rc<FeaturedEntries>,
     pub(crate) decision: Option<DecisionMark>,
+    /// `false` if no decision can appear, so that its line needs no room.
+    pub(crate) has_decisions: bool,
+    pub(crate) on_why: Option<Callback<MouseEvent>>,
     /// The groups between which rivers run.
     pub(crate) groups: Rc<[NodeSet]>,
     pub(crate) previews_cut: bool,
@@ -102,14 +101,9 @@ pub(crate) fn Logs(props: &LogsProps) -> Html {
     let texts = LogsTexts::new(use_lang());
     // An entry that merely comes into view must not slide in.
     let ends = use_memo(props.take.clone(), |_| RefCell::new(Vec::new()));
-    let root = use_node_ref();
-    let width = use_size(&root).map_or(600.0, |(width, _)| width);
-
-    let has_room = props.variables.len() < 3 || width >= WIDTH_FOR_ALL;
-    let stores = props.stores.as_ref().filter(|_| has_room);
+    let stores = props.stores.as_ref();
     let stores = stores.map(|stores| StoreColumn::new(stores, props.is_moving, texts));
     let logs = ServerLogs {
-        featured_commands: featured_commands(props, texts),
         added: use_context::<AddedColumn>(),
         props: props.clone(),
         before: ends.replace(props.logs.iter().map(log_end).collect()),
@@ -140,7 +134,7 @@ pub(crate) fn Logs(props: &LogsProps) -> Html {
     let mut values = props.variables.iter().flat_map(|column| &column.values);
     let has_sent_ahead = values.any(|value| matches!(value, Some(VariableValue::SentAhead(..))));
     let table = html! {
-        <div ref={root} class="column-fills">
+        <div class="column-fills">
             <LogTable {content} />
             if props.stores.is_some() && props.variables.len() >= 3 {
                 <small class="sent-ahead">if has_sent_ahead { { texts.sent_ahead() } }</small>
@@ -170,18 +164,19 @@ fn commands_at(
     })
 }
 
-fn featured_commands(props: &LogsProps, texts: LogsTexts) -> Vec<CommandWords> {
-    let indices = props.featured.named.iter().chain(&props.featured.latest);
-    indices
-        .flat_map(|&index| commands_at(&props.logs, LogIndex(index), texts))
-        .map(|(words, _)| words)
-        .collect()
+fn command_width(props: &LogsProps, index: LogIndex, form: EntryForm, texts: LogsTexts) -> f64 {
+    let lost =
+        lost_at(props, index).and_then(|entry| Some((entry::words(index, entry)?, entry.term)));
+    commands_at(&props.logs, index, texts)
+        .chain(lost)
+        .map(|(words, term)| words.width(term, form))
+        .fold(0.0, f64::max)
 }
 
-fn command_width(logs: &[LogView], index: LogIndex, form: EntryForm, texts: LogsTexts) -> f64 {
-    commands_at(logs, index, texts)
-        .map(|(words, term)| form.width(&words, term))
-        .fold(0.0, f64::max)
+/// An entry keeps its room while it stays in sight, struck out.
+fn lost_at(props: &LogsProps, index: LogIndex) -> Option<&Entry<SharedCommand>> {
+    let mark = props.decision.as_ref()?;
+    mark.lost_at(mark.server, index)
 }
 
 fn has_only_no_ops(logs: &[LogView], index: LogIndex) -> bool {
@@ -203,8 +198,6 @@ pub(crate) fn key(term: Term, lang: Lang) -> Html {
 }
 
 struct ServerLogs {
-    /// A shortened command must differ from these.
-    featured_commands: Vec<CommandWords>,
     added: Option<AddedColumn>,
     props: LogsProps,
     /// The last index and term of each log in the last rendering.
@@ -225,6 +218,12 @@ impl ServerLogs {
             .and_then(Selection::entry)
             .map(|(_, index)| index);
         let wanted = props.suspects.index.into_iter().chain(selected);
+        let lost = props
+            .decision
+            .iter()
+            .flat_map(|mark| &mark.lost)
+            .map(|&(index, _)| index)
+            .take(FeaturedEntries::LATEST_MAX / 2);
         let marked = |index: LogIndex| if props.marks_conflicts { index.0 } else { 0 };
 
         TableContent {
@@ -242,7 +241,8 @@ impl ServerLogs {
             index_shift: self.names.index_shift(),
             committed: marked(props.committed),
             declared: marked(props.declared),
-            wanted: wanted.map(|index| index.0).collect(),
+            wanted: wanted.chain(lost).map(|index| index.0).collect(),
+            has_decisions: props.has_decisions,
             pointed: props
                 .spotlight
                 .indices
@@ -253,8 +253,8 @@ impl ServerLogs {
             name_width: self.name_width(),
             note_headings: self.note_headings(),
             command_width: {
-                let logs = props.logs.clone();
-                Box::new(move |index, form| command_width(&logs, LogIndex(index), form, texts))
+                let props = props.clone();
+                Box::new(move |index, form| command_width(&props, LogIndex(index), form, texts))
             },
             is_no_op: {
                 let logs = props.logs.clone();
@@ -264,7 +264,7 @@ impl ServerLogs {
                 rows,
                 span,
                 Box::new(move |key, index, room| {
-                    self.entry(&self.props.logs[key], LogIndex(index), room)
+                    self.place(&self.props.logs[key], LogIndex(index), room)
                 }),
             )
         }
@@ -278,10 +278,8 @@ impl ServerLogs {
             .map(|spot| (self.position(spot.server), spot.index.map(|index| index.0)));
         TableDecision {
             spots: spots.collect(),
-            label: mark.label(lang),
-            formula: self.names.in_sentence(&mark.formula(lang), lang),
-            outcome: labelled(&self.names.of(mark.server), mark.outcome(lang), lang),
-            sentence: self.names.in_sentence(&mark.say(lang), lang),
+            on_why: self.props.on_why.clone(),
+            words: self.names.in_sentence(&mark.say(lang), lang),
             passes: mark.passes,
         }
     }
@@ -307,7 +305,13 @@ impl ServerLogs {
         let first = logs.iter().map(|log| log.log.base().0.0).min();
         let ends = logs.iter().map(|log| log.log.last_index().0);
         let next_indices = rows.iter().filter_map(|row| row.next_index);
-        let last = ends.chain(next_indices).max();
+        let lost = self
+            .props
+            .decision
+            .iter()
+            .flat_map(|mark| &mark.lost)
+            .map(|(index, _)| index.0);
+        let last = ends.chain(next_indices).chain(lost).max();
         first.unwrap_or(0).max(1)..=last.unwrap_or(0)
     }
 
@@ -518,6 +522,16 @@ impl ServerLogs {
         }
     }
 
+    fn place(&self, log: &LogView, index: LogIndex, room: Option<CommandRoom>) -> Html {
+        let lost = self
+            .props
+            .decision
+            .as_ref()
+            .and_then(|mark| mark.lost_at(log.id, index));
+        let lost = lost.map(|lost| entry::lost_entry(index, lost, room.map(|room| room.form)));
+        html! { <>{ self.entry(log, index, room) }{ lost }</> }
+    }
+
     fn entry(&self, log: &LogView, index: LogIndex, room: Option<CommandRoom>) -> Html {
         let props = &self.props;
         let is_suspect = props.suspects.has_entry(log.id, index);
@@ -527,10 +541,7 @@ impl ServerLogs {
 
         let is_selected = props.selected.and_then(Selection::entry) == Some((log.id, index));
         let is_arriving = props.is_moving && self.is_new(log, index, entry.term);
-        let command = room.and_then(|room| {
-            let words = words_in(log, index, self.texts)?;
-            Some(room.fit(&words, entry.term, &self.featured_commands))
-        });
+        let command = room.and_then(|room| Some((words_in(log, index, self.texts)?, room.form)));
         html! {
             <EntryButton node={log.id} {index} index_shift={self.names.index_shift()} entry={entry.clone()}
                 state={entry_state(log, index)} differs={props.marks_conflicts && log.differing.contains(&index.0)} {is_suspect}

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use flotilla_app::by_address::ByAddress;
-use flotilla_app::session::view::{CommandWords, RowTerms};
+use flotilla_app::session::view::{CommandWords, EntryForm, RowTerms};
 use flotilla_raft::{NodeId, Term};
 use flotilla_simulator::scenario::lesson::SketchedServer;
 use flotilla_text::i18n::Lang;
@@ -31,7 +31,7 @@ pub(crate) fn sketched_logs(servers: &[SketchedServer], has_indices: bool, lang:
     let longest = writes.iter().map(Vec::len).max().unwrap_or_default();
     // A write without a term keeps its one line.
     let widest = writes.iter().flatten().max_by_key(|write| write.len());
-    let widest = CommandWords::new("", "", widest.map_or("", String::as_str));
+    let widest = CommandWords::of_text(widest.map_or("", String::as_str));
 
     let entry = move |row: usize, index: u64, _| {
         writes[row]
@@ -42,7 +42,7 @@ pub(crate) fn sketched_logs(servers: &[SketchedServer], has_indices: bool, lang:
         is_of_run: true,
         columns_min: 3,
         has_indices,
-        command_width: Box::new(move |_, form| form.width(&widest, Term::ZERO)),
+        command_width: Box::new(move |_, _| widest.width(Term::ZERO, EntryForm::OneLine)),
         ..TableContent::new(rows, 1..=longest as u64, Box::new(entry))
     };
 

@@ -1,30 +1,22 @@
 //! The end of each row: the store that the server has made of its log. It shows its latest keys, and those in which it
 //! differs from the store that has applied the most.
 
+use std::ops::RangeInclusive;
+
 use flotilla_app::by_address::ByAddress;
-use flotilla_app::session::view::{StateView, View, shortened_among};
+use flotilla_app::session::view::{SMALL_LETTER, StateView, View, WHOLE_LETTERS, shortened};
 use flotilla_raft::NodeId;
 use flotilla_simulator::sim::Outcome;
 use flotilla_text::i18n::width_in_letters;
 use yew::prelude::*;
 
-use super::command::SMALL_LETTER;
 use super::texts::LogsTexts;
 use crate::ui::widgets::theme::term_style;
 
-/// Widths in pixels: the least for one key, and the box with its arrow. A narrow table has no arrow.
-const WIDTH_MIN: f64 = 112.0;
-const FRAME: f64 = 28.0;
-const NARROW_WIDTH_MIN: f64 = 71.0;
-const NARROW_FRAME: f64 = 12.0;
-/// The stores take this part of the table's width at most.
-const SHARE: f64 = 0.3;
-/// The letters of an empty store, and of the longest pair that is shown in full.
-const EMPTY_LETTERS: usize = 5;
-const PAIR_MAX: usize = 20;
-/// The fewest letters for a pair after the first one, and for one that differs.
-const PAIR_MIN: usize = 7;
-const DIFFERENCE_MIN: usize = 5;
+/// The width of the arrow, the box and its margin, in pixels.
+const FRAME: f64 = 32.0;
+/// The letters of a line in which a short pair fits, and in which a store has room to spare.
+const LINE_LETTERS: RangeInclusive<usize> = 11..=24;
 /// More keys than any row has room for.
 const KEYS_MAX: usize = 8;
 /// The search for keys whose values differ reads so many of each store.
@@ -75,33 +67,9 @@ impl Stores {
 }
 
 #[derive(Clone, Copy)]
-pub(super) struct StoreRoom {
-    pub width: f64,
+struct StoreRoom {
+    letters: usize,
     lines: usize,
-    is_narrow: bool,
-}
-
-impl StoreRoom {
-    pub(super) const fn least(is_shown: bool, lines: usize, is_narrow: bool) -> Self {
-        let width = if is_narrow {
-            NARROW_WIDTH_MIN
-        } else {
-            WIDTH_MIN
-        };
-        Self {
-            width: if is_shown { width } else { 0.0 },
-            lines,
-            is_narrow,
-        }
-    }
-
-    const fn frame(self) -> f64 {
-        if self.is_narrow { NARROW_FRAME } else { FRAME }
-    }
-
-    fn letters(self) -> usize {
-        ((self.width - self.frame()) / SMALL_LETTER + 0.01) as usize
-    }
 }
 
 pub(crate) struct StoreColumn {
@@ -129,44 +97,56 @@ impl StoreColumn {
         }
     }
 
-    /// The width in which the keys of every store fit, within their share of a table that is `table` wide.
-    pub(super) fn wished_width(&self, least: StoreRoom, table: f64) -> f64 {
-        let most = least.width.max(SHARE * table);
-        let mut letters = EMPTY_LETTERS;
+    /// From the width in which each store shows its first pair and counts the others, to a generous one.
+    pub(super) fn widths(&self) -> RangeInclusive<f64> {
+        let mut least = *LINE_LETTERS.start();
         for state in self.stores.running() {
-            if state.pairs.len() > KEYS_MAX {
-                return most;
-            }
-            let pairs = state
-                .pairs
-                .iter()
-                .map(|(key, value)| PAIR_MAX.min(pair_letters(key, value)) + 1);
-            let all: usize = pairs.clone().sum();
-            let wrapped = (all + (least.lines - 1) * pairs.max().unwrap_or(0)) / least.lines;
-            letters = letters.max(if all <= PAIR_MAX { all } else { wrapped });
+            let first = self
+                .own_keys(state)
+                .next()
+                .map(|key| self.pair_text(state, key));
+            let rest = format!("+{}≠", state.pairs.len());
+            least = least.max(width_in_letters(&(first.unwrap_or_default() + &rest)));
         }
-        most.min(least.frame() + SMALL_LETTER * letters as f64)
+
+        let width = |letters: usize| FRAME + SMALL_LETTER * letters as f64;
+        width(least)..=width(least.max(*LINE_LETTERS.end()))
+    }
+
+    pub(super) fn has_values(&self) -> bool {
+        self.stores.running().any(|state| !state.pairs.is_empty())
+    }
+
+    /// The key that was read comes first, and then the latest ones.
+    fn own_keys<'a>(&'a self, state: &'a StateView) -> impl Iterator<Item = &'a str> {
+        let read = self.stores.read.iter().map(|(_, key)| &**key);
+        read.chain(latest_keys(state))
+            .chain(first_keys(state))
+            .filter(|key| value(state, key).is_some())
     }
 
     pub(super) fn heading(&self) -> Html {
         html! { <span title={self.texts.store_is()}>{ self.texts.store() }</span> }
     }
 
-    pub(super) fn cell(&self, row: usize, room: StoreRoom) -> Html {
+    pub(super) fn cell(&self, row: usize, width: f64, has_two_lines: bool) -> Html {
         let Some(state) = self.stores.states.get(row) else {
             return html! { <td /> };
         };
         let texts = self.texts;
-        let lines = if self.is_calm { room.lines } else { 1 };
+        let room = StoreRoom {
+            letters: ((width - FRAME) / SMALL_LETTER + 0.01) as usize,
+            lines: 1 + usize::from(self.is_calm && has_two_lines),
+        };
         html! {
-            <td class={classes!("log-store", room.is_narrow.then_some("is-narrow"))}>
+            <td class="log-store">
                 if state.down {
                     <span class="store is-down" title={texts.store_is_volatile()}>{ texts.down() }</span>
                 } else if state.pairs.is_empty() {
                     <span class="store" />
                 } else {
                     <button type="button" class="store" tabindex="-1" title={texts.open_stores()} aria-haspopup="dialog" onclick={&self.stores.on_open}>
-                        { self.content(state, StoreRoom { lines, ..room }) }
+                        { self.content(state, room) }
                     </button>
                 }
             </td>
@@ -200,12 +180,7 @@ impl StoreColumn {
 
     /// The key that was read, the store's latest one, those that differ, and then its others.
     fn by_interest<'a>(&'a self, state: &'a StateView) -> Vec<&'a str> {
-        let read = self.stores.read.iter().map(|(_, key)| &**key);
-        let latest = latest_keys(state);
-        let mut own = read
-            .chain(latest)
-            .chain(first_keys(state))
-            .filter(|key| value(state, key).is_some());
+        let mut own = self.own_keys(state);
 
         let differing = self.differing.iter().map(String::as_str);
         let differing =
@@ -224,26 +199,14 @@ impl StoreColumn {
         let mut lines = Vec::new();
         for number in 1..=room.lines {
             let mut left =
-                room.letters()
+                room.letters
                     .saturating_sub(if number == room.lines { reserved } else { 0 });
             let mut line = StoreLine::new();
 
             while let Some(&key) = keys.peek() {
-                let may_shorten = line.is_empty()
-                    && (number == 1
-                        || left >= PAIR_MIN
-                        || left >= DIFFERENCE_MIN && self.differs(state, key));
-                let text = self.pair_text(
-                    state,
-                    key,
-                    if may_shorten {
-                        left.min(PAIR_MAX)
-                    } else {
-                        PAIR_MAX
-                    },
-                );
+                let text = self.pair_text(state, key);
                 let letters = width_in_letters(&text);
-                if letters > left && !may_shorten {
+                if letters > left {
                     break;
                 }
                 left = left.saturating_sub(letters + 1);
@@ -285,32 +248,13 @@ impl StoreColumn {
             .is_some_and(|furthest| value(furthest, key) != value(state, key))
     }
 
-    /// Key and value share the letters evenly, unless one needs less.
-    fn pair_text(&self, state: &StateView, key: &str, letters: usize) -> String {
-        let short_key = |letters| shortened_among(key, letters, latest_keys(state));
-        let Some(own) = value(state, key) else {
-            let words = width_in_letters(&self.texts.lacks_key(""));
-            return self
-                .texts
-                .lacks_key(&short_key(letters.saturating_sub(words)));
+    fn pair_text(&self, state: &StateView, key: &str) -> String {
+        let whole = match value(state, key) {
+            Some(value) => format!("{key}: {value}"),
+            None => self.texts.lacks_key(key),
         };
-        if pair_letters(key, own) <= letters {
-            return format!("{key}: {own}");
-        }
-
-        let room = letters.saturating_sub(1);
-        let shown_key = short_key(
-            room.saturating_sub(width_in_letters(own))
-                .max(room.div_ceil(2))
-                .max(3),
-        );
-        let others = self.stores.running().filter_map(|other| value(other, key));
-        let shown_value = shortened_among(
-            own,
-            room.saturating_sub(width_in_letters(&shown_key)),
-            others,
-        );
-        format!("{shown_key}:{shown_value}")
+        // A pair has a space more than its command.
+        shortened(&whole, WHOLE_LETTERS + 1)
     }
 
     fn pair(&self, state: &StateView, key: &str, text: String) -> Html {
@@ -367,8 +311,4 @@ fn value<'s>(state: &'s StateView, key: &str) -> Option<&'s str> {
         .binary_search_by(|(other, _)| (**other).cmp(key))
         .ok()?;
     Some(&state.pairs[index].1)
-}
-
-fn pair_letters(key: &str, value: &str) -> usize {
-    width_in_letters(key) + ": ".len() + width_in_letters(value)
 }

@@ -8,7 +8,10 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use flotilla_app::by_address::ByAddress;
-use flotilla_app::session::view::{FeaturedEntries, RowTerms, TableColumn};
+use flotilla_app::session::view::{
+    EntryForm, FeaturedEntries, GUTTER, NARROW_GUTTER, RowTerms, SMALL_LETTER, TableColumn,
+    TableLayout, TableNeeds,
+};
 use flotilla_raft::Term;
 use flotilla_text::i18n::{labelled, width_in_letters};
 use js_sys::Reflect;
@@ -16,9 +19,7 @@ use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 use yew::virtual_dom::Key;
 
-use super::columns::{GUTTER, TableMeasures};
-use super::command::{CommandRoom, EntryForm};
-use super::decision::{DecisionLayout, TableDecision};
+use super::decision::TableDecision;
 use super::entry::{fold_mark, snapshot_mark};
 use super::stores::StoreColumn;
 use super::texts::LogsTexts;
@@ -32,10 +33,10 @@ use crate::ui::widgets::theme::{term_style, use_theme};
 const COMMITTED_WIDTH: f64 = 80.0;
 /// In shorter logs, a few presses on the folds reach every index.
 const LONG_LOG: u64 = 40;
-/// The width of a letter in the heading of a fold, in pixels.
-const HEADING_LETTER: f64 = 7.0;
-/// The width of a letter on a snapshot, in pixels.
-pub(super) const SNAPSHOT_LETTER: f64 = 7.3;
+/// The height of each line under the table, in pixels. `tables.css` has the same.
+const FOOT_LINE: f64 = 32.0;
+/// The letters of `snapshot 1–10: `, and its margins.
+const SNAPSHOT_NAME: usize = 18;
 
 pub(crate) struct TableRow {
     /// Stays the same when the rows change their order.
@@ -78,6 +79,13 @@ impl TableRow {
     }
 }
 
+/// The room that a wide column has for its commands.
+#[derive(Clone, Copy)]
+pub(crate) struct CommandRoom {
+    pub form: EntryForm,
+    pub width: f64,
+}
+
 /// Draws the place of a row, by its key, at an index. Without room for a command, an entry shows its term.
 type DrawEntry = Box<dyn Fn(usize, u64, Option<CommandRoom>) -> Html>;
 
@@ -104,6 +112,8 @@ pub(crate) struct TableContent {
     /// If there are any, the other columns recede.
     pub pointed: Vec<u64>,
     pub decision: Option<TableDecision>,
+    /// `true` if a line under the logs is kept free for decisions.
+    pub has_decisions: bool,
     pub name_width: f64,
     /// The heading and the width of each column after the logs.
     pub note_headings: Vec<(Html, f64)>,
@@ -132,6 +142,7 @@ impl TableContent {
             featured: Rc::default(),
             pointed: Vec::new(),
             decision: None,
+            has_decisions: false,
             name_width: 64.0,
             note_headings: Vec::new(),
             stores: None,
@@ -141,12 +152,42 @@ impl TableContent {
         }
     }
 
+    fn needs(&self, opened: Option<u64>) -> TableNeeds<'_> {
+        let snapshots = self
+            .rows
+            .iter()
+            .map(|row| width_in_letters(&row.snapshot_pairs));
+        let snapshot_letters = match snapshots.clone().min() {
+            Some(1..) => SNAPSHOT_NAME + snapshots.max().unwrap_or(0),
+            _ => 0,
+        };
+        let foot_lines = u8::from(self.has_foot(opened)) + u8::from(self.has_decisions);
+
+        TableNeeds {
+            rows: self.rows.iter().map(|row| &row.terms).collect(),
+            rivers: self.rows.iter().filter(|row| row.has_river).count(),
+            span: self.span.clone(),
+            is_of_run: self.is_of_run,
+            columns: self.columns_min..=self.columns_max,
+            opened,
+            picked: [&self.wanted[..], &self.pointed].concat(),
+            featured: &self.featured,
+            command_width: &self.command_width,
+            is_no_op: &self.is_no_op,
+            name_width: self.name_width,
+            notes_width: self.note_headings.iter().map(|(_, width)| width).sum(),
+            store_width: self.stores.as_ref().map(StoreColumn::widths),
+            snapshot_width: SMALL_LETTER * snapshot_letters as f64,
+            foot: FOOT_LINE * f64::from(foot_lines),
+        }
+    }
+
     fn is_long(&self) -> bool {
         self.span.end().saturating_sub(*self.span.start()) >= LONG_LOG
     }
 
     /// `true` if a line under the table leads to other indices.
-    pub(super) fn has_foot(&self, opened: Option<u64>) -> bool {
+    fn has_foot(&self, opened: Option<u64>) -> bool {
         opened.is_some() || self.is_long()
     }
 }
@@ -165,7 +206,17 @@ pub(crate) fn LogTable(LogTableProps { content }: &LogTableProps) -> Html {
     let opened = use_state_eq(|| None::<u64>);
 
     let first_opened = opened.filter(|index| content.span.contains(index));
-    let measures = TableMeasures::new(content, (width / unit, height / unit), first_opened);
+    let mut measures = TableLayout::of(&content.needs(first_opened), (width / unit, height / unit));
+
+    let wants_stores = use_state_eq(|| false);
+    let hides_stores = measures.store_width.is_none()
+        && content
+            .stores
+            .as_ref()
+            .is_some_and(|stores| *wants_stores || stores.has_values());
+    if hides_stores && *wants_stores {
+        measures.show_only_stores();
+    }
 
     // The stage leads its rivers to those of the table, so it draws again when they may have moved.
     let rivers = Vec::from_iter(content.rows.iter().map(|row| row.has_river));
@@ -174,7 +225,7 @@ pub(crate) fn LogTable(LogTableProps { content }: &LogTableProps) -> Html {
     let mut widths = vec![
         measures.scale * unit,
         measures.name_width,
-        measures.store.width,
+        measures.store_width.unwrap_or(0.0),
     ];
     widths.extend(measures.columns.iter().map(|column| column.width));
     widths.extend(content.note_headings.iter().map(|&(_, width)| width));
@@ -192,28 +243,36 @@ pub(crate) fn LogTable(LogTableProps { content }: &LogTableProps) -> Html {
         "logs",
         content.is_of_run.then_some("of-run"),
         measures.is_compact.then_some("is-compact"),
-        (measures.form == EntryForm::Stacked).then_some("is-stacked"),
+        (measures.form == EntryForm::TwoLines).then_some("is-stacked"),
         (!content.has_indices).then_some("no-indices"),
     );
     let table = FoldedTable {
         content,
-        decision: content
-            .decision
-            .as_ref()
-            .and_then(|decision| DecisionLayout::new(decision, &content.rows, &measures)),
         on_open: opened.setter(),
         texts: LogsTexts::new(use_lang()),
         measures,
     };
+    let other_half = if *wants_stores {
+        table.texts.title()
+    } else {
+        table.texts.stores()
+    };
+    let on_swap = Callback::from(move |_| wants_stores.set(!*wants_stores));
     let has_foot = table.measures.has_folds() && content.has_foot(first_opened);
 
     html! {
         <div ref={root} class="log-table" tabindex="-1">
-            <table ref={element} {class} {style} onkeydown={move_focus_in_table}>
+            <table ref={element} {class} style={style.clone()} onkeydown={move_focus_in_table}>
                 { table.widths() }
                 <thead>{ table.committed_mark() }{ table.headings() }</thead>
-                <tbody>{ for content.rows.iter().enumerate().flat_map(|(number, row)| table.river(row).into_iter().chain([table.row(number, row)])) }</tbody>
+                <tbody>{ for content.rows.iter().flat_map(|row| table.river(row).into_iter().chain([table.row(row)])) }</tbody>
             </table>
+            if content.has_decisions {
+                <div class="under-logs" {style}>
+                    { content.decision.as_ref().map(TableDecision::line) }
+                    if hides_stores { { button("link", other_half, on_swap) } }
+                </div>
+            }
             if has_foot { { table.foot(first_opened.is_some()) } }
         </div>
     }
@@ -259,8 +318,7 @@ fn bank_points(y: f64, amplitude: f64) -> Vec<String> {
 
 struct FoldedTable<'a> {
     content: &'a TableContent,
-    measures: TableMeasures,
-    decision: Option<DecisionLayout<'a>>,
+    measures: TableLayout,
     /// Takes the first index to open, or `None` to follow the ends of the logs again.
     on_open: UseStateSetter<Option<u64>>,
     texts: LogsTexts,
@@ -269,6 +327,11 @@ struct FoldedTable<'a> {
 impl FoldedTable<'_> {
     fn columns(&self) -> &[TableColumn] {
         &self.measures.columns
+    }
+
+    /// The stores with their width, if they are in sight.
+    fn stores(&self) -> Option<(&StoreColumn, f64)> {
+        self.content.stores.as_ref().zip(self.measures.store_width)
     }
 
     /// The number of columns that end at `index` or before it.
@@ -318,7 +381,7 @@ impl FoldedTable<'_> {
                 <>{ for self.columns().iter().map(|column| col(column.width)) }</>
                 <col />
                 <>{ for content.note_headings.iter().map(|&(_, width)| col(width)) }</>
-                if content.stores.is_some() { { col(self.measures.store.width) } }
+                { self.measures.store_width.map(col) }
             </colgroup>
         }
     }
@@ -353,7 +416,7 @@ impl FoldedTable<'_> {
             .note_headings
             .iter()
             .map(|(heading, _)| heading.clone());
-        let notes = notes.chain(self.content.stores.iter().map(StoreColumn::heading));
+        let notes = notes.chain(self.stores().map(|(stores, _)| stores.heading()));
         html! {
             <tr class="log-indices">
                 <th scope="col" class="log-corner">{ self.texts.index() }</th>
@@ -374,7 +437,7 @@ impl FoldedTable<'_> {
     ) -> Html {
         let (first, last) = column.clone().into_inner();
         let numbers = self.numbers(column);
-        let has_room = HEADING_LETTER * (numbers.chars().count() as f64) < *width;
+        let has_room = SMALL_LETTER * (numbers.chars().count() as f64) < *width;
 
         let mut terms = self
             .content
@@ -412,7 +475,7 @@ impl FoldedTable<'_> {
         let upper = bank_points(0.0, 1.6).join(" ");
         let lower = Vec::from_iter(bank_points(30.0, 1.0).into_iter().rev()).join(" ");
         // The names and the remarks have a column each.
-        let notes = self.content.note_headings.len() + usize::from(self.content.stores.is_some());
+        let notes = self.content.note_headings.len() + usize::from(self.stores().is_some());
         let columns = self.columns().len() + notes + 2;
         Some(html! {
             <tr key={format!("river {}", row.key)} class="log-river">
@@ -427,26 +490,19 @@ impl FoldedTable<'_> {
         })
     }
 
-    /// `number` counts the rows from the top.
-    fn row(&self, number: usize, row: &TableRow) -> Html {
+    fn row(&self, row: &TableRow) -> Html {
         let (last, term) = row.terms.snapshot();
         let covered = self.columns_up_to(last.0);
         let (words, in_full) =
             self.snapshot_words(row, last.0, total_width(&self.columns()[..covered]));
 
-        let decision = self.decision.as_ref();
-        let has_bracket = decision.is_some_and(|decision| decision.passes_row(number));
-        let end = if has_bracket {
-            self.columns().len()
-        } else {
-            self.first_free_column(row)
-        };
-        let mark = |cell| decision.and_then(|decision| decision.in_cell(number, cell));
+        let decision = self.content.decision.as_ref();
+        let framed = decision.and_then(|decision| decision.framed_cell(row, self.columns()));
+        let end = self.first_free_column(row).max(framed.unwrap_or(0));
+        let mark = |cell| (framed == Some(cell)).then(|| html! { <i class="decision-spot" /> });
         let class = classes!(
             row.is_receded.then_some("is-receded"),
-            decision
-                .is_some_and(|decision| !decision.has_row(number))
-                .then_some("is-bystander")
+            (decision.is_some() && framed.is_none()).then_some("is-bystander")
         );
 
         html! {
@@ -459,9 +515,9 @@ impl FoldedTable<'_> {
                     </td>
                 }
                 <>{ for (covered..end).map(|position| self.cell(row, position, mark(position + 1))) }</>
-                { self.rest(number, row, end) }
+                { self.rest(row, end) }
                 { row.notes.clone() }
-                if let Some(stores) = &self.content.stores { { stores.cell(row.key, self.measures.store) } }
+                if let Some((stores, width)) = self.stores() { { stores.cell(row.key, width, self.measures.has_two_lines()) } }
             </tr>
         }
     }
@@ -475,11 +531,10 @@ impl FoldedTable<'_> {
             pairs => labelled(&name, pairs, self.texts.lang()),
         };
 
-        let fitting = [&in_full, &name]
+        let fitting = [&in_full, &name, &numbers]
             .into_iter()
-            .find(|words| SNAPSHOT_LETTER * (width_in_letters(words) + 2) as f64 <= room)
-            .unwrap_or(&numbers);
-        (fitting.clone(), in_full)
+            .find(|words| SMALL_LETTER * (width_in_letters(words) + 1) as f64 + 4.0 <= room);
+        (fitting.cloned().unwrap_or_default(), in_full)
     }
 
     /// A remark begins right after its log.
@@ -493,7 +548,7 @@ impl FoldedTable<'_> {
     }
 
     /// One cell for the columns from `first` on, and for the gutter.
-    fn rest(&self, number: usize, row: &TableRow, first: usize) -> Html {
+    fn rest(&self, row: &TableRow, first: usize) -> Html {
         let free = &self.columns()[first..];
         let width = self.measures.rest + total_width(free);
         let class = classes!(
@@ -502,15 +557,12 @@ impl FoldedTable<'_> {
             (width > 2.0 * GUTTER).then_some("is-wide")
         );
 
-        let decision = self.decision.as_ref();
-        let mark = decision.map(|decision| decision.in_gutter(number));
-        let has_badge = decision.is_some_and(|decision| decision.has_badge(number));
         let remark = row
             .remark
             .as_ref()
-            .filter(|_| !has_badge)
+            .filter(|_| width >= NARROW_GUTTER)
             .map(|(_, words)| words.clone());
-        html! { <td key={free.len()} {class} colspan={(free.len() + 1).to_string()}>{ mark }{ remark }</td> }
+        html! { <td key={free.len()} {class} colspan={(free.len() + 1).to_string()}>{ remark }</td> }
     }
 
     /// An entry keeps its element, and so the focus, while the columns move. The other cells keep their position,

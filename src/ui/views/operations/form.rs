@@ -95,16 +95,16 @@ fn fields([key, value]: &mut [String; 2], lang: Lang) -> Vec<FormField<'_>> {
     ]
 }
 
-/// Counts up the number at the end of a value, so that two writes in a row differ: `1`, `2` and `red`, `red2`.
+/// Counts up a number, so that two writes in a row differ. Any other value stays.
 fn next_value(value: &str) -> String {
-    let stem = value.trim_end_matches(|letter: char| letter.is_ascii_digit());
-    let digits = &value[stem.len()..];
-    let number = digits.parse::<u64>().map_or(2, |last| last.wrapping_add(1));
-    let next = format!("{stem}{number:0width$}", width = digits.len().min(20));
-    if next.chars().count() > MAX_VALUE_CHARS {
-        return number.to_string();
+    let number = value
+        .parse::<u64>()
+        .ok()
+        .filter(|_| !value.starts_with('+'));
+    match number.and_then(|number| number.checked_add(1)) {
+        Some(next) => format!("{next:0width$}", width = value.len()),
+        None => value.to_owned(),
     }
-    next
 }
 
 impl OperationForm {
@@ -187,10 +187,10 @@ mod tests {
 
     #[test]
     fn next_value_counts_up() {
-        let values = ["1", "99", "red", "v007", "", &"x".repeat(MAX_VALUE_CHARS)];
+        let values = ["1", "99", "007", "Ada", "2025-01-31", ""];
         assert_eq!(
             values.map(next_value),
-            ["2", "100", "red2", "v008", "2", "2"]
+            ["2", "100", "008", "Ada", "2025-01-31", ""]
         );
     }
 }

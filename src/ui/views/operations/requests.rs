@@ -1,6 +1,4 @@
-//! A chip for each of the user's requests, with what its client knows. One chip holds those that have no room.
-
-use std::cmp::Reverse;
+//! One line with the request that matters now, and what its client knows. A count unfolds the others.
 
 use flotilla_app::by_address::ByAddress;
 use flotilla_app::session::act::Act;
@@ -10,7 +8,7 @@ use flotilla_raft::NodeId;
 use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::sim::kv::{Operation, Response};
 use flotilla_simulator::sim::{OperationFailure, Outcome, RequestState};
-use flotilla_text::i18n::{Lang, labelled, width_in_letters};
+use flotilla_text::i18n::{Lang, labelled};
 use yew::prelude::*;
 
 use super::texts::OperationsTexts;
@@ -21,10 +19,8 @@ use crate::ui::widgets::text::{cut, use_lang};
 
 /// A chip cuts a longer text.
 const LETTERS_MAX: usize = 24;
-/// Widths in pixels: a letter of a request, a letter of its status, and the padding of a button with the gap after it.
-const NAME_LETTER: f64 = 7.9;
-const STATUS_LETTER: f64 = 6.9;
-const PADDING: f64 = 23.0;
+/// In a line with fewer pixels, the switch for retries unfolds with the other requests.
+const WIDTH_FOR_SWITCH: f64 = 600.0;
 
 #[derive(Properties, PartialEq, Clone)]
 pub(crate) struct RequestsProps {
@@ -47,67 +43,44 @@ pub(crate) fn Requests(props: &RequestsProps) -> Html {
     let list = use_node_ref();
     use_kept_focus(&list, &[CLUSTER]);
 
-    let width = use_size(&list).map_or(0.0, |(width, _)| width);
-    let (shown, folded) = divide(props, width, texts);
+    let root = use_node_ref();
+    let is_wide = use_size(&root).is_some_and(|(width, _)| width >= WIDTH_FOR_SWITCH);
 
-    let open = open_count(&props.requests);
+    let Some(shown) = most_telling(&props.requests) else {
+        return Html::default();
+    };
+    let mut folded = props.requests.to_vec();
+    folded.retain(|request| request.record.number != shown.record.number);
+
     let is_stuck = props.requests.iter().any(|request| request.is_stuck);
     let on_switch = on_act.reform(|is_on| Act::Do(Verb::AutoRetry(is_on)));
+    let mut switch = props
+        .auto_retry
+        .filter(|&is_on| is_on || is_stuck)
+        .map(|is_on| checkbox(texts.auto_retry(), is_on, &on_switch));
+    let folded_switch = switch.take_if(|_| !is_wide);
+
     html! {
-        <section class="requests" {role} aria-label={texts.requests()}>
-            <h2>{ texts.requests() }if open > 1 { { " " }<small>{ texts.open(open) }</small> }</h2>
+        <section ref={root} class="requests" {role} aria-label={texts.requests()}>
             <ol ref={list} tabindex="-1">
-                if !folded.is_empty() { { fold(folded, is_twin, props, &on_act, texts) } }
-                <>{ for shown.iter().map(|request| chip(request, props, &on_act, texts)) }</>
+                { chip(shown, props, &on_act, texts) }
+                if !folded.is_empty() || folded_switch.is_some() { { fold(folded, folded_switch, is_twin, props, &on_act, texts) } }
             </ol>
-            if let Some(is_on) = props.auto_retry && (is_on || is_stuck) { { checkbox(texts.auto_retry(), is_on, &on_switch) } }
+            { switch }
         </section>
     }
 }
 
-/// Divides the requests into those that fit in `width`, at least one, and the rest. Ended requests fold before open ones,
-/// right replies before wrong ones, and older requests before newer ones.
-fn divide(
-    props: &RequestsProps,
-    width: f64,
-    texts: OperationsTexts,
-) -> (Vec<RequestView>, Vec<RequestView>) {
-    let mut shown = props.requests.to_vec();
-    shown.sort_by_key(|request| {
-        Reverse((
-            request.state.is_some(),
-            request.flaw.is_some(),
-            request.record.number,
-        ))
-    });
-
-    let mut count = shown.len().min(1);
-    let mut taken = 0.0;
-    for (position, request) in shown.iter().enumerate() {
-        taken += chip_width(&name(request, texts), &status(request, texts));
-        if request.is_stuck && props.may_retry {
-            taken += chip_width("", texts.retry());
-        }
-        let rest = &shown[position + 1..];
-        let fold = if rest.is_empty() {
-            0.0
-        } else {
-            chip_width(&texts.more(rest.len()), &summary(rest, texts).1)
-        };
-        if taken + fold <= width {
-            count = position + 1;
-        }
-    }
-
-    let mut folded = shown.split_off(count);
-    shown.sort_by_key(|request| request.record.number);
-    folded.sort_by_key(|request| request.record.number);
-    (shown, folded)
-}
-
-fn chip_width(name: &str, status: &str) -> f64 {
-    let name = NAME_LETTER * width_in_letters(name) as f64;
-    PADDING + name.max(STATUS_LETTER * width_in_letters(status) as f64)
+/// The last request if it is a read, whose value nothing else shows. Otherwise an open request or a wrong reply goes first.
+fn most_telling(requests: &[RequestView]) -> Option<&RequestView> {
+    let last_read = requests
+        .last()
+        .filter(|last| last.record.operation.is_read());
+    last_read.or_else(|| {
+        requests
+            .iter()
+            .max_by_key(|request| (request.state.is_some(), request.flaw.is_some()))
+    })
 }
 
 /// The class and the status of the chip that holds these requests.
@@ -135,12 +108,14 @@ fn open_count(requests: &[RequestView]) -> usize {
 
 fn fold(
     requests: Vec<RequestView>,
+    switch: Option<Html>,
     is_twin: bool,
     props: &RequestsProps,
     on_act: &Callback<Act>,
     texts: OperationsTexts,
 ) -> Html {
     let id = if is_twin { "twin-requests" } else { "requests" };
+    let label = requests.is_empty().then(|| texts.auto_retry());
     let name = texts.more(requests.len());
     let (class, status) = summary(&requests, texts);
 
@@ -148,10 +123,17 @@ fn fold(
     let on_act = on_act.clone();
     let panel = move |()| {
         html! {
-            <ol onclick={|event: MouseEvent| close_around(&event)}>{ for requests.iter().map(|request| chip(request, &props, &on_act, texts)) }</ol>
+            <>
+                <ol onclick={|event: MouseEvent| close_around(&event)}>{ for requests.iter().map(|request| chip(request, &props, &on_act, texts)) }</ol>
+                { switch.clone() }
+            </>
         }
     };
-    html! { <li {class}><Dropdown {id} class="request is-fold" {panel}><b>{ name }</b>{ " " }<small>{ status }</small></Dropdown></li> }
+    html! { <li {class}>
+        <Dropdown {id} class="request is-fold" {label} {panel}>
+            if label.is_some() { <b>{ "…" }</b> } else { <b>{ name }</b>{ " " }<small>{ status }</small> }
+        </Dropdown>
+    </li> }
 }
 
 fn chip(
@@ -199,9 +181,7 @@ pub(crate) fn requests_text(requests: &[RequestView], lang: Lang) -> String {
 
 fn name(request: &RequestView, texts: OperationsTexts) -> String {
     match &request.record.operation {
-        write @ Operation::Put { .. } => {
-            CommandWords::of_operation(write).in_one_line(LETTERS_MAX, &[])
-        }
+        write @ Operation::Put { .. } => CommandWords::of_operation(write).text().to_owned(),
         other => cut(&other.text(texts.lang()), LETTERS_MAX).to_string(),
     }
 }

@@ -103,13 +103,17 @@ impl Frame<'_> {
         }
     }
 
-    /// An entry that would touch another mark with words shrinks to its term, as old entries do in the table.
+    /// An entry that would touch other words, such as a server's name, shrinks to its term.
     fn marks(&self, brush: Brush, flights: &[(&FlightView, f64)]) {
         let extent = |&(flight, progress): &(&FlightView, f64)| Extent {
             middle: self.spot(flight, progress),
             width: brush.sizes.content_width(&flight.content),
         };
-        let extents = Vec::from_iter(flights.iter().map(extent));
+        let names = self.layout.seats.iter().map(|&middle| Extent {
+            middle,
+            width: Some(brush.sizes.chip.1),
+        });
+        let extents = Vec::from_iter(flights.iter().map(extent).chain(names));
 
         // Marks with words come last, so that nothing covers their words.
         let mut order = Vec::from_iter(0..flights.len());

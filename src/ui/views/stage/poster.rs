@@ -8,7 +8,6 @@ use flotilla_simulator::explain::narration::Narration;
 use flotilla_simulator::explain::wording::EntryFate;
 use flotilla_text::i18n::{Lang, line_pieces};
 
-use super::decision::GUTTER;
 use super::marks::Brush;
 use super::player::PlayerInputs;
 use super::ribbon::{self, RibbonPicture};
@@ -39,7 +38,7 @@ pub(super) fn draw(pen: &Pen, setting: &PlayerInputs) {
         width,
         lang,
     );
-    draw_with_logs(pen, &scene, SIZE, GUTTER, lang);
+    draw_with_logs(pen, &scene, SIZE, lang);
 
     let axis = session.time().axis();
     pen.transformed(Point::new(0.0, height + GAP), 0.0, &|| {

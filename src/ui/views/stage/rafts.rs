@@ -14,15 +14,13 @@ const RIVER: f64 = 0.8;
 pub(super) struct Rafts<'a> {
     scene: &'a Scene,
     pub width: f64,
-    sizes: Sizes,
+    pub sizes: Sizes,
     /// The height of a row, and the width of a column.
     pub row: f64,
     column: f64,
     /// The left edges of the names and of the first column.
     names: f64,
     left: f64,
-    /// The right edge of the last column.
-    pub right: f64,
     first_index: u64,
     /// Each server with the height of its row's middle.
     pub rows: Vec<(&'a SceneServer, f64)>,
@@ -30,9 +28,7 @@ pub(super) struct Rafts<'a> {
 }
 
 impl<'a> Rafts<'a> {
-    /// The logs leave a `gutter` of this width free on their right.
-    pub fn new(scene: &'a Scene, (whole_width, height): (f64, f64), gutter: f64) -> Self {
-        let width = whole_width - gutter;
+    pub fn new(scene: &'a Scene, (width, height): (f64, f64)) -> Self {
         let banks = Banks::of(scene.servers.len(), &scene.groups);
         let count =
             scene.servers.len() as f64 + RIVER * banks.groups.len().saturating_sub(1) as f64;
@@ -94,8 +90,7 @@ impl<'a> Rafts<'a> {
 
         Self {
             scene,
-            width: whole_width,
-            right: names + name_width + column * shown as f64,
+            width,
             sizes: Sizes {
                 chip: (column - 0.15 * row, 0.78 * row),
                 chip_text,

@@ -78,11 +78,11 @@ impl StillSubject {
 
     fn draw(&self, pen: &Pen, size: (f64, f64), lang: Lang) {
         match self {
-            Self::Thumbnail(scene) if has_logs(scene) => Rafts::new(scene, size, 0.0).draw(pen),
+            Self::Thumbnail(scene) if has_logs(scene) => Rafts::new(scene, size).draw(pen),
             Self::Scene(scene)
             | Self::Wide(scene)
             | Self::Fitted(scene)
-            | Self::Thumbnail(scene) => draw_with_logs(pen, scene, size, 0.0, lang),
+            | Self::Thumbnail(scene) => draw_with_logs(pen, scene, size, lang),
             Self::FigureLogs(picture) => picture.draw_logs(pen, size, lang),
             Self::Sign(sign, term) => sign.draw(pen, *term),
             Self::Event(sign) => {
@@ -96,25 +96,24 @@ fn has_logs(scene: &Scene) -> bool {
     scene.last_index > 0 && !scene.hidden.has(PicturePart::Trays)
 }
 
-/// Draws the ring, and the logs on its right unless they are hidden or empty. The ring gives up the width of their `gutter`.
-pub(super) fn draw_with_logs(
-    pen: &Pen,
-    scene: &Scene,
-    (width, height): (f64, f64),
-    gutter: f64,
-    lang: Lang,
-) {
+/// Draws the ring, and the logs on its right unless they are hidden or empty.
+pub(super) fn draw_with_logs(pen: &Pen, scene: &Scene, (width, height): (f64, f64), lang: Lang) {
     let has_logs = has_logs(scene);
     let ring = (
         if has_logs {
-            (width / 2.0).round() - gutter
+            (width / 2.0).round()
         } else {
             width
         },
         height,
     );
 
-    let rafts = has_logs.then(|| Rafts::new(scene, (width - ring.0, height), gutter));
+    let foot = if scene.decision.is_some() {
+        decision::FOOT
+    } else {
+        0.0
+    };
+    let rafts = has_logs.then(|| Rafts::new(scene, (width - ring.0, height - foot)));
     let mouths = rafts.as_ref().map_or(&[][..], |rafts| &rafts.rivers);
     draw_ring(pen, scene, ring, mouths, lang);
     if let Some(rafts) = rafts {

@@ -55,7 +55,11 @@ pub(super) fn Row(props: &StoryRowProps) -> Html {
     let tabindex = if props.is_last { "0" } else { "-1" };
     let event = row.event;
     let visit = use_act().reform(move |_: MouseEvent| Act::SeekEvent(event));
-    let further = request(row, props.offers_what_if).map(|request| {
+    let what_if = row
+        .step()
+        .filter(|_| props.offers_what_if)
+        .map(RowRequest::WhatIfNot);
+    let further = [why(row), what_if].into_iter().flatten().map(|request| {
         let (id, text) = match request {
             RowRequest::Why(button, _) => (Some(why_button_id(button)), texts.why()),
             RowRequest::WhatIfNot(_) => (None, texts.what_if_not()),
@@ -76,11 +80,7 @@ pub(super) fn Row(props: &StoryRowProps) -> Html {
     }
 }
 
-fn request(row: &StoryRow, offers_what_if: bool) -> Option<RowRequest> {
-    if let Some(step) = row.step() {
-        return offers_what_if.then_some(RowRequest::WhatIfNot(step));
-    }
-
+fn why(row: &StoryRow) -> Option<RowRequest> {
     // A request explains its own reply.
     let act = match AskedQuestion::of_row(row) {
         Some(asked) => WhyAct::Ask(asked),

@@ -42,10 +42,15 @@ impl ActionsProps {
         items
     }
 
+    /// The lab leaves these actions to the menu of each server.
+    fn listed_servers(&self) -> &[NodeView] {
+        if self.is_lab { &[] } else { &self.menus.nodes }
+    }
+
     /// Items that send the operation straight to one server.
     fn for_each_server(&self, kind: OperationKind, row: &'static str) -> Vec<Item> {
         let mut items = Vec::new();
-        for node in self.menus.nodes.iter() {
+        for node in self.listed_servers() {
             let label = self.operation_label(kind, node);
             let item = Item::new(label, self.operation.send(kind, Some(node.id)));
             items.push(item.in_action_row(row, short_name(node)));
@@ -68,7 +73,7 @@ impl ActionsProps {
     }
 
     pub(crate) fn crash_items(&self) -> Vec<Item> {
-        let mut nodes = Vec::from_iter(self.menus.nodes.iter());
+        let mut nodes = Vec::from_iter(self.listed_servers());
         nodes.sort_by_key(|node| node.role == RoleView::Down);
 
         let mut items = Vec::new();
@@ -89,7 +94,7 @@ impl ActionsProps {
     }
 
     fn isolate_items(&self) -> Vec<Item> {
-        let items = self.menus.nodes.iter().map(|node| {
+        let items = self.listed_servers().iter().map(|node| {
             let mut item = self.menus.isolate(node.id);
             item.label = self.texts().isolate(node.id).into();
             item.in_action_row(MenuText::Isolate.get(self.menus.lang), short_name(node))
@@ -124,6 +129,17 @@ impl ActionsProps {
     pub(crate) fn more_items(&self) -> Vec<Item> {
         let lang = self.menus.lang;
         let mut items = Vec::new();
+        if self.has_one_row()
+            && let Some(leader) = self.menus.leader()
+        {
+            items.push(
+                self.menus
+                    .item(self.texts().crash_leader(), Verb::Crash(leader.into())),
+            );
+        }
+        if self.folds_cut() {
+            items.push(Item::new(self.texts().cut(), self.on_cut()));
+        }
         if self.may.allows("add") {
             items.push(self.add_server_item());
         }

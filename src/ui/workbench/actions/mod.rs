@@ -43,6 +43,8 @@ pub(crate) struct ActionsProps {
     pub(crate) arrangement: Arrangement,
     pub(crate) operation: OperationForm,
     pub(crate) is_card: bool,
+    /// `true` unless a lesson, a worksheet or a lecturer may name a control, which then has to stay in its place.
+    pub(crate) is_lab: bool,
     /// A task within a story gets its one button, and no menus.
     pub(crate) is_in_story: bool,
     /// The row offers only the verbs that a task allows.
@@ -68,7 +70,7 @@ pub(crate) fn Actions(props: &ActionsProps) -> Html {
         <>
             if may.allows("put") || may.allows("get") || may.allows("delete") || may.allows("request") { { props.operation_form() } }
             <div class="faults row" role="group" aria-label={StageText::Faults.get(menus.lang)}>
-                if (may.allows("crash") || may.allows("unplug")) && !menus.session.spares_leader() { { props.crash_button() } }
+                if (may.allows("crash") || may.allows("unplug")) && !menus.session.spares_leader() && !props.has_one_row() { { props.crash_button() } }
                 { props.network_buttons() }
                 // A card has no marks of what is in effect.
                 if props.is_card && props.under_load { { props.ending_button(StageText::StopLoad, Verb::Stop(Activity::Load)) } }
@@ -99,6 +101,25 @@ impl ActionsProps {
     /// A task has few buttons, and its text may point to their ▾. Elsewhere, *More* has the variants.
     const fn has_arrows(&self) -> bool {
         self.is_card && !self.is_in_story && !self.arrangement.window.is_phone
+    }
+
+    /// On a phone, *More* has the buttons that one row has no room for.
+    const fn has_one_row(&self) -> bool {
+        self.is_lab && self.arrangement.window.is_phone
+    }
+
+    /// *Heal* takes the place of *Cut*.
+    fn folds_cut(&self) -> bool {
+        self.has_one_row() && !self.menus.cuts.is_empty()
+    }
+
+    fn on_cut<E: 'static>(&self) -> Callback<E> {
+        let nodes = self.menus.nodes.clone();
+        let groups = self.groups.clone();
+        self.arrangement.on_cut.reform(move |_| {
+            focus_new(cutting::CONFIRM.to_owned());
+            Grouping::new(&nodes, &groups)
+        })
     }
 
     /// A button, and in a task ▾ for its variants.
@@ -167,7 +188,7 @@ impl ActionsProps {
     fn network_buttons(&self) -> Html {
         html! {
             <>
-                if self.may.allows("partition") { { self.cut_button() } }
+                if self.may.allows("partition") && !self.folds_cut() { { self.cut_button() } }
                 if self.may.allows("heal") && !self.menus.cuts.is_empty() { { self.ending_button(StageText::Heal, Verb::Heal(None)) } }
             </>
         }
@@ -175,13 +196,9 @@ impl ActionsProps {
 
     fn cut_button(&self) -> Html {
         let texts = self.texts();
-        let nodes = self.menus.nodes.clone();
-        let groups = self.groups.clone();
-        let reason = (nodes.len() < 2).then(|| StageText::NeedsTwoNodes.get(self.menus.lang));
-        let onclick = self.arrangement.on_cut.reform(move |_| {
-            focus_new(cutting::CONFIRM.to_owned());
-            Grouping::new(&nodes, &groups)
-        });
+        let reason =
+            (self.menus.nodes.len() < 2).then(|| StageText::NeedsTwoNodes.get(self.menus.lang));
+        let onclick = self.on_cut();
         html! {
             <button type="button" id={CUT} aria-label={texts.cut()} disabled={reason.is_some()} title={reason} {onclick}>
                 { icon(icon::WAVES) }{ shortened(texts.cut(), texts.cut_short()) }

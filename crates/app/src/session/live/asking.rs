@@ -15,8 +15,10 @@ use crate::session::selection::Selection;
 
 #[derive(Clone, PartialEq, Debug)]
 pub enum WhyAct {
-    /// Asks about the sentence of this event. The answer stays while the run goes on.
+    /// Asks about the sentence of this event. The answer stays while the run plays, and follows *Step*.
     Ask(AskedQuestion),
+    /// Shows whatever the headline tells, even a decision that has no question.
+    Open,
     /// Goes to the moment of a cause, and asks its own question if one is given.
     Visit(Occasion, Option<WhyQuestion>),
     /// Returns to the moment and the answer before the first visit.
@@ -72,6 +74,7 @@ pub(super) struct Asking {
     /// An answer replays the run from a checkpoint, so the last one is kept.
     answered: Option<(AskedQuestion, Rc<Reasoning>)>,
     home: Option<VisitStart>,
+    is_open: bool,
 }
 
 struct VisitStart {
@@ -82,7 +85,17 @@ struct VisitStart {
 
 impl Asking {
     pub(super) const fn has_question(&self) -> bool {
-        self.asked.is_some()
+        self.is_open || self.asked.is_some()
+    }
+
+    pub(super) fn asked(&mut self, timeline: &Timeline) -> Option<AskedQuestion> {
+        self.follow(timeline);
+        self.asked.clone()
+    }
+
+    pub(super) fn follow_headline(&mut self) {
+        self.is_open = self.has_question();
+        self.asked = None;
     }
 
     /// An action, its *Undo* or another branch ends the question.
@@ -135,6 +148,11 @@ pub(super) fn act(open: &mut OpenRun, act: WhyAct) {
         WhyAct::Ask(asked) => {
             asking.asked = Some(asked);
             asking.home.take_if(|home| home.moment <= timeline.moment());
+            open.selected = None;
+        }
+        WhyAct::Open => {
+            asking.is_open = true;
+            asking.asked = None;
             open.selected = None;
         }
         WhyAct::Visit(Occasion { event, at, .. }, question) => {

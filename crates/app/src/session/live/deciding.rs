@@ -35,7 +35,7 @@ pub enum DecisionAct {
     Follow,
 }
 
-/// The content of the tab *Figure 2*.
+/// The decision in the tab *Why*.
 #[derive(Clone, Debug)]
 pub enum DecisionView {
     TooFast,
@@ -89,6 +89,12 @@ impl Session {
             event: decision.event,
             at: decision.at,
         })
+    }
+
+    /// The question about the decision that the logs mark.
+    pub fn question_of_mark(&self) -> Option<AskedQuestion> {
+        self.question_of_caption()
+            .or_else(|| AskedQuestion::of(&self.view().narration))
     }
 
     /// The decision in a past event, such as the arrival of a message.
@@ -168,7 +174,29 @@ impl OpenRun {
         }
 
         let headline = headline::narration(self);
-        told_by(&headline, &self.decisions_around(headline.event)).cloned()
+        told_by(
+            headline.event,
+            headline.question.as_ref(),
+            &self.decisions_around(headline.event),
+        )
+        .cloned()
+    }
+
+    /// The decision behind the user's question, which stays while the run goes on.
+    fn explained_decision(&mut self) -> Option<Rc<Decision>> {
+        let Some(asked) = self.asked() else {
+            return self.shown_decision();
+        };
+        told_by(
+            asked.event,
+            Some(&asked.question),
+            &self.decisions_around(asked.event),
+        )
+        .cloned()
+    }
+
+    fn asked(&mut self) -> Option<AskedQuestion> {
+        self.analyses.asking.asked(&self.playhead.timeline)
     }
 
     /// The last decision of the server that the caption names. Within one instant, one that changes the server goes first.
@@ -199,14 +227,14 @@ impl OpenRun {
     }
 
     fn decision_view(&mut self) -> DecisionView {
-        if self.is_too_fast() {
+        if self.is_too_fast() && self.asked().is_none() {
             return DecisionView::TooFast;
         }
         if let Some((decision, quiz)) = self.open_question() {
             return DecisionView::Question(decision, quiz);
         }
 
-        let decision = self.shown_decision();
+        let decision = self.explained_decision();
         let key = decision
             .as_ref()
             .map(|shown| (ScriptKey::of(self.timeline()), shown.event));
@@ -254,9 +282,20 @@ impl OpenRun {
         }
 
         let decision = self.shown_decision()?;
-        let mark = decision.mark.as_ref()?;
-        (mark.fits(self.run().world()) && card_scene::has_room_for(&decision, self))
-            .then(|| mark.clone())
+        let follows_headline = self.origin.caption.is_none()
+            && !self.asks()
+            && !matches!(self.controls.stops, StopSource::Captions(_));
+        let question = if follows_headline {
+            headline::narration(self).question
+        } else {
+            None
+        };
+        let mark = decision.mark_for(question.as_ref())?;
+
+        // Lost entries lie over the present ones, so they go at the next stop.
+        let is_over = !mark.lost.is_empty() && decision.hop != self.run().hops().began();
+        (!is_over && mark.fits(self.run().world()) && card_scene::has_room_for(&decision, self))
+            .then_some(mark)
     }
 
     /// The headline for the pinned decision, if there is one.
@@ -271,11 +310,14 @@ impl OpenRun {
             );
             // A press on the headline must not lead to the answer.
             asked.event -= 1;
+            asked.question = None;
             return Some(asked);
         }
 
         let recent = self.decisions_around(decision.event);
-        if told_by(&usual, &recent).is_some_and(|told| told.event == decision.event) {
+        if told_by(usual.event, usual.question.as_ref(), &recent)
+            .is_some_and(|told| told.event == decision.event)
+        {
             return Some(usual);
         }
         Some(retold(usual, &decision, decision.summary()))
@@ -319,6 +361,7 @@ impl OpenRun {
             }
             DecisionAct::Follow => self.follow_message(),
         }
+        self.analyses.asking.follow_headline();
     }
 
     fn can_ask(&self) -> bool {
@@ -365,7 +408,7 @@ impl OpenRun {
     }
 
     fn follow_message(&mut self) {
-        let Some(shown) = self.shown_decision() else {
+        let Some(shown) = self.explained_decision() else {
             return;
         };
         let run = self
@@ -403,7 +446,7 @@ fn retold(mut narration: Narration, decision: &Decision, words: Translated) -> N
     narration.sentence = Arc::new(line.clone().into());
     narration.line = Arc::new(line);
     narration.addition = None;
-    narration.question = None;
+    narration.question = decision.why_question();
     narration.event = decision.event;
     narration.at = decision.at;
     narration

@@ -98,6 +98,13 @@ impl SessionState {
             self.shown.play();
         }
 
+        if matches!(
+            act,
+            Act::Step | Act::StepBack | Act::NextEvent | Act::PreviousEvent
+        ) {
+            self.shown.analyses.asking.follow_headline();
+        }
+
         if self.shown.player.is_stepping() {
             match (&act, &self.shown.controls.stops) {
                 (Act::Play | Act::Halt | Act::Speed(_), _) => {}

@@ -84,7 +84,7 @@ impl Twin {
         let destination = match &act {
             WhyAct::Visit(occasion, _) => Some(occasion.at),
             WhyAct::Return => self.session.visit_start(),
-            WhyAct::Ask(_) | WhyAct::Select(_) | WhyAct::Close => None,
+            WhyAct::Ask(_) | WhyAct::Open | WhyAct::Select(_) | WhyAct::Close => None,
         };
 
         asking::act(lead, WhyAct::Close);

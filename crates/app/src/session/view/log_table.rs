@@ -123,7 +123,7 @@ impl TableColumn {
 }
 
 /// Columns that cover a span of indices within a width. They begin as one fold, so whatever is asked for first gets the room.
-pub struct TableColumns {
+pub(super) struct TableColumns {
     pub all: Vec<TableColumn>,
     /// The width that no column has taken.
     pub spare: f64,
@@ -225,23 +225,6 @@ impl TableColumns {
         self.unfold(self.span.clone().rev().take(2 * room));
     }
 
-    /// Widens columns in turns, from `least` up to `most`, so that the longest commands are the ones to be shortened. Each
-    /// index comes with the width that shows all of its commands.
-    pub fn widen_evenly(&mut self, commands: &[(u64, f64)], least: f64, most: f64) {
-        const STEP: f64 = 2.0;
-        let most = commands
-            .iter()
-            .map(|&(_, full)| full)
-            .fold(least, f64::max)
-            .min(most);
-
-        for turn in 0..=((most - least) / STEP).ceil() as u32 {
-            for &(index, full) in commands {
-                self.show(index, full.min(least + STEP * f64::from(turn)));
-            }
-        }
-    }
-
     /// Returns as much of the `wished` width as is left.
     pub fn take_spare(&mut self, wished: f64) -> f64 {
         let taken = wished.min(self.spare).max(0.0);
@@ -305,14 +288,6 @@ mod tests {
             .into_iter()
             .map(|column| column.indices)
             .collect()
-    }
-
-    #[test]
-    fn only_the_long_commands_are_shortened() {
-        let mut columns = TableColumns::new(1..=20, 224.0, 20.0, usize::MAX);
-        columns.widen_evenly(&[(20, 150.0), (19, 44.0), (18, 100.0)], 40.0, f64::MAX);
-        let widths = Vec::from_iter(columns.all.iter().map(|column| column.width));
-        assert_eq!(widths, [20.0, 80.0, 44.0, 80.0]);
     }
 
     #[test]

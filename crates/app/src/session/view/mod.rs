@@ -11,6 +11,7 @@ mod flight;
 mod log_table;
 mod metrics;
 mod scene;
+mod table_layout;
 mod time;
 
 use std::ops::Range;
@@ -18,7 +19,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 pub use banks::Banks;
-pub use command_words::{CommandWords, shortened_among};
+pub use command_words::{CommandWords, EntryForm, SMALL_LETTER, WHOLE_LETTERS, shortened};
 pub use events::{EventLog, LoggedEvent};
 pub use flight::{FlightContent, FlightView, LostFlight};
 use flotilla_raft::{Configuration, Log, LogIndex, NodeId, NodeSet, Span, Term, Time};
@@ -34,12 +35,13 @@ use flotilla_simulator::sim::kv::SharedCommand;
 use flotilla_simulator::sim::{ClockRate, NetworkChange, OperationRecord, RequestState, SpanRange};
 use flotilla_timeline::inspect::{self, EventTime, Inspection, MessageFate, Milestones};
 pub(super) use log_table::first_where;
-pub use log_table::{FeaturedEntries, RowTerms, TableColumn, TableColumns};
+pub use log_table::{FeaturedEntries, RowTerms, TableColumn};
 pub use metrics::MetricsView;
 pub use scene::{
     CHIPS_MAX, Chip, Label, NewestOperation, Quorums, Scene, SceneClient, SceneLease, SceneServer,
     SceneSnapshot, Spotlight,
 };
+pub use table_layout::{GUTTER, NARROW_GUTTER, TableLayout, TableNeeds};
 pub use time::{BranchView, Remark, TimeView, UndoTarget};
 
 /// Identifies the moment while time stands: the branch, the time, and the number of events.

@@ -18,7 +18,7 @@ pub(super) fn draw(pen: &Pen, picture: &FigurePicture, size: (f64, f64), lang: L
     let FigurePicture { figure, scene, .. } = picture;
     let theme = pen.theme;
     let width = size.0 - if figure.has_row_terms { TERMS } else { 0.0 };
-    let rafts = Rafts::new(scene, (width, size.1), 0.0);
+    let rafts = Rafts::new(scene, (width, size.1));
     rafts.draw(pen);
 
     // A decision has its own outlines.

@@ -4,7 +4,7 @@ use flotilla_raft::{Configuration, Log, LogIndex, NodeSet};
 use flotilla_simulator::sim::kv::{Operation, SharedCommand};
 use flotilla_text::i18n::is_wide;
 
-use crate::session::view::CommandWords;
+use crate::session::view::shortened;
 
 /// More than any chip has room for.
 const LETTERS_MAX: usize = 14;
@@ -26,7 +26,7 @@ impl Label {
         let mut label = Self::default();
         for letter in parts.iter().flat_map(|part| part.chars()) {
             if label.count == LETTERS_MAX {
-                return Self::new(&[&fitted(&parts.concat(), LETTERS_MAX)]);
+                return Self::new(&[&shortened(&parts.concat(), LETTERS_MAX)]);
             }
             label.letters[label.count] = if letter.is_control() { ' ' } else { letter };
             label.count += 1;
@@ -88,12 +88,9 @@ impl Label {
         self.letters[..self.count].iter().collect()
     }
 
-    /// Returns at most so many letters, and keeps those that tell entries apart.
+    /// Returns at most so many letters.
     pub fn fitted(&self, letters: usize) -> String {
-        if self.letters() <= letters {
-            return self.text();
-        }
-        fitted(&self.text(), letters)
+        shortened(&self.text(), letters)
     }
 }
 
@@ -105,31 +102,4 @@ fn gained_servers(before: &Configuration, after: &Configuration) -> NodeSet {
 
 fn compact_names(servers: NodeSet) -> String {
     servers.to_string().replace(' ', "")
-}
-
-fn fitted(text: &str, letters: usize) -> String {
-    CommandWords::of_text(text).in_one_line(letters, &[])
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn short_labels_stay_distinct() {
-        for (text, letters, short) in [
-            ("name=alice", 10, "name=alice"),
-            ("name=alice", 8, "n…=alice"),
-            ("name=alice", 4, "=al…"),
-            ("name=bob", 4, "=bob"),
-            ("x=12345", 5, "x=…45"),
-            ("key12=7", 5, "…12=7"),
-            ("a very long key of a city=Buenos Aires", 9, "…=Buenos…"),
-            ("+S4,S5", 4, "+S4…"),
-            ("9651", 3, "…51"),
-            ("x=1", 0, ""),
-        ] {
-            assert_eq!(Label::new(&[text]).fitted(letters), short);
-        }
-    }
 }
