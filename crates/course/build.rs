@@ -1,5 +1,5 @@
 //! Turns `course/order.toml` into the statics `COURSE` and `PATH`, so that the page can list the course and the
-//! reader's progress before it has fetched a lesson. `FIGURES` has the `figure` keys of each file that a chapter links to.
+//! reader's progress before it has fetched a lesson. `CHAPTERS` has the sections of the chapters, and `FIGURES` their runs.
 
 use std::collections::BTreeMap;
 use std::error::Error;
@@ -7,6 +7,7 @@ use std::fmt::Write;
 use std::path::Path;
 use std::{env, fs};
 
+use flotilla_chapter::ListedSection;
 use flotilla_locales::key;
 use serde::Deserialize;
 
@@ -20,6 +21,7 @@ struct Order {
     rule_challenges: String,
     added: Vec<String>,
     proof: String,
+    questions: BTreeMap<String, Vec<String>>,
     path: Vec<PathLesson>,
     chapter: Vec<Chapter>,
     replaced: BTreeMap<String, String>,
@@ -72,33 +74,26 @@ impl Card {
     }
 }
 
-#[derive(Deserialize)]
-struct FigureFile {
-    figure: FigureTable,
-}
-
-/// `docs/chapter.md` describes these keys.
-#[derive(Deserialize, Default)]
-#[serde(default, deny_unknown_fields)]
-struct FigureTable {
-    addresses: BTreeMap<String, u64>,
-    still: String,
-    hide: Vec<String>,
-    hides_commits: bool,
-    subject: Option<u64>,
-    row_terms: bool,
-    values: bool,
-    chart: Option<String>,
-    window: [u64; 2],
-    with: String,
-    without: Option<String>,
-    opens_without: bool,
-}
-
 fn main() -> Result<(), Box<dyn Error>> {
     let out = env::var("OUT_DIR")?;
     fs::write(Path::new(&out).join("order.rs"), order()?)?;
-    fs::write(Path::new(&out).join("figures.rs"), figures()?)?;
+
+    let mut chapters = String::new();
+    let mut figures = String::new();
+    for name in &chapter_names()? {
+        let text = read(&format!("{name}.md"))?;
+        let chapter = flotilla_chapter::Chapter::parse(name, &text)?;
+        chapters += &listed_chapter(&chapter)?;
+        for block in chapter.figures().filter(|block| !block.is_diagram()) {
+            figures +=
+                &figure(block.id, name).map_err(|error| format!("figure {}: {error}", block.id))?;
+        }
+    }
+    fs::write(
+        Path::new(&out).join("chapters.rs"),
+        format!("&[{chapters}]"),
+    )?;
+    fs::write(Path::new(&out).join("figures.rs"), format!("&[{figures}]"))?;
     Ok(())
 }
 
@@ -134,6 +129,18 @@ fn order() -> Result<String, Box<dyn Error>> {
     let count = path.len();
     code += "/// The ids of the ten lessons, each with an estimate of its minutes.\n";
     writeln!(code, "pub static PATH: [(&str, u32); {count}] = {path:?};")?;
+    for (set, ids) in &order.questions {
+        let questions: String = ids
+            .iter()
+            .map(|id| question(id))
+            .collect::<Result<_, _>>()?;
+        writeln!(
+            code,
+            "pub(crate) const {}: &[crate::ServerQuestion] = &[{questions}];",
+            set.to_uppercase()
+        )?;
+    }
+
     let replaced = Vec::from_iter(&order.replaced);
     writeln!(code, "static REPLACED: &[(&str, &str)] = &{replaced:?};")?;
     code += "/// Each `lesson/card` that a lesson has gained since its release.\n#[doc(hidden)]\n";
@@ -177,16 +184,33 @@ fn lesson(id: &str, file_name: &str, about: &str) -> Result<String, Box<dyn Erro
     ))
 }
 
-fn figures() -> Result<String, Box<dyn Error>> {
-    let mut code = "&[\n".to_owned();
-    for chapter in &chapter_names()? {
-        let text = read(&format!("{chapter}.md"))?;
-        let lines = text.lines();
-        for id in lines.filter_map(|line| line.split_once("(figures/")?.1.strip_suffix(".toml)")) {
-            code += &figure(id, chapter).map_err(|error| format!("figure {id}: {error}"))?;
-        }
+fn listed_chapter(chapter: &flotilla_chapter::Chapter<'_>) -> Result<String, String> {
+    let flotilla_chapter::Chapter { name, title, .. } = chapter;
+    let about = |key| {
+        chapter
+            .about
+            .get(key)
+            .ok_or_else(|| format!("the title of {name}.md lacks <!-- {key}: … -->"))
+    };
+
+    let mut sections = String::new();
+    for ListedSection {
+        anchor,
+        heading,
+        keywords,
+        lessons,
+    } in chapter.sections()
+    {
+        sections += &format!(
+            "ChapterSection {{ anchor: {anchor:?}, heading: text!({heading:?}), keywords: text!({keywords:?}), lessons: &{lessons:?} }},\n"
+        );
     }
-    Ok(code + "]")
+    Ok(format!(
+        "CourseChapter {{ name: {name:?}, title: text!({title:?}), summary: text!({:?}), minutes: {}, cover: {:?}, sections: &[{sections}] }},\n",
+        about("summary")?,
+        about("minutes")?,
+        about("cover")?
+    ))
 }
 
 /// Each Markdown file of the course is a chapter.
@@ -205,50 +229,30 @@ fn chapter_names() -> Result<Vec<String>, Box<dyn Error>> {
     Ok(names)
 }
 
-fn figure(id: &str, chapter: &str) -> Result<String, Box<dyn Error>> {
-    let text = read(&format!("figures/{id}.toml"))?;
-    let (head, _) = text.split_once("\n\n").ok_or("the run is missing")?;
-    let FigureTable {
-        addresses,
-        still,
-        hide,
-        hides_commits,
-        subject,
-        row_terms,
-        values,
-        chart,
-        window,
-        with,
-        without,
-        opens_without,
-    } = toml::from_str::<FigureFile>(head)?.figure;
-
-    let addresses = Vec::from_iter(addresses);
-    let hidden = String::from_iter(
-        hide.iter()
-            .map(|part| format!("PicturePart::{},", camel_case(part))),
-    );
-    if chart.as_ref().is_some_and(|name| name != "voters") && window[0] >= window[1] {
-        return Err("its chart needs `figure.window = [FIRST, LAST]`, in milliseconds".into());
-    }
-    let chart = match chart {
-        Some(name) => format!("Some(FigureChart::{})", camel_case(&name)),
-        None => "None".to_owned(),
-    };
-    let first_side = if opens_without { "Without" } else { "With" };
+fn question(id: &str) -> Result<String, Box<dyn Error>> {
+    let file: toml::Table = read(&format!("figures/{id}.toml"))?.parse()?;
+    let rule = file
+        .get("figure")
+        .and_then(|figure| figure.get("without")?.get("mutant")?.as_str());
+    let rule = rule.ok_or_else(|| format!("the question {id} needs `figure.without.mutant`"))?;
     Ok(format!(
-        "Figure {{ id: {id:?}, chapter: {chapter:?}, addresses: &{addresses:?}, still: {still:?}, hidden: &[{hidden}], \
-         hides_commits: {hides_commits}, subject: {subject:?}, has_row_terms: {row_terms}, has_values: {values}, \
-         chart: {chart}, window_millis: {window:?}, with_rule: {with:?}, without_rule: {without:?}, \
-         first_side: RuleSwitch::{first_side} }},\n"
+        "crate::ServerQuestion {{ id: {id:?}, rule: {rule:?} }},"
     ))
 }
 
-fn camel_case(name: &str) -> String {
-    let words = name.split('-').filter_map(|word| word.split_at_checked(1));
-    words
-        .map(|(first, rest)| first.to_uppercase() + rest)
-        .collect()
+/// The captions are most of a file, and are fetched when a reader needs them.
+fn figure(id: &str, chapter: &str) -> Result<String, Box<dyn Error>> {
+    let mut file: toml::Table = read(&format!("figures/{id}.toml"))?.parse()?;
+    file.remove("lesson");
+
+    let addresses = file
+        .get("figure")
+        .and_then(|figure| figure.get("addresses")?.as_table());
+    let names = Vec::from_iter(addresses.ok_or("`figure.addresses` is missing")?.keys());
+    let runs = file.to_string();
+    Ok(format!(
+        "Figure {{ id: {id:?}, chapter: {chapter:?}, names: &{names:?}, runs: {runs:?} }},\n"
+    ))
 }
 
 fn read(name: &str) -> Result<String, String> {

@@ -11,10 +11,13 @@
 
 use std::cell::RefCell;
 use std::collections::HashMap;
+use std::sync::Arc;
 
-use flotilla_app::chapter::{ChapterFigures, FigureHeadline, FigurePhase, FigurePlay, FigurePress};
-use flotilla_course::{CaptionedFigure, Figure};
+use flotilla_app::chapter::{ChapterFigures, FigureHeadline, FigurePlay, FigurePress};
+use flotilla_app::stepper::CaptionPhase;
+use flotilla_course::Figure;
 use flotilla_raft::NodeSet;
+use flotilla_simulator::scenario::FigureScript;
 use flotilla_simulator::scenario::lesson::RuleSwitch;
 use flotilla_text::i18n::Lang;
 use js_sys::{Object, Reflect};
@@ -30,7 +33,7 @@ use crate::ui::widgets::hooks::{CLOCK, use_frames};
 
 thread_local! {
     static FIGURES: RefCell<ChapterFigures> = const { RefCell::new(ChapterFigures::new(CLOCK)) };
-    static FILES: RefCell<HashMap<&'static str, CaptionedFigure>> = RefCell::default();
+    static FILES: RefCell<HashMap<&'static str, Arc<FigureScript>>> = RefCell::default();
     static AWAKE: RefCell<HashMap<&'static str, yew::AppHandle<LiveFigure>>> = RefCell::default();
 }
 
@@ -56,7 +59,7 @@ pub(super) fn offer(lang: Lang) -> Result<(), JsValue> {
 fn call(name: &str, element: Element, argument: &JsValue, lang: Lang) -> Option<String> {
     let figure = Figure::find(&element.get_attribute("data-figure")?)?;
     if name == "read" {
-        let file = CaptionedFigure::parse(figure, &argument.as_string()?);
+        let file = figure.read(&argument.as_string()?);
         return file
             .map(|file| FILES.with_borrow_mut(|files| files.insert(figure.id, file)))
             .err();
@@ -78,7 +81,7 @@ fn call(name: &str, element: Element, argument: &JsValue, lang: Lang) -> Option<
             AWAKE
                 .with_borrow_mut(|awake| awake.remove(figure.id))?
                 .destroy();
-            FIGURES.with_borrow_mut(|figures| figures.leave(figure));
+            FIGURES.with_borrow_mut(|figures| figures.leave(figure.id));
         }
         "press" => press(&file, press_named(&argument.as_string()?)?),
         _ => return Some(FIGURES.with_borrow_mut(|figures| figures.get(&file).address())),
@@ -86,7 +89,7 @@ fn call(name: &str, element: Element, argument: &JsValue, lang: Lang) -> Option<
     None
 }
 
-fn press(file: &CaptionedFigure, press: FigurePress) {
+fn press(file: &Arc<FigureScript>, press: FigurePress) {
     FIGURES.with_borrow_mut(|figures| figures.press(file, press));
 }
 
@@ -105,7 +108,7 @@ fn press_named(name: &str) -> Option<FigurePress> {
 
 #[derive(Properties, PartialEq)]
 struct LiveFigureProps {
-    file: CaptionedFigure,
+    file: Arc<FigureScript>,
     element: Element,
     lang: Lang,
 }
@@ -119,7 +122,7 @@ fn LiveFigure(props: &LiveFigureProps) -> Html {
         let session = FIGURES.with_borrow_mut(|figures| figures.get(file).session().clone());
         let has_changed = session.tick(seconds);
         // A time axis moves in every frame.
-        if has_changed || file.figure.chart.is_some() && session.is_playing() {
+        if has_changed || file.runs.look.chart.is_some() && session.is_playing() {
             update.force_update();
         }
         session.next_frame(has_changed)
@@ -145,7 +148,7 @@ fn LiveFigure(props: &LiveFigureProps) -> Html {
                         <StageCanvas session={play.session().clone()} selected={None} answers={NodeSet::EMPTY} draft={None}
                             has_menus=false {on_press} />
                     </div>
-                    if file.figure.has_logs() {
+                    if file.runs.look.has_logs() {
                         <div class="figure-logs" {role} aria-label={decision}>
                             <StillPicture of={StillSubject::FigureLogs(FigurePicture::of(play, lang))} />
                         </div>
@@ -171,11 +174,11 @@ fn figure_headline(figure: &Element, play: &FigurePlay, lang: Lang) -> Html {
         }
     };
     let class = match play.phase() {
-        FigurePhase::Approaching => Some("is-coming"),
-        FigurePhase::Waiting if play.is_at_end() && play.place().side == RuleSwitch::Without => {
+        CaptionPhase::Approaching => Some("is-coming"),
+        CaptionPhase::Waiting if play.is_at_end() && play.place().side == RuleSwitch::Without => {
             Some("is-harm")
         }
-        FigurePhase::Waiting | FigurePhase::Detour => None,
+        CaptionPhase::Waiting | CaptionPhase::Detour => None,
     };
     html! { <p class={classes!("figure-headline", class)} role="status">{ content }</p> }
 }
@@ -184,9 +187,9 @@ fn figure_headline(figure: &Element, play: &FigurePlay, lang: Lang) -> Html {
 fn mark_buttons(figure: &Element, play: &FigurePlay) {
     let place = play.place();
     let onward = match play.phase() {
-        FigurePhase::Detour => "return",
-        FigurePhase::Waiting if play.is_at_end() => "again",
-        FigurePhase::Waiting | FigurePhase::Approaching => "next",
+        CaptionPhase::Detour => "return",
+        CaptionPhase::Waiting if play.is_at_end() => "again",
+        CaptionPhase::Waiting | CaptionPhase::Approaching => "next",
     };
     let counter = format!("{} / {}", place.index + 1, play.captions().len());
 

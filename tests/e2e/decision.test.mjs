@@ -32,7 +32,7 @@ walk("the answers of a repair fit the panel, and lead from reply to reply", asyn
     assert.equal(await overflow(why), 0);
     await button(why, /^What does S\d do with it\?$/).click();
   }
-  await reads(why, /Why did S2 delete entries.*entry 2 has term 1, the new one term 2.*partitioned.*Raft's rule/s);
+  await reads(why, /Why did S2 delete entries.*entry 2 has term 1, the new one term 2.*How it came to this.*Raft's rule/s);
   assert.doesNotMatch(await why.innerText(), /had a different entry/);
   assert.equal(await overflow(why), 0);
   await reads(page.locator(".decision-spot ~ .overwritten.stays"), /^1\s/);
@@ -54,7 +54,8 @@ walk("a wrong answer by keyboard names the check, and leads to its rule", async 
   await why.locator(".caption").focus();
   await tabTo(page, button(why, "Accept"));
   await page.keyboard.press("Enter");
-  await reads(why.locator("[aria-live]"), /The right answer is “Reject”\. You missed the check “Does the previous entry match\?”/);
+  await reads(why.locator("[aria-live]"), /The right answer is “Reject”/);
+  await reads(why.locator(".decides"), /Does the previous entry match/);
   await hasFocus(why.locator(".caption"));
 
   await link(why, "Open it in Rules").click();

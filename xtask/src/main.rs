@@ -56,6 +56,8 @@ enum Command {
     Notices { folder: PathBuf },
     /// Update the files in locales/ from the code and the course, and report what is missing or out of date.
     Translations,
+    /// Update the translations, the pins and the stills after an edit of a chapter or a figure. This needs Chromium.
+    Course,
     /// Prepare a build of the page; trunk itself runs this.
     #[command(hide = true)]
     Prepare,
@@ -83,6 +85,7 @@ fn main() -> ExitCode {
         Command::Package => package(),
         Command::Notices { folder } => write_notices(&folder),
         Command::Translations => translations::update(),
+        Command::Course => update_course(),
         Command::Prepare => prepare(),
         Command::Finish => site::finish(),
         Command::Test { only, from } => stages::run_all(Stage::select(&only, from)),
@@ -99,6 +102,25 @@ fn main() -> ExitCode {
 fn prepare() -> Result<()> {
     translations::list_languages()?;
     styles::write_for_the_page()
+}
+
+fn update_course() -> Result<()> {
+    translations::update()?;
+    let tests = [
+        "test",
+        "--workspace",
+        "--test",
+        "course",
+        "--",
+        "chapter::",
+        "pins::",
+        "sections::",
+    ];
+    run(command("cargo").args(tests).env("ADD_PINS", "1"))?;
+
+    build()?;
+    tools::npm_packages()?;
+    run(command("node").arg("tests/e2e/figures.mjs"))
 }
 
 fn serve(trunk_arguments: &[String]) -> Result<()> {

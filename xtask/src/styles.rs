@@ -37,6 +37,7 @@ const OF_THE_PAGE: &[&str] = &[
     "help.css",
     "lessons.css",
     "course.css",
+    "be-the-server.css",
     "challenge.css",
     "proof.css",
     "exam.css",

@@ -1,10 +1,11 @@
 //! Reads the user's files, and tells from their content where they belong.
 
 use std::rc::Rc;
+use std::sync::Arc;
 
 use flotilla_course as course;
 use flotilla_course::grading::{is_archive, looks_handed_in};
-use flotilla_simulator::scenario::{self, Error, Failure, MAX_FILE_BYTES, Scenario};
+use flotilla_simulator::scenario::{self, Error, Failure, FigureScript, MAX_FILE_BYTES, Scenario};
 use flotilla_timeline::share::Lecture;
 use flotilla_trace::{self as trace, MAX_TRACE_BYTES};
 
@@ -21,31 +22,35 @@ const START_BYTES: usize = 64 << 10;
 pub enum RunFile {
     Scenario(Rc<Scenario>),
     Lecture(Lecture),
+    Figure(Arc<FigureScript>),
 }
 
 impl RunFile {
     pub fn parse(text: &str) -> Result<Self, Vec<Error>> {
         Ok(if scenario::is_lecture(text) {
             Self::Lecture(Lecture::parse(text)?)
+        } else if scenario::is_figure(text) {
+            Self::Figure(Arc::new(FigureScript::parse(text)?))
         } else {
             Self::Scenario(Rc::new(scenario::parse(text)?))
         })
     }
 
-    /// Returns the errors that a lesson shows in its first seeds. The command line checks all of them.
+    /// Returns the errors of a figure, or those of a lesson in its first seeds. The command line checks all of them.
     pub(crate) fn lesson_errors(&self) -> Vec<Error> {
-        let Self::Scenario(scenario) = self else {
-            return Vec::new();
-        };
-        let Some(lesson) = &scenario.lesson else {
-            return Vec::new();
+        let failures = match self {
+            Self::Figure(figure) => figure.check(),
+            Self::Scenario(scenario) if let Some(lesson) = &scenario.lesson => {
+                let first = *lesson.seeds.start();
+                let last = first
+                    .saturating_add(SEEDS_LOOKED_AT - 1)
+                    .min(*lesson.seeds.end());
+                course::check(scenario, first..=last)
+            }
+            Self::Scenario(_) | Self::Lecture(_) => Vec::new(),
         };
 
-        let first = *lesson.seeds.start();
-        let last = first
-            .saturating_add(SEEDS_LOOKED_AT - 1)
-            .min(*lesson.seeds.end());
-        course::check(scenario, first..=last)
+        failures
             .into_iter()
             .map(|Failure { line, message, .. }| Error {
                 line,

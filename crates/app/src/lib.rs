@@ -24,6 +24,7 @@
 //! needs at once; everything else is an effect. Long work, such as checking a log, is a future that ends in a message.
 
 mod app;
+pub mod be_the_server;
 pub mod by_address;
 pub mod chapter;
 pub mod composer;
@@ -49,6 +50,7 @@ pub mod screen;
 pub mod session;
 pub mod slides;
 mod sources;
+pub mod stepper;
 pub mod storage;
 mod talk;
 pub mod what_if;

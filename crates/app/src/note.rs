@@ -18,6 +18,8 @@ pub enum Note {
     Recount(RecountNote),
     /// The lab has opened this figure of the chapter.
     Figure(&'static Figure),
+    UnknownSlide,
+    UnknownQuestion,
     FileTooLarge,
     Unreadable,
     /// Has the browser's reason.
@@ -86,6 +88,8 @@ impl Note {
             | Self::FileTooLarge
             | Self::Unreadable
             | Self::Unfetched(_)
+            | Self::UnknownSlide
+            | Self::UnknownQuestion
             | Self::BadLink(_)
             | Self::NoLink(_)
             | Self::NoPicture

@@ -27,6 +27,8 @@ pub enum Route {
     /// The results for these words, or else all questions.
     Search(String),
     Challenges,
+    /// Has the id of a set or of a question, or nothing for the next open question.
+    BeTheServer(String),
     Recap(LessonSeries),
     Card(CardRoute),
     Exam(ExamRoute),
@@ -145,6 +147,8 @@ impl Route {
         }
 
         match address.split_once('/') {
+            None if address == "be-the-server" => Self::BeTheServer(String::new()),
+            Some(("be-the-server", name)) => Self::BeTheServer(name.to_owned()),
             None if address == "what-if" => Self::WhatIf {
                 change: String::new(),
                 link: None,
@@ -256,6 +260,8 @@ impl fmt::Display for Route {
 
             Self::Exam(exam) => exam.fmt(f),
             Self::Proof(proven, exam) => write!(f, "proof/{proven}/{exam}"),
+            Self::BeTheServer(name) if name.is_empty() => f.write_str("be-the-server"),
+            Self::BeTheServer(name) => write!(f, "be-the-server/{name}"),
             Self::Slides(chapter, slide) if slide.is_empty() => write!(f, "teach/{chapter}"),
             Self::Slides(chapter, slide) => write!(f, "teach/{chapter}/{slide}"),
             fixed => {

@@ -48,6 +48,8 @@ pub enum Screen {
     Search,
     /// The map of the challenges.
     Challenges,
+    /// A question about a server's decision, or the end of its set.
+    BeTheServer,
     Recap(LessonSeries),
     /// A card of a lesson.
     Card,
@@ -90,9 +92,12 @@ impl Screen {
     pub const fn place(self) -> Place {
         match self {
             Self::Lab | Self::WhatIf => Place::Lab,
-            Self::Contents | Self::Search | Self::Challenges | Self::Recap(_) | Self::Card => {
-                Place::Learn
-            }
+            Self::Contents
+            | Self::Search
+            | Self::Challenges
+            | Self::BeTheServer
+            | Self::Recap(_)
+            | Self::Card => Place::Learn,
             Self::Rules | Self::Demonstration => Place::Rules,
             Self::Question | Self::Exercise | Self::Proof => Place::Exam,
             Self::YourRaft | Self::Report => Place::YourRaft,

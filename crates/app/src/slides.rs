@@ -1,17 +1,22 @@
 //! A chapter before a class: a slide for each rule, each diagram and each caption of a figure.
 
-use flotilla_course::{CaptionedFigure, Figure, OutlineContent, OutlineItem};
-use flotilla_simulator::scenario::lesson::RuleSwitch;
+use std::sync::Arc;
+
+use flotilla_course::{Figure, OutlineContent, OutlineItem};
+use flotilla_simulator::scenario::FigureScript;
+use flotilla_simulator::scenario::lesson::{Phrase, RuleSwitch};
 use flotilla_simulator::sim::obstacle::Obstacle;
 use flotilla_text::i18n::Lang;
 use flotilla_timeline::share::SharedRun;
 
-use crate::chapter::{CaptionPlace, FigurePhase, FigurePlay};
+use crate::chapter::{CaptionPlace, FigurePlay};
 use crate::context::Context;
 use crate::effect::{PageEffect, SiteFile};
+use crate::note::Note;
 use crate::route::Route;
 use crate::session::Session;
 use crate::session::act::Act;
+use crate::stepper::{CaptionMove, CaptionPhase, Stepper};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum SlideMsg {
@@ -25,17 +30,18 @@ pub enum SlideMsg {
 
 pub struct Slide {
     /// The end of its address.
-    name: String,
+    pub name: String,
     pub item: OutlineItem,
-    caption: Option<(CaptionedFigure, CaptionPlace)>,
+    caption: Option<(Arc<FigureScript>, CaptionPlace)>,
 }
 
 pub struct SlideShow {
-    pub(crate) chapter: &'static str,
+    /// `None` for a figure that the user has opened from a file.
+    pub(crate) chapter: Option<&'static str>,
     /// All figures play in this session.
     pub(crate) session: Session,
     outline: Vec<OutlineItem>,
-    files: Vec<CaptionedFigure>,
+    files: Vec<Arc<FigureScript>>,
     /// Empty until all files have arrived, so that a lecture that has begun does not wait for the network.
     pub slides: Vec<Slide>,
     /// The name of the slide to show then.
@@ -49,6 +55,21 @@ impl SlideShow {
     pub(crate) fn fetch(chapter: &'static str, cx: &mut Context) -> Self {
         cx.effects
             .push(PageEffect::Fetch(SiteFile::Chapter(chapter)));
+        Self::empty(Some(chapter), cx)
+    }
+
+    pub(crate) fn of_figure(figure: Arc<FigureScript>, cx: &Context) -> Self {
+        let item = OutlineItem {
+            heading: Phrase::english(&figure.runs.scenario(RuleSwitch::With).title, ""),
+            content: OutlineContent::Figure(figure.id().to_owned()),
+        };
+        let mut show = Self::empty(None, cx);
+        show.slides = slides_of(&[item], &[figure]).unwrap_or_default();
+        show.go(0, FigurePlay::show);
+        show
+    }
+
+    fn empty(chapter: Option<&'static str>, cx: &Context) -> Self {
         let session = Session::new(cx.host.clock());
         session.stand_still();
         Self {
@@ -70,13 +91,15 @@ impl SlideShow {
         text: &str,
         cx: &mut Context,
     ) -> Result<(), String> {
-        if file == SiteFile::Chapter(self.chapter) {
-            self.outline = OutlineItem::all_in(self.chapter, text);
-            if self.outline.is_empty() {
-                return Err(format!("{}: this is no chapter", file.path()));
-            }
+        if let SiteFile::Chapter(name) = file
+            && self.chapter == Some(name)
+        {
+            self.outline =
+                OutlineItem::all_in(name, text).map_err(|why| format!("{}: {why}", file.path()))?;
             for item in &self.outline {
-                if let OutlineContent::Figure(figure) = item.content {
+                if let OutlineContent::Figure(id) = &item.content {
+                    let figure = Figure::find(id)
+                        .ok_or_else(|| format!("this page lacks the figure `{id}`; reload it"))?;
                     cx.effects
                         .push(PageEffect::Fetch(SiteFile::Figure(figure.id)));
                 }
@@ -84,19 +107,25 @@ impl SlideShow {
         } else if let SiteFile::Figure(id) = file
             && let Some(figure) = Figure::find(id)
         {
-            self.files.push(CaptionedFigure::parse(figure, text)?);
+            self.files.push(figure.read(text)?);
         }
 
         if let Some(slides) = slides_of(&self.outline, &self.files) {
             self.slides = slides;
-            self.open(self.wanted.clone());
+            self.open(self.wanted.clone(), cx);
         }
         Ok(())
     }
 
-    /// An unknown name opens the first slide.
-    pub(crate) fn open(&mut self, name: String) {
-        let index = self.slides.iter().position(|slide| slide.name == name);
+    /// For an unknown name, a note says so, and its figure or else the chapter opens at its start.
+    pub(crate) fn open(&mut self, name: String, cx: &mut Context) {
+        let mut index = self.slides.iter().position(|slide| slide.name == name);
+        if index.is_none() && !name.is_empty() && !self.slides.is_empty() {
+            cx.note = Some(Note::UnknownSlide);
+            index = self.slides.iter().position(|slide| {
+                slide.caption.is_some() && slide.name.split('/').next() == name.split('/').next()
+            });
+        }
         self.wanted = name;
         self.go(index.unwrap_or(0), FigurePlay::show);
     }
@@ -107,13 +136,14 @@ impl SlideShow {
 
     pub(crate) fn route(&self) -> Route {
         let name = self.shown().map_or(&self.wanted, |slide| &slide.name);
-        Route::Slides(self.chapter, name.clone())
+        self.chapter
+            .map_or(Route::Teach, |chapter| Route::Slides(chapter, name.clone()))
     }
 
-    pub fn phase(&self) -> FigurePhase {
+    pub fn phase(&self) -> CaptionPhase {
         self.play
             .as_ref()
-            .map_or(FigurePhase::Waiting, FigurePlay::phase)
+            .map_or(CaptionPhase::Waiting, FigurePlay::phase)
     }
 
     pub(crate) fn update(&mut self, msg: SlideMsg) {
@@ -128,13 +158,15 @@ impl SlideShow {
     }
 
     fn turn(&mut self, back: bool) {
-        match self.phase() {
-            FigurePhase::Approaching | FigurePhase::Waiting if back => {
-                self.go(self.index.saturating_sub(1), FigurePlay::show)
-            }
-            FigurePhase::Waiting => self.go(self.index + 1, FigurePlay::approach),
-            // A second press must not skip the caption.
-            FigurePhase::Approaching | FigurePhase::Detour => self.go(self.index, FigurePlay::show),
+        let stepper = Stepper {
+            index: self.index,
+            count: self.slides.len(),
+            phase: self.phase(),
+        };
+        match stepper.turn(back) {
+            CaptionMove::JumpTo(index) => self.go(index, FigurePlay::show),
+            CaptionMove::PlayTo(index) => self.go(index, FigurePlay::approach),
+            CaptionMove::PastEnd => {}
         }
     }
 
@@ -181,7 +213,7 @@ impl SlideShow {
                 self.session.act(act)
             }
             Act::Play | Act::Step | Act::StepBack | Act::SeekEvent(_) | Act::Undo | Act::Redo
-                if play.phase() == FigurePhase::Detour =>
+                if play.phase() == CaptionPhase::Detour =>
             {
                 play.leave_script()?;
                 self.session.act(act)
@@ -194,14 +226,18 @@ impl SlideShow {
     pub(crate) fn shown_side(&self, lang: Lang) -> Option<SharedRun> {
         let slide = self.shown()?;
         let (file, place) = slide.caption.as_ref()?;
-        Some(file.with_stops(place.side, slide.item.heading.get(lang), lang))
+        Some(Figure::with_stops(
+            file,
+            place.side,
+            slide.item.heading.get(lang),
+            lang,
+        ))
     }
 }
 
 /// `None` while the file of a figure is missing.
-fn slides_of(outline: &[OutlineItem], files: &[CaptionedFigure]) -> Option<Vec<Slide>> {
+fn slides_of(outline: &[OutlineItem], files: &[Arc<FigureScript>]) -> Option<Vec<Slide>> {
     let mut slides = Vec::new();
-    let mut rules = 0;
     for item in outline {
         let mut add = |name, caption| {
             slides.push(Slide {
@@ -211,15 +247,12 @@ fn slides_of(outline: &[OutlineItem], files: &[CaptionedFigure]) -> Option<Vec<S
             })
         };
         match &item.content {
-            OutlineContent::Rule(_) => {
-                rules += 1;
-                add(format!("rule/{rules}"), None);
-            }
+            OutlineContent::Rule { id, .. } => add(format!("rule/{id}"), None),
             OutlineContent::Diagram { id, .. } => add(id.clone(), None),
             OutlineContent::Figure(figure) => {
-                let file = files.iter().find(|file| file.figure == *figure)?;
+                let file = files.iter().find(|file| file.id() == figure)?;
                 for (id, place) in captions_in_turn(file) {
-                    add(format!("{}/{id}", figure.id), Some((file.clone(), place)));
+                    add(format!("{figure}/{id}"), Some((file.clone(), place)));
                 }
             }
         }
@@ -228,11 +261,11 @@ fn slides_of(outline: &[OutlineItem], files: &[CaptionedFigure]) -> Option<Vec<S
 }
 
 /// The id and the place of each caption. The second side begins where it parts from the first.
-fn captions_in_turn(file: &CaptionedFigure) -> Vec<(&str, CaptionPlace)> {
+fn captions_in_turn(file: &FigureScript) -> Vec<(&str, CaptionPlace)> {
     let mut captions = Vec::new();
-    for &side in file.figure.sides() {
+    for &side in file.runs.sides() {
         for (index, caption) in file.captions(side).into_iter().enumerate() {
-            if caption.in_figure.side.unwrap_or(file.figure.first_side) == side {
+            if caption.in_figure.side.unwrap_or(file.runs.first_side) == side {
                 captions.push((caption.id.as_str(), CaptionPlace { side, index }));
             }
         }

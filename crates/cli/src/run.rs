@@ -12,7 +12,7 @@ use flotilla_simulator::check::Linearizability;
 use flotilla_simulator::export::{Exporter, Format};
 use flotilla_simulator::scenario::lesson::{Lesson, Task};
 use flotilla_simulator::scenario::{
-    self, Failure, FailureReport, MAX_FILE_BYTES, RecountNote, Report, Run, Scenario,
+    self, Failure, FailureReport, FigureScript, MAX_FILE_BYTES, RecountNote, Report, Run, Scenario,
 };
 use flotilla_text::i18n::{Lang, list_with_and};
 use flotilla_trace::{MAX_TRACE_BYTES, MAX_TRACE_LINES, Recorder};
@@ -34,7 +34,7 @@ const AT_A_TIME: u64 = 256;
 
 #[derive(clap::Args)]
 pub struct RunArguments {
-    /// The scenario, lesson or lecture files to run.
+    /// The scenario, lesson, figure or lecture files to run.
     #[arg(required = true)]
     files: Vec<PathBuf>,
     /// Uses this seed instead of the seed in the file.
@@ -164,6 +164,21 @@ fn is_assignment(scenario: &Scenario, lesson: &Lesson) -> bool {
     has_tasks && !(names_seeds || lesson.shuffle) && (scenario.seed != 1 || !has_questions)
 }
 
+enum Runnable {
+    Scenario(Arc<Scenario>),
+    Figure(Box<FigureScript>),
+}
+
+fn runnables_in(text: &str) -> Result<Vec<Runnable>, Vec<scenario::Error>> {
+    if scenario::is_figure(text) {
+        return Ok(vec![Runnable::Figure(Box::new(FigureScript::parse(text)?))]);
+    }
+    Ok(scenarios_in(text)?
+        .into_iter()
+        .map(|scenario| Runnable::Scenario(Arc::new(scenario)))
+        .collect())
+}
+
 /// The scenario in a file, or every branch of every run of a lecture.
 fn scenarios_in(text: &str) -> Result<Vec<Scenario>, Vec<scenario::Error>> {
     if !scenario::is_lecture(text) {
@@ -181,11 +196,18 @@ fn scenarios_in(text: &str) -> Result<Vec<Scenario>, Vec<scenario::Error>> {
 }
 
 /// Reads all files before anything runs, and checks the other arguments.
-fn read(arguments: &RunArguments) -> Result<Vec<(String, Arc<Scenario>)>, Vec<String>> {
-    let (read, mut errors) = files::read(&arguments.files, MAX_FILE_BYTES, scenarios_in);
+fn read(arguments: &RunArguments) -> Result<Vec<(String, Runnable)>, Vec<String>> {
+    let (read, mut errors) = files::read(&arguments.files, MAX_FILE_BYTES, runnables_in);
     let mut scenarios = Vec::new();
+    let varies_run = arguments.seed.is_some()
+        || arguments.seeds.is_some()
+        || arguments.why
+        || !arguments.outputs().is_empty();
     for (file, all) in read {
-        scenarios.extend(all.into_iter().map(|one| (file.clone(), Arc::new(one))));
+        if varies_run && matches!(all[..], [Runnable::Figure(_)]) {
+            errors.push(format!("{file}: a figure is only checked, and with its own seed; leave out --why and the options for seeds and for files of events"));
+        }
+        scenarios.extend(all.into_iter().map(|one| (file.clone(), one)));
     }
     if arguments.trace.is_some() && arguments.has_several_runs(scenarios.len()) {
         errors.push(
@@ -268,6 +290,40 @@ impl RunReport {
 
         Self {
             name: format!("seed {seed}"),
+            is_ok,
+            wrong,
+            text,
+        }
+    }
+
+    fn of_figure(figure: &FigureScript, file: &str, arguments: &RunArguments) -> Self {
+        let failures = figure.check();
+        let is_ok = failures.is_empty();
+        let captions = figure.lesson.cards.len();
+        let name = format!("figure {}", figure.id());
+        let wrong = failure_lines(file, &failures);
+
+        let mut text = if arguments.json {
+            let failures = Vec::from_iter(failures.iter().map(FailureReport::from));
+            let told = json!({ "file": file, "figure": figure.id(), "ok": is_ok, "captions": captions, "failures": failures });
+            format!("{told}\n")
+        } else {
+            format!("{wrong}{name}: {} ({captions} captions)\n", verdict(is_ok))
+        };
+        for &side in figure.runs.sides() {
+            if arguments.story
+                && let Some(last) = figure.captions(side).last()
+            {
+                let run = figure.runs.run_at(side, last.at, last.at);
+                text += &format!(
+                    "{} the rule:\n{}",
+                    side.name(),
+                    run.story_text(Lang::English)
+                );
+            }
+        }
+        Self {
+            name,
             is_ok,
             wrong,
             text,
@@ -443,7 +499,10 @@ pub fn run_all(arguments: &RunArguments) -> io::Result<u8> {
         arguments,
         stopped: stopped_by_hand()?,
         out: files::beside(written.into_iter().chain(&arguments.junit)),
-        progress: arguments.progress(scenarios.iter().map(|(_, scenario)| &**scenario)),
+        progress: arguments.progress(scenarios.iter().filter_map(|(_, runnable)| match runnable {
+            Runnable::Scenario(scenario) => Some(&**scenario),
+            Runnable::Figure(_) => None,
+        })),
         runs: 0,
         failed: 0,
         first: None,
@@ -452,7 +511,12 @@ pub fn run_all(arguments: &RunArguments) -> io::Result<u8> {
 
     let last = scenarios
         .iter()
-        .map(|(file, scenario)| take_all(file, scenario, &mut records, &mut summary))
+        .map(|(file, runnable)| match runnable {
+            Runnable::Scenario(scenario) => take_all(file, scenario, &mut records, &mut summary),
+            Runnable::Figure(figure) => {
+                summary.take(file, &RunReport::of_figure(figure, file, arguments))
+            }
+        })
         .find(|taken| !matches!(taken, Ok(false)));
     summary.progress.finish_and_clear();
 

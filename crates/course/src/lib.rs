@@ -34,6 +34,7 @@ mod order;
 mod outline;
 mod play;
 mod puzzle;
+mod question_sets;
 mod recap;
 pub mod reply;
 mod search;
@@ -50,7 +51,7 @@ pub use check::{check, right_answers};
 pub use condition::{condition_text, fact_text};
 pub use departure::Departure;
 #[doc(hidden)]
-pub use figures::{CaptionedFigure, FIGURES, Figure, FigureChart, FigureMoment};
+pub use figures::{FIGURES, Figure, FigureMoment};
 pub use grade::{Answered, Graded, grade, grade_link};
 pub use lab_notes::{KeptMoment, LabNotes};
 #[doc(hidden)]
@@ -62,6 +63,8 @@ pub use play::{
     OpenCard, SettledQuestion, achieved, feedback, open, play_what_if, reached, settle, solve,
 };
 pub use puzzle::{RivalLog, TwoGroups};
+#[doc(hidden)]
+pub use question_sets::{QUESTION_SETS, QuestionSet, ServerQuestion};
 pub use recap::{CardMoment, RecapPoint, Recaps};
 pub use search::{Keywords, Query};
 #[doc(hidden)]

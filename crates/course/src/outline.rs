@@ -1,8 +1,7 @@
 //! Picks from the Markdown of a chapter what a class sees: its rules, diagrams and figures, each under its heading.
 
+use flotilla_chapter::{Block, Chapter};
 use flotilla_simulator::scenario::lesson::Phrase;
-
-use crate::figures::Figure;
 
 #[derive(Clone, Debug)]
 #[doc(hidden)]
@@ -15,54 +14,55 @@ pub struct OutlineItem {
 #[doc(hidden)]
 pub enum OutlineContent {
     /// Its bold words stand between `**`.
-    Rule(Phrase),
+    Rule { id: String, text: Phrase },
     Diagram {
         id: String,
         alternative: Phrase,
         caption: Phrase,
     },
-    Figure(&'static Figure),
+    /// Has its id.
+    Figure(String),
 }
 
 impl OutlineItem {
-    /// The `name` of the chapter is the context of its translations.
-    pub fn all_in(name: &str, markdown: &str) -> Vec<Self> {
-        let lines = Vec::from_iter(markdown.lines());
-        let mut heading = Phrase::default();
+    /// # Errors
+    /// If the text is no chapter. Its `name` is the context of its translations.
+    pub fn all_in(name: &str, markdown: &str) -> Result<Vec<Self>, String> {
+        let chapter = Chapter::parse(name, markdown)?;
+        let phrase = |english| Phrase::english(english, name);
+        let mut heading = phrase(chapter.title);
+
         let mut items = Vec::new();
-        for block in lines.split(|line| line.is_empty()) {
-            if let [line] = block
-                && line.starts_with('#')
-            {
-                let (words, _anchor) = line.split_once(" {#").unwrap_or((line, ""));
-                heading = Phrase::english(words.trim_start_matches(['#', ' ']), name);
-            } else if let Some(content) = OutlineContent::of(block, name) {
-                items.push(Self {
-                    heading: heading.clone(),
-                    content,
-                });
-            }
+        for block in &chapter.blocks {
+            let content = match block {
+                Block::Heading { text, .. } => {
+                    heading = phrase(text);
+                    continue;
+                }
+                Block::Rule { text, id } => OutlineContent::Rule {
+                    id: (*id).to_owned(),
+                    text: phrase(text),
+                },
+                Block::Figure(figure) => match figure.caption {
+                    Some(caption) => OutlineContent::Diagram {
+                        id: figure.id.to_owned(),
+                        alternative: phrase(figure.pictures[0].0),
+                        caption: phrase(caption),
+                    },
+                    None => OutlineContent::Figure(figure.id.to_owned()),
+                },
+                Block::Paragraph(_)
+                | Block::List { .. }
+                | Block::Table(_)
+                | Block::Lessons(_)
+                | Block::Question(..)
+                | Block::Onward(..) => continue,
+            };
+            items.push(Self {
+                heading: heading.clone(),
+                content,
+            });
         }
-        items
-    }
-}
-
-impl OutlineContent {
-    fn of(block: &[&str], context: &str) -> Option<Self> {
-        let first = block.first()?;
-        if first.starts_with("**The rule:**") {
-            return Some(Self::Rule(Phrase::english(first, context)));
-        }
-
-        let (alternative, file) = first.strip_prefix("> ![")?.split_once("](figures/")?;
-        let (id, kind) = file.split_once('.')?;
-        if !kind.starts_with("diagram") {
-            return Figure::find(id).map(Self::Figure);
-        }
-        Some(Self::Diagram {
-            id: id.to_owned(),
-            alternative: Phrase::english(alternative, context),
-            caption: Phrase::english(block.last()?.strip_prefix("> ")?, context),
-        })
+        Ok(items)
     }
 }

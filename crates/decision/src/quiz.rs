@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use flotilla_raft::{Body, LogIndex, NodeId};
+use flotilla_raft::{AppendResult, Body, LogIndex, NodeId};
 use flotilla_simulator::explain::wording::Clause;
+use flotilla_simulator::scenario::DecisionKind;
 use flotilla_text::i18n::catalogue;
 
 use crate::changes::VariableChange;
@@ -39,7 +40,62 @@ catalogue! {
     }
 }
 
+impl QuizAnswer {
+    /// The answer that a server has given by its deed.
+    pub(crate) fn of(kind: DecisionKind, decision: &Decision) -> Self {
+        let says_yes = decision.sends.iter().any(|sent| {
+            matches!(
+                sent.message.body,
+                Body::RequestVoteReply { granted: true }
+                    | Body::AppendEntriesReply {
+                        result: AppendResult::Matched { .. },
+                        ..
+                    }
+            )
+        });
+        match kind {
+            DecisionKind::Vote if says_yes => Self::Grant,
+            DecisionKind::Vote => Self::Refuse,
+            DecisionKind::Accept if says_yes => Self::Accept,
+            DecisionKind::Accept => Self::Reject,
+            DecisionKind::Delete => Self::deleting(deleted(decision)),
+            DecisionKind::Commit => Self::CommitIndex(commit_index_after(decision)),
+        }
+    }
+
+    fn deleting(range: Option<(LogIndex, LogIndex)>) -> Self {
+        match range {
+            None => Self::DeleteNone,
+            Some((first, last)) if first == last => Self::DeleteOne(first),
+            Some((first, last)) => Self::DeleteRange(first, last),
+        }
+    }
+}
+
+fn deleted(decision: &Decision) -> Option<(LogIndex, LogIndex)> {
+    decision.changes.iter().find_map(|change| match *change {
+        VariableChange::Deleted(first, last) => Some((first, last)),
+        _ => None,
+    })
+}
+
+fn commit_index_after(decision: &Decision) -> LogIndex {
+    let raised = decision.changes.iter().find_map(|change| match *change {
+        VariableChange::CommitIndex(_, new) => Some(new),
+        _ => None,
+    });
+    raised.unwrap_or(decision.before.commit_index())
+}
+
 impl Quiz {
+    /// `true` if another server makes the same checks, with the same values, on the same sender's message.
+    pub fn repeats(decision: &Decision, last: &Decision) -> bool {
+        let sender = |decision: &Decision| decision.message().map(|message| message.from);
+        decision.server != last.server
+            && sender(decision) == sender(last)
+            && decision.checks == last.checks
+    }
+
     /// `None` for a routine decision, under changed rules, and if the answer does not follow from Figure 2.
     pub fn of(decision: &Decision) -> Option<Self> {
         let is_unfair = |refinement: &Refinement| {
@@ -116,10 +172,7 @@ impl Quiz {
     fn of_deletion(previous: LogIndex, decision: &Decision) -> Self {
         let log = decision.before.log();
         let last = log.last_index();
-        let deleted = decision.changes.iter().find_map(|change| match *change {
-            VariableChange::Deleted(first, last) => Some((first, last)),
-            _ => None,
-        });
+        let deleted = deleted(decision);
         let first = deleted.map_or(previous.next(), |(first, _)| first);
         let ranges = BTreeSet::from([
             None,
@@ -129,15 +182,10 @@ impl Quiz {
             Some((previous.max(log.first_index()), last)),
         ]);
 
-        let answer = |range| match range {
-            None => QuizAnswer::DeleteNone,
-            Some((first, last)) if first == last => QuizAnswer::DeleteOne(first),
-            Some((first, last)) => QuizAnswer::DeleteRange(first, last),
-        };
         Self {
             question: QuizQuestion::Deletion(decision.server),
-            choices: ranges.into_iter().map(answer).collect(),
-            right: answer(deleted),
+            choices: ranges.into_iter().map(QuizAnswer::deleting).collect(),
+            right: QuizAnswer::deleting(deleted),
         }
     }
 
@@ -156,11 +204,7 @@ impl Quiz {
     /// `named` is the index that the message suggests.
     fn of_commit(named: LogIndex, decision: &Decision) -> Self {
         let old = decision.before.commit_index();
-        let new = decision.changes.iter().find_map(|change| match *change {
-            VariableChange::CommitIndex(_, new) => Some(new),
-            _ => None,
-        });
-        let new = new.unwrap_or(old);
+        let new = commit_index_after(decision);
         let indices = BTreeSet::from([
             old,
             old.next(),
@@ -189,6 +233,7 @@ impl Quiz {
                 .find(|check| check.clause == Some(clause))
         };
         let specific = match (&self.question, answer) {
+            (_, QuizAnswer::Reject) => decision.checks.iter().find(|check| matches!(check.operands, Operands::PreviousEntry { .. })),
             (QuizQuestion::Deletion(_), _) => of_clause(Clause::AppendConflict),
             (_, &QuizAnswer::CommitIndex(chosen)) => of_clause(Clause::AppendCommit).or_else(|| {
                 // No majority has an entry after the counted one, whatever its term.

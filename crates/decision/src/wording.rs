@@ -129,7 +129,7 @@ impl Operands {
     /// A question if the check can stop the server, and otherwise an order.
     pub fn title(self, lang: Lang) -> &'static str {
         let text = match self {
-            Self::HigherTerm { .. } => text!("Adopt a higher term"),
+            Self::HigherTerm { .. } => text!("Adopt a higher term, which clears the vote"),
             Self::TermIsCurrent { .. } => text!("Is the message's term current?"),
             Self::HasOffice {
                 needed: Office::Leader,

@@ -70,19 +70,10 @@ impl AppHandle {
             app.send(Msg::Attend)
         });
 
-        app.clone().offer_to_scripts();
-        app
-    }
-
-    /// Scripts wait for `window.flotilla`, and then expect the run that the address names.
-    fn offer_to_scripts(self) {
-        const RETRY_MS: u32 = 10;
-
-        if self.state().awaited_figure().is_some() {
-            Timeout::new(RETRY_MS, || self.offer_to_scripts()).forget();
-        } else if let Err(why) = api::offer(&self) {
+        if let Err(why) = api::offer(&app) {
             web_sys::console::error_1(&why);
         }
+        app
     }
 
     /// Handles a `storage` event. Only other tabs cause one.

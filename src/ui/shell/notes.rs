@@ -174,6 +174,8 @@ fn content(note: &Note, app: &AppHandle, texts: RunTexts) -> Html {
         Note::Recount(note) => say(note.get(lang)),
         Note::Figure(figure) => figure_note(figure, lang),
         Note::FileTooLarge => say(&texts.too_large()),
+        Note::UnknownSlide => say(texts.unknown_slide()),
+        Note::UnknownQuestion => say(texts.unknown_question()),
         Note::Unreadable => say(texts.unreadable()),
         Note::Unfetched(why) => say(&paragraph([texts.unfetched(), why], lang)),
 

@@ -1,6 +1,7 @@
 //! Turns shortcuts into messages.
 
 use flotilla_app::Msg;
+use flotilla_app::be_the_server::RoundMsg;
 use flotilla_app::learn::{CardMsg, LearnMsg};
 use flotilla_app::route::Route;
 use flotilla_app::screen::{Screen, Sheet};
@@ -33,6 +34,18 @@ pub(super) fn press(bench: &Workbench, key: Shortcut) {
             focus_from(".caption, .floating-answer, .run-notes", &[CLUSTER]);
             return bench.app.send(Msg::Escape);
         }
+
+        (Shortcut::Answer(number), Screen::BeTheServer) => {
+            return bench.app.send(Msg::Round(RoundMsg::Answer(number - 1)));
+        }
+        (
+            Shortcut::Turn {
+                back,
+                is_held: false,
+            },
+            Screen::BeTheServer,
+        ) => return bench.app.send(Msg::Round(RoundMsg::Turn { back })),
+        (_, Screen::BeTheServer) => return,
 
         (Shortcut::Undo, _) => Act::Undo,
         (Shortcut::Redo, _) => Act::Redo,

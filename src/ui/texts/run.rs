@@ -60,6 +60,8 @@ catalogue! {
         only_first(count: usize): "Only the first of the {count} files was opened.";
         too_large_for(scenario: usize, trace: usize):
             "The file is too large. The limit is {scenario} bytes for a scenario, and {trace} bytes for a trace.";
+        unknown_slide: "The lecture has no slide with this address. “Sections” leads to all its parts.";
+        unknown_question: "No question has this address. Here is your next one.";
         unreadable: "The file could not be read.";
         problems(count: usize):
             "Found {count} error. The current run is unchanged." | "Found {count} errors. The current run is unchanged." for count;

@@ -1,13 +1,14 @@
 //! Makes plain pages of `course/answers.toml`: an index, and one page for each topic.
 
 use anyhow::{Context, Result, bail};
+use flotilla_chapter::{Chapter, FigureBlock};
 use toml::de::{DeTable, DeValue};
 
-use super::chapter::Chapter;
+use super::chapter;
 use super::edition::{
     DISSERTATION, EXAMPLE, Edition, PAPER, PlainPage, QUESTIONS, TO_CHANGE, TO_CHAPTER, TO_LESSON,
 };
-use super::figure::FigureBlock;
+use super::figure::FigureHtml;
 use super::markdown::escaped;
 
 pub const SOURCE: &str = "course/answers.toml";
@@ -76,8 +77,8 @@ fn body(answer: &DeValue<'_>, chapters: &[Chapter], edition: &Edition) -> Result
     }
     if let Some(id) = string(answer, "figure") {
         let (chapter, figure) = find_figure(id, chapters)?;
-        let title = escaped(chapter.title(edition));
-        html += &figure.as_still(id, edition)?;
+        let title = escaped(chapter::title(chapter, edition));
+        html += &FigureHtml(figure).as_still(id, edition)?;
         notes.push(format!(
             "<a href=\"{}.html#figure-{id}\">{}</a>",
             chapter.name,
@@ -102,7 +103,7 @@ fn find_figure<'a>(
 ) -> Result<(&'a Chapter<'a>, &'a FigureBlock<'a>)> {
     for chapter in chapters {
         for figure in chapter.figures() {
-            if figure.has_address(id)? {
+            if FigureHtml(figure).has_address(id)? {
                 return Ok((chapter, figure));
             }
         }

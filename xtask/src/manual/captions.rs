@@ -67,7 +67,7 @@ impl FigureCaptions {
             has_chart: value(file, "figure.chart").is_some(),
             lesson,
             title: string(file, "lesson.title").unwrap_or_default(),
-            still: string(file, "figure.still")?,
+            still: string(file, "figure.still").or_else(|| Some(captions.first()?.id.clone()))?,
             captions,
         })
     }

@@ -1,23 +1,18 @@
-//! Reads a chapter, and makes its page in each language.
-//!
-//! The source is Markdown in which each line is one text to translate. `docs/chapter.md` describes it.
+//! Makes the page of a chapter in each language.
 
 use std::fs;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Error, Result};
+use flotilla_chapter::{Block, Chapter, OnwardTarget};
 
 use super::edition::{Edition, PlainPage, TO_LESSON};
-use super::figure::{self, FigureBlock};
-use super::markdown::{anchor, chapter_address, escaped, inline_html};
-use super::table::TableBlock;
+use super::figure::{self, FigureHtml};
+use super::markdown::{chapter_address, escaped, inline_html};
+use super::table;
 use crate::process::root;
 
 /// The context, in the translations, of the labels that the figures of all chapters share.
 pub const LABEL_CONTEXT: &str = "figure";
-/// Begins a paragraph that the page sets off.
-const RULE: &str = "**The rule:**";
-/// Begins a paragraph that the page leaves out.
-const ONLY_IN_FILE: &str = "**In this file,**";
 
 /// Each Markdown file in `course` is a chapter.
 pub struct ChapterFile {
@@ -50,231 +45,74 @@ impl ChapterFile {
     }
 
     pub fn parse(&self) -> Result<Chapter<'_>> {
-        Chapter::parse(&self.name, &self.text).with_context(|| self.path())
+        Chapter::parse(&self.name, &self.text)
+            .map_err(Error::msg)
+            .with_context(|| self.path())
     }
 }
 
-pub struct Chapter<'a> {
-    /// The name of its page, and the context of its texts in the translations.
-    pub name: &'a str,
-    title: &'a str,
-    introduction: &'a str,
-    blocks: Vec<Block<'a>>,
+pub(super) fn title<'e>(chapter: &Chapter<'e>, edition: &'e Edition) -> &'e str {
+    edition.translated(Some(chapter.name), chapter.title)
 }
 
-enum Block<'a> {
-    Heading {
-        text: &'a str,
-        /// The same in every language.
-        id: String,
-    },
-    Paragraph(&'a str),
-    List {
-        tag: &'static str,
-        items: Vec<&'a str>,
-    },
-    Table(TableBlock<'a>),
-    Figure(FigureBlock<'a>),
-    /// Links to lessons of the course, each with its title and its id.
-    Lessons(Vec<(&'a str, &'a str)>),
-    /// A question, and its folded answer.
-    Question(&'a str, &'a str),
-    /// The words of a button that leads on from the chapter, and its target.
-    Onward(&'a str, OnwardTarget<'a>),
-}
-
-enum OnwardTarget<'a> {
-    Lesson(&'a str),
-    Page(String),
-}
-
-impl<'a> Chapter<'a> {
-    pub(super) fn parse(name: &'a str, source: &'a str) -> Result<Self> {
-        let lines = Vec::from_iter(source.lines().map(str::trim_end));
-        let mut blocks = lines
-            .split(|line| line.is_empty())
-            .filter(|block| !block.is_empty() && !block[0].starts_with(ONLY_IN_FILE));
-        let (Some([title]), Some([introduction])) = (blocks.next(), blocks.next()) else {
-            bail!("a chapter must begin with its title and a paragraph");
-        };
-
-        let blocks = blocks.map(|lines| {
-            Block::parse(name, lines)
-                .with_context(|| format!("write “{}” as docs/chapter.md describes", lines[0]))
-        });
-        Ok(Self {
-            name,
-            title: title.trim_start_matches("# "),
-            introduction,
-            blocks: blocks.collect::<Result<_>>()?,
-        })
-    }
-
-    /// The texts to translate.
-    pub fn texts(&self) -> Vec<&'a str> {
-        let mut texts = vec![self.title, self.introduction];
-        for block in &self.blocks {
-            match block {
-                Block::Heading { text, .. } | Block::Paragraph(text) => texts.push(text),
-                Block::List { items, .. } => texts.extend(items),
-                Block::Table(table) => texts.extend(table.texts()),
-                Block::Figure(figure) => texts.extend(figure.texts()),
-                Block::Question(question, answer) => texts.extend([question, answer]),
-                Block::Onward(words, _) => texts.push(words),
-                Block::Lessons(_) => {}
-            }
-        }
-        texts
-    }
-
-    /// The texts that the slides of the chapter show, besides the captions in the files of its figures.
-    pub fn texts_of_slides(&self) -> Vec<&'a str> {
-        let mut texts = vec![self.title];
-        for block in &self.blocks {
-            match block {
-                Block::Heading { text, .. } => texts.push(text),
-                Block::Paragraph(text) if text.starts_with(RULE) => texts.push(text),
-                Block::Figure(figure) if figure.is_diagram() => texts.extend(figure.texts()),
-                _ => {}
-            }
-        }
-        texts
-    }
-
-    pub(super) fn title<'e>(&'e self, edition: &'e Edition) -> &'e str {
-        edition.translated(Some(self.name), self.title)
-    }
-
-    pub(super) fn figures(&self) -> impl Iterator<Item = &FigureBlock<'a>> {
-        self.blocks.iter().filter_map(|block| match block {
-            Block::Figure(figure) => Some(figure),
-            _ => None,
-        })
-    }
-
-    /// `program` is the HTML that loads the program of `index.html`.
-    pub(super) fn page(&self, edition: &Edition, program: &str) -> Result<PlainPage> {
-        let translated = |english| edition.translated(Some(self.name), english).to_owned();
-        let mut sections = Vec::new();
-        let mut html = element("h1", self.title, self.name, edition);
-        html += &element("p", self.introduction, self.name, edition);
-        for block in &self.blocks {
-            html += &block.html(self.name, edition)?;
-            if let Block::Heading { text, id } = block {
-                sections.push((id.clone(), translated(*text)));
-            }
-        }
-
-        Ok(PlainPage {
-            name: self.name.to_owned(),
-            class: "chapter",
-            title: translated(self.title),
-            description: translated(self.introduction),
-            sections,
-            html: html + figure::DOWNLOAD,
-            scripts: Some(figure::script_tag() + program),
-        })
-    }
-}
-
-impl<'a> Block<'a> {
-    fn parse(chapter: &'a str, lines: &[&'a str]) -> Option<Self> {
-        let (marker, rest) = lines[0].split_once(' ').unwrap_or_default();
-        match (marker, lines) {
-            (">", _) => FigureBlock::parse(chapter, lines).map(Self::Figure),
-            ("|", _) => TableBlock::parse(lines).map(Self::Table),
-            ("-" | "1.", _) => Some(Self::List {
-                tag: if marker == "-" { "ul" } else { "ol" },
-                items: lines
-                    .iter()
-                    .copied()
-                    .map(list_item)
-                    .collect::<Option<_>>()?,
-            }),
-            ("**Practise:**", [_]) => Some(Self::Lessons(
-                rest.split(" · ").map(lesson_link).collect::<Option<_>>()?,
-            )),
-            ("**Next:**", [_]) => {
-                let (words, file) = link_parts(rest)?;
-                let target = match lesson_link(rest) {
-                    Some((_, id)) => OnwardTarget::Lesson(id),
-                    None => OnwardTarget::Page(chapter_address(file)?),
-                };
-                Some(Self::Onward(words, target))
-            }
-            (_, [line]) if line.starts_with("<details>") => {
-                let inside = line.strip_prefix("<details><summary>")?;
-                let (question, answer) = inside
-                    .strip_suffix("</details>")?
-                    .split_once("</summary>")?;
-                Some(Self::Question(question, answer))
-            }
-            ("##", [_]) => Self::heading(rest),
-            (_, [text]) if !text.starts_with('#') => Some(Self::Paragraph(text)),
-            _ => None,
+/// `program` is the HTML that loads the program of `index.html`.
+pub(super) fn page(chapter: &Chapter<'_>, edition: &Edition, program: &str) -> Result<PlainPage> {
+    let translated = |english| edition.translated(Some(chapter.name), english).to_owned();
+    let mut sections = Vec::new();
+    let mut html = element("h1", chapter.title, chapter.name, edition);
+    html += &element("p", chapter.introduction, chapter.name, edition);
+    for block in &chapter.blocks {
+        html += &block_html(block, chapter.name, edition)?;
+        if let Block::Heading { text, id, .. } = block {
+            sections.push((id.clone(), translated(*text)));
         }
     }
 
-    /// A heading that ends in `{#id}` has that anchor, whatever its words are.
-    fn heading(line: &'a str) -> Option<Self> {
-        let (text, name) = match line.split_once(" {#") {
-            Some((text, rest)) => (text, rest.strip_suffix('}')?),
-            None => (line, line),
-        };
-        Some(Self::Heading {
-            text,
-            id: anchor(name, &[]),
-        })
-    }
-
-    fn html(&self, chapter: &str, edition: &Edition) -> Result<String> {
-        let element = |tag: &str, english: &str| element(tag, english, chapter, edition);
-        let plain = |english: &str| escaped(edition.translated(Some(chapter), english));
-        Ok(match self {
-            Self::Heading { text, id } => format!("<h2 id=\"{id}\">{}</h2>\n", plain(text)),
-            Self::Paragraph(text) if text.starts_with(RULE) => {
-                format!("<div class=\"rule\">{}</div>\n", element("p", text))
-            }
-            Self::Paragraph(text) => element("p", text),
-            Self::List { tag, items } => {
-                let items = String::from_iter(items.iter().map(|item| element("li", item)));
-                format!("<{tag}>\n{items}</{tag}>\n")
-            }
-            Self::Table(table) => table.html(chapter, edition),
-            Self::Figure(figure) => figure.in_chapter(edition)?,
-            Self::Lessons(lessons) => lesson_links(lessons, edition),
-            Self::Question(question, answer) => format!(
-                "<details>{}{}</details>\n",
-                element("summary", question),
-                element("p", answer)
-            ),
-            Self::Onward(words, target) => {
-                let address = match target {
-                    OnwardTarget::Lesson(id) => &edition.address_in_app(&format!("lesson/{id}")),
-                    OnwardTarget::Page(address) => address,
-                };
-                format!(
-                    "<p class=\"onward\"><a href=\"{address}\">{}</a></p>\n",
-                    plain(words)
-                )
-            }
-        })
-    }
+    Ok(PlainPage {
+        name: chapter.name.to_owned(),
+        class: "chapter",
+        title: translated(chapter.title),
+        description: translated(chapter.introduction),
+        sections,
+        html: html + figure::DOWNLOAD,
+        scripts: Some(figure::script_tag() + program),
+    })
 }
 
-fn list_item(line: &str) -> Option<&str> {
-    let after_number = line.trim_start_matches(|letter: char| letter.is_ascii_digit());
-    line.strip_prefix("- ").or(after_number.strip_prefix(". "))
-}
-
-/// The words and the target of a link in Markdown.
-pub(super) fn link_parts(link: &str) -> Option<(&str, &str)> {
-    link.strip_prefix('[')?.strip_suffix(')')?.split_once("](")
-}
-
-fn lesson_link(link: &str) -> Option<(&str, &str)> {
-    let (title, file) = link_parts(link)?;
-    Some((title, file.strip_prefix("lessons/")?.strip_suffix(".toml")?))
+fn block_html(block: &Block<'_>, chapter: &str, edition: &Edition) -> Result<String> {
+    let element = |tag: &str, english: &str| element(tag, english, chapter, edition);
+    let plain = |english: &str| escaped(edition.translated(Some(chapter), english));
+    Ok(match block {
+        Block::Heading { text, id, .. } => format!("<h2 id=\"{id}\">{}</h2>\n", plain(text)),
+        Block::Rule { text, .. } => {
+            format!("<div class=\"rule\">{}</div>\n", element("p", text))
+        }
+        Block::Paragraph(text) => element("p", text),
+        Block::List { tag, items } => {
+            let items = String::from_iter(items.iter().map(|item| element("li", item)));
+            format!("<{tag}>\n{items}</{tag}>\n")
+        }
+        Block::Table(table) => table::html(table, chapter, edition),
+        Block::Figure(figure) => FigureHtml(figure).in_chapter(edition)?,
+        Block::Lessons(lessons) => lesson_links(lessons, edition),
+        Block::Question(question, answer) => format!(
+            "<details>{}{}</details>\n",
+            element("summary", question),
+            element("p", answer)
+        ),
+        Block::Onward(words, target) => {
+            let address = match target {
+                OnwardTarget::Lesson(id) => edition.address_in_app(&format!("lesson/{id}")),
+                OnwardTarget::Chapter(file) => {
+                    chapter_address(file).with_context(|| format!("{file} is no chapter"))?
+                }
+            };
+            format!(
+                "<p class=\"onward\"><a href=\"{address}\">{}</a></p>\n",
+                plain(words)
+            )
+        }
+    })
 }
 
 /// A lesson's own file provides the translations of its title.

@@ -4,9 +4,10 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, Result};
+use flotilla_chapter::{FigureBlock, TRY_IT};
 
 use super::captions::FigureCaptions;
-use super::chapter::{LABEL_CONTEXT, element, link_parts};
+use super::chapter::{LABEL_CONTEXT, element};
 use super::edition::{Edition, VERSION};
 use super::markdown::{escaped, inline_html};
 use crate::process::root;
@@ -14,7 +15,6 @@ use crate::site::list;
 
 const PICTURES: &str = "course/figures";
 
-const TRY_IT: &str = "Try it:";
 const CRASH: &str = "Click or tap a server to crash it.";
 const BACK: &str = "Back";
 const NEXT: &str = "Next";
@@ -32,68 +32,22 @@ const ON_DEMAND: [&str; 2] = ["Write", "Heal"];
 pub const DOWNLOAD: &str = "<span id=\"download\"><progress aria-labelledby=\"loading\" value=\"0\"></progress>\
      <span id=\"loading\" role=\"status\"></span></span>\n";
 
-pub(super) struct FigureBlock<'a> {
-    pub id: &'a str,
-    /// The context of its texts in the translations.
-    chapter: &'a str,
-    /// The text alternative and the file of each picture.
-    pictures: Vec<(&'a str, &'a str)>,
-    /// Only a diagram has one. A figure that plays has a link to its file instead.
-    caption: Option<&'a str>,
-    experiment: Option<&'a str>,
-}
+pub(super) struct FigureHtml<'a>(pub &'a FigureBlock<'a>);
 
-impl<'a> FigureBlock<'a> {
-    pub fn parse(chapter: &'a str, lines: &[&'a str]) -> Option<Self> {
-        let experiment = lines.last()?.strip_prefix(&format!("> **{TRY_IT}** "));
-        let lines = match experiment {
-            Some(_) => lines[..lines.len() - 1].strip_suffix(&[">"])?,
-            None => lines,
-        };
-        let [pictures @ .., ">", caption] = lines else {
-            return None;
-        };
-
-        let pictures = pictures.iter().map(|line| {
-            let (alternative, path) = link_parts(line.strip_prefix("> !")?)?;
-            Some((alternative, path.strip_prefix("figures/")?))
-        });
-        let pictures: Vec<_> = pictures.collect::<Option<_>>()?;
-        let caption = caption.strip_prefix("> ")?;
-        Some(Self {
-            id: pictures.first()?.1.split('.').next()?,
-            chapter,
-            pictures,
-            caption: link_parts(caption).is_none().then_some(caption),
-            experiment,
-        })
-    }
-
-    pub fn texts(&self) -> impl Iterator<Item = &'a str> {
-        let alternatives = self.pictures.iter().map(|&(alternative, _)| alternative);
-        alternatives
-            .filter(|alternative| !alternative.is_empty())
-            .chain(self.caption)
-            .chain(self.experiment)
-    }
-
-    pub const fn is_diagram(&self) -> bool {
-        self.caption.is_some()
-    }
-
+impl FigureHtml<'_> {
     fn captions(&self) -> Result<FigureCaptions> {
-        FigureCaptions::read(&format!("{PICTURES}/{}.toml", self.id))
+        FigureCaptions::read(&format!("{PICTURES}/{}.toml", self.0.id))
     }
 
     pub fn has_address(&self, name: &str) -> Result<bool> {
-        Ok(!self.is_diagram() && self.captions()?.names.iter().any(|own| own == name))
+        Ok(!self.0.is_diagram() && self.captions()?.names.iter().any(|own| own == name))
     }
 
     pub fn in_chapter(&self, edition: &Edition) -> Result<String> {
-        let id = self.id;
+        let id = self.0.id;
         let pictures = self.pictures(edition)?;
-        if let Some(caption) = self.caption {
-            let caption = element("p", caption, self.chapter, edition);
+        if let Some(caption) = self.0.caption {
+            let caption = element("p", caption, self.0.chapter, edition);
             return Ok(format!(
                 "<figure id=\"figure-{id}\">{pictures}<figcaption>{caption}</figcaption></figure>\n"
             ));
@@ -114,8 +68,8 @@ impl<'a> FigureBlock<'a> {
         } else {
             ""
         };
-        let (context, experiment) = match self.experiment {
-            Some(experiment) => (self.chapter, experiment),
+        let (context, experiment) = match self.0.experiment {
+            Some(experiment) => (self.0.chapter, experiment),
             None => (LABEL_CONTEXT, CRASH),
         };
         Ok(format!(
@@ -147,10 +101,10 @@ impl<'a> FigureBlock<'a> {
 
     fn pictures(&self, edition: &Edition) -> Result<String> {
         let mut html = String::new();
-        for (alternative, file) in &self.pictures {
+        for (alternative, file) in &self.0.pictures {
             let alternative = match *alternative {
                 "" => "",
-                words => edition.translated(Some(self.chapter), words),
+                words => edition.translated(Some(self.0.chapter), words),
             };
             let kind = file.split('.').nth(1).unwrap_or_default();
             let picture = picture(file, alternative, edition.code())?;
@@ -209,8 +163,12 @@ fn picture(file: &str, alternative: &str, language: &str) -> Result<String> {
     } else {
         file
     };
-    let svg = fs::read_to_string(folder.join(file))
-        .with_context(|| format!("cannot read {PICTURES}/{file}"))?;
+    let svg = match fs::read_to_string(folder.join(file)) {
+        Ok(svg) => svg,
+        // The built page draws the stills, so the first build of a new figure has none. A browser test finds such a gap.
+        Err(_) if !file.ends_with(".diagram.svg") => return Ok(escaped(alternative)),
+        Err(error) => return Err(error).with_context(|| format!("cannot read {PICTURES}/{file}")),
+    };
 
     // With its size, a picture that arrives late moves no text.
     let mut size = String::new();

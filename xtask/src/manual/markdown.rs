@@ -105,8 +105,7 @@ fn plain_text(events: &[Event]) -> String {
 
 /// The anchor that GitHub gives the heading, so that a link works in both places.
 pub fn anchor(heading: &str, taken: &[String]) -> String {
-    let mut plain = heading.to_lowercase().replace(' ', "-");
-    plain.retain(|letter| letter.is_alphanumeric() || "-_".contains(letter));
+    let plain = flotilla_chapter::anchor(heading);
 
     let mut anchor = plain.clone();
     let mut number = 0;

@@ -64,7 +64,7 @@ pub fn write_plain_pages(site: &Path, address: &SiteAddress, program: &str) -> R
         };
         let mut pages = Vec::new();
         for chapter in &chapters {
-            pages.push(chapter.page(&edition, program)?);
+            pages.push(chapter::page(chapter, &edition, program)?);
         }
         pages.extend(answers::pages(&answers, &chapters, &edition)?);
         edition.write(site, &pages)?;

@@ -1,6 +1,7 @@
 //! Writes the plain pages into a temporary folder, and reads them.
 
-use super::chapter::Chapter;
+use flotilla_chapter::Chapter;
+
 use super::*;
 
 fn site_at(url: &str) -> Result<tempfile::TempDir> {
@@ -165,7 +166,7 @@ fn published_anchors_of_chapters_last() -> Result<()> {
 /// The texts to translate and the English HTML of one block of a chapter.
 fn converted(block: &str) -> Result<(String, String)> {
     let source = format!("# Title\n\nFirst.\n\n{block}");
-    let chapter = Chapter::parse("name", &source)?;
+    let chapter = Chapter::parse("name", &source).map_err(anyhow::Error::msg)?;
     let edition = Edition {
         locale: None,
         locales: &[],
@@ -173,7 +174,7 @@ fn converted(block: &str) -> Result<(String, String)> {
     };
     Ok((
         chapter.texts()[2..].join("|"),
-        chapter.page(&edition, "")?.html,
+        chapter::page(&chapter, &edition, "")?.html,
     ))
 }
 

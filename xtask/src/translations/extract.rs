@@ -4,6 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, Result, anyhow, ensure};
+use flotilla_chapter::Chapter;
 use polib::catalog::Catalog;
 use polib::message::{Message, MessageMutView, MessageView};
 use polib::metadata::CatalogMetadata;
@@ -11,7 +12,7 @@ use proc_macro2::{TokenStream, TokenTree};
 use toml::de::{DeTable, DeValue};
 
 use crate::manual::FIGURE_LABELS;
-use crate::manual::chapter::{Chapter, ChapterFile, LABEL_CONTEXT};
+use crate::manual::chapter::{ChapterFile, LABEL_CONTEXT};
 use crate::site::list;
 
 /// The script that starts the program. Its texts stand in `say("…")`.
@@ -73,6 +74,14 @@ pub fn template(root: &Path) -> Result<Catalog> {
     }
 
     for file in ChapterFile::all()? {
+        // The source decides the table, and the page needs these before it fetches the course.
+        for listed in file.parse()?.listed_texts() {
+            let text = EnglishText {
+                singular: listed.to_owned(),
+                ..EnglishText::default()
+            };
+            add(&mut template, text, "crates/course/src/sections.rs")?;
+        }
         for text in in_chapter(&file.parse()?) {
             add(&mut template, text, &file.path())?;
         }

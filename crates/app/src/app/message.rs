@@ -7,6 +7,7 @@ use flotilla_text::i18n::Lang;
 
 use super::reach::ReachMsg;
 use super::story::StoryMsg;
+use crate::be_the_server::RoundMsg;
 use crate::composer::{ComposerMsg, HomeworkUse};
 use crate::editor::EditorMsg;
 use crate::effect::{LinkPurpose, PageEffect, SiteFile, Timer, WhyButton};
@@ -63,6 +64,7 @@ pub enum Msg {
     /// Like `Prepare`, but shows the run to an audience at once.
     Present,
     Slide(SlideMsg),
+    Round(RoundMsg),
     /// Adds the shown side of the presented figure to the user's lecture.
     CopyFigureToLecture,
     DeleteStop(usize),

@@ -1,5 +1,6 @@
 //! The one owner of the page's state. It hands each message to its place, and decides what concerns several places.
 
+mod be_the_server;
 mod changed_rules;
 mod figure;
 mod message;
@@ -14,7 +15,6 @@ mod why;
 
 use std::rc::Rc;
 
-use flotilla_course::FigureMoment;
 use flotilla_course::challenge::LogChallenge;
 use flotilla_simulator::sim::Config;
 use flotilla_simulator::sim::obstacle::Obstacle;
@@ -24,6 +24,7 @@ pub use reach::ReachMsg;
 pub use story::StoryMsg;
 use why::AnswerOrigin;
 
+use crate::be_the_server::QuestionRound;
 use crate::composer::{Composer, ComposerMsg};
 use crate::context::Context;
 use crate::details::{DetailsState, WHY};
@@ -39,7 +40,6 @@ use crate::note::{Arrival, Note};
 use crate::route::Route;
 use crate::rules::{RulesMsg, RulesState};
 use crate::screen::{Place, Screen, Sheet};
-use crate::session::RunId;
 use crate::session::act::Act;
 use crate::session::{Session, WhyAct};
 use crate::slides::SlideShow;
@@ -53,8 +53,6 @@ pub struct App {
     cx: Context,
     lab: LinkedRun,
     lab_memory: RunMemory,
-    /// A figure whose file is on its way, and the run of the lab that it will replace.
-    wanted_figure: Option<(FigureMoment, RunId)>,
     /// It ends with its screen, or with the presentation of one of its sides.
     what_if: Option<RunComparison>,
     learn: Learn,
@@ -64,6 +62,7 @@ pub struct App {
     talk: Talk,
     /// It ends with its screen.
     slides: Option<SlideShow>,
+    round: Option<QuestionRound>,
     composer: Composer,
     grading: Grading,
     sources: Sources,
@@ -110,7 +109,6 @@ impl App {
         let mut app = Self {
             lab_memory: RunMemory::restore(LAB, &mut lab, &storage),
             lab,
-            wanted_figure: None,
             what_if: None,
             learn: Learn::restore(!address.is_empty(), &cx),
             rules: RulesState::new(),
@@ -118,6 +116,7 @@ impl App {
             your_raft: YourRaft::new(clock),
             talk: Talk::restore(clock, &storage),
             slides: None,
+            round: None,
             composer: Composer::restore(&cx),
             grading: Grading::new(clock),
             sources: Sources::recall(storage.clone()),
@@ -282,6 +281,7 @@ impl App {
             Msg::PutStopBack => self.talk.put_stop_back(),
             Msg::Prepare => self.copy_to_teach(Screen::Prepare),
             Msg::Present => self.copy_to_teach(Screen::Present),
+            Msg::Round(msg) => self.on_round(msg),
             Msg::Slide(msg) => {
                 if let Some(show) = &mut self.slides {
                     show.update(msg);
@@ -400,6 +400,10 @@ impl App {
             return;
         }
 
+        // Only an answer moves the run of a question.
+        if self.screen() == Screen::BeTheServer {
+            return;
+        }
         self.uncover_before(&act);
         if self.screen() == Screen::Slides
             && let Some(show) = &mut self.slides
@@ -573,6 +577,7 @@ impl App {
             Screen::WhatIf => Some(&self.what_if.as_ref()?.original),
             Screen::Card => self.learn.shows_run().then_some(&self.learn.session),
             Screen::Demonstration => Some(&self.rules.playback.as_ref()?.changed),
+            Screen::BeTheServer => Some(&self.round.as_ref()?.session),
             Screen::Slides => Some(&self.slides.as_ref()?.session),
             Screen::Proof => Some(&self.exam.session),
             Screen::Report => Some(&self.your_raft.session),

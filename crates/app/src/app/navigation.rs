@@ -5,6 +5,7 @@ use flotilla_simulator::sim::Config;
 use flotilla_timeline::share::ShareError;
 
 use super::{App, Msg, ReachMsg};
+use crate::be_the_server::QuestionRound;
 use crate::details::{DetailsState, PRESENTATION};
 use crate::effect::PageEffect;
 use crate::exam::set_scene;
@@ -19,10 +20,7 @@ use crate::slides::SlideShow;
 
 impl App {
     pub fn route(&self) -> Route {
-        match self.awaited_figure() {
-            Some(moment) => Route::Link(moment.address()),
-            None => self.route_of(self.screen()),
-        }
+        self.route_of(self.screen())
     }
 
     /// The target of a place's link in the header. It returns to the screen that the user left, and from within the
@@ -49,7 +47,7 @@ impl App {
     /// The screen from which the user came to this one, if this one only shows a part of it.
     pub fn way_back(&self) -> Option<Route> {
         match self.screen() {
-            Screen::Recap(_) | Screen::Challenges => Some(Route::Contents),
+            Screen::Recap(_) | Screen::BeTheServer | Screen::Challenges => Some(Route::Contents),
             Screen::WhatIf => {
                 Some(self.route_of(self.what_if.as_ref()?.asked.home.unwrap_or(Screen::Lab)))
             }
@@ -84,6 +82,7 @@ impl App {
             },
             Screen::Contents => Route::Contents,
             Screen::Challenges => Route::Challenges,
+            Screen::BeTheServer => self.round().map_or(Route::Contents, QuestionRound::route),
             Screen::Search => Route::Search(self.learn.search.clone()),
             Screen::Recap(series) => Route::Recap(series),
             Screen::Card => self.learn.route(),
@@ -170,9 +169,6 @@ impl App {
         if before == Screen::Card {
             self.learn.has_audience = false;
         }
-        if before == Screen::Lab {
-            self.wanted_figure = None;
-        }
         if before == Screen::Slides {
             self.slides = None;
         }
@@ -193,7 +189,6 @@ impl App {
     /// `is_return`: the user has been at this address before, and expects to find it as they left it.
     pub(super) fn go(&mut self, route: Route, is_return: bool) {
         self.cx.sheet = None;
-        self.wanted_figure = None;
 
         let cx = &mut self.cx;
         match route {
@@ -238,6 +233,7 @@ impl App {
             Route::Teach => cx.show(Screen::Teach),
             Route::Prepare => self.show_talk(Screen::Prepare),
             Route::Present => self.show_talk(Screen::Present),
+            Route::BeTheServer(name) => self.open_question(&name),
             Route::Slides(chapter, slide) => self.open_slides(chapter, slide),
             Route::Composer => {
                 self.learn.library.request_lessons(cx);

@@ -19,6 +19,7 @@ use crate::memory::screen_for;
 use crate::note::{Arrival, Note};
 use crate::screen::Screen;
 use crate::session::act::{Act, LectureAct};
+use crate::slides::SlideShow;
 
 impl App {
     /// A link that cannot be opened leaves the screen as it is.
@@ -27,10 +28,10 @@ impl App {
         self.remember();
 
         let opened = if let Some((moment, own_run)) = FigureMoment::at_address(link) {
-            let Some(own_run) = own_run else {
-                return self.fetch_figure(moment);
-            };
-            decode(own_run).map(|run| self.open_figure(moment.figure, run))
+            match own_run {
+                Some(own_run) => decode(own_run).map(|run| self.open_figure(moment.figure, run)),
+                None => Ok(self.open_moment(moment)),
+            }
         } else if link.starts_with(LECTURE) {
             Lecture::decode(link).map(|(lecture, shown)| self.open_lecture(lecture, shown))
         } else {
@@ -213,6 +214,10 @@ impl App {
                 }
                 self.act(Act::Open(scenario));
             }
+            RunFile::Figure(figure) => {
+                self.cx.show(Screen::Slides);
+                self.slides = Some(SlideShow::of_figure(figure, &self.cx));
+            }
             RunFile::Lecture(lecture) => self.failure = self.open_lecture(lecture, 0).err(),
         }
     }
@@ -222,7 +227,7 @@ impl App {
         let was_playing = self.session().is_playing();
         let scenario = match &file {
             RunFile::Scenario(scenario) => Some(scenario.clone()),
-            RunFile::Lecture(_) => None,
+            RunFile::Figure(_) | RunFile::Lecture(_) => None,
         };
         self.open_file(text, file);
         // The script decides when time runs.
@@ -245,8 +250,11 @@ impl App {
                 self.learn.receive(file, text, &mut self.cx);
                 self.composer.open_awaited(&self.learn.library, &self.cx);
             }
-            SiteFile::Figure(id) if self.screen() == Screen::Lab => self.receive_figure(id, text),
-            SiteFile::Chapter(_) | SiteFile::Figure(_) => self.receive_for_slides(file, text),
+            SiteFile::Figure(id) => {
+                self.receive_question(id, text.clone());
+                self.receive_for_slides(file, text);
+            }
+            SiteFile::Chapter(_) => self.receive_for_slides(file, text),
             SiteFile::ExampleLog => {
                 let work = self.your_raft.check_example(text, &mut self.cx);
                 self.start_work(work, Msg::CheckedLog);
@@ -326,6 +334,7 @@ fn opening_note(file_name: String, file: &RunFile, chosen: Option<usize>) -> Opt
 
     let recount = match file {
         RunFile::Scenario(scenario) => RecountNote::of(scenario),
+        RunFile::Figure(_) => None,
         RunFile::Lecture(lecture) => recount_note(lecture),
     };
     if let Some(recount) = recount {
@@ -336,6 +345,7 @@ fn opening_note(file_name: String, file: &RunFile, chosen: Option<usize>) -> Opt
         // The note would cover the lesson's card.
         RunFile::Scenario(scenario) if scenario.lesson.is_some() && chosen.is_none() => None,
         RunFile::Scenario(scenario) => Some(Note::Opened(scenario.title.clone())),
+        RunFile::Figure(_) => Some(Note::Opened(file_name)),
         RunFile::Lecture(lecture) if lecture.title.is_empty() => Some(Note::Opened(file_name)),
         RunFile::Lecture(lecture) => Some(Note::Opened(lecture.title.clone())),
     }

@@ -17,11 +17,11 @@ impl App {
     }
 
     pub(super) fn open_slides(&mut self, chapter: &'static str, slide: String) {
-        self.slides.take_if(|show| show.chapter != chapter);
+        self.cx.show(Screen::Slides);
+        self.slides.take_if(|show| show.chapter != Some(chapter));
         self.slides
             .get_or_insert_with(|| SlideShow::fetch(chapter, &mut self.cx))
-            .open(slide);
-        self.cx.show(Screen::Slides);
+            .open(slide, &mut self.cx);
     }
 
     pub(super) fn receive_for_slides(&mut self, file: SiteFile, text: Result<String, String>) {

@@ -26,8 +26,10 @@ impl App {
             let card = self.learn.shown_card();
             return card.is_some_and(|card| card.offers_why(self.learn.onward(card)));
         }
-        self.shown_session()
-            .is_some_and(|session| !session.run().is_trace)
+        self.screen() != Screen::BeTheServer
+            && self
+                .shown_session()
+                .is_some_and(|session| !session.run().is_trace)
     }
 
     /// `true` while an answer lies over the ring, in a place without *Details*.

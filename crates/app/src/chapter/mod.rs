@@ -3,12 +3,13 @@
 mod lanes;
 
 use std::cell::RefCell;
+use std::sync::Arc;
 
-use flotilla_course::{CaptionedFigure, Figure};
-use flotilla_raft::{Configuration, NodeId, NodeSet, Time};
+use flotilla_course::Figure;
+use flotilla_raft::{Configuration, LogIndex, NodeId, NodeSet, Payload, Time};
 use flotilla_simulator::explain::narration::Narration;
-use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::scenario::lesson::{Card, PicturePart, RuleSwitch};
+use flotilla_simulator::scenario::{FigureLook, FigureScript, Verb};
 use flotilla_simulator::sim::kv::Operation;
 use flotilla_simulator::sim::obstacle::Obstacle;
 use flotilla_simulator::sim::{Outcome, Server, World};
@@ -20,6 +21,7 @@ pub use lanes::{LaneBar, ServerLanes, TermRole};
 use crate::host::Clock;
 use crate::session::Session;
 use crate::session::act::Act;
+use crate::stepper::{CaptionMove, CaptionPhase, Stepper};
 
 /// The way to the next caption plays at this speed, within these limits of seconds.
 const SPEED: f64 = 0.012;
@@ -69,15 +71,6 @@ pub struct CaptionPlace {
     pub index: usize,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum FigurePhase {
-    /// The run plays to the caption's moment.
-    Approaching,
-    Waiting,
-    /// The reader has left the caption, so it may be untrue.
-    Detour,
-}
-
 /// The figures that the reader has seen. At most one of them plays.
 pub struct ChapterFigures {
     clock: Clock,
@@ -87,7 +80,7 @@ pub struct ChapterFigures {
 
 /// A figure that is out of view. It keeps only the steps of its run, which need little memory.
 struct LeftFigure {
-    figure: &'static Figure,
+    figure: String,
     place: CaptionPlace,
     own_run: Option<SharedRun>,
 }
@@ -102,9 +95,9 @@ impl ChapterFigures {
     }
 
     /// A figure gets its session when it is first needed.
-    pub fn get(&mut self, file: &CaptionedFigure) -> &mut FigurePlay {
-        let figure = file.figure;
-        let known = self.plays.iter().position(|play| play.figure() == figure);
+    pub fn get(&mut self, file: &Arc<FigureScript>) -> &mut FigurePlay {
+        let figure = file.id();
+        let known = self.plays.iter().position(|play| play.file.id() == figure);
         let index = known.unwrap_or_else(|| {
             let mut play = FigurePlay::new(file.clone(), Session::new(self.clock));
             if let Some(left) = self
@@ -124,18 +117,18 @@ impl ChapterFigures {
     }
 
     /// Ends the figure's session. The next one begins paused at the same caption, or at the same moment of a detour.
-    pub fn leave(&mut self, figure: &'static Figure) {
-        let plays = self.plays.extract_if(.., |play| play.figure() == figure);
+    pub fn leave(&mut self, figure: &str) {
+        let plays = self.plays.extract_if(.., |play| play.file.id() == figure);
         self.left.extend(plays.map(|play| LeftFigure {
-            figure,
+            figure: figure.to_owned(),
             place: play.place,
             own_run: play.has_own_run.then(|| play.session.shared()),
         }));
     }
 
-    pub fn press(&mut self, file: &CaptionedFigure, press: FigurePress) {
+    pub fn press(&mut self, file: &Arc<FigureScript>, press: FigurePress) {
         for other in &mut self.plays {
-            if other.figure() != file.figure {
+            if other.file.id() != file.id() {
                 other.pause();
             }
         }
@@ -145,7 +138,7 @@ impl ChapterFigures {
 }
 
 pub struct FigurePlay {
-    file: CaptionedFigure,
+    file: Arc<FigureScript>,
     session: Session,
     place: CaptionPlace,
     /// `true` once the reader has taken the run over.
@@ -157,9 +150,9 @@ pub struct FigurePlay {
 
 impl FigurePlay {
     /// Waits at the first caption.
-    pub(crate) fn new(file: CaptionedFigure, session: Session) -> Self {
+    pub(crate) fn new(file: Arc<FigureScript>, session: Session) -> Self {
         let place = CaptionPlace {
-            side: file.figure.first_side,
+            side: file.runs.first_side,
             index: 0,
         };
         let mut play = Self {
@@ -175,19 +168,21 @@ impl FigurePlay {
     }
 
     /// Waits at the caption of the still.
-    pub fn of_still(file: CaptionedFigure, clock: Clock) -> Option<Self> {
-        let side = file.figure.first_side;
-        let index = file
-            .captions(side)
-            .iter()
-            .position(|caption| caption.id == file.figure.still)?;
+    pub fn of_still(file: Arc<FigureScript>, clock: Clock) -> Self {
         let mut play = Self::new(file, Session::new(clock));
-        play.show(CaptionPlace { side, index });
-        Some(play)
+        play.show(CaptionPlace {
+            index: play.file.still,
+            ..play.place
+        });
+        play
     }
 
-    pub const fn figure(&self) -> &'static Figure {
-        self.file.figure
+    pub fn figure(&self) -> &FigureScript {
+        &self.file
+    }
+
+    pub fn look(&self) -> FigureLook {
+        self.file.runs.look
     }
 
     pub const fn session(&self) -> &Session {
@@ -211,19 +206,19 @@ impl FigurePlay {
         self.place.index + 1 == self.captions().len()
     }
 
-    pub fn phase(&self) -> FigurePhase {
+    pub fn phase(&self) -> CaptionPhase {
         if self.session.is_at_caption() {
-            FigurePhase::Waiting
+            CaptionPhase::Waiting
         } else if self.session.is_playing() && !self.has_own_run {
-            FigurePhase::Approaching
+            CaptionPhase::Approaching
         } else {
-            FigurePhase::Detour
+            CaptionPhase::Detour
         }
     }
 
     /// The address that continues this run in the lab.
     pub fn address(&self) -> String {
-        let id = self.figure().id;
+        let id = self.file.id();
         match encode(&self.unscripted_run()) {
             Ok(link) => format!("figure/{id}/{link}"),
             // A run of thousands of actions fits no link.
@@ -234,11 +229,11 @@ impl FigurePlay {
     pub fn headline(&self, lang: Lang) -> FigureHeadline<'_> {
         if let Some(refusal) = &self.refusal {
             FigureHeadline::Plain(refusal.say(lang))
-        } else if self.phase() != FigurePhase::Detour {
+        } else if self.phase() != CaptionPhase::Detour {
             FigureHeadline::Caption(self.caption())
-        } else if self.figure().hidden.contains(&PicturePart::Terms) {
+        } else if self.look().hidden.has(PicturePart::Terms) {
             let since = self.caption().at;
-            FigureHeadline::Plain(self.look(|world| first_headline(world, since, lang)))
+            FigureHeadline::Plain(self.in_world(|world| first_headline(world, since, lang)))
         } else {
             FigureHeadline::Narrated(Box::new(self.session.view().narration))
         }
@@ -246,14 +241,35 @@ impl FigurePlay {
 
     /// The line below the logs, if the figure has one.
     pub fn values(&self, lang: Lang) -> Option<String> {
-        if !self.figure().has_values {
+        if !self.look().has_values {
             return None;
         }
-        self.look(|world| values(world, lang))
+        self.in_world(|world| values(world, lang))
     }
 
     pub fn rule_label(&self, lang: Lang) -> &str {
-        self.file.rule_label(lang)
+        self.file.lesson.title.get(lang)
+    }
+
+    /// The client and the serial number of each write in the longest log, by its index.
+    pub fn serials(&self) -> Vec<(u64, String)> {
+        if !self.look().has_serials {
+            return Vec::new();
+        }
+        self.in_world(|world| {
+            let logs = world.servers().iter().map(Server::log);
+            let Some(log) = logs.max_by_key(|log| log.last_index()) else {
+                return Vec::new();
+            };
+            let serial = |index| match &log.get(LogIndex(index))?.payload {
+                Payload::Command(command) => {
+                    let (client, serial) = command.session?;
+                    Some((index, format!("{} #{serial}", world.client(client)?.name())))
+                }
+                _ => None,
+            };
+            (1..=log.last_index().0).filter_map(serial).collect()
+        })
     }
 
     /// The past of the shown run.
@@ -269,7 +285,7 @@ impl FigurePlay {
         })
     }
 
-    fn look<R>(&self, look: impl FnOnce(&World) -> R) -> R {
+    fn in_world<R>(&self, look: impl FnOnce(&World) -> R) -> R {
         self.session
             .timeline(|timeline| look(timeline.run().world()))
     }
@@ -279,11 +295,18 @@ impl FigurePlay {
         let CaptionPlace { side, index } = self.place;
         let at = |index| CaptionPlace { side, index };
         match press {
-            // A second press must not skip the caption.
-            FigurePress::Next if self.phase() != FigurePhase::Waiting => self.show(self.place),
-            FigurePress::Next if self.is_at_end() => self.show(at(0)),
-            FigurePress::Next => self.approach(at(index + 1)),
-            FigurePress::Back => self.show(at(index.saturating_sub(1))),
+            FigurePress::Next | FigurePress::Back => {
+                let stepper = Stepper {
+                    index,
+                    count: self.captions().len(),
+                    phase: self.phase(),
+                };
+                match stepper.turn(press == FigurePress::Back) {
+                    CaptionMove::JumpTo(index) => self.show(at(index)),
+                    CaptionMove::PlayTo(index) => self.approach(at(index)),
+                    CaptionMove::PastEnd => self.show(at(0)),
+                }
+            }
             FigurePress::Switch(side) => {
                 let index = index.min(self.file.captions(side).len() - 1);
                 self.show(CaptionPlace { side, index });
@@ -293,17 +316,17 @@ impl FigurePlay {
             FigurePress::Play => self.take_action(Act::Play)?,
             FigurePress::Server(id) => self.take_action(Act::Click(id))?,
             FigurePress::Heal => self.take_action(Act::Do(Verb::Heal(None)))?,
-            FigurePress::Write => self.take_action(Act::Do(self.look(new_write)))?,
+            FigurePress::Write => self.take_action(Act::Do(self.in_world(new_write)))?,
         }
         Ok(())
     }
 
     pub(crate) fn pause(&mut self) {
         match self.phase() {
-            FigurePhase::Approaching => self.show(self.place),
+            CaptionPhase::Approaching => self.show(self.place),
             // Pausing cannot fail.
-            FigurePhase::Detour => _ = self.session.act(Act::Halt),
-            FigurePhase::Waiting => {}
+            CaptionPhase::Detour => _ = self.session.act(Act::Halt),
+            CaptionPhase::Waiting => {}
         }
     }
 
@@ -318,7 +341,11 @@ impl FigurePlay {
             return self.show(place);
         };
         self.place = place;
-        let from = self.captions()[before].at;
+        self.play_from(self.captions()[before].at);
+    }
+
+    /// Plays to the shown caption.
+    pub(crate) fn play_from(&mut self, from: Time) {
         let to = self.caption().at;
         self.show_script_from(from);
 
@@ -331,14 +358,14 @@ impl FigurePlay {
 
     fn show_script_from(&mut self, moment: Time) {
         let caption = self.caption();
-        let run = self.file.run_at(self.place.side, moment, caption.at);
+        let run = self.file.runs.run_at(self.place.side, moment, caption.at);
         self.session
-            .show_figure(self.figure(), &Figure::share(&run), Some(caption));
+            .show_figure(self.look(), &Figure::share(&run), Some(caption));
         self.has_own_run = false;
     }
 
     fn show_own_run(&mut self, run: &SharedRun) {
-        self.session.show_figure(self.figure(), run, None);
+        self.session.show_figure(self.look(), run, None);
         self.has_own_run = true;
     }
 
@@ -347,8 +374,8 @@ impl FigurePlay {
         if self.has_own_run {
             return self.session.shared();
         }
-        let now = self.look(World::now);
-        Figure::share(&self.file.run_at(self.place.side, now, now))
+        let now = self.in_world(World::now);
+        Figure::share(&self.file.runs.run_at(self.place.side, now, now))
     }
 
     /// Time runs after an action, so that the reader sees its effect.
@@ -365,7 +392,7 @@ impl FigurePlay {
         }
 
         self.show_own_run(&self.unscripted_run());
-        if self.look(World::has_manual_timeouts) {
+        if self.in_world(World::has_manual_timeouts) {
             self.session.act(Act::Do(Verb::ManualTimeouts(false)))?;
         }
         Ok(())

@@ -3,13 +3,12 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
-use flotilla_course::{AnswerRun, CaptionedFigure, CardMoment, FigureMoment, reseed};
+use flotilla_course::{AnswerRun, CardMoment, FigureMoment, reseed};
 use flotilla_simulator::check::Violation;
 use flotilla_simulator::scenario::lesson::{PicturePart, Show};
 use flotilla_simulator::scenario::{Run, Scenario, parse};
 
 use super::reading::LessonState;
-use crate::effect::SiteFile;
 use crate::session::view::Scene;
 
 #[derive(Clone)]
@@ -41,21 +40,13 @@ pub struct CoverPicture {
 }
 
 impl Cover {
-    /// The file whose text [`Self::picture`] needs.
-    pub const fn file(&self) -> Option<SiteFile> {
-        match self {
-            Self::Figure(moment) => Some(SiteFile::Figure(moment.figure.id)),
-            Self::Lesson(_) | Self::Answer(..) | Self::Example(_) => None,
-        }
-    }
-
     /// Simulates the run, so a page calls it after it has drawn everything else.
-    pub fn picture(&self, file: Option<&str>) -> Option<CoverPicture> {
+    pub fn picture(&self) -> Option<CoverPicture> {
         match self {
             Self::Lesson(written) => of_lesson(written),
             Self::Answer(written, run) => of_answer(written, run),
             Self::Example(text) => of_example(text),
-            Self::Figure(moment) => of_figure(*moment, file?),
+            Self::Figure(moment) => of_figure(*moment),
         }
     }
 }
@@ -117,10 +108,10 @@ fn of_example(text: &str) -> Option<CoverPicture> {
     })
 }
 
-fn of_figure(moment: FigureMoment, file: &str) -> Option<CoverPicture> {
-    let file = CaptionedFigure::parse(moment.figure, file).ok()?;
-    let mut scene = Scene::still(&file.run_of(moment));
-    scene.simplify(moment.figure);
+fn of_figure(moment: FigureMoment) -> Option<CoverPicture> {
+    let (run, look) = moment.open()?;
+    let mut scene = Scene::still(&run);
+    scene.simplify(&look);
     Some(CoverPicture {
         scene: Rc::new(scene),
         violation: None,

@@ -408,7 +408,7 @@ impl Learn {
         (self.host.date() / 86_400_000) as u32
     }
 
-    fn record(&mut self, key: String, is_right: bool) {
+    pub(crate) fn record(&mut self, key: String, is_right: bool) {
         let today = self.today();
         self.change_progress(|progress| progress.record_on(today, key, is_right));
     }

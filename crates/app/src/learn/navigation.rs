@@ -12,6 +12,7 @@ use crate::effect::PageEffect;
 use crate::route::CardRoute;
 use crate::screen::Screen;
 use crate::session::act::Act;
+use crate::stepper::{CaptionMove, CaptionPhase, Stepper};
 
 /// Each press of *Slower* halves the speed, down to this fraction.
 const SLOWDOWN_MAX: f64 = 8.0;
@@ -137,6 +138,23 @@ impl Learn {
 
             CardMsg::GoOnAgain if !card.card().is_caption => {}
             CardMsg::GoOn | CardMsg::GoOnAgain => self.go_on(card, cx),
+            CardMsg::Turn { back } if card.card().is_caption => {
+                // A caption of a lesson is read while its run plays.
+                let phase = if self.has_left_caption() {
+                    CaptionPhase::Detour
+                } else {
+                    CaptionPhase::Waiting
+                };
+                let stepper = Stepper {
+                    index: card.place,
+                    count: card.lesson.cards.len(),
+                    phase,
+                };
+                match stepper.turn(back) {
+                    CaptionMove::JumpTo(place) => self.go(&card, place, cx),
+                    CaptionMove::PlayTo(_) | CaptionMove::PastEnd => self.go_on(card, cx),
+                }
+            }
             CardMsg::Turn { back } => match self.onward(&card) {
                 // A key must not discard a task that the reader has begun.
                 NextAction::Show | NextAction::Leave if self.session.has_acted() => {}

@@ -11,6 +11,7 @@ use crate::host::Clock;
 use crate::session::Session;
 use crate::session::act::Act;
 use crate::session::controls::{Controls, StopSource};
+use crate::stepper::{CaptionMove, CaptionPhase, Stepper};
 
 pub struct Playback {
     pub judged: Rc<JudgedRules>,
@@ -70,8 +71,12 @@ impl Playback {
     /// Only a stop has a caption, so every move in time leads to one. An explanation may need a moment between them.
     pub(crate) fn act(&self, act: &Act) {
         let step = match *act {
-            Act::Step | Act::NextEvent | Act::Play | Act::Find { back: false, .. } => Act::Step,
-            Act::StepBack | Act::PreviousEvent | Act::Find { back: true, .. } => Act::StepBack,
+            Act::Step | Act::NextEvent | Act::Play | Act::Find { back: false, .. } => {
+                return self.turn(false);
+            }
+            Act::StepBack | Act::PreviousEvent | Act::Find { back: true, .. } => {
+                return self.turn(true);
+            }
             Act::Why(_) | Act::WhyOfTwin(_) => act.clone(),
             Act::Halt if self.changed.is_explaining() || self.twin.is_explaining() => Act::Halt,
             Act::Halt => return self.jump(self.stop()),
@@ -82,6 +87,27 @@ impl Playback {
         };
         // A move in time cannot fail.
         let _ = self.changed.act(step);
+    }
+
+    fn turn(&self, back: bool) {
+        let phase = if self.is_playing() {
+            CaptionPhase::Approaching
+        } else if self.stands_at_stop() {
+            CaptionPhase::Waiting
+        } else {
+            CaptionPhase::Detour
+        };
+        let stepper = Stepper {
+            index: self.stop(),
+            count: self.judged.stops.len(),
+            phase,
+        };
+        match stepper.turn(back) {
+            CaptionMove::JumpTo(stop) => self.jump(stop),
+            // A move in time cannot fail.
+            CaptionMove::PlayTo(_) => _ = self.changed.act(Act::Step),
+            CaptionMove::PastEnd => {}
+        }
     }
 
     fn jump(&self, stop: usize) {

@@ -1,19 +1,23 @@
 //! A reader of the chapter goes through its figures, and does each thing to try.
 
 use std::rc::Rc;
+use std::sync::Arc;
 
 use flotilla_app::Msg;
 use flotilla_app::chapter::FigurePress::{self, Back, Heal, Next, Server, Switch, Write};
-use flotilla_app::chapter::{ChapterFigures, FigureHeadline, FigurePhase, FigurePlay};
-use flotilla_app::effect::SiteFile;
+use flotilla_app::chapter::{ChapterFigures, FigureHeadline, FigurePlay};
 use flotilla_app::host::Clock;
 use flotilla_app::in_effect::leader_without_own_entry;
 use flotilla_app::learn::{LearnMsg, NextStop};
 use flotilla_app::members::VoterGroup;
 use flotilla_app::note::Note;
 use flotilla_app::route::Route;
-use flotilla_course::{CaptionedFigure, FIGURES, Figure, SearchIndex};
+use flotilla_app::screen::Screen;
+use flotilla_app::slides::SlideMsg;
+use flotilla_app::stepper::CaptionPhase;
+use flotilla_course::{FIGURES, Figure, SearchIndex};
 use flotilla_raft::NodeId;
+use flotilla_simulator::scenario::FigureScript;
 use flotilla_simulator::scenario::lesson::RuleSwitch::{With, Without};
 use flotilla_simulator::scenario::{Verb, all_hold, parse};
 use flotilla_text::i18n::Lang;
@@ -30,12 +34,12 @@ const FRAMES_MAX: usize = 400;
 
 struct Reader {
     figures: ChapterFigures,
-    file: CaptionedFigure,
+    file: Arc<FigureScript>,
 }
 
-fn file_of(id: &str) -> CaptionedFigure {
+pub fn file_of(id: &str) -> Arc<FigureScript> {
     let text = project_file(&format!("course/figures/{id}.toml"));
-    CaptionedFigure::parse(Figure::find(id).expect(id), &text).expect(id)
+    Figure::find(id).expect(id).read(&text).expect(id)
 }
 
 impl Reader {
@@ -97,7 +101,7 @@ impl Reader {
             }
             self.watch(1);
         }
-        panic!("{} never shows {keys}", self.file.figure.id);
+        panic!("{} never shows {keys}", self.file.id());
     }
 
     fn headline(&mut self) -> String {
@@ -241,57 +245,52 @@ fn both_groups_are_counted_through_a_joint_change() {
     assert_eq!(of_two_leaders, [(2, Some(2)), (3, Some(3))]);
 }
 
-/// A tab in which the file of a figure is on its way.
-fn awaiting_figure() -> Tab {
-    let mut tab = Tab::open(&Rc::default(), "");
-    tab.is_quick = false;
-    tab.send(Msg::Go(Route::Link("figure/lease".to_owned())));
-    assert_eq!(tab.address(), "figure/lease");
-    tab
+#[test]
+fn address_opens_its_figure_without_a_download() {
+    let mut tab = Tab::new();
+
+    // No effect of this message is carried out.
+    _ = tab
+        .app
+        .update(Msg::Go(Route::Link("figure/forgotten-vote".to_owned())));
+
+    assert_eq!(tab.app.session().script().title, "A forgotten vote");
 }
 
 #[test]
-fn address_opens_its_figure_when_the_file_arrives() {
-    let mut tab = awaiting_figure();
-    tab.settle();
-    assert_eq!(tab.address(), "figure/lease");
-    assert_eq!(tab.app.session().script().title, "A lease runs out");
+fn a_dropped_figure_plays_both_sides() {
+    let mut tab = Tab::new();
+    let text =
+        project_file("course/figures/forgotten-vote.toml").replace("forgotten-vote", "my-own");
+    tab.drop_file("my-own.toml", &text);
+    assert_eq!(tab.app.screen(), Screen::Slides);
+
+    tab.send(Msg::Slide(SlideMsg::GoTo(3)));
+    assert!(!tab.app.session().view().safety.violations.is_empty());
+    tab.send(Msg::Slide(SlideMsg::Switch(With)));
+    assert!(tab.app.session().view().safety.violations.is_empty());
 }
 
 #[test]
-fn late_file_does_not_replace_the_run_of_a_reader_who_has_left() {
-    let mut tab = awaiting_figure();
-    let run = tab.app.session().run_id();
-    tab.send(Msg::Go(Route::Teach));
-    tab.send(Msg::Go(Route::Lab));
-    tab.settle();
-    assert!(tab.app.session().run_id() == run);
-}
+fn an_unknown_slide_opens_its_figure_with_a_note() {
+    let mut tab = Tab::new();
+    tab.visit("teach/how-raft-works/candidate/renamed");
 
-#[test]
-fn lab_says_that_a_figure_did_not_arrive() {
-    for text in [
-        Err("offline".to_owned()),
-        Ok("<h1>Please log in</h1>".to_owned()),
-    ] {
-        let mut tab = awaiting_figure();
-        tab.send(Msg::Fetched(SiteFile::Figure("lease"), text));
-        assert!(matches!(tab.app.note(), Some(Note::Unfetched(_))));
-    }
+    assert_eq!(tab.address(), "teach/how-raft-works/candidate/silence");
+    assert!(matches!(tab.app.note(), Some(Note::UnknownSlide)));
 }
 
 #[test]
 fn next_plays_to_each_caption_and_waits_there() {
     for figure in FIGURES {
         let file = file_of(figure.id);
-        assert!(FigurePlay::of_still(file.clone(), CLOCK).is_some());
-        for &side in figure.sides() {
+        for &side in file_of(figure.id).runs.sides() {
             let mut reader = Reader::at(figure.id);
             reader.press(Switch(side));
             for caption in file.captions(side) {
                 let words = caption.text.get(Lang::English);
                 assert_eq!(reader.watch(60).headline(), words);
-                assert_eq!(reader.play().phase(), FigurePhase::Waiting, "{words}");
+                assert_eq!(reader.play().phase(), CaptionPhase::Waiting, "{words}");
                 assert!(!reader.is_playing(), "{words}");
                 assert_eq!(
                     reader.mark().is_some(),
@@ -357,11 +356,11 @@ fn own_action_ends_the_caption_and_one_press_returns() {
 fn figure_out_of_view_pauses_and_keeps_its_run() {
     let mut reader = Reader::at("refused");
     let caption = reader.press(Switch(Without)).press(Next).headline();
-    reader.figures.leave(reader.file.figure);
+    reader.figures.leave(reader.file.id());
     assert_eq!(reader.headline(), caption);
 
     reader.click(2);
-    reader.figures.leave(reader.file.figure);
+    reader.figures.leave(reader.file.id());
     assert!(!reader.sees("roles.S2 = 'down'").is_playing());
     assert_ne!(reader.headline(), caption);
 }

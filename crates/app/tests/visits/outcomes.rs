@@ -421,5 +421,9 @@ fn a_write_that_takes_effect_twice_outweighs_a_standstill() {
 
     let ranked = try_all_rules(&mut tab);
 
-    assert_eq!(times_named(&ranked.shown, "no-client-dedup"), 1, "{ranked:?}");
+    assert_eq!(
+        times_named(&ranked.shown, "no-client-dedup"),
+        1,
+        "{ranked:?}"
+    );
 }

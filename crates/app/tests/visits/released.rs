@@ -117,11 +117,11 @@ fn shown(tab: &Tab, key: &str) -> Option<Value> {
 fn slide(tab: &Tab) -> Option<Value> {
     let show = tab.app.slides()?;
     Some(match &show.shown()?.item.content {
-        OutlineContent::Rule(rule) => json!({ "rule": rule.get(Lang::English) }),
+        OutlineContent::Rule { text: rule, .. } => json!({ "rule": rule.get(Lang::English) }),
         OutlineContent::Diagram { id, .. } => json!({ "diagram": id }),
         OutlineContent::Figure(figure) => {
             let side = show.play.as_ref()?.place().side;
-            json!({ "figure": figure.id, "has_rule": side == RuleSwitch::With })
+            json!({ "figure": figure, "has_rule": side == RuleSwitch::With })
         }
     })
 }

@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use flotilla_app::Msg;
-use flotilla_app::chapter::FigurePhase;
 use flotilla_app::learn::LearnMsg;
 use flotilla_app::route::{CardRoute, Route};
 use flotilla_app::screen::Screen;
 use flotilla_app::session::WhyAct;
 use flotilla_app::session::act::{Act, LectureAct};
 use flotilla_app::slides::{SlideMsg, SlideShow};
+use flotilla_app::stepper::CaptionPhase;
 use flotilla_course::{CHAPTERS, FIGURES};
 use flotilla_simulator::scenario::lesson::RuleSwitch;
 use flotilla_timeline::share::Lecture;
@@ -106,11 +106,11 @@ fn one_press_returns_from_a_detour() {
     let mut tab = open("repaired/third");
     let prepared = world(&tab).digest();
     tab.crash(4);
-    assert_eq!(show(&tab).phase(), FigurePhase::Detour);
+    assert_eq!(show(&tab).phase(), CaptionPhase::Detour);
     assert_ne!(world(&tab).digest(), prepared);
 
     page_down(&mut tab);
-    assert_eq!(show(&tab).phase(), FigurePhase::Waiting);
+    assert_eq!(show(&tab).phase(), CaptionPhase::Waiting);
     assert_eq!(world(&tab).digest(), prepared);
 }
 
@@ -139,7 +139,7 @@ fn each_side_becomes_a_run_of_the_users_lecture() {
         sides,
         FIGURES
             .iter()
-            .map(|figure| figure.sides().len())
+            .map(|figure| crate::chapter::file_of(figure.id).runs.sides().len())
             .sum::<usize>()
     );
 }
@@ -164,7 +164,7 @@ fn why_asks_about_the_decision_of_the_caption() {
                 .answer(&session.view().narration)
                 .expect("an answer");
             assert!(!answer.reasons.is_empty(), "{}", tab.address());
-            assert_eq!(show(tab).phase(), FigurePhase::Waiting);
+            assert_eq!(show(tab).phase(), CaptionPhase::Waiting);
         }
     });
 }

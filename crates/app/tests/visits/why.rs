@@ -105,7 +105,7 @@ fn each_rule_links_to_a_short_answer() {
             .flat_map(|topic| &topic.answers);
         assert!(
             answers.any(|answer| answer.id == principle.answer
-                && answer.ask == principle.question.get(Lang::English)),
+                && answer.question.get(Lang::English) == principle.question.get(Lang::English)),
             "{principle:?}"
         );
     }

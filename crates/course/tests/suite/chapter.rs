@@ -1,16 +1,15 @@
 //! Checks each caption of a figure against its run, and the state that each address opens.
 //! `crates/app/tests/visits/chapter.rs` presses the buttons.
 
-use flotilla_course::{CHAPTERS, CaptionedFigure, FIGURES, Figure, FigureMoment};
-use flotilla_simulator::scenario::lesson::RuleSwitch;
-use flotilla_simulator::scenario::{Expectation, Step, Verb, all_hold};
+use std::sync::Arc;
+
+use flotilla_course::{CHAPTERS, FIGURES, Figure, FigureMoment};
+use flotilla_simulator::scenario::lesson::{PicturePart, RuleSwitch};
+use flotilla_simulator::scenario::{Expectation, FigureScript, Step, Verb, all_hold};
 use flotilla_text::i18n::Lang;
 use test_support::scenario;
 
-/// Without their rules, these figures only keep a client waiting.
-const ONLY_SLOWER: [&str; 3] = ["no-op", "pre-vote", "check-quorum"];
-
-/// The name in an address, and the state that it has always opened.
+/// The released addresses, with the votes and values that `pins` does not cover.
 #[rustfmt::skip]
 const ADDRESSES: &[(&str, &str)] = &[
     ("opening", "leader = 'S1', value.all = { x = '1', y = '2' }"),
@@ -62,14 +61,17 @@ const ADDRESSES: &[(&str, &str)] = &[
     ("check-quorum", "leader = 'S1', can_commit = false"),
 ];
 
-fn course_file(name: &str) -> String {
+pub fn course_file(name: &str) -> String {
     let path = format!("{}/../../course/{name}", env!("CARGO_MANIFEST_DIR"));
     std::fs::read_to_string(path).expect(name)
 }
 
-fn file_of(figure: &'static Figure) -> CaptionedFigure {
+pub fn file_of(figure: &Figure) -> Arc<FigureScript> {
     let text = course_file(&format!("figures/{}.toml", figure.id));
-    CaptionedFigure::parse(figure, &text).expect(figure.id)
+    if let Err(errors) = FigureScript::parse(&text) {
+        panic!("{}.toml:{}", figure.id, errors[0]);
+    }
+    figure.read(&text).expect("its lesson has the id figure-ID")
 }
 
 fn steps(tables: &str) -> Vec<Step> {
@@ -99,7 +101,7 @@ fn each_figure_has_its_address() {
 fn addresses_keep_their_states() {
     for &(name, keys) in ADDRESSES {
         let moment = FigureMoment::find(name).expect(name);
-        let run = file_of(moment.figure).run_of(moment);
+        let (run, _) = moment.open().expect(name);
         assert!(
             all_hold(&expectation(keys).items, run.world(), run.monitor()),
             "{name}: {keys}"
@@ -108,44 +110,94 @@ fn addresses_keep_their_states() {
 }
 
 #[test]
-fn captions_are_true() {
-    let mut wrong = Vec::new();
+fn captions_are_true_and_only_a_missing_rule_does_harm() {
     for figure in FIGURES {
-        let file = file_of(figure);
-        for &side in figure.sides() {
-            for caption in file.captions(side) {
-                let run = file.run_at(side, caption.at, caption.at);
-                let claim = caption.when.as_ref().expect("each caption has a claim");
-                if !all_hold(&claim.items, run.world(), run.monitor()) {
-                    wrong.push((figure.id, side, caption.id.clone()));
-                }
-            }
-        }
+        assert_eq!(file_of(figure).check(), [], "{}", figure.id);
     }
-    assert_eq!(wrong, []);
+}
+
+/// A reader who sees the timers would expect another server to time out.
+#[test]
+fn no_step_overrules_a_timer_in_sight() {
+    for figure in FIGURES
+        .iter()
+        .map(file_of)
+        .filter(|figure| !figure.runs.look.hidden.has(PicturePart::Timers))
+    {
+        let mut steps = figure.runs.scenario(RuleSwitch::With).steps.iter();
+        let is_forced = |step: &Step| {
+            matches!(step.verb, Verb::Timeout(_)) && step.at > figure.lesson.cards[0].at
+        };
+        assert!(!steps.any(is_forced), "{}", figure.id());
+    }
 }
 
 #[test]
-fn only_a_missing_rule_does_harm() {
-    for figure in FIGURES {
-        for &side in figure.sides() {
-            let end = file_of(figure).captions(side).last().expect("a caption").at;
-            let run = file_of(figure).run_at(side, end, end);
-            let sound = expectation("safe = true, linearizable = true");
-            let is_harmed = !all_hold(&sound.items, run.world(), run.monitor());
-            let is_unsafe = side == RuleSwitch::Without && !ONLY_SLOWER.contains(&figure.id);
-            assert_eq!(is_harmed, is_unsafe, "{}", figure.id);
-            assert_eq!(run.failures(), [], "{}", figure.id);
-        }
+fn any_order_and_spelling_of_the_keys_is_read() {
+    let text = course_file("figures/forgotten-vote.toml");
+    let sorted = text.parse::<toml::Table>().expect("TOML").to_string();
+    let switch_as_line = text
+        .replace("{ mutant = \"forget-vote\" }", "\"mutant = 'forget-vote'\"")
+        .replace("figure.harm", "# ");
+
+    for other in [
+        sorted,
+        switch_as_line,
+        text.replace("\n\n", "\n"),
+        text.replace('\n', "\r\n\r\n"),
+    ] {
+        let figure = FigureScript::parse(&other).expect(&other);
+        assert_eq!((figure.runs.sides().len(), figure.check()), (2, Vec::new()));
+    }
+}
+
+#[test]
+fn mistakes_in_a_figure_are_named() {
+    let text = course_file("figures/forgotten-vote.toml");
+    for (right, wrong, message) in [
+        ("mutant =", "mutand =", "4:20: "),
+        ("{ mutant = \"forget-vote\" }", "\"mutant = 'ñ'\"", "4:18: "),
+        (
+            "still = \"two-leaders",
+            "still = \"one-leader",
+            "no caption with this id",
+        ),
+        ("at = \"48ms", "at = \"4ms", "earlier than `votes`"),
+        (
+            "violates = \"election-safety\"",
+            "term.S1 = 1",
+            "with the rule: the harm happens too",
+        ),
+        (
+            "violates = \"election-safety\"",
+            "term.S1 = 9",
+            "without the rule: ",
+        ),
+        (
+            "voted_for.S2 = \"S3\"",
+            "voted_for.S2 = \"S1\"",
+            "without the rule: ",
+        ),
+    ] {
+        let said = match FigureScript::parse(&text.replace(right, wrong)) {
+            Ok(figure) => format!("{:?}", figure.check()),
+            Err(errors) => errors[0].to_string(),
+        };
+        assert!(said.contains(message), "{wrong}: {said}");
     }
 }
 
 #[test]
 fn each_switch_names_its_rule() {
-    for figure in FIGURES.iter().filter(|figure| figure.sides().len() > 1) {
+    for figure in FIGURES
+        .iter()
+        .filter(|figure| file_of(figure).runs.sides().len() > 1)
+    {
         assert!(
             file_of(figure)
-                .rule_label(Lang::English)
+                .lesson
+                .title
+                .get(Lang::English)
                 .starts_with("With "),
             "{}",
             figure.id
@@ -156,7 +208,7 @@ fn each_switch_names_its_rule() {
 #[test]
 fn another_text_is_refused() {
     for text in ["", "<h1>Not found</h1>", &course_file("figures/lease.toml")] {
-        assert!(CaptionedFigure::parse(&FIGURES[0], text).is_err());
+        assert!(FIGURES[0].read(text).is_err());
     }
 }
 

@@ -6,6 +6,7 @@ mod chapter;
 mod claims;
 mod course;
 mod lessons;
+mod pins;
 mod proof;
 mod questions;
 mod sections;

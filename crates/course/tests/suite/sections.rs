@@ -9,28 +9,6 @@ use crate::course::ids;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../course");
 
-fn words_and_anchor(heading: &str) -> (&str, String) {
-    let (words, name) = heading.split_once(" {#").unwrap_or((heading, heading));
-    (
-        words,
-        name.to_lowercase()
-            .replace([',', '?', '\'', '}'], "")
-            .replace(' ', "-"),
-    )
-}
-
-/// The site's navigation sorts the chapters by name.
-#[test]
-fn every_chapter_is_listed_in_the_order_of_the_site() {
-    let entries = fs::read_dir(FOLDER).expect(FOLDER).flatten();
-    let mut files = Vec::from_iter(entries.map(|entry| entry.file_name().display().to_string()));
-    files.sort();
-
-    let written = files.iter().filter_map(|file| file.strip_suffix(".md"));
-    let listed = CHAPTERS.iter().map(|chapter| chapter.name);
-    assert_eq!(Vec::from_iter(listed), Vec::from_iter(written));
-}
-
 #[test]
 fn list_agrees_with_each_chapter() {
     for chapter in CHAPTERS {
@@ -48,19 +26,6 @@ fn list_agrees_with_each_chapter() {
                 .chapter,
             name
         );
-
-        let headings = text
-            .lines()
-            .filter_map(|line| line.strip_prefix("## "))
-            .map(words_and_anchor);
-        let taught = headings.take_while(|(_, anchor)| anchor != "check-yourself");
-        let listed = chapter.sections.iter().map(|section| {
-            (
-                section.heading.get(Lang::English),
-                section.anchor.to_owned(),
-            )
-        });
-        assert_eq!(Vec::from_iter(listed), Vec::from_iter(taught));
     }
 }
 

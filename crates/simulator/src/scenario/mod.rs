@@ -4,6 +4,7 @@
 
 mod causes;
 mod expect;
+mod figure;
 mod first_violation;
 mod format;
 mod further_answers;
@@ -21,6 +22,8 @@ mod verb;
 
 #[doc(hidden)]
 pub use expect::all_hold;
+#[doc(hidden)]
+pub use figure::{DecisionKind, FigureChart, FigureLook, FigureQuestion, FigureRuns, FigureScript};
 pub use first_violation::first_violation_time;
 pub use format::{
     Error, LectureScript, MAX_CAPTION_CHARS, MAX_DURATION, MAX_ERRORS, MAX_FILE_BYTES,
@@ -29,7 +32,9 @@ pub use format::{
     duration, is_lecture, parse, verb_name, write,
 };
 #[doc(hidden)]
-pub use format::{MAX_RUN_BRANCHES, RawTable, RawValue, change_named, probability, quoted};
+pub use format::{
+    MAX_RUN_BRANCHES, RawTable, RawValue, change_named, is_figure, probability, quoted,
+};
 #[doc(hidden)]
 pub use recorded::RecordedCluster;
 pub use recount::RecountNote;

@@ -2,6 +2,7 @@
 
 mod argument;
 mod bar;
+mod be_the_server;
 mod card;
 mod challenge;
 mod chips;
@@ -17,6 +18,8 @@ mod search;
 mod texts;
 
 pub(super) use bar::bar;
+pub(crate) use be_the_server::RoundTexts;
+pub(super) use be_the_server::be_the_server;
 pub(crate) use card::{WORDS, press_answer};
 pub(crate) use challenge::{ChallengeTexts, challenge_map, reach_dialog};
 pub(super) use contents::contents;

@@ -1,9 +1,10 @@
 //! A chapter before an audience: one rule, diagram or caption at a time.
 
 use flotilla_app::Msg;
-use flotilla_app::chapter::{FigureHeadline, FigurePhase, FigurePlay};
+use flotilla_app::chapter::{FigureHeadline, FigurePlay};
 use flotilla_app::session::act::Act;
 use flotilla_app::slides::{SlideMsg, SlideShow};
+use flotilla_app::stepper::CaptionPhase;
 use flotilla_course::OutlineContent;
 use flotilla_simulator::scenario::lesson::RuleSwitch;
 use flotilla_text::i18n::catalogue;
@@ -41,7 +42,7 @@ pub(in crate::ui::places) fn slides(bench: &Workbench) -> Html {
 
     let (words, picture) = match (&show.play, item.map(|item| &item.content)) {
         (Some(play), _) => (figure_words(bench, play), bench.cluster()),
-        (None, Some(OutlineContent::Rule(text))) => (rule(text.get(lang)), Html::default()),
+        (None, Some(OutlineContent::Rule { text, .. })) => (rule(text.get(lang)), Html::default()),
         (
             None,
             Some(OutlineContent::Diagram {
@@ -68,7 +69,7 @@ pub(in crate::ui::places) fn slides(bench: &Workbench) -> Html {
             <div class="words row">{ words }</div>
             <div class="deck">
                 <div class="stage-slot">{ picture }</div>
-                if let Some(play) = &show.play && play.figure().has_logs() {
+                if let Some(play) = &show.play && play.look().has_logs() {
                     <div class="slide-logs"><StillPicture of={StillSubject::FigureLogs(FigurePicture::of(play, lang))} /></div>
                 }
             </div>
@@ -94,7 +95,7 @@ fn figure_words(bench: &Workbench, play: &FigurePlay) -> Html {
         return bench.headline();
     }
 
-    let class = if play.phase() == FigurePhase::Approaching {
+    let class = if play.phase() == CaptionPhase::Approaching {
         "is-coming"
     } else {
         ""
@@ -116,9 +117,9 @@ pub(in crate::ui::places) fn slide_bar(bench: &Workbench) -> Option<Html> {
     let state = bench.app.state();
     let show = state.slides().filter(|show| show.shown().is_some())?;
     let texts = SlideTexts::new(bench.lang);
-    let is_detour = show.phase() == FigurePhase::Detour;
+    let is_detour = show.phase() == CaptionPhase::Detour;
     let is_first = show.index == 0 && !is_detour;
-    let is_last = show.index + 1 == show.slides.len() && show.phase() == FigurePhase::Waiting;
+    let is_last = show.index + 1 == show.slides.len() && show.phase() == CaptionPhase::Waiting;
 
     let turn = TurnTexts::new(bench.lang);
     let bar = TurnBar {
@@ -140,7 +141,7 @@ pub(in crate::ui::places) fn slide_bar(bench: &Workbench) -> Option<Html> {
             { sections(bench, show) }
             if let Some(play) = &show.play {
                 { button("quiet", texts.copy(), bench.app.on(|_| Msg::CopyFigureToLecture)) }
-                if is_detour { { time_buttons(bench) } } else if play.figure().sides().len() > 1 { { switch(bench, play) } }
+                if is_detour { { time_buttons(bench) } } else if play.figure().runs.sides().len() > 1 { { switch(bench, play) } }
             }
             <span class="slide-number">{ format!("{} / {}", show.index + 1, show.slides.len()) }</span>
         </div>

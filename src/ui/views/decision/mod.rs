@@ -1,7 +1,7 @@
 //! The parts of the tab *Why* that show a decision, or a question about the next one, and the frame of that tab.
 
 mod card;
-mod question;
+pub(crate) mod question;
 mod texts;
 
 use std::rc::Rc;

@@ -42,7 +42,7 @@ pub(super) fn ask(card: &DecisionCard, quiz: &Quiz, on_act: &Callback<Act>) -> H
 }
 
 /// The facts about the input that its fields leave out.
-fn news(card: &DecisionCard) -> Html {
+pub(crate) fn news(card: &DecisionCard) -> Html {
     let DecisionCard {
         decision, texts, ..
     } = *card;
@@ -80,7 +80,7 @@ fn news(card: &DecisionCard) -> Html {
     terms_table("entries[]", &Vec::from_iter(stretches), texts)
 }
 
-fn variables(card: &DecisionCard) -> Html {
+pub(crate) fn variables(card: &DecisionCard) -> Html {
     let server = &card.decision.before;
     let vote = server.voted_for().map(|vote| card.names.of(vote));
     let mut fields = vec![
@@ -197,7 +197,6 @@ pub(super) fn verdict(decision: &Decision, answer: &QuizAnswer, texts: DecisionT
     html! {
         <p class="decision-verdict">
             <b>{ texts.wrong(&quiz.right.say(lang)) }</b>{ " " }
-            { texts.missed(missed.operands.title(lang)) }{ " " }
             if let Some(rule) = rule { { link("", texts.to_rule(), &rule) } }
         </p>
     }

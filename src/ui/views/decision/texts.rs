@@ -38,7 +38,6 @@ catalogue! {
         skip: "Show the answer";
         right: "Your answer is right.";
         wrong(answer: &str): "The right answer is “{answer}”.";
-        missed(check: &str): "You missed the check “{check}”.";
         to_rule: "Open it in Rules";
         next: "Next question";
     }

@@ -243,6 +243,7 @@ impl ServerLogs {
             declared: marked(props.declared),
             wanted: wanted.chain(lost).map(|index| index.0).collect(),
             has_decisions: props.has_decisions,
+            marks_conflicts: props.marks_conflicts,
             pointed: props
                 .spotlight
                 .indices

@@ -98,6 +98,8 @@ pub(crate) struct TableContent {
     pub columns_min: usize,
     pub columns_max: usize,
     pub has_indices: bool,
+    /// `false` while the indices at which the logs differ would give an answer away.
+    pub marks_conflicts: bool,
     /// `true` while the rivers show a cut that the user has not made yet.
     pub previews_cut: bool,
     /// The amount by which the indices that are written are lower.
@@ -134,6 +136,7 @@ impl TableContent {
             columns_min: 5,
             columns_max: usize::MAX,
             has_indices: true,
+            marks_conflicts: true,
             previews_cut: false,
             index_shift: 0,
             committed: 0,
@@ -445,7 +448,7 @@ impl FoldedTable<'_> {
             .iter()
             .filter_map(|row| row.terms.at(last));
         let term = terms.next();
-        let differs = terms.any(|other| Some(other) != term);
+        let differs = self.content.marks_conflicts && terms.any(|other| Some(other) != term);
 
         let class = classes!(
             "log-index",

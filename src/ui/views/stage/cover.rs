@@ -3,14 +3,11 @@
 use std::rc::Rc;
 
 use flotilla_app::by_address::ByAddress;
-use flotilla_app::effect::SiteFile;
 use flotilla_app::learn::{Cover, CoverPicture};
 use gloo_timers::callback::Timeout;
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::still::{StillPicture, StillSubject};
-use crate::ui::widgets::fetch;
 
 /// The pause before each picture of a page, in which the page can answer the user.
 const PAUSE_MILLIS: u32 = 20;
@@ -20,28 +17,14 @@ const PAUSE_MILLIS: u32 = 20;
 pub(crate) fn use_cover(cover: Cover, turn: u32) -> Option<Rc<CoverPicture>> {
     let picture = use_state(|| None);
     let set = picture.setter();
-    let file = use_file(cover.file());
-    use_effect_with((cover, file), move |inputs| {
-        let (cover, file) = inputs.clone();
+    use_effect_with(cover, move |cover| {
+        let cover = cover.clone();
         let timer = Timeout::new(PAUSE_MILLIS * (turn + 1), move || {
-            set.set(cover.picture(file.as_deref()).map(Rc::new))
+            set.set(cover.picture().map(Rc::new))
         });
         move || drop(timer)
     });
     (*picture).clone()
-}
-
-/// `None` until the file has arrived. Without it, the tile has no picture.
-#[hook]
-fn use_file(file: Option<SiteFile>) -> Option<String> {
-    let text = use_state(|| None);
-    let set = text.setter();
-    use_effect_with(file, move |&file| {
-        if let Some(file) = file {
-            spawn_local(async move { set.set(fetch::text(&file.path()).await.ok()) });
-        }
-    });
-    (*text).clone()
 }
 
 #[derive(Properties, PartialEq)]

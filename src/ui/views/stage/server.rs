@@ -245,9 +245,9 @@ impl ServerBrush<'_> {
         let members = scene.members;
         let votes_in = |voters: NodeSet| members.is_joint() && voters.contains(node.id);
         let configurations = match (votes_in(members.outgoing()), votes_in(members.voters())) {
-            (true, true) => Some(format!("{}+{}", Label::OLD, Label::NEW)),
-            (true, false) => Some(Label::OLD.to_owned()),
-            (false, true) => Some(Label::NEW.to_owned()),
+            (true, true) => Some(texts.both_groups().to_owned()),
+            (true, false) => Some(texts.old_group().to_owned()),
+            (false, true) => Some(texts.new_group().to_owned()),
             (false, false) => None,
         };
 

@@ -66,7 +66,8 @@ impl Frame<'_> {
 
     /// Draws one arrow: at the first part that the card names, or else at its only server.
     pub fn point(&self, brush: Brush, servers: &[ServerBrush]) {
-        let Some((at, distance)) = self.subject(servers) else {
+        // In the small ring of a figure, the arrow would pass for a message.
+        let Some((at, distance)) = self.subject(servers).filter(|_| !self.scene.is_figure) else {
             return;
         };
 

@@ -3,7 +3,7 @@
 use flotilla_app::by_address::ByAddress;
 use flotilla_app::chapter::FigurePlay;
 use flotilla_app::session::view::Scene;
-use flotilla_course::{CaptionedFigure, Figure};
+use flotilla_course::Figure;
 use flotilla_raft::Term;
 use flotilla_simulator::scenario::lesson::PicturePart;
 use flotilla_text::i18n::Lang;
@@ -54,11 +54,8 @@ impl StillSubject {
         let unknown = || JsValue::from(js_sys::Error::new("the chapter has no such picture"));
         let (id, part) = name.split_once('.').ok_or_else(unknown)?;
         let figure = Figure::find(id).ok_or_else(unknown)?;
-        let file = CaptionedFigure::parse(figure, file)?;
-        let still = FigurePicture::of(
-            &FigurePlay::of_still(file, CLOCK).ok_or_else(unknown)?,
-            lang,
-        );
+        let file = figure.read(file)?;
+        let still = FigurePicture::of(&FigurePlay::of_still(file, CLOCK), lang);
 
         let picture = match part {
             "logs" => Picture::of_drawing(name, FIGURE_LOGS, &|pen| {

@@ -15,6 +15,10 @@ use crate::ui::widgets::text::Decimal;
 
 catalogue! {
     pub(crate) SceneTexts {
+        /// The voters before and after a joint change. Keep these short.
+        old_group: "old group";
+        new_group: "new group";
+        both_groups: "in both groups";
         servers: "Servers";
         follower: "follower";
         pre_vote: "pre-vote";

@@ -272,7 +272,7 @@ impl OpenRun {
         let is_plain = self
             .origin
             .figure
-            .is_some_and(|figure| figure.hidden.contains(&PicturePart::Terms));
+            .is_some_and(|figure| figure.hidden.has(PicturePart::Terms));
         if self.is_too_fast()
             || self.run().world().under_load()
             || is_plain && self.origin.caption.is_none()
@@ -308,9 +308,10 @@ impl OpenRun {
                 &decision,
                 Translated::new(move |lang| quiz.question.say(lang)),
             );
-            // A press on the headline must not lead to the answer.
+            // Neither a press on the headline nor the previous one may lead to the answer.
             asked.event -= 1;
             asked.question = None;
+            asked.previous = None;
             return Some(asked);
         }
 
@@ -388,8 +389,10 @@ impl OpenRun {
             return None;
         }
 
-        let decision = stops::coming_decisions(self.run().clone())
-            .find(|decision| Quiz::of(decision).is_some())?;
+        let last = self.pinned().map(|pinned| &pinned.decision);
+        let decision = stops::coming_decisions(self.run().clone()).find(|decision| {
+            Quiz::of(decision).is_some() && !last.is_some_and(|last| Quiz::repeats(decision, last))
+        })?;
         let before = Moment {
             tick: decision.tick - 1,
             at: decision.at,

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use flotilla_course::Figure;
 use flotilla_raft::Term;
+use flotilla_simulator::scenario::FigureLook;
 use flotilla_simulator::scenario::lesson::{Card, PicturePart};
 use flotilla_timeline::share::SharedRun;
 
@@ -17,12 +17,7 @@ const ONLY_TERM: Term = Term(1);
 
 impl Session {
     /// Shows a run of the figure, paused at its moment.
-    pub(crate) fn show_figure(
-        &self,
-        figure: &'static Figure,
-        run: &SharedRun,
-        caption: Option<&Card>,
-    ) {
+    pub(crate) fn show_figure(&self, figure: FigureLook, run: &SharedRun, caption: Option<&Card>) {
         self.start_at(run).expect("no stranger has written the run");
         let origin = &mut self.shown_mut().origin;
         origin.figure = Some(figure);
@@ -43,14 +38,12 @@ impl OpenRun {
 }
 
 impl Scene {
-    pub(crate) fn simplify(&mut self, figure: &Figure) {
+    pub(crate) fn simplify(&mut self, figure: &FigureLook) {
         self.is_figure = true;
         self.remove_rigging();
         // Outside the lab, the boat tells what the client hears.
         self.is_lab = false;
-        for &part in figure.hidden {
-            self.hidden.insert(part);
-        }
+        self.hidden = figure.hidden;
         remove_hidden_parts(self);
 
         for server in &mut self.servers {
@@ -79,12 +72,12 @@ impl Scene {
     }
 }
 
-fn simplify_chip(chip: &mut Chip, figure: &Figure) {
+fn simplify_chip(chip: &mut Chip, figure: &FigureLook) {
     chip.differs = false;
     if figure.hides_commits {
         chip.term = Term::ZERO;
         chip.is_committed = false;
-    } else if figure.hidden.contains(&PicturePart::Terms) {
+    } else if figure.hidden.has(PicturePart::Terms) {
         chip.term = ONLY_TERM;
         chip.hides_term = true;
     }

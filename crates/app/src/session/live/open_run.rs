@@ -3,8 +3,8 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
-use flotilla_course::Figure;
 use flotilla_exam::Logs;
+use flotilla_simulator::scenario::FigureLook;
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::scenario::lesson::Card;
 use flotilla_simulator::sim::Config;
@@ -58,7 +58,7 @@ pub(super) struct RunOrigin {
     pub(super) question: Option<Rc<Logs>>,
     pub(super) card: Option<Rc<CardRun>>,
     /// Present if the run plays in the chapter.
-    pub(super) figure: Option<&'static Figure>,
+    pub(super) figure: Option<FigureLook>,
     /// The caption at which that figure waits, or to which it plays.
     pub(super) caption: Option<Rc<Card>>,
 }

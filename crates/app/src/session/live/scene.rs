@@ -70,8 +70,18 @@ pub(super) fn scene(open: &OpenRun, before: Option<&Scene>) -> Scene {
         }
     }
     if let Some(figure) = open.origin.figure {
-        scene.simplify(figure);
+        scene.simplify(&figure);
         scene.spotlight = spotlight(open);
+        for (drawn, server) in scene.servers.iter_mut().zip(open.run().world().servers()) {
+            // A frame around a faded server would contradict the caption.
+            drawn.is_suspect &= scene.spotlight.includes(server.id());
+            if figure.has_votes && server.is_up() {
+                drawn.vote = server
+                    .hard_state()
+                    .voted_for
+                    .filter(|&vote| vote != server.id());
+            }
+        }
     }
     remove_hidden_parts(&mut scene);
 
@@ -373,11 +383,21 @@ fn client(run: &Run) -> SceneClient {
 }
 
 fn newest_operation(run: &Run) -> Option<NewestOperation> {
+    const RETRIES_SOUGHT: usize = 8;
+    const REPLY_SHOWN: Span = Span::from_millis(50);
+
     let world = run.world();
     if world.under_load() {
         return None;
     }
-    let record = world.operations().last()?;
+    // Once later operations have ended, an open retry is the news.
+    let last = world.operations().last()?;
+    let mut recent = world.operations().iter().rev().take(RETRIES_SOUGHT);
+    let retry = recent.find(|record| record.outcome == Outcome::Pending && record.tries > 1);
+    let is_over = last
+        .ended
+        .is_some_and(|ended| ended + REPLY_SHOWN < world.now());
+    let record = retry.filter(|_| is_over).unwrap_or(last);
     let client = world.client(record.client)?;
 
     let is_late = record.tries > 1 || record.asked + LATE < world.now();

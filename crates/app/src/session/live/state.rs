@@ -113,10 +113,8 @@ impl SessionState {
                 (Act::DoToMessage(..), StopSource::Hops) => self.shown.player.halt(),
                 // The user has pressed a button of the card that they see.
                 (Act::Decide(_), _) => self.shown.player.halt(),
-                // A second press must not skip the caption or the question.
-                (Act::Step, stops)
-                    if matches!(stops, StopSource::Captions(_)) || self.shown.asks() =>
-                {
+                // A second press must not skip the question.
+                (Act::Step, _) if self.shown.asks() => {
                     self.shown.finish_step();
                     return Ok(());
                 }

@@ -64,7 +64,7 @@ fn label(
     Some((reader.node(node)?, phrase(reader, text, context)?))
 }
 
-fn hidden(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<PictureParts> {
+pub(super) fn hidden(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<PictureParts> {
     let mut parts = PictureParts::default();
     for name in reader.array(value, "an array of parts such as [\"timers\"]")? {
         let (_, part) = reader.choice(name, "part", PicturePart::ALL, |(name, _)| name)?;

@@ -11,6 +11,7 @@
 //! | `config`, `start`, `node_settings`, `clients` | the cluster and its settings, the state it starts in, its clients |
 //! | `steps`, `verbs`, `expect` | the script and its expectations |
 //! | `lecture` | several scenarios in one file, with their stops |
+//! | `figure` | a scenario with captions and a switch |
 //! | `lesson`, `card_picture` | the cards of a lesson |
 //! | `nesting`, `not_toml`, `lookalike`, `words` | explanations of mistakes |
 //! | `raw` | tables as they were written, to change and to write again |
@@ -23,6 +24,7 @@ mod config;
 mod duration;
 mod expect;
 mod fence;
+mod figure;
 mod lecture;
 mod lesson;
 mod line_index;
@@ -46,6 +48,7 @@ use std::sync::Arc;
 
 pub use config::change_named;
 pub use duration::duration;
+pub use figure::is_figure;
 use flotilla_raft::{NodeSet, Span, Time};
 pub use flotilla_text::util::error::Error;
 pub use lecture::{
@@ -103,6 +106,11 @@ pub fn parse(text: &str) -> Result<Scenario, Vec<Error>> {
         let message = "this is a lecture, not a single scenario; open it on the Flotilla web page, or check its runs with `flotilla run`";
         return Err(vec![LineIndex::new("").error(0, message.into())]);
     }
+    if document.contains_key("figure") {
+        let message = "this is a figure, not a single scenario; open it on the Flotilla web page, or check it with `flotilla run`";
+        return Err(vec![LineIndex::new("").error(0, message.into())]);
+    }
+
     let mut reader = FileReader::new(text);
     let table = reader.root(&document, 0, "at the top level", &KEYS);
     let read = scenario(&mut reader, &table);
@@ -126,6 +134,18 @@ fn document(text: &str) -> Result<DeTable<'_>, Vec<Error>> {
 
 /// `None` if an error was reported.
 fn scenario(reader: &mut FileReader<'_>, table: &TomlTable<'_>) -> Option<Scenario> {
+    let scenario = scenario_without_clients(reader, table);
+    let clients = reader.end_scenario();
+    Some(Scenario {
+        clients,
+        ..scenario?
+    })
+}
+
+fn scenario_without_clients(
+    reader: &mut FileReader<'_>,
+    table: &TomlTable<'_>,
+) -> Option<Scenario> {
     let title = reader
         .required(table, "title", "\"…\"")
         .and_then(|value| title(reader, value));
@@ -143,10 +163,8 @@ fn scenario(reader: &mut FileReader<'_>, table: &TomlTable<'_>) -> Option<Scenar
         )
     });
     reader.set(&mut scenario.measures, table.get("measure"), self::measures);
-    let clients = reader.end_scenario();
     Some(Scenario {
         title: title?,
-        clients,
         lesson: lesson.map(Arc::new),
         ..scenario
     })

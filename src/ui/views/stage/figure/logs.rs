@@ -3,6 +3,7 @@
 use flotilla_text::i18n::Lang;
 
 use super::FigurePicture;
+use crate::ui::views::logs::texts::LogsTexts;
 use crate::ui::views::stage::decision;
 use crate::ui::views::stage::rafts::Rafts;
 use crate::ui::views::stage::texts::SceneTexts;
@@ -14,7 +15,57 @@ const TERMS: f64 = 70.0;
 /// The opacity of the veil over the entries before the subject.
 const VEIL: f64 = 0.5;
 
-pub(super) fn draw(pen: &Pen, picture: &FigurePicture, size: (f64, f64), lang: Lang) {
+/// The height of the line "committed" with its word.
+const COMMIT_LINE: f64 = 16.0;
+
+pub(super) fn draw(pen: &Pen, picture: &FigurePicture, (width, height): (f64, f64), lang: Lang) {
+    let top = if picture.figure.has_commit_line {
+        COMMIT_LINE
+    } else {
+        0.0
+    };
+    pen.transformed(Point::new(0.0, top), 0.0, &|| {
+        draw_rows(pen, picture, (width, height - top), lang)
+    });
+}
+
+/// Marks the committed entries as the lab's table does, and after them those that are only declared committed.
+fn commit_line(pen: &Pen, picture: &FigurePicture, rafts: &Rafts<'_>, lang: Lang) {
+    let texts = LogsTexts::new(lang);
+    let view = picture.session.view();
+    let stretches = [
+        (
+            1..=view.committed.0,
+            texts.committed_columns(),
+            &pen.theme.good,
+            Anchor::End,
+        ),
+        (
+            view.committed.0 + 1..=view.declared.0,
+            texts.declared_columns(),
+            &pen.theme.ink,
+            Anchor::Start,
+        ),
+    ];
+
+    for (indices, words, colour, anchor) in stretches {
+        let columns = Vec::from_iter(indices.filter_map(|index| rafts.column_of(index)));
+        let (Some(&(first, (width, height))), Some(&(last, _))) = (columns.first(), columns.last())
+        else {
+            continue;
+        };
+        let up = -height / 2.0 - COMMIT_LINE;
+        let ends = [
+            first.moved(3.0 - width / 2.0, up),
+            last.moved(width / 2.0 - 3.0, up),
+        ];
+        pen.line(&ends).stroke(colour, 2.0);
+        let at = ends[usize::from(matches!(anchor, Anchor::End))].moved(0.0, -9.0);
+        pen.write_at(anchor, words, at, Font::Bold(12.0), colour);
+    }
+}
+
+fn draw_rows(pen: &Pen, picture: &FigurePicture, size: (f64, f64), lang: Lang) {
     let FigurePicture { figure, scene, .. } = picture;
     let theme = pen.theme;
     let width = size.0 - if figure.has_row_terms { TERMS } else { 0.0 };
@@ -37,6 +88,19 @@ pub(super) fn draw(pen: &Pen, picture: &FigurePicture, size: (f64, f64), lang: L
     }
 
     decision::draw(pen, scene, &rafts, lang);
+    if figure.has_commit_line {
+        commit_line(pen, picture, &rafts, lang);
+    }
+    for (index, serial) in &picture.serials {
+        if let Some((middle, (_, height))) = rafts.column_of(*index) {
+            pen.write(
+                serial,
+                middle.moved(0.0, height / 2.0 + 5.0),
+                Font::Plain(12.0),
+                &theme.muted,
+            );
+        }
+    }
 
     if let Some(values) = &picture.values
         && let Some(&(_, y)) = rafts.rows.last()

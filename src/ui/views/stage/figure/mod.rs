@@ -11,7 +11,7 @@ use flotilla_app::chapter::{FigurePlay, ServerLanes};
 use flotilla_app::members::VoterGroup;
 use flotilla_app::session::Session;
 use flotilla_app::session::view::Scene;
-use flotilla_course::{Figure, FigureChart};
+use flotilla_simulator::scenario::{FigureChart, FigureLook};
 use flotilla_text::i18n::Lang;
 
 use super::decision;
@@ -29,9 +29,10 @@ const GAP: f64 = 6.0;
 
 #[derive(Clone, PartialEq)]
 pub(crate) struct FigurePicture {
-    figure: &'static Figure,
+    figure: FigureLook,
     pub(super) scene: ByAddress<Scene>,
     values: Option<String>,
+    serials: Vec<(u64, String)>,
     session: Session,
     lanes: ServerLanes,
 }
@@ -39,11 +40,12 @@ pub(crate) struct FigurePicture {
 impl FigurePicture {
     pub(crate) fn of(play: &FigurePlay, lang: Lang) -> Self {
         Self {
-            figure: play.figure(),
+            figure: play.look(),
             scene: ByAddress::new(&Rc::new(play.session().scene_with_decision())),
             values: play.values(lang),
+            serials: play.serials(),
             session: play.session().clone(),
-            lanes: match play.figure().chart {
+            lanes: match play.look().chart {
                 Some(FigureChart::Leases | FigureChart::Terms) => play.lanes(),
                 Some(FigureChart::History | FigureChart::Voters) | None => ServerLanes::default(),
             },
@@ -103,7 +105,7 @@ impl FigurePicture {
     /// The time axis stands still, until a detour runs past its end.
     fn viewport(&self, size: (f64, f64), lang: Lang) -> Viewport {
         let now = self.scene.now;
-        let [from, until] = self.figure.window_millis.map(|millis| 1e3 * millis as f64);
+        let [from, until] = self.figure.window.map(|time| time.0 as f64);
         let mut window = Window {
             from,
             span: until - from,

@@ -1,10 +1,10 @@
 //! Draws each leader's groups of voters with their copies, as the lab does below the logs of a joint change.
 
 use flotilla_app::members::VoterGroup;
-use flotilla_app::session::view::Label;
 use flotilla_text::i18n::{Lang, catalogue};
 
 use crate::ui::views::logs::texts::LogsTexts;
+use crate::ui::views::stage::texts::SceneTexts;
 use crate::ui::views::stage::{Brush, Sizes};
 use crate::ui::widgets::pen::{Anchor, Font, Pen};
 use crate::ui::widgets::point::Point;
@@ -13,8 +13,8 @@ const ROW: f64 = 20.0;
 /// A heading, and the three groups of two leaders.
 pub(super) const HEIGHT: f64 = 3.9 * ROW;
 /// Each server has its own column, so the overlap of two groups shows.
-const COLUMN: f64 = 25.0;
-const FIRST_COLUMN: f64 = 90.0;
+const COLUMN: f64 = 23.0;
+const FIRST_COLUMN: f64 = 126.0;
 const TEXT: f64 = 12.0;
 
 catalogue! {
@@ -43,18 +43,23 @@ pub(super) fn draw(pen: &Pen, groups: &[VoterGroup], corner: Point, lang: Lang) 
     for group in groups {
         start.y += ROW;
         let opacity = if group.needed.is_some() { 1.0 } else { 0.4 };
-        pen.faint(opacity, &|| members(pen, group, start));
+        pen.faint(opacity, &|| members(pen, group, start, lang));
         count(pen, group, start.moved(counts, 0.0), lang);
     }
 }
 
-fn members(pen: &Pen, group: &VoterGroup, start: Point) {
+fn members(pen: &Pen, group: &VoterGroup, start: Point, lang: Lang) {
     let theme = pen.theme;
     let brush = Brush {
         pen,
         sizes: Sizes::with_text(1.0),
     };
-    let age = if group.is_old { Label::OLD } else { Label::NEW };
+    let texts = SceneTexts::new(lang);
+    let age = if group.is_old {
+        texts.old_group()
+    } else {
+        texts.new_group()
+    };
     brush.star(start.moved(6.0, 0.0), 0.55, false);
     pen.write_at(
         Anchor::Start,

@@ -1,0 +1,62 @@
+//! Opens the questions of *Be the server*, and keeps their results with the progress of the lessons.
+
+use flotilla_course::{QUESTION_SETS, ServerQuestion};
+
+use super::App;
+use crate::be_the_server::{QuestionRound, RoundMsg};
+use crate::note::Note;
+use crate::screen::Screen;
+
+impl App {
+    pub const fn round(&self) -> Option<&QuestionRound> {
+        self.round.as_ref()
+    }
+
+    /// Without a name, the first question that the reader has not answered opens.
+    pub(super) fn open_question(&mut self, name: &str) {
+        self.cx.show(Screen::BeTheServer);
+        // The reader returns from a rule, and finds the verdict as it was.
+        if self
+            .round()
+            .and_then(QuestionRound::question)
+            .is_some_and(|shown| shown.id == name)
+        {
+            return;
+        }
+
+        let open =
+            ServerQuestion::all().find(|question| self.learn.progress.of(question.key()).is_none());
+        let named = QuestionRound::find(name);
+        if named.is_none() && !name.is_empty() {
+            self.cx.note = Some(Note::UnknownQuestion);
+        }
+        let (set, place) = named
+            .or_else(|| QuestionRound::find(open?.id))
+            .unwrap_or((&QUESTION_SETS[0], 0));
+
+        self.round.take_if(|round| round.set != set);
+        self.round
+            .get_or_insert_with(|| QuestionRound::fetch(set, &mut self.cx))
+            .begin_at(place);
+    }
+
+    pub(super) fn receive_question(&mut self, id: &str, text: Result<String, String>) {
+        let Some(Err(why)) = self.round.as_mut().map(|round| round.receive(id, text)) else {
+            return;
+        };
+        self.round = None;
+        if self.screen() == Screen::BeTheServer {
+            self.cx.show(Screen::Contents);
+            self.cx.note = Some(Note::Unfetched(why));
+        }
+    }
+
+    pub(super) fn on_round(&mut self, msg: RoundMsg) {
+        if let Some(round) = &mut self.round
+            && let Some(question) = round.question()
+            && let Some(is_right) = round.update(msg)
+        {
+            self.learn.record(question.key(), is_right);
+        }
+    }
+}

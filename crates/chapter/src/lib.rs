@@ -1,0 +1,266 @@
+//! Reads a chapter: Markdown in which each line is one text to translate. `docs/chapter.md` describes it.
+//!
+//! The site makes its pages from the result, the build its lists for *Learn* and the search, and the page its slides.
+
+mod figure;
+mod table;
+
+pub use figure::{FigureBlock, TRY_IT};
+pub use table::TableBlock;
+
+/// Begins a paragraph that the page sets off.
+const RULE: &str = "**The rule:**";
+
+/// Begins a paragraph that the page leaves out.
+const ONLY_IN_FILE: &str = "**In this file,**";
+
+pub struct Chapter<'a> {
+    /// The name of its page, and the context of its texts in the translations.
+    pub name: &'a str,
+    pub title: &'a str,
+    pub about: Annotations<'a>,
+    pub introduction: &'a str,
+    pub blocks: Vec<Block<'a>>,
+}
+
+pub enum Block<'a> {
+    Heading {
+        text: &'a str,
+        /// The same in every language.
+        id: String,
+        about: Annotations<'a>,
+    },
+    Rule {
+        text: &'a str,
+        /// Its slide has the address `rule/ID`.
+        id: &'a str,
+    },
+    Paragraph(&'a str),
+    List {
+        tag: &'static str,
+        items: Vec<&'a str>,
+    },
+    Table(TableBlock<'a>),
+    Figure(FigureBlock<'a>),
+    /// Links to lessons of the course, each with its title and its id.
+    Lessons(Vec<(&'a str, &'a str)>),
+    /// A question, and its folded answer.
+    Question(&'a str, &'a str),
+    /// The words of a button that leads on from the chapter, and its target.
+    Onward(&'a str, OnwardTarget<'a>),
+}
+
+pub enum OnwardTarget<'a> {
+    Lesson(&'a str),
+    /// The name of its file.
+    Chapter(&'a str),
+}
+
+/// The hidden `key: value` lines under a title, a heading or a rule. Each is an HTML comment.
+#[derive(Default)]
+pub struct Annotations<'a>(Vec<(&'a str, &'a str)>);
+
+impl<'a> Annotations<'a> {
+    fn parse(lines: &[&'a str], keys: &[&str]) -> Option<Self> {
+        let pairs = lines.iter().map(|line| {
+            let pair = line
+                .strip_prefix("<!-- ")?
+                .strip_suffix(" -->")?
+                .split_once(": ")?;
+            keys.contains(&pair.0).then_some(pair)
+        });
+        pairs.collect::<Option<_>>().map(Self)
+    }
+
+    pub fn get(&self, wanted: &str) -> Option<&'a str> {
+        self.0
+            .iter()
+            .find(|(key, _)| *key == wanted)
+            .map(|&(_, value)| value)
+    }
+}
+
+/// A heading that *Learn* and the search list.
+pub struct ListedSection<'a> {
+    pub anchor: &'a str,
+    pub heading: &'a str,
+    pub keywords: &'a str,
+    pub lessons: Vec<&'a str>,
+}
+
+impl<'a> Chapter<'a> {
+    /// # Errors
+    /// Quotes the first block that is not understood.
+    pub fn parse(name: &'a str, source: &'a str) -> Result<Self, String> {
+        let lines = Vec::from_iter(source.lines().map(str::trim_end));
+        let mut blocks = lines
+            .split(|line| line.is_empty())
+            .filter(|block| !block.is_empty() && !block[0].starts_with(ONLY_IN_FILE));
+        let (Some([title, about @ ..]), Some([introduction])) = (blocks.next(), blocks.next())
+        else {
+            return Err("a chapter must begin with its title and a paragraph".to_owned());
+        };
+
+        let wrong = |line: &str| format!("write “{line}” as docs/chapter.md describes");
+        Ok(Self {
+            name,
+            title: title.strip_prefix("# ").ok_or_else(|| wrong(title))?,
+            about: Annotations::parse(about, &["summary", "minutes", "cover"])
+                .ok_or_else(|| wrong(title))?,
+            introduction,
+            blocks: blocks
+                .map(|lines| Block::parse(name, lines).ok_or_else(|| wrong(lines[0])))
+                .collect::<Result<_, _>>()?,
+        })
+    }
+
+    /// Those with keywords.
+    pub fn sections(&self) -> impl Iterator<Item = ListedSection<'_>> {
+        self.blocks.iter().filter_map(|block| {
+            let Block::Heading { text, id, about } = block else {
+                return None;
+            };
+            Some(ListedSection {
+                anchor: id,
+                heading: text,
+                keywords: about.get("keywords")?,
+                lessons: about
+                    .get("lessons")
+                    .into_iter()
+                    .flat_map(|ids| ids.split(", "))
+                    .collect(),
+            })
+        })
+    }
+
+    /// The texts that the program has, so that it can list the chapter without its file.
+    pub fn listed_texts(&self) -> Vec<&str> {
+        let sections = self
+            .sections()
+            .flat_map(|section| [section.heading, section.keywords]);
+        [self.title]
+            .into_iter()
+            .chain(self.about.get("summary"))
+            .chain(sections)
+            .collect()
+    }
+
+    /// The texts to translate.
+    pub fn texts(&self) -> Vec<&'a str> {
+        let mut texts = vec![self.title, self.introduction];
+        for block in &self.blocks {
+            match block {
+                Block::Heading { text, .. } | Block::Rule { text, .. } | Block::Paragraph(text) => {
+                    texts.push(text)
+                }
+                Block::List { items, .. } => texts.extend(items),
+                Block::Table(table) => texts.extend(table.texts()),
+                Block::Figure(figure) => texts.extend(figure.texts()),
+                Block::Question(question, answer) => texts.extend([question, answer]),
+                Block::Onward(words, _) => texts.push(words),
+                Block::Lessons(_) => {}
+            }
+        }
+        texts
+    }
+
+    /// The texts that the slides of the chapter show, besides the captions in the files of its figures.
+    pub fn texts_of_slides(&self) -> Vec<&'a str> {
+        let mut texts = vec![self.title];
+        for block in &self.blocks {
+            match block {
+                Block::Heading { text, .. } | Block::Rule { text, .. } => texts.push(text),
+                Block::Figure(figure) if figure.is_diagram() => texts.extend(figure.texts()),
+                _ => {}
+            }
+        }
+        texts
+    }
+
+    pub fn figures(&self) -> impl Iterator<Item = &FigureBlock<'a>> {
+        self.blocks.iter().filter_map(|block| match block {
+            Block::Figure(figure) => Some(figure),
+            _ => None,
+        })
+    }
+}
+
+impl<'a> Block<'a> {
+    fn parse(chapter: &'a str, lines: &[&'a str]) -> Option<Self> {
+        let (marker, rest) = lines[0].split_once(' ').unwrap_or_default();
+        match (marker, lines) {
+            (">", _) => FigureBlock::parse(chapter, lines).map(Self::Figure),
+            ("|", _) => TableBlock::parse(lines).map(Self::Table),
+            ("-" | "1.", _) => Some(Self::List {
+                tag: if marker == "-" { "ul" } else { "ol" },
+                items: lines
+                    .iter()
+                    .copied()
+                    .map(list_item)
+                    .collect::<Option<_>>()?,
+            }),
+            ("**Practise:**", [_]) => Some(Self::Lessons(
+                rest.split(" · ").map(lesson_link).collect::<Option<_>>()?,
+            )),
+            ("**Next:**", [_]) => {
+                let (words, file) = link_parts(rest)?;
+                let target = match lesson_link(rest) {
+                    Some((_, id)) => OnwardTarget::Lesson(id),
+                    None => OnwardTarget::Chapter(file),
+                };
+                Some(Self::Onward(words, target))
+            }
+            (_, [line]) if line.starts_with("<details>") => {
+                let inside = line.strip_prefix("<details><summary>")?;
+                let (question, answer) = inside
+                    .strip_suffix("</details>")?
+                    .split_once("</summary>")?;
+                Some(Self::Question(question, answer))
+            }
+            ("##", [_, about @ ..]) => Self::heading(rest, about),
+            (_, [text, about @ ..]) if text.starts_with(RULE) => Some(Self::Rule {
+                text,
+                id: Annotations::parse(about, &["id"])?.get("id")?,
+            }),
+            (_, [text]) if !text.starts_with('#') && !text.starts_with("<!--") => {
+                Some(Self::Paragraph(text))
+            }
+            _ => None,
+        }
+    }
+
+    /// A heading that ends in `{#id}` has that anchor, whatever its words are.
+    fn heading(line: &'a str, about: &[&'a str]) -> Option<Self> {
+        let (text, name) = match line.split_once(" {#") {
+            Some((text, rest)) => (text, rest.strip_suffix('}')?),
+            None => (line, line),
+        };
+        Some(Self::Heading {
+            text,
+            id: anchor(name),
+            about: Annotations::parse(about, &["keywords", "lessons"])?,
+        })
+    }
+}
+
+/// The anchor that GitHub gives to a heading.
+pub fn anchor(heading: &str) -> String {
+    let mut plain = heading.to_lowercase().replace(' ', "-");
+    plain.retain(|letter| letter.is_alphanumeric() || "-_".contains(letter));
+    plain
+}
+
+fn list_item(line: &str) -> Option<&str> {
+    let after_number = line.trim_start_matches(|letter: char| letter.is_ascii_digit());
+    line.strip_prefix("- ").or(after_number.strip_prefix(". "))
+}
+
+/// The words and the target of a link in Markdown.
+fn link_parts(link: &str) -> Option<(&str, &str)> {
+    link.strip_prefix('[')?.strip_suffix(')')?.split_once("](")
+}
+
+fn lesson_link(link: &str) -> Option<(&str, &str)> {
+    let (title, file) = link_parts(link)?;
+    Some((title, file.strip_prefix("lessons/")?.strip_suffix(".toml")?))
+}

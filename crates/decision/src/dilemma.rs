@@ -1,0 +1,133 @@
+//! *Be the server*: the decision at which the two sides of a figure part, as a question with their two answers.
+
+use std::mem::discriminant;
+
+use flotilla_simulator::scenario::lesson::RuleSwitch;
+use flotilla_simulator::scenario::{DecisionKind, FigureQuestion, FigureScript};
+
+use crate::{Decision, Decisions, Quiz, QuizAnswer, QuizQuestion, RuleCheck};
+
+#[derive(Clone, Debug)]
+pub struct Dilemma {
+    /// Raft's decision.
+    pub decision: Decision,
+    /// The order of its two choices does not depend on which is right.
+    pub quiz: Quiz,
+    /// The index of the last caption that both sides have. The question waits there.
+    pub caption: usize,
+    /// The decision under the changed rule.
+    other: Decision,
+}
+
+impl Dilemma {
+    /// # Errors
+    /// Says why the file makes no fair question.
+    pub fn of(figure: &FigureScript) -> Result<Self, &'static str> {
+        let question = figure
+            .question
+            .as_ref()
+            .ok_or("the figure has no question")?;
+        let cards = figure.lesson.cards.iter();
+        let common =
+            cards.take_while(|card| card.in_figure.side.is_none() && card.at < question.at);
+        let (caption, card) = common
+            .enumerate()
+            .last()
+            .ok_or("no caption of both sides comes before the question")?;
+
+        let [with, without] = [RuleSwitch::With, RuleSwitch::Without]
+            .map(|side| figure.runs.run_at(side, card.at, question.at));
+        let states = [&with, &without].map(|run| {
+            let servers = run.world().servers().iter();
+            Vec::from_iter(servers.map(|server| {
+                (
+                    server.hard_state(),
+                    server.commit_index(),
+                    server.log().last_index(),
+                    server.log().last_term(),
+                )
+            }))
+        });
+        if states[0] != states[1] {
+            return Err("the sides differ before the question");
+        }
+
+        let is_asked = |decision: &Decision| {
+            decision.server == question.server
+                && decision.at == question.at
+                && decision.message().is_some()
+        };
+        let [Some(decision), Some(other)] =
+            [with, without].map(|run| Decisions::after(run, u64::MAX, question.at).find(is_asked))
+        else {
+            return Err("the server gets no message at the time of the question");
+        };
+        if decision.message() != other.message() {
+            return Err("the server gets another message on each side");
+        }
+
+        let mut choices =
+            [&decision, &other].map(|decision| QuizAnswer::of(question.kind, decision));
+        if choices[0] == choices[1] {
+            return Err("both sides give the same answer");
+        }
+        let right = choices[0].clone();
+        choices.sort_by_key(place_among_choices);
+
+        let quiz = Quiz {
+            question: words(question, &decision),
+            choices: choices.into(),
+            right,
+        };
+        Ok(Self {
+            decision,
+            quiz,
+            caption,
+            other,
+        })
+    }
+
+    /// Raft's check at which the other answer goes wrong.
+    pub fn check(&self) -> Option<&RuleCheck> {
+        let deviation = self
+            .other
+            .deviation()
+            .map(|check| discriminant(&check.operands));
+        let same = self
+            .decision
+            .checks
+            .iter()
+            .find(|check| Some(discriminant(&check.operands)) == deviation);
+        same.or(self.decision.deciding())
+    }
+
+    /// The side on which the run goes on with this answer.
+    pub fn side_of(&self, answer: &QuizAnswer) -> RuleSwitch {
+        if *answer == self.quiz.right {
+            RuleSwitch::With
+        } else {
+            RuleSwitch::Without
+        }
+    }
+}
+
+const fn place_among_choices(answer: &QuizAnswer) -> u64 {
+    match answer {
+        QuizAnswer::Grant | QuizAnswer::Accept | QuizAnswer::DeleteNone => 0,
+        QuizAnswer::Refuse | QuizAnswer::Reject | QuizAnswer::DeleteOne(_) => 1,
+        QuizAnswer::DeleteRange(_, index) | QuizAnswer::CommitIndex(index) => index.0,
+    }
+}
+
+fn words(question: &FigureQuestion, decision: &Decision) -> QuizQuestion {
+    let server = question.server;
+    match question.kind {
+        DecisionKind::Vote => QuizQuestion::Vote(
+            server,
+            decision.message().map_or(server, |message| message.from),
+        ),
+        DecisionKind::Accept => QuizQuestion::Append(server),
+        DecisionKind::Delete => QuizQuestion::Deletion(server),
+        DecisionKind::Commit => QuizQuestion::Commit(server),
+    }
+}
