@@ -206,9 +206,10 @@ fn listed_chapter(chapter: &flotilla_chapter::Chapter<'_>) -> Result<String, Str
         );
     }
     Ok(format!(
-        "CourseChapter {{ name: {name:?}, title: text!({title:?}), summary: text!({:?}), minutes: {}, cover: {:?}, sections: &[{sections}] }},\n",
+        "CourseChapter {{ name: {name:?}, title: text!({title:?}), summary: text!({:?}), minutes: {}, lecture_minutes: {}, cover: {:?}, sections: &[{sections}] }},\n",
         about("summary")?,
         about("minutes")?,
+        about("lecture-minutes")?,
         about("cover")?
     ))
 }

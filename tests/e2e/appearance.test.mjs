@@ -68,8 +68,12 @@ const panel = (name) => (page) => openTab(page, name);
 /** Each view, and how one comes to it from the cluster. Escape leads back. */
 const VIEWS = {
   "first visit": async () => {},
-  lessons: async (page) => {
+  path: async (page) => {
     await goTo(page, words.learn);
+    await page.locator(".path summary").first().click();
+  },
+  lessons: async (page) => {
+    await page.evaluate(() => (location.hash = "lessons"));
     await page.locator("summary", { hasText: "Putting it together" }).click();
   },
   search: async (page) => {
@@ -221,13 +225,13 @@ walk("nothing overlaps or is cut off in common windows", async (page) => {
   const matters = [
     ...["S1", "S2", "S3", "S4", "S5"].map((id) => node(page, id)),
     writeButton(page),
-    ...[words.crashLeader, words.partition, words.heal, words.more].map((name) => button(page, name)),
+    ...[words.heal, words.more].map((name) => button(page, name)),
     ...[words.runMenu, words.play].map((name) => button(page, name)),
     region(page, words.logs).getByRole("button", { name: /^S5/ }),
     clock(page),
     page.getByRole("slider", { name: words.playhead }),
   ];
-  const mattersOnWide = [words.details, words.step].map((name) => button(page, name));
+  const mattersOnWide = [words.crashLeader, words.partition, words.details, words.step].map((name) => button(page, name));
   const found = [];
   await stand(page, MOMENT_US, RUN);
   await visit(page, async (view) => {

@@ -16,7 +16,7 @@ async function steps(page, times) {
 
 walk("a reader leaves a dead end, takes a hint and solves a challenge", async (page) => {
   await goTo(page, words.learn);
-  await link(page, "All challenges").click();
+  await link(page, "Challenges").click();
   await link(page, /^2\. Let S1 commit/).click();
   await reads(region(page, "Goal"), /Matching logs: 2 of 5/);
   await button(page, "Write: S1").click();
@@ -78,8 +78,12 @@ walk("a finger reaches each of twelve messages on a phone", async (page) => {
 
 walk("a reader breaks a rule, and sees Raft's rule prevent the harm", async (page) => {
   await visit(page, "rules/vote-without-log-check/verdict");
+  await page.locator(".harm canvas").waitFor();
+  await link(page, "Break it yourself").click();
+  await node(page, "S5").waitFor();
+  await page.goBack();
   await page.getByText("Show the solution").waitFor();
-  await counts(button(page, /^Watch from step/), 0);
+  await counts(button(page, "Watch the run"), 0);
   assert(await page.getByText(/Every majority/).isHidden(), "the reason tells the solution");
   await link(page, "Break it yourself").click();
   await node(page, "S5").click();
@@ -89,7 +93,7 @@ walk("a reader breaks a rule, and sees Raft's rule prevent the harm", async (pag
   await button(page, "Now with Raft's rule").click();
   await reads(status(page), /refuses.*without a violation/s);
   await link(page, "This change in Rules").click();
-  await button(page, /^Watch from step/).first().waitFor();
+  await button(page, "Watch the run").waitFor();
 });
 
 walk("the lab's logs become a challenge", async (page) => {

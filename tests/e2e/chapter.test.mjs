@@ -26,7 +26,8 @@ walk("a reader crashes a leader in the text, and continues that run in the lab",
   await page.getByRole("link", { name: /How Raft works/ }).click();
   const opening = figure(page, "opening");
   await reads(headline(opening), /S1 is their leader/);
-  const traces = () => page.evaluate(() => [location.href, history.length, { ...localStorage }, { ...sessionStorage }]);
+  // Only the bookmark may change.
+  const traces = () => page.evaluate(() => [location.href, history.length, { ...localStorage, "flotilla-lessons": "" }, { ...sessionStorage }]);
   const before = await traces();
 
   await server(opening, 1).click();
@@ -151,12 +152,13 @@ walk("a lecturer presents the chapter, takes a detour, and copies a figure", asy
   await goTo(page, words.teach);
   await button(page, "Present “How Raft works”").click();
   const caption = page.locator(".slides .narration");
-  await reads(caption, /^Five servers keep/);
+  await reads(page.locator(".slide-text"), /^The Raft consensus algorithm/);
 
   await button(page, "Sections").click();
   await page.getByRole("menuitem", { name: "Repairing a log" }).click();
-  await reads(caption, /^The rule: Each AppendEntries/);
-  await page.keyboard.press("PageDown");
+  await reads(page.locator(".slide-text"), /^After a change of leader/);
+  await page.evaluate(() => (location.hash = "teach/how-raft-works/rule/5"));
+  await reads(page.locator(".slide-text"), /^The rule: check the previous entry/);
   await page.keyboard.press("PageDown");
   await reads(caption, /so it rejects the message\.$/);
 
@@ -170,11 +172,11 @@ walk("a lecturer presents the chapter, takes a detour, and copies a figure", asy
   await page.getByText("Stops: 5").waitFor();
 }, { viewport: { width: 1280, height: 720 } });
 
-walk("a script finds the figure's run, although its file comes late", async (page) => {
-  const tab = await page.context().newPage();
-  await tab.route("**/repaired.toml*", (route) => setTimeout(() => route.continue(), 1500));
-  await tab.goto(new URL("#figure/conflict", page.url()).href);
-
-  const first = await tab.waitForFunction(() => window.flotilla?.state());
-  assert.equal((await first.jsonValue()).simulated_us, 860_000);
+walk("a script gets the run of a figure without its file", async (page) => {
+  await page.route("**/repaired.toml*", (route) => route.abort());
+  const now = await page.evaluate(() => {
+    location.hash = "figure/conflict";
+    return window.flotilla.state().simulated_us;
+  });
+  assert.equal(now, 860_000);
 });

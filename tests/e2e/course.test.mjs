@@ -1,9 +1,9 @@
-// The course: its map, the ten lessons, and the recap.
+// The course: its path, the ten lessons, and the recap.
 
 import assert from "node:assert/strict";
 import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
-import { button, card, counts, goTo, link, node, openCard, pick, reads, region, words } from "./user.mjs";
+import { button, card, counts, goTo, hasFocus, link, node, openCard, pick, reads,  words } from "./user.mjs";
 
 // In the format of earlier versions. Of the path, only "two-are-left" and "two-majorities" remain.
 const PROGRESS = Object.entries({
@@ -18,6 +18,11 @@ const PROGRESS = Object.entries({
   "five-equal-timers": ["all-at-once", "end-the-tie"],
   "three-dashboards": ["what-do-they-show"],
 }).flatMap(([lesson, cards]) => cards.map((card) => `${lesson}/${card}\n`)).join("");
+
+async function openAllLessons(page) {
+  await goTo(page, words.learn);
+  await link(page, words.allLessons).click();
+}
 
 /** Goes to the next card. */
 async function turn(page) {
@@ -35,14 +40,17 @@ walk("a student finishes the course and prints a recap", async (page) => {
   await page.evaluate((progress) => localStorage.setItem("flotilla-lessons", progress), PROGRESS);
   await page.reload();
   await goTo(page, words.learn);
-  await button(page, "Continue: What counts as a majority?").click();
+  await link(page, "Continue: Predict what happens").click();
   await page.locator(".lesson-position").getByText("What counts as a majority?").waitFor();
   await answer(words.showMe);
   await turn(page);
   await answer(words.showMe);
   await turn(page);
   await answer(words.showMe);
-  await button(page, words.nextLesson).click();
+  await button(page, "Be the server").click();
+  await page.getByText("Question 1 of 6").waitFor();
+  await goTo(page, words.learn);
+  await link(page, "Continue: Predict again").click();
   await page.locator(".lesson-position").getByText("Why joint consensus?").waitFor();
   await answer(words.notSure);
   await button(page, words.recap).click();
@@ -61,16 +69,16 @@ walk("a student finishes the course and prints a recap", async (page) => {
   await card(page).getByText("Which servers can commit writes?").waitFor();
 
   // Any other picture plays its moment.
-  const path = region(page, words.path);
-  await goTo(page, words.learn);
-  await link(path, words.recap).click();
+  await openAllLessons(page);
+  await link(page, "Recap: The ten lessons").click();
   await points.first().click();
   await button(page, words.watchAgain).or(button(page, words.skip)).waitFor();
 
   await goTo(page, words.learn);
-  await reads(path, /10 of 10 done/);
+  await reads(page.locator(".path"), /8 of 8 done.*2 of 2 done/s);
+  await link(page, words.allLessons).click();
   await button(page, /^A network partition Lesson 5 · correct on the first try/).waitFor();
-  await button(page, /^What counts as a majority\? Lesson 3 · done/).waitFor();
+  await button(page, /^What counts as a majority\? Lesson 1 · done/).waitFor();
 
   // A link to the last card does not finish a lesson.
   await openCard(page, "first-outage/one-is-back");
@@ -79,9 +87,8 @@ walk("a student finishes the course and prints a recap", async (page) => {
   await reads(page.locator(".lesson-position"), /1 of 3$/);
 });
 
-walk("the map leads through a section to its recap and its text", async (page) => {
-  await goTo(page, words.learn);
-  await counts(page.locator(".course-tiles canvas"), 3);
+walk("the list leads through a section to its recap and its text", async (page) => {
+  await openAllLessons(page);
   await counts(page.locator(".series canvas:visible"), 10);
 
   const section = page.locator(".series", { hasText: "When the old leader is still alive" });
@@ -96,7 +103,7 @@ walk("the map leads through a section to its recap and its text", async (page) =
   await button(page, words.nextLesson).click();
   await reads(page.locator(".lesson-position"), /^What a heartbeat may change/);
 
-  await goTo(page, words.learn);
+  await openAllLessons(page);
   await link(page, "Changing the members").click();
   await reads(page.locator("h2:target"), /^Changing the members$/);
   await page.locator("#figure-joint-change .try a").click();
@@ -121,3 +128,45 @@ walk("a task names its means and answers a wrong attempt", async (page) => {
   await choose(wanted, "Time out now");
   await reads(card(page), /Done!/);
 });
+
+walk("the path fits a laptop, and follows the reader through a chapter", async (page) => {
+  const main = page.locator(".path .primary");
+  await goTo(page, words.learn);
+  await counts(page.locator(".path canvas"), 6);
+  assert.equal(await page.evaluate(() => document.documentElement.scrollHeight), 650);
+  assert((await page.locator(":is(main, .page-head nav) :is(a, button, input, summary):visible").count()) <= 25);
+
+  await link(page, "Start: How Raft works").click();
+  await link(page.getByRole("navigation"), "Repairing a log").click();
+  await page.waitForFunction(() => localStorage.getItem("flotilla-lessons")?.includes("repairing-a-log"));
+  await link(page, "Learn").click();
+  await page.getByText("You were at “Repairing a log”.").waitFor();
+  await main.click();
+  await reads(page.locator("h2:target"), /^Repairing a log$/);
+
+  await link(page, "Start the eight lessons").click();
+  await page.locator(".lesson-position").waitFor();
+  await goTo(page, words.learn);
+  await reads(page.locator(".path > li").nth(1), /^✓/);
+  await reads(page.locator(".path > [aria-current]"), /Predict what happens/);
+}, { viewport: { width: 1366, height: 650 } });
+
+walk("a wrong vote loses a write, by keys and without scrolling on a phone", async (page) => {
+  const headline = page.getByRole("heading", { level: 2 });
+  const fits = async () => assert.equal(await page.evaluate(() => document.documentElement.scrollHeight), 664);
+  await page.evaluate(() => (location.hash = "be-the-server/votes-5"));
+  await reads(headline, /^You are S2\./);
+  await hasFocus(headline);
+  await fits();
+
+  await page.keyboard.press("1");
+  await reads(headline.and(page.locator(":not(.is-coming)")), /S3 wins without x=2/);
+  await page.keyboard.press("Enter");
+  await reads(page.locator(".round-verdict"), /^The right answer is/);
+  await reads(headline, /A saved write is lost/);
+  await fits();
+
+  await page.keyboard.press("Enter");
+  await page.getByText("Question 6 of 6").waitFor();
+  await hasFocus(headline);
+}, { viewport: { width: 390, height: 664 } });

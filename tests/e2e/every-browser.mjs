@@ -111,7 +111,7 @@ export const VISITS = {
   },
 
   async "the fold of a section covers none of its lessons"(tab, url) {
-    await tab.goto(`${url}#learn`);
+    await tab.goto(`${url}#lessons`);
     await tab.shows("Replicated state machines");
     const [heading, fold, shown, unfolded] = await tab.evaluate(() => {
       const section = document.querySelector(".series");

@@ -13,8 +13,16 @@ const story = (page) => page.locator(".narration, .previous-headline").allTextCo
 const entries = (page, text) => page.locator(".logs .entry").and(page.getByTitle(text));
 const wait = async (page, ms) => stand(page, (await state(page)).simulated_us + 1000 * ms);
 const shows = (locator, texts) => eventually(async () => assert.deepEqual(await locator.allTextContents(), texts));
-const chips = (page, ...texts) => shows(page.locator(".request"), texts);
 const stores = (page, ...texts) => shows(page.locator(".store"), texts);
+
+/** The line shows one request, and unfolds the others. */
+async function chips(page, ...texts) {
+  const fold = page.locator(".request.is-fold");
+  if (texts.length > 1) await fold.click();
+  const all = page.locator(".request:not(.is-fold)");
+  await eventually(async () => assert.deepEqual((await all.allTextContents()).sort(), texts.sort()));
+  if (texts.length > 1) await fold.click();
+}
 
 /** S3 is the leader, and time stands. */
 const elected = (page) => stand(page, 410_000);

@@ -132,6 +132,7 @@ walk("skipped questions show their answers and score nothing", async (page) => {
   await page.clock.setFixedTime(Date.now() + DAY_MS);
   await page.reload();
   await goTo(page, words.learn);
+  await link(page, words.allLessons).click();
   const lesson = button(page, /^Why votedFor must be on disk/);
   await reads(lesson, /done\s+★ 0 of \d$/);
 }, PHONE);

@@ -19,13 +19,13 @@ at = "1s"
 put = { key = "x", value = "1" }`;
 
 const CLOCK = /^Simulated time/;
-const TABS = ["Story", "Why", "Server", "Figure 2", "Links"];
+const TABS = ["Story", "Why", "Server",  "Links"];
 const SETTINGS = ["Seed", "Random seed", "Start", "Default settings"];
 
 /** Each row has the presses that lead somewhere, and the controls that are shown there. Only the less common
  * settings need a third press. */
 const ANYWHERE = [
-  [[], ["Key", "Value", "Write", "Read", /^Crash (the )?leader/, "Cut the network", "Heal", "Undo the cut", "Play", "Playhead"]],
+  [[], ["Key", "Value", "Write", "Read",  "Heal", "Undo the cut", "Play", "Playhead"]],
   [[], ["Step", "Step back", "Cluster", "Messages", "Clients", "Metrics"]],
   [[CLOCK], ["Next important event", "Previous important event"]],
   [["Menu"], [
@@ -38,17 +38,18 @@ const ANYWHERE = [
   [["More", "Slow or lossy network…"], [/^Loss/]],
   [[CLOCK], ["Speed", "Automatic", "To the start", "To the end", "One event forward", "One event back", "a leader is elected"]],
   [[CLOCK, "a message is sent…"], ["RequestVote"]],
-  [["Cut the network"], [/^Cut off /, "Three groups", "One link only…"]],
   [[/^S4$/], ["Inspect", "Crash: S4", "More: S4"]],
   [[/^S4$/, "More: S4"], ["Time out now", "Take a snapshot", "Clock at half speed", "Remove from the cluster"]],
   [[CLOCK], ["Timeouts by hand"]],
-  [["More"], ["Write to S1", "Delete", "Read from S1", "from followers", "Crash S1", "Isolate S1"]],
+  [["More"], ["Delete", "from followers"]],
+  [[/^S4$/, "More: S4"], ["Write here", "Read here", "Isolate"]],
   [["Menu", "Help"], ["Keys", "Legend", "Glossary"]],
   [["Menu", "New run…"], SETTINGS],
   [["Menu", "New run…", /^Elections/], [/^PreVote/]],
 ];
-const ON_A_DESKTOP = [[[], ["Indices", "Legend"]], [["Details"], TABS]];
-const ON_A_PHONE = [[["Menu", "Details"], TABS]];
+const CUTS = [/^Cut off /, "Three groups", "One link only…"];
+const ON_A_DESKTOP = [[[], ["Indices", "Legend", words.crashLeader]], [["Cut the network"], CUTS], [["Details"], TABS]];
+const ON_A_PHONE = [[["More"], [words.crashLeader]], [["More", "Cut the network"], CUTS], [["Menu", "Details"], TABS]];
 
 const ROLES = ["button", "menuitem", "menuitemradio", "tab", "slider", "textbox", "searchbox", "spinbutton", "checkbox"];
 

@@ -151,6 +151,7 @@ walk("the essentials stay visible at 200 % zoom and on a phone", async (page) =>
     await areInSight(`${where}, with groups to choose`, button(page, words.apply));
     await button(page, words.apply).click();
     await areInSight(where, button(page, words.heal));
+    await button(page, words.heal).click();
     await page.keyboard.press("Escape");
   }
 });

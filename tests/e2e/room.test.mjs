@@ -83,7 +83,7 @@ function showsData(page, commands) {
 function cutOrCovered() {
   const problems = [];
   const texts = [];
-  const walker = document.createTreeWalker(document.querySelector(".side"), NodeFilter.SHOW_TEXT);
+  const walker = document.createTreeWalker(document.querySelector(".side"), window.NodeFilter.SHOW_TEXT);
   while (walker.nextNode()) {
     const { data, parentElement } = walker.currentNode;
     const box = parentElement.closest(".entry-mark, .store, .slot, .under-logs > *, .requests, td, th");
@@ -241,6 +241,7 @@ for (const [where, options] of [["a laptop", LAPTOP], ["a phone", PHONE]]) {
     await button(page, words.heal).click();
     await stand(page, 889_000);
     const columns = await boxes(page.locator(".log-index"));
+    await step(page);
     await step(page);
     const line = page.locator(".decision-line");
     await reads(line, /S\d compares the terms of entry 3: 1\s≠\s2\. It rejects/);

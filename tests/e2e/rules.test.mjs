@@ -81,7 +81,9 @@ walk("a lecturer stops a search, tries quorums in the lab, and sets them as home
   await reads(verdict(page), /Random runs tried: \d+ of 2/);
   await button(verdict(page), words.stop).click();
   await reads(verdict(page), /Nothing found\..*cannot decide.*no proof/s);
-  assert.equal(await button(page, "Add to the homework").count(), 0);
+  await button(page, "For teachers").click();
+  await reads(page.getByRole("menu"), /^Copy link$/);
+  await page.keyboard.press("Escape");
 
   await button(page, "Restore Raft's rules").click();
   await page.getByRole("combobox", { name: "Servers" }).selectOption("4");
@@ -96,7 +98,8 @@ walk("a lecturer stops a search, tries quorums in the lab, and sets them as home
   await reads(await openTab(page, words.figure2), /Changed: A candidate wins with the votes of 3 of the 4 servers/);
 
   await page.getByRole("link", { name: "Is that safe?" }).click();
-  await button(page, "Add to the homework").click();
+  await button(page, "For teachers").click();
+  await page.getByRole("menuitem", { name: "Add to the homework" }).click();
   await button(page, "Try as a student").click();
   await reads(card(page), /Is Raft still safe\?/);
 });

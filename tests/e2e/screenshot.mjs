@@ -7,7 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import gifenc from "gifenc";
 import { PNG } from "pngjs";
 import { ROOT, start } from "./site.mjs";
-import { button, choose, dropFiles, fromMenu, goTo, link, loaded, openCard, openTab, seek, stand, state, step, tab, words, write } from "./user.mjs";
+import { button, choose, dropFiles, fromHeader, fromMenu, goTo, link, loaded, openCard, seek, stand, state, step, tab, words, write } from "./user.mjs";
 
 /** The longest motion on the stage takes 1.5 s. */
 const SETTLED_MS = 1_700;

@@ -81,7 +81,7 @@ walk("a presentation answers in large type, and Escape closes the answer first",
   await page.locator(".presentation").waitFor();
   await button(page, "Why?").click();
   const answer = region(page, "Why did S3 win term 1?");
-  const size = await answer.locator(".why-answer").evaluate((text) => Number.parseFloat(getComputedStyle(text).fontSize));
+  const size = await answer.locator(".decides").evaluate((text) => Number.parseFloat(getComputedStyle(text).fontSize));
   assert(size >= 24, `${size} px`);
 
   await hasFocus(answer);
@@ -129,7 +129,10 @@ for (const [name, options] of Object.entries(SEATED_WINDOWS)) {
       for (const [opener, open] of Object.entries(openers)) {
         await open(hasRequest);
         await page.locator(".details").waitFor();
-        assert.deepEqual(await seats(page), before, `${opener} has opened the panel`);
+        // In an upright window, an explanation takes the place of the ring.
+        const coversRing = options.hasTouch && opener !== "a server's name";
+        if (coversRing) await counts(node(page, "S1"), 0);
+        else assert.deepEqual(await seats(page), before, `${opener} has opened the panel`);
         await button(page, "Close the details").click();
         await counts(page.locator(".details"), 0);
         assert.deepEqual(await seats(page), before, `the panel of ${opener} is closed`);

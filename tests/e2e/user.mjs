@@ -166,7 +166,7 @@ export const words = {
   backToLesson: "Back to the lesson",
   repeat: /^Review missed questions/,
   ask: "Ask about Raft",
-  path: "The ten lessons",
+  allLessons: "All lessons",
   recap: "Recap",
   saveProgress: "Export progress",
   addProgress: "Import progress",

@@ -107,11 +107,11 @@ walk("the logs fold 10,000 entries and keep their difference in sight", async (p
   await logs.getByRole("spinbutton", { name: words.goToIndex }).fill("5000");
   await page.keyboard.press("Enter");
   await counts(entry(5_000), 3);
-  await counts(entry(10_000), 0);
+  await counts(entry(9_999), 0);
   await button(logs, "Unfold the entries 1–4999").click();
   await counts(entry(4_999), 3);
   await button(logs, words.jumpToHead).click();
-  await counts(entry(10_000), 3);
+  await counts(entry(9_999), 3);
   // Tab reaches the first name, and the arrows everything else.
   await counts(logs.locator("table [tabindex='0']"), 1);
   await button(logs, "S1").focus();

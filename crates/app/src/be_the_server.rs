@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use flotilla_course::{QUESTION_SETS, QuestionSet, ServerQuestion};
+use flotilla_course::{Figure, QUESTION_SETS, QuestionSet, ServerQuestion};
 use flotilla_decision::{Dilemma, QuizAnswer};
 use flotilla_raft::Time;
 use flotilla_simulator::scenario::FigureScript;
@@ -110,11 +110,10 @@ impl QuestionRound {
         else {
             return Ok(());
         };
-        let figure = FigureScript::parse(&text?)
-            .map_err(|_| format!("this is not the file of the question `{id}`"))?;
+        let figure = Figure::read_file(id, &text?)?;
         let dilemma = Dilemma::of(&figure).map_err(|why| format!("{id}: {why}"))?;
 
-        self.files[place] = Some((Arc::new(figure), dilemma));
+        self.files[place] = Some((figure, dilemma));
         if self.shown.is_none() {
             self.show_question();
         }

@@ -24,6 +24,7 @@ pub enum Route {
     /// The end of the run that demonstrates the change with this name.
     Rule(String),
     Contents,
+    AllLessons,
     /// The results for these words, or else all questions.
     Search(String),
     Challenges,
@@ -115,11 +116,12 @@ pub struct RepairChoice {
     pub has_shortcut: bool,
 }
 
-const FIXED: [(Route, &str); 14] = [
+const FIXED: [(Route, &str); 15] = [
     (Route::Lab, ""),
     (Route::Lab, "lab"),
     (Route::FigureTwo, "lab/figure-2"),
     (Route::Contents, "learn"),
+    (Route::AllLessons, "lessons"),
     (Route::Challenges, "challenges"),
     (Route::YourRaft, "your-raft"),
     (Route::Report, "your-raft/report"),

@@ -42,8 +42,9 @@ pub enum Screen {
     Lab,
     /// A run beside the same actions with one change.
     WhatIf,
-    /// The list of lessons.
+    /// The path through the course.
     Contents,
+    AllLessons,
     /// Answers, lessons, rules and terms that fit a question.
     Search,
     /// The map of the challenges.
@@ -93,6 +94,7 @@ impl Screen {
         match self {
             Self::Lab | Self::WhatIf => Place::Lab,
             Self::Contents
+            | Self::AllLessons
             | Self::Search
             | Self::Challenges
             | Self::BeTheServer

@@ -1,8 +1,9 @@
-//! A chapter before a class: a slide for each rule, each diagram and each caption of a figure.
+//! A chapter before a class: a slide for each text, each diagram and each caption of a figure.
 
 use std::sync::Arc;
 
-use flotilla_course::{Figure, OutlineContent, OutlineItem};
+use flotilla_course::{FIGURES, Figure, OutlineContent, OutlineItem, ServerQuestion};
+use flotilla_decision::{Dilemma, QuizQuestion};
 use flotilla_simulator::scenario::FigureScript;
 use flotilla_simulator::scenario::lesson::{Phrase, RuleSwitch};
 use flotilla_simulator::sim::obstacle::Obstacle;
@@ -32,6 +33,8 @@ pub struct Slide {
     /// The end of its address.
     pub name: String,
     pub item: OutlineItem,
+    /// The class answers it before the next caption does.
+    pub question: Option<QuizQuestion>,
     caption: Option<(Arc<FigureScript>, CaptionPlace)>,
 }
 
@@ -98,16 +101,16 @@ impl SlideShow {
                 OutlineItem::all_in(name, text).map_err(|why| format!("{}: {why}", file.path()))?;
             for item in &self.outline {
                 if let OutlineContent::Figure(id) = &item.content {
-                    let figure = Figure::find(id)
+                    let figures = FIGURES.iter().map(|figure| figure.id);
+                    let id = figures
+                        .chain(ServerQuestion::all().map(|question| question.id))
+                        .find(|known| known == id)
                         .ok_or_else(|| format!("this page lacks the figure `{id}`; reload it"))?;
-                    cx.effects
-                        .push(PageEffect::Fetch(SiteFile::Figure(figure.id)));
+                    cx.effects.push(PageEffect::Fetch(SiteFile::Figure(id)));
                 }
             }
-        } else if let SiteFile::Figure(id) = file
-            && let Some(figure) = Figure::find(id)
-        {
-            self.files.push(figure.read(text)?);
+        } else if let SiteFile::Figure(id) = file {
+            self.files.push(Figure::read_file(id, text)?);
         }
 
         if let Some(slides) = slides_of(&self.outline, &self.files) {
@@ -237,22 +240,31 @@ impl SlideShow {
 
 /// `None` while the file of a figure is missing.
 fn slides_of(outline: &[OutlineItem], files: &[Arc<FigureScript>]) -> Option<Vec<Slide>> {
-    let mut slides = Vec::new();
+    let mut slides: Vec<Slide> = Vec::new();
     for item in outline {
-        let mut add = |name, caption| {
-            slides.push(Slide {
-                name,
-                item: item.clone(),
-                caption,
-            })
-        };
         match &item.content {
-            OutlineContent::Rule { id, .. } => add(format!("rule/{id}"), None),
-            OutlineContent::Diagram { id, .. } => add(id.clone(), None),
-            OutlineContent::Figure(figure) => {
-                let file = files.iter().find(|file| file.id() == figure)?;
-                for (id, place) in captions_in_turn(file) {
-                    add(format!("{figure}/{id}"), Some((file.clone(), place)));
+            OutlineContent::Text { id, .. } | OutlineContent::Diagram { id, .. } => {
+                slides.push(Slide {
+                    name: id.clone(),
+                    item: item.clone(),
+                    question: None,
+                    caption: None,
+                })
+            }
+            OutlineContent::Figure(id) => {
+                let file = files.iter().find(|file| file.id() == id)?;
+                let captions = |side| caption_slides(item, file, side);
+                let sides = file.runs.sides();
+                let rule = slides.pop_if(|last| sides.len() > 1 && last.name.starts_with("rule/"));
+
+                slides.extend(captions(None));
+                if let Some(rule) = rule {
+                    // The class sees the failure before the rule that prevents it.
+                    slides.extend(captions(Some(RuleSwitch::Without)));
+                    slides.push(rule);
+                    slides.extend(captions(Some(RuleSwitch::With)));
+                } else {
+                    slides.extend(sides.iter().flat_map(|&side| captions(Some(side))));
                 }
             }
         }
@@ -260,15 +272,24 @@ fn slides_of(outline: &[OutlineItem], files: &[Arc<FigureScript>]) -> Option<Vec
     Some(slides)
 }
 
-/// The id and the place of each caption. The second side begins where it parts from the first.
-fn captions_in_turn(file: &FigureScript) -> Vec<(&str, CaptionPlace)> {
-    let mut captions = Vec::new();
-    for &side in file.runs.sides() {
-        for (index, caption) in file.captions(side).into_iter().enumerate() {
-            if caption.in_figure.side.unwrap_or(file.runs.first_side) == side {
-                captions.push((caption.id.as_str(), CaptionPlace { side, index }));
-            }
-        }
-    }
+/// The captions that only one side has, or with `None` those of both.
+fn caption_slides(
+    item: &OutlineItem,
+    file: &Arc<FigureScript>,
+    only: Option<RuleSwitch>,
+) -> Vec<Slide> {
+    let side = only.unwrap_or(file.runs.first_side);
+    let mut dilemma = Dilemma::of(file).ok();
+    let captions = file.captions(side).into_iter().enumerate();
     captions
+        .filter(|(_, caption)| caption.in_figure.side == only)
+        .map(|(index, caption)| Slide {
+            name: format!("{}/{}", file.id(), caption.id),
+            item: item.clone(),
+            question: dilemma
+                .take_if(|dilemma| dilemma.caption == index)
+                .map(|dilemma| dilemma.quiz.question),
+            caption: Some((file.clone(), CaptionPlace { side, index })),
+        })
+        .collect()
 }

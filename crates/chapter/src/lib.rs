@@ -30,11 +30,11 @@ pub enum Block<'a> {
         id: String,
         about: Annotations<'a>,
     },
-    Rule {
-        text: &'a str,
-        /// Its slide has the address `rule/ID`.
-        id: &'a str,
-    },
+    Rule(&'a str),
+    /// Only the lecture shows it.
+    Slide(SlideBlock<'a>),
+    /// Here the lecture asks the question with this id: one of this chapter, or of *Be the server*.
+    Ask(&'a str),
     Paragraph(&'a str),
     List {
         tag: &'static str,
@@ -42,16 +42,29 @@ pub enum Block<'a> {
     },
     Table(TableBlock<'a>),
     Figure(FigureBlock<'a>),
-    /// Links to lessons of the course, each with its title and its id.
-    Lessons(Vec<(&'a str, &'a str)>),
-    /// A question, and its folded answer.
-    Question(&'a str, &'a str),
+    /// Links to exercises, each with its title.
+    Practice(Vec<(&'a str, LinkTarget<'a>)>),
+    Question(QuestionBlock<'a>),
     /// The words of a button that leads on from the chapter, and its target.
-    Onward(&'a str, OnwardTarget<'a>),
+    Onward(&'a str, LinkTarget<'a>),
 }
 
-pub enum OnwardTarget<'a> {
+pub struct SlideBlock<'a> {
+    /// The end of its address.
+    pub id: &'a str,
+    pub title: &'a str,
+    pub lines: Vec<&'a str>,
+}
+
+pub struct QuestionBlock<'a> {
+    pub id: Option<&'a str>,
+    pub question: &'a str,
+    pub answer: &'a str,
+}
+
+pub enum LinkTarget<'a> {
     Lesson(&'a str),
+    BeTheServer(&'a str),
     /// The name of its file.
     Chapter(&'a str),
 }
@@ -105,7 +118,7 @@ impl<'a> Chapter<'a> {
         Ok(Self {
             name,
             title: title.strip_prefix("# ").ok_or_else(|| wrong(title))?,
-            about: Annotations::parse(about, &["summary", "minutes", "cover"])
+            about: Annotations::parse(about, &["summary", "minutes", "lecture-minutes", "cover"])
                 .ok_or_else(|| wrong(title))?,
             introduction,
             blocks: blocks
@@ -150,15 +163,16 @@ impl<'a> Chapter<'a> {
         let mut texts = vec![self.title, self.introduction];
         for block in &self.blocks {
             match block {
-                Block::Heading { text, .. } | Block::Rule { text, .. } | Block::Paragraph(text) => {
+                Block::Heading { text, .. } | Block::Rule(text) | Block::Paragraph(text) => {
                     texts.push(text)
                 }
                 Block::List { items, .. } => texts.extend(items),
                 Block::Table(table) => texts.extend(table.texts()),
                 Block::Figure(figure) => texts.extend(figure.texts()),
-                Block::Question(question, answer) => texts.extend([question, answer]),
+                Block::Question(block) => texts.extend([block.question, block.answer]),
+                Block::Slide(slide) => texts.extend([&slide.title].into_iter().chain(&slide.lines)),
                 Block::Onward(words, _) => texts.push(words),
-                Block::Lessons(_) => {}
+                Block::Practice(_) | Block::Ask(_) => {}
             }
         }
         texts
@@ -169,12 +183,23 @@ impl<'a> Chapter<'a> {
         let mut texts = vec![self.title];
         for block in &self.blocks {
             match block {
-                Block::Heading { text, .. } | Block::Rule { text, .. } => texts.push(text),
+                Block::Heading { text, .. } => texts.push(text),
+                Block::Slide(slide) => texts.extend([&slide.title].into_iter().chain(&slide.lines)),
+                Block::Question(block) if block.id.is_some() => {
+                    texts.extend([block.question, block.answer])
+                }
                 Block::Figure(figure) if figure.is_diagram() => texts.extend(figure.texts()),
                 _ => {}
             }
         }
         texts
+    }
+
+    pub fn question(&self, id: &str) -> Option<&QuestionBlock<'a>> {
+        self.blocks.iter().find_map(|block| match block {
+            Block::Question(question) if question.id == Some(id) => Some(question),
+            _ => None,
+        })
     }
 
     pub fn figures(&self) -> impl Iterator<Item = &FigureBlock<'a>> {
@@ -199,29 +224,34 @@ impl<'a> Block<'a> {
                     .map(list_item)
                     .collect::<Option<_>>()?,
             }),
-            ("**Practise:**", [_]) => Some(Self::Lessons(
-                rest.split(" · ").map(lesson_link).collect::<Option<_>>()?,
+            ("**Practise:**", [_]) => Some(Self::Practice(
+                rest.split(" · ").map(course_link).collect::<Option<_>>()?,
             )),
             ("**Next:**", [_]) => {
-                let (words, file) = link_parts(rest)?;
-                let target = match lesson_link(rest) {
-                    Some((_, id)) => OnwardTarget::Lesson(id),
-                    None => OnwardTarget::Chapter(file),
-                };
-                Some(Self::Onward(words, target))
+                course_link(rest).map(|(words, target)| Self::Onward(words, target))
             }
-            (_, [line]) if line.starts_with("<details>") => {
+            ("<!--", [_]) => Annotations::parse(lines, &["ask"])?
+                .get("ask")
+                .map(Self::Ask),
+            ("<!--", [_, title, lines @ .., "-->"]) => Some(Self::Slide(SlideBlock {
+                id: rest.strip_prefix("slide: ")?,
+                title,
+                lines: lines.to_vec(),
+            })),
+            (_, [line, about @ ..]) if line.starts_with("<details>") => {
                 let inside = line.strip_prefix("<details><summary>")?;
                 let (question, answer) = inside
                     .strip_suffix("</details>")?
                     .split_once("</summary>")?;
-                Some(Self::Question(question, answer))
+                let id = Annotations::parse(about, &["id"])?.get("id");
+                Some(Self::Question(QuestionBlock {
+                    id,
+                    question,
+                    answer,
+                }))
             }
             ("##", [_, about @ ..]) => Self::heading(rest, about),
-            (_, [text, about @ ..]) if text.starts_with(RULE) => Some(Self::Rule {
-                text,
-                id: Annotations::parse(about, &["id"])?.get("id")?,
-            }),
+            (_, [text]) if text.starts_with(RULE) => Some(Self::Rule(text)),
             (_, [text]) if !text.starts_with('#') && !text.starts_with("<!--") => {
                 Some(Self::Paragraph(text))
             }
@@ -260,7 +290,16 @@ fn link_parts(link: &str) -> Option<(&str, &str)> {
     link.strip_prefix('[')?.strip_suffix(')')?.split_once("](")
 }
 
-fn lesson_link(link: &str) -> Option<(&str, &str)> {
-    let (title, file) = link_parts(link)?;
-    Some((title, file.strip_prefix("lessons/")?.strip_suffix(".toml")?))
+fn course_link(link: &str) -> Option<(&str, LinkTarget<'_>)> {
+    let (words, file) = link_parts(link)?;
+    let target = match file
+        .strip_suffix(".toml")
+        .and_then(|path| path.split_once('/'))
+    {
+        Some(("lessons", id)) => LinkTarget::Lesson(id),
+        Some(("figures", id)) => LinkTarget::BeTheServer(id),
+        Some(_) => return None,
+        None => LinkTarget::Chapter(file),
+    };
+    Some((words, target))
 }

@@ -37,12 +37,20 @@ impl Figure {
     /// # Errors
     /// If the text is not the file of this figure.
     pub fn read(&self, text: &str) -> Result<Arc<FigureScript>, String> {
+        Self::read_file(self.id, text)
+    }
+
+    /// Also reads a question of *Be the server*.
+    ///
+    /// # Errors
+    /// If the text is not the file with this id.
+    pub fn read_file(id: &str, text: &str) -> Result<Arc<FigureScript>, String> {
         let script = FigureScript::parse(text)
             .ok()
-            .filter(|script| script.id() == self.id);
+            .filter(|script| script.id() == id);
         script
             .map(Arc::new)
-            .ok_or_else(|| format!("this is not the file of the figure `{}`", self.id))
+            .ok_or_else(|| format!("this is not the file of the figure `{id}`"))
     }
 
     /// One side as a run for a lecture, with a stop for each caption.

@@ -1,4 +1,4 @@
-//! Picks from the Markdown of a chapter what a class sees: its rules, diagrams and figures, each under its heading.
+//! Picks from the Markdown of a chapter what a class sees: its texts, questions, diagrams and figures, each under its heading.
 
 use flotilla_chapter::{Block, Chapter};
 use flotilla_simulator::scenario::lesson::Phrase;
@@ -13,14 +13,18 @@ pub struct OutlineItem {
 #[derive(Clone, Debug)]
 #[doc(hidden)]
 pub enum OutlineContent {
-    /// Its bold words stand between `**`.
-    Rule { id: String, text: Phrase },
+    /// The bold words of a line stand between `**`.
+    Text {
+        id: String,
+        title: Phrase,
+        lines: Vec<Phrase>,
+    },
     Diagram {
         id: String,
         alternative: Phrase,
         caption: Phrase,
     },
-    /// Has its id.
+    /// Has its id. A question of *Be the server* is a figure too.
     Figure(String),
 }
 
@@ -39,10 +43,24 @@ impl OutlineItem {
                     heading = phrase(text);
                     continue;
                 }
-                Block::Rule { text, id } => OutlineContent::Rule {
-                    id: (*id).to_owned(),
-                    text: phrase(text),
+                Block::Slide(slide) => OutlineContent::Text {
+                    id: slide.id.to_owned(),
+                    title: phrase(slide.title),
+                    lines: slide.lines.iter().copied().map(phrase).collect(),
                 },
+                Block::Ask(id) if let Some(asked) = chapter.question(id) => {
+                    let slide = |id, lines| OutlineContent::Text {
+                        id,
+                        title: phrase(asked.question),
+                        lines,
+                    };
+                    items.push(Self {
+                        heading: heading.clone(),
+                        content: slide(format!("question/{id}"), Vec::new()),
+                    });
+                    slide(format!("answer/{id}"), vec![phrase(asked.answer)])
+                }
+                Block::Ask(id) => OutlineContent::Figure((*id).to_owned()),
                 Block::Figure(figure) => match figure.caption {
                     Some(caption) => OutlineContent::Diagram {
                         id: figure.id.to_owned(),
@@ -54,8 +72,9 @@ impl OutlineItem {
                 Block::Paragraph(_)
                 | Block::List { .. }
                 | Block::Table(_)
-                | Block::Lessons(_)
-                | Block::Question(..)
+                | Block::Rule(_)
+                | Block::Practice(_)
+                | Block::Question(_)
                 | Block::Onward(..) => continue,
             };
             items.push(Self {

@@ -26,13 +26,6 @@ impl DemonstrationStop {
         (!self.steps.is_empty()).then(|| list(labels, lang))
     }
 
-    /// `true` if the changed run elects, commits, or gives a client a result.
-    pub fn makes_progress(&self) -> bool {
-        self.changed
-            .iter()
-            .any(|(_, line)| milestone(line).is_some())
-    }
-
     /// The times at which something happens, in order. The last one is that of the stop.
     pub fn times(&self) -> Vec<Time> {
         let lines = self.changed.iter().chain(&self.twin).map(|&(at, _)| at);

@@ -48,6 +48,14 @@ pub(super) fn show(address: &str, is_new_page: bool) {
 }
 
 pub(super) fn listen(app: &AppHandle) {
+    // *Back* from a chapter may restore this page as it was, without the progress that the chapter has stored.
+    app.listen(&["pageshow"], |app, _| {
+        let shows_path = app.state().route() == Route::Contents;
+        if shows_path {
+            app.send(Msg::Go(Route::Contents));
+        }
+    });
+
     // Browsers also fire this event when only the fragment changes.
     app.listen(&["popstate"], |app, _| {
         history::forget_waiting();

@@ -22,7 +22,6 @@ use flotilla_app::learn::{CardMsg, LearnMsg, NotesMsg, REPLIES_KEY};
 use flotilla_app::{App, Msg, MsgOutcome};
 use flotilla_text::i18n::Lang;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
-use gloo_timers::callback::Timeout;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 

@@ -318,12 +318,12 @@ impl Workbench {
         let what_if = self.what_if(cause, &sentence);
         let class = cause.is_root().then_some("is-root");
         let Some(occasion) = cause.occasion else {
-            return html! { <li {class}><p class="why-moment"><span>{ sentence }</span>{ " " }<small>{ texts.setting() }</small></p>{ what_if }</li> };
+            return html! { <li {class}><p class="why-moment">{ sentence }{ " " }<small>{ texts.setting() }</small></p>{ what_if }</li> };
         };
 
         // A card decides where its playhead stands.
         if self.is_card() {
-            return html! { <li {class}><p class="why-moment"><span>{ sentence }</span>{ " " }<small>{ occasion.at.rounded() }</small></p></li> };
+            return html! { <li {class}><p class="why-moment">{ sentence }{ " " }<small>{ occasion.at.rounded() }</small></p></li> };
         }
 
         let visit = |question| self.on_why(WhyAct::Visit(occasion, question));

@@ -3,7 +3,7 @@
 use std::fs;
 
 use anyhow::{Context, Error, Result};
-use flotilla_chapter::{Block, Chapter, OnwardTarget};
+use flotilla_chapter::{Block, Chapter, LinkTarget, QuestionBlock};
 
 use super::edition::{Edition, PlainPage, TO_LESSON};
 use super::figure::{self, FigureHtml};
@@ -75,7 +75,7 @@ pub(super) fn page(chapter: &Chapter<'_>, edition: &Edition, program: &str) -> R
         description: translated(chapter.introduction),
         sections,
         html: html + figure::DOWNLOAD,
-        scripts: Some(figure::script_tag() + program),
+        scripts: Some(figure::script_tags() + program),
     })
 }
 
@@ -84,7 +84,8 @@ fn block_html(block: &Block<'_>, chapter: &str, edition: &Edition) -> Result<Str
     let plain = |english: &str| escaped(edition.translated(Some(chapter), english));
     Ok(match block {
         Block::Heading { text, id, .. } => format!("<h2 id=\"{id}\">{}</h2>\n", plain(text)),
-        Block::Rule { text, .. } => {
+        Block::Slide(_) | Block::Ask(_) => String::new(),
+        Block::Rule(text) => {
             format!("<div class=\"rule\">{}</div>\n", element("p", text))
         }
         Block::Paragraph(text) => element("p", text),
@@ -94,19 +95,16 @@ fn block_html(block: &Block<'_>, chapter: &str, edition: &Edition) -> Result<Str
         }
         Block::Table(table) => table::html(table, chapter, edition),
         Block::Figure(figure) => FigureHtml(figure).in_chapter(edition)?,
-        Block::Lessons(lessons) => lesson_links(lessons, edition),
-        Block::Question(question, answer) => format!(
+        Block::Practice(links) => practice_links(links, edition)?,
+        Block::Question(QuestionBlock {
+            question, answer, ..
+        }) => format!(
             "<details>{}{}</details>\n",
             element("summary", question),
             element("p", answer)
         ),
         Block::Onward(words, target) => {
-            let address = match target {
-                OnwardTarget::Lesson(id) => edition.address_in_app(&format!("lesson/{id}")),
-                OnwardTarget::Chapter(file) => {
-                    chapter_address(file).with_context(|| format!("{file} is no chapter"))?
-                }
-            };
+            let address = address_of(target, edition)?;
             format!(
                 "<p class=\"onward\"><a href=\"{address}\">{}</a></p>\n",
                 plain(words)
@@ -115,20 +113,34 @@ fn block_html(block: &Block<'_>, chapter: &str, edition: &Edition) -> Result<Str
     })
 }
 
-/// A lesson's own file provides the translations of its title.
-fn lesson_links(lessons: &[(&str, &str)], edition: &Edition) -> String {
-    let links = lessons.iter().map(|&(title, id)| {
-        format!(
+fn address_of(target: &LinkTarget<'_>, edition: &Edition) -> Result<String> {
+    Ok(match target {
+        LinkTarget::Lesson(id) => edition.address_in_app(&format!("lesson/{id}")),
+        LinkTarget::BeTheServer(id) => edition.address_in_app(&format!("be-the-server/{id}")),
+        LinkTarget::Chapter(file) => {
+            chapter_address(file).with_context(|| format!("{file} is no chapter"))?
+        }
+    })
+}
+
+fn practice_links(links: &[(&str, LinkTarget<'_>)], edition: &Edition) -> Result<String> {
+    let mut html = format!(
+        "<p class=\"sources practise\"><span>{}</span>",
+        edition.label(TO_LESSON)
+    );
+    for (title, target) in links {
+        // A lesson's own file provides the translations of its title.
+        let context = match target {
+            LinkTarget::Lesson(id) => Some(*id),
+            LinkTarget::BeTheServer(_) | LinkTarget::Chapter(_) => None,
+        };
+        html += &format!(
             "<a href=\"{}\">{}</a>",
-            edition.address_in_app(&format!("lesson/{id}")),
-            escaped(edition.translated(Some(id), title))
-        )
-    });
-    format!(
-        "<p class=\"sources practise\"><span>{}</span>{}</p>\n",
-        edition.label(TO_LESSON),
-        String::from_iter(links)
-    )
+            address_of(target, edition)?,
+            escaped(edition.translated(context, title))
+        );
+    }
+    Ok(html + "</p>\n")
 }
 
 pub(super) fn element(tag: &str, english: &str, chapter: &str, edition: &Edition) -> String {

@@ -19,6 +19,16 @@ pub const TO_LESSON: &str = "Try it in a lesson";
 pub const TO_CHANGE: &str = "See what another rule would do";
 pub const TO_CHAPTER: &str = "Read more in “{title}”";
 
+/// The address and the label of each place in the header.
+const PLACES: [(&str, &str); 6] = [
+    ("lab", "Lab"),
+    ("learn", "Learn"),
+    ("rules", "Rules"),
+    ("logs", "Exam questions"),
+    ("your-raft", "Your Raft"),
+    ("teach", "Teach"),
+];
+
 /// Stands for the site's version until the build knows it. With the version in their addresses, the files of a page
 /// cannot come from an older site in a cache.
 pub const VERSION: &str = "VERSION-OF-THE-SITE";
@@ -89,6 +99,8 @@ impl Edition<'_> {
                 scripts = page.scripts.as_deref().unwrap_or_default(),
                 title = escaped(&page.title),
                 tags = self.tags(page),
+                name = page.name,
+                places = self.place_links(),
                 ask = self.link_to_app("search", ASK),
                 article = page.html,
                 navigation = navigation(pages, page),
@@ -97,6 +109,11 @@ impl Edition<'_> {
             fs::write(site.join(path(self.code(), page)), html)?;
         }
         Ok(())
+    }
+
+    fn place_links(&self) -> String {
+        let links = PLACES.map(|(address, label)| self.link_to_app(address, label));
+        format!("<div class=\"places\">{}</div>", links.concat())
     }
 
     /// The code and the name of each language.
@@ -150,6 +167,7 @@ mod tests {
     fn labels_are_texts_of_the_page() {
         let page = concat!(
             include_str!("../../../src/ui/places/learn/search.rs"),
+            include_str!("../../../src/ui/texts/page.rs"),
             include_str!("../../../src/ui/widgets/manual.rs")
         );
         for label in [
@@ -161,7 +179,10 @@ mod tests {
             TO_LESSON,
             TO_CHANGE,
             TO_CHAPTER,
-        ] {
+        ]
+        .into_iter()
+        .chain(PLACES.map(|(_, label)| label))
+        {
             assert!(page.contains(&format!("\"{label}\";")), "{label}");
         }
     }

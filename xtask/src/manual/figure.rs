@@ -28,6 +28,8 @@ pub const LABELS: [&str; 8] = [TRY_IT, CRASH, BACK, NEXT, RETURN, AGAIN, WITHOUT
 /// A figure has these buttons only if its thing to try quotes them. The lab has the same labels.
 const ON_DEMAND: [&str; 2] = ["Write", "Heal"];
 
+const SCRIPTS: [&str; 2] = ["figures.js", "bookmark.js"];
+
 /// `start.js` fills this in, and `figures.js` moves it into the figure that the reader has pressed.
 pub const DOWNLOAD: &str = "<span id=\"download\"><progress aria-labelledby=\"loading\" value=\"0\"></progress>\
      <span id=\"loading\" role=\"status\"></span></span>\n";
@@ -192,11 +194,13 @@ fn picture(file: &str, alternative: &str, language: &str) -> Result<String> {
     ))
 }
 
-pub fn script_tag() -> String {
-    format!("<script src=\"../figures.js?{VERSION}\" defer></script>")
+pub fn script_tags() -> String {
+    SCRIPTS
+        .map(|name| format!("<script src=\"../{name}?{VERSION}\" defer></script>"))
+        .concat()
 }
 
-/// Writes the pictures and the script of the figures.
+/// Writes the pictures of the figures, and the scripts of a chapter.
 pub fn write_files(site: &Path, languages: &[&str]) -> Result<()> {
     let folder = root().join(PICTURES);
     let mut files = Vec::new();
@@ -219,9 +223,11 @@ pub fn write_files(site: &Path, languages: &[&str]) -> Result<()> {
     for file in &files {
         copy(file, file)?;
     }
-    fs::copy(
-        root().join("src/js/figures.js"),
-        site.join("answers/figures.js"),
-    )?;
+    for name in SCRIPTS {
+        fs::copy(
+            root().join("src/js").join(name),
+            site.join("answers").join(name),
+        )?;
+    }
     Ok(())
 }

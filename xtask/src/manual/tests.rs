@@ -208,6 +208,7 @@ fn chapter_refuses_what_it_cannot_show() {
         "A wrapped\nparagraph.",
         "- A wrapped\nitem.",
         "### Deeper",
+        "<!-- slide: unclosed\nA title\nA line.",
         "## Unclosed {#anchor",
         "| no | dashes |\n| a | b |",
         "| short | row |\n| --- | --- |\n| a |",

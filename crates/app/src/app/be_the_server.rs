@@ -4,6 +4,7 @@ use flotilla_course::{QUESTION_SETS, ServerQuestion};
 
 use super::App;
 use crate::be_the_server::{QuestionRound, RoundMsg};
+use crate::learn::LearnMsg;
 use crate::note::Note;
 use crate::screen::Screen;
 
@@ -48,6 +49,15 @@ impl App {
         if self.screen() == Screen::BeTheServer {
             self.cx.show(Screen::Contents);
             self.cx.note = Some(Note::Unfetched(why));
+        }
+    }
+
+    /// The last lesson of a chapter leads to the next open question.
+    pub(super) fn on_learn(&mut self, msg: LearnMsg) {
+        let before = self.screen();
+        self.learn.update(msg, &mut self.cx);
+        if before == Screen::Card && self.screen() == Screen::BeTheServer {
+            self.open_question("");
         }
     }
 

@@ -320,7 +320,7 @@ impl App {
 
             Msg::Edit => self.edit(),
             Msg::Editor(msg) => self.on_editor(msg),
-            Msg::Learn(msg) => self.learn.update(msg, &mut self.cx),
+            Msg::Learn(msg) => self.on_learn(msg),
             Msg::Rules(msg) => {
                 let work = self.rules.update(msg, &mut self.cx);
                 self.start_work(work, Msg::Rules);
@@ -585,6 +585,7 @@ impl App {
             Screen::Submission => Some(&self.grading.watched.run.session),
             Screen::Contents
             | Screen::Search
+            | Screen::AllLessons
             | Screen::Challenges
             | Screen::Recap(_)
             | Screen::Rules

@@ -47,7 +47,9 @@ impl App {
     /// The screen from which the user came to this one, if this one only shows a part of it.
     pub fn way_back(&self) -> Option<Route> {
         match self.screen() {
-            Screen::Recap(_) | Screen::BeTheServer | Screen::Challenges => Some(Route::Contents),
+            Screen::Recap(_) | Screen::AllLessons | Screen::BeTheServer | Screen::Challenges => {
+                Some(Route::Contents)
+            }
             Screen::WhatIf => {
                 Some(self.route_of(self.what_if.as_ref()?.asked.home.unwrap_or(Screen::Lab)))
             }
@@ -81,6 +83,7 @@ impl App {
                 None => self.route_of(Screen::Lab),
             },
             Screen::Contents => Route::Contents,
+            Screen::AllLessons => Route::AllLessons,
             Screen::Challenges => Route::Challenges,
             Screen::BeTheServer => self.round().map_or(Route::Contents, QuestionRound::route),
             Screen::Search => Route::Search(self.learn.search.clone()),
@@ -215,6 +218,7 @@ impl App {
             }
 
             Route::Contents => self.learn.show_contents(cx),
+            Route::AllLessons => self.learn.show_all_lessons(cx),
             Route::Challenges => self.learn.show_challenges(cx),
             Route::Search(words) => {
                 self.learn.search = words;

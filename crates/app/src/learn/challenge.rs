@@ -4,12 +4,14 @@ use flotilla_course::{CHALLENGES, RULE_CHALLENGES};
 use flotilla_timeline::share::{SharedRun, decode, encode};
 
 use super::homework::shown_branch;
-use super::{Learn, LessonState, ReaderProgress};
+use super::{ChallengeResult, Learn, LessonState, ReaderProgress};
 use crate::context::Context;
 use crate::effect::SiteFile;
 use crate::host::StorageArea;
 use crate::route::CardRoute;
 use crate::screen::Screen;
+
+const ATTEMPTS: &str = "flotilla-attempt";
 
 /// `true` if the address belongs to the challenges, but names none of them.
 pub(super) fn is_unknown(route: &CardRoute) -> bool {
@@ -30,6 +32,16 @@ impl Learn {
         for lesson in [&CHALLENGES, &RULE_CHALLENGES] {
             self.library.request(SiteFile::Lesson(lesson.id), cx);
         }
+    }
+
+    /// `true` if the reader has opened this challenge in this tab, and has neither solved it nor seen its solution.
+    pub fn is_attempting(&self, key: &str) -> bool {
+        let has_opened = self.reading.as_ref().is_some_and(|card| card.key() == key)
+            || self
+                .storage
+                .recall(StorageArea::Tab, &format!("{ATTEMPTS}/{key}"))
+                .is_some();
+        has_opened && self.progress.of_challenge(key) == ChallengeResult::Open
     }
 
     pub(super) fn keep_challenge(&self) {
@@ -81,6 +93,5 @@ impl Learn {
 }
 
 fn storage_key(card: &LessonState) -> Option<String> {
-    (card.card().is_challenge && !card.is_custom)
-        .then(|| format!("flotilla-attempt/{}", card.key()))
+    (card.card().is_challenge && !card.is_custom).then(|| format!("{ATTEMPTS}/{}", card.key()))
 }

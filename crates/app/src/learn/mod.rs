@@ -10,6 +10,7 @@ mod homework;
 pub mod library;
 mod navigation;
 mod opening;
+mod path;
 mod progress;
 mod reading;
 mod recap;
@@ -28,6 +29,7 @@ pub use homework::{HandIn, Homework, WorkSummary};
 use library::Library;
 pub use navigation::NextStop;
 pub use opening::PendingLesson;
+pub use path::PathPart;
 pub use progress::{CardStatus, ChallengeResult, ReaderProgress, key};
 pub use reading::{Choice, LessonState, NextAction};
 pub use recap::Tile;
@@ -323,6 +325,11 @@ impl Learn {
         if let Some(stored) = ReaderProgress::load(&self.storage) {
             self.progress = stored;
         }
+        self.library.request_lessons(cx);
+    }
+
+    pub(crate) fn show_all_lessons(&mut self, cx: &mut Context) {
+        cx.show(Screen::AllLessons);
         self.library.request_lessons(cx);
     }
 

@@ -6,7 +6,7 @@ use flotilla_course::{AnswerRun, CHALLENGES, CardMoment, LessonSeries, RULE_CHAL
 use flotilla_simulator::scenario::Step;
 
 use super::reading::{Choice, LessonState, NextAction};
-use super::{CardMsg, Learn, library};
+use super::{CardMsg, Learn, PathPart, library};
 use crate::context::Context;
 use crate::effect::PageEffect;
 use crate::route::CardRoute;
@@ -25,8 +25,9 @@ pub enum NextStop {
     /// *How Raft works*, which is a page of its own.
     HowRaftWorks,
     Lesson(&'static str),
+    BeTheServer,
     Recap(LessonSeries),
-    Contents,
+    AllLessons,
     Challenges,
     HandIn,
     /// Ends a presentation.
@@ -57,7 +58,7 @@ impl Learn {
             return NextStop::HowRaftWorks;
         }
         let Some(series) = LessonSeries::of(&lesson.id) else {
-            return NextStop::Contents;
+            return NextStop::AllLessons;
         };
 
         // A link may have led past the first cards.
@@ -70,9 +71,10 @@ impl Learn {
         self.stop_after_lesson(&lesson.id, series)
     }
 
-    /// The next lesson of the series, or else its recap.
+    /// The next lesson of the series, or else its recap or the next part of the path.
     fn stop_after_lesson(&self, id: &str, series: LessonSeries) -> NextStop {
-        let lessons = series.lessons();
+        let part = PathPart::of_lesson(id);
+        let lessons = part.map_or_else(|| series.lessons(), PathPart::lessons);
         let mut others = lessons.split(|other| other.id == id);
         let earlier = others.next().unwrap_or_default();
         let later = others.next().unwrap_or_default();
@@ -89,6 +91,9 @@ impl Learn {
 
         match later.first() {
             Some(next) => NextStop::Lesson(next.id),
+            None if part.and_then(PathPart::following) == Some(PathPart::BeTheServer) => {
+                NextStop::BeTheServer
+            }
             None => NextStop::Recap(series),
         }
     }
@@ -299,7 +304,8 @@ impl Learn {
             (_, NextStop::Lesson(id)) => self.open_anew(CardRoute::of_course(id, ""), cx),
             (_, NextStop::Recap(series)) => self.show_recap(series, cx),
             (_, NextStop::Teach) => cx.show(Screen::Teach),
-            (_, NextStop::Contents) => self.show_contents(cx),
+            (_, NextStop::AllLessons) => self.show_all_lessons(cx),
+            (_, NextStop::BeTheServer) => cx.show(Screen::BeTheServer),
             (_, NextStop::Challenges) => self.show_challenges(cx),
             (_, NextStop::HandIn) => self.homework.show_work(&card, cx),
         }

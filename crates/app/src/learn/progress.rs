@@ -132,6 +132,14 @@ impl ReaderProgress {
         self.cards.get(&key).copied()
     }
 
+    /// The rest of the last key that begins with `prefix`.
+    pub(super) fn last_under(&self, prefix: &str) -> Option<&str> {
+        self.cards
+            .keys()
+            .rev()
+            .find_map(|key| key.strip_prefix(prefix))
+    }
+
     /// The numbers of the lesson's questions and tasks that are done or excused, and that were right at the first try.
     pub fn tally(&self, lesson: &CourseLesson) -> (usize, usize) {
         let done = lesson.asked.iter().filter_map(|card| {

@@ -12,8 +12,6 @@ use flotilla_timeline::{BranchId, Moment};
 use crate::session::told_violation;
 use crate::session::view::Scene;
 
-const PICTURES: usize = 3;
-
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PredictedVerdict {
     Unsafe,
@@ -36,18 +34,12 @@ impl PredictedVerdict {
     }
 }
 
-/// The changed run at one of its stops.
-pub struct KeyPicture {
-    /// The position of the stop.
-    pub stop: usize,
-    pub scene: Rc<Scene>,
-}
-
 pub struct JudgedRules {
     pub judgement: Judgement,
     /// Empty without a run.
     pub stops: Vec<DemonstrationStop>,
-    pub pictures: Vec<KeyPicture>,
+    /// The end of the run.
+    pub harm: Option<Rc<Scene>>,
 }
 
 impl JudgedRules {
@@ -55,7 +47,9 @@ impl JudgedRules {
         let demonstration = judgement.demonstration.as_ref();
         let stops = demonstration.map_or_else(Vec::new, Demonstration::stops);
         Self {
-            pictures: demonstration.map_or_else(Vec::new, |shown| pictures(shown, &stops)),
+            harm: demonstration
+                .zip(stops.last())
+                .map(|(shown, last)| scene_at(shown, last)),
             stops,
             judgement,
         }
@@ -99,48 +93,14 @@ fn start(demonstration: &Demonstration) -> Run {
     Run::new(scenario.clone(), scenario.seed)
 }
 
-/// Only the last picture marks the suspects of the violation.
-fn key_picture(run: &Run, stop: usize, is_last: bool) -> KeyPicture {
-    let suspects = match told_violation(run.monitor().violations()) {
-        Some(violation) if is_last => violation.detail.suspects(),
-        _ => Suspects::default(),
-    };
+fn scene_at(demonstration: &Demonstration, stop: &DemonstrationStop) -> Rc<Scene> {
+    let mut run = start(demonstration);
+    run.run_to(stop.at);
+    let suspects = told_violation(run.monitor().violations())
+        .map_or_else(Suspects::default, |violation| violation.detail.suspects());
 
-    let mut scene = Scene::still_with(run, suspects);
+    let mut scene = Scene::still_with(&run, suspects);
     scene.client = None;
     scene.flights.clear();
-    KeyPicture {
-        stop,
-        scene: Rc::new(scene),
-    }
-}
-
-/// Shows the ending, the fork, and the latest of the other stops that tell most.
-fn pictures(demonstration: &Demonstration, stops: &[DemonstrationStop]) -> Vec<KeyPicture> {
-    let last = stops.len() - 1;
-    let weight = |&place: &usize| {
-        let stop = &stops[place];
-        let is_key = place == last || demonstration.forks_at(stop);
-        let shows_start = place == 0 && !demonstration.changed.scenario.config.start.is_empty();
-        (
-            is_key,
-            stop.makes_progress(),
-            shows_start,
-            !stop.changed.is_empty(),
-        )
-    };
-
-    let mut chosen = Vec::from_iter(0..stops.len());
-    while chosen.len() > PICTURES {
-        let lightest = chosen.iter().copied().min_by_key(weight);
-        chosen.retain(|&place| Some(place) != lightest);
-    }
-
-    let mut run = start(demonstration);
-    let mut pictures = Vec::new();
-    for stop in chosen {
-        run.run_to(stops[stop].at);
-        pictures.push(key_picture(&run, stop, stop == last));
-    }
-    pictures
+    Rc::new(scene)
 }

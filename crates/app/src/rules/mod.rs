@@ -16,7 +16,7 @@ use flotilla_rules::{
 };
 use flotilla_text::i18n::{Lang, list};
 use flotilla_timeline::share::ShareError;
-pub use judged::{JudgedRules, KeyPicture, PredictedVerdict};
+pub use judged::{JudgedRules, PredictedVerdict};
 pub use playback::Playback;
 
 use crate::context::Context;
@@ -44,8 +44,7 @@ pub enum RulesMsg {
     Predict(Option<PredictedVerdict>),
     SearchLonger,
     Judged(Box<Judgement>),
-    /// Opens the run at this stop.
-    Watch(usize),
+    Watch,
 }
 
 /// The things that a reader does with the changed rules in another place.
@@ -247,8 +246,8 @@ impl RulesState {
                 }
                 None
             }
-            RulesMsg::Watch(stop) => {
-                self.watch(Some(stop), cx);
+            RulesMsg::Watch => {
+                self.watch(Some(0), cx);
                 None
             }
         }

@@ -15,6 +15,7 @@ mod lessons;
 mod marking;
 mod memory;
 mod outcomes;
+mod path;
 mod places;
 mod presenting;
 mod random;

@@ -355,7 +355,7 @@ fn button(tab: &Tab, number: u8) -> Option<Msg> {
         (Screen::Card, 1) => Msg::Edit,
         (Screen::Card, _) => card(CardMsg::GoOn),
         (Screen::Rules, 0) => Msg::Rules(RulesMsg::Predict(None)),
-        (Screen::Rules, 1) => Msg::Rules(RulesMsg::Watch(1)),
+        (Screen::Rules, 1) => Msg::Rules(RulesMsg::Watch),
         (Screen::Rules, _) => Msg::UseRules(RulesUse::Try),
         (Screen::Demonstration, 0) => Msg::UseRules(RulesUse::Present),
         (Screen::Demonstration, _) => Msg::Act(Act::NextEvent),

@@ -117,7 +117,9 @@ fn shown(tab: &Tab, key: &str) -> Option<Value> {
 fn slide(tab: &Tab) -> Option<Value> {
     let show = tab.app.slides()?;
     Some(match &show.shown()?.item.content {
-        OutlineContent::Rule { text: rule, .. } => json!({ "rule": rule.get(Lang::English) }),
+        OutlineContent::Text { title, lines, .. } => {
+            json!({ "rule": joined([title].into_iter().chain(lines).map(|line| line.get(Lang::English)), " ") })
+        }
         OutlineContent::Diagram { id, .. } => json!({ "diagram": id }),
         OutlineContent::Figure(figure) => {
             let side = show.play.as_ref()?.place().side;
@@ -223,9 +225,11 @@ fn slides_keep_their_addresses() {
     for line in file.lines().filter(|line| !line.starts_with('#')) {
         let (address, content) = line.split_once(' ').unwrap();
         let facts = match (address.split('/').nth(1).unwrap(), content) {
-            ("rule", words) => json!({ "rule": format!("…{words}…") }),
             (id, "diagram") => json!({ "diagram": id }),
-            (id, side) => json!({ "figure": id, "has_rule": side == "with" }),
+            (id, side @ ("with" | "without")) => {
+                json!({ "figure": id, "has_rule": side == "with" })
+            }
+            (_, words) => json!({ "rule": format!("…{words}…") }),
         };
 
         tab.visit(&format!("teach/{address}"));

@@ -40,7 +40,7 @@ fn reader_predicts_and_watches_both_runs_to_the_harm() {
         PredictedVerdict::Stuck.is_right(judgement(&tab)),
         Some(false)
     );
-    send(&mut tab, RulesMsg::Watch(0));
+    send(&mut tab, RulesMsg::Watch);
     assert_eq!(tab.address(), "rules/forget-vote/run");
     let stops = tab.app.rules().judged().unwrap().stops.clone();
     for stop in &stops[1..] {

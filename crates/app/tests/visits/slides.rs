@@ -11,7 +11,7 @@ use flotilla_app::session::WhyAct;
 use flotilla_app::session::act::{Act, LectureAct};
 use flotilla_app::slides::{SlideMsg, SlideShow};
 use flotilla_app::stepper::CaptionPhase;
-use flotilla_course::{CHAPTERS, FIGURES};
+use flotilla_course::{CHAPTERS, FIGURES, Figure, OutlineContent, ServerQuestion};
 use flotilla_simulator::scenario::lesson::RuleSwitch;
 use flotilla_timeline::share::Lecture;
 
@@ -39,19 +39,27 @@ fn on_each_slide(mut check: impl FnMut(&mut Tab)) {
 
 fn page_down(tab: &mut Tab) {
     tab.send(Msg::Slide(SlideMsg::Turn { back: false }));
-    while tab.app.session().is_playing() {
+    while show(tab).phase() == CaptionPhase::Approaching {
         tab.send(Msg::Tick(0.1));
     }
 }
 
 #[test]
-fn remote_reaches_every_rule_diagram_and_caption_once() {
+fn remote_reaches_every_text_diagram_and_caption_once() {
     for name in CHAPTERS.iter().map(|chapter| chapter.name) {
         let text = project_file(&format!("course/{name}.md"));
-        let mut count =
-            text.matches("**The rule:**").count() + text.matches(".diagram.svg").count();
-        for figure in FIGURES.iter().filter(|figure| figure.chapter == name) {
-            count += project_file(&format!("course/figures/{}.toml", figure.id))
+        let mut count = text.matches("<!-- slide: ").count()
+            + 2 * text.matches("<!-- id: ").count()
+            + text.matches(".diagram.svg").count();
+        let figures = FIGURES
+            .iter()
+            .filter(|figure| figure.chapter == name)
+            .map(|figure| figure.id);
+        let asked = ServerQuestion::all()
+            .map(|question| question.id)
+            .filter(|id| text.contains(&format!("<!-- ask: {id} ")));
+        for id in figures.chain(asked) {
+            count += project_file(&format!("course/figures/{id}.toml"))
                 .matches("caption = ")
                 .count();
         }
@@ -133,7 +141,7 @@ fn each_side_becomes_a_run_of_the_users_lecture() {
         tab.act(Act::GoToStop(last));
         assert_eq!(world(&tab).digest(), shown, "{caption}");
         assert_eq!(tab.app.session().caption(), Some(caption));
-        sides += 1;
+        sides += usize::from(Figure::find(play.figure().id()).is_some());
     });
     assert_eq!(
         sides,
@@ -167,4 +175,39 @@ fn why_asks_about_the_decision_of_the_caption() {
             assert_eq!(show(tab).phase(), CaptionPhase::Waiting);
         }
     });
+}
+
+#[test]
+fn failure_comes_before_the_rule_that_prevents_it() {
+    let tab = open("rule/6");
+    let SlideShow { slides, index, .. } = show(&tab);
+    let side_of = |index: usize| {
+        show(&open(&slides[index].name))
+            .play
+            .as_ref()
+            .map(|play| play.place().side)
+    };
+    assert_eq!(side_of(index - 1), Some(RuleSwitch::Without));
+    assert_eq!(side_of(index + 1), Some(RuleSwitch::With));
+}
+
+#[test]
+fn lectures_have_short_texts_and_ask_the_class() {
+    for chapter in CHAPTERS {
+        let tab = Tab::open(&Rc::default(), &format!("teach/{}", chapter.name));
+        let slides = &show(&tab).slides;
+        let questions = slides
+            .iter()
+            .filter(|slide| slide.question.is_some() || slide.name.starts_with("question/"));
+        assert!(questions.count() >= 3, "{}", chapter.name);
+
+        for slide in slides {
+            if let OutlineContent::Text { lines, .. } = &slide.item.content {
+                let words = lines
+                    .iter()
+                    .flat_map(|line| line.get(tab.app.lang()).split(' '));
+                assert!(words.count() <= 40, "{}", slide.name);
+            }
+        }
+    }
 }

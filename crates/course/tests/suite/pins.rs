@@ -4,7 +4,7 @@
 
 use std::fs;
 
-use flotilla_chapter::{Block, Chapter};
+use flotilla_chapter::{Block, Chapter, SlideBlock};
 use flotilla_course::{CHAPTERS, FIGURES, Figure, FigureMoment};
 use flotilla_raft::{LogIndex, Role};
 use flotilla_simulator::sim::Server;
@@ -56,13 +56,16 @@ fn each_anchor_and_each_slide_is_pinned() {
 fn addresses_of(block: Block<'_>) -> (Vec<String>, Vec<String>) {
     match block {
         Block::Heading { id, .. } => (vec![id], Vec::new()),
-        Block::Rule { id, text } => {
+        Block::Slide(SlideBlock {
+            id, title: text, ..
+        }) => {
             let longest = text
                 .split(|letter: char| !letter.is_alphabetic())
+                .filter(|word| !word.starts_with("with"))
                 .max_by_key(|word| word.len());
             (
                 Vec::new(),
-                vec![format!("rule/{id} {}", longest.unwrap_or_default())],
+                vec![format!("{id} {}", longest.unwrap_or_default())],
             )
         }
         Block::Figure(block) if block.is_diagram() => (

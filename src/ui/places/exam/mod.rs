@@ -31,6 +31,7 @@ use texts::ExamTexts;
 use yew::prelude::*;
 
 use crate::ui::browser::AppHandle;
+use crate::ui::places::learn::RoundTexts;
 use crate::ui::widgets::button::{button, link};
 use crate::ui::widgets::hooks::CLUSTER;
 use crate::ui::widgets::text::Lang;
@@ -108,6 +109,7 @@ pub(super) fn screen(bench: &Workbench) -> Html {
                 <div class="buttons">
                     { button("quiet", texts.copy_link(), app.on(|_| Msg::CopyLink)) }
                     if attempt.is_some() { { button("quiet", texts.print(), print) } }
+                    { link("button quiet", RoundTexts::new(texts.lang()).title(), &Route::BeTheServer(String::new())) }
                     { link("button", other_screen, &Route::Exam(route)) }
                 </div>
                 <p class="exam-note" role="status">{ for problem }</p>

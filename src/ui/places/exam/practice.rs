@@ -21,7 +21,6 @@ impl ExamView<'_> {
         let exercise = &attempt.exercise;
         let task = html! {
             <>
-                if !self.is_homework() { { self.exercise_choices(attempt) } }
                 <p class="exam-aside">{ texts.level(exercise.id.level, LEVELS) }</p>
                 <p class="exam-task">{ exercise.task(texts.lang()) }</p>
                 <p class="exam-aside">{ texts.boxes() }</p>
@@ -99,6 +98,7 @@ impl ExamView<'_> {
                 <div key="result">
                     if is_checked && let Ok(marks) = attempt.marks() { { self.result(attempt, &marks) } }
                 </div>
+                if !self.is_homework() { { self.exercise_choices(attempt) } }
             </>
         }
     }

@@ -1,184 +1,277 @@
-//! The first screen of *Learn*, a map of the course: the tour, the chapters, their lessons, the proof and the challenges.
+//! The first screen of *Learn*: one path through the course, and the ways that lead further.
 
-use flotilla_app::learn::{Cover, Learn, LearnMsg, library};
-use flotilla_app::route::{ExamRoute, Route};
-use flotilla_course::{CHAPTERS, CourseChapter, FigureMoment, LessonSeries, PATH, Part, TOUR};
-use flotilla_text::i18n::labelled;
+use flotilla_app::learn::{Cover, Learn, LearnMsg, PathPart, library};
+use flotilla_app::route::{CardRoute, Route};
+use flotilla_course::{CHAPTERS, FigureMoment, LessonSeries, Part, TOUR};
+use flotilla_text::i18n::{catalogue, labelled, paragraph};
 use yew::prelude::*;
 
-use super::lesson_list::{LessonList, lesson_result, lesson_title};
+use super::lesson_list::{lesson_result, lesson_title};
 use super::progress_file::progress_buttons;
 use super::texts::LessonTexts;
-use super::{ChallengeTexts, SearchTexts, challenge, open_lesson, press, search};
+use super::{ChallengeTexts, RoundTexts, SearchTexts, open_lesson, press, search};
 use crate::ui::browser::AppHandle;
 use crate::ui::views::stage::CoverImage;
-use crate::ui::widgets::button::{button, button_with, link};
+use crate::ui::widgets::button::{button_with, link};
 use crate::ui::widgets::hooks::CLUSTER;
 use crate::ui::widgets::manual::plain_page;
 
-/// The name of the figure's moment that stands for the tour.
-const TOUR_COVER: &str = "candidate";
+catalogue! {
+    PathTexts {
+        start: "Start" as "tour";
+        go_on: "Continue" as "path";
+        again: "Again" as "path";
+        length(minutes: u32): "About {minutes} minutes.";
+        bookmark(section: &str): "You were at “{section}”.";
+        predict: "Predict what happens";
+        predict_again: "Predict again";
+        lessons(count: usize): "{count} lessons, in the order of the chapter.";
+        further: "Go further";
+        all_lessons_are: "By the sections of the two chapters.";
+        questions_are: "Short answers, each with an example.";
+    }
+}
 
 struct Contents<'a> {
     app: &'a AppHandle,
     learn: &'a Learn,
     texts: LessonTexts,
+    path_texts: PathTexts,
+    next: Option<PathPart>,
 }
 
 pub(in crate::ui::places) fn contents(app: &AppHandle) -> Html {
     let state = app.state();
     let learn = state.learn();
-    let lang = state.lang();
-    let texts = LessonTexts::new(lang);
-    let lessons = LessonList { app, learn, texts };
-    let page = Contents { app, learn, texts };
-
-    let library_status = if learn.library.is_loading() {
-        Some(texts.loading())
-    } else if library::all().any(|lesson| learn.library.lesson(lesson.id).is_none()) {
-        Some(texts.not_all())
-    } else {
-        None
+    let texts = LessonTexts::new(state.lang());
+    let page = Contents {
+        app,
+        learn,
+        texts,
+        path_texts: PathTexts::new(state.lang()),
+        next: learn.progress.next_part(),
     };
 
     html! {
-        <main key="contents" class="place stack-top contents" id={CLUSTER} tabindex="-1">
-            <header class="row-lines">
-                <h2>{ texts.learn() }</h2>
-                <div class="row-lines">
-                    { link("", texts.proof(), &Route::Recap(LessonSeries::PROOF)) }
-                    { link("", ChallengeTexts::new(lang).title(), &Route::Challenges) }
-                    <a href={plain_page("index", lang)}>{ SearchTexts::new(lang).title() }</a>
-                </div>
+        <main key="contents" class="place course" id={CLUSTER} tabindex="-1">
+            <h2>{ texts.learn() }</h2>
+            <ol class="path stack">{ for (1..).zip(PathPart::all()).map(|(number, part)| page.part(number, part)) }</ol>
+            <div class="further">
                 { search::form(app) }
-            </header>
-            <div class="course-tiles">
-                { page.tour() }
-                { for (1..).zip(CHAPTERS).map(|(number, chapter)| page.chapter(number, chapter)) }
+                { page.open_work() }
+                { page.further() }
+                { progress_buttons(app, learn, texts) }
             </div>
-            { page.path() }
-            <section class="all-lessons" aria-label={texts.lessons()}>
-                { for (1..).zip(CHAPTERS).map(|(number, chapter)| lessons.of_chapter(number, chapter)) }
-                if !learn.progress.is_empty() { <p class="marks-key">{ format!("✓ {} · ★ {}", texts.is_done(), texts.first_try()) }</p> }
-                if let Some(status) = library_status { <p role="status">{ status }</p> }
-            </section>
-            { lessons.of_proof() }
-            { challenge::list(learn, lang) }
-            { progress_buttons(app, learn, texts) }
         </main>
     }
 }
 
 impl Contents<'_> {
-    /// A newcomer's next step is the tour.
-    fn is_newcomer(&self) -> bool {
-        self.learn.progress.is_empty() && self.learn.reading.is_none()
+    fn part(&self, number: u32, part: PathPart) -> Html {
+        let (title, summary) = self.words(part);
+        html! {
+            <li class="tile" aria-current={(self.next == Some(part)).then_some("step")}>
+                if self.learn.progress.has_finished(part) {
+                    <b class="good" role="img" aria-label={self.texts.is_done()}>{ "✓" }</b>
+                } else {
+                    <b aria-hidden="true">{ number }</b>
+                }
+                <div class="cover" aria-hidden="true">
+                    if let Some(of) = self.cover(part) { <CoverImage {of} turn={number} is_thumbnail=true /> }
+                </div>
+                <div>
+                    <h3>{ &title }</h3>
+                    { self.summary(part, &summary) }
+                </div>
+                { self.opener(part, &title) }
+            </li>
+        }
     }
 
-    /// Leads to the lesson that the reader left unfinished, or else along the path, the proof and the exercises.
-    fn onward_button(&self) -> Html {
-        let Self { app, learn, texts } = *self;
-        if let Some(card) = &learn.reading
-            && library::find(&card.lesson.id).is_none_or(|lesson| !learn.progress.is_done(lesson))
-        {
-            let name = texts.go_on(card.lesson.title.get(texts.lang()));
-            return link("button primary", &name, &Route::Card(card.route()));
-        }
-
-        if let (done, Some(next)) = learn.progress.in_part(Part::Path) {
-            let title = lesson_title(next, learn, texts);
-            let name = if done == 0 {
-                texts.begin(&title)
-            } else {
-                texts.go_on(&title)
-            };
-            return button("primary", &name, open_lesson(app, next));
-        }
-
-        if let (_, Some(next)) = learn.progress.in_part(Part::PROOF) {
-            return button(
-                "primary",
-                &texts.go_on(&lesson_title(next, learn, texts)),
-                open_lesson(app, next),
-            );
-        }
-
-        let exercises = Route::Exam(ExamRoute::Exercise(None));
-        link("button primary", texts.practise(), &exercises)
-    }
-
-    fn tour(&self) -> Html {
-        let Self { app, learn, texts } = *self;
-        let title = lesson_title(TOUR.id, learn, texts);
-        let class = classes!(self.is_newcomer().then_some("primary"));
-        let label = labelled(texts.start_tour(), &title, texts.lang());
-        let start = html! {
-            <>
-                <button type="button" {class} aria-label={label} onclick={open_lesson(app, TOUR.id)}>{ texts.start_tour() }</button>
-                { for lesson_result(&TOUR, learn, texts) }
-            </>
-        };
-        tile(
-            TOUR_COVER,
-            texts.begin_here(),
-            &title,
-            texts.tour_is(),
-            start,
-        )
-    }
-
-    fn chapter(&self, number: usize, chapter: &CourseChapter) -> Html {
-        let texts = self.texts;
+    /// The title and the summary.
+    fn words(&self, part: PathPart) -> (String, String) {
+        let Self {
+            learn,
+            texts,
+            path_texts,
+            ..
+        } = *self;
         let lang = texts.lang();
-        let title = chapter.title.get(lang);
-        let label = labelled(texts.read_chapter(), title, lang);
-        let read = html! { <a class="button" href={plain_page(chapter.name, lang)} aria-label={label}>{ texts.read_chapter() }</a> };
-        let length = texts.chapter_length(number, chapter.minutes);
-        tile(
-            chapter.cover,
-            &length,
-            title,
-            chapter.summary.get(lang),
-            read,
-        )
+        match part {
+            PathPart::Tour => (
+                lesson_title(TOUR.id, learn, texts),
+                texts.tour_is().to_owned(),
+            ),
+            PathPart::Chapter(chapter) => {
+                let about = match learn.progress.bookmark(chapter) {
+                    Some(section) if !learn.progress.has_finished(part) => {
+                        path_texts.bookmark(section.heading.get(lang))
+                    }
+                    _ => chapter.summary.get(lang).to_owned(),
+                };
+                (
+                    chapter.title.get(lang).to_owned(),
+                    paragraph([about, path_texts.length(chapter.minutes)], lang),
+                )
+            }
+            PathPart::Lessons(chapter) => {
+                let title = if *chapter == CHAPTERS[0] {
+                    path_texts.predict()
+                } else {
+                    path_texts.predict_again()
+                };
+                (title.to_owned(), path_texts.lessons(part.lessons().len()))
+            }
+            PathPart::BeTheServer => {
+                let texts = RoundTexts::new(lang);
+                (texts.title().to_owned(), texts.summary().to_owned())
+            }
+        }
     }
 
-    /// The way onward, the questions that are due, and the progress along the ten lessons.
-    fn path(&self) -> Html {
-        let Self { app, learn, texts } = *self;
-        let progress = match learn.progress.in_part(Part::Path) {
-            (0, _) => texts.path_is(PATH.iter().map(|(_, minutes)| minutes).sum()),
-            (done, _) => texts.lessons_done(done, PATH.len()),
+    fn cover(&self, part: PathPart) -> Option<Cover> {
+        let figure = match part {
+            PathPart::Tour => "candidate",
+            PathPart::Chapter(chapter) => chapter.cover,
+            PathPart::BeTheServer => "refused",
+            PathPart::Lessons(_) => return self.learn.library.cover(part.lessons().last()?.id),
         };
+        FigureMoment::find(figure).map(Cover::Figure)
+    }
+
+    /// That of several lessons unfolds them.
+    fn summary(&self, part: PathPart, summary: &str) -> Html {
+        let Self {
+            app, learn, texts, ..
+        } = *self;
+        let items = learn.progress.items_done(part);
+        let done = items.iter().filter(|&&is_done| is_done).count();
+        let words = html! {
+            <>{ summary }{ " " }if done > 0 && items.len() > 1 { <span class="good">{ texts.lessons_done(done, items.len()) }</span> }</>
+        };
+        if !matches!(part, PathPart::Lessons(_)) {
+            return html! { <p>{ words }</p> };
+        }
+
+        let lessons = part.lessons().into_iter().map(|lesson| {
+            let name = html! { <>{ lesson_title(lesson.id, learn, texts) }{ " " }{ lesson_result(lesson, learn, texts) }</> };
+            html! { <li>{ button_with("quiet", name, open_lesson(app, lesson.id)) }</li> }
+        });
+        html! { <details><summary>{ words }</summary><ol>{ for lessons }</ol></details> }
+    }
+
+    fn opener(&self, part: PathPart, title: &str) -> Html {
+        let progress = &self.learn.progress;
+        let name = if progress.has_finished(part) {
+            self.path_texts.again()
+        } else if progress.has_begun(part) {
+            self.path_texts.go_on()
+        } else {
+            self.path_texts.start()
+        };
+        let class = classes!("button", (self.next == Some(part)).then_some("primary"));
+        html! { <a {class} href={self.address(part)} aria-label={labelled(name, title, self.texts.lang())}>{ name }</a> }
+    }
+
+    /// Leads to where the reader has left the part, or to the start of a finished one.
+    fn address(&self, part: PathPart) -> String {
+        let progress = &self.learn.progress;
+        match part {
+            PathPart::Chapter(chapter) => {
+                let page = plain_page(chapter.name, self.texts.lang());
+                match progress.bookmark(chapter) {
+                    Some(section) if !progress.has_finished(part) => {
+                        format!("{page}#{}", section.anchor)
+                    }
+                    _ => page,
+                }
+            }
+            PathPart::BeTheServer => format!("#{}", Route::BeTheServer(String::new())),
+            PathPart::Tour | PathPart::Lessons(_) => {
+                let lessons = part.lessons();
+                let left = self
+                    .unfinished_card()
+                    .filter(|card| PathPart::of_lesson(&card.lesson) == Some(part));
+                let open = lessons
+                    .iter()
+                    .find(|lesson| !progress.is_done(lesson))
+                    .unwrap_or(&lessons[0]);
+                format!(
+                    "#{}",
+                    Route::Card(left.unwrap_or_else(|| CardRoute::of_course(open.id, "")))
+                )
+            }
+        }
+    }
+
+    fn unfinished_card(&self) -> Option<CardRoute> {
+        let card = self.learn.reading.as_ref()?;
+        let is_done = library::find(&card.lesson.id)
+            .is_some_and(|lesson| self.learn.progress.is_done(lesson));
+        (!is_done).then(|| card.route())
+    }
+
+    /// An unfinished lesson beside the path, the questions that are due, and the recap of a finished path.
+    fn open_work(&self) -> Html {
+        let Self {
+            app, learn, texts, ..
+        } = *self;
+        let left = self
+            .unfinished_card()
+            .filter(|card| PathPart::of_lesson(&card.lesson).is_none());
         let due = learn.due().count();
         let review = html! { <>{ texts.repeat() }{ " " }<span class="due">{ due }</span></> };
 
         html! {
-            <section class="path next-step row-lines" aria-label={texts.path()}>
-                if !self.is_newcomer() { { self.onward_button() } }
+            <>
+                if let Some((route, card)) = left.zip(learn.reading.as_ref()) {
+                    { link("button", &texts.go_on(card.lesson.title.get(texts.lang())), &Route::Card(route)) }
+                }
                 if due > 0 { { button_with("", review, press(app, || LearnMsg::Review)) } }
-                <b>{ texts.path() }</b>
-                <p>{ progress }</p>
-                { link("", texts.recap(), &Route::Recap(LessonSeries::PATH)) }
-                { link("", texts.practise(), &Route::Exam(ExamRoute::Exercise(None))) }
-            </section>
+                if self.next.is_none() { { link("button primary", texts.recap(), &Route::Recap(LessonSeries::PATH)) } }
+            </>
         }
     }
-}
 
-/// `cover` names the moment of a figure.
-fn tile(cover: &str, overline: &str, title: &str, summary: &str, action: Html) -> Html {
-    html! {
-        <section class="tile">
-            <div class="cover" aria-hidden="true">
-                if let Some(moment) = FigureMoment::find(cover) { <CoverImage of={Cover::Figure(moment)} is_thumbnail=true /> }
-            </div>
-            <div class="column">
-                <p class="card-place">{ overline }</p>
-                <h3>{ title }</h3>
-                <p class="hint">{ summary }</p>
-                <div class="buttons">{ action }</div>
-            </div>
-        </section>
+    fn further(&self) -> Html {
+        let Self {
+            learn,
+            texts,
+            path_texts,
+            ..
+        } = *self;
+        let lang = texts.lang();
+        let challenges = ChallengeTexts::new(lang);
+        let proof = match learn.progress.in_part(Part::PROOF) {
+            (_, Some(open)) => Route::Card(CardRoute::of_course(open, "")),
+            (_, None) => Route::Recap(LessonSeries::PROOF),
+        };
+        let ways = [
+            (
+                challenges.title(),
+                challenges.about(),
+                format!("#{}", Route::Challenges),
+            ),
+            (texts.proof(), texts.proof_is(), format!("#{proof}")),
+            (
+                texts.finish(),
+                path_texts.all_lessons_are(),
+                format!("#{}", Route::AllLessons),
+            ),
+            (
+                SearchTexts::new(lang).title(),
+                path_texts.questions_are(),
+                plain_page("index", lang),
+            ),
+        ];
+
+        html! {
+            <>
+                <h3>{ path_texts.further() }</h3>
+                <ul class="stack">
+                    for (title, about, href) in ways { <li class="tile"><a {href}>{ title }</a><p>{ about }</p></li> }
+                </ul>
+            </>
+        }
     }
 }

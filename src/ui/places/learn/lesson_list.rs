@@ -1,6 +1,6 @@
-//! The lessons on the map of the course, each under the section that explains it.
+//! All lessons, each under the section that explains it.
 
-use flotilla_app::learn::Learn;
+use flotilla_app::learn::{Learn, library};
 use flotilla_app::route::Route;
 use flotilla_course::{CHAPTERS, CourseChapter, CourseLesson, LessonSeries, PATH, Part};
 use flotilla_text::i18n::labelled;
@@ -11,17 +11,44 @@ use super::texts::LessonTexts;
 use crate::ui::browser::AppHandle;
 use crate::ui::views::stage::CoverImage;
 use crate::ui::widgets::button::link;
+use crate::ui::widgets::hooks::CLUSTER;
 use crate::ui::widgets::manual::section_link;
 
-pub(super) struct LessonList<'a> {
-    pub app: &'a AppHandle,
-    pub learn: &'a Learn,
-    pub texts: LessonTexts,
+pub(in crate::ui::places) fn all_lessons(app: &AppHandle) -> Html {
+    let state = app.state();
+    let learn = state.learn();
+    let texts = LessonTexts::new(state.lang());
+    let lessons = LessonList { app, learn, texts };
+
+    html! {
+        <main key="lessons" class="place stack-top contents" id={CLUSTER} tabindex="-1">
+            <header class="row-lines">
+                <h2>{ texts.finish() }</h2>
+                { link("", &labelled(texts.recap(), texts.path(), texts.lang()), &Route::Recap(LessonSeries::PATH)) }
+            </header>
+            <section class="all-lessons" aria-label={texts.lessons()}>
+                { for (1..).zip(CHAPTERS).map(|(number, chapter)| lessons.of_chapter(number, chapter)) }
+                if !learn.progress.is_empty() { <p class="marks-key">{ format!("✓ {} · ★ {}", texts.is_done(), texts.first_try()) }</p> }
+                if learn.library.is_loading() {
+                    <p role="status">{ texts.loading() }</p>
+                } else if library::all().any(|lesson| learn.library.lesson(lesson.id).is_none()) {
+                    <p role="status">{ texts.not_all() }</p>
+                }
+            </section>
+            { lessons.of_proof() }
+        </main>
+    }
+}
+
+struct LessonList<'a> {
+    app: &'a AppHandle,
+    learn: &'a Learn,
+    texts: LessonTexts,
 }
 
 impl LessonList<'_> {
     /// The lessons without a section follow those of the last chapter.
-    pub fn of_chapter(&self, number: usize, chapter: &CourseChapter) -> Html {
+    fn of_chapter(&self, number: usize, chapter: &CourseChapter) -> Html {
         let texts = self.texts;
         let practised = chapter
             .sections
@@ -47,7 +74,7 @@ impl LessonList<'_> {
         }
     }
 
-    pub fn of_proof(&self) -> Html {
+    fn of_proof(&self) -> Html {
         let texts = self.texts;
         html! {
             <section class="proof-stage stack" aria-label={texts.proof()}>

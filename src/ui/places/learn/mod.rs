@@ -1,4 +1,4 @@
-//! *Learn*: the map of the course, the search, a recap, and a card above the cluster.
+//! *Learn*: the path, all lessons, the search, a recap, and a card above the cluster.
 
 mod argument;
 mod bar;
@@ -33,6 +33,7 @@ use flotilla_simulator::scenario::lesson::{PicturePart, Show, Task};
 pub(crate) use header::{due_count, from_lab, invitation, position, to_composer};
 pub(crate) use homework::hand_in_dialog;
 pub(super) use homework::{name_form, outcome, worth};
+pub(super) use lesson_list::all_lessons;
 pub(super) use recap::recap;
 pub(super) use report::report;
 pub(super) use search::search;

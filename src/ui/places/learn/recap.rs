@@ -47,7 +47,7 @@ pub(in crate::ui::places) fn recap(app: &AppHandle, series: LessonSeries) -> Htm
                         { button("primary", texts.next_lesson(), open_lesson(app, lesson.id)) }
                     }
                     <button type="button" disabled={first.is_none()} onclick={|_| print()}>{ texts.print() }</button>
-                    { link("button", texts.finish(), &Route::Contents) }
+                    { link("button", texts.finish(), &Route::AllLessons) }
                 </div>
             </header>
             { match recap {
@@ -71,7 +71,7 @@ fn map(texts: LessonTexts) -> Html {
                 <div class="buttons">
                     { to_practice("button primary", texts) }
                     <button type="button" onclick={|_| print()}>{ texts.print() }</button>
-                    { link("button", texts.finish(), &Route::Contents) }
+                    { link("button", texts.finish(), &Route::AllLessons) }
                 </div>
             </header>
             <ProofMap />

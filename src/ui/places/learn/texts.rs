@@ -91,10 +91,6 @@ catalogue! {
         answered_wrong: "Wrong" as "answer";
         not_answered: "Not answered";
         copy_yourself: "Copy this link, and paste it where you hand in your homework:";
-        begin_here: "Begin here";
-        start_tour: "Start" as "tour";
-        chapter_length(number: usize, minutes: u32): "Chapter {number} · {minutes} minutes";
-        read_chapter: "Read" as "chapter";
         practise_chapter(number: usize): "Practise chapter {number}";
         /// The heading of the lessons that belong to no section of a chapter.
         remaining: "Putting it together";
@@ -104,11 +100,9 @@ catalogue! {
         not_all: "Some lessons could not be loaded.";
         nothing_found: "No lesson matches your search.";
         path: "The ten lessons";
-        path_is(minutes: u32): "Begin with the lessons that have a picture. You need about {minutes} minutes.";
         lesson_number(number: u32): "Lesson {number}";
         minutes(minutes: u32): "{minutes} min";
         lessons_done(done: usize, all: usize): "{done} of {all} done";
-        begin(title: &str): "Start: {title}";
         go_on(title: &str): "Continue: {title}";
         /// The lessons to which the path leads.
         proof: "Why Raft is safe";

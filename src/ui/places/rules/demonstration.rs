@@ -10,7 +10,7 @@ use flotilla_text::i18n::{between_sentences, paragraph};
 use yew::prelude::*;
 
 use super::texts::RulesTexts;
-use super::verdict::{present, tone};
+use super::verdict::{on_present, tone};
 use crate::ui::places::learn::LessonTexts;
 use crate::ui::widgets::button::{button, link};
 use crate::ui::widgets::hooks::focus;
@@ -51,7 +51,7 @@ pub(in crate::ui::places) fn demonstration(bench: &Workbench) -> Option<Html> {
         <footer class="row-lines apart foot-bar">
             { link("button quiet", texts.to_verdict(), &state.way_back()?) }
             { captions.controls() }
-            { present(&bench.app, texts) }
+            { button("quiet", texts.present(), on_present(&bench.app)) }
         </footer>
     };
     Some(bench.twins(TwinScreen {

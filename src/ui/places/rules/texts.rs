@@ -46,12 +46,11 @@ catalogue! {
         premises: "The argument rests on other clauses";
         no_run: "No run can show that a change is harmless. This verdict rests on the argument above.";
 
-        run(count: usize): "A run with one server" | "A run with {count} servers" for count;
         watch: "Watch the run";
-        watch_from(number: usize): "Watch from step {number}";
         with_raft: "With Raft's rules";
         with_change: "With the changed rules";
         try_it: "Try in the lab";
+        for_teachers: "For teachers";
         present: "Present";
         homework: "Add to the homework";
         effect_on_proof: "What this does to the proof";

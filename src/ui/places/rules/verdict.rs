@@ -3,24 +3,22 @@
 use flotilla_app::Msg;
 use flotilla_app::by_address::ByAddress;
 use flotilla_app::job::JobKind;
-use flotilla_app::learn::{ChallengeResult, Cover, key};
+use flotilla_app::learn::{Cover, key};
 use flotilla_app::route::{CardRoute, Route, RulesStage};
 use flotilla_app::rules::{
-    Inquiry, JudgedRules, KeyPicture, PredictedVerdict, RuleSearch, RulesMsg, RulesState, RulesUse,
+    Inquiry, JudgedRules, PredictedVerdict, RuleSearch, RulesMsg, RulesState, RulesUse,
     rules_address,
 };
-use flotilla_course::{Part, RULE_CHALLENGES};
+use flotilla_course::{Part, RULE_CHALLENGES, ServerQuestion};
 use flotilla_raft::{Policy, RuleChange};
-use flotilla_rules::{
-    ChangedRule, Demonstration, Judgement, JudgingProgress, ProofDamage, RuleSet, RuleVerdict,
-};
+use flotilla_rules::{ChangedRule, Judgement, JudgingProgress, ProofDamage, RuleSet, RuleVerdict};
 use flotilla_text::i18n::labelled;
 use yew::prelude::*;
 
 use super::old_and_new;
 use super::texts::RulesTexts;
 use crate::ui::browser::AppHandle;
-use crate::ui::places::learn::ChallengeTexts;
+use crate::ui::places::learn::{ChallengeTexts, RoundTexts};
 use crate::ui::places::teach::fill_screen;
 use crate::ui::texts::RunTexts;
 use crate::ui::views::proof_map::ProofMap;
@@ -29,6 +27,8 @@ use crate::ui::widgets::button::{button, button_with, link, named_button};
 use crate::ui::widgets::hooks::{RULE_VERDICT, focus};
 use crate::ui::widgets::icon::{self, icon};
 use crate::ui::widgets::lesson_link::to_lesson;
+use crate::ui::widgets::menu::Item;
+use crate::ui::widgets::popover::{Dropdown, menu_panel};
 use crate::ui::widgets::text::Decimal;
 
 /// The picture of the invitation: a candidate wins without a committed entry.
@@ -78,12 +78,11 @@ pub(super) const fn tone(verdict: RuleVerdict) -> &'static str {
     }
 }
 
-pub(super) fn present(app: &AppHandle, texts: RulesTexts) -> Html {
-    let onclick = app.on(|_| {
+pub(super) fn on_present<E: 'static>(app: &AppHandle) -> Callback<E> {
+    app.on(|_| {
         fill_screen();
         Msg::UseRules(RulesUse::Present)
-    });
-    button("quiet", texts.present(), onclick)
+    })
 }
 
 struct VerdictCard<'a> {
@@ -156,7 +155,8 @@ impl VerdictCard<'_> {
                 <div class="predictions stack">{ for PredictedVerdict::ALL.map(answer) }</div>
                 <div class="buttons">
                     { button("", texts.skip(), self.send(|| RulesMsg::Predict(None))) }
-                    { self.try_it("quiet") }
+                    { self.level_link("button quiet") }
+                    { self.try_it() }
                     { self.copy_link() }
                 </div>
             </>
@@ -190,17 +190,13 @@ impl VerdictCard<'_> {
         let lang = texts.lang();
         let judgement = &judged.judgement;
         let has_run = judgement.demonstration.is_some();
-        let watch = html! { <>{ icon(icon::PLAY) }{ texts.watch() }</> };
-        let homework = self.app.on(|_| Msg::UseRules(RulesUse::SetAsHomework));
-        let level = self.level();
-        let reason = judgement.reason.get(lang);
-        // The reason and the pictures of the run would solve the level.
-        let hides_run = has_run
-            && level.as_ref().is_some_and(|level| {
-                let key = key(&level.lesson, &level.card);
-                self.app.state().learn().progress.of_challenge(&key) == ChallengeResult::Open
-            });
-        let level = level.map(Route::Card);
+        let solution =
+            html! { <>{ self.harm(judged) }<p class="lead">{ judgement.reason.get(lang) }</p></> };
+        let is_attempting = self
+            .app
+            .state()
+            .learn()
+            .is_attempting(&key(RULE_CHALLENGES.id, &self.address()));
         let level_texts = ChallengeTexts::new(lang);
 
         html! {
@@ -208,30 +204,20 @@ impl VerdictCard<'_> {
                 { self.changes(!has_run) }
                 <div role="status">
                     <h3 class={tone(judgement.verdict)}>{ self.rules.set.headline(judgement, lang) }</h3>
-                    <p class="lead">{ self.prediction(judgement) }if !hides_run { { &reason } }{ " " }{ self.lesson() }</p>
+                    { self.prediction(judgement) }
                 </div>
-                if let Some(demonstration) = &judgement.demonstration {
-                    if hides_run && let Some(level) = &level {
-                        <p class="homework-offer row-wraps apart">{ level_texts.find_run() }{ link("button primary", level_texts.break_it(), level) }</p>
-                        <details key={level.to_string()} class="level-solution">
-                            <summary>{ level_texts.show_solution() }</summary>
-                            <p>{ reason }</p>
-                            { self.run(demonstration, judged) }
-                        </details>
-                    } else {
-                        { self.run(demonstration, judged) }
-                    }
-                } else if judgement.verdict == RuleVerdict::Harmless {
-                    <p class="sub">{ texts.no_run() }</p>
+                if is_attempting {
+                    <p class="homework-offer row-wraps apart">{ level_texts.find_run() }{ self.level_link("button primary") }</p>
+                    <details key={self.address()} class="level-solution"><summary>{ level_texts.show_solution() }</summary>{ solution }</details>
+                } else {
+                    { solution }
                 }
+                if !has_run && judgement.verdict == RuleVerdict::Harmless { <p class="sub">{ texts.no_run() }</p> }
+                { self.practice(!is_attempting) }
                 <div class="buttons">
-                    if has_run { { button_with(if hides_run { "" } else { "primary" }, watch, self.send(|| RulesMsg::Watch(0))) } }
-                    if !hides_run && let Some(level) = &level { { link("button", level_texts.break_it(), level) } }
                     if !judgement.is_certain() { { button("", texts.search_longer(), self.send(|| RulesMsg::SearchLonger)) } }
-                    { self.try_it("") }
-                    { self.copy_link() }
-                    if has_run { { present(self.app, texts) } }
-                    if judgement.is_certain() { { button("quiet", texts.homework(), homework) } }
+                    { self.try_it() }
+                    { self.teachers_menu(judgement) }
                 </div>
                 { self.premises() }
                 { self.proof_map(judgement) }
@@ -279,7 +265,7 @@ impl VerdictCard<'_> {
             Some(false) => ("", texts.is_wrong(texts.predicted(predicted))),
             None => ("", texts.is_open(texts.predicted(predicted))),
         };
-        Some(html! { <><b {class}>{ text }</b>{ " " }</> })
+        Some(html! { <b {class}>{ text }</b> })
     }
 
     /// A link to the lesson about the change, if there is only one change.
@@ -295,53 +281,89 @@ impl VerdictCard<'_> {
         }
     }
 
-    /// The run in a few pictures, and what Raft's rules do instead.
-    fn run(&self, demonstration: &Demonstration, judged: &JudgedRules) -> Html {
+    /// The end of the run, and what Raft's rules do instead.
+    fn harm(&self, judged: &JudgedRules) -> Option<Html> {
         let texts = self.texts;
         let lang = texts.lang();
+        let demonstration = judged.judgement.demonstration.as_ref()?;
+        let scene = ByAddress::new(judged.harm.as_ref()?);
+        let ending = demonstration.summary(judged.stops.last()?, lang);
+        let watch = html! { <>{ icon(icon::PLAY) }{ texts.watch() }</> };
 
-        let servers = demonstration.changed.scenario.config.nodes.len();
+        Some(html! {
+            <div class="harm">
+                <div class="cover" aria-hidden="true"><StillPicture of={StillSubject::Thumbnail(scene)} /></div>
+                <div class="stack">
+                    <p>{ ending }</p>
+                    <p class="with-raft"><b class="good">{ labelled(texts.with_raft(), "", lang) }</b>{ demonstration.contrast(lang) }</p>
+                    { button_with("primary", watch, self.send(|| RulesMsg::Watch)) }
+                </div>
+            </div>
+        })
+    }
+
+    fn teachers_menu(&self, judgement: &Judgement) -> Html {
+        let texts = self.texts;
+        let mut items = vec![Item::new(
+            RunTexts::new(texts.lang()).copy_link(),
+            self.app.on(|()| Msg::CopyLink),
+        )];
+        if judgement.demonstration.is_some() {
+            items.push(Item::new(texts.present(), on_present(self.app)));
+        }
+        if judgement.is_certain() {
+            items.push(Item::new(
+                texts.homework(),
+                self.app.on(|()| Msg::UseRules(RulesUse::SetAsHomework)),
+            ));
+        }
+
+        let label = texts.for_teachers();
+        html! { <Dropdown id="for-teachers" class="quiet" panel={menu_panel(label, move || items.clone())}>{ label }{ icon(icon::DOWN) }</Dropdown> }
+    }
+
+    /// Links to the lesson, the question and the level about the change.
+    fn practice(&self, has_level: bool) -> Html {
+        let lang = self.texts.lang();
+        let address = self.address();
         html! {
-            <>
-                <ol class="key-pictures" aria-label={texts.run(servers)}>{ for judged.pictures.iter().map(|picture| self.key_picture(picture, demonstration, judged)) }</ol>
-                <p class="with-raft"><b class="good">{ labelled(texts.with_raft(), "", lang) }</b>{ demonstration.contrast(lang) }</p>
-            </>
+            <p class="rule-practice row-lines">
+                { self.lesson() }
+                if let Some(question) = ServerQuestion::all().find(|question| question.rule == address) {
+                    { link("", RoundTexts::new(lang).title(), &Route::BeTheServer(question.id.to_owned())) }
+                }
+                if has_level { { self.level_link("") } }
+            </p>
         }
     }
 
-    fn key_picture(
-        &self,
-        picture: &KeyPicture,
-        demonstration: &Demonstration,
-        judged: &JudgedRules,
-    ) -> Html {
-        let stop = picture.stop;
-        let name = self.texts.watch_from(stop + 1);
-        html! {
-            <li>
-                <button type="button" class="cover" aria-label={name.clone()} title={name} onclick={self.send(move || RulesMsg::Watch(stop))}>
-                    <StillPicture of={StillSubject::Thumbnail(ByAddress::new(&picture.scene))} />
-                </button>
-                <p>{ demonstration.summary(&judged.stops[stop], self.texts.lang()) }</p>
-            </li>
-        }
+    fn address(&self) -> String {
+        rules_address(
+            self.rules.set.policy(),
+            self.rules.set.nodes().unwrap_or_default(),
+        )
+    }
+
+    fn level_link(&self, class: &'static str) -> Option<Html> {
+        Some(link(
+            class,
+            ChallengeTexts::new(self.texts.lang()).break_it(),
+            &Route::Card(self.level()?),
+        ))
     }
 
     /// The level of *Break it yourself* for a single change, if it has one.
     fn level(&self) -> Option<CardRoute> {
-        let name = rules_address(
-            self.rules.set.policy(),
-            self.rules.set.nodes().unwrap_or_default(),
-        );
+        let name = self.address();
         RULE_CHALLENGES
             .asked
             .contains(&name.as_str())
             .then(|| CardRoute::of_course(RULE_CHALLENGES.id, &name))
     }
 
-    fn try_it(&self, class: &'static str) -> Html {
+    fn try_it(&self) -> Html {
         let onclick = self.app.on(|_| Msg::UseRules(RulesUse::Try));
-        button(class, self.texts.try_it(), onclick)
+        button("quiet", self.texts.try_it(), onclick)
     }
 
     fn copy_link(&self) -> Html {

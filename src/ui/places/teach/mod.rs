@@ -12,10 +12,10 @@ mod present;
 mod slides;
 
 use flotilla_app::Msg;
-use flotilla_app::learn::LearnMsg;
+use flotilla_app::learn::{Cover, LearnMsg};
 use flotilla_app::route::Route;
-use flotilla_course::CHAPTERS;
 use flotilla_course::draft::{ItemField, ReadyWorksheet};
+use flotilla_course::{CHAPTERS, FigureMoment};
 use flotilla_text::i18n::catalogue;
 pub(crate) use forecast::{ForecastDialog, ForecastTexts};
 pub(crate) use offer::offer_to_add;
@@ -29,6 +29,7 @@ use yew::prelude::*;
 use crate::ui::browser::AppHandle;
 use crate::ui::browser::files::choose_files;
 use crate::ui::texts::PresentationTexts;
+use crate::ui::views::stage::CoverImage;
 use crate::ui::widgets::button::{button, link};
 use crate::ui::widgets::hooks::CLUSTER;
 use crate::ui::widgets::manual::{self, ManualTopic};
@@ -41,6 +42,7 @@ catalogue! {
         present_is: "Show the run of the lab on a projector, in type that the last row can read. You can crash a server whenever somebody asks.";
         present_tour: "Present “Raft in five minutes”";
         present_chapter(title: &str): "Present “{title}”";
+        lecture_is(number: usize, minutes: u32): "Lecture {number}, about {minutes} minutes. It has slides, live runs and questions for the class.";
         prepare: "Prepare a lecture";
         prepare_is: "Choose the moments at which a run pauses, and write a caption for each. A lecture joins several runs, and you step through it with a remote.";
         go_on: "Continue preparing";
@@ -74,12 +76,15 @@ pub(super) fn overview(app: &AppHandle) -> Html {
         fill_screen();
         Msg::Learn(LearnMsg::PresentTour)
     });
-    let chapters = CHAPTERS.iter().map(|chapter| {
+    let chapters = (1..).zip(CHAPTERS).map(|(number, chapter)| {
         let open = app.on(move |_| {
             fill_screen();
             Msg::Go(Route::Slides(chapter.name, String::new()))
         });
-        button("", &texts.present_chapter(chapter.title.get(lang)), open)
+        let title = chapter.title.get(lang);
+        let picture = html! { if let Some(moment) = FigureMoment::find(chapter.cover) { <CoverImage of={Cover::Figure(moment)} /> } };
+        let class = if number == 1 && !has_talk { "primary" } else { "" };
+        tile(picture, title, &texts.lecture_is(number, chapter.lecture_minutes), vec![button(class, &texts.present_chapter(title), open)])
     });
     let worksheets = ReadyWorksheet::ALL.map(|worksheet| {
         let open = app.on(move |_| Msg::OpenWorksheet(worksheet));
@@ -93,10 +98,10 @@ pub(super) fn overview(app: &AppHandle) -> Html {
                 <p>{ texts.promise() }</p>
                 <OfflineStatus {lang} />
             </header>
+            { for chapters }
             { tile(pictures::run(), texts.present(), texts.present_is(), vec![
-                button(if has_talk { "" } else { "primary" }, PresentationTexts::new(lang).full_screen(), present),
+                button("", PresentationTexts::new(lang).full_screen(), present),
                 button("", texts.present_tour(), present_tour),
-                chapters.collect(),
                 manual::link(ManualTopic::Lecture, lang),
             ]) }
             { tile(pictures::lecture(), texts.prepare(), texts.prepare_is(), vec![
@@ -115,7 +120,7 @@ pub(super) fn overview(app: &AppHandle) -> Html {
     }
 }
 
-fn tile(picture: Html, title: &'static str, about: &'static str, buttons: Vec<Html>) -> Html {
+fn tile(picture: Html, title: &'static str, about: &str, buttons: Vec<Html>) -> Html {
     html! {
         <section class="tile column" aria-label={title}>
             <div class="cover" aria-hidden="true">{ picture }</div>

@@ -1,4 +1,4 @@
-//! A chapter before an audience: one rule, diagram or caption at a time.
+//! A chapter before an audience: one text, diagram or caption at a time.
 
 use flotilla_app::Msg;
 use flotilla_app::chapter::{FigureHeadline, FigurePlay};
@@ -6,8 +6,8 @@ use flotilla_app::session::act::Act;
 use flotilla_app::slides::{SlideMsg, SlideShow};
 use flotilla_app::stepper::CaptionPhase;
 use flotilla_course::OutlineContent;
-use flotilla_simulator::scenario::lesson::RuleSwitch;
-use flotilla_text::i18n::catalogue;
+use flotilla_simulator::scenario::lesson::{Phrase, RuleSwitch};
+use flotilla_text::i18n::{Lang, catalogue};
 use yew::prelude::*;
 
 use crate::ui::views::stage::{FigurePicture, StillPicture, StillSubject};
@@ -41,8 +41,10 @@ pub(in crate::ui::places) fn slides(bench: &Workbench) -> Html {
     let item = show.shown().map(|slide| &slide.item);
 
     let (words, picture) = match (&show.play, item.map(|item| &item.content)) {
-        (Some(play), _) => (figure_words(bench, play), bench.cluster()),
-        (None, Some(OutlineContent::Rule { text, .. })) => (rule(text.get(lang)), Html::default()),
+        (Some(play), _) => (figure_words(bench, show, play), bench.cluster()),
+        (None, Some(OutlineContent::Text { title, lines, .. })) => {
+            (text_slide(title, lines, lang), Html::default())
+        }
         (
             None,
             Some(OutlineContent::Diagram {
@@ -82,15 +84,24 @@ fn narration(class: &'static str, words: Html) -> Html {
     html! { <p class={classes!("narration", class)} role="status">{ words }</p> }
 }
 
-fn rule(markdown: &str) -> Html {
+fn text_slide(title: &Phrase, lines: &[Phrase], lang: Lang) -> Html {
+    html! {
+        <div class="slide-text" role="status">
+            <h2>{ title.get(lang) }</h2>
+            for line in lines { <p>{ with_bold(line.get(lang)) }</p> }
+        </div>
+    }
+}
+
+fn with_bold(markdown: &str) -> Html {
     let parts = markdown.split("**").enumerate();
     let parts = parts.map(
         |(index, part)| html! { if index % 2 == 1 { <strong>{ part }</strong> } else { { part } } },
     );
-    narration("slide-rule", parts.collect())
+    parts.collect()
 }
 
-fn figure_words(bench: &Workbench, play: &FigurePlay) -> Html {
+fn figure_words(bench: &Workbench, show: &SlideShow, play: &FigurePlay) -> Html {
     if bench.arrangement.cut.is_some() {
         return bench.headline();
     }
@@ -101,7 +112,16 @@ fn figure_words(bench: &Workbench, play: &FigurePlay) -> Html {
         ""
     };
     match play.headline(bench.lang) {
-        FigureHeadline::Caption(caption) => narration(class, caption.text.get(bench.lang).into()),
+        FigureHeadline::Caption(caption) => {
+            let question = show.shown().and_then(|slide| slide.question.as_ref());
+            let question = question.map(
+                |question| html! { <>{ " " }<strong>{ question.say(bench.lang) }</strong></> },
+            );
+            narration(
+                class,
+                html! { <>{ caption.text.get(bench.lang) }{ question }</> },
+            )
+        }
         // The plain headlines know of no partition.
         FigureHeadline::Plain(text) if bench.view.cuts.is_empty() => narration(class, text.into()),
         FigureHeadline::Plain(_) | FigureHeadline::Narrated(_) => bench.headline(),

@@ -252,6 +252,7 @@ impl ServerLogs {
                 .collect(),
             decision: props.decision.as_ref().map(|mark| self.decision(mark)),
             name_width: self.name_width(),
+            title_width: 20.0 + 8.5 * self.texts.title().chars().count() as f64,
             note_headings: self.note_headings(),
             command_width: {
                 let props = props.clone();

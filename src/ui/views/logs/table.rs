@@ -117,6 +117,7 @@ pub(crate) struct TableContent {
     /// `true` if a line under the logs is kept free for decisions.
     pub has_decisions: bool,
     pub name_width: f64,
+    pub title_width: f64,
     /// The heading and the width of each column after the logs.
     pub note_headings: Vec<(Html, f64)>,
     pub stores: Option<StoreColumn>,
@@ -147,6 +148,7 @@ impl TableContent {
             decision: None,
             has_decisions: false,
             name_width: 64.0,
+            title_width: 0.0,
             note_headings: Vec::new(),
             stores: None,
             command_width: Box::new(|_, _| 0.0),
@@ -178,6 +180,7 @@ impl TableContent {
             command_width: &self.command_width,
             is_no_op: &self.is_no_op,
             name_width: self.name_width,
+            title_width: self.title_width,
             notes_width: self.note_headings.iter().map(|(_, width)| width).sum(),
             store_width: self.stores.as_ref().map(StoreColumn::widths),
             snapshot_width: SMALL_LETTER * snapshot_letters as f64,

@@ -51,6 +51,8 @@ pub struct TableNeeds<'a> {
     pub command_width: &'a dyn Fn(u64, EntryForm) -> f64,
     pub is_no_op: &'a dyn Fn(u64) -> bool,
     pub name_width: f64,
+    /// The title stands above the names, unless the table is compact.
+    pub title_width: f64,
     pub notes_width: f64,
     /// From the width for one whole pair to that for all. `None` if the rows have no stores.
     pub store_width: Option<RangeInclusive<f64>>,
@@ -91,12 +93,11 @@ impl TableLayout {
         };
 
         // The names of a compact table have less padding.
-        let name_width = needs.name_width
-            - if is_compact && needs.is_of_run {
-                16.0
-            } else {
-                0.0
-            };
+        let name_width = if is_compact && needs.is_of_run {
+            needs.name_width - 16.0
+        } else {
+            needs.name_width.max(needs.title_width)
+        };
         let mut log_width = width / scale - name_width - needs.notes_width;
         let mut reserve = |wished: f64| {
             let fits = log_width - wished >= *LOG_WIDTH.start();
@@ -372,6 +373,7 @@ mod tests {
             command_width: &|index, form| commands[index as usize - 1].width(Term(1), form),
             is_no_op: &|index| index == 1,
             name_width: 64.0,
+            title_width: 0.0,
             notes_width: 0.0,
             store_width: Some(140.0..=220.0),
             snapshot_width: 0.0,

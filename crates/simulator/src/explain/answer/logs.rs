@@ -537,6 +537,9 @@ pub(super) fn removed(
 pub(super) fn kept_from_heir(why: &mut Reasoner<'_>, leader: NodeId, appended: Time, heir: &Reign) {
     if heir.won.at <= appended {
         why.say(Reason::AppendedTooLate(leader, heir.leader, heir.term));
+        // These faults kept the news from it.
+        let news = Passage::one_way(heir.leader, leader, Period::new(heir.won.at, appended));
+        Hindrances::on(why.run, news).barriers().name(why);
         let own = why
             .career(leader)
             .and_then(|career| career.reign.as_ref())

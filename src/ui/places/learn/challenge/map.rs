@@ -1,4 +1,4 @@
-//! The map of the challenges, and the part of it that the first screen of *Learn* shows.
+//! The map of the challenges.
 
 use std::rc::Rc;
 
@@ -9,18 +9,13 @@ use flotilla_app::session::view::Scene;
 use flotilla_course::{AnswerRun, CHALLENGES, CardMoment, CourseLesson, RULE_CHALLENGES};
 use flotilla_rules::definition;
 use flotilla_simulator::scenario::lesson::Task;
-use flotilla_text::i18n::Lang;
 use yew::prelude::*;
 
 use super::texts::ChallengeTexts;
 use crate::ui::browser::AppHandle;
 use crate::ui::places::learn::texts::LessonTexts;
 use crate::ui::views::stage::{StillPicture, StillSubject, use_cover};
-use crate::ui::widgets::button::link;
 use crate::ui::widgets::hooks::CLUSTER;
-
-/// The number of challenges on the first screen.
-const ROW: usize = 4;
 
 pub(crate) fn challenge_map(app: &AppHandle) -> Html {
     let state = app.state();
@@ -60,29 +55,6 @@ fn section(
             }
         </section>
     }
-}
-
-/// The row of the map with the first open challenge. `None` until the challenges have arrived.
-pub(in crate::ui::places::learn) fn list(learn: &Learn, lang: Lang) -> Option<Html> {
-    learn.library.lesson(CHALLENGES.id)?;
-    let texts = ChallengeTexts::new(lang);
-    let open = CHALLENGES.asked.iter().position(|card| {
-        !learn
-            .progress
-            .of_challenge(&key(CHALLENGES.id, card))
-            .is_done()
-    });
-    let first = open.unwrap_or(CHALLENGES.cards - 1) / ROW * ROW;
-    Some(html! {
-        <section class="challenge-list stack" aria-label={texts.title()}>
-            <header class="row-lines">
-                <h3>{ texts.title() }</h3>
-                <p>{ texts.about() }</p>
-                { link("", texts.to_map(), &Route::Challenges) }
-            </header>
-            <ol>{ for (first..first + ROW).filter_map(|index| tile(learn, &CHALLENGES, index, texts)) }</ol>
-        </section>
-    })
 }
 
 fn tile(learn: &Learn, lesson: &CourseLesson, index: usize, texts: ChallengeTexts) -> Option<Html> {

@@ -16,7 +16,6 @@ use flotilla_simulator::scenario::Run;
 use flotilla_simulator::scenario::lesson::Task;
 use flotilla_text::i18n::{Lang, paragraph};
 pub(crate) use map::challenge_map;
-pub(super) use map::list;
 pub(crate) use reach::reach_dialog;
 pub(crate) use texts::ChallengeTexts;
 use yew::prelude::*;
