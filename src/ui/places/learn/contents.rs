@@ -54,7 +54,7 @@ pub(in crate::ui::places) fn contents(app: &AppHandle) -> Html {
 
     html! {
         <main key="contents" class="place course" id={CLUSTER} tabindex="-1">
-            <h2>{ texts.learn() }</h2>
+            <header><h2>{ texts.learn() }</h2></header>
             <ol class="path stack">{ for (1..).zip(PathPart::all()).map(|(number, part)| page.part(number, part)) }</ol>
             <div class="further">
                 { search::form(app) }
