@@ -175,7 +175,8 @@ impl Player {
 
         let target = self.mouse.and_then(|mouse| self.target(mouse, MOUSE_REACH));
         let mut attention = setting.attention.clone();
-        attention.offers_restart = scene.offers_crash;
+        let takes_presses = matches!(canvas.closest("[inert]"), Ok(None));
+        attention.offers_restart = scene.offers_crash && takes_presses;
         match target {
             Some(HitTarget::Server(id) | HitTarget::Label(id)) => attention.hovered = Some(id),
             Some(HitTarget::Link(one, other)) => attention.hovered_link = Some((one, other)),
