@@ -307,16 +307,44 @@ fn next_plays_to_each_caption_and_waits_there() {
 #[test]
 fn marks_show_the_comparisons_that_the_captions_tell() {
     for (id, index, expected) in [
-        ("repaired", 1, "S2: rejects (terms 1 ≠ 2)"),
-        ("repaired", 2, "S2: rejects (terms 1 ≠ 2)"),
-        ("repaired", 3, "S2: overwrites (terms 1 = 1)"),
-        ("overwritten", 3, "S1: no commit (earlier term 2 < 4)"),
-        ("overwritten", 4, "S3: votes (last terms 2 < 3)"),
-        ("stepped-down", 2, "S1: adopts it (higher term 2 > 1)"),
-        ("commit", 2, "S1: commits (copies 3 of 5)"),
+        (
+            "repaired",
+            1,
+            "S2 compares the terms of entry 3: 1 ≠ 2. It rejects.",
+        ),
+        (
+            "repaired",
+            2,
+            "S2 compares the terms of entry 2: 1 ≠ 2. It rejects.",
+        ),
+        (
+            "repaired",
+            3,
+            "S2 compares the terms of entry 2: 1 ≠ 2. It overwrites.",
+        ),
+        (
+            "overwritten",
+            3,
+            "S1 compares the entry's term with its own: 2 < 4. It waits.",
+        ),
+        (
+            "overwritten",
+            4,
+            "S3 compares the last terms: 2 < 3. It grants its vote.",
+        ),
+        (
+            "stepped-down",
+            2,
+            "S1 compares the message's term with its own: 2 > 1. It adopts the term.",
+        ),
+        (
+            "commit",
+            2,
+            "S1 counts only confirmed copies: 3 of 5. It commits.",
+        ),
     ] {
         let mark = Reader::at(id).skip(index).mark();
-        assert_eq!(mark, Some(format!("The decision of {expected}.")));
+        assert_eq!(mark.as_deref(), Some(expected));
     }
 }
 

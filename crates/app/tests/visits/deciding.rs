@@ -209,8 +209,9 @@ fn question_gives_nothing_away_and_leaves_the_run_alone() {
     let steps = own_steps(tab.app.session());
     decide(&mut tab, DecisionAct::Ask(true));
 
+    // S1 and S2 make the same three decisions, and each is asked once.
     let mut answers = Vec::new();
-    for _ in 0..6 {
+    for _ in 0..3 {
         // A quick second press only ends the way to the question.
         tab.act(Act::Step);
         step(&mut tab);
@@ -227,17 +228,7 @@ fn question_gives_nothing_away_and_leaves_the_run_alone() {
         assert_eq!(tab.app.session().decision_mark(), decision.mark);
         answers.push(quiz.right.to_string());
     }
-    assert_eq!(
-        answers,
-        [
-            "Reject",
-            "Reject",
-            "Reject",
-            "Reject",
-            "Entries 2 to 3",
-            "Entries 2 to 3"
-        ]
-    );
+    assert_eq!(answers, ["Reject", "Reject", "Entries 2 to 3"]);
     assert_eq!(own_steps(tab.app.session()), steps);
     assert!(tab.app.details().is_open);
 }

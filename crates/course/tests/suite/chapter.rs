@@ -223,6 +223,13 @@ fn links_to_lessons_have_their_titles() {
     let lists = lines.filter_map(|line| line.strip_prefix("**Practise:** "));
     for link in lists.flat_map(|list| list.split(" · ")) {
         let inside = link.trim_start_matches('[').trim_end_matches(".toml)");
+        if let Some(id) = inside.strip_prefix("Be the server](figures/") {
+            assert!(
+                flotilla_course::ServerQuestion::all().any(|question| question.id == id),
+                "{link}"
+            );
+            continue;
+        }
         let (title, id) = inside.split_once("](lessons/").expect(link);
         let scenario = crate::course::lesson(id);
         let lesson = scenario.lesson.as_ref().expect("a lesson");

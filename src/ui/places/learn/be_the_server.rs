@@ -35,10 +35,11 @@ catalogue! {
         /// `terms` is a list such as "1, 1, 2".
         log_of(server: NodeId, terms: &str): "The terms in the log of {server}: {terms}.";
         way: "How did we get here?";
+        is_not_raft: "Raft decides otherwise. Watch where this answer leads.";
         right: "Your answer is right.";
         wrong(answer: &str): "The right answer is “{answer}”.";
-        other_rule(rule: &str): "A server with this rule gives the other answer: “{rule}”";
-        same_rule(rule: &str): "A server with this rule answers as you did: “{rule}”";
+        other_rule(rule: &str): "A wrong rule gives the other answer: “{rule}”";
+        same_rule(rule: &str): "A server with a wrong rule answers as you did: “{rule}”";
         read(section: &str): "Read “{section}”";
         to_rule: "Open it in Rules";
         watch_raft: "Watch what Raft does";
@@ -158,7 +159,10 @@ impl RoundScreen<'_> {
                         <StillPicture of={StillSubject::FigureLogs(FigurePicture::of(play, lang))} />
                     </div>
                     <div class="round-words" aria-live="polite">
-                        if shown.has_ended() { { self.verdict(shown, listed, card) } } else if has_words { { facts(&card, self.texts) } }
+                        if shown.has_ended() { { self.verdict(shown, listed, card) } } else if has_words { { facts(&card, self.texts) }
+                        } else if play.place().side == RuleSwitch::Without {
+                            <b>{ self.texts.is_not_raft() }</b>
+                        }
                     </div>
                 </div>
                 if shown.answer.is_some() { { self.onward(shown) } } else { { self.choices(shown, caption) } }

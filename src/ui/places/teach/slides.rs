@@ -28,6 +28,8 @@ catalogue! {
         pause: "Pause";
         step: "Step";
         without_rule: "Without";
+        rule_is_missing: "Suppose that a rule is missing";
+        with_rule: "The same run with Raft's rule";
         copy: "Copy to my lecture";
     }
 }
@@ -67,7 +69,7 @@ pub(in crate::ui::places) fn slides(bench: &Workbench) -> Html {
 
     html! {
         <main key="slides" class="presentation slides" id={CLUSTER} tabindex="-1" style={bench.style()}>
-            <h1>{ item.map_or("Flotilla", |item| item.heading.get(lang)) }</h1>
+            <h1>{ item.map_or("Flotilla", |item| item.heading.get(lang)) }{ side_note(show, lang) }</h1>
             <div class="words row">{ words }</div>
             <div class="deck">
                 <div class="stage-slot">{ picture }</div>
@@ -78,6 +80,17 @@ pub(in crate::ui::places) fn slides(bench: &Workbench) -> Html {
             if show.play.is_some() { { bench.why_of_latest() }{ bench.floating_answer() }{ bench.actions() } }
         </main>
     }
+}
+
+/// Each side starts again where the two part, and the class has to know which one it sees.
+fn side_note(show: &SlideShow, lang: Lang) -> Option<String> {
+    let play = show.play.as_ref()?;
+    let texts = SlideTexts::new(lang);
+    let note = match play.captions()[play.place().index].in_figure.side? {
+        RuleSwitch::With => texts.with_rule(),
+        RuleSwitch::Without => texts.rule_is_missing(),
+    };
+    Some(format!(" · {note}"))
 }
 
 fn narration(class: &'static str, words: Html) -> Html {

@@ -103,7 +103,7 @@ pub(crate) struct Disruption {
 
 #[derive(Clone, Default, Debug)]
 pub(crate) struct Career {
-    /// The first candidacy since the server last led or heard a leader.
+    /// The first candidacy since the server last led, heard a leader, or helped to elect one.
     pub first: Option<Arc<Candidacy>>,
     pub last: Option<Arc<Candidacy>>,
     pub reign: Option<Reign>,
@@ -344,12 +344,16 @@ impl Leadership {
             has_refused_leader: heartbeat.accepted < heartbeat.arrived,
         });
 
+        let ballot = self
+            .latest_reign()
+            .and_then(|reign| Some(reign.rise.as_ref()?.ballot));
+        let elected_in = ballot
+            .filter(|ballot| ballot.votes.nodes().contains(server))
+            .map(|ballot| ballot.term);
         let career = self.career_mut(server);
-        if career
-            .first
-            .as_ref()
-            .is_none_or(|first| first.occasion.at < heartbeat.accepted)
-        {
+        if career.first.as_ref().is_none_or(|first| {
+            first.occasion.at < heartbeat.accepted || Some(first.term) < elected_in
+        }) {
             career.first = Some(candidacy.clone());
         }
         career.last = Some(candidacy);
