@@ -71,7 +71,7 @@ walk("a student finishes the course and prints a recap", async (page) => {
   // Any other picture plays its moment.
   await openAllLessons(page);
   await link(page, "Recap: The ten lessons").click();
-  await points.first().click();
+  await points.nth(1).click();
   await button(page, words.watchAgain).or(button(page, words.skip)).waitFor();
 
   await goTo(page, words.learn);

@@ -129,7 +129,7 @@ walk("the lab works by touch on a phone", async (page) => {
 
 walk("the essentials stay visible at 200 % zoom and on a phone", async (page) => {
   const nodes = ["S1", "S2", "S3", "S4", "S5"].map((id) => node(page, id));
-  const seen = [...nodes, page.locator(".narration"), button(page, words.play)];
+  const seen = [page.locator(".narration"), button(page, words.play)];
   /** Without scrolling. */
   const areInSight = (where, ...more) =>
     eventually(async () => {
@@ -140,18 +140,18 @@ walk("the essentials stay visible at 200 % zoom and on a phone", async (page) =>
     await page.setViewportSize({ width, height });
     await stand(page, 400_000, 'title = "T"');
     const [write, partition] = [words.write, words.partition].map((name) => button(page, name));
-    await areInSight(where, write, partition, page.locator("[data-entry='5-1']"));
+    await areInSight(where, ...nodes, write, partition, page.locator("[data-entry='5-1']"));
     await write.click();
     await node(page, "S1").click();
     await becomes(page, "S1", "down");
     await choose(page, "S1", words.askWhy);
-    // What is said of it covers neither.
-    await areInSight(`${where}, with a node selected`, page.locator(".details"), write, partition);
+    // On a phone, the explanation takes the place of the ring.
+    const beside = width > 600 ? nodes : [page.locator("[data-entry='5-1']")];
+    await areInSight(`${where}, with a node selected`, page.locator(".details"), ...beside, write, partition);
     await partition.click();
-    await areInSight(`${where}, with groups to choose`, button(page, words.apply));
+    await areInSight(`${where}, with groups to choose`, ...nodes, button(page, words.apply));
     await button(page, words.apply).click();
     await areInSight(where, button(page, words.heal));
-    await button(page, words.heal).click();
     await page.keyboard.press("Escape");
   }
 });

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { walk } from "./harness.mjs";
-import { button, card, goTo, isMoment, link, loaded, moment, reads, requests, stand, words, write } from "./user.mjs";
+import {  card, goTo, isMoment, link, loaded, moment, reads, requests, stand, words, write } from "./user.mjs";
 
 for (const [device, options] of Object.entries({
   laptop: { viewport: { width: 1366, height: 650 } },
@@ -23,7 +23,7 @@ for (const [device, options] of Object.entries({
       await goTo(page, place);
       await shows(heading);
     }
-    await button(page, /^Start: /).click();
+    await page.locator(".path .primary").click();
     await card(page).waitFor();
     for (const [, heading] of headings.toReversed()) {
       await page.goBack();

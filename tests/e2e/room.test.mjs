@@ -240,8 +240,10 @@ for (const [where, options] of [["a laptop", LAPTOP], ["a phone", PHONE]]) {
     await stand(page, 860_000);
     await button(page, words.heal).click();
     await stand(page, 889_000);
-    const columns = await boxes(page.locator(".log-index"));
+    // The old leader steps down first, and a phone loses the row with its button.
     await step(page);
+    await reads(page.locator(".decision-line"), /It adopts the term/);
+    const columns = await boxes(page.locator(".log-index"));
     await step(page);
     const line = page.locator(".decision-line");
     await reads(line, /S\d compares the terms of entry 3: 1\s≠\s2\. It rejects/);

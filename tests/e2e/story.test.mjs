@@ -130,8 +130,7 @@ for (const [name, options] of Object.entries(SEATED_WINDOWS)) {
         await open(hasRequest);
         await page.locator(".details").waitFor();
         // In an upright window, an explanation takes the place of the ring.
-        const coversRing = options.hasTouch && opener !== "a server's name";
-        if (coversRing) await counts(node(page, "S1"), 0);
+        if (options.hasTouch) await counts(node(page, "S1"), 0);
         else assert.deepEqual(await seats(page), before, `${opener} has opened the panel`);
         await button(page, "Close the details").click();
         await counts(page.locator(".details"), 0);

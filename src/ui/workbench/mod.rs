@@ -202,7 +202,10 @@ impl Workbench {
     /// `true` if the panel lies within the deck of an upright window. The other tabs need more height.
     fn shares_deck(&self) -> bool {
         let tab = self.arrangement.details.tab.as_deref();
-        matches!(tab, Some(WHY | STORY)) && self.arrangement.main_view == MainView::Cluster
+        // The user chooses the groups of a partition in the ring.
+        self.arrangement.cut.is_none()
+            && matches!(tab, Some(WHY | STORY))
+            && self.arrangement.main_view == MainView::Cluster
     }
 
     /// The style sheet sizes the regions by the number of servers.

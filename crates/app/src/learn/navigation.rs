@@ -89,11 +89,13 @@ impl Learn {
             return NextStop::Lesson(next.id);
         }
 
+        // A reader who has already gone further is repeating these lessons, and takes them in order.
+        let is_repeating = !later.is_empty() && self.progress.has_begun(PathPart::BeTheServer);
+        if part.and_then(PathPart::following) == Some(PathPart::BeTheServer) && !is_repeating {
+            return NextStop::BeTheServer;
+        }
         match later.first() {
             Some(next) => NextStop::Lesson(next.id),
-            None if part.and_then(PathPart::following) == Some(PathPart::BeTheServer) => {
-                NextStop::BeTheServer
-            }
             None => NextStop::Recap(series),
         }
     }

@@ -539,7 +539,12 @@ pub(super) fn kept_from_heir(why: &mut Reasoner<'_>, leader: NodeId, appended: T
         why.say(Reason::AppendedTooLate(leader, heir.leader, heir.term));
         // These faults kept the news from it.
         let news = Passage::one_way(heir.leader, leader, Period::new(heir.won.at, appended));
-        Hindrances::on(why.run, news).barriers().name(why);
+        let barriers = Hindrances::on(why.run, news).barriers();
+        if !barriers.is_empty() {
+            barriers.name(why);
+            return;
+        }
+
         let own = why
             .career(leader)
             .and_then(|career| career.reign.as_ref())
