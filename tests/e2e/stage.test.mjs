@@ -206,8 +206,8 @@ walk("the stage shows both groups of a joint configuration", async (page) => {
       { at = "300ms", members = ["S3", "S4", "S5"] },
     ]`);
   const written = await texts(page);
-  assert.deepEqual(["old", "new"].map((text) => count(written, text)), [2, 2]);
-  assert(written.includes("old+new"), written.join(" "));
+  assert.deepEqual(["old group", "new group"].map((text) => count(written, text)), [2, 2], written.join("|"));
+  assert.match(written.join(" "), /in both groups/);
   await reads(region(page, words.logs), /S4,S5 learner[^]*old\+new\s+old \d of 3\s+new \d of 3/);
   assert.match(await description(page, "S1"), /a majority of S1, S2, S3 and a majority of S3, S4, S5/);
 });
