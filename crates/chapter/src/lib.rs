@@ -127,7 +127,7 @@ impl<'a> Chapter<'a> {
         })
     }
 
-    /// Those with keywords.
+    /// A heading without keywords is left out.
     pub fn sections(&self) -> impl Iterator<Item = ListedSection<'_>> {
         self.blocks.iter().filter_map(|block| {
             let Block::Heading { text, id, about } = block else {

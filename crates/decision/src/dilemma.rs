@@ -9,7 +9,7 @@ use crate::{Decision, Decisions, Quiz, QuizAnswer, QuizQuestion, RuleCheck};
 
 #[derive(Clone, Debug)]
 pub struct Dilemma {
-    /// Raft's decision.
+    /// What the server does under Raft's own rules.
     pub decision: Decision,
     /// The order of its two choices does not depend on which is right.
     pub quiz: Quiz,

@@ -20,7 +20,7 @@ pub fn told_by<'a>(
     match question {
         // No server knows of this.
         Some(WhyQuestion::Unnoticed(_)) => None,
-        // A defeat is told when the refusal arrives.
+        // The headline reports a lost election only when the refusal arrives.
         Some(&WhyQuestion::Refusal(voter, candidate)) => {
             let refuses = |rule: &Rule| matches!(*rule, Rule::RefuseVote { to, .. } | Rule::RefusePreVote { to, .. } if to == candidate);
             past.find(|decision| decision.server == voter && decision.rules.iter().any(refuses))

@@ -139,7 +139,7 @@ impl Contents<'_> {
         FigureMoment::find(figure).map(Cover::Figure)
     }
 
-    /// That of several lessons unfolds them.
+    /// If the part has several lessons, a press on its summary lists them.
     fn summary(&self, part: PathPart, summary: &str) -> Html {
         let Self {
             app, learn, texts, ..
