@@ -531,7 +531,16 @@ fn only_a_long_equal_series_is_a_sign_of_copying() {
         };
         format!("#{}", encode(&shared).expect("it is small"))
     };
+    let mut writes = timed_solution(13, |_| 2);
+    for (value, step) in writes.iter_mut().enumerate() {
+        step.verb = verb(&format!("request = {{ put = \"x\", value = \"{value}\" }}"));
+    }
+    writes.extend(timed_solution(5, |place| 70 + place));
+
     let links = [
+        // These two hold the key that writes.
+        link("Fay", writes.clone()),
+        link("Gus", writes),
         // These two hit the same frames.
         link("Ana", timed_solution(5, |place| 70 + place)),
         link("Bo", timed_solution(5, |place| 70 + place)),
@@ -546,8 +555,8 @@ fn only_a_long_equal_series_is_a_sign_of_copying() {
     ];
     let rows = objects("task.toml", &links.each_ref().map(String::as_str));
     let problems: Vec<_> = rows.iter().map(|row| row["problems"].to_string()).collect();
-    assert_eq!(problems[..3], ["[]"; 3]);
-    for (problems, other) in problems[3..].iter().zip(["Ed", "Di"]) {
+    assert_eq!(problems[..5], ["[]"; 5]);
+    for (problems, other) in problems[5..].iter().zip(["Ed", "Di"]) {
         let hint = format!("the steps match those of {other} (link). 9 steps have the same timing");
         assert!(problems.contains(&hint), "{problems}");
     }

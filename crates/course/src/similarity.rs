@@ -96,7 +96,7 @@ fn different_steps(graded: &Graded) -> Vec<&Step> {
     let mut kept: Vec<&Step> = Vec::new();
     for &step in &steps[steps.len().saturating_sub(MAX_COMPARED)..] {
         let is_repeated = kept.iter().any(|earlier| earlier.verb == step.verb);
-        if !is_repeated && !matches!(step.verb, Verb::Operation { .. }) {
+        if !is_repeated && !matches!(step.verb, Verb::Operation { .. } | Verb::Request { .. }) {
             kept.push(step);
         }
     }
