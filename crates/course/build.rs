@@ -23,7 +23,7 @@ struct Order {
     proof: String,
     questions: BTreeMap<String, Vec<String>>,
     path: Vec<PathLesson>,
-    chapter: Vec<Chapter>,
+    chapter: Vec<ChapterEntry>,
     replaced: BTreeMap<String, String>,
 }
 
@@ -36,7 +36,7 @@ struct PathLesson {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Chapter {
+struct ChapterEntry {
     lessons: Vec<Lesson>,
 }
 
@@ -120,7 +120,7 @@ fn order() -> Result<String, Box<dyn Error>> {
     code += "/// [`COURSE`], in which each lesson also appears under the ids of those that it has replaced.\n";
     code += &chapters("COURSE_WITH_REPLACED", &order.chapter, &order.replaced)?;
 
-    let begins_proof = |chapter: &Chapter| chapter.lessons[0].id == order.proof;
+    let begins_proof = |chapter: &ChapterEntry| chapter.lessons[0].id == order.proof;
     let proof = order.chapter.iter().position(begins_proof);
     let proof = proof.ok_or("`proof` must be the first lesson of a chapter")?;
     writeln!(code, "const PROOF_CHAPTER: usize = {proof};")?;
@@ -154,7 +154,7 @@ fn order() -> Result<String, Box<dyn Error>> {
 
 fn chapters(
     name: &str,
-    chapters: &[Chapter],
+    chapters: &[ChapterEntry],
     replaced: &BTreeMap<String, String>,
 ) -> Result<String, Box<dyn Error>> {
     let mut code = format!("pub static {name}: &[&[CourseLesson]] = &[\n");

@@ -91,11 +91,11 @@ fn laboratory() -> Laboratory {
 struct TimedVerb {
     millis: u64,
     verb: String,
-    part: Part,
+    part: PartInHarm,
 }
 
 #[derive(Clone, Copy, PartialEq)]
-enum Part {
+enum PartInHarm {
     Direct,
     Further,
     None,
@@ -108,9 +108,18 @@ struct AnsweredRun {
 }
 
 fn actions_of(experiment: &CauseExperiment) -> Vec<TimedVerb> {
-    let causes = experiment.causes.iter().map(|step| (step, Part::Direct));
-    let further = experiment.further.iter().map(|step| (step, Part::Further));
-    let others = experiment.others.iter().map(|step| (step, Part::None));
+    let causes = experiment
+        .causes
+        .iter()
+        .map(|step| (step, PartInHarm::Direct));
+    let further = experiment
+        .further
+        .iter()
+        .map(|step| (step, PartInHarm::Further));
+    let others = experiment
+        .others
+        .iter()
+        .map(|step| (step, PartInHarm::None));
     let actions = others
         .chain(causes)
         .chain(further)
@@ -123,7 +132,7 @@ fn actions_of(experiment: &CauseExperiment) -> Vec<TimedVerb> {
     let first_election = TimedVerb {
         millis: 10,
         verb: "timeout = 'S1'".to_owned(),
-        part: Part::None,
+        part: PartInHarm::None,
     };
     sorted(actions.chain([first_election]).collect())
 }
@@ -148,7 +157,7 @@ fn with_idle_faults(
         actions.push(TimedVerb {
             millis,
             verb: verb.replace("$V", server),
-            part: Part::None,
+            part: PartInHarm::None,
         })
     };
 
@@ -251,14 +260,14 @@ fn flaw(experiment: &CauseExperiment, actions: &[TimedVerb], seed: u64) -> Optio
     for (step, action) in actions.iter().enumerate() {
         let TimedVerb { millis, verb, .. } = action;
         match (action.part, named.contains(&step)) {
-            (Part::Direct, false) => flaws.push(format!("omits `{verb}` at {millis} ms")),
-            (Part::Further | Part::None, true) => {
+            (PartInHarm::Direct, false) => flaws.push(format!("omits `{verb}` at {millis} ms")),
+            (PartInHarm::Further | PartInHarm::None, true) => {
                 flaws.push(format!("blames `{verb}` at {millis} ms"))
             }
-            (Part::Further, false) if !further.contains(&step) => {
+            (PartInHarm::Further, false) if !further.contains(&step) => {
                 flaws.push(format!("no further answer names `{verb}` at {millis} ms"))
             }
-            (Part::Direct, true) | (Part::Further | Part::None, false) => {}
+            (PartInHarm::Direct, true) | (PartInHarm::Further | PartInHarm::None, false) => {}
         }
     }
 
@@ -305,7 +314,7 @@ fn no_event_happens_without_one_of_its_causes() {
         for (step, action) in actions
             .iter()
             .enumerate()
-            .filter(|(_, action)| action.part != Part::None)
+            .filter(|(_, action)| action.part != PartInHarm::None)
         {
             let mut fewer = actions.clone();
             fewer.remove(step);
