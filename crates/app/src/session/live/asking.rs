@@ -7,7 +7,7 @@ use flotilla_raft::Time;
 use flotilla_simulator::explain::answer::{Reasoning, WhyQuestion};
 use flotilla_simulator::explain::narration::{Narration, StoryRow};
 use flotilla_simulator::explain::observed::Occasion;
-use flotilla_simulator::scenario::Scenario;
+use flotilla_simulator::scenario::{Run, Scenario};
 use flotilla_timeline::{Moment, Timeline};
 
 use super::open_run::OpenRun;
@@ -73,6 +73,8 @@ pub(super) struct Asking {
     asked: Option<AskedQuestion>,
     /// An answer replays the run from a checkpoint, so the last one is kept.
     answered: Option<(AskedQuestion, Rc<Reasoning>)>,
+    /// The run at the event of that answer. After a *Step*, it is nearer than a checkpoint.
+    replay: Option<Run>,
     home: Option<VisitStart>,
     is_open: bool,
 }
@@ -124,10 +126,15 @@ impl Asking {
             .as_ref()
             .is_none_or(|(known, _)| *known != asked)
         {
-            let reasoning = timeline
-                .run_before(asked.event)
-                .at_event(asked.event)
-                .answer(asked.question.clone());
+            let checkpoint = timeline.run_before(asked.event);
+            let nearer = self.replay.take().filter(|replay| {
+                Arc::ptr_eq(replay.script(), checkpoint.script())
+                    && (checkpoint.world().events()..=asked.event)
+                        .contains(&replay.world().events())
+            });
+            let replay = nearer.unwrap_or(checkpoint).at_event(asked.event);
+            let reasoning = replay.answer(asked.question.clone());
+            self.replay = Some(replay);
             self.answered = Some((asked, Rc::new(reasoning)));
         }
         self.answered.clone()
