@@ -4,6 +4,7 @@ mod by_hand;
 mod chaos;
 mod crash_points;
 mod exports;
+mod format;
 mod history;
 mod lease;
 mod linearizability;

@@ -1,8 +1,9 @@
+//! These tests drive a bare `World`. With a `Run`, the program of the unit tests would compile all explanations again.
+
 use flotilla_raft::{MembershipChange, Mutant, Policy};
 
 use super::*;
-use crate::scenario::{Run, parse};
-use crate::sim::{Config, Heal, NetworkChange, SpanRange};
+use crate::sim::{Config, Heal, NetworkChange, NodeChange, SpanRange};
 
 const PATIENCE: Span = Span::from_secs(30);
 
@@ -41,19 +42,40 @@ fn serves(world: &World, patience: Span) -> Result<(), Detail> {
     trial.run()
 }
 
-/// S1 leads five servers, and the steps follow at 1 s. The run ends with the last one.
-fn led_by_s1(policy: Policy, steps: &str) -> World {
-    let text = format!(
-        r#"title = "t"
-        step = [{{ timeout = "S1" }}, {{ at = "1s", expect.leader = "S1" }}, {steps}]"#
-    );
-    let mut scenario = parse(&text).expect("it is a scenario");
-    scenario.config.raft.policy = policy;
-    scenario.until = scenario.steps.last().expect("it has steps").at + Span(1);
-    let mut run = Run::new(scenario.into(), 1);
-    run.run_to_end();
-    assert_eq!(run.failures(), []);
-    run.world().clone()
+fn set(numbers: &[u8]) -> NodeSet {
+    numbers.iter().copied().map(s).collect()
+}
+
+fn crash(number: u8) -> Action {
+    Action::Crash(s(number))
+}
+
+fn members(numbers: &[u8]) -> Action {
+    Action::ChangeMembers(MembershipChange::Members(set(numbers)))
+}
+
+fn add_learner(number: u8) -> Action {
+    Action::ChangeMembers(MembershipChange::AddLearner(s(number)))
+}
+
+/// S1 leads five servers. A group of actions follows after each second, and the run ends with the last one.
+fn led_by_s1(policy: Policy, groups: &[&[Action]]) -> World {
+    let mut config = Config::default();
+    config.raft.policy = policy;
+    let mut world = World::new(config, 1);
+    act(&mut world, Action::Timeout(s(1)));
+
+    for (place, group) in groups.iter().enumerate() {
+        run_for(&mut world, Span::from_secs(1));
+        if place == 0 {
+            assert_eq!(world.leader(), Some(s(1)));
+        }
+        for action in *group {
+            act(&mut world, action.clone());
+        }
+    }
+    run_for(&mut world, Span(1));
+    world
 }
 
 #[test]
@@ -88,7 +110,7 @@ fn nothing_is_served_without_leader() {
 
 #[test]
 fn every_reachable_member_needs_the_write() {
-    let world = led_by_s1(Policy::CORRECT, r#"{ crash = "S2" }"#);
+    let world = led_by_s1(Policy::CORRECT, &[&[crash(2)]]);
     let wrong = Detail::NotApplied(PATIENCE, s(2));
     assert_eq!(serves(&world, PATIENCE), Err(wrong));
 }
@@ -96,57 +118,63 @@ fn every_reachable_member_needs_the_write() {
 #[test]
 fn majority_must_progress_alone() {
     let needs_all = Policy::from_iter([Mutant::CommitNeedsAll]);
-    for steps in [
-        r#"{ crash = ["S1", "S2"] }"#,
-        r#"{ pause = "S1" }"#,
-        r#"{ isolate = "S1" }, { crash = "S5" }"#,
-        r#"{ partition = [["S1", "S2"], ["S3", "S4", "S5"]] }"#,
-        r#"{ members = ["S4", "S5", "S6"] }, { after = "1s", crash = ["S1", "S2", "S3", "S4"] }"#,
-    ] {
+    let cases: [&[&[Action]]; _] = [
+        &[&[crash(1), crash(2)]],
+        &[&[Action::Pause(s(1))]],
+        &[&[Action::Isolate(s(1)), crash(5)]],
+        &[&[Action::Partition(vec![set(&[1, 2]), set(&[3, 4, 5])])]],
+        &[&[members(&[4, 5, 6])], &[1, 2, 3, 4].map(crash)],
+    ];
+    for steps in cases {
         let right = led_by_s1(Policy::CORRECT, steps);
-        assert_eq!(judge(&right, true), Ok(None), "{steps}");
+        assert_eq!(judge(&right, true), Ok(None), "{steps:?}");
         assert_eq!(
             judge(&right, false),
             Err(LivenessExemption::Unsafe),
-            "{steps}"
+            "{steps:?}"
         );
         let wrong = led_by_s1(needs_all, steps);
-        assert!(matches!(judge(&wrong, true), Ok(Some(_))), "{steps}");
+        assert!(matches!(judge(&wrong, true), Ok(Some(_))), "{steps:?}");
     }
 }
 
 #[test]
 fn skips_faults_outside_raft_guarantees() {
+    let hangs = Action::Node {
+        node: s(3),
+        change: Some(NodeChange {
+            disk_hangs: Some(true),
+            ..NodeChange::NONE
+        }),
+    };
+    let remove = Action::ChangeMembers(MembershipChange::Remove(s(2)));
     for (steps, why) in [
         (
-            r#"{ crash = ["S2", "S3", "S4"] }"#,
+            vec![crash(2), crash(3), crash(4)],
             LivenessExemption::Down(s(2)),
         ),
         (
-            r#"{ cut = { from = "S5", to = ["S1", "S2", "S3", "S4"] } }"#,
+            vec![Action::Cut((1..=4).map(|to| (s(5), s(to))).collect())],
             LivenessExemption::Cut(s(5), s(1)),
         ),
         (
-            r#"{ crash = "S2" }, { cut.between = ["S4", "S5"] }"#,
+            vec![crash(2), Action::Cut(vec![(s(4), s(5)), (s(5), s(4))])],
             LivenessExemption::Cut(s(4), s(5)),
         ),
-        (
-            r#"{ node = { id = "S3", disk_hangs = true } }"#,
-            LivenessExemption::DiskHangs(s(3)),
-        ),
+        (vec![hangs], LivenessExemption::DiskHangs(s(3))),
         // The old voters of a joint configuration lack a majority.
         (
-            r#"{ members = ["S1", "S2"] }, { crash = ["S3", "S4", "S5"] }"#,
+            vec![members(&[1, 2]), crash(3), crash(4), crash(5)],
             LivenessExemption::Down(s(3)),
         ),
         // The run ends before the second change, which leaves two of four voters.
         (
-            r#"{ crash = ["S4", "S5"] }, { add_learner = "S6" }, { remove = "S2" }"#,
+            vec![crash(4), crash(5), add_learner(6), remove],
             LivenessExemption::Down(s(4)),
         ),
     ] {
-        let world = led_by_s1(Policy::CORRECT, steps);
-        assert_eq!(judge(&world, true), Err(why), "{steps}");
+        let world = led_by_s1(Policy::CORRECT, &[&steps]);
+        assert_eq!(judge(&world, true), Err(why), "{steps:?}");
     }
 }
 
@@ -164,8 +192,8 @@ fn slow_network_is_not_judged() {
 
 #[test]
 fn single_server_change_may_await_crashed_server() {
-    let steps = r#"{ add_learner = "S6" }, { crash = "S6" }, { after = "1s", add = "S6" }"#;
-    let world = led_by_s1(Policy::CORRECT, steps);
+    let add = Action::ChangeMembers(MembershipChange::AddVoter(s(6)));
+    let world = led_by_s1(Policy::CORRECT, &[&[add_learner(6), crash(6)], &[add]]);
     let leader = world.server(s(1)).and_then(Server::node).expect("it runs");
     assert!(leader.waiting_change().is_some());
     assert_eq!(judge(&world, true), Ok(None));

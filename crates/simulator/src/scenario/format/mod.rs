@@ -37,8 +37,6 @@ mod raw;
 mod reader;
 mod start;
 mod steps;
-#[cfg(test)]
-mod tests;
 mod values;
 mod verbs;
 mod words;

@@ -4,8 +4,6 @@
 //! others. The lines of the original file are not kept.
 
 pub(super) mod expect;
-#[cfg(test)]
-mod tests;
 
 use std::fmt::{self, Write};
 

@@ -3,7 +3,7 @@
 use flotilla_raft::Time;
 
 use super::right;
-use crate::scenario::Scenario;
+use flotilla_simulator::scenario::Scenario;
 
 fn times(scenario: &Scenario) -> Vec<(u64, u32)> {
     let steps = scenario.steps.iter();

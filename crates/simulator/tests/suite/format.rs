@@ -1,12 +1,12 @@
-//! Tests of the parser: right files, wrong files and any other text.
+//! Tests of scenario files: right files, wrong files and any other text.
 
 mod any;
 mod examples;
+mod round_trip;
 mod until;
 mod wrong;
 
-use super::parse;
-use crate::scenario::Scenario;
+use flotilla_simulator::scenario::{Error, Scenario, parse};
 
 fn right(text: &str) -> Scenario {
     match parse(text) {
@@ -23,7 +23,7 @@ fn errors(text: &str) -> String {
     }
 }
 
-fn shown(errors: &[super::Error]) -> String {
+fn shown(errors: &[Error]) -> String {
     let lines: Vec<_> = errors.iter().map(ToString::to_string).collect();
     lines.join("\n")
 }

@@ -6,9 +6,9 @@ use flotilla_raft::{
 };
 
 use super::right;
-use crate::scenario::{Expectation, ExpectedFact, ExpectedRole, Fact, Verb, write};
-use crate::sim::kv::ClientId;
-use crate::sim::{
+use flotilla_simulator::scenario::{Expectation, ExpectedFact, ExpectedRole, Fact, Verb, write};
+use flotilla_simulator::sim::kv::ClientId;
+use flotilla_simulator::sim::{
     ClientsConfig, ClockRate, Config, DiskConfig, Distance, NetworkConfig, NodeChange, Probability,
     ProxyConfig, RaftConfig, RaisedTerms, ReadFrom, ReadMode, SpanRange, StartState,
 };

@@ -3,12 +3,10 @@
 use std::sync::Arc;
 
 use flotilla_raft::{Span, Time};
+use flotilla_simulator::scenario::{
+    MAX_DURATION, NodeWord, Run, Scenario, Step, Verb, parse, write,
+};
 use proptest::prelude::*;
-
-use super::super::{MAX_DURATION, parse};
-use super::write;
-use crate::scenario::Run;
-use crate::scenario::script::{NodeWord, Scenario, Step, Verb};
 
 fn is_read_as_it_was(text: &str) {
     let scenario = parse(text).unwrap_or_else(|errors| panic!("{text}\n{errors:?}"));
@@ -35,7 +33,7 @@ fn scenario_files_round_trip() {
 #[test]
 fn every_verb_setting_and_expectation_round_trips() {
     is_read_as_it_was(include_str!(
-        "../../../../../../tests/data/scenarios/everything.toml"
+        "../../../../../tests/data/scenarios/everything.toml"
     ));
 }
 
@@ -51,7 +49,7 @@ fn omits_defaults() {
 /// A scenario with every verb, setting and expectation.
 fn everything() -> Scenario {
     parse(include_str!(
-        "../../../../../../tests/data/scenarios/everything.toml"
+        "../../../../../tests/data/scenarios/everything.toml"
     ))
     .expect("it is a scenario")
 }

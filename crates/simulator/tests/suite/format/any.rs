@@ -2,7 +2,7 @@
 
 use proptest::prelude::*;
 
-use super::super::{MAX_ERRORS, MAX_FILE_BYTES, parse};
+use flotilla_simulator::scenario::{MAX_ERRORS, MAX_FILE_BYTES, parse};
 
 const SEEDLING: &str = r#"title = "t"
 seed = "7"

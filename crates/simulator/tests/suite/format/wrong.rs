@@ -1,13 +1,13 @@
 //! Wrong files, with the position and the words of every error.
 
-use super::super::{
+use super::{errors, right};
+use flotilla_simulator::scenario::{
     MAX_ERRORS, MAX_FILE_BYTES, MAX_STEPS, MAX_TITLE_CHARS, MAX_VALUE_CHARS, parse,
 };
-use super::{errors, right};
 
 #[test]
 fn errors_give_position_and_reason() {
-    let cases = include_str!("../../../../../../tests/data/scenarios/wrong.txt").split("\n====\n");
+    let cases = include_str!("../../../../../tests/data/scenarios/wrong.txt").split("\n====\n");
     assert!(cases.clone().count() >= 40);
     for case in cases {
         let (text, expected) = case.split_once("\n>>>>\n").expect("a file and its errors");
