@@ -218,6 +218,7 @@ async function misfitsAtRest(page) {
   for (;;) {
     const found = await page.evaluate(misfits);
     if (found.length === 0 || Date.now() > deadline) return found;
+        await drawn(page);
   }
 }
 

@@ -3,15 +3,16 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { PATIENCE_MS } from "./eventually.mjs";
-import { start } from "./site.mjs";
+import { SHORT_VISITS, start } from "./site.mjs";
 import { loaded } from "./user.mjs";
 
-/** The walks through every view take three minutes on a busy machine. */
-const WALK_TIMEOUT_MS = 360_000;
+/** The walks through every view take over four minutes on a busy machine. */
+const WALK_TIMEOUT_MS = 600_000;
+
 
 let site;
 before(async () => {
-  site = await start();
+  site = await start(SHORT_VISITS);
 });
 after(() => site.close());
 

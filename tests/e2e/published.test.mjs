@@ -11,7 +11,7 @@ import { pathToFileURL } from "node:url";
 import { after, before, test } from "node:test";
 import { eventually, PATIENCE_MS } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
-import { DIST, launch, ROOT, serveSite, slowLine } from "./site.mjs";
+import { DIST, launch, ROOT, serveSite, SHORT_VISITS, slowLine } from "./site.mjs";
 import { button, card, dropFiles, loaded, openCard, openTab, stand, words } from "./user.mjs";
 
 const OPTIONS = { timeout: 120_000 };
@@ -19,7 +19,7 @@ const LESSON = "first-election";
 
 let browser;
 before(async () => {
-  browser = await launch();
+  browser = await launch(SHORT_VISITS);
 });
 after(() => browser.close());
 
@@ -36,8 +36,10 @@ async function visit(locale = "en-US") {
   const site = await serveSite({ host: "flotilla.localhost" });
   const context = await browser.newContext({ locale });
   const page = await open(context, site.url);
-  await page.waitForFunction(() => navigator.serviceWorker.controller);
-  return { site, context, page };
+    await loaded(page);
+    await page.evaluate(() => window.flotilla.pause());
+    await eventually(async () => assert(await page.evaluate(() => navigator.serviceWorker.controller !== null)));
+    return { site, context, page };
 }
 
 test("a slow visit shows five servers and the progress of the download", OPTIONS, async () => {

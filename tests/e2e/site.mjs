@@ -1,6 +1,6 @@
 // The built site, served from a sub-path as a static host might serve it, and a Chromium that opens it.
 
-import { readFile, readdir } from "node:fs/promises";
+import { readFileSync, readdirSync } from "node:fs";
 import { createServer } from "node:http";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
@@ -31,15 +31,19 @@ const ENCODERS = { br: brotliCompressSync, gzip: gzipSync };
 
 const CHROMIUM_FLAGS = ["--no-sandbox", "--disable-gpu", "--disable-quic", "--disable-background-networking"];
 
+/** Flags for tests, not for benchmarks. A test's page lives for seconds, so V8 should optimise only the hottest code.
+ * The budget counts the bytes of code that a function has run. */
+export const SHORT_VISITS = ["--js-flags=--wasm-tiering-budget=500000000 --no-maglev"];
+
 /** Serves dist/ below SUB_PATH, as a host that sends `Vary: Origin`. With an `encoding`, it compresses all files before
  * the first request. Chromium resolves every `host` that ends with `.localhost` to this machine. Resolves to the address,
  * the files by their paths, the requests so far, and a function that stops the server. */
 export async function serveSite({ encoding = undefined, host = "127.0.0.1" } = {}) {
   const bodies = new Map();
-  for (const entry of await readdir(DIST, { recursive: true, withFileTypes: true })) {
+  for (const entry of readdirSync(DIST, { recursive: true, withFileTypes: true })) {
     if (!entry.isFile()) continue;
     const file = path.join(entry.parentPath, entry.name);
-    const body = await readFile(file);
+    const body = readFileSync(file);
     bodies.set(SUB_PATH + path.relative(DIST, file), encoding ? ENCODERS[encoding](body) : body);
   }
   bodies.set(SUB_PATH, bodies.get(`${SUB_PATH}index.html`));
@@ -64,9 +68,9 @@ export async function serveSite({ encoding = undefined, host = "127.0.0.1" } = {
   return { url, files: bodies, requests, close };
 }
 
-export function launch() {
+export function launch(flags = []) {
   const executablePath = process.env.CHROMIUM ?? "/usr/bin/chromium";
-  return chromium.launch({ executablePath, args: CHROMIUM_FLAGS });
+  return chromium.launch({ executablePath, args: [...CHROMIUM_FLAGS, ...flags] });
 }
 
 /** Gives the page a line of 1.6 Mbit/s and 150 ms. Resolves to a function that lifts the limit. */
@@ -79,23 +83,27 @@ export async function slowLine(page) {
   return () => limit(0, -1);
 }
 
-/** What the browser keeps of somebody who has been here before: they are not invited to a lesson. */
-const visited = (url) => ({
-  cookies: [],
-  origins: [{ origin: new URL(url).origin, localStorage: [{ name: "flotilla-lessons", value: "" }] }],
-});
+/** Leaves what the browser keeps of somebody who has been here before: they are not invited to a lesson. Playwright's
+ * `storageState` would open a page of its own for that. */
+function markVisited() {
+  try {
+    if (self === top) localStorage["flotilla-lessons"] ??= "";
+  } catch {
+    // A blank page has no storage.
+  }
+}
 
 /** The site and a browser. `open(options, init)` gives the page of a new browser and the list of what went wrong in it.
  * The options are those of Playwright's contexts, and `isFirstVisit`: whether its user has never been here before. The
  * page calls `init` before anything else. */
-export async function start() {
+export async function start(flags = []) {
   const site = await serveSite();
-  const browser = await launch();
+  const browser = await launch(flags);
   const open = async ({ isFirstVisit = false, ...options } = {}, init = undefined) => {
     // Storing the site takes time, and only the tests of that need it.
     const defaults = { viewport: { width: 1280, height: 800 }, locale: "en-US", serviceWorkers: "block" };
-    const storageState = isFirstVisit ? undefined : visited(site.url);
-    const context = await browser.newContext({ ...defaults, storageState, ...options });
+    const context = await browser.newContext({ ...defaults, ...options });
+        if (!isFirstVisit) await context.addInitScript(markVisited);
     if (init) await context.addInitScript(init);
     const problems = watch(context, site.url);
     const page = await context.newPage();

@@ -33,8 +33,8 @@ export async function launchWebKit() {
   const driver = spawn("xvfb-run", ["--auto-servernum", "--server-args=-screen 0 1400x900x24", process.env.WEBKIT_DRIVER, `--port=${port}`], {
     detached: true,
     stdio: "ignore",
-    // The display has no GPU, and WebKit would imitate one slowly.
-    env: { ...process.env, WEBKIT_DISABLE_COMPOSITING_MODE: "1", LANG: "C.UTF-8", LANGUAGE: "en_US" },
+    // The display has no GPU, and WebKit would imitate one slowly. A visit is too short to gain from the optimising compiler.
+    env: { ...process.env, WEBKIT_DISABLE_COMPOSITING_MODE: "1", JSC_useOMGJIT: "0", LANG: "C.UTF-8", LANGUAGE: "en_US" },
   });
   const stop = () => process.kill(-driver.pid);
   process.once("exit", stop);
