@@ -6,6 +6,11 @@
 //! A component keeps only state that nothing else needs and that the browser does not remember, such as a scroll
 //! position. All other state belongs to `flotilla-app`. Saved pictures and print use the same drawing code as the screen.
 
+#![allow(
+    clippy::disallowed_macros,
+    reason = "`html!` has debug assertions, and so has this crate"
+)]
+
 #[cfg(target_arch = "wasm32")]
 mod ui;
 

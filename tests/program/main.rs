@@ -1,5 +1,7 @@
 //! Tests the `flotilla` program and its manual.
 
+#![cfg(not(target_arch = "wasm32"))]
+
 mod classes;
 mod commands;
 mod documentation;

@@ -11,5 +11,7 @@
 //! | `visits.json` | links, addresses and stored values, which `crates/app/tests/visits/released.rs` opens |
 //! | `slides.txt` | the addresses of all slides, which the same test file opens |
 
+#![cfg(not(target_arch = "wasm32"))]
+
 mod commands;
 mod programs;

@@ -10,6 +10,7 @@ mod line_endings;
 mod manual;
 mod notices;
 mod packages;
+mod page;
 mod plan;
 mod process;
 mod programs;
@@ -22,7 +23,6 @@ mod translations;
 #[cfg(test)]
 mod workflows;
 
-use std::env;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
@@ -81,7 +81,7 @@ enum Command {
 fn main() -> ExitCode {
     let outcome = match Cli::parse().command {
         Command::Serve { trunk } => serve(&trunk),
-        Command::Build => build(),
+        Command::Build => page::build(),
         Command::Package => package(),
         Command::Notices { folder } => write_notices(&folder),
         Command::Translations => translations::update(),
@@ -118,7 +118,7 @@ fn update_course() -> Result<()> {
     ];
     run(command("cargo").args(tests).env("ADD_PINS", "1"))?;
 
-    build()?;
+    page::build()?;
     tools::npm_packages()?;
     run(command("node").arg("tests/e2e/figures.mjs"))
 }
@@ -129,21 +129,6 @@ fn serve(trunk_arguments: &[String]) -> Result<()> {
     run(command("trunk").arg("serve").args(trunk_arguments))
 }
 
-/// Runs `trunk build --release`.
-fn build() -> Result<()> {
-    tools::for_the_page()?;
-    let mut trunk = command("trunk");
-    trunk.args(["build", "--release"]);
-    // These variables would replace the flags in .cargo/config.toml.
-    for name in ["RUSTFLAGS", "CARGO_ENCODED_RUSTFLAGS"] {
-        if env::var_os(name).is_some() {
-            println!("ignoring {name}, which would replace the flags of .cargo/config.toml");
-            trunk.env_remove(name);
-        }
-    }
-    run(&mut trunk)
-}
-
 fn write_notices(folder: &Path) -> Result<()> {
     let host = output(command("rustc").args(["--print", "host-tuple"]));
     notices::write(folder, &host.context("cannot run rustc")?)
@@ -151,6 +136,6 @@ fn write_notices(folder: &Path) -> Result<()> {
 
 /// The built site is an npm package.
 fn package() -> Result<()> {
-    build()?;
+    page::build()?;
     run(command("npm").args(["pack", "./dist"]))
 }

@@ -1,10 +1,10 @@
 //! The stages of `cargo xtask test`. Each can also run alone.
 
-use std::collections::BTreeMap;
 use std::env::consts::EXE_SUFFIX;
-use std::thread::{self, Scope, ScopedJoinHandle};
+use std::process::Command;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
-use std::{env, fs};
+use std::{env, fs, thread};
 
 use anyhow::{Context, Result, ensure};
 use clap::ValueEnum;
@@ -14,7 +14,7 @@ use tempfile::TempDir;
 use crate::plan::{ESLINT, GO_LINTS, Plan};
 use crate::process::{command, e2e, output, root, run, target_dir};
 use crate::programs::{self, Program};
-use crate::tools::{self, WASM};
+use crate::{page, tools};
 
 /// In running order: the quickest to fail comes first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, ValueEnum)]
@@ -68,22 +68,22 @@ impl Stage {
             Self::E2e => tools::npm_packages(),
         }
     }
-
-    /// Prints the reason for a failure at once, because another stage may still be running.
-    fn run(self, plan: &Plan) -> Result<()> {
-        let outcome = match self {
-            Self::Format => format(),
-            Self::Lint => lint(plan),
-            Self::Native => native(plan),
-            Self::Wasm => wasm(plan),
-            Self::Build => crate::build(),
-            Self::E2e => in_browsers(plan),
-        };
-        outcome
-            .with_context(|| format!("stage {} failed", self.name()))
-            .inspect_err(|error| eprintln!("\nerror: {error:#}"))
-    }
 }
+
+/// A part of a stage, with its name in the summary.
+type Job = (Stage, &'static str, fn(&Plan) -> Result<()>);
+
+/// One Cargo often leaves a core idle. These two lists compile into different folders of `target`, so they can run side by side.
+const NATIVE_JOBS: &[Job] = &[
+    (Stage::Lint, "lint, native", lint),
+    (Stage::Native, "native", native),
+];
+const PAGE_JOBS: &[Job] = &[
+    (Stage::Lint, "lint, page", |_| lint_page()),
+    (Stage::Wasm, "wasm", wasm),
+    (Stage::Build, "build", |_| page::build()),
+    (Stage::E2e, "e2e", in_browsers),
+];
 
 /// Provides the tools of all stages, runs the stages until one fails, and prints a summary.
 pub fn run_all(stages: Vec<Stage>) -> Result<()> {
@@ -104,77 +104,55 @@ pub fn run_all(stages: Vec<Stage>) -> Result<()> {
         }
     }
 
-    let mut summary = format!("tools    {}\n", seconds(start.elapsed()));
-    let outcome = thread::scope(|scope| run_stages(scope, &plan, &mut summary));
+    let mut summary = summary_line("tools", start.elapsed());
+    let has_failed = AtomicBool::new(false);
+    let run_list = |jobs: &[Job]| run_jobs(jobs, &plan, &has_failed);
+    summary += &run_list(&[(Stage::Format, "format", |_| format())]);
+    thread::scope(|scope| {
+        let page = scope.spawn(|| run_list(PAGE_JOBS));
+        summary += &run_list(NATIVE_JOBS);
+        summary += &page.join().expect("a job does not panic");
+    });
+    summary += &summary_line("in all", start.elapsed());
 
-    println!(
-        "\n=== summary ===\n{summary}in all   {}",
-        seconds(start.elapsed())
-    );
+    print!("\n=== summary ===\n{summary}");
     if let Some(omissions) = plan.omissions() {
         println!("\n{omissions}");
     }
-    outcome?;
+    ensure!(!has_failed.into_inner(), "a stage failed: see the summary");
     println!("\n{}", plan.verdict());
     Ok(())
 }
 
-fn run_stages<'s>(scope: &'s Scope<'s, '_>, plan: &'s Plan, summary: &mut String) -> Result<()> {
-    let mut started = BTreeMap::new();
-    for &stage in &plan.stages {
-        let name = stage.name();
+/// Starts no further job once one has failed, also in another list. Returns the lines for the summary.
+fn run_jobs(jobs: &[Job], plan: &Plan, has_failed: &AtomicBool) -> String {
+    let mut summary = String::new();
+    for &(stage, name, job) in jobs {
+        if !plan.stages.contains(&stage) || has_failed.load(Ordering::Relaxed) {
+            continue;
+        }
         if !plan.runs(stage) {
-            *summary += &format!("{name:<8}  left out\n");
+            summary += &format!("{name:<13} left out\n");
             continue;
         }
 
         println!("\n=== {name} ===");
         let start = Instant::now();
-        let outcome = run_stage(stage, scope, plan, &mut started);
-        *summary += &format!("{name:<8} {}\n", seconds(start.elapsed()));
-
-        if outcome.is_err() {
-            if started.values().any(|thread| !thread.is_finished()) {
-                println!("Waiting for the stages that have begun; Ctrl+C stops them.");
+        summary += &match job(plan) {
+            Ok(()) => summary_line(name, start.elapsed()),
+            Err(error) => {
+                has_failed.store(true, Ordering::Relaxed);
+                eprintln!("\nerror: stage {} failed: {error:#}", stage.name());
+                eprintln!("A stage that has begun runs to its end; Ctrl+C stops it.");
+                format!("{name:<13} {error:#}\n")
             }
-            return outcome;
-        }
+        };
     }
-    Ok(())
+    summary
 }
 
-/// Most stages leave a core idle for minutes. So the build starts together with the lints, and the tests in wasm with
-/// the native ones. Their own stages only wait for them.
-fn run_stage<'s>(
-    stage: Stage,
-    scope: &'s Scope<'s, '_>,
-    plan: &'s Plan,
-    started: &mut BTreeMap<Stage, ScopedJoinHandle<'s, Result<()>>>,
-) -> Result<()> {
-    if let Some(thread) = started.remove(&stage) {
-        return thread.join().expect("a stage does not panic");
-    }
-
-    let mut start_early = |later: Stage| {
-        if plan.runs(later) {
-            started
-                .entry(later)
-                .or_insert_with(|| scope.spawn(move || later.run(plan)));
-        }
-    };
-    if (Stage::Lint..Stage::Build).contains(&stage) {
-        start_early(Stage::Build);
-    }
-    if stage == Stage::Native {
-        // Cargo locks its folder while it builds, but not while tests run.
-        run(command("cargo").args(["test", "--workspace", "--no-run"]))?;
-        start_early(Stage::Wasm);
-    }
-    stage.run(plan)
-}
-
-fn seconds(time: Duration) -> String {
-    format!("{:>7.1} s", time.as_secs_f64())
+fn summary_line(name: &str, time: Duration) -> String {
+    format!("{name:<13}{:>7.1} s\n", time.as_secs_f64())
 }
 
 fn format() -> Result<()> {
@@ -182,7 +160,8 @@ fn format() -> Result<()> {
 }
 
 fn lint(plan: &Plan) -> Result<()> {
-    lint_rust()?;
+    clippy(command("cargo").args(["clippy", "--workspace", "--all-targets"]))?;
+    rustdoc(command("cargo").args(["doc", "--workspace", "--exclude=flotilla"]))?;
     if plan.can_run(&GO_LINTS) {
         lint_go()?;
     }
@@ -192,39 +171,20 @@ fn lint(plan: &Plan) -> Result<()> {
     Ok(())
 }
 
-fn lint_rust() -> Result<()> {
-    let level = lint_level()?;
-
-    clippy(level, &["--workspace", "--all-targets"])?;
-    // With the same package and features, the three calls for the page share their dependencies.
-    let page = [
-        "--target",
-        WASM,
-        "--package=flotilla",
-        "--features=unstable-languages",
-    ];
-    clippy(level, &[&page[..], &["--lib", "--bins"]].concat())?;
-    // The page's unit tests.
-    clippy(level, &[&page[..], &["--bins", "--profile=test"]].concat())?;
-
-    rustdoc(level, &["--workspace", "--exclude", "flotilla"])?;
-    // Only the browser target includes the page.
-    rustdoc(level, &[&page[..], &["--bin=flotilla"]].concat())
+/// Only the browser target includes the page.
+fn lint_page() -> Result<()> {
+    clippy(page::cargo_for_checks("clippy")?.args(["--lib", "--bins", "--tests"]))?;
+    rustdoc(page::cargo_for_checks("doc")?.arg("--bin=flotilla"))
 }
 
-fn clippy(level: [&str; 2], arguments: &[&str]) -> Result<()> {
-    run(command("cargo")
-        .arg("clippy")
-        .args(arguments)
-        .arg("--")
-        .args(level))
+fn clippy(cargo: &mut Command) -> Result<()> {
+    run(cargo.arg("--").args(lint_level()?))
 }
 
-fn rustdoc(level: [&str; 2], arguments: &[&str]) -> Result<()> {
-    run(command("cargo")
-        .args(["doc", "--no-deps"])
-        .args(arguments)
-        .env("RUSTDOCFLAGS", level.join(" ")))
+fn rustdoc(cargo: &mut Command) -> Result<()> {
+    run(cargo
+        .arg("--no-deps")
+        .env("RUSTDOCFLAGS", lint_level()?.join(" ")))
 }
 
 fn lint_go() -> Result<()> {
@@ -264,7 +224,7 @@ fn lint_level() -> Result<[&'static str; 2]> {
 
 fn native(plan: &Plan) -> Result<()> {
     let mut cargo = command("cargo");
-    cargo.args(["test", "--workspace", "--"]);
+    cargo.args(["test", "--workspace", "--", "--include-ignored"]);
     for filter in plan.skipped_native_tests() {
         cargo.args(["--skip", filter]);
     }
@@ -284,26 +244,16 @@ fn wasm(plan: &Plan) -> Result<()> {
     fs::write(&capabilities_file, capabilities.to_string())?;
 
     let test = |arguments: &[&str]| {
-        run(command("cargo")
-            .args(["test", "--target", WASM])
+        run(page::cargo_for_checks("test")?
             .args(arguments)
-            // These tests are short, so optimising the lab would cost far more than it saves.
-            .env("CARGO_PROFILE_DEV_OPT_LEVEL", "0")
+            .args(["--", "--include-ignored"])
             .env("CHROMEDRIVER", plan.path(Program::ChromeDriver))
             .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", &capabilities_file)
             // In seconds, for all tests together. The default of 20 is short for a busy machine.
             .env("WASM_BINDGEN_TEST_TIMEOUT", "300"))
     };
-    test(&["--package", "flotilla", "--bin", "flotilla"])?;
-    // With the page among the packages, the dependencies keep their features, and the lab is not built again.
-    test(&[
-        "--package",
-        "flotilla",
-        "--package",
-        "flotilla-simulator",
-        "--test",
-        "determinism",
-    ])
+    test(&["--bin=flotilla"])?;
+    test(&["--package=flotilla-simulator", "--test=determinism"])
 }
 
 /// The tests compare the page with the `flotilla` program, which `cargo test` has built.

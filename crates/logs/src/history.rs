@@ -4,6 +4,7 @@ use std::iter;
 
 use flotilla_raft::{NodeId, NodeSet, Term};
 use flotilla_text::i18n::{Lang, list_with_and, paragraph, say};
+use flotilla_text::util::invariant::invariant;
 
 use super::logs::{EntryId, Logs};
 use super::{Election, Possibility, future};
@@ -32,7 +33,9 @@ impl TermHistory {
 
     /// The voters are the first of the `supporters`, which would all vote for it.
     pub(super) fn new(term: Term, leader: NodeId, supporters: NodeSet, majority: usize) -> Self {
-        debug_assert!(supporters.len() >= majority);
+        invariant("a majority supports the leader", || {
+            supporters.len() >= majority
+        });
         let voters = iter::once(leader).chain(supporters.difference(leader.into()).iter());
         Self {
             term,

@@ -33,3 +33,12 @@ fn digests_match_the_record() {
          FLOTILLA_RECORD=1 cargo test --test determinism"
     );
 }
+
+/// Natively and in the browser, the tests must be built with these checks.
+#[test]
+#[ignore = "a release build has neither check; `cargo xtask test` runs this test"]
+#[should_panic(expected = "overflow")]
+fn tests_check_invariants_and_overflows() {
+    let largest = std::hint::black_box(usize::MAX);
+    flotilla_text::util::invariant::invariant("a sum grows", || largest + 1 > 0);
+}

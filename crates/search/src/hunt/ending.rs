@@ -6,6 +6,7 @@ use flotilla_simulator::scenario::{Run, Selector, Verb, VerbKey};
 use flotilla_simulator::sim::{
     ClockRate, DiskConfig, NetworkConfig, NodeChange, Probability, Server, Stream, World,
 };
+use flotilla_text::util::invariant::invariant;
 
 use super::aim::Aim;
 use super::setting::{percent, pick};
@@ -178,7 +179,7 @@ fn mend(run: &mut Run, away: NodeSet) {
 
 fn take(run: &mut Run, verb: Verb) {
     let taken = run.improvise(verb);
-    debug_assert_eq!(taken, Ok(()), "the step fits the state of its servers");
+    invariant("the step fits the state of its servers", || taken.is_ok());
 }
 
 /// Returns `None` if no server fits.

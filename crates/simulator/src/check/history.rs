@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use flotilla_raft::{Entry, LogIndex, NodeId, Term};
+use flotilla_text::util::invariant::invariant;
 
 use super::detail::Detail;
 use super::property::{Findings, Property};
@@ -137,7 +138,7 @@ impl LogHistory {
                 entry: entry.clone(),
                 previous,
             };
-            debug_assert_eq!(self.indices.len(), place, "logs grow by one");
+            invariant("logs grow by one", || self.indices.len() == place);
             self.indices.push(IndexHistory {
                 first,
                 others: None,

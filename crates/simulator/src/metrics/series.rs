@@ -1,6 +1,7 @@
 //! Stores values and latencies over time in bounded memory, by thinning out the older ones.
 
 use flotilla_raft::{SharedVec, Span};
+use flotilla_text::util::invariant::invariant;
 
 /// Largest number of points in a series.
 const KEPT_MAX: usize = 1 << 16;
@@ -52,7 +53,9 @@ pub(super) struct Series {
 impl Series {
     /// `cell` must be later than the last point.
     pub(super) fn push(&mut self, cell: u32, value: u32) {
-        debug_assert!(self.points.last().is_none_or(|&(at, _)| at < cell));
+        invariant("cells come in order", || {
+            self.points.last().is_none_or(|&(at, _)| at < cell)
+        });
         if self.last() != value {
             self.points.push((cell, value));
             self.thinning.thin(&mut self.points);

@@ -5,6 +5,7 @@ use flotilla_raft::{
     Configuration, HardState, LogIndex, MembershipChange, Node, NodeId, Output, Persistent,
     Settings, Snapshot, Term, Time,
 };
+use flotilla_text::util::invariant::invariant;
 
 use super::action::NodeChange;
 use super::clock::{ClockRate, ServerClock};
@@ -189,7 +190,7 @@ impl Server {
     }
 
     pub(super) fn wipe(&mut self) {
-        debug_assert!(!self.is_up(), "only what is down is wiped");
+        invariant("only what is down is wiped", || !self.is_up());
         self.power = Power::Down(Persistent::default());
         self.disk.wipe();
         self.was_wiped = true;

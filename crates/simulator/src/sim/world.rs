@@ -12,6 +12,7 @@ use std::hash::Hash;
 use std::sync::Arc;
 
 use flotilla_raft::{LogIndex, NodeId, NodeSet, Output, Time};
+use flotilla_text::util::invariant::invariant;
 use start::starting_state;
 pub use start::{StartingWrite, is_starting_entry};
 
@@ -174,7 +175,7 @@ impl World {
     }
 
     pub(super) fn begin_event(&mut self, at: Time, cause: EventId) {
-        debug_assert!(at >= self.now, "events come in order of time");
+        invariant("events come in order of time", || at >= self.now);
         self.next_is_checked = false;
         self.now = at;
         self.last_event = at;

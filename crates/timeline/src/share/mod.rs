@@ -29,6 +29,7 @@ pub use file::{FILE_HEADING, decode_file, encode_file, is_work_file};
 use flotilla_raft::{NodeId, Time};
 use flotilla_simulator::scenario::{self, Scenario};
 pub use flotilla_simulator::scenario::{MAX_CAPTION_CHARS, MAX_STOPS};
+use flotilla_text::util::invariant::invariant;
 pub use lecture::{LECTURE, Lecture};
 use limits::LATEST;
 pub use limits::{
@@ -112,7 +113,7 @@ impl SharedRun {
 /// The run exceeds a [`Limit`] or makes the link too long.
 pub fn encode(shared: &SharedRun) -> Result<String, ShareError> {
     let fragment = fragment(&text(shared)?)?;
-    debug_assert!(decode(&fragment).is_ok(), "the page opens its own links");
+    invariant("the page opens its own links", || decode(&fragment).is_ok());
     Ok(fragment)
 }
 

@@ -1,0 +1,61 @@
+//! Runs Cargo for the browser.
+//!
+//! Cargo shares nothing between two profiles. So the lints and the tests of the page use the profile of the published
+//! site, and Yew, web-sys and all macros are compiled only once.
+
+use std::process::Command;
+use std::{env, fs};
+
+use anyhow::Result;
+
+use crate::process::{command, root, run, write_if_changed};
+use crate::tools::{self, WASM};
+
+const SETTINGS_FILE: &str = "target/page-checks.toml";
+
+/// For our own crates. The tests in the browser are short, so optimising would cost far more than it saves.
+const CHECKED: &str = "{ opt-level = 0, debug-assertions = true, overflow-checks = true, incremental = true, strip = false }";
+
+/// Builds the site as it is published.
+pub fn build() -> Result<()> {
+    tools::for_the_page()?;
+    // trunk would do this too. But its hooks come first, and they wait for any native build to end.
+    run(cargo("build").arg("--bin=flotilla"))?;
+    run(with_own_flags("trunk").args(["build", "--release"]))
+}
+
+/// Prepares a command that lints or tests the page.
+pub fn cargo_for_checks(subcommand: &str) -> Result<Command> {
+    let mut settings = format!("[profile.page.package]\nyew = {CHECKED}\nflotilla = {CHECKED}\n");
+    for entry in fs::read_dir(root().join("crates"))? {
+        let entry = entry?;
+        let name = entry.file_name();
+        if name != "test-support" && entry.path().is_dir() {
+            settings += &format!("flotilla-{} = {CHECKED}\n", name.display());
+        }
+    }
+    write_if_changed(SETTINGS_FILE, &settings)?;
+
+    let mut cargo = cargo(subcommand);
+    cargo.args(["--config", SETTINGS_FILE]);
+    Ok(cargo)
+}
+
+/// With the package, the profile and the features that index.html and Trunk.toml give to trunk.
+fn cargo(subcommand: &str) -> Command {
+    let mut cargo = with_own_flags("cargo");
+    cargo.args([subcommand, "--target", WASM, "--profile=page"]);
+    cargo.args(["--package=flotilla", "--features=unstable-languages"]);
+    cargo
+}
+
+fn with_own_flags(program: &str) -> Command {
+    let mut command = command(program);
+    for name in ["RUSTFLAGS", "CARGO_ENCODED_RUSTFLAGS"] {
+        if env::var_os(name).is_some() {
+            println!("ignoring {name}, which would replace the flags of .cargo/config.toml");
+            command.env_remove(name);
+        }
+    }
+    command
+}
