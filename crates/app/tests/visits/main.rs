@@ -1,6 +1,7 @@
 //! Drives the app as a user would, in a simulated browser.
 
 mod addresses;
+mod answers_in_any_order;
 mod be_the_server;
 mod browser;
 mod challenges;
