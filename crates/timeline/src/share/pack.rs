@@ -6,6 +6,8 @@
 //! The result is a third smaller than that of deflate. Every change of a prediction or of the primer needs a new version
 //! of links.
 
+use std::sync::LazyLock;
+
 /// A sample of everything that a link can contain.
 const PRIMER: &[u8] = include_bytes!("primer.txt");
 
@@ -98,6 +100,7 @@ const fn table_index(hash: u32) -> usize {
 }
 
 /// Predicts the next bit of a text, and learns from the bit that follows.
+#[derive(Clone)]
 struct Model {
     /// The primer and the text so far.
     text: Vec<u8>,
@@ -128,8 +131,11 @@ struct Model {
     mixed: i32,
 }
 
+/// Learning the primer takes longer than packing a usual link, and a class hands in hundreds of links. It keeps 3.5 MiB.
+static PRIMED: LazyLock<Model> = LazyLock::new(Model::primed);
+
 impl Model {
-    fn new() -> Self {
+    fn primed() -> Self {
         let mut model = Self {
             text: Vec::new(),
             bits: 1,
@@ -292,7 +298,7 @@ impl Range {
 }
 
 pub(super) fn pack(text: &[u8]) -> Vec<u8> {
-    let mut model = Model::new();
+    let mut model = PRIMED.clone();
     let mut range = Range::ALL;
     let mut packed = Vec::new();
     for bit in text.iter().copied().flat_map(bits) {
@@ -309,7 +315,7 @@ pub(super) fn pack(text: &[u8]) -> Vec<u8> {
 
 /// Reverses [`pack`] for a text of `length` bytes. Any other input gives meaningless bytes, never an error.
 pub(super) fn unpack(packed: &[u8], length: usize) -> Vec<u8> {
-    let mut model = Model::new();
+    let mut model = PRIMED.clone();
     let mut range = Range::ALL;
 
     // The code is a window of four packed bytes.
