@@ -74,7 +74,8 @@ func (l lab) checksums() (list string) {
 
 // compile builds the student's package with its tests, which may have its constants. It returns the compiler's first complaint.
 func (l lab) compile(flags string) string {
-	output, err := l.goCommand(flags, "test", "-c", "-vet=off", "-o", os.DevNull, ".").CombinedOutput()
+	// Debug information slows the linker.
+	output, err := l.goCommand(flags, "test", "-c", "-vet=off", "-ldflags=-s -w", "-o", os.DevNull, ".").CombinedOutput()
 	if err == nil {
 		return ""
 	}

@@ -119,7 +119,9 @@ fn build(folder: &Path) -> io::Result<PathBuf> {
         .join("record")
         .with_extension(std::env::consts::EXE_EXTENSION);
     let mut go = Command::new("go");
-    go.args(["build", "-o"]).arg(&program).arg("record.go");
+    // Debug information slows the linker.
+    go.args(["build", "-ldflags=-s -w", "-o"]);
+    go.arg(&program).arg("record.go");
     let built = go.current_dir(folder).env_remove("GOFLAGS").output();
     let needs = "the recorder needs Go 1.16 or later";
     let built =
