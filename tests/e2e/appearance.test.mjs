@@ -188,26 +188,17 @@ async function visit(page, check) {
   }
 }
 
-walk("every view is accessible, in both themes", async (page) => {
-  await stand(page, MOMENT_US, RUN);
-  await page.evaluate(AXE);
-  /** Only colours depend on the theme. */
-  const check = async (view, colorScheme, rules) => {
-    await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
-    const options = { resultTypes: ["violations"], preload: false, ...rules };
+/** What axe finds wrong with the view in a theme. */
+async function barriers(page, colorScheme, rules) {
+  await page.emulateMedia({ colorScheme });
+  const options = { resultTypes: ["violations"], preload: false, ...rules };
+  return page.evaluate(async (options) => {
     // The page below a dialog or a menu has been looked at.
-    const { violations } = await page.evaluate((options) => {
-      const over = [...document.querySelectorAll("[role=dialog], dialog, [role=menu]")].find((one) => one.checkVisibility());
-      return window.axe.run(over ?? document, options);
-    }, options);
-    const found = violations.map(({ help, nodes }) => `${help}: ${nodes.map(({ target }) => target.join(" ")).join(", ")}`);
-    assert.deepEqual(found, [], `${view}, ${colorScheme}`);
-  };
-  await visit(page, async (view) => {
-    await check(view, "light");
-    await check(view, "dark", { runOnly: ["color-contrast"] });
-  });
-});
+    const over = [...document.querySelectorAll("[role=dialog], dialog, [role=menu]")].find((one) => one.checkVisibility());
+    const { violations } = await window.axe.run(over ?? document, options);
+    return violations.map(({ help, nodes }) => `${help}: ${nodes.map(({ target }) => target.join(" ")).join(", ")}`);
+  }, options);
+}
 
 /** How long things may take to come to their places in a window of another size. */
 const SETTLED_MS = 5_000;
@@ -222,7 +213,7 @@ async function misfitsAtRest(page) {
   }
 }
 
-walk("nothing overlaps or is cut off in common windows", async (page) => {
+walk("every view is accessible, and fits common windows", async (page) => {
   const matters = [
     ...["S1", "S2", "S3", "S4", "S5"].map((id) => node(page, id)),
     writeButton(page),
@@ -235,8 +226,13 @@ walk("nothing overlaps or is cut off in common windows", async (page) => {
   const mattersOnWide = [words.crashLeader, words.partition, words.details, words.step].map((name) => button(page, name));
   const found = [];
   await stand(page, MOMENT_US, RUN);
-  await visit(page, async (view) => {
-    const isDialog = await page.locator(DIALOG).count() > 0;
+  await page.evaluate(AXE);
+    await visit(page, async (view) => {
+      // Only colours depend on the theme.
+      for (const barrier of await barriers(page, "dark", { runOnly: ["color-contrast"] })) found.push(`${view}, dark: ${barrier}`);
+      for (const barrier of await barriers(page, "light")) found.push(`${view}, light: ${barrier}`);
+
+      const isDialog = await page.locator(DIALOG).count() > 0;
     for (const [width, height] of isDialog ? SMALL : WINDOWS) {
       const where = `${view} in ${width} × ${height}`;
       await page.setViewportSize({ width, height });
@@ -252,7 +248,7 @@ walk("nothing overlaps or is cut off in common windows", async (page) => {
     await goes(page.locator("#places"));
   });
   assert.deepEqual(found, []);
-});
+  }, { reducedMotion: "reduce" });
 
 walk("the cluster has room and nine logs are visible", async (page) => {
   await stand(page, MOMENT_US, RUN);

@@ -11,8 +11,7 @@ const LAPTOP = { viewport: { width: 1366, height: 650 } };
 const figure = (page, id) => page.locator(`#figure-${id}`);
 const headline = (figure) => figure.locator(".live .figure-headline");
 const server = (figure, number) => figure.locator(`[data-node="${number}"]`);
-const open = (page, language = "en", chapter = "how-raft-works") =>
-  page.goto(new URL(`answers/${language}/${chapter}.html`, page.url().split("answers/")[0]).href);
+const open = (page, language = "en", chapter = "how-raft-works") => page.goto(`answers/${language}/${chapter}.html`);
 const boxes = (page) => page.locator("figure").evaluateAll((all) => all.map((one) => [one.offsetTop, one.offsetHeight]));
 
 async function scrollTo(page, id) {
@@ -66,7 +65,7 @@ walk("the switch shows the harm that a rule prevents", async (page) => {
   await button(repair, "Again").click();
   await reads(headline(repair), /^The partition has ended/);
   assert.deepEqual(await boxes(page), before);
-}, LAPTOP);
+}, { ...LAPTOP, startsBlank: true });
 
 walk("on a phone, a reader shortens a lease with the switch, and finds it again in the lab", async (page) => {
   await open(page, "en", "raft-in-real-systems");
@@ -84,7 +83,7 @@ walk("on a phone, a reader shortens a lease with the switch, and finds it again 
   await loaded(page);
   await server(page, 1).focus();
   await eventually(async () => assert.match(await page.locator("main").innerHTML(), /its lease expires in 83 ms/));
-}, { viewport: { width: 360, height: 664 }, hasTouch: true, isMobile: true });
+}, { viewport: { width: 360, height: 664 }, hasTouch: true, isMobile: true, startsBlank: true });
 
 walk("the captions are a list in print, and if their file does not arrive", async (page) => {
   await page.route("**/opening.toml*", (route) => route.fulfill({ body: "<h1>Please log in</h1>" }));
@@ -94,7 +93,7 @@ walk("the captions are a list in print, and if their file does not arrive", asyn
   await page.emulateMedia({ media: "print" });
   await counts(figure(page, "repaired").getByRole("listitem"), 7);
   await counts(figure(page, "repaired").locator("#figure-conflict"), 1);
-}, LAPTOP);
+}, { ...LAPTOP, startsBlank: true });
 
 walk("a press before the program shows progress, and then counts", async (page) => {
   let arrive;
@@ -110,7 +109,7 @@ walk("a press before the program shows progress, and then counts", async (page) 
   arrive();
   await opening.getByRole("button", { name: /^S1, down/ }).waitFor();
   assert.deepEqual(await boxes(page), before);
-}, LAPTOP);
+}, { ...LAPTOP, startsBlank: true });
 
 walk("a press before the figure's file shows that it loads, and then counts", async (page) => {
   let arrive;
@@ -125,14 +124,14 @@ walk("a press before the figure's file shows that it loads, and then counts", as
   arrive();
   await repair.getByRole("button", { name: "Without", pressed: true }).waitFor();
   await counts(repair.getByRole("progressbar"), 0);
-}, LAPTOP);
+}, { ...LAPTOP, startsBlank: true });
 
 walk("a figure says that the download failed", async (page) => {
   await page.route("**/*.wasm", (route) => route.abort());
   await open(page);
   await button(figure(page, "candidate"), "Next").click();
   await figure(page, "candidate").getByText(/The download of Flotilla failed/).waitFor();
-}, { mayComplain: true });
+}, { mayComplain: true, startsBlank: true });
 
 walk("each figure fits a phone, and the lab keeps its language", async (page) => {
   for (const chapter of ["raft-in-real-systems", "how-raft-works"]) {
@@ -146,7 +145,7 @@ walk("each figure fits a phone, and the lab keeps its language", async (page) =>
   await loaded(page);
   await page.locator("a[href='answers/es/how-raft-works.html#figure-candidate']").click();
   await eventually(async () => assert(await server(figure(page, "candidate"), 1).evaluate(isInSight)));
-}, { viewport: { width: 360, height: 664 }, hasTouch: true, isMobile: true });
+}, { viewport: { width: 360, height: 664 }, hasTouch: true, isMobile: true, startsBlank: true });
 
 walk("a lecturer presents the chapter, takes a detour, and copies a figure", async (page) => {
   await goTo(page, words.teach);

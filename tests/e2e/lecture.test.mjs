@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { eventually } from "./eventually.mjs";
-import { walk } from "./harness.mjs";
+import { otherVisitor, walk } from "./harness.mjs";
 import { button, card, download, dropFiles, fromMenu, goes, hasFocus, openCard, reads, seek, stand, state, words } from "./user.mjs";
 
 const RUNS = [
@@ -55,7 +55,7 @@ walk("a lecturer prepares, saves, reopens and presents a lecture", async (page) 
   assert.equal(file.name, "raft-week-1.toml");
   assert.match(String(file.content), /\[\[run\.stop\]\]\nat = "900ms"\ncaption = "One leads\."\n/);
 
-  const context = await page.context().browser().newContext({ permissions: ["clipboard-read", "clipboard-write"] });
+  const context = await otherVisitor(page, { permissions: ["clipboard-read", "clipboard-write"] });
   try {
     const hall = await context.newPage();
     await hall.goto(page.url().split("#")[0]);

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { eventually } from "./eventually.mjs";
-import { walk } from "./harness.mjs";
+import { otherVisitor, walk } from "./harness.mjs";
 import { isInSight } from "./layout.mjs";
 import {
   becomes, button, card, counts, drawn, focused, fromMenu, goes, goTo, hasFocus, isMoment, link, moment, newLeader,
@@ -238,7 +238,7 @@ walk("an author sees lesson errors and shares a link", async (page) => {
   await fromMenu(page, words.copyLink);
   await page.getByText("Link copied.").waitFor();
   const copied = await page.evaluate(() => navigator.clipboard.readText());
-  const context = await page.context().browser().newContext();
+  const context = await otherVisitor(page);
   const other = await context.newPage();
   await other.goto(copied);
   await card(other).getByText("How many copies are enough?").waitFor();
@@ -257,7 +257,7 @@ walk("progress moves to another browser", async (page) => {
   const progress = await readFile(await file.path());
 
   // There, the question that was missed returns the next day.
-  const context = await page.context().browser().newContext();
+  const context = await otherVisitor(page);
   const other = await context.newPage();
   await other.clock.setFixedTime(Date.now() + DAY_MS);
   await other.goto(page.url());

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { eventually } from "./eventually.mjs";
-import { walk } from "./harness.mjs";
+import { otherVisitor, walk } from "./harness.mjs";
 import {
   alert, becomes, button, choose, dropFiles, fromMenu, inClock, isMoment, moment, newRun, node, reads, said, seek,
   stand, state, words,
@@ -56,7 +56,7 @@ walk("links and runs from earlier versions still open", async (page) => {
   const [{ fragment, shows: wanted }] = LINKS;
   await shows(await openTab(page, `${own}#${fragment}`), wanted);
   for (const storage of ["localStorage", "sessionStorage"]) {
-    const context = await page.context().browser().newContext();
+    const context = await otherVisitor(page);
     await context.addInitScript(
       ([storage, fragment]) => window[storage].setItem("flotilla-run", fragment),
       [storage, fragment],
@@ -78,7 +78,7 @@ walk("a link shares the run and bad links do no harm", async (page) => {
   const link = await page.evaluate(() => navigator.clipboard.readText());
   assert.equal(page.url(), link);
   assert.equal(await page.getByText(/Discord/).count(), 0);
-  const context = await page.context().browser().newContext();
+  const context = await otherVisitor(page);
   const other = await context.newPage();
   await other.goto(link);
   await isMoment(other, before);

@@ -47,26 +47,26 @@ async function save(page, part, choices = {}, files = 1) {
 const PNG = { format: 0 };
 const SVG = { format: 1 };
 
+/** Width, height and pixels. */
+const decoded = (png) => pngjs.PNG.sync.read(png);
+
 /** How a browser draws a picture on its own: width, height and pixels. */
 async function drawn(page, { name, content }) {
   const type = name.endsWith("svg") ? "image/svg+xml" : "image/png";
   const url = `data:${type};base64,${content.toString("base64")}`;
   // The page itself loads nothing but its own files.
   const blank = await page.context().newPage();
-  const { width, height, data } = await blank.evaluate(async (url) => {
+  const copy = await blank.evaluate(async (url) => {
     const image = new Image();
     image.src = url;
     await image.decode();
-    const canvas = new OffscreenCanvas(image.width, image.height);
-    const ctx = canvas.getContext("2d");
-    ctx.drawImage(image, 0, 0);
-    const { data } = ctx.getImageData(0, 0, image.width, image.height);
-    let text = "";
-    for (const byte of data) text += String.fromCharCode(byte);
-    return { width: image.width, height: image.height, data: btoa(text) };
+    const canvas = Object.assign(document.createElement("canvas"), { width: image.width, height: image.height });
+        canvas.getContext("2d").drawImage(image, 0, 0);
+        // Raw pixels would take seconds to leave the browser.
+        return canvas.toDataURL();
   }, url);
   await blank.close();
-  return { width, height, data: Buffer.from(data, "base64") };
+  return decoded(Buffer.from(copy.split(",")[1], "base64"));
 }
 
 /** How many pixels have about that colour: the edges of thin lines are paler. */
@@ -88,7 +88,7 @@ function isDrawnAlike({ content }, browser, colours) {
   // `cargo xtask test` empties the variable if the program is missing, and lists this check as left out.
   if (!program) return;
   const size = [`--width=${browser.width}`, `--height=${browser.height}`];
-  const { data } = pngjs.PNG.sync.read(execFileSync(program, size, { input: content, maxBuffer: 1 << 28 }));
+  const { data } = decoded(execFileSync(program, size, { input: content, maxBuffer: 1 << 28 }));
   assert.equal(data.length, browser.data.length);
   for (const colour of colours) {
     const [here, there] = [count(browser, colour), count({ data }, colour)];

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { createServer } from "node:http";
 import { eventually } from "./eventually.mjs";
-import { walk } from "./harness.mjs";
+import { otherVisitor, walk } from "./harness.mjs";
 import { isInSight, misfits } from "./layout.mjs";
 import { becomes, button, fromMenu, hasFocus, node, openCard, reads, region, seek, stand, state, step, words } from "./user.mjs";
 
@@ -90,7 +90,7 @@ walk("a lecturer presents stops on a projector and in slides", async (page) => {
   await page.getByText(/Link copied\. It has \d+ characters/).waitFor();
   const link = await page.evaluate(() => navigator.clipboard.readText());
 
-  const context = await page.context().browser().newContext({ viewport: { width: 1280, height: 720 } });
+  const context = await otherVisitor(page, { viewport: { width: 1280, height: 720 } });
   const audience = await context.newPage();
   await audience.goto(link);
   await isAtStop(audience, 0);

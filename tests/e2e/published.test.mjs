@@ -11,7 +11,7 @@ import { pathToFileURL } from "node:url";
 import { after, before, test } from "node:test";
 import { eventually, PATIENCE_MS } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
-import { DIST, launch, ROOT, serveSite, SHORT_VISITS, slowLine } from "./site.mjs";
+import { DIST, launch, limitFrames, ROOT, serveSite, SHORT_VISITS, slowLine } from "./site.mjs";
 import { button, card, dropFiles, loaded, openCard, openTab, stand, words } from "./user.mjs";
 
 const OPTIONS = { timeout: 120_000 };
@@ -26,6 +26,7 @@ after(() => browser.close());
 async function open(context, url) {
   const page = await context.newPage();
   page.setDefaultTimeout(PATIENCE_MS);
+    await page.addInitScript(limitFrames);
   await page.goto(url);
   return page;
 }
@@ -379,6 +380,7 @@ test("the archive serves the site without Rust", OPTIONS, async () => {
     assert.notEqual(new URL(url).port, `${port}`);
     const page = await open(await browser.newContext(), url);
     await openCard(page, `${LESSON}/first-timer`);
+        await page.close();
   } finally {
     process.kill(-program.pid);
     busy.close();

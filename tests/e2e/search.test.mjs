@@ -1,7 +1,7 @@
 // A reader asks a question: in the search, and on the plain pages.
 
 import assert from "node:assert/strict";
-import { walk } from "./harness.mjs";
+import { otherVisitor, walk } from "./harness.mjs";
 import { isInSight } from "./layout.mjs";
 import { button, card, hasFocus, link, reads, region, words } from "./user.mjs";
 
@@ -33,10 +33,10 @@ walk("a reader asks from the lab, reads the answer and watches its run", async (
   await reads(page.getByRole("main"), /Raft only compares terms/);
 }, { viewport: { width: 1366, height: 650 } });
 
-walk("the plain pages need no script, and lead to the lessons", async (page) => {
-  const context = await page.context().browser().newContext({ javaScriptEnabled: false });
+walk("the plain pages need no script, and lead to the lessons", async (page, site) => {
+  const context = await otherVisitor(page, { javaScriptEnabled: false });
   const plain = await context.newPage();
-  await plain.goto(new URL("answers/en/index.html", page.url()).href);
+  await plain.goto(`${site}answers/en/index.html`);
   await link(plain, "Can a partition leave two leaders?").click();
   const answer = plain.locator("section:has(#two-leaders)");
   await reads(answer, /two leaders, but in different terms/);
@@ -46,4 +46,4 @@ walk("the plain pages need no script, and lead to the lessons", async (page) => 
   await page.goto(new URL(lesson, plain.url()).href);
   await context.close();
   await reads(card(page), /Which write is committed/);
-});
+  }, { startsBlank: true });

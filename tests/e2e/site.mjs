@@ -32,8 +32,9 @@ const ENCODERS = { br: brotliCompressSync, gzip: gzipSync };
 const CHROMIUM_FLAGS = ["--no-sandbox", "--disable-gpu", "--disable-quic", "--disable-background-networking"];
 
 /** Flags for tests, not for benchmarks. A test's page lives for seconds, so V8 should optimise only the hottest code.
- * The budget counts the bytes of code that a function has run. */
-export const SHORT_VISITS = ["--js-flags=--wasm-tiering-budget=500000000 --no-maglev"];
+ * The budget counts the bytes of code that a function has run. V8 validates a function at its first call;
+  * size.test.mjs loads the program without these flags. */
+export const SHORT_VISITS = ["--js-flags=--wasm-tiering-budget=500000000 --no-maglev --wasm-lazy-validation"];
 
 /** Serves dist/ below SUB_PATH, as a host that sends `Vary: Origin`. With an `encoding`, it compresses all files before
  * the first request. Chromium resolves every `host` that ends with `.localhost` to this machine. Resolves to the address,
@@ -93,21 +94,35 @@ function markVisited() {
   }
 }
 
-/** The site and a browser. `open(options, init)` gives the page of a new browser and the list of what went wrong in it.
- * The options are those of Playwright's contexts, and `isFirstVisit`: whether its user has never been here before. The
- * page calls `init` before anything else. */
+/** For tests: gives the page about 20 frames a second, as a slow computer does. Without a GPU, 60 frames take a whole core.
+ * Unlike Firefox and WebKit, Chromium has no setting for this. */
+export function limitFrames() {
+  const { requestAnimationFrame, setTimeout } = window;
+  let pause = Promise.resolve();
+  window.requestAnimationFrame = (draw) => {
+    const frame = (time) => {
+      pause = new Promise((ended) => setTimeout(ended, 50));
+      draw(time);
+    };
+    pause.then(() => requestAnimationFrame(frame));
+  };
+}
+
+/** The site and a browser. `open(options, ...scripts)` gives the page of a new browser and the list of what went wrong in it.
+ * The options are those of Playwright's contexts, and `isFirstVisit`: whether its user has never been here before. With
+  * `startsBlank`, the caller opens the first address itself. The page calls the scripts before anything else. */
 export async function start(flags = []) {
   const site = await serveSite();
   const browser = await launch(flags);
-  const open = async ({ isFirstVisit = false, ...options } = {}, init = undefined) => {
+  const open = async ({ isFirstVisit = false, startsBlank = false, ...options } = {}, ...scripts) => {
     // Storing the site takes time, and only the tests of that need it.
     const defaults = { viewport: { width: 1280, height: 800 }, locale: "en-US", serviceWorkers: "block" };
-    const context = await browser.newContext({ ...defaults, ...options });
+    const context = await browser.newContext({ ...defaults, baseURL: site.url, ...options });
         if (!isFirstVisit) await context.addInitScript(markVisited);
-    if (init) await context.addInitScript(init);
+    for (const script of scripts.filter(Boolean)) await context.addInitScript(script);
     const problems = watch(context, site.url);
     const page = await context.newPage();
-    await page.goto(site.url);
+    if (!startsBlank) await page.goto(site.url);
     return { page, problems, close: () => context.close() };
   };
   const close = async () => {

@@ -2,11 +2,14 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { brotliCompressSync } from "node:zlib";
+import { promisify } from "node:util";
+import { brotliCompress } from "node:zlib";
 import { launch, serveSite } from "./site.mjs";
 import { loaded } from "./user.mjs";
 
 const BYTES_MAX = 2_100_000;
+
+const compress = promisify(brotliCompress);
 
 test("a first visit loads at most 2,100 kB with brotli", async (context) => {
   const site = await serveSite();
@@ -22,7 +25,7 @@ test("a first visit loads at most 2,100 kB with brotli", async (context) => {
   await page.waitForLoadState("networkidle");
   await page.close();
 
-  const bodies = Array.from(requested, (file) => brotliCompressSync(site.files.get(file)));
+  const bodies = await Promise.all(Array.from(requested, (file) => compress(site.files.get(file))));
   const bytes = Buffer.concat(bodies).length;
   assert(bytes <= BYTES_MAX, `a first visit loads ${bytes} bytes in ${[...requested].join(", ")}`);
 });

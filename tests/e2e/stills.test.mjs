@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
-import { start } from "./site.mjs";
+import { SHORT_VISITS, start } from "./site.mjs";
 import { FOLDER, names, picturesIn } from "./stills.mjs";
 
 /** Systems measure the same text a little differently. Chinese is left out, because its font is the system's. */
@@ -18,7 +18,7 @@ function looksAlike(...pictures) {
 }
 
 test("no still is out of date", async (context) => {
-  const site = await start();
+  const site = await start(SHORT_VISITS);
   context.after(() => site.close());
 
   const outdated = [];

@@ -19,7 +19,7 @@ async function askAbout(page, name, at) {
 }
 
 for (const [name, visit] of Object.entries(VISITS)) {
-  walk(`${name} in Chromium`, (page) => {
+  walk(`${name} in Chromium`, (page, site) => {
     const control = (name) => button(page, name).or(page.getByRole("link", { name })).or(page.getByRole("menuitem", { name })).first();
     const tab = {
       goto: (url) => page.goto(url),
@@ -27,8 +27,8 @@ for (const [name, visit] of Object.entries(VISITS)) {
       shows: (name) => control(name).waitFor(),
       press: (name) => control(name).click(),
     };
-    return visit(tab, page.url().split("#")[0]);
-  }, LAPTOP);
+    return visit(tab, site);
+      }, { ...LAPTOP, startsBlank: true });
 }
 
 walk("a needed rule leads to its comparison, which is announced and keeps the focus", async (page) => {

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { eventually } from "./eventually.mjs";
-import { walk } from "./harness.mjs";
+import { otherVisitor, walk } from "./harness.mjs";
 import { isInSight, misfits } from "./layout.mjs";
 import {
   becomes, button, card, counts, dropFiles, fromMenu, goTo, handIn, hasFocus, isMoment, link, loaded, moment, node, reads, requests,
@@ -83,7 +83,7 @@ walk("a lecturer marks a Spanish worksheet with keys on an English page", async 
   });
 
   // Another browser knows neither the lecturer's homework nor Spanish.
-  const context = await page.context().browser().newContext({ permissions, viewport: { width: 1366, height: 650 } });
+  const context = await otherVisitor(page, { permissions, viewport: { width: 1366, height: 650 } });
   try {
     const other = await context.newPage();
     await other.goto(assigned);
