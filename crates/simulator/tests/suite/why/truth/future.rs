@@ -1,7 +1,7 @@
-//! The future of a moment. A copy of the run goes on without any action, and must do what a forecast says.
+//! The future of a moment. A copy of the world goes on without any action, and must do what a forecast says.
 
 use flotilla_raft::{NodeId, NodeSet, Rule, Span, Time};
-use flotilla_simulator::scenario::{Advance, Run};
+use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::{Happening, MessageSummary, OperationStep, Server, World};
 
 /// Longer than two election timeouts, and than the proxy's timeout with its pause.
@@ -40,27 +40,20 @@ impl Continuation {
             return None;
         }
 
-        let mut run = now.clone();
-        run.extend();
+        // No step is left, so the world goes on alone. A `Run` would also check and narrate each event.
+        let mut world = world.clone();
         let end = world.now() + HORIZON;
         let mut events = Vec::new();
-        loop {
-            match run.advance(end) {
-                Advance::Event => events.push(LaterEvent {
-                    at: run.world().now(),
-                    happenings: run.world().happenings().to_vec(),
-                    new_timers: new_timers(run.world()),
-                    arrivals: run
-                        .world()
-                        .ended_legs()
-                        .iter()
-                        .map(|leg| leg.operation)
-                        .collect(),
-                }),
-                Advance::Script => {}
-                Advance::Idle => return Some(Self { events, end }),
-            }
+        while world.next_time().is_some_and(|next| next <= end) {
+            world.step();
+            events.push(LaterEvent {
+                at: world.now(),
+                happenings: world.happenings().to_vec(),
+                new_timers: new_timers(&world),
+                arrivals: world.ended_legs().iter().map(|leg| leg.operation).collect(),
+            });
         }
+        Some(Self { events, end })
     }
 
     pub fn reaches(&self, time: Time) -> bool {
