@@ -14,6 +14,11 @@
 #[cfg(target_arch = "wasm32")]
 mod ui;
 
+// A test program of its own would link the whole simulator again.
+#[cfg(all(test, target_arch = "wasm32"))]
+#[path = "../crates/simulator/tests/determinism.rs"]
+mod determinism;
+
 #[cfg(all(test, target_arch = "wasm32"))]
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);
 

@@ -3,6 +3,7 @@
 //! All tests of this package are modules. For a test in `tests/`, Cargo would build this program again while it runs the
 //! tests, and Windows does not let it replace a running program.
 
+mod cores;
 #[cfg(test)]
 mod layers;
 #[cfg(test)]
@@ -26,6 +27,7 @@ mod workflows;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
+use crate::cores::Cores;
 use anyhow::{Context, Result};
 use clap::{Parser, Subcommand};
 use process::{command, output, run};
@@ -81,7 +83,7 @@ enum Command {
 fn main() -> ExitCode {
     let outcome = match Cli::parse().command {
         Command::Serve { trunk } => serve(&trunk),
-        Command::Build => page::build(),
+        Command::Build => page::build(Cores::All),
         Command::Package => package(),
         Command::Notices { folder } => write_notices(&folder),
         Command::Translations => translations::update(),
@@ -118,7 +120,7 @@ fn update_course() -> Result<()> {
     ];
     run(command("cargo").args(tests).env("ADD_PINS", "1"))?;
 
-    page::build()?;
+    page::build(Cores::All)?;
     tools::npm_packages()?;
     run(command("node").arg("tests/e2e/figures.mjs"))
 }
@@ -136,6 +138,6 @@ fn write_notices(folder: &Path) -> Result<()> {
 
 /// The built site is an npm package.
 fn package() -> Result<()> {
-    page::build()?;
+    page::build(Cores::All)?;
     run(command("npm").args(["pack", "./dist"]))
 }

@@ -8,6 +8,7 @@ use std::{env, fs};
 
 use anyhow::Result;
 
+use crate::cores::Cores;
 use crate::process::{command, root, run, write_if_changed};
 use crate::tools::{self, WASM};
 
@@ -17,15 +18,15 @@ const SETTINGS_FILE: &str = "target/page-checks.toml";
 const CHECKED: &str = "{ opt-level = 0, debug-assertions = true, overflow-checks = true, incremental = true, strip = false }";
 
 /// Builds the site as it is published.
-pub fn build() -> Result<()> {
+pub fn build(cores: Cores) -> Result<()> {
     tools::for_the_page()?;
     // trunk would do this too. But its hooks come first, and they wait for any native build to end.
-    run(cargo("build").arg("--bin=flotilla"))?;
-    run(with_own_flags("trunk").args(["build", "--release"]))
+    run(cargo("build", cores).arg("--bin=flotilla"))?;
+    run(with_own_flags(command("trunk")).args(["build", "--release"]))
 }
 
 /// Prepares a command that lints or tests the page.
-pub fn cargo_for_checks(subcommand: &str) -> Result<Command> {
+pub fn cargo_for_checks(subcommand: &str, cores: Cores) -> Result<Command> {
     let mut settings = format!("[profile.page.package]\nyew = {CHECKED}\nflotilla = {CHECKED}\n");
     for entry in fs::read_dir(root().join("crates"))? {
         let entry = entry?;
@@ -36,21 +37,20 @@ pub fn cargo_for_checks(subcommand: &str) -> Result<Command> {
     }
     write_if_changed(SETTINGS_FILE, &settings)?;
 
-    let mut cargo = cargo(subcommand);
+    let mut cargo = cargo(subcommand, cores);
     cargo.args(["--config", SETTINGS_FILE]);
     Ok(cargo)
 }
 
 /// With the package, the profile and the features that index.html and Trunk.toml give to trunk.
-fn cargo(subcommand: &str) -> Command {
-    let mut cargo = with_own_flags("cargo");
+fn cargo(subcommand: &str, cores: Cores) -> Command {
+    let mut cargo = with_own_flags(cores.cargo());
     cargo.args([subcommand, "--target", WASM, "--profile=page"]);
     cargo.args(["--package=flotilla", "--features=unstable-languages"]);
     cargo
 }
 
-fn with_own_flags(program: &str) -> Command {
-    let mut command = command(program);
+fn with_own_flags(mut command: Command) -> Command {
     for name in ["RUSTFLAGS", "CARGO_ENCODED_RUSTFLAGS"] {
         if env::var_os(name).is_some() {
             println!("ignoring {name}, which would replace the flags of .cargo/config.toml");

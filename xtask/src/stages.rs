@@ -11,6 +11,7 @@ use clap::ValueEnum;
 use serde_json::json;
 use tempfile::TempDir;
 
+use crate::cores::Cores;
 use crate::plan::{ESLINT, GO_LINTS, Plan};
 use crate::process::{command, e2e, output, root, run, target_dir};
 use crate::programs::{self, Program};
@@ -71,18 +72,38 @@ impl Stage {
 }
 
 /// A part of a stage, with its name in the summary.
-type Job = (Stage, &'static str, fn(&Plan) -> Result<()>);
+type Job = (Stage, &'static str, fn(&Plan, Cores) -> Result<()>);
 
-/// One Cargo often leaves a core idle. These two lists compile into different folders of `target`, so they can run side by side.
-const NATIVE_JOBS: &[Job] = &[
-    (Stage::Lint, "lint, native", lint),
-    (Stage::Native, "native", native),
-];
-const PAGE_JOBS: &[Job] = &[
-    (Stage::Lint, "lint, page", |_| lint_page()),
-    (Stage::Wasm, "wasm", wasm),
-    (Stage::Build, "build", |_| page::build()),
-    (Stage::E2e, "e2e", in_browsers),
+/// One Cargo often leaves a core idle. The two lists of a round compile into different folders of `target`, so they can run side by side.
+struct Round {
+    native: &'static [Job],
+    page: &'static [Job],
+}
+
+const ROUNDS: &[Round] = &[
+    Round {
+        native: &[(Stage::Format, "format", |_, _| format())],
+        page: &[],
+    },
+    Round {
+        native: &[(Stage::Lint, "lint, native", lint)],
+        page: &[(Stage::Lint, "lint, page", |_, cores| lint_page(cores))],
+    },
+    // The many test programs keep all cores busy while they compile.
+    Round {
+        native: &[(Stage::Native, "compile tests", |_, cores| {
+            compile_native(cores)
+        })],
+        page: &[],
+    },
+    Round {
+        native: &[(Stage::Native, "native", native)],
+        page: &[
+            (Stage::Wasm, "wasm", wasm),
+            (Stage::Build, "build", |_, cores| page::build(cores)),
+            (Stage::E2e, "e2e", |plan, _| in_browsers(plan)),
+        ],
+    },
 ];
 
 /// Provides the tools of all stages, runs the stages until one fails, and prints a summary.
@@ -106,13 +127,9 @@ pub fn run_all(stages: Vec<Stage>) -> Result<()> {
 
     let mut summary = summary_line("tools", start.elapsed());
     let has_failed = AtomicBool::new(false);
-    let run_list = |jobs: &[Job]| run_jobs(jobs, &plan, &has_failed);
-    summary += &run_list(&[(Stage::Format, "format", |_| format())]);
-    thread::scope(|scope| {
-        let page = scope.spawn(|| run_list(PAGE_JOBS));
-        summary += &run_list(NATIVE_JOBS);
-        summary += &page.join().expect("a job does not panic");
-    });
+    for round in ROUNDS {
+        summary += &run_round(round, &plan, &has_failed);
+    }
     summary += &summary_line("in all", start.elapsed());
 
     print!("\n=== summary ===\n{summary}");
@@ -124,8 +141,24 @@ pub fn run_all(stages: Vec<Stage>) -> Result<()> {
     Ok(())
 }
 
+/// Returns the lines for the summary.
+fn run_round(round: &Round, plan: &Plan, has_failed: &AtomicBool) -> String {
+    let has_work = |jobs: &[Job]| jobs.iter().any(|&(stage, ..)| plan.runs(stage));
+    let cores = if has_work(round.native) && has_work(round.page) {
+        Cores::Half
+    } else {
+        Cores::All
+    };
+
+    thread::scope(|scope| {
+        let page = scope.spawn(|| run_jobs(round.page, plan, cores, has_failed));
+        let native = run_jobs(round.native, plan, cores, has_failed);
+        native + &page.join().expect("a job does not panic")
+    })
+}
+
 /// Starts no further job once one has failed, also in another list. Returns the lines for the summary.
-fn run_jobs(jobs: &[Job], plan: &Plan, has_failed: &AtomicBool) -> String {
+fn run_jobs(jobs: &[Job], plan: &Plan, cores: Cores, has_failed: &AtomicBool) -> String {
     let mut summary = String::new();
     for &(stage, name, job) in jobs {
         if !plan.stages.contains(&stage) || has_failed.load(Ordering::Relaxed) {
@@ -138,7 +171,7 @@ fn run_jobs(jobs: &[Job], plan: &Plan, has_failed: &AtomicBool) -> String {
 
         println!("\n=== {name} ===");
         let start = Instant::now();
-        summary += &match job(plan) {
+        summary += &match job(plan, cores) {
             Ok(()) => summary_line(name, start.elapsed()),
             Err(error) => {
                 has_failed.store(true, Ordering::Relaxed);
@@ -159,9 +192,17 @@ fn format() -> Result<()> {
     run(command("cargo").args(["fmt", "--all", "--check"]))
 }
 
-fn lint(plan: &Plan) -> Result<()> {
-    clippy(command("cargo").args(["clippy", "--workspace", "--all-targets"]))?;
-    rustdoc(command("cargo").args(["doc", "--workspace", "--exclude=flotilla"]))?;
+fn lint(plan: &Plan, cores: Cores) -> Result<()> {
+    clippy(
+        cores
+            .cargo()
+            .args(["clippy", "--workspace", "--all-targets"]),
+    )?;
+    rustdoc(
+        cores
+            .cargo()
+            .args(["doc", "--workspace", "--exclude=flotilla"]),
+    )?;
     if plan.can_run(&GO_LINTS) {
         lint_go()?;
     }
@@ -172,9 +213,9 @@ fn lint(plan: &Plan) -> Result<()> {
 }
 
 /// Only the browser target includes the page.
-fn lint_page() -> Result<()> {
-    clippy(page::cargo_for_checks("clippy")?.args(["--lib", "--bins", "--tests"]))?;
-    rustdoc(page::cargo_for_checks("doc")?.arg("--bin=flotilla"))
+fn lint_page(cores: Cores) -> Result<()> {
+    clippy(page::cargo_for_checks("clippy", cores)?.args(["--lib", "--bins", "--tests"]))?;
+    rustdoc(page::cargo_for_checks("doc", cores)?.arg("--bin=flotilla"))
 }
 
 fn clippy(cargo: &mut Command) -> Result<()> {
@@ -222,8 +263,12 @@ fn lint_level() -> Result<[&'static str; 2]> {
     Ok(["--cap-lints", "warn"])
 }
 
-fn native(plan: &Plan) -> Result<()> {
-    let mut cargo = command("cargo");
+fn compile_native(cores: Cores) -> Result<()> {
+    run(cores.cargo().args(["test", "--workspace", "--no-run"]))
+}
+
+fn native(plan: &Plan, cores: Cores) -> Result<()> {
+    let mut cargo = cores.cargo();
     cargo.args(["test", "--workspace", "--", "--include-ignored"]);
     for filter in plan.skipped_native_tests() {
         cargo.args(["--skip", filter]);
@@ -233,7 +278,7 @@ fn native(plan: &Plan) -> Result<()> {
     run(cargo.env("FLOTILLA_ALL_TESTS", "1"))
 }
 
-fn wasm(plan: &Plan) -> Result<()> {
+fn wasm(plan: &Plan, cores: Cores) -> Result<()> {
     // The driver finds its own browser, unless the user has chosen one.
     let capabilities = match Program::Chromium.chosen()? {
         Some(browser) => json!({ "goog:chromeOptions": { "binary": browser.to_string_lossy() } }),
@@ -243,17 +288,12 @@ fn wasm(plan: &Plan) -> Result<()> {
     let capabilities_file = folder.path().join("webdriver.json");
     fs::write(&capabilities_file, capabilities.to_string())?;
 
-    let test = |arguments: &[&str]| {
-        run(page::cargo_for_checks("test")?
-            .args(arguments)
-            .args(["--", "--include-ignored"])
-            .env("CHROMEDRIVER", plan.path(Program::ChromeDriver))
-            .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", &capabilities_file)
-            // In seconds, for all tests together. The default of 20 is short for a busy machine.
-            .env("WASM_BINDGEN_TEST_TIMEOUT", "300"))
-    };
-    test(&["--bin=flotilla"])?;
-    test(&["--package=flotilla-simulator", "--test=determinism"])
+    run(page::cargo_for_checks("test", cores)?
+        .args(["--bin=flotilla", "--", "--include-ignored"])
+        .env("CHROMEDRIVER", plan.path(Program::ChromeDriver))
+        .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", &capabilities_file)
+        // In seconds, for all tests together. The default of 20 is short for a busy machine.
+        .env("WASM_BINDGEN_TEST_TIMEOUT", "300"))
 }
 
 /// The tests compare the page with the `flotilla` program, which `cargo test` has built.

@@ -1,13 +1,11 @@
 //! The same scenario and seed give the same events natively and in the browser, in debug and release builds.
+//! For the browser, `src/main.rs` includes this file among the page's tests.
 
 use std::sync::Arc;
 
 use flotilla_simulator::scenario::{Run, parse};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
-
-#[cfg(target_arch = "wasm32")]
-wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);
 
 /// One line for each seed: the seed, the number of events, the digest.
 const RECORDED: &str = include_str!("../../../tests/data/digests/chaos.txt");

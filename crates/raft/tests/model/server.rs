@@ -1,7 +1,7 @@
 //! One server of the model: the Raft core and its disk.
 
 use std::collections::VecDeque;
-use std::hash::{DefaultHasher, Hash, Hasher};
+use std::hash::Hash;
 
 use flotilla_raft::{
     Body, Configuration, Effect, HardState, Input, LogIndex, Message, Node, NodeId, Output,
@@ -36,9 +36,8 @@ pub struct Server {
 }
 
 pub fn fingerprint(value: &impl Hash) -> u64 {
-    let mut hasher = DefaultHasher::new();
-    value.hash(&mut hasher);
-    hasher.finish()
+    // Stateright hashes whole states with aHash, too. The standard hasher is several times slower.
+    ahash::RandomState::with_seeds(1, 2, 3, 4).hash_one(value)
 }
 
 impl Server {
