@@ -2,13 +2,14 @@
 // It must run no scripts but its own.
 
 import assert from "node:assert/strict";
-import { execFileSync, spawn } from "node:child_process";
+import { execFile, spawn } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { after, before, test } from "node:test";
+import { promisify } from "node:util";
 import { eventually, PATIENCE_MS } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import { DIST, launch, limitFrames, ROOT, serveSite, SHORT_VISITS, slowLine } from "./site.mjs";
@@ -148,6 +149,16 @@ function publish({ url, files }, version) {
   change(`lessons/${LESSON}.toml`, "The first server to time out", `In ${version} the first server to time out`);
 }
 
+/** Closes all pages, and waits until the new worker is active. With Playwright attached to the workers, Chromium may never
+ * load a page that opens while the old worker stops. */
+async function letNewWorkerTakeOver(context) {
+  const worker = context.serviceWorkers().at(-1);
+  const reaches = (state) => eventually(async () => assert.equal(await worker.evaluate(() => self.serviceWorker.state), state));
+  await reaches("installed");
+  await Promise.all(context.pages().map((page) => page.close()));
+  await reaches("activated");
+}
+
 test("an update applies on the next visit", OPTIONS, async () => {
   const { site, context, page } = await visit();
   const reads = async (page, text) => {
@@ -169,7 +180,7 @@ test("an update applies on the next visit", OPTIONS, async () => {
 
   // The files of the old version go with the last page that uses them.
   assert.equal(await next.evaluate(async () => (await caches.keys()).length), 3);
-  await Promise.all([page.close(), next.close()]);
+  await letNewWorkerTakeOver(context);
   const last = await open(context, site.url);
   await eventually(async () => assert.equal(await last.evaluate(async () => (await caches.keys()).length), 2));
   await reads(last, /^In two the first server to time out/);
@@ -212,14 +223,13 @@ test("the stored site mends a refused file and a cleared cache", OPTIONS, async 
 });
 
 test("an incomplete update leaves the complete copy", OPTIONS, async () => {
-  const { site, context, page } = await visit();
+  const { site, context } = await visit();
   publish(site, "two");
   refuse(site, SPLIT_VOTE);
   const next = await open(context, `${site.url}#teach`);
   await next.getByText(/an earlier version of the lectures opens/).waitFor();
 
-  // The new worker takes over when no page is left.
-  await Promise.all([page.close(), next.close()]);
+  await letNewWorkerTakeOver(context);
   site.close();
   const last = await open(context, `${site.url}#teach`);
   await last.getByText(WORKS_OFFLINE).waitFor();
@@ -369,7 +379,9 @@ walk("the page runs no foreign scripts and escapes user text", async (page) => {
 test("the archive serves the site without Rust", OPTIONS, async () => {
   const folder = mkdtempSync(path.join(tmpdir(), "flotilla-"));
   const env = { ...process.env, PATH: [path.dirname(process.execPath), "/usr/bin", "/bin"].join(path.delimiter) };
-  const archive = execFileSync("npm", ["pack", DIST], { cwd: folder, encoding: "utf8", env }).trim();
+  // Packing takes seconds, in which the other tests of this process must go on.
+  const packed = await promisify(execFile)("npm", ["pack", DIST], { cwd: folder, env });
+  const archive = packed.stdout.trim();
   const busy = createServer().listen(0, "127.0.0.1");
   await new Promise((listening) => busy.on("listening", listening));
   const { port } = busy.address();
