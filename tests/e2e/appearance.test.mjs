@@ -209,7 +209,7 @@ async function misfitsAtRest(page) {
   for (;;) {
     const found = await page.evaluate(misfits);
     if (found.length === 0 || Date.now() > deadline) return found;
-        await drawn(page);
+    await drawn(page);
   }
 }
 
@@ -227,12 +227,12 @@ walk("every view is accessible, and fits common windows", async (page) => {
   const found = [];
   await stand(page, MOMENT_US, RUN);
   await page.evaluate(AXE);
-    await visit(page, async (view) => {
-      // Only colours depend on the theme.
-      for (const barrier of await barriers(page, "dark", { runOnly: ["color-contrast"] })) found.push(`${view}, dark: ${barrier}`);
-      for (const barrier of await barriers(page, "light")) found.push(`${view}, light: ${barrier}`);
+  await visit(page, async (view) => {
+    // Only colours depend on the theme.
+    for (const barrier of await barriers(page, "dark", { runOnly: ["color-contrast"] })) found.push(`${view}, dark: ${barrier}`);
+    for (const barrier of await barriers(page, "light")) found.push(`${view}, light: ${barrier}`);
 
-      const isDialog = await page.locator(DIALOG).count() > 0;
+    const isDialog = await page.locator(DIALOG).count() > 0;
     for (const [width, height] of isDialog ? SMALL : WINDOWS) {
       const where = `${view} in ${width} × ${height}`;
       await page.setViewportSize({ width, height });
@@ -248,7 +248,7 @@ walk("every view is accessible, and fits common windows", async (page) => {
     await goes(page.locator("#places"));
   });
   assert.deepEqual(found, []);
-  }, { reducedMotion: "reduce" });
+}, { reducedMotion: "reduce" });
 
 walk("the cluster has room and nine logs are visible", async (page) => {
   await stand(page, MOMENT_US, RUN);

@@ -1,4 +1,5 @@
 import js from "@eslint/js";
+import stylistic from "@stylistic/eslint-plugin";
 
 const NODE = ["process", "console", "Buffer", "URL", "performance"];
 /** What functions use that run in the page. */
@@ -14,5 +15,6 @@ const WORKER = ["caches", "clients", "registration", "fetch", "Request", "Respon
 
 export default [
   js.configs.recommended,
+  { plugins: { stylistic }, rules: { "stylistic/indent": ["error", 2], "stylistic/no-trailing-spaces": "error" } },
   { languageOptions: { globals: Object.fromEntries([...NODE, ...PAGE, ...WORKER].map((name) => [name, "readonly"])) } },
 ];

@@ -27,7 +27,7 @@ before(async () => {
       "browser.download.dir": downloads,
       "browser.download.folderList": 2,
       "dom.events.testing.asyncClipboard": true,
-            "layout.frame_rate": 20,
+      "layout.frame_rate": 20,
     },
   });
   page = (await browser.pages())[0];

@@ -18,14 +18,14 @@ after(() => Promise.all(idleBrowsers.map((browser) => browser.close())));
  * which the page calls before it starts. */
 export function walk(name, body, { mayComplain = false, init, ...options } = {}) {
   test(name, { timeout: WALK_TIMEOUT_MS }, async (context) => {
-      const browser = idleBrowsers.pop() ?? (await start(SHORT_VISITS));
-      context.after(() => idleBrowsers.push(browser));
+    const browser = idleBrowsers.pop() ?? (await start(SHORT_VISITS));
+    context.after(() => idleBrowsers.push(browser));
 
-      const { page, problems, close } = await browser.open(options, limitFrames, init);
+    const { page, problems, close } = await browser.open(options, limitFrames, init);
     try {
       page.context().setDefaultTimeout(PATIENCE_MS);
       if (!options.startsBlank) await loaded(page);
-            await body(page, browser.url);
+      await body(page, browser.url);
       if (!mayComplain) assert.deepEqual(problems, [], "the page complained");
     } catch (error) {
       if (problems.length > 0) error.message += `\nThe page complained:\n${problems.join("\n")}`;

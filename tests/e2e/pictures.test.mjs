@@ -61,9 +61,9 @@ async function drawn(page, { name, content }) {
     image.src = url;
     await image.decode();
     const canvas = Object.assign(document.createElement("canvas"), { width: image.width, height: image.height });
-        canvas.getContext("2d").drawImage(image, 0, 0);
-        // Raw pixels would take seconds to leave the browser.
-        return canvas.toDataURL();
+    canvas.getContext("2d").drawImage(image, 0, 0);
+    // Raw pixels would take seconds to leave the browser.
+    return canvas.toDataURL();
   }, url);
   await blank.close();
   return decoded(Buffer.from(copy.split(",")[1], "base64"));

@@ -27,7 +27,7 @@ after(() => browser.close());
 async function open(context, url) {
   const page = await context.newPage();
   page.setDefaultTimeout(PATIENCE_MS);
-    await page.addInitScript(limitFrames);
+  await page.addInitScript(limitFrames);
   await page.goto(url);
   return page;
 }
@@ -38,10 +38,10 @@ async function visit(locale = "en-US") {
   const site = await serveSite({ host: "flotilla.localhost" });
   const context = await browser.newContext({ locale });
   const page = await open(context, site.url);
-    await loaded(page);
-    await page.evaluate(() => window.flotilla.pause());
-    await eventually(async () => assert(await page.evaluate(() => navigator.serviceWorker.controller !== null)));
-    return { site, context, page };
+  await loaded(page);
+  await page.evaluate(() => window.flotilla.pause());
+  await eventually(async () => assert(await page.evaluate(() => navigator.serviceWorker.controller !== null)));
+  return { site, context, page };
 }
 
 test("a slow visit shows five servers and the progress of the download", OPTIONS, async () => {
@@ -392,7 +392,7 @@ test("the archive serves the site without Rust", OPTIONS, async () => {
     assert.notEqual(new URL(url).port, `${port}`);
     const page = await open(await browser.newContext(), url);
     await openCard(page, `${LESSON}/first-timer`);
-        await page.close();
+    await page.close();
   } finally {
     process.kill(-program.pid);
     busy.close();

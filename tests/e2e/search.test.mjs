@@ -46,4 +46,4 @@ walk("the plain pages need no script, and lead to the lessons", async (page, sit
   await page.goto(new URL(lesson, plain.url()).href);
   await context.close();
   await reads(card(page), /Which write is committed/);
-  }, { startsBlank: true });
+}, { startsBlank: true });

@@ -33,7 +33,7 @@ const CHROMIUM_FLAGS = ["--no-sandbox", "--disable-gpu", "--disable-quic", "--di
 
 /** Flags for tests, not for benchmarks. A test's page lives for seconds, so V8 should optimise only the hottest code.
  * The budget counts the bytes of code that a function has run. V8 validates a function at its first call;
-  * size.test.mjs loads the program without these flags. */
+ * size.test.mjs loads the program without these flags. */
 export const SHORT_VISITS = ["--js-flags=--wasm-tiering-budget=500000000 --no-maglev --wasm-lazy-validation"];
 
 /** Serves dist/ below SUB_PATH, as a host that sends `Vary: Origin`. With an `encoding`, it compresses all files before
@@ -110,7 +110,7 @@ export function limitFrames() {
 
 /** The site and a browser. `open(options, ...scripts)` gives the page of a new browser and the list of what went wrong in it.
  * The options are those of Playwright's contexts, and `isFirstVisit`: whether its user has never been here before. With
-  * `startsBlank`, the caller opens the first address itself. The page calls the scripts before anything else. */
+ * `startsBlank`, the caller opens the first address itself. The page calls the scripts before anything else. */
 export async function start(flags = []) {
   const site = await serveSite();
   const browser = await launch(flags);
@@ -118,7 +118,7 @@ export async function start(flags = []) {
     // Storing the site takes time, and only the tests of that need it.
     const defaults = { viewport: { width: 1280, height: 800 }, locale: "en-US", serviceWorkers: "block" };
     const context = await browser.newContext({ ...defaults, baseURL: site.url, ...options });
-        if (!isFirstVisit) await context.addInitScript(markVisited);
+    if (!isFirstVisit) await context.addInitScript(markVisited);
     for (const script of scripts.filter(Boolean)) await context.addInitScript(script);
     const problems = watch(context, site.url);
     const page = await context.newPage();

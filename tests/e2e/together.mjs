@@ -15,7 +15,7 @@ const files = named.length > 0 ? named : readdirSync(import.meta.dirname).filter
 describe("the built site", { concurrency: FILES_AT_ONCE }, async () => {
   for (const file of files) {
     // One after the other, so that the tests and hooks of each file join its own suite.
-        await new Promise((imported) => {
+    await new Promise((imported) => {
       describe(file, { concurrency: 1 }, () => import(`./${file}`).finally(imported));
     });
   }

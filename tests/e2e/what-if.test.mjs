@@ -28,7 +28,7 @@ for (const [name, visit] of Object.entries(VISITS)) {
       press: (name) => control(name).click(),
     };
     return visit(tab, site);
-      }, { ...LAPTOP, startsBlank: true });
+  }, { ...LAPTOP, startsBlank: true });
 }
 
 walk("a needed rule leads to its comparison, which is announced and keeps the focus", async (page) => {

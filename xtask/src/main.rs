@@ -27,9 +27,9 @@ mod workflows;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use crate::cores::Cores;
 use anyhow::{Context, Result};
 use clap::{Parser, Subcommand};
+use cores::Cores;
 use process::{command, output, run};
 use stages::Stage;
 
