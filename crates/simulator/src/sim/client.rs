@@ -92,6 +92,8 @@ pub struct Client {
     last_read: Option<Option<Arc<str>>>,
     /// The time when the client opened its session.
     opened: Option<Time>,
+    /// The arrival of the first attempt that left without a session.
+    first_opened: Option<Time>,
 }
 
 impl Client {
@@ -144,15 +146,24 @@ impl Clients {
                 queue: VecDeque::new(),
                 last_read: None,
                 opened: None,
+                first_opened: None,
             });
             self.clients.len() - 1
         });
         ClientId(position as u32)
     }
 
-    /// Returns the time when the client opened its session. Opens one if there is none.
-    pub(super) fn session_opened(&mut self, id: ClientId, now: Time) -> Time {
-        *self.clients[id.0 as usize].opened.get_or_insert(now)
+    /// The time when the client opened its present session, if it has one.
+    pub(super) fn session(&self, id: ClientId) -> Option<Time> {
+        self.clients[id.0 as usize].opened
+    }
+
+    /// The session of all attempts that left before the client had one. It opens when the first of them arrives.
+    pub(super) fn first_session(&mut self, id: ClientId, now: Time) -> Time {
+        let client = &mut self.clients[id.0 as usize];
+        let first = *client.first_opened.get_or_insert(now);
+        client.opened.get_or_insert(first);
+        first
     }
 
     /// Opens a new session, because the old one has expired at `time` of the state machine.

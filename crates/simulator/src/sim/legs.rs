@@ -67,12 +67,19 @@ pub struct Leg {
     pub cause: EventId,
 }
 
+/// The content of a leg for which the released [`Leg`] has no field.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub(super) struct LegHeader {
+    /// The session in which an attempt left. In a later one, no server would recognise it as a retry.
+    pub(super) session: Option<Time>,
+}
+
 /// The legs under way.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Legs {
     random: Stream,
     /// In order of their ids.
-    legs: Vec<Leg>,
+    legs: Vec<(Leg, LegHeader)>,
     sent: u64,
 }
 
@@ -86,15 +93,15 @@ impl Legs {
     }
 
     /// Sends a leg; returns its id and its arrival time.
-    pub(super) fn send(&mut self, leg: Leg, latency: SpanRange) -> (u64, Time) {
+    pub(super) fn send(&mut self, leg: Leg, header: LegHeader, latency: SpanRange) -> (u64, Time) {
         self.sent += 1;
         let id = self.sent;
         let arrives = leg.sent + self.random.span(latency);
-        self.legs.push(Leg { id, arrives, ..leg });
+        self.legs.push((Leg { id, arrives, ..leg }, header));
         (id, arrives)
     }
 
-    pub(super) fn take(&mut self, id: u64) -> Option<Leg> {
+    pub(super) fn take(&mut self, id: u64) -> Option<(Leg, LegHeader)> {
         Some(self.legs.remove(self.place(id)?))
     }
 
@@ -103,11 +110,11 @@ impl Legs {
     }
 
     fn place(&self, id: u64) -> Option<usize> {
-        self.legs.binary_search_by(|leg| leg.id.cmp(&id)).ok()
+        self.legs.binary_search_by(|(leg, _)| leg.id.cmp(&id)).ok()
     }
 
     pub(super) fn to_node(&self, id: u64) -> Option<NodeId> {
-        match self.legs[self.place(id)?].to {
+        match self.legs[self.place(id)?].0.to {
             LegEnd::Node(node) => Some(node),
             LegEnd::Client | LegEnd::Proxy => None,
         }
@@ -115,10 +122,10 @@ impl Legs {
 
     /// The number of each leg's operation.
     pub(super) fn operations(&self) -> impl Iterator<Item = u64> {
-        self.legs.iter().map(|leg| leg.operation)
+        self.iter().map(|leg| leg.operation)
     }
 
     pub(super) fn iter(&self) -> impl DoubleEndedIterator<Item = &Leg> {
-        self.legs.iter()
+        self.legs.iter().map(|(leg, _)| leg)
     }
 }

@@ -166,7 +166,7 @@ impl World {
         self.operation_step(number, OperationStep::Retried);
     }
 
-    /// An old attempt that is still under way would arrive in the client's next session, and take effect again.
+    /// Passes over a client with an attempt under way, whose session a new one would end.
     fn free_client(&mut self) -> ClientId {
         let mut count = 0;
         loop {

@@ -7,7 +7,7 @@ use flotilla_raft::{Input, NodeId, NodeSet, Refusal, RequestId, Span, Time};
 use super::client::{OperationFailure, Outcome};
 use super::config::{ReadMode, SpanRange};
 use super::event::{Happening, OperationStep};
-use super::legs::{Leg, LegEnd, LegLoad, OperationAnswer};
+use super::legs::{Leg, LegEnd, LegHeader, LegLoad, OperationAnswer};
 use super::proxy::ProxyDecision;
 use super::queue::Trigger;
 use super::world::World;
@@ -224,13 +224,17 @@ impl World {
         let record = self.clients.record_mut(operation);
         record.asked_of = Some(node);
         record.tries += 1;
+        let client = record.client;
         let step = OperationStep::Tried {
             node,
             attempt: record.tries,
         };
         self.operation_step(operation, step);
         let ends = (from, LegEnd::Node(node));
-        self.send_leg(operation, attempt, ends, LegLoad::Request);
+        let header = LegHeader {
+            session: self.clients.session(client),
+        };
+        self.send_leg_with(header, operation, attempt, ends, LegLoad::Request);
     }
 
     /// The nodes that the proxy knows.
@@ -246,7 +250,7 @@ impl World {
         request.0 >> ATTEMPT_BITS
     }
 
-    fn node_hears(&mut self, leg: &Leg, node: NodeId) {
+    fn node_hears(&mut self, leg: &Leg, session: Option<Time>, node: NodeId) {
         let number = leg.operation;
         if !self.servers[node].is_up() {
             let refused = OperationAnswer::ConnectionRefused;
@@ -277,7 +281,7 @@ impl World {
                 let operation = record.operation.clone();
                 let command = Command {
                     session: Some((client, record.sequence)),
-                    opened: self.clients.session_opened(client, self.now),
+                    opened: session.unwrap_or_else(|| self.clients.first_session(client, self.now)),
                     stamp: self.servers[node].clock.shows(self.now),
                     retry_of: None,
                     operation,
@@ -335,12 +339,12 @@ impl World {
 /// The legs between clients, proxy and nodes.
 impl World {
     pub(super) fn leg_due(&mut self, id: u64) {
-        let Some(leg) = self.legs.take(id) else {
+        let Some((leg, header)) = self.legs.take(id) else {
             return;
         };
         self.ended_legs.push(leg.clone());
         match (leg.to, leg.load.clone()) {
-            (LegEnd::Node(node), _) => self.node_hears(&leg, node),
+            (LegEnd::Node(node), _) => self.node_hears(&leg, header.session, node),
             (LegEnd::Proxy, LegLoad::Request) => self.proxy_accepts(leg.operation),
             (LegEnd::Proxy, LegLoad::Answer { answer, by }) => {
                 self.proxy_hears(leg, answer, by.expect("only nodes answer the proxy"));
@@ -365,7 +369,7 @@ impl World {
 
     /// A paused node crashed: the leg that waited for it is lost.
     pub(super) fn lose_leg(&mut self, id: u64) {
-        if let Some(leg) = self.legs.take(id)
+        if let Some((leg, _)) = self.legs.take(id)
             && let LegEnd::Node(node) = leg.to
         {
             if leg.from == LegEnd::Client || !self.proxy.config.detect_down {
@@ -375,8 +379,13 @@ impl World {
         }
     }
 
-    fn send_leg(
+    fn send_leg(&mut self, operation: u64, attempt: u32, ends: (LegEnd, LegEnd), load: LegLoad) {
+        self.send_leg_with(LegHeader::default(), operation, attempt, ends, load);
+    }
+
+    fn send_leg_with(
         &mut self,
+        header: LegHeader,
         operation: u64,
         attempt: u32,
         (from, to): (LegEnd, LegEnd),
@@ -408,7 +417,7 @@ impl World {
             arrives: self.now,
             cause: self.event(),
         };
-        let (id, arrives) = self.legs.send(leg, latency);
+        let (id, arrives) = self.legs.send(leg, header, latency);
         self.schedule(arrives, Trigger::Leg(id));
     }
 
