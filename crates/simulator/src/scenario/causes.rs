@@ -58,6 +58,8 @@ impl Cause {
         };
 
         match named.target() {
+            // A client stays in its place, whichever server it has asked.
+            Target::Node(_) if verb.is_client_step() => {}
             // These are the new voters, and the cause has those that come or go.
             Target::Nodes(_) if matches!(verb, Verb::Members(_)) => {}
             Target::Nodes(nodes) if nodes.named().count() < nodes.0.len() => {

@@ -3,6 +3,7 @@
 //! [`parse`] turns the text of a file into a [`Scenario`], a [`Run`] simulates it, and a [`Report`] sums up the run.
 
 mod causes;
+mod client_step;
 mod expect;
 mod figure;
 mod first_violation;
@@ -20,6 +21,8 @@ mod start_flaw;
 mod story;
 mod verb;
 
+#[doc(hidden)]
+pub use client_step::ClientStep;
 #[doc(hidden)]
 pub use expect::all_hold;
 #[doc(hidden)]

@@ -8,6 +8,7 @@ mod expecting;
 mod getters;
 mod goal;
 mod improvising;
+mod step_action;
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -15,6 +16,7 @@ use std::sync::Arc;
 use expecting::PendingExpectation;
 use flotilla_raft::Time;
 use goal::Goal;
+use step_action::StepAction;
 
 use super::script::{Scenario, Step, Verb};
 use super::start_flaw::StartFlaw;
@@ -38,7 +40,7 @@ pub struct Failure {
 #[derive(Clone, Debug)]
 struct PendingAction {
     line: u32,
-    action: Action,
+    action: StepAction,
 }
 
 /// A scenario under way. Cloning it is cheap.
@@ -262,14 +264,19 @@ impl Run {
     /// # Errors
     /// If the action is impossible. The run is then unchanged.
     pub fn act(&mut self, action: Action) -> Result<(), ActionError> {
-        self.act_for(Initiator::Program, action)
+        self.act_for(Initiator::Program, StepAction::Cluster(action))
     }
 
-    fn act_for(&mut self, initiator: Initiator, action: Action) -> Result<(), ActionError> {
-        let intent = Intent::of(&action, &self.world);
-        self.world.act(action)?;
-        if let Some(intent) = intent {
-            self.chronicle.note_intent(intent, &self.world, initiator);
+    fn act_for(&mut self, initiator: Initiator, action: StepAction) -> Result<(), ActionError> {
+        match action {
+            StepAction::Cluster(action) => {
+                let intent = Intent::of(&action, &self.world);
+                self.world.act(action)?;
+                if let Some(intent) = intent {
+                    self.chronicle.note_intent(intent, &self.world, initiator);
+                }
+            }
+            StepAction::Client(beside, action) => self.world.act_at_client(beside, action)?,
         }
         self.observed(Some(initiator));
         Ok(())
@@ -346,7 +353,7 @@ impl Run {
     /// Chooses the nodes that the step applies to, and queues its actions.
     fn decide(&mut self, step: &Step) {
         let line = step.line;
-        match step.verb.actions(&self.world) {
+        match StepAction::all_of(&step.verb, &self.world) {
             Ok(actions) => {
                 let decided = actions
                     .into_iter()
@@ -358,8 +365,14 @@ impl Run {
     }
 
     fn carry_out(&mut self, decided: PendingAction) -> Advance {
+        let makes_sides = decided.action.makes_sides();
         match self.act_for(Initiator::Step(self.next_step - 1), decided.action) {
             Ok(()) => {
+                // The author of a file names the clients that it needs.
+                if makes_sides && (decided.line == Step::NO_LINE || self.scenario.is_live()) {
+                    self.world.place_clients();
+                }
+
                 let is_by_hand = self.scenario.is_live() || self.world.has_manual_timeouts();
                 if decided.line == Step::NO_LINE && is_by_hand {
                     self.narration.observe_user(observers!(self));

@@ -13,8 +13,8 @@ use crate::explain::wording::EventLine;
 use crate::sim::kv::{ClientId, Operation};
 use crate::sim::obstacle::Obstacle;
 use crate::sim::{
-    Action, Activity, ClockRate, HOLD, Heal, LoadConfig, NetworkChange, NodeChange, ReadFrom,
-    Server, World,
+    Action, Activity, ClientAction, ClockRate, HOLD, Heal, LoadConfig, NetworkChange, NodeChange,
+    ReadFrom, Server, World,
 };
 
 /// An act of a script or a user. It names nodes by words such as "leader", which become nodes when the step is taken.
@@ -125,7 +125,9 @@ pub enum Target<'v> {
 impl Verb {
     /// The part that names nodes, for code that treats all verbs alike.
     pub const fn target(&mut self) -> Target<'_> {
+        let is_client_step = self.is_client_step();
         match self {
+            Self::Ask { leader, .. } if is_client_step => Target::Node(leader),
             Self::Crash(nodes)
             | Self::Unplug(nodes)
             | Self::Restart(nodes)
@@ -210,6 +212,8 @@ impl Verb {
                 });
                 return Ok(actions.collect());
             }
+            // No `Action` stands for it.
+            Self::Ask { .. } if self.is_client_step() => return Ok(Vec::new()),
             Self::Ask { leader, change } => {
                 let leader = one(leader)?;
                 let mut actions = change.actions(world)?;
@@ -283,6 +287,13 @@ impl Verb {
 impl Verb {
     /// A label in that language: `crash S1`, `write x=1`.
     pub fn text(&self, lang: Lang) -> String {
+        if let Some(step) = self.client_step() {
+            return match step.action {
+                ClientAction::Request(operation) => operation.text(lang),
+                ClientAction::LoseReply => say!(lang, "lose the next reply"),
+            };
+        }
+
         let names = |nodes: &Selector| list(&nodes.0, lang);
         match self {
             Self::Operation { operation, .. } | Self::Request { operation, .. } => {

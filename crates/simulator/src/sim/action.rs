@@ -116,12 +116,16 @@ impl World {
     /// If the action is impossible now; the world then stays as it was.
     pub fn act(&mut self, action: Action) -> Result<(), ActionError> {
         self.allows(&action)?;
-        // `next_time` does this, too: an earlier call of it must make no difference.
-        self.skip_to_next_event();
-        self.begin_event(self.now, EventId::default());
+        self.begin_action();
         self.run_action(action);
         self.end_event();
         Ok(())
+    }
+
+    pub(super) fn begin_action(&mut self) {
+        // `next_time` does this, too: an earlier call of it must make no difference.
+        self.skip_to_next_event();
+        self.begin_event(self.now, EventId::default());
     }
 
     fn run_action(&mut self, action: Action) {
@@ -133,6 +137,7 @@ impl World {
             Action::AutoRetry(is_on) => {
                 self.emit(Happening::AutoRetry(is_on));
                 self.requests.auto_retry = is_on;
+                self.set_client_alarms();
             }
             Action::ManualTimeouts(is_on) => self.set_manual_timeouts(is_on),
             Action::Restart(id) => self.restart_server(id),
@@ -220,7 +225,7 @@ impl World {
         match action {
             Action::Crash(id) | Action::Unplug(id) => self.must_be_up(*id),
             Action::Request { node, .. } => self.must_take_request(*node),
-            Action::Retry(number) if !self.requests.is_open_write(*number) => {
+            Action::Retry(number) if !self.is_open_write(*number) => {
                 Err(Obstacle::NoOpenWrite(*number))
             }
             Action::Restart(id) => self.must_be_down(*id),

@@ -71,6 +71,7 @@ impl World {
                 for (slot, id) in on_link {
                     self.lose_flight(slot, id, LossCause::Cut);
                 }
+                self.cut_connections(from, to);
             }
             (false, true) => self.emit(Happening::LinkHealed(from, to)),
             _ => {}

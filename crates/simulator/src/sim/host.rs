@@ -18,10 +18,7 @@ impl Host {
         match end {
             LegEnd::Node(node) => Some(Self::Node(node)),
             LegEnd::Proxy => Some(Self::Proxy),
-            LegEnd::Client => {
-                let record = world.operation(leg.operation)?;
-                Some(Self::Client(record.client))
-            }
+            LegEnd::Client => world.sender_of(leg.operation).map(Self::Client),
         }
     }
 
@@ -45,18 +42,19 @@ impl Host {
 
     fn of_step(number: u64, step: OperationStep, world: &World) -> Option<Self> {
         let record = world.operation(number)?;
+        let client = Self::Client(world.sender_of(number)?);
         match step {
             OperationStep::Asked(_)
             | OperationStep::Retried
             | OperationStep::Ok
             | OperationStep::Failed
-            | OperationStep::Unknown => Some(Self::Client(record.client)),
+            | OperationStep::Unknown => Some(client),
             OperationStep::Tried { .. }
             | OperationStep::Refused(..)
             | OperationStep::TimedOut(_)
             | OperationStep::Answered(_)
             | OperationStep::SessionExpired(_) => Some(match record.direct {
-                Some(_) => Self::Client(record.client),
+                Some(_) => client,
                 None => Self::Proxy,
             }),
             OperationStep::NodeDown(_)

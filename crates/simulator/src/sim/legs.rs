@@ -67,11 +67,27 @@ pub struct Leg {
     pub cause: EventId,
 }
 
+impl Leg {
+    /// `true` for the reply to an operation that was executed.
+    #[doc(hidden)]
+    pub const fn has_result(&self) -> bool {
+        matches!(
+            self.load,
+            LegLoad::Answer {
+                answer: OperationAnswer::Response(_),
+                ..
+            }
+        )
+    }
+}
+
 /// The content of a leg for which the released [`Leg`] has no field.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub(super) struct LegHeader {
     /// The session in which an attempt left. In a later one, no server would recognise it as a retry.
     pub(super) session: Option<Time>,
+    /// The server has recognised a retry, and repeats its reply.
+    pub(super) is_repeated: bool,
 }
 
 /// The legs under way.
@@ -103,6 +119,10 @@ impl Legs {
 
     pub(super) fn take(&mut self, id: u64) -> Option<(Leg, LegHeader)> {
         Some(self.legs.remove(self.place(id)?))
+    }
+
+    pub(super) fn header(&self, id: u64) -> Option<LegHeader> {
+        Some(self.legs[self.place(id)?].1)
     }
 
     pub(super) fn contains(&self, id: u64) -> bool {

@@ -16,6 +16,7 @@ mod facts;
 mod host;
 mod intervals;
 pub mod kv;
+mod lab_clients;
 mod legs;
 mod load;
 mod members;
@@ -56,6 +57,11 @@ pub use facts::EventKind;
 #[doc(hidden)]
 pub use facts::{Aspect, Importance, Site};
 pub use host::Host;
+#[doc(hidden)]
+pub use lab_clients::{
+    CONNECT_TIMEOUT, ClientAction, ClientEvent, ClientFinding, ClientLetter, LabClient,
+    RequestTrail, SearchWait,
+};
 pub use legs::{Leg, LegEnd, LegLoad, OperationAnswer};
 pub use network::Flight;
 pub(crate) use network::HOLD;

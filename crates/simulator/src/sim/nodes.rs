@@ -420,14 +420,18 @@ impl World {
             duplicate: applied.as_ref().is_some_and(|applied| applied.duplicate),
         });
 
-        let Some(Applied { response, .. }) = applied else {
+        let Some(Applied {
+            response,
+            duplicate,
+        }) = applied
+        else {
             return;
         };
         if response.is_err() {
             self.emit(Happening::SessionExpired { node: id, index });
         }
         if let Some(request) = request {
-            self.answer(id, request, response.into());
+            self.answer_command(id, request, response, duplicate);
         }
     }
 

@@ -42,6 +42,11 @@ pub(super) enum Trigger {
     Chaos(u64),
     /// A request that has waited goes to the leader.
     Request,
+    /// The lab's client beside this server acts by itself, unless it has set a later alarm.
+    ClientAlarm {
+        beside: NodeId,
+        alarm: u64,
+    },
 }
 
 /// A future event. The queue sorts by `at`, then by `order`.

@@ -1,9 +1,11 @@
-//! Requests: operations that a person sends by hand, each with a client of its own.
+//! Requests: operations that a person sends by hand, each in a session of its own. A write has no deadline: it stays
+//! open until a definite reply, so that a retry can use its session and its number.
 //!
-//! A request reaches its server without latency. A read then goes the usual way of `service`. A write has no
-//! deadline: it stays open until a definite reply, so that a retry can use its session and its number.
+//! `lab_clients` sends the requests that have a place in the network. This file sends the placeless ones of lessons,
+//! homework and older runs. They reach a named server or the true leader without latency, across any cut. A read then
+//! goes the usual way of `service`.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use flotilla_raft::{NodeId, Refusal, Span, Time};
 
@@ -42,7 +44,7 @@ pub enum RequestState {
 }
 
 #[derive(Clone, Copy, Debug)]
-struct OpenRequest {
+struct PlacelessRequest {
     state: RequestState,
     is_read: bool,
     /// The server that the person has named.
@@ -54,7 +56,8 @@ struct OpenRequest {
 #[derive(Clone, Default, Debug)]
 pub(super) struct Requests {
     /// By the number of the operation, which is the order of the presses.
-    open: BTreeMap<u64, OpenRequest>,
+    open: BTreeSet<u64>,
+    placeless: BTreeMap<u64, PlacelessRequest>,
     ended: VecDeque<u64>,
     /// `true` while the queue has a [`Trigger::Request`].
     is_scheduled: bool,
@@ -63,28 +66,31 @@ pub(super) struct Requests {
 }
 
 impl Requests {
-    pub(super) fn is_open_write(&self, number: u64) -> bool {
-        self.open
+    pub(super) fn is_placeless_write(&self, number: u64) -> bool {
+        self.placeless
             .get(&number)
             .is_some_and(|request| !request.is_read)
     }
 
     /// `true` if this attempt travels without latency. The proxy's further attempts at a read take their time.
     pub(super) fn is_instant(&self, number: u64, attempt: u32) -> bool {
-        self.open
+        self.placeless
             .get(&number)
             .is_some_and(|request| !request.is_read || attempt <= 1)
     }
 
     pub(super) fn end(&mut self, number: u64) {
-        if self.open.remove(&number).is_some() {
+        if self.open.remove(&number) {
+            self.placeless.remove(&number);
             self.ended.truncate(REQUESTS_MAX - 1);
             self.ended.push_front(number);
         }
     }
 
-    fn get_mut(&mut self, number: u64) -> &mut OpenRequest {
-        self.open.get_mut(&number).expect("the request is open")
+    fn get_mut(&mut self, number: u64) -> &mut PlacelessRequest {
+        self.placeless
+            .get_mut(&number)
+            .expect("the request is open")
     }
 }
 
@@ -92,7 +98,7 @@ impl Requests {
 impl World {
     /// The numbers of the open requests, the oldest first.
     pub fn open_requests(&self) -> impl DoubleEndedIterator<Item = u64> {
-        self.requests.open.keys().copied()
+        self.requests.open.iter().copied()
     }
 
     /// The numbers of the open requests, and then of the latest ones that have ended.
@@ -103,24 +109,26 @@ impl World {
 
     /// `None` unless the operation is an open request.
     pub fn request_state(&self, number: u64) -> Option<RequestState> {
-        Some(self.requests.open.get(&number)?.state)
+        match self.lab_client_of(number) {
+            Some(client) => client.state(number),
+            None => Some(self.requests.placeless.get(&number)?.state),
+        }
     }
 
     /// `true` for an open write that is late, or whose server will never reply.
     pub fn is_stuck(&self, number: u64) -> bool {
-        self.requests
-            .open
-            .get(&number)
-            .is_some_and(|request| match request.state {
-                RequestState::WaitsForLeader => false,
-                RequestState::Sent(at) => !request.is_read && at + LATE < self.now,
-                RequestState::Unknown => true,
-            })
+        match self.request_state(number) {
+            None | Some(RequestState::WaitsForLeader) => false,
+            Some(RequestState::Sent(at)) => at + LATE < self.now && self.is_open_write(number),
+            Some(RequestState::Unknown) => true,
+        }
     }
 
-    /// `true` while a client expects a reply. A stuck write does not count, because it may stay open for ever.
+    /// `true` while a client expects a reply. A stuck write and a search in vain do not count, because they may last for ever.
     pub fn expects_reply(&self) -> bool {
-        let stuck = self.open_requests().filter(|&number| self.is_stuck(number));
+        let stuck = self
+            .open_requests()
+            .filter(|&number| self.is_stuck(number) || self.searches_in_vain(number));
         self.tally().pending > stuck.count() as u64
     }
 
@@ -137,21 +145,40 @@ impl World {
         node.map_or(Ok(()), |id| self.must_exist(id))
     }
 
+    pub(super) fn is_open_write(&self, number: u64) -> bool {
+        self.requests.open.contains(&number)
+            && self
+                .operation(number)
+                .is_some_and(|record| !record.operation.is_read())
+    }
+
+    /// Returns the number of the new request. Its client must be free.
+    pub(super) fn open_request(
+        &mut self,
+        client: ClientId,
+        operation: Operation,
+        node: Option<NodeId>,
+    ) -> u64 {
+        let (number, _) = self.record_operation(client, operation, node);
+        self.clients.record_mut(number).began = Some(self.now);
+        self.requests.open.insert(number);
+        number
+    }
+
     pub(super) fn request(&mut self, operation: Operation, node: Option<NodeId>) {
         let is_read = operation.is_read();
         let is_for_any_server = is_read
             && (self.proxy.config.reads == ReadFrom::Followers
                 || self.config.raft.reads == ReadMode::Local);
         let client = self.free_client();
-        let (number, _) = self.record_operation(client, operation, node);
-        self.clients.record_mut(number).began = Some(self.now);
-        let request = OpenRequest {
+        let number = self.open_request(client, operation, node);
+        let request = PlacelessRequest {
             state: RequestState::WaitsForLeader,
             is_read,
             node,
             is_retry: false,
         };
-        self.requests.open.insert(number, request);
+        self.requests.placeless.insert(number, request);
         if node.is_some() || is_for_any_server || self.due_request() == Some(number) {
             self.send_request(number);
         }
@@ -159,6 +186,10 @@ impl World {
 
     /// Sends an open write to the leader, or lets it wait for one.
     pub(super) fn retry(&mut self, number: u64) {
+        if let Some(trail) = self.trail(number) {
+            return self.retry_at_client(trail.beside, number);
+        }
+
         let request = self.requests.get_mut(number);
         request.is_retry |= request.state != RequestState::WaitsForLeader;
         request.state = RequestState::WaitsForLeader;
@@ -191,12 +222,15 @@ impl World {
     /// The oldest request that should go to the leader now.
     fn due_request(&self) -> Option<u64> {
         let leader = self.leader()?;
-        self.open_requests()
+        self.requests
+            .placeless
+            .keys()
+            .copied()
             .find(|&number| self.request_is_due(number, leader))
     }
 
     fn request_is_due(&self, number: u64, leader: NodeId) -> bool {
-        let request = self.requests.open[&number];
+        let request = self.requests.placeless[&number];
         let retries = self.requests.auto_retry && !request.is_read && request.node.is_none();
         match request.state {
             RequestState::WaitsForLeader => true,
@@ -217,7 +251,7 @@ impl World {
     /// Runs after every event. Each due request leaves in an event of its own, which keeps their order.
     #[inline]
     pub(super) fn schedule_request(&mut self) {
-        if !self.requests.open.is_empty()
+        if !self.requests.placeless.is_empty()
             && !self.requests.is_scheduled
             && self.due_request().is_some()
         {
@@ -310,18 +344,23 @@ impl World {
         self.requests.paused_until = self.now + PAUSE;
     }
 
-    /// Breaks the connections of the writes that wait at a crashed server. A reply that has left still arrives.
+    /// Breaks the connections of the requests that wait at a crashed server. A reply that has left still arrives.
     pub(super) fn reset_requests(&mut self, node: NodeId) {
         for number in Vec::from_iter(self.open_requests()) {
-            let request = self.requests.open[&number];
             let attempt = self.clients.record_mut(number).tries;
             let is_under_way = self
                 .legs
                 .iter()
                 .any(|leg| (leg.operation, leg.attempt) == (number, attempt));
-            let waits = matches!(request.state, RequestState::Sent(_))
+            let waits = matches!(self.request_state(number), Some(RequestState::Sent(_)))
                 && self.was_last_sent_to(number, node);
-            if waits && !request.is_read && !is_under_way {
+            if !waits || is_under_way {
+                continue;
+            }
+
+            if self.trail(number).is_some() {
+                self.disconnect(number, attempt, node, OperationAnswer::ConnectionReset);
+            } else if self.requests.is_placeless_write(number) {
                 self.requests.get_mut(number).state = RequestState::Unknown;
                 self.operation_step(number, OperationStep::ConnectionReset(node));
             }

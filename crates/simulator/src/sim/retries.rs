@@ -124,7 +124,7 @@ impl World {
                 server.retries.insert(client, retry);
             }
         } else if let Some(response) = server.store.recall(&retry.command) {
-            self.answer(id, retry.request, response.into());
+            self.answer_command(id, retry.request, response, true);
         } else {
             // The state machine lacks the applied entry, which only a wrong rule can cause.
             let WaitingRetry {

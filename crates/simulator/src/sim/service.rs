@@ -11,7 +11,7 @@ use super::legs::{Leg, LegEnd, LegHeader, LegLoad, OperationAnswer};
 use super::proxy::ProxyDecision;
 use super::queue::Trigger;
 use super::world::World;
-use crate::sim::kv::{ClientId, Command, Operation, Response};
+use crate::sim::kv::{ClientId, Command, Operation, Response, SessionExpired};
 
 /// A request id has the attempt in these low bits, and the operation above them.
 const ATTEMPT_BITS: u32 = 20;
@@ -62,7 +62,12 @@ impl World {
         }
     }
 
-    fn client_hears(&mut self, number: u64, answer: OperationAnswer, by: Option<NodeId>) {
+    pub(super) fn client_hears(
+        &mut self,
+        number: u64,
+        answer: OperationAnswer,
+        by: Option<NodeId>,
+    ) {
         if !self.clients.is_open(number) {
             return;
         }
@@ -221,6 +226,18 @@ impl World {
 
     /// Sends an attempt that has no deadline.
     pub(super) fn try_node(&mut self, operation: u64, from: LegEnd, node: NodeId, attempt: u32) {
+        let header = self.begin_attempt(operation, node);
+        let leg = self.new_leg(
+            operation,
+            attempt,
+            (from, LegEnd::Node(node)),
+            LegLoad::Request,
+        );
+        self.dispatch(leg, header);
+    }
+
+    /// Counts an attempt, and returns the header with which it leaves.
+    pub(super) fn begin_attempt(&mut self, operation: u64, node: NodeId) -> LegHeader {
         let record = self.clients.record_mut(operation);
         record.asked_of = Some(node);
         record.tries += 1;
@@ -230,11 +247,10 @@ impl World {
             attempt: record.tries,
         };
         self.operation_step(operation, step);
-        let ends = (from, LegEnd::Node(node));
-        let header = LegHeader {
+        LegHeader {
             session: self.clients.session(client),
-        };
-        self.send_leg_with(header, operation, attempt, ends, LegLoad::Request);
+            is_repeated: false,
+        }
     }
 
     /// The nodes that the proxy knows.
@@ -254,9 +270,11 @@ impl World {
         let number = leg.operation;
         if !self.servers[node].is_up() {
             let refused = OperationAnswer::ConnectionRefused;
-            return if self.requests.is_open_write(number) {
+            return if self.requests.is_placeless_write(number) {
                 self.write_refused(leg, &refused, node);
-            } else if leg.from == LegEnd::Proxy && self.proxy.config.detect_down {
+            } else if self.trail(number).is_some()
+                || leg.from == LegEnd::Proxy && self.proxy.config.detect_down
+            {
                 self.disconnect(number, leg.attempt, node, refused);
             } else {
                 self.operation_step(number, OperationStep::NodeDown(node));
@@ -309,31 +327,73 @@ impl World {
         }
     }
 
-    /// Tells the proxy that the node's process is down.
-    fn disconnect(&mut self, number: u64, attempt: u32, node: NodeId, answer: OperationAnswer) {
+    /// Tells the sender of an attempt that the node's process is down.
+    pub(super) fn disconnect(
+        &mut self,
+        number: u64,
+        attempt: u32,
+        node: NodeId,
+        answer: OperationAnswer,
+    ) {
         let step = match answer {
             OperationAnswer::ConnectionReset => OperationStep::ConnectionReset(node),
             _ => OperationStep::ConnectionRefused(node),
         };
         self.operation_step(number, step);
-        let by = Some(node);
-        let load = LegLoad::Answer { answer, by };
-        self.send_leg(number, attempt, (LegEnd::Node(node), LegEnd::Proxy), load);
+        let leg = self.reply_leg(node, number, attempt, answer);
+        self.dispatch(leg, LegHeader::default());
     }
 
     /// Sends a node's answer to the sender of the request.
     pub(super) fn answer(&mut self, node: NodeId, request: RequestId, answer: OperationAnswer) {
-        let number = Self::operation_of(request);
+        let leg = self.reply_leg(
+            node,
+            Self::operation_of(request),
+            attempt_of(request),
+            answer,
+        );
+        self.dispatch(leg, LegHeader::default());
+    }
+
+    /// The same for the result of a command. A duplicate has changed nothing.
+    pub(super) fn answer_command(
+        &mut self,
+        node: NodeId,
+        request: RequestId,
+        result: Result<Response, SessionExpired>,
+        is_duplicate: bool,
+    ) {
+        let header = LegHeader {
+            session: None,
+            is_repeated: is_duplicate && result.is_ok(),
+        };
+        let leg = self.reply_leg(
+            node,
+            Self::operation_of(request),
+            attempt_of(request),
+            result.into(),
+        );
+        self.dispatch(leg, header);
+    }
+
+    fn reply_leg(&self, node: NodeId, number: u64, attempt: u32, answer: OperationAnswer) -> Leg {
         let to = if self.clients.is_direct(number) {
             LegEnd::Client
         } else {
             LegEnd::Proxy
         };
-        let attempt = (request.0 & ((1 << ATTEMPT_BITS) - 1)) as u32;
         let by = Some(node);
-        let load = LegLoad::Answer { answer, by };
-        self.send_leg(number, attempt, (LegEnd::Node(node), to), load);
+        self.new_leg(
+            number,
+            attempt,
+            (LegEnd::Node(node), to),
+            LegLoad::Answer { answer, by },
+        )
     }
+}
+
+const fn attempt_of(request: RequestId) -> u32 {
+    (request.0 & ((1 << ATTEMPT_BITS) - 1)) as u32
 }
 
 /// The legs between clients, proxy and nodes.
@@ -342,6 +402,12 @@ impl World {
         let Some((leg, header)) = self.legs.take(id) else {
             return;
         };
+        if leg.to == LegEnd::Client
+            && let Some(trail) = self.trail(leg.operation)
+        {
+            return self.reply_due(trail.beside, leg, header);
+        }
+
         self.ended_legs.push(leg.clone());
         match (leg.to, leg.load.clone()) {
             (LegEnd::Node(node), _) => self.node_hears(&leg, header.session, node),
@@ -355,7 +421,7 @@ impl World {
                     answer,
                     by: Some(by),
                 },
-            ) if self.requests.is_open_write(leg.operation)
+            ) if self.requests.is_placeless_write(leg.operation)
                 && !matches!(answer, OperationAnswer::Response(_)) =>
             {
                 self.write_refused(&leg, &answer, by);
@@ -380,19 +446,41 @@ impl World {
     }
 
     fn send_leg(&mut self, operation: u64, attempt: u32, ends: (LegEnd, LegEnd), load: LegLoad) {
-        self.send_leg_with(LegHeader::default(), operation, attempt, ends, load);
+        let leg = self.new_leg(operation, attempt, ends, load);
+        self.dispatch(leg, LegHeader::default());
     }
 
-    fn send_leg_with(
-        &mut self,
-        header: LegHeader,
+    /// The leg gets its id and its time of arrival when it is sent.
+    pub(super) const fn new_leg(
+        &self,
         operation: u64,
         attempt: u32,
         (from, to): (LegEnd, LegEnd),
         load: LegLoad,
-    ) {
-        let latency = match (from, to) {
-            _ if load == LegLoad::Request && self.requests.is_instant(operation, attempt) => {
+    ) -> Leg {
+        Leg {
+            id: 0,
+            operation,
+            attempt,
+            from,
+            to,
+            load,
+            sent: self.now,
+            arrives: self.now,
+            cause: self.event(),
+        }
+    }
+
+    fn dispatch(&mut self, leg: Leg, header: LegHeader) {
+        let operation = leg.operation;
+        if self.trail(operation).is_some() {
+            return self.send_on_connection(leg, header, false);
+        }
+
+        let latency = match (leg.from, leg.to) {
+            _ if leg.load == LegLoad::Request
+                && self.requests.is_instant(operation, leg.attempt) =>
+            {
                 SpanRange::exactly(Span::ZERO)
             }
             (LegEnd::Node(node), _) | (_, LegEnd::Node(node))
@@ -406,17 +494,6 @@ impl World {
             _ => self.proxy.config.latency,
         };
 
-        let leg = Leg {
-            id: 0,
-            operation,
-            attempt,
-            from,
-            to,
-            load,
-            sent: self.now,
-            arrives: self.now,
-            cause: self.event(),
-        };
         let (id, arrives) = self.legs.send(leg, header, latency);
         self.schedule(arrives, Trigger::Leg(id));
     }

@@ -23,6 +23,7 @@ use super::clock::{ClockRate, ServerClock};
 use super::config::Config;
 use super::digest::Digest;
 use super::event::{EventId, Happening};
+use super::lab_clients::LabClients;
 use super::legs::{Leg, Legs};
 use super::load::Load;
 use super::network::{Flight, Network};
@@ -56,6 +57,7 @@ pub struct World {
     pub(super) legs: Legs,
     pub(super) proxy: Proxy,
     pub(super) requests: Requests,
+    pub(super) lab_clients: LabClients,
     /// `true` while only leaders have an election timer, for their quorum check.
     pub(super) manual_timeouts: bool,
     pub(super) loads: Vec<Load>,
@@ -85,6 +87,7 @@ impl World {
             network: Network::new(config.network, config.nodes, seed),
             proxy: Proxy::new(config.proxy),
             requests: Requests::default(),
+            lab_clients: LabClients::new(seed),
             manual_timeouts: false,
             seed,
             now: Time::ZERO,
@@ -184,6 +187,7 @@ impl World {
         self.happenings.clear();
         self.lost.clear();
         self.ended_legs.clear();
+        self.lab_clients.events.clear();
     }
 
     pub(super) fn end_event(&mut self) {
@@ -236,6 +240,7 @@ impl World {
             Trigger::AnswerTimeout { operation, attempt }
             | Trigger::ProxyRetry { operation, attempt } => self.is_waited_for(operation, attempt),
             Trigger::Request => true,
+            Trigger::ClientAlarm { beside, alarm } => self.lab_clients.is_last_alarm(beside, alarm),
             Trigger::Load(number) => event.at < self.loads[number as usize].until(),
             Trigger::Chaos(number) => self.in_chaos() && number == self.chaos_count,
         }
@@ -312,6 +317,7 @@ impl World {
             Trigger::Load(number) => self.load_due(number),
             Trigger::Chaos(_) => self.chaos_due(),
             Trigger::Request => self.request_due(),
+            Trigger::ClientAlarm { beside, .. } => self.client_alarm_due(beside),
         }
     }
 

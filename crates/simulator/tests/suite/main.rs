@@ -6,6 +6,7 @@ mod crash_points;
 mod exports;
 mod format;
 mod history;
+mod lab_clients;
 mod lease;
 mod linearizability;
 mod membership;

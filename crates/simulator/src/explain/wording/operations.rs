@@ -9,7 +9,7 @@ use flotilla_text::i18n::{Lang, say};
 use super::{Rounded, Say};
 use crate::sim::kv::{Operation, Response};
 use crate::sim::{
-    Leg, LegEnd, LegLoad, OperationAnswer, OperationFailure, OperationStep, Outcome,
+    ClientLetter, Leg, LegEnd, LegLoad, OperationAnswer, OperationFailure, OperationStep, Outcome,
     REQUEST_CLIENTS, World,
 };
 
@@ -41,7 +41,9 @@ impl Operation {
 
 /// The name of a client for readers. The client of a request has a number, which means nothing to them.
 pub fn client_label(name: &str, lang: Lang) -> String {
-    if name.starts_with(REQUEST_CLIENTS) {
+    if let Some(letter) = ClientLetter::in_name(name) {
+        say!(lang, "client {letter}", letter)
+    } else if name.starts_with(REQUEST_CLIENTS) {
         say!(
             lang,
             /// The client of a request that the user has sent. It stands alone, or after "from", "of" or "by".

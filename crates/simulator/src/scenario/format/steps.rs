@@ -4,7 +4,8 @@ use flotilla_raft::{NodeId, NodeSet, Span, Time};
 use toml::de::DeValue;
 
 use super::reader::{FileReader, TomlTable, TomlValue};
-use super::{MAX_DURATION, MAX_STEPS, VerbKey, verbs};
+use super::{MAX_DURATION, MAX_STEPS, verbs};
+use crate::scenario::ClientStep;
 use crate::scenario::script::Step;
 
 pub(super) const TIME_KEYS: [&str; 5] = ["at", "after", "after_events", "every", "times"];
@@ -99,7 +100,7 @@ fn step(
     previous: &mut Time,
     more: &[&'static str],
 ) -> Option<(Vec<Step>, bool)> {
-    let keys = [&TIME_KEYS, more, &verbs::NAMES].concat();
+    let keys = [&TIME_KEYS, more, &verbs::NAMES, &[ClientStep::LOSE_REPLY]].concat();
     let table = reader.table(value, "in [[step]]", &keys)?;
     let at = time(reader, &table, *previous);
     *previous = at;
@@ -107,7 +108,7 @@ fn step(
     let events = table.get("after_events");
     let events = events.and_then(|events| reader.integer(events, 0..=u32::MAX.into()));
     let cards_only = reader.flag(&table, CARDS_ONLY);
-    let (key, value) = verb(reader, &table)?;
+    let (read_verb, value) = verb(reader, &table)?;
     let (times, every) = repetition(reader, &table, at)?;
     let line = reader.line(table.byte());
 
@@ -120,7 +121,7 @@ fn step(
         }
         let at = at + Span(every.0 * round);
         *previous = at;
-        let verb = verbs::READERS[key as usize](reader, value, at)?;
+        let verb = read_verb(reader, value, at)?;
         let after_events = events.unwrap_or(0) as u32;
         steps.push(Step {
             at,
@@ -178,20 +179,19 @@ fn time(reader: &mut FileReader<'_>, table: &TomlTable<'_>, previous: Time) -> T
     time
 }
 
-/// Finds the one verb in a table: its key and its value.
+/// Finds the one verb in a table: its reader and its value.
 fn verb<'v>(
     reader: &mut FileReader<'_>,
     table: &TomlTable<'v>,
-) -> Option<(VerbKey, TomlValue<'v>)> {
+) -> Option<(verbs::Read, TomlValue<'v>)> {
     let mut first = None;
     let mut is_alone = true;
     for (name, byte, value) in table.entries() {
-        let Some(key) = VerbKey::named(name) else {
+        let Some(read) = verbs::reader_of(name) else {
             continue;
         };
-        let (first, _) = *first.get_or_insert((key, value));
-        if key != first {
-            let first = first.name();
+        let (first, ..) = *first.get_or_insert((name, read, value));
+        if name != first {
             let message = format!(
                 "this step already has the verb `{first}`; give `{name}` a [[step]] of its own"
             );
@@ -205,5 +205,6 @@ fn verb<'v>(
         let message = "this step does nothing; give it a verb, such as `crash = \"leader\"`";
         reader.error(table.byte(), message);
     }
-    if is_alone { first } else { None }
+    let (_, read, value) = first?;
+    is_alone.then_some((read, value))
 }

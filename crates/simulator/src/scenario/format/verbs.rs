@@ -12,9 +12,10 @@ use super::values::{
 };
 use super::write::expect::expectation as expected;
 use super::{MAX_DURATION, MAX_LOAD_CLIENTS, MAX_LOAD_KEYS, config, expect, node_settings};
+use crate::scenario::ClientStep;
 use crate::scenario::script::{InFlight, Links, NodeSelector, NodeWord, Selector, Verb};
 use crate::sim::kv::{ClientId, Operation};
-use crate::sim::{Activity, ENDLESS, LoadConfig, NetworkChange};
+use crate::sim::{Activity, ClientAction, ENDLESS, LoadConfig, NetworkChange};
 
 /// A function that reads the value of a verb. It gets the time of the step, because a load must end later.
 pub(super) type Read = fn(&mut FileReader<'_>, TomlValue<'_>, Time) -> Option<Verb>;
@@ -48,10 +49,13 @@ macro_rules! verbs {
         }
 
         pub(super) const NAMES: [&str; [$($key),+].len()] = [$($key),+];
-        pub(super) const READERS: [Read; NAMES.len()] = [$($read),+];
+        const READERS: [Read; NAMES.len()] = [$($read),+];
 
         /// The key of a verb and its value as TOML.
         pub(super) fn written(verb: &Verb, $clients: &[String]) -> (&'static str, String) {
+            if let Some(step) = verb.client_step() {
+                return written_client_step(&step);
+            }
             match verb {
                 $($verb => ($key, $value),)+
                 // It has the key of the change that it asks for.
@@ -120,7 +124,7 @@ verbs! {
     Stop "stop" includes []: |r, v, _| stop(r, v), Verb::Stop(activity) => quoted(activity.name());
     Expect "expect" includes []: |r, v, _| expect::expectation(r, v).map(Verb::Expect),
         Verb::Expect(expectation) => expected(expectation, clients);
-    Request "request" includes []: |r, v, _| request(r, v), Verb::Request { operation, node } => request_text(operation, *node);
+    Request "request" includes []: |r, v, _| request(r, v), Verb::Request { operation, node } => request_text(operation, "node", *node);
     Retry "retry" includes []: |r, v, _| r.integer(v, 1..=u32::MAX.into()).map(Verb::Retry), Verb::Retry(number) => number.to_string();
     AutoRetry "auto_retry" includes []: |r, v, _| r.boolean(v).map(Verb::AutoRetry), Verb::AutoRetry(is_on) => is_on.to_string();
     Unplug "unplug" includes []: |r, v, _| r.several(v).map(Verb::Unplug), Verb::Unplug(nodes) => several(nodes);
@@ -163,9 +167,30 @@ impl VerbKey {
     }
 }
 
-/// The key of a verb in a file. `clients` are the names in its scenario.
+/// The key of a verb in a file, or `beside` for a request with that key. `clients` are the names in its scenario.
 pub fn verb_name(verb: &Verb, clients: &[String]) -> &'static str {
-    written(verb, clients).0
+    match verb.client_step() {
+        Some(step) => step.name(),
+        None => written(verb, clients).0,
+    }
+}
+
+/// The function that reads the verb with this key. The released [`VerbKey`] lacks `lose_reply`.
+pub(super) fn reader_of(key: &str) -> Option<Read> {
+    if key == ClientStep::LOSE_REPLY {
+        return Some(|reader, value, _| reader.one(value).map(ClientStep::lose_reply));
+    }
+    Some(READERS[VerbKey::named(key)? as usize])
+}
+
+fn written_client_step(step: &ClientStep) -> (&'static str, String) {
+    match &step.action {
+        ClientAction::Request(operation) => (
+            VerbKey::Request.name(),
+            request_text(operation, ClientStep::BESIDE, Some(step.beside)),
+        ),
+        ClientAction::LoseReply => (ClientStep::LOSE_REPLY, one(step.beside)),
+    }
 }
 
 fn inline<const KEYS: usize>(pairs: [(&'static str, String); KEYS]) -> String {
@@ -222,13 +247,18 @@ fn operation_text(
 
 /// Reads a request. The name of its operation holds the key, as in `{ put = "x", value = "1" }`.
 fn request(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Verb> {
-    const KEYS: [&str; 7] = ["put", "get", "delete", "cas", "expect", "value", "node"];
-    let table = reader.table(value, "in `request`", &KEYS)?;
+    const KEYS: [&str; 6] = ["put", "get", "delete", "cas", "expect", "value"];
+    let keys = [KEYS.as_slice(), &["node", ClientStep::BESIDE]].concat();
+    let table = reader.table(value, "in `request`", &keys)?;
     let node = table.get("node").and_then(|node| reader.one(node));
+    let beside = table.get(ClientStep::BESIDE);
+    if let (Some(beside), Some(_)) = (beside, node) {
+        let message = "a client `beside` a server chooses by itself which server to ask; remove either `beside` or `node`";
+        return reader.refuse(beside, message);
+    }
+    let beside = beside.and_then(|beside| reader.one(beside));
 
-    let given = KEYS
-        .into_iter()
-        .filter(|&key| key != "node" && table.get(key).is_some());
+    let given = KEYS.into_iter().filter(|&key| table.get(key).is_some());
     let mut text = |key| reader.text(table.get(key)?);
     let operation = match Vec::from_iter(given)[..] {
         ["put", "value"] => Operation::Put {
@@ -249,10 +279,17 @@ fn request(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Verb> {
             return reader.refuse(value, message);
         }
     };
-    Some(Verb::Request { operation, node })
+    Some(match beside {
+        Some(beside) => ClientStep::request(beside, operation),
+        None => Verb::Request { operation, node },
+    })
 }
 
-fn request_text(operation: &Operation, node: Option<NodeSelector>) -> String {
+fn request_text(
+    operation: &Operation,
+    server_key: &'static str,
+    server: Option<NodeSelector>,
+) -> String {
     let name = match operation {
         Operation::Put { .. } => "put",
         Operation::Get { .. } => "get",
@@ -260,7 +297,7 @@ fn request_text(operation: &Operation, node: Option<NodeSelector>) -> String {
         Operation::Cas { .. } => "cas",
     };
     let mut keys = operation_keys(name, operation);
-    keys.put_some("node", node.map(one));
+    keys.put_some(server_key, server.map(one));
     keys.inline()
 }
 

@@ -84,8 +84,9 @@ pub(super) fn right_place(key: &str, place: &str) -> Option<String> {
     if !tables.is_empty() {
         return Some(format!("under [{tables}]"));
     }
-    let is_known =
-        steps::TIME_KEYS.contains(&key) || key == steps::CARDS_ONLY || verbs::NAMES.contains(&key);
+    let is_known = steps::TIME_KEYS.contains(&key)
+        || key == steps::CARDS_ONLY
+        || verbs::reader_of(key).is_some();
     let is_of_steps = is_known && !place.starts_with("in [");
     is_of_steps.then(|| "in a [[step]]".to_owned())
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use flotilla_raft::{Span, Time};
 
-use super::Run;
+use super::{Run, StepAction};
 use crate::scenario::script::{Step, Verb};
 use crate::scenario::{MAX_DURATION, MAX_STEPS};
 use crate::sim::obstacle::Obstacle;
@@ -79,10 +79,10 @@ impl Run {
         self.finish_step(seen);
         // This takes messages to a paused node out of flight, so that the check does not find them.
         self.world.next_time();
-        let actions = verb.actions(&self.world)?;
+        let actions = StepAction::all_of(verb, &self.world)?;
         actions
             .iter()
-            .try_for_each(|action| self.world.allows(action))
+            .try_for_each(|action| action.check(&self.world))
     }
 
     /// At the end of a scenario, its checks are done. An act there happens 1 µs later.

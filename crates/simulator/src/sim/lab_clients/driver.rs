@@ -1,0 +1,277 @@
+//! The world around the lab's clients: it gives them presses, replies and alarms, and carries out their effects.
+
+use std::hash::Hash;
+
+use flotilla_raft::{NodeId, Span};
+
+use super::client::{ClientEffect, Sought};
+use super::search::ClientContext;
+use super::{ClientEvent, RequestTrail};
+use crate::sim::kv::{ClientId, Operation};
+use crate::sim::legs::LegHeader;
+use crate::sim::obstacle::Obstacle;
+use crate::sim::queue::Trigger;
+use crate::sim::{
+    Leg, LegEnd, LegLoad, OperationAnswer, OperationStep, Outcome, ReadFrom, RequestState, World,
+};
+
+/// An action at a client. The released `Action` has no variant for it.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum ClientAction {
+    Request(Operation),
+    /// The network loses the next result on its way to the client. Refusals pass.
+    LoseReply,
+}
+
+impl World {
+    pub(crate) fn allows_at_client(
+        &self,
+        beside: NodeId,
+        action: &ClientAction,
+    ) -> Result<(), Obstacle> {
+        match action {
+            _ if self.replay.is_some() => Err(Obstacle::Recorded),
+            ClientAction::Request(_) => self.must_take_request(Some(beside)),
+            ClientAction::LoseReply => self.must_exist(beside),
+        }
+    }
+
+    /// Takes the action as an event of its own.
+    pub(crate) fn act_at_client(
+        &mut self,
+        beside: NodeId,
+        action: ClientAction,
+    ) -> Result<(), Obstacle> {
+        self.allows_at_client(beside, &action)?;
+        self.begin_action();
+        beside.hash(&mut self.digest);
+        match action {
+            ClientAction::Request(operation) => self.press(beside, operation),
+            ClientAction::LoseReply => {
+                self.lab_clients.at(beside).loses_reply = true;
+                self.lab_clients
+                    .events
+                    .push(ClientEvent::WillLoseReply(beside));
+            }
+        }
+        self.end_event();
+        Ok(())
+    }
+
+    fn press(&mut self, beside: NodeId, operation: Operation) {
+        let is_read = operation.is_read();
+        let sought = if is_read && self.proxy.config.reads == ReadFrom::Followers {
+            Sought::Follower
+        } else {
+            Sought::Leader
+        };
+
+        let session = self.free_session(beside);
+        let number = self.open_request(session, operation, Some(beside));
+        let trail = RequestTrail {
+            beside,
+            findings: Vec::new(),
+            lost: None,
+            is_retried: false,
+            was_already_saved: false,
+        };
+        self.lab_clients.trails.insert_mut(number, trail);
+
+        let context = self.client_context();
+        let search = self.lab_clients.at(beside).client.search(sought);
+        let is_searching = search.wait.is_some();
+        let server = search.server;
+        let joins = self.time_to_follow(beside, server);
+        let client = &mut self.lab_clients.at(beside).client;
+        client.press(number, sought, is_read, joins, &context);
+        self.let_client_send(beside, (!is_searching).then_some(number));
+    }
+
+    /// A session has one open operation at a time, so each open request needs its own.
+    fn free_session(&mut self, beside: NodeId) -> ClientId {
+        let placed = self.lab_clients.at(beside);
+        for count in 1.. {
+            let id = self
+                .clients
+                .named(&placed.client.letter.session_name(count));
+            placed.first_session.get_or_insert(id);
+            if self
+                .clients
+                .get(id)
+                .is_some_and(|session| session.current().is_none())
+            {
+                return id;
+            }
+        }
+        unreachable!("a new session is free")
+    }
+
+    pub(in crate::sim) fn retry_at_client(&mut self, beside: NodeId, number: u64) {
+        let context = self.client_context();
+        self.lab_clients.at(beside).client.retry(number, &context);
+        self.let_client_send(beside, None);
+    }
+
+    pub(in crate::sim) fn client_alarm_due(&mut self, beside: NodeId) {
+        let context = self.client_context();
+        self.lab_clients.at(beside).client.wake(&context);
+        self.let_client_send(beside, None);
+    }
+
+    /// A reply arrives. Whatever the client sends next leaves in an event of its own.
+    pub(super) fn lab_client_hears(&mut self, beside: NodeId, leg: &Leg, header: LegHeader) {
+        let (LegEnd::Node(by), LegLoad::Answer { answer, .. }) = (leg.from, &leg.load) else {
+            unreachable!("a client gets only the replies of servers");
+        };
+        let number = leg.operation;
+        self.lab_clients.at(beside).client.hear_from(by);
+        if !self.is_awaited(leg) {
+            return;
+        }
+
+        match *answer {
+            OperationAnswer::Response(_) => {
+                self.lab_clients.trail_mut(number).was_already_saved = header.is_repeated;
+                self.client_hears(number, answer.clone(), Some(by));
+            }
+            OperationAnswer::Refused(refusal) => {
+                self.operation_step(number, OperationStep::Refused(by, refusal));
+            }
+            OperationAnswer::SessionExpired(time) => {
+                self.operation_step(number, OperationStep::SessionExpired(by));
+                let session = self.clients.record_mut(number).client;
+                self.clients.open_session(session, time, self.now);
+            }
+            // These have had their step at the server.
+            OperationAnswer::ConnectionRefused
+            | OperationAnswer::ConnectionReset
+            | OperationAnswer::Unknown => {}
+        }
+
+        let context = self.client_context();
+        self.lab_clients
+            .at(beside)
+            .client
+            .hear(number, by, answer, &context);
+        self.carry_out_client_effects(beside);
+        self.set_client_alarm(beside);
+    }
+
+    /// `true` if the leg belongs to the attempt for which its client waits. A late result is as good as that one's.
+    pub(super) fn is_awaited(&self, leg: &Leg) -> bool {
+        let Some(state) = self.request_state(leg.operation) else {
+            return false;
+        };
+        let is_last = self
+            .operation(leg.operation)
+            .is_some_and(|record| record.tries == leg.attempt);
+        leg.has_result() || is_last && matches!(state, RequestState::Sent(_))
+    }
+
+    /// Sends all requests that are due. The `instant` one has no latency, so it arrives while time stands.
+    fn let_client_send(&mut self, beside: NodeId, instant: Option<u64>) {
+        self.carry_out_client_effects(beside);
+
+        for sought in Sought::ALL {
+            let Some(server) = self
+                .lab_clients
+                .at(beside)
+                .client
+                .due_server(sought, self.now)
+            else {
+                continue;
+            };
+            let connects = self.connects(beside, server);
+            let client = &mut self.lab_clients.at(beside).client;
+            if connects {
+                for number in client.connected(sought, self.now) {
+                    self.send_attempt(beside, number, server, instant == Some(number));
+                }
+            } else if let Some(&request) = client.search(sought).unsent.first() {
+                client.connect_in_vain(sought, self.now);
+                self.lab_clients
+                    .events
+                    .push(ClientEvent::ConnectsInVain { request, server });
+            }
+        }
+        self.set_client_alarm(beside);
+    }
+
+    fn send_attempt(&mut self, beside: NodeId, number: u64, server: NodeId, is_instant: bool) {
+        let record = self.clients.record_mut(number);
+        let session = record.client;
+        let attempt = record.tries + 1;
+        if !self.lab_clients.at(beside).client.keeps_session(number) {
+            // The last session may have expired during the search.
+            self.clients.open_session(session, self.now, self.now);
+        }
+
+        self.clients.redirect(number, server);
+        let header = self.begin_attempt(number, server);
+        let leg = self.new_leg(
+            number,
+            attempt,
+            (LegEnd::Client, LegEnd::Node(server)),
+            LegLoad::Request,
+        );
+        self.send_on_connection(leg, header, is_instant);
+    }
+
+    fn carry_out_client_effects(&mut self, beside: NodeId) {
+        for effect in std::mem::take(&mut self.lab_clients.at(beside).client.effects) {
+            match effect {
+                ClientEffect::Finds(request, finding) => {
+                    let findings = &mut self.lab_clients.trail_mut(request).findings;
+                    let is_new = !findings.contains(&finding);
+                    if is_new {
+                        findings.push(finding);
+                    }
+                    self.lab_clients.events.push(ClientEvent::Finds {
+                        request,
+                        finding,
+                        is_new,
+                    });
+                }
+                ClientEffect::Retries(number) => {
+                    self.lab_clients.trail_mut(number).is_retried = true;
+                    self.operation_step(number, OperationStep::Retried);
+                }
+                ClientEffect::TimesOut(number, server) => {
+                    self.operation_step(number, OperationStep::TimedOut(server));
+                }
+                ClientEffect::GivesUp(number) => self.finish_operation(number, Outcome::Unknown),
+            }
+        }
+    }
+
+    /// Call this when a setting of the clients has changed.
+    pub(in crate::sim) fn set_client_alarms(&mut self) {
+        for beside in Vec::from_iter(self.lab_clients().map(|client| client.beside)) {
+            self.set_client_alarm(beside);
+        }
+    }
+
+    fn set_client_alarm(&mut self, beside: NodeId) {
+        let context = self.client_context();
+        let placed = self.lab_clients.at(beside);
+        placed.alarms += 1;
+        let alarm = placed.alarms;
+        if let Some(at) = placed.client.alarm(&context) {
+            self.schedule(at, Trigger::ClientAlarm { beside, alarm });
+        }
+    }
+
+    fn client_context(&self) -> ClientContext {
+        let proxy = self.proxy.config;
+        // 200 ms by default, after which an election has usually ended.
+        let first_pause = Span(self.config.raft.election_timeout.high().0 * 2 / 3);
+        ClientContext {
+            now: self.now,
+            servers: self.servers.ids().collect(),
+            first_pause: first_pause.max(Span::from_millis(1)),
+            timeout: proxy.timeout,
+            read_limit: proxy.timeout * (u64::from(proxy.retries) + 1),
+            auto_retry: self.requests.auto_retry,
+        }
+    }
+}

@@ -1,0 +1,258 @@
+//! The lab's clients. Each stands beside a server, shares its links, and knows only what replies have told it (§8).
+//!
+//! A [`LabClient`] decides which server to ask. The world tells it of presses and replies (`driver`), and carries its
+//! messages (`connections`). This file has what an observer can ask about them; no client sees that.
+
+mod client;
+mod connections;
+mod driver;
+mod finding;
+mod letter;
+mod search;
+
+pub use client::{CONNECT_TIMEOUT, LabClient};
+pub use driver::ClientAction;
+pub use finding::ClientFinding;
+use flotilla_raft::{NodeId, NodeSet, Role, Time};
+pub use letter::ClientLetter;
+use rpds::RedBlackTreeMapSync;
+use search::SHORT_PAUSES;
+pub use search::SearchWait;
+
+use super::kv::ClientId;
+use super::{Leg, LossCause, Server, Stream, World};
+
+/// Something that happens to a client, and for which the released `Happening` has no variant.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum ClientEvent {
+    /// If several requests search together, this names the oldest.
+    Finds {
+        request: u64,
+        finding: ClientFinding,
+        /// `false` if that request has led to the same finding before.
+        is_new: bool,
+    },
+    /// The client begins to wait for a connection over a cut link. It sends nothing.
+    ConnectsInVain { request: u64, server: NodeId },
+    /// The cause is `Cut`, or `Dropped` for `lose_reply`. The leg is not among the ended ones. A reply that meets a cut
+    /// link is lost in the event that sends it, and is not among the departed ones either.
+    Lost(Leg, LossCause),
+    /// The client beside this server will not get its next result.
+    WillLoseReply(NodeId),
+}
+
+/// The way of one request, as an observer saw it.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct RequestTrail {
+    pub beside: NodeId,
+    /// Each once, in the order in which they first came.
+    pub findings: Vec<ClientFinding>,
+    /// Its last lost leg, with the time of the loss.
+    pub lost: Option<(Leg, LossCause, Time)>,
+    pub is_retried: bool,
+    /// Its result came from a server that had recognised the retry.
+    pub was_already_saved: bool,
+}
+
+/// A client, and what the world keeps for it.
+#[derive(Clone, Debug)]
+struct PlacedClient {
+    client: LabClient,
+    first_session: Option<ClientId>,
+    loses_reply: bool,
+    /// The number of alarms so far. Only the last one rings.
+    alarms: u64,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct LabClients {
+    /// In the order of their letters.
+    placed: Vec<PlacedClient>,
+    /// By the number of the request. A late reply needs its trail after the operation's record is forgotten.
+    trails: RedBlackTreeMapSync<u64, RequestTrail>,
+    latencies: Stream,
+    /// Those of the last event.
+    pub(super) events: Vec<ClientEvent>,
+}
+
+impl LabClients {
+    pub(super) fn new(seed: u64) -> Self {
+        Self {
+            placed: Vec::new(),
+            trails: RedBlackTreeMapSync::new_sync(),
+            latencies: Stream::new(seed, "lab clients", 0),
+            events: Vec::new(),
+        }
+    }
+
+    fn get(&self, beside: NodeId) -> Option<&PlacedClient> {
+        self.placed
+            .iter()
+            .find(|placed| placed.client.beside == beside)
+    }
+
+    /// Places a client there if there is none.
+    fn at(&mut self, beside: NodeId) -> &mut PlacedClient {
+        let letter = self.letter(beside);
+        if letter.0 == self.placed.len() {
+            self.placed.push(PlacedClient {
+                client: LabClient::new(beside, letter),
+                first_session: None,
+                loses_reply: false,
+                alarms: 0,
+            });
+        }
+        &mut self.placed[letter.0]
+    }
+
+    fn letter(&self, beside: NodeId) -> ClientLetter {
+        self.get(beside)
+            .map_or(ClientLetter(self.placed.len()), |placed| {
+                placed.client.letter
+            })
+    }
+
+    fn trail_mut(&mut self, number: u64) -> &mut RequestTrail {
+        self.trails
+            .get_mut(&number)
+            .expect("each request has a trail")
+    }
+
+    pub(super) fn is_last_alarm(&self, beside: NodeId, alarm: u64) -> bool {
+        self.get(beside)
+            .is_some_and(|placed| placed.alarms == alarm)
+    }
+}
+
+#[doc(hidden)]
+impl World {
+    /// In the order of their letters.
+    pub fn lab_clients(&self) -> impl Iterator<Item = &LabClient> {
+        self.lab_clients.placed.iter().map(|placed| &placed.client)
+    }
+
+    pub fn client_beside(&self, server: NodeId) -> Option<&LabClient> {
+        Some(&self.lab_clients.get(server)?.client)
+    }
+
+    /// The letter that the client beside this server has, or would get now.
+    pub fn letter_beside(&self, server: NodeId) -> ClientLetter {
+        self.lab_clients.letter(server)
+    }
+
+    /// `None` unless one of the lab's clients has sent the operation.
+    pub fn trail(&self, operation: u64) -> Option<&RequestTrail> {
+        self.lab_clients.trails.get(&operation)
+    }
+
+    pub fn lab_client_of(&self, operation: u64) -> Option<&LabClient> {
+        self.client_beside(self.trail(operation)?.beside)
+    }
+
+    /// The client that has sent the newest of these requests.
+    pub fn latest_lab_client(&self) -> Option<&LabClient> {
+        self.client_beside(self.lab_clients.trails.last()?.1.beside)
+    }
+
+    /// The sender of an operation. A lab's client has several sessions, and its first stands for all.
+    pub fn sender_of(&self, operation: u64) -> Option<ClientId> {
+        match self.trail(operation) {
+            Some(trail) => self.lab_clients.get(trail.beside)?.first_session,
+            None => Some(self.operation(operation)?.client),
+        }
+    }
+
+    /// What the last event did to the lab's clients, beyond its happenings.
+    pub fn client_events(&self) -> &[ClientEvent] {
+        &self.lab_clients.events
+    }
+
+    /// The legs that the network lost in the last event.
+    pub fn lost_legs(&self) -> impl Iterator<Item = (&Leg, LossCause)> {
+        self.client_events().iter().filter_map(|event| match event {
+            ClientEvent::Lost(leg, cause) => Some((leg, *cause)),
+            _ => None,
+        })
+    }
+
+    pub fn loses_next_reply(&self, beside: NodeId) -> bool {
+        self.lab_clients
+            .get(beside)
+            .is_some_and(|placed| placed.loses_reply)
+    }
+
+    /// `true` for a reply under way whose server has recognised a retry.
+    pub fn says_already_saved(&self, leg: &Leg) -> bool {
+        self.legs
+            .header(leg.id)
+            .is_some_and(|header| header.is_repeated)
+    }
+
+    /// `true` if a client beside the one server can connect to the machine of the other.
+    pub fn connects(&self, beside: NodeId, server: NodeId) -> bool {
+        beside == server || self.carries(beside, server) && self.carries(server, beside)
+    }
+
+    /// `true` if a client beside this server can connect to some running leader.
+    pub fn reaches_leader(&self, beside: NodeId) -> bool {
+        let mut servers = self.servers().iter();
+        servers.any(|server| {
+            server.is_leader() && !server.is_paused() && self.connects(beside, server.id())
+        })
+    }
+
+    /// `true` if a request has searched for longer than an election takes, and still has no leader to find.
+    pub fn searches_in_vain(&self, operation: u64) -> bool {
+        self.lab_client_of(operation).is_some_and(|client| {
+            client.pauses(operation) >= SHORT_PAUSES && !self.reaches_leader(client.beside)
+        })
+    }
+
+    /// The groups of servers that no message can leave. A link connects if either direction works.
+    pub fn sides(&self) -> Vec<NodeSet> {
+        let mut sides: Vec<NodeSet> = Vec::new();
+        for id in self.servers.ids() {
+            let is_linked = |other| self.carries(id, other) || self.carries(other, id);
+            let linked = sides.extract_if(.., |side| side.iter().any(is_linked));
+            let side = linked.fold(NodeSet::from(id), NodeSet::union);
+            sides.push(side);
+        }
+        sides
+    }
+
+    /// The place of the first client: beside the leader, or else beside a candidate or the lowest running server.
+    pub fn first_client_place(&self) -> Option<NodeId> {
+        let is_candidate = |server: &&Server| {
+            server
+                .node()
+                .is_some_and(|node| matches!(node.role(), Role::Candidate { .. }))
+        };
+        let candidate = self.servers().iter().find(is_candidate).map(Server::id);
+        self.leader()
+            .or(candidate)
+            .or_else(|| self.client_place_in(self.servers.ids().collect()))
+    }
+
+    fn client_place_in(&self, side: NodeSet) -> Option<NodeId> {
+        side.iter()
+            .min_by_key(|&id| (!self.servers[id].is_leader(), !self.servers[id].is_up()))
+    }
+
+    /// Gives each side of the network a client. That is no event, and changes no run.
+    pub(crate) fn place_clients(&mut self) {
+        if self.lab_clients.placed.is_empty()
+            && let Some(first) = self.first_client_place()
+        {
+            self.lab_clients.at(first);
+        }
+
+        for side in self.sides() {
+            let has_client = self
+                .lab_clients()
+                .any(|client| side.contains(client.beside));
+            if !has_client && let Some(place) = self.client_place_in(side) {
+                self.lab_clients.at(place);
+            }
+        }
+    }
+}
