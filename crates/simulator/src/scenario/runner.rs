@@ -18,7 +18,7 @@ use flotilla_raft::Time;
 use goal::Goal;
 use step_action::StepAction;
 
-use super::script::{Scenario, Step, Verb};
+use super::script::{LIVE_TITLE, Scenario, Step, Verb};
 use super::start_flaw::StartFlaw;
 use crate::check::Monitor;
 use crate::explain::narration::Narration;
@@ -368,8 +368,10 @@ impl Run {
         let makes_sides = decided.action.makes_sides();
         match self.act_for(Initiator::Step(self.next_step - 1), decided.action) {
             Ok(()) => {
-                // The author of a file names the clients that it needs.
-                if makes_sides && (decided.line == Step::NO_LINE || self.scenario.is_live()) {
+                // A run that the lab has saved keeps its letters. Any other file names the clients that it needs.
+                if makes_sides
+                    && (decided.line == Step::NO_LINE || self.scenario.title == LIVE_TITLE)
+                {
                     self.world.place_clients();
                 }
 

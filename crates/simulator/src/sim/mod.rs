@@ -60,7 +60,7 @@ pub use host::Host;
 #[doc(hidden)]
 pub use lab_clients::{
     CONNECT_TIMEOUT, ClientAction, ClientEvent, ClientFinding, ClientLetter, LabClient,
-    RequestTrail, SearchWait,
+    RequestTrail, SearchWait, longest_pause,
 };
 pub use legs::{Leg, LegEnd, LegLoad, OperationAnswer};
 pub use network::Flight;

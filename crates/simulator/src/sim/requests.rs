@@ -59,6 +59,8 @@ pub(super) struct Requests {
     open: BTreeSet<u64>,
     placeless: BTreeMap<u64, PlacelessRequest>,
     ended: VecDeque<u64>,
+    /// The server that the person has named for an open or ended request.
+    named: BTreeMap<u64, NodeId>,
     /// `true` while the queue has a [`Trigger::Request`].
     is_scheduled: bool,
     paused_until: Time,
@@ -82,7 +84,9 @@ impl Requests {
     pub(super) fn end(&mut self, number: u64) {
         if self.open.remove(&number) {
             self.placeless.remove(&number);
-            self.ended.truncate(REQUESTS_MAX - 1);
+            if let Some(oldest) = self.ended.remove(REQUESTS_MAX - 1) {
+                self.named.remove(&oldest);
+            }
             self.ended.push_front(number);
         }
     }
@@ -105,6 +109,11 @@ impl World {
     pub fn requests(&self) -> impl Iterator<Item = u64> {
         self.open_requests()
             .chain(self.requests.ended.iter().copied())
+    }
+
+    /// The server to which the person has sent one of these requests. A retry may have gone elsewhere.
+    pub fn named_server_of(&self, number: u64) -> Option<NodeId> {
+        self.requests.named.get(&number).copied()
     }
 
     /// `None` unless the operation is an open request.
@@ -179,6 +188,7 @@ impl World {
             is_retry: false,
         };
         self.requests.placeless.insert(number, request);
+        self.requests.named.extend(node.map(|node| (number, node)));
         if node.is_some() || is_for_any_server || self.due_request() == Some(number) {
             self.send_request(number);
         }

@@ -2,10 +2,10 @@
 
 use std::hash::Hash;
 
-use flotilla_raft::{NodeId, Span};
+use flotilla_raft::NodeId;
 
 use super::client::{ClientEffect, Sought};
-use super::search::ClientContext;
+use super::search::{ClientContext, first_pause};
 use super::{ClientEvent, RequestTrail};
 use crate::sim::kv::{ClientId, Operation};
 use crate::sim::legs::LegHeader;
@@ -263,12 +263,10 @@ impl World {
 
     fn client_context(&self) -> ClientContext {
         let proxy = self.proxy.config;
-        // 200 ms by default, after which an election has usually ended.
-        let first_pause = Span(self.config.raft.election_timeout.high().0 * 2 / 3);
         ClientContext {
             now: self.now,
             servers: self.servers.ids().collect(),
-            first_pause: first_pause.max(Span::from_millis(1)),
+            first_pause: first_pause(&self.config),
             timeout: proxy.timeout,
             read_limit: proxy.timeout * (u64::from(proxy.retries) + 1),
             auto_retry: self.requests.auto_retry,

@@ -17,7 +17,7 @@ use flotilla_raft::{NodeId, NodeSet, Role, Time};
 pub use letter::ClientLetter;
 use rpds::RedBlackTreeMapSync;
 use search::SHORT_PAUSES;
-pub use search::SearchWait;
+pub use search::{SearchWait, longest_pause};
 
 use super::kv::ClientId;
 use super::{Leg, LossCause, Server, Stream, World};

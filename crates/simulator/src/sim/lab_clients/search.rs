@@ -5,10 +5,20 @@ use std::collections::{BTreeMap, BTreeSet};
 use flotilla_raft::{NodeId, NodeSet, Span, Time};
 
 use super::finding::ClientFinding;
+use crate::sim::Config;
 
 /// So many pauses have the first length. They usually cover an election.
 pub(super) const SHORT_PAUSES: u32 = 3;
 const DOUBLINGS_MAX: u32 = 3;
+
+/// 200 ms by default, after which an election has usually ended.
+pub(super) fn first_pause(config: &Config) -> Span {
+    Span(config.raft.election_timeout.high().0 * 2 / 3).max(Span::from_millis(1))
+}
+
+pub fn longest_pause(config: &Config) -> Span {
+    first_pause(config) * (1 << DOUBLINGS_MAX)
+}
 
 /// All that a client knows without a reply: its clock, the servers' addresses, and its settings.
 #[derive(Clone, Copy, Debug)]
