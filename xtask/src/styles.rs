@@ -26,6 +26,7 @@ const OF_THE_PAGE: &[&str] = &[
     "metrics.css",
     "menus.css",
     "layout.css",
+    "clients.css",
     "places.css",
     "details.css",
     "why.css",

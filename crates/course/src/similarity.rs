@@ -6,7 +6,7 @@ use std::fmt;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 use flotilla_raft::Span;
-use flotilla_simulator::scenario::{Step, Verb};
+use flotilla_simulator::scenario::Step;
 use flotilla_text::i18n::{Lang, list, say};
 
 use super::Graded;
@@ -96,7 +96,7 @@ fn different_steps(graded: &Graded) -> Vec<&Step> {
     let mut kept: Vec<&Step> = Vec::new();
     for &step in &steps[steps.len().saturating_sub(MAX_COMPARED)..] {
         let is_repeated = kept.iter().any(|earlier| earlier.verb == step.verb);
-        if !is_repeated && !matches!(step.verb, Verb::Operation { .. } | Verb::Request { .. }) {
+        if !is_repeated && step.verb.operation().is_none() {
             kept.push(step);
         }
     }

@@ -382,7 +382,7 @@ impl Workbench {
                 if let Some(groups) = &arrangement.cut {
                     { self.cutting(groups) }
                 } else if self.loaded >= Loaded::Controls {
-                    <Actions menus={self.menus()} groups={Rc::clone(&self.view.groups)}
+                    <Actions menus={self.menus()} groups={Rc::clone(&self.view.groups)} clients={self.session.has_lab_clients().then(|| Rc::clone(&self.view.clients))}
                         arrangement={arrangement.clone()} operation={self.operation.clone()}
                         is_card={self.is_card()} is_lab={self.is_lab()} {is_in_story} may={may.unwrap_or(AllowedVerbs::Not(Vec::new()))}
                         read_from={self.run.read_from} under_load={self.run.under_load} in_chaos={self.run.in_chaos}

@@ -240,8 +240,7 @@ impl Workbench {
     pub(crate) fn diagram(&self) -> Html {
         let with_proxy = self
             .uses_verb(|verb| matches!(verb, Verb::Load(_) | Verb::Operation { node: None, .. }));
-        let with_clients = with_proxy
-            || self.uses_verb(|verb| matches!(verb, Verb::Operation { .. } | Verb::Request { .. }));
+        let with_clients = with_proxy || self.uses_verb(|verb| verb.operation().is_some());
         html! { <SpaceTimeDiagram inputs={self.chart_inputs()} {with_clients} {with_proxy} /> }
     }
 

@@ -109,7 +109,7 @@ impl App {
         let older_run = memory::take_older_run(&storage);
         let wants_new_run = leave_panic(&storage, is_return) && address.is_empty();
 
-        let mut lab = LinkedRun::new(Session::new(clock));
+        let mut lab = LinkedRun::new(Session::of_free_lab(clock));
         let mut app = Self {
             lab_memory: RunMemory::restore(LAB, &mut lab, &storage),
             lab,

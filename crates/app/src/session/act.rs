@@ -7,7 +7,7 @@ use flotilla_raft::{NodeId, Time};
 use flotilla_simulator::scenario::lesson::{
     AllowedVerbs, Card, CardPicture, Focus, PicturePart, Show, Task,
 };
-use flotilla_simulator::scenario::{Expectation, NodeSelector, Run, Scenario, Verb, verb_name};
+use flotilla_simulator::scenario::{Expectation, NodeSelector, Run, Scenario, Verb};
 use flotilla_simulator::sim::Config;
 use flotilla_timeline::share::{Lecture, Presentation, SharedRun};
 use flotilla_timeline::{BranchId, EventFilter, MarkKinds, Moment, SearchTarget};
@@ -132,7 +132,7 @@ fn needs_client(script: &Scenario, card: &Card) -> bool {
     let mut steps = script.steps.iter().chain(&script.card_steps).chain(what_if);
     let may = card.task.allowed_verbs();
     OPERATIONS.iter().any(|verb| may.allows(verb))
-        || steps.any(|step| OPERATIONS.contains(&verb_name(&step.verb, &script.clients)))
+        || steps.any(|step| step.verb.operation().is_some() || matches!(step.verb, Verb::Load(_)))
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -147,6 +147,8 @@ pub enum Act {
     AddServer,
     /// Sends this server a write with a new value.
     WriteTo(NodeId),
+    /// Lets the form send from the client beside this server.
+    ChooseClient(NodeId),
     Why(WhyAct),
     /// Asks about the run that follows this one's playhead.
     WhyOfTwin(WhyAct),

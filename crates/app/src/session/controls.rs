@@ -21,6 +21,8 @@ pub(crate) struct Controls {
     /// An action in the past starts a branch. Otherwise it discards the later actions.
     pub(crate) has_branches: bool,
     pub(crate) unmet_goal: UnmetGoal,
+    /// The form sends from clients in the network, also in a run that has none yet.
+    pub(crate) places_clients: bool,
     /// The picture tells the messages that have not left their server from those in flight.
     marks_unsent: bool,
 }
@@ -63,7 +65,16 @@ impl Controls {
             ends_at_goal: false,
             has_branches: true,
             unmet_goal: UnmetGoal::Waits,
+            places_clients: false,
             marks_unsent: true,
+        }
+    }
+
+    /// For the place *Lab*. Worksheets and experiments have its other controls, but their texts rely on the older clients.
+    pub(crate) fn free_lab() -> Self {
+        Self {
+            places_clients: true,
+            ..Self::lab()
         }
     }
 

@@ -204,8 +204,7 @@ fn with_rule(policy: Policy, rule: RuleChange) -> Policy {
 
 /// A retry names its request by number, so it follows when that request moves up.
 fn remove_step(steps: &mut Vec<Step>, position: usize) {
-    let is_request =
-        |step: &Step| matches!(step.verb, Verb::Request { .. } | Verb::Operation { .. });
+    let is_request = |step: &Step| step.verb.operation().is_some();
     if !is_request(&steps.remove(position)) {
         return;
     }

@@ -116,6 +116,8 @@ impl Encounter {
 /// A word such as "leader" finds its server in each run, and so names none.
 fn named_servers(verb: &Verb) -> Vec<NodeId> {
     let selectors: Vec<Selector> = match verb.clone().target() {
+        // A client stands in its place, whatever role its neighbour has.
+        _ if verb.is_client_step() => Vec::new(),
         Target::Nodes(nodes) => vec![nodes.clone()],
         Target::Node(node) => vec![(*node).into()],
         Target::Groups(groups) => groups.clone(),

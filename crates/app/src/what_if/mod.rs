@@ -17,6 +17,7 @@ pub use difference::{Differing, LASTING};
 pub use encounter::{MetRole, Surprise};
 use flotilla_raft::{Span, Time};
 use flotilla_simulator::scenario::{MAX_DURATION, Scenario};
+use flotilla_simulator::sim::longest_pause;
 use flotilla_simulator::sim::obstacle::Obstacle;
 use flotilla_timeline::share::SharedRun;
 pub use needed::{NeededRule, NeededRules, RankedRules};
@@ -210,5 +211,12 @@ fn first_action(scripts: [&Scenario; 2]) -> Time {
 
 fn aftermath(script: &Scenario) -> Time {
     let last = script.steps.iter().rfind(|step| change::is_action(step));
-    (last.map_or(Time::ZERO, |step| step.at) + AFTERMATH).min(Time::ZERO + MAX_DURATION)
+    // A client may begin its longest pause just before the cluster can serve it again.
+    let has_clients = script.steps.iter().any(|step| step.verb.is_client_step());
+    let pause = if has_clients {
+        longest_pause(&script.config)
+    } else {
+        Span::ZERO
+    };
+    (last.map_or(Time::ZERO, |step| step.at) + AFTERMATH + pause).min(Time::ZERO + MAX_DURATION)
 }

@@ -7,7 +7,7 @@ use flotilla_simulator::check::{Linearizability, Property};
 use flotilla_simulator::explain::facts::{ClientKnowledge, EntryStanding};
 use flotilla_simulator::explain::observed::RemovedBy;
 use flotilla_simulator::metrics::Total;
-use flotilla_simulator::scenario::{Advance, Run, Scenario, Verb};
+use flotilla_simulator::scenario::{Advance, Run, Scenario};
 use flotilla_simulator::sim::Outcome;
 use flotilla_simulator::sim::kv::Operation;
 
@@ -174,8 +174,7 @@ impl RepeatedRun {
     /// The run had so many `operations` before the step.
     fn note_step(&mut self, position: usize, operations: usize) {
         let step = &self.run.script().steps[position];
-        let (Verb::Request { operation, .. } | Verb::Operation { operation, .. }) = &step.verb
-        else {
+        let Some(operation) = step.verb.operation() else {
             return;
         };
 

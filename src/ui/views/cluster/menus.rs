@@ -15,6 +15,7 @@ use yew::Callback;
 use super::menu_text::MenuText;
 use crate::ui::texts::cluster::StageText;
 use crate::ui::views::network::texts::NetworkTexts;
+use crate::ui::views::operations::client_texts::ClientTexts;
 use crate::ui::views::operations::form::{OperationForm, OperationKind};
 use crate::ui::views::operations::texts::OperationsTexts;
 use crate::ui::widgets::menu::Item;
@@ -96,6 +97,14 @@ impl Menus {
         item
     }
 
+    /// Lets the form send from the client beside this server.
+    fn client(&self, id: NodeId) -> Item {
+        let on_pick = self.on_act.reform(move |()| Act::ChooseClient(id));
+        let mut item = Item::new(ClientTexts::new(self.lang).use_client(), on_pick);
+        item.is_allowed = self.session.has_lab_clients();
+        item
+    }
+
     /// Pauses the server, or resumes it.
     pub fn pause(&self, node: &NodeView) -> Item {
         match node.role {
@@ -149,6 +158,7 @@ impl Menus {
             Item::new(select.get(self.lang), on_select.reform(move |()| selection)),
             self.request(OperationKind::Write, id),
             self.request(OperationKind::Read, id),
+            self.client(id),
             self.crash(node).beginning(),
             self.pause(node),
             self.isolate(id),

@@ -24,6 +24,7 @@ use yew::prelude::*;
 
 use crate::ui::texts::cluster::StageText;
 use crate::ui::views::inspector::ValueRenderer;
+use crate::ui::views::operations::ClientCard;
 use crate::ui::views::stage::texts::SceneTexts;
 use crate::ui::views::stage::{Press, StageCanvas};
 use crate::ui::widgets::hooks::{FrameRequest, use_frames_while, use_is_twin};
@@ -90,6 +91,14 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         .map(|(subject, at)| context_menu(props, subject, *at, on_close));
 
     let is_twin = use_is_twin();
+    let client_card = use_callback(
+        (menus.session.clone(), props.on_select.clone()),
+        |beside, (session, on_select)| {
+            html! { <ClientCard session={session.clone()} {beside} {on_select} /> }
+        },
+    );
+    let client_card = (menus.session.has_lab_clients() && props.draft.is_none() && !is_twin)
+        .then_some(client_card);
     let name = if is_twin {
         StageText::TwinCluster
     } else {
@@ -98,7 +107,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     html! {
         <section class="stage" tabindex="-1" aria-label={name.get(lang)}>
             <StageCanvas session={menus.session.clone()} selected={props.selected} answers={props.answers} has_menus={props.has_menus}
-                draft={props.draft.as_ref().map(Grouping::groups)} {on_press} />
+                draft={props.draft.as_ref().map(Grouping::groups)} {client_card} {on_press} />
             if let Some(menu) = menu { { menu } }
         </section>
     }
@@ -161,6 +170,7 @@ fn press(props: &StageProps, press: Press) -> Option<(MenuSubject, Point)> {
         (Press::Server(id), None) => props.menus.on_act.emit(Act::Click(id)),
         (Press::TimeOut(id), None) => props.menus.on_act.emit(Act::Do(Verb::Timeout(id.into()))),
         (Press::Write(id), None) => props.menus.on_act.emit(Act::WriteTo(id)),
+        (Press::Client(beside), None) => props.menus.on_act.emit(Act::ChooseClient(beside)),
         (Press::Label(id), None) => select(Selection::Node(id)),
         (Press::Menu(id, at), None) => return Some((MenuSubject::Server(id), at)),
         (Press::Link(one, other, at), None) => return Some((MenuSubject::Link(one, other), at)),

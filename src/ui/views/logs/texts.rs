@@ -73,7 +73,7 @@ catalogue! {
         sent_ahead: "+n: so many entries are sent ahead (pipelining), but not confirmed";
         /// `indices` is a range such as "1–3".
         snapshot_of(indices: &str): "snapshot {indices}";
-        river: "Partition: no message crosses the river";
+        river: "Partition: no server hears the other side";
         river_preview: "Preview: this cut is not made yet";
         about(name: &str): "Show the card of {name}";
         jump: "Jump to the last entry";

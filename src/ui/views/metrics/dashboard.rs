@@ -208,14 +208,10 @@ pub(super) fn faults(view: &MetricsView, branch: &Branch, width: f64, texts: Met
 }
 
 /// The plots themselves show what the clients do.
-const fn is_fault_or_repair(verb: &Verb) -> bool {
-    !matches!(
-        verb,
-        Verb::Operation { .. }
-            | Verb::Request { .. }
-            | Verb::Retry(_)
-            | Verb::AutoRetry(_)
-            | Verb::Load(_)
-            | Verb::Expect(_)
-    )
+fn is_fault_or_repair(verb: &Verb) -> bool {
+    verb.operation().is_none()
+        && !matches!(
+            verb,
+            Verb::Retry(_) | Verb::AutoRetry(_) | Verb::Load(_) | Verb::Expect(_)
+        )
 }

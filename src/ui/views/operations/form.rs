@@ -80,18 +80,14 @@ fn last_value(script: &Scenario) -> Option<String> {
     if !script.is_live() {
         return None;
     }
-    script.steps.iter().rev().find_map(|step| match &step.verb {
-        Verb::Operation {
-            client: FORM_CLIENT,
-            operation: Operation::Put { value, .. },
-            ..
-        }
-        | Verb::Request {
-            operation: Operation::Put { value, .. },
-            ..
-        } => Some(value.to_string()),
-        _ => None,
-    })
+    script
+        .steps
+        .iter()
+        .rev()
+        .find_map(|step| match step.verb.operation()? {
+            Operation::Put { value, .. } => Some(value.to_string()),
+            Operation::Get { .. } | Operation::Delete { .. } | Operation::Cas { .. } => None,
+        })
 }
 
 fn fields([key, value]: &mut [String; 2], lang: Lang) -> Vec<FormField<'_>> {
@@ -173,7 +169,7 @@ impl OperationForm {
     }
 
     /// Renders the fields and the buttons. Submitting writes.
-    pub(crate) fn render(&self, buttons: [Html; 2]) -> Html {
+    pub(crate) fn render(&self, buttons: [Html; 3]) -> Html {
         let this = self.clone();
         let lang = self.lang;
         let on_event = Callback::from(move |form: FilledForm| {

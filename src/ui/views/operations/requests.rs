@@ -1,9 +1,11 @@
-//! One line with the request that matters now, and what its client knows. A count unfolds the others.
+//! One line with the latest request of each client, and what that client knows. A count unfolds the others.
 
 use flotilla_app::by_address::ByAddress;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::selection::Selection;
-use flotilla_app::session::view::{CommandWords, RequestView, WHOLE_LETTERS, shortened};
+use flotilla_app::session::view::{
+    CommandWords, RequestView, WHOLE_LETTERS, featured_requests, shortened,
+};
 use flotilla_raft::NodeId;
 use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::sim::kv::{Operation, Response};
@@ -21,6 +23,8 @@ use crate::ui::widgets::text::{cut, use_lang};
 const LETTERS_MAX: usize = 24;
 /// In a line with fewer pixels, the switch for retries unfolds with the other requests.
 const WIDTH_FOR_SWITCH: f64 = 600.0;
+/// A narrower line has room for the requests of only two clients.
+const WIDTH_FOR_THREE: f64 = 640.0;
 
 #[derive(Properties, PartialEq, Clone)]
 pub(crate) struct RequestsProps {
@@ -44,59 +48,67 @@ pub(crate) fn Requests(props: &RequestsProps) -> Html {
     use_kept_focus(&list, &[CLUSTER]);
 
     let root = use_node_ref();
-    let is_wide = use_size(&root).is_some_and(|(width, _)| width >= WIDTH_FOR_SWITCH);
+    let width = use_size(&root).map_or(0.0, |(width, _)| width);
 
-    let Some(shown) = most_telling(&props.requests) else {
-        return Html::default();
-    };
+    let shown = featured_requests(
+        &props.requests,
+        if width >= WIDTH_FOR_THREE { 3 } else { 2 },
+    );
     let mut folded = props.requests.to_vec();
-    folded.retain(|request| request.record.number != shown.record.number);
+    folded.retain(|request| !shown.contains(&request));
 
+    // The clients need the whole line, and their cards have the switch.
+    let has_clients = props
+        .requests
+        .iter()
+        .any(|request| request.sender.letter().is_some());
+    let is_wide = width >= WIDTH_FOR_SWITCH && !has_clients;
     let is_stuck = props.requests.iter().any(|request| request.is_stuck);
     let on_switch = on_act.reform(|is_on| Act::Do(Verb::AutoRetry(is_on)));
     let mut switch = props
         .auto_retry
-        .filter(|&is_on| is_on || is_stuck)
+        .filter(|&is_on| (is_on || is_stuck) && !has_clients)
         .map(|is_on| checkbox(texts.auto_retry(), is_on, &on_switch));
     let folded_switch = switch.take_if(|_| !is_wide);
-    let name = if is_wide {
-        texts.more(folded.len())
-    } else {
-        texts.more_short(folded.len())
-    };
 
+    let chips = RequestChips {
+        leader: props.leader,
+        may_retry: props.may_retry,
+        on_select: props.on_select.clone(),
+        on_act,
+        lang: texts.lang(),
+    };
     html! {
-        <section ref={root} class="requests" {role} aria-label={texts.requests()}>
-            <ol ref={list} tabindex="-1">
-                { chip(shown, props, &on_act, texts) }
-                if !folded.is_empty() || folded_switch.is_some() { { fold(folded, name, folded_switch, is_twin, props, &on_act, texts) } }
+        <section ref={root} class={classes!("requests", has_clients.then_some("of-clients"))} {role} aria-label={texts.requests()}>
+            <ol ref={list} class="request-list" tabindex="-1">
+                <>{ for shown.iter().map(|request| chips.chip(request)) }</>
+                if !folded.is_empty() || folded_switch.is_some() { { fold(folded, folded_switch, is_wide, is_twin, chips.clone()) } }
             </ol>
             { switch }
         </section>
     }
 }
 
-/// The last request if it is a read, whose value nothing else shows. Otherwise an open request or a wrong reply goes first.
-fn most_telling(requests: &[RequestView]) -> Option<&RequestView> {
-    let last_read = requests
-        .last()
-        .filter(|last| last.record.operation.is_read());
-    last_read.or_else(|| {
-        requests
-            .iter()
-            .max_by_key(|request| (request.state.is_some(), request.flaw.is_some()))
-    })
-}
-
 /// The class and the status of the chip that holds these requests.
-fn summary(requests: &[RequestView], texts: OperationsTexts) -> (Option<&'static str>, String) {
+fn summary(
+    requests: &[RequestView],
+    is_wide: bool,
+    texts: OperationsTexts,
+) -> (Option<&'static str>, String) {
     let open = open_count(requests);
     let are_saved = requests.iter().all(|RequestView { record, flaw, .. }| {
         flaw.is_none() && !record.operation.is_read() && matches!(record.outcome, Outcome::Ok(_))
     });
 
     if open > 0 {
-        (None, texts.open(open))
+        (
+            Some("is-unknown"),
+            if is_wide {
+                texts.open(open)
+            } else {
+                texts.open_short(open)
+            },
+        )
     } else if are_saved {
         (Some("is-done"), texts.saved().to_owned())
     } else {
@@ -113,65 +125,81 @@ fn open_count(requests: &[RequestView]) -> usize {
 
 fn fold(
     requests: Vec<RequestView>,
-    name: String,
     switch: Option<Html>,
+    is_wide: bool,
     is_twin: bool,
-    props: &RequestsProps,
-    on_act: &Callback<Act>,
-    texts: OperationsTexts,
+    chips: RequestChips,
 ) -> Html {
+    let texts = OperationsTexts::new(chips.lang);
     let id = if is_twin { "twin-requests" } else { "requests" };
     let label = requests.is_empty().then(|| texts.auto_retry());
-    let (class, status) = summary(&requests, texts);
-
-    let props = props.clone();
-    let on_act = on_act.clone();
-    let panel = move |()| {
-        html! {
-            <>
-                <ol onclick={|event: MouseEvent| close_around(&event)}>{ for requests.iter().map(|request| chip(request, &props, &on_act, texts)) }</ol>
-                { switch.clone() }
-            </>
-        }
+    let (class, status) = summary(&requests, is_wide, texts);
+    let name = if is_wide {
+        texts.more(requests.len())
+    } else {
+        texts.more_short(requests.len())
     };
-    html! { <li {class}>
+
+    let panel =
+        move |()| html! { <>{ chips.list(&Vec::from_iter(&requests)) }{ switch.clone() }</> };
+    html! { <li class={classes!("request-fold", class)}>
         <Dropdown {id} class="request is-fold" {label} {panel}>
             if label.is_some() { <b>{ "…" }</b> } else { <b>{ name }</b>{ " " }<small>{ status }</small> }
         </Dropdown>
     </li> }
 }
 
-fn chip(
-    request: &RequestView,
-    props: &RequestsProps,
-    on_act: &Callback<Act>,
-    texts: OperationsTexts,
-) -> Html {
-    let record = &request.record;
-    let number = record.number;
-    let name = name(request, texts);
-    let class = match (&record.outcome, request.state) {
-        _ if request.flaw.is_some() => "is-wrong",
-        (Outcome::Ok(_), _) => "is-done",
-        (Outcome::Failed(_), _) => "is-refused",
-        (Outcome::Unknown, _) | (_, Some(RequestState::Unknown)) => "is-unknown",
-        (Outcome::Pending, _) => "is-open",
-    };
-    let retry = match props.leader {
-        Some(leader) => texts.retry_at(leader),
-        None => texts.retry().to_owned(),
-    };
+/// Renders requests with their status, and *Retry* where it helps.
+#[derive(Clone)]
+pub(super) struct RequestChips {
+    /// The server to which a retry would go, unless one of the lab's clients sends it.
+    pub(super) leader: Option<NodeId>,
+    pub(super) may_retry: bool,
+    pub(super) on_select: Callback<Option<Selection>>,
+    pub(super) on_act: Callback<Act>,
+    pub(super) lang: Lang,
+}
 
-    html! {
-        <li key={number} {class}>
-            <button type="button" class="request" onclick={props.on_select.reform(move |_| Some(Selection::Operation(number)))}>
-                <b><bdi>{ &*name }</bdi></b>{ " " }<small>{ status(request, texts) }</small>
-            </button>
-            if request.is_stuck && props.may_retry {
-                <button type="button" class="request-retry" aria-label={labelled(&retry, &name, texts.lang())} title={retry}
-                    onclick={on_act.reform(move |_| Act::Do(Verb::Retry(number)))}>{ texts.retry() }</button>
-            }
-        </li>
+impl RequestChips {
+    /// For a popover, which any press closes.
+    pub(super) fn list(&self, requests: &[&RequestView]) -> Html {
+        html! {
+            <ol class="request-list" onclick={|event: MouseEvent| close_around(&event)}>
+                { for requests.iter().map(|request| self.chip(request)) }
+            </ol>
+        }
+    }
+
+    fn chip(&self, request: &RequestView) -> Html {
+        let texts = OperationsTexts::new(self.lang);
+        let record = &request.record;
+        let number = record.number;
+        let name = name(request, texts);
+        let class = match (&record.outcome, request.state) {
+            _ if request.flaw.is_some() => "is-wrong",
+            (Outcome::Ok(_), _) => "is-done",
+            (Outcome::Failed(_), _) => "is-refused",
+            (Outcome::Unknown, _) | (_, Some(RequestState::Unknown)) => "is-unknown",
+            (Outcome::Pending, _) => "is-open",
+        };
+        let letter = request.sender.letter();
+        let retry = match self.leader {
+            Some(leader) if letter.is_none() => texts.retry_at(leader),
+            _ => texts.retry().to_owned(),
+        };
+
+        html! {
+            <li key={number} {class}>
+                if let Some(letter) = letter { <span class="client-letter">{ letter.to_string() }</span> }
+                <button type="button" class="request" onclick={self.on_select.reform(move |_| Some(Selection::Operation(number)))}>
+                    <b><bdi>{ &*name }</bdi></b>{ " " }<small>{ status(request, texts) }</small>
+                </button>
+                if request.is_stuck && self.may_retry {
+                    <button type="button" class="request-retry" aria-label={labelled(&retry, &name, self.lang)} title={retry}
+                        onclick={self.on_act.reform(move |_| Act::Do(Verb::Retry(number)))}>{ texts.retry() }</button>
+                }
+            </li>
+        }
     }
 }
 
@@ -200,7 +228,10 @@ fn status(request: &RequestView, texts: OperationsTexts) -> String {
 fn outcome_text(request: &RequestView, texts: OperationsTexts) -> String {
     let record = &request.record;
     let server = match record.answered_by.or(record.asked_of) {
+        _ if let Some(server) = request.connecting => return texts.tries_server(server),
         Some(server) if request.state != Some(RequestState::WaitsForLeader) => server,
+        _ if request.state.is_none() => return texts.outcome_unknown().to_owned(),
+        _ if request.sender.letter().is_some() => return texts.seeks_leader().to_owned(),
         _ => return texts.waits_for_leader().to_owned(),
     };
 
@@ -208,14 +239,18 @@ fn outcome_text(request: &RequestView, texts: OperationsTexts) -> String {
         Outcome::Pending if request.state == Some(RequestState::Unknown) => {
             texts.outcome_unknown().to_owned()
         }
+        Outcome::Pending if request.is_travelling => texts.tries_server(server),
+        Outcome::Pending if request.has_lost_leg => texts.no_reply_from(server),
         Outcome::Pending => texts.waits_at(server),
         Outcome::Ok(Response::Value(Some(value))) if !value.is_empty() => {
             texts.value_from(&cut(value, LETTERS_MAX), server)
         }
         Outcome::Ok(Response::Value(_)) => texts.no_value_on(server),
+        Outcome::Ok(_) if request.was_already_saved => texts.already_saved().to_owned(),
         Outcome::Ok(_) => texts.saved().to_owned(),
         Outcome::Failed(OperationFailure::Down(_)) => texts.refused_down(server),
-        Outcome::Failed(_) => texts.refused_by(server),
+        Outcome::Failed(OperationFailure::Mismatch(_)) => texts.mismatch().to_owned(),
+        Outcome::Failed(OperationFailure::NotLeader(_)) => texts.refused_by(server),
         Outcome::Unknown if record.operation.is_read() => texts.no_reply_from(server),
         Outcome::Unknown => texts.session_expired().to_owned(),
     }

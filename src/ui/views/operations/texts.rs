@@ -25,6 +25,8 @@ catalogue! {
         requests: "Your requests";
         /// The number of requests that have no outcome yet.
         open(count: usize): "{count} awaits a reply" | "{count} await a reply" for count;
+        /// The same in a narrow line.
+        open_short(count: usize): "{count} open" | "{count} open" for count;
         /// The requests that have no room.
         more(count: usize): "{count} more request" | "{count} more requests" for count;
         /// The same in a narrow line.
@@ -37,7 +39,12 @@ catalogue! {
         /// The state of a request, here and below. Keep it short.
         waits_for_leader: "waits for a leader";
         waits_at(server: NodeId): "waits at {server}";
+        seeks_leader: "seeks the leader";
+        tries_server(server: NodeId): "tries {server}";
         saved: "✓ saved";
+        /// The server has recognised a retry.
+        already_saved: "✓ already saved";
+        mismatch: "comparison failed";
         value_from(value: &str, server: NodeId): "✓ {value}, from {server}";
         no_value_on(server: NodeId): "✓ no value on {server}";
         refused_by(server: NodeId): "refused by {server}";

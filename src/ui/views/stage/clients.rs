@@ -1,129 +1,193 @@
-//! Draws the clients below the ring: as a small sign in the lab, and elsewhere as a boat.
+//! Draws the lab's clients: each as a laptop with its letter and its belief, and a line to the server that it waits for.
 
-use flotilla_app::session::view::SceneClient;
-use flotilla_simulator::sim::Outcome;
+use flotilla_app::session::view::{
+    ClientReply, ClientView, FlightContent, FlightView, RequestSender, RequestView,
+};
+use flotilla_raft::NodeId;
+use flotilla_simulator::sim::{LegEnd, RequestState};
+use flotilla_text::i18n::width_in_letters;
 
 use super::frame::Frame;
+use super::layout::Curve;
 use super::marks::Brush;
-use super::sizes::ClientLook;
-use super::spotlight::StageThing;
-use super::texts::client_lines;
-use crate::ui::widgets::pen::{Font, Pen};
+use super::motion::{MotionOrigin, Mover};
+use super::sizes::LETTER_WIDTH;
+use super::stands::Stand;
+use crate::ui::views::operations::client_texts::ClientTexts;
+use crate::ui::widgets::pen::Font;
+use crate::ui::widgets::point::Point;
 
 impl Frame<'_> {
-    pub fn clients(&self, brush: Brush) {
-        match (&self.scene.client, brush.sizes.client) {
-            (Some(client), ClientLook::Sign) => self.client_sign(brush, client),
-            (Some(client), ClientLook::Boat) => self.boat(brush, client),
-            (None, _) | (_, ClientLook::Hidden) => {}
+    pub fn placed_clients(&self, brush: Brush) {
+        for (client, stand) in self.scene.placed_clients().iter().zip(&self.layout.stands) {
+            laptop(brush, client, stand);
+            self.belief(brush, client, stand);
         }
     }
 
-    /// The colour for the outcome of the operation that the stage names, once it has one.
-    fn verdict<'p>(&self, pen: &'p Pen, client: &SceneClient) -> Option<&'p str> {
-        let newest = client.newest.as_ref().filter(|_| !self.scene.has_chips())?;
-        if newest.flaw.is_some() {
-            return Some(&pen.theme.bad);
-        }
-        let is_done = client.pending == 0 && matches!(newest.record.outcome, Outcome::Ok(_));
-        is_done.then_some(&pen.theme.good)
-    }
-
-    /// The sign says only what the list of requests does not.
-    fn client_sign(&self, Brush { pen, sizes }: Brush, client: &SceneClient) {
-        let scene = self.scene;
-        let middle = self.layout.client;
-        let (narrow, height) = sizes.pill();
-        let room = 2.0 * middle.x.min(self.layout.size.0 - middle.x) - height - 4.0;
-        let font = Font::Plain(sizes.text);
-        let has_news = scene.groups.len() > 1 || client.clients > 0 && !scene.has_chips();
-
-        let mut text = String::new();
-        for [title, state] in client_lines(client, scene, self.lang) {
-            text = if has_news {
-                format!("{title} · {state}")
-            } else {
-                title
-            };
-            if pen.measure(&text, font) <= room {
-                break;
-            }
-        }
-
-        let (text, width) = shortened(pen, text, font, room);
-        let verdict = self.verdict(pen, client);
-        pen.rounded(middle, (narrow.max(width + height), height), 5.0)
-            .fill(&pen.theme.panel)
-            .stroke(verdict.unwrap_or(&pen.theme.idle), 1.0);
-        pen.write(&text, middle, font, verdict.unwrap_or(&pen.theme.muted));
-    }
-
-    /// The boat grows with its text. Of the ways to say it, it takes the first that fits the stage.
-    fn boat(&self, brush: Brush, client: &SceneClient) {
+    /// A reply that has just arrived stays for a moment in the place of the belief.
+    fn belief(&self, brush: Brush, client: &ClientView, stand: &Stand) {
         let Brush { pen, sizes } = brush;
-        let middle = self.layout.client;
-        let theme = pen.theme;
-        let (narrow, height) = sizes.pill();
-        let room = 2.0 * middle.x.min(self.layout.size.0 - middle.x) - 0.7 * height - 4.0;
+        let middle = stand.middle.moved(0.0, 1.1 * sizes.text);
+        if let Some((&MotionOrigin::Reply(reply), _)) =
+            self.motions.get(Mover::Heard(client.beside))
+        {
+            return self.reply(brush, middle, reply);
+        }
 
-        let fonts = [Font::Bold(sizes.text + 1.0), Font::Plain(sizes.text)];
-        let mut wordings = client_lines(client, self.scene, self.lang);
-        let fits = |lines: &[String; 2]| {
-            lines
-                .iter()
-                .zip(fonts)
-                .all(|(line, font)| pen.measure(line, font) <= room)
-        };
-        let last = wordings.len() - 1;
-        let [title, state] =
-            wordings.swap_remove(wordings[..last].iter().position(fits).unwrap_or(last));
-        let lines = [
-            shortened(pen, title, fonts[0], room),
-            shortened(pen, state, fonts[1], room),
-        ];
-
-        let width = narrow.max(lines[0].1.max(lines[1].1) + 0.7 * height);
-        // The clients sit in a boat, because they reach both banks. It stays opaque when it recedes.
-        let deck = width / 2.0 + 0.1 * height;
-        let keel = width / 2.0 - 0.25 * height;
-        let half = height / 2.0;
-        let pill = pen
-            .shape(
+        let leader = client
+            .leader()
+            .map_or("?".to_owned(), |leader| leader.to_string());
+        let font = Font::Plain(sizes.text);
+        if stand.is_narrow {
+            brush.star(
+                middle.moved(-0.8 * sizes.text, 0.0),
+                0.045 * sizes.text,
+                false,
+            );
+            pen.write(
+                &leader,
+                middle.moved(0.5 * sizes.text, 0.0),
+                font,
+                &pen.theme.ink,
+            );
+        } else {
+            pen.write(
+                &ClientTexts::new(self.lang).believes(&leader),
                 middle,
-                1.0,
-                [(-deck, -half), (deck, -half), (keel, half), (-keel, half)],
-            )
-            .close()
-            .fill(&theme.panel);
+                font,
+                &pen.theme.ink,
+            );
+        }
+    }
 
-        let verdict = self.verdict(pen, client);
-        let colours = [&*theme.ink, verdict.unwrap_or(&theme.muted)];
-        self.lit(brush, StageThing::Client, &|| {
-            pill.stroke(verdict.unwrap_or(&theme.idle), 1.25);
-            for (line, down) in [-0.19, 0.2].into_iter().enumerate() {
-                pen.write(
-                    &lines[line].0,
-                    middle.moved(0.0, down * height),
-                    fonts[line],
-                    colours[line],
-                );
+    pub fn reply(&self, brush: Brush, middle: Point, reply: ClientReply) {
+        let theme = brush.pen.theme;
+        let colour = match reply {
+            ClientReply::Saved | ClientReply::AlreadySaved => &theme.good,
+            ClientReply::Hint(_) | ClientReply::Value => &theme.accent,
+            ClientReply::NoHint | ClientReply::Mismatch => &theme.muted,
+            ClientReply::SteppedDown(_) | ClientReply::Down(_) | ClientReply::SessionExpired => {
+                &theme.bad
             }
-        });
+        };
+
+        let half = self.reply_size(reply).0 / 2.0;
+        let x = middle.x.min(self.layout.size.0 - half).max(half);
+        brush.badge(
+            Point::new(x, middle.y),
+            &ClientTexts::new(self.lang).reply(reply),
+            colour,
+        );
+    }
+
+    pub fn reply_size(&self, reply: ClientReply) -> (f64, f64) {
+        let text = self.layout.sizes.text;
+        let letters = width_in_letters(&ClientTexts::new(self.lang).reply(reply));
+        ((LETTER_WIDTH * letters as f64 + 1.4) * text, 1.6 * text)
+    }
+
+    /// The line of a request that waits. A cross shows where the network stops it, or has lost its reply.
+    pub fn waiting_line(&self, brush: Brush, request: &RequestView) {
+        let is_sent = matches!(request.state, Some(RequestState::Sent(_)));
+        let Some(server) = request
+            .connecting
+            .or(request.record.asked_of.filter(|_| is_sent))
+        else {
+            return;
+        };
+        let Some(way) = self.way_from(request.sender, server) else {
+            return;
+        };
+
+        let pen = brush.pen;
+        let is_broken = request.connecting.is_some() || request.has_lost_leg;
+        let river = self
+            .is_across(request.sender, server)
+            .then(|| self.layout.rivers.crossing(way))
+            .flatten();
+        pen.curve(way.part(0.0, river.unwrap_or(1.0)).0)
+            .dashed(&pen.theme.muted, 2.0, [0.1, 6.0]);
+        if is_broken {
+            brush.cross(
+                way.at(river.unwrap_or(0.5)),
+                1.2 * brush.sizes.text,
+                &pen.theme.bad,
+            );
+        }
+    }
+
+    /// `true` if a river separates the sender from the server.
+    pub fn is_across(&self, sender: RequestSender, server: NodeId) -> bool {
+        let (RequestSender::Client(place, _) | RequestSender::AtServer(place)) = sender else {
+            return false;
+        };
+        self.scene
+            .groups
+            .iter()
+            .any(|group| group.contains(place) != group.contains(server))
+    }
+
+    /// The sender of the request to which a flight belongs, and the server at its other end.
+    pub fn client_ends(&self, flight: &FlightView) -> Option<(RequestSender, NodeId)> {
+        let FlightContent::Operation { number, .. } = flight.content else {
+            return None;
+        };
+        let ((LegEnd::Node(server), _) | (_, LegEnd::Node(server))) = (flight.from, flight.to)
+        else {
+            return None;
+        };
+        Some((self.scene.client.as_ref()?.request(number)?.sender, server))
+    }
+
+    /// `None` for a sender in the shared seat.
+    pub fn way_from(&self, sender: RequestSender, server: NodeId) -> Option<Curve> {
+        let layout = self.layout;
+        let to = layout.position_of(server);
+        match sender {
+            RequestSender::Client(beside, _) if let Some(from) = layout.position_beside(beside) => {
+                Some(layout.link(from, to, (0.0, self.size_at(to))))
+            }
+            // Without a stand, the way begins just inside the ring.
+            RequestSender::Client(place, _) | RequestSender::AtServer(place) => {
+                let seat = *layout.seats.get(layout.position_of(place))?;
+                let goal = *layout.seats.get(to)?;
+                let radius = layout.sizes.radius(1.0);
+                let start = seat.along(
+                    seat.direction(layout.centre.moved(0.0, 1.0)),
+                    2.2 * radius,
+                    0.0,
+                );
+                Some(Curve::straight(
+                    start,
+                    goal.along(goal.direction(start), radius, 0.0),
+                ))
+            }
+            RequestSender::Anywhere => None,
+        }
     }
 }
 
-/// Cuts a text to a width, and returns it with its own width.
-fn shortened(pen: &Pen, text: String, font: Font, room: f64) -> (String, f64) {
-    let width = pen.measure(&text, font);
-    if width <= room {
-        return (text, width);
+/// The form's client is filled, as its button is.
+fn laptop(Brush { pen, sizes }: Brush, client: &ClientView, stand: &Stand) {
+    let theme = pen.theme;
+    let text = sizes.text;
+    let screen = stand.middle.moved(0.0, -0.8 * text);
+    let (fill, ink) = if client.is_chosen {
+        (&theme.ink, &theme.panel)
+    } else {
+        (&theme.panel, &theme.ink)
+    };
+
+    pen.rounded(screen, (2.1 * text, 1.5 * text), 0.25 * text)
+        .fill(fill)
+        .stroke(&theme.ink, 1.5);
+    pen.shape(screen, text, [(-1.3, 1.0), (1.3, 1.0)])
+        .stroke(&theme.ink, 2.0);
+    pen.write(&client.letter.to_string(), screen, Font::Bold(text), ink);
+    if client.loses_reply {
+        let corner = screen.moved(1.05 * text, -0.6 * text);
+        pen.circle(corner, 0.5 * text).fill(&theme.bad);
+        Brush { pen, sizes }.cross(corner, 0.6 * text, &theme.panel);
     }
-    let kept = (text.chars().count() as f64 * room / width) as usize;
-    (
-        text.chars()
-            .take(kept.saturating_sub(2))
-            .chain(['…'])
-            .collect(),
-        room,
-    )
 }

@@ -118,7 +118,10 @@ impl<'a> Frame<'a> {
             flight,
             progress,
             middle: self.spot(flight, progress),
-            size: sizes.content_size(&flight.content),
+            size: match flight.client_reply() {
+                Some(reply) => self.reply_size(reply),
+                None => sizes.content_size(&flight.content),
+            },
             sizes,
             count: 1,
             has_arrived: false,

@@ -13,14 +13,13 @@ use crate::ui::widgets::pen::{Font, Pen};
 pub(super) const DETAILED_FLIGHTS_MAX: usize = 48;
 
 impl<'a> Frame<'a> {
-    pub fn flights(&self, brush: Brush) {
+    pub fn flights(&self, brush: Brush, marks: &[FlightMark<'a>]) {
         let flights = self.drawn_flights();
-        let marks = self.flight_marks();
         if flights.len() > DETAILED_FLIGHTS_MAX {
             self.dots(brush, &flights);
-            self.detailed_flights(brush, &marks);
+            self.detailed_flights(brush, marks);
         } else {
-            self.detailed_flights(brush, &marks);
+            self.detailed_flights(brush, marks);
             // A tag takes the press, so it lies on top.
             self.unsent(brush);
         }
@@ -78,7 +77,10 @@ impl<'a> Frame<'a> {
             }
         });
 
-        for mark in marks {
+        for mark in marks
+            .iter()
+            .filter(|mark| mark.flight.client_reply().is_none())
+        {
             self.lit(brush, StageThing::Flight(mark.flight), &|| {
                 self.draw_mark(brush, mark)
             });
@@ -87,6 +89,15 @@ impl<'a> Frame<'a> {
             self.lit(brush, StageThing::Flight(name.flight), &|| {
                 name.draw(pen, brush.sizes.text)
             });
+        }
+    }
+
+    /// The words of a reply can be wider than its way, so they lie over the server and the client.
+    pub fn client_flights(&self, brush: Brush, marks: &[FlightMark<'a>]) {
+        for mark in marks {
+            if let Some(reply) = mark.flight.client_reply() {
+                self.reply(brush, mark.middle, reply);
+            }
         }
     }
 
@@ -123,6 +134,9 @@ impl<'a> Frame<'a> {
         let layout = self.layout;
         let theme = brush.pen.theme;
         let dot = |&(flight, progress): &(&FlightView, f64)| {
+            if flight.kind.is_none() {
+                return (self.spot(flight, progress), 5.0);
+            }
             let from = layout.position(flight.from);
             let to = layout.position(flight.to);
             let has_entries = matches!(flight.content, FlightContent::Entries { .. });
@@ -141,7 +155,7 @@ impl<'a> Frame<'a> {
     /// Draws a wedge behind a flight, so that a still picture shows its direction.
     fn wake(&self, brush: Brush, flight: &FlightView, progress: f64) {
         let unit = brush.sizes.unit;
-        let way = self.way(flight.from, flight.to);
+        let way = self.way_of(flight);
         let tail = progress - 56.0 * unit / way.at(0.0).distance(way.at(1.0)).max(1.0);
         let tail = self.spot(flight, tail.max(0.0));
         let head = self.spot(flight, progress);

@@ -1,7 +1,7 @@
 //! One function, [`Frame::draw`], draws the whole stage. The page, saved pictures and print all use it.
 
 use flotilla_app::session::selection::Selection;
-use flotilla_app::session::view::{FlightView, LostFlight, Scene, SceneServer};
+use flotilla_app::session::view::{FlightView, LostFlight, RequestSender, Scene, SceneServer};
 use flotilla_raft::{NodeId, NodeSet};
 use flotilla_simulator::scenario::lesson::PicturePart;
 use flotilla_simulator::sim::{LegEnd, Outcome, RequestState};
@@ -41,8 +41,8 @@ pub(super) struct Frame<'a> {
 }
 
 /// Names a server's group while the reader chooses the groups.
-pub(super) fn side_letter(server: usize, groups: &[NodeSet]) -> char {
-    char::from(b'A' + group_of(server, groups) as u8)
+pub(super) fn side_number(server: usize, groups: &[NodeSet]) -> usize {
+    1 + group_of(server, groups)
 }
 
 /// Draws a scene at rest, without anything that the reader points at.
@@ -89,11 +89,14 @@ impl Frame<'_> {
             self.rivers(pen);
         }
         self.links(brush);
-        self.flights(brush);
+        let marks = self.flight_marks();
+        self.flights(brush, &marks);
         self.bars(brush);
         self.draw_servers(brush, &servers);
         // Requests slide out from behind the clients.
-        self.clients(brush);
+        self.shared_seat(brush);
+        self.placed_clients(brush);
+        self.client_flights(brush, &marks);
         self.point(brush, &servers);
     }
 
@@ -122,7 +125,7 @@ impl Frame<'_> {
         each(&|server| server.name());
         each(&|server| {
             let draft = attention.draft.as_ref();
-            let group = draft.map(|groups| side_letter(server.id().index(), groups));
+            let group = draft.map(|groups| side_number(server.id().index(), groups));
             server.label(scene, group, attention.offers_restart && draft.is_none());
         });
         each(&|server| server.insignia(servers.len()));
@@ -139,15 +142,25 @@ impl Frame<'_> {
 
     pub fn way(&self, from: LegEnd, to: LegEnd) -> Curve {
         let layout = self.layout;
-        let straight = |from: Point, to| Curve([from, from.towards(to, 0.5), to]);
         match (from, to) {
-            (LegEnd::Client, LegEnd::Proxy) => straight(layout.client, layout.proxy()),
-            (LegEnd::Proxy, LegEnd::Client) => straight(layout.proxy(), layout.client),
+            (LegEnd::Client, LegEnd::Proxy) => Curve::straight(layout.client, layout.proxy()),
+            (LegEnd::Proxy, LegEnd::Client) => Curve::straight(layout.proxy(), layout.client),
             _ => layout.way(
                 layout.position(from),
                 layout.position(to),
                 (self.size(from), self.size(to)),
             ),
+        }
+    }
+
+    pub fn way_of(&self, flight: &FlightView) -> Curve {
+        match self
+            .client_ends(flight)
+            .and_then(|(sender, server)| self.way_from(sender, server))
+        {
+            Some(way) if flight.to == LegEnd::Client => way.part(1.0, 0.0),
+            Some(way) => way,
+            None => self.way(flight.from, flight.to),
         }
     }
 
@@ -162,7 +175,7 @@ impl Frame<'_> {
 
     /// Returns the place of a flight at a part of its way. Answers keep to the right of requests.
     pub fn spot(&self, flight: &FlightView, progress: f64) -> Point {
-        let way = self.way(flight.from, flight.to);
+        let way = self.way_of(flight);
         let aside = if flight.content.is_reply() {
             7.0 * self.layout.sizes.unit
         } else {
@@ -194,12 +207,14 @@ impl Frame<'_> {
             LegEnd::Client | LegEnd::Proxy => 0,
         };
 
-        let barrier = if group(flight.from) == group(flight.to) {
+        let is_on_one_bank = match self.client_ends(flight) {
+            Some((sender, server)) => !self.is_across(sender, server),
+            None => group(flight.from) == group(flight.to),
+        };
+        let barrier = if is_on_one_bank {
             self.scene.cuts.iter().any(is_cut).then_some(BAR / 2.0)
         } else {
-            self.layout
-                .rivers
-                .crossing(self.way(flight.from, flight.to))
+            self.layout.rivers.crossing(self.way_of(flight))
         };
         flight
             .progress(at.0 as f64)
@@ -222,7 +237,7 @@ impl Frame<'_> {
     fn links(&self, brush: Brush) {
         self.leader_lines(brush.pen);
         self.marked_links(brush);
-        self.request_lines(brush.pen);
+        self.request_lines(brush);
     }
 
     fn leader_lines(&self, pen: &Pen) {
@@ -290,10 +305,15 @@ impl Frame<'_> {
     }
 
     /// Leads from the clients to each server that owes them a reply.
-    fn request_lines(&self, pen: &Pen) {
+    fn request_lines(&self, brush: Brush) {
+        let pen = brush.pen;
         let Some(client) = &self.scene.client else {
             return;
         };
+
+        for request in &client.requests {
+            self.waiting_line(brush, request);
+        }
 
         let newest = client
             .newest
@@ -303,6 +323,7 @@ impl Frame<'_> {
         let requests = client
             .requests
             .iter()
+            .filter(|request| request.sender == RequestSender::Anywhere)
             .filter(|request| matches!(request.state, Some(RequestState::Sent(_))));
 
         let waiting = newest.chain(requests.map(|request| &request.record));

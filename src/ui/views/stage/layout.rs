@@ -4,13 +4,14 @@
 use std::cell::OnceCell;
 use std::f64::consts::{PI, TAU};
 
-use flotilla_app::session::view::{Banks, Scene};
+use flotilla_app::session::view::{Banks, CLIENTS_MAX, Scene};
 use flotilla_raft::{NodeId, NodeSet};
 use flotilla_simulator::scenario::lesson::PicturePart;
 use flotilla_simulator::sim::LegEnd;
 
 use super::river::{self, Mouth, Rivers};
 use super::sizes::{ClientLook, Sizes};
+use super::stands::Stand;
 use crate::ui::widgets::point::Point;
 
 /// A larger stage is drawn at this size and magnified, so that lines and text grow with it.
@@ -21,6 +22,8 @@ const CHANNEL: f64 = 26.0;
 pub(super) const FEW_SERVERS: usize = 9;
 /// A curve's control point lies at such a part of the way to the centre. The first that avoids the servers wins.
 const BENDS: [f64; 6] = [0.0, 0.3, 0.6, 0.9, 1.2, 1.5];
+/// The control point of a client's way lies aside by such a part of the way's length.
+const SWERVES: [f64; 7] = [0.0, 0.2, -0.2, 0.4, -0.4, 0.6, -0.6];
 
 /// The curve between two seats.
 #[derive(Clone, Copy, Debug)]
@@ -30,7 +33,7 @@ struct Route {
     exits: [[f64; 2]; 2],
 }
 
-/// Servers are known by their position in the scene; the position after the last is the client's.
+/// Servers are known by their position in the scene; the shared seat of the clients comes next, and then the stands.
 #[derive(Clone, Debug)]
 pub(super) struct Layout {
     /// Pixels of the page for each pixel of the layout.
@@ -46,6 +49,7 @@ pub(super) struct Layout {
     pub seats: Vec<Point>,
     /// The middle of the client's pill.
     pub client: Point,
+    pub stands: Vec<Stand>,
     pub rivers: Rivers,
     /// The distance by which each waiting message, by its number, makes way for other controls.
     pub nudges: Vec<(u64, Point)>,
@@ -58,16 +62,18 @@ impl Layout {
     pub fn of(scene: &Scene, size: (f64, f64), groups: &[NodeSet], mouths: &[Mouth]) -> Self {
         let client = if scene.client.is_none() || scene.hidden.has(PicturePart::Client) {
             ClientLook::Hidden
-        } else if scene.is_lab {
+        } else if scene.is_lab || scene.client.as_ref().is_some_and(|client| !client.has_seat) {
             ClientLook::Sign
         } else {
             ClientLook::Boat
         };
-        Self::largest(scene.servers.len(), client, size).parted(groups, mouths)
+        Self::largest(scene.servers.len(), client, size)
+            .parted(groups, mouths)
+            .with_stands(scene.placed_clients().iter().map(|client| client.beside))
     }
 
     /// Takes the largest sizes at which nothing touches.
-    fn largest(count: usize, client: ClientLook, (width, height): (f64, f64)) -> Self {
+    pub fn largest(count: usize, client: ClientLook, (width, height): (f64, f64)) -> Self {
         let scale = (width / LARGEST.0).min(height / LARGEST.1).max(1.0);
         let size = (width / scale, height / scale);
         let candidates =
@@ -85,7 +91,7 @@ impl Layout {
     }
 
     /// Gives each server its seat. The groups do not change the sizes.
-    fn parted(&self, groups: &[NodeSet], mouths: &[Mouth]) -> Self {
+    pub fn parted(&self, groups: &[NodeSet], mouths: &[Mouth]) -> Self {
         let banks = Banks::of(self.seats.len(), groups);
         let mut layout = self.reseated(self.seats.clone());
         for (&server, &seat) in banks.seats.iter().zip(&self.seats) {
@@ -155,9 +161,10 @@ impl Layout {
             positions: std::array::from_fn(|index| index.min(count)),
             seats: Vec::new(),
             client: client.moved(-shift, 0.0),
+            stands: Vec::new(),
             rivers: Rivers::default(),
             nudges: Vec::new(),
-            routes: vec![OnceCell::new(); (count + 1) * (count + 1)],
+            routes: vec![OnceCell::new(); position_count(count).pow(2)],
         };
         layout.seats = angles.map(|angle| layout.on_ring(angle)).collect();
         layout
@@ -168,9 +175,16 @@ impl Layout {
             .moved(self.radii.0 * angle.sin(), -self.radii.1 * angle.cos())
     }
 
+    /// 0 in the centre, and 1 on the ring.
+    pub fn outwardness(&self, point: Point) -> f64 {
+        let across = (point.x - self.centre.x) / self.radii.0.max(1.0);
+        across.hypot((point.y - self.centre.y) / self.radii.1.max(1.0))
+    }
+
     pub fn reseated(&self, seats: Vec<Point>) -> Self {
         Self {
             seats,
+            stands: self.stands.clone(),
             rivers: self.rivers.clone(),
             nudges: Vec::new(),
             routes: vec![OnceCell::new(); self.routes.len()],
@@ -213,6 +227,7 @@ impl Layout {
     pub fn distance(&self, of: usize, point: Point, size: f64) -> f64 {
         match self.seats.get(of) {
             Some(&seat) => (point.distance(seat) - self.sizes.radius(size)).max(0.0),
+            None if let Some(stand) = self.stand(of) => stand.distance(point),
             None => box_distance(point, self.client, self.sizes.pill()),
         }
     }
@@ -250,6 +265,19 @@ impl Layout {
         self.positions[id.index()]
     }
 
+    /// The position of the client beside this server, if it has a stand.
+    pub fn position_beside(&self, server: NodeId) -> Option<usize> {
+        let index = self
+            .stands
+            .iter()
+            .position(|stand| stand.beside == server)?;
+        Some(self.seats.len() + 1 + index)
+    }
+
+    fn stand(&self, position: usize) -> Option<&Stand> {
+        self.stands.get(position.checked_sub(self.seats.len() + 1)?)
+    }
+
     pub fn position(&self, place: LegEnd) -> usize {
         match place {
             LegEnd::Node(id) => self.position_of(id),
@@ -283,7 +311,7 @@ impl Layout {
 
     fn route(&self, from: usize, to: usize) -> &Route {
         let count = self.seats.len();
-        self.routes[from * (count + 1) + to].get_or_init(|| {
+        self.routes[from * position_count(count) + to].get_or_init(|| {
             let curve = self.bent(from, to);
             let exit = |margin: f64, size: f64| {
                 let is_out =
@@ -299,6 +327,13 @@ impl Layout {
 
     /// Bends towards the centre of the ring as little as keeps clear of the servers in between.
     fn bent(&self, from: usize, to: usize) -> Curve {
+        if let Some((stand, &seat)) = self.stand(from).zip(self.seats.get(to)) {
+            return self.swerving(stand.middle, seat, to);
+        }
+        if self.stand(to).is_some() && from < self.seats.len() {
+            return self.curve(to, from).part(1.0, 0.0);
+        }
+
         let [start, end] = [from, to].map(|of| self.seats.get(of).copied().unwrap_or(self.proxy()));
         let control = |bend| start.towards(end, 0.5).towards(self.centre, bend);
         let curves = BENDS.map(|bend| Curve([start, control(bend), end]));
@@ -311,6 +346,31 @@ impl Layout {
             .find(|&curve| !self.passes_over(curve, from, to))
             .unwrap_or(curves[0])
     }
+
+    /// A client stands outside the ring, so its way swerves to either side: around servers, and if possible around rivers.
+    fn swerving(&self, start: Point, end: Point, to: usize) -> Curve {
+        let control = |aside: f64| {
+            start
+                .towards(end, 0.5)
+                .along(start.direction(end), 0.0, aside * start.distance(end))
+        };
+        let curves = SWERVES.map(|aside| Curve([start, control(aside), end]));
+        let stage = Point::new(self.size.0 / 2.0, self.size.1 / 2.0);
+
+        let best = curves.into_iter().min_by_key(|&curve| {
+            let leaves_stage = box_distance(curve.at(0.5), stage, self.size) > 0.0;
+            (
+                leaves_stage,
+                self.rivers.crossing(curve).is_some(),
+                self.passes_over(curve, to, to),
+            )
+        });
+        best.unwrap_or(curves[0])
+    }
+}
+
+const fn position_count(servers: usize) -> usize {
+    servers + 1 + CLIENTS_MAX
 }
 
 /// The angle at so many seats clockwise from the bottom of the ring. A whole number is a gap between two seats.
@@ -336,6 +396,10 @@ pub(super) fn group_of(server: usize, groups: &[NodeSet]) -> usize {
 pub(super) struct Curve(pub [Point; 3]);
 
 impl Curve {
+    pub fn straight(from: Point, to: Point) -> Self {
+        Self([from, from.towards(to, 0.5), to])
+    }
+
     pub fn at(self, t: f64) -> Point {
         self.blossom(t, t)
     }

@@ -26,9 +26,11 @@ mod rafts;
 pub(crate) mod ribbon;
 mod river;
 mod server;
+mod shared_seat;
 mod signs;
 mod sizes;
 mod spotlight;
+mod stands;
 mod still;
 mod target;
 pub(crate) mod texts;
@@ -38,11 +40,11 @@ pub(crate) use cover::{CoverImage, use_cover};
 pub(crate) use figure::FigurePicture;
 use flotilla_app::session::Session;
 use flotilla_app::session::selection::Selection;
-use flotilla_app::session::view::RoleView;
+use flotilla_app::session::view::{ClientView, RoleView};
 use flotilla_raft::{NodeId, NodeSet};
 use flotilla_simulator::scenario::Verb;
 use flotilla_text::i18n::{labelled, paragraph, say};
-use frame::{Attention, side_letter};
+use frame::{Attention, side_number};
 pub(crate) use gestures::PRESENTED_SERVER;
 use gestures::{Gestures, HeldPointer, server_of};
 pub(crate) use harm::harm_picture;
@@ -58,12 +60,14 @@ use web_sys::HtmlCanvasElement;
 use yew::prelude::*;
 
 use crate::ui::texts::cluster::node_name;
+use crate::ui::views::operations::client_texts::ClientTexts;
 use crate::ui::widgets::dom;
 use crate::ui::widgets::hooks::{CLUSTER, FrameRequest, use_frames, use_kept_focus, use_size};
 use crate::ui::widgets::icon::{self, icon};
 use crate::ui::widgets::pen::Pen;
 use crate::ui::widgets::picture::use_drawn_again;
 use crate::ui::widgets::point::Point;
+use crate::ui::widgets::popover::Dropdown;
 use crate::ui::widgets::text::{Decimal, Lang, use_lang};
 use crate::ui::widgets::theme::{use_reduced_motion, use_theme};
 
@@ -82,6 +86,8 @@ pub(crate) enum Press {
         server: NodeId,
         beside: NodeId,
     },
+    /// The lab's client beside this server.
+    Client(NodeId),
     /// The words beside a server.
     Label(NodeId),
     /// A message, or an operation on its way.
@@ -101,6 +107,9 @@ pub(crate) struct StageCanvasProps {
     pub draft: Option<Vec<NodeSet>>,
     /// Each server gets a button that opens its menu.
     pub has_menus: bool,
+    /// Renders the card of the client beside a server. Without it, the clients take no presses.
+    #[prop_or_default]
+    pub client_card: Option<Callback<NodeId, Html>>,
     pub on_press: Callback<Press>,
 }
 
@@ -170,6 +179,9 @@ pub(crate) fn StageCanvas(props: &StageCanvasProps) -> Html {
                 { for overlay.buttons.iter().map(|server| button(server, server.node.id.index() == stop, props, lang)) }
             </div>
             <div>{ for overlay.messages.iter().map(|message| message.view(&props.on_press, lang)) }</div>
+            <div>
+                { for overlay.placed.iter().map(|(client, middle, width, height)| client_button(client, place(*middle, *width, *height), props, lang)) }
+            </div>
             if let Some((middle, width, height, text)) = &overlay.client {
                 <div class="stage-client" role="img" aria-label={text.clone()} data-term="proxy" style={place(*middle, *width, *height)} />
             }
@@ -245,7 +257,7 @@ fn button(button: &ServerButton, is_stop: bool, props: &StageCanvasProps, lang: 
     let description = paragraph([&button.details, enter, texts.arrows()], lang);
     let mut name = node_name(node, &button.name, lang);
     if let Some(groups) = &props.draft {
-        name = texts.on_side(&name, side_letter(node.id.index(), groups));
+        name = texts.on_side(&name, side_number(node.id.index(), groups));
     }
 
     let class = classes!("stage-server", is_answer.then_some("is-answer"));
@@ -263,6 +275,26 @@ fn button(button: &ServerButton, is_stop: bool, props: &StageCanvasProps, lang: 
         // A mouse that rests on the label gets the meaning of the role.
         <span class="stage-label" data-term={glossary_term(node.role)} style={place(button.label.0, button.label.1, button.label.2)} />
         </>
+    }
+}
+
+fn client_button(client: &ClientView, style: String, props: &StageCanvasProps, lang: Lang) -> Html {
+    let texts = ClientTexts::new(lang);
+    let beside = client.beside;
+    let Some(card) = &props.client_card else {
+        let label = labelled(&texts.name(client), &texts.belief(client), lang);
+        return html! { <div key={beside.index()} class="stage-stand" role="img" aria-label={label} {style} /> };
+    };
+
+    // The card lies within the stage's element, but its events mean nothing to the picture under it.
+    let onclick = props.on_press.reform(move |event: MouseEvent| {
+        event.stop_propagation();
+        Press::Client(beside)
+    });
+    html! {
+        <div key={beside.index()} class="stage-stand" {style} {onclick} onpointermove={|event: PointerEvent| event.stop_propagation()}>
+            <Dropdown id={format!("client-{}", client.letter)} label={texts.name(client)} panel={card.reform(move |()| beside)}>{ "" }</Dropdown>
+        </div>
     }
 }
 

@@ -3,7 +3,8 @@
 //! picture after a jump, with reduced motion, and in a saved file.
 
 use flotilla_app::session::view::{
-    FlightContent, FlightView, Label, Quorums, RoleView, Scene, SceneServer,
+    ClientReply, FlightContent, FlightView, Label, Quorums, RequestSender, RoleView, Scene,
+    SceneServer,
 };
 use flotilla_raft::{NodeId, Term, Time};
 use flotilla_simulator::sim::LegEnd;
@@ -20,6 +21,9 @@ const CHANGE: f64 = 0.4;
 const SPREAD: f64 = 0.5;
 const BREAK: f64 = 0.8;
 const FALL: f64 = 1.0;
+const HEARD: f64 = 1.2;
+/// An instant request must arrive before its refusal is back.
+const PRESS: f64 = 0.25;
 
 /// More messages that break at once could not be told apart, and would slow the frame.
 const BREAKS_MAX: usize = 16;
@@ -45,6 +49,8 @@ pub(super) enum Mover {
     Break(u64),
     /// The request with this number travels to its server. In the run, that takes no time.
     Request(u64),
+    /// The client beside this server shows the reply that it has just got.
+    Heard(NodeId),
 }
 
 /// The state from which a motion starts.
@@ -59,6 +65,7 @@ pub(super) enum MotionOrigin {
     /// A message, and the part of its way that it covered.
     Flight(FlightView, f64),
     Request(FlightView),
+    Reply(ClientReply),
 }
 
 struct Motion {
@@ -213,6 +220,7 @@ impl Motions {
     /// Starts a motion for each difference between two scenes.
     pub fn follow(&mut self, before: &Scene, scene: &Scene) {
         self.follow_requests(before, scene);
+        self.follow_replies(before, scene);
         for (old, server) in before.servers.iter().zip(&scene.servers) {
             if let Some(rest) = old.timer_rest(before.now)
                 && server
@@ -237,14 +245,26 @@ impl Motions {
             return;
         };
 
-        for record in client.requests.iter().map(|request| &request.record) {
+        for request in &client.requests {
+            let record = &request.record;
             let number = record.number;
             let position = before
                 .requests
                 .binary_search_by_key(&number, |request| request.record.number);
             let tries = position.map_or(0, |index| before.requests[index].record.tries);
 
-            let is_instant = tries == 0 || !record.operation.is_read();
+            let is_flying = |flight: &FlightView| {
+                flight.from == LegEnd::Client && flight.selection().operation() == Some(number)
+            };
+            let (is_instant, duration) = match request.sender {
+                RequestSender::Client(..) => (
+                    position.is_err() && !scene.flights.iter().any(is_flying),
+                    PRESS,
+                ),
+                RequestSender::AtServer(_) | RequestSender::Anywhere => {
+                    (tries == 0 || !record.operation.is_read(), SPREAD)
+                }
+            };
             if let Some(server) = record.asked_of
                 && record.tries > tries
                 && is_instant
@@ -253,8 +273,29 @@ impl Motions {
                 self.start(
                     Mover::Request(number),
                     MotionOrigin::Request(flight),
-                    SPREAD,
+                    duration,
                 );
+            }
+        }
+    }
+
+    fn follow_replies(&mut self, before: &Scene, scene: &Scene) {
+        let present = scene
+            .flights
+            .iter()
+            .chain(scene.lost.iter().map(|lost| &lost.flight));
+        for flight in &before.flights {
+            if let Some(reply) = flight.client_reply()
+                && flight.progress(scene.now) >= 1.0
+                && present.clone().all(|other| other.id != flight.id)
+                && let Some((client, number)) =
+                    scene.client.as_ref().zip(flight.selection().operation())
+                && let Some(request) = client
+                    .request(number)
+                    .filter(|request| !request.has_lost_leg)
+                && let RequestSender::Client(beside, _) = request.sender
+            {
+                self.start(Mover::Heard(beside), MotionOrigin::Reply(reply), HEARD);
             }
         }
     }
@@ -331,6 +372,7 @@ fn request_flight(number: u64, operation: &Operation, server: NodeId) -> FlightV
             number,
             label: Label::of_operation(operation),
             answer: None,
+            reply: None,
         },
         is_routine: false,
         sent: Time::ZERO,

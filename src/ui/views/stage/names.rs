@@ -149,7 +149,7 @@ impl<'a> Frame<'a> {
         [-0.5, -0.25, 0.0, 0.25, 0.5].into_iter().all(|part| {
             let point = name.middle.moved(part * width, 0.0);
             (0.0..layout.size.0).contains(&point.x)
-                && (0..=layout.seats.len()).all(|seat| {
+                && (0..=layout.seats.len() + layout.stands.len()).all(|seat| {
                     layout.distance(seat, point, self.size_at(seat)) > height / 2.0 + 2.0
                 })
                 && (0..layout.seats.len())

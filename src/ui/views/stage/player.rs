@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use flotilla_app::session::Session;
-use flotilla_app::session::view::{NodeView, Scene, SceneClient};
+use flotilla_app::session::view::{ClientView, NodeView, Scene, SceneClient};
 use flotilla_raft::{NodeId, NodeSet};
 use flotilla_text::i18n::{Lang, labelled};
 use web_sys::HtmlCanvasElement;
@@ -47,6 +47,8 @@ pub(super) struct Overlay {
     pub messages: Vec<MessageButton>,
     /// The pill's middle, width, height and text.
     pub client: Option<(Point, f64, f64, String)>,
+    /// Each of the lab's clients, with the middle, width and height of its stand.
+    pub placed: Vec<(ClientView, Point, f64, f64)>,
     pub tip: Option<StageTip>,
     pub is_pointing: bool,
 }
@@ -143,7 +145,12 @@ impl Player {
             }
         }
 
+        let clients = |scene: &Scene| {
+            let places = Vec::from_iter(scene.placed_clients().iter().map(|client| client.beside));
+            (places, scene.client.as_ref().map(|client| client.has_seat))
+        };
         let layout = before
+            .filter(|before| clients(&before.scene) == clients(&scene))
             .filter(|before| before.groups == groups && before.mouths == mouths)
             .map(|before| before.layout);
         let layout = layout.unwrap_or_else(|| Layout::of(&scene, setting.size, &groups, &mouths));
@@ -206,7 +213,9 @@ impl Player {
             client: scene
                 .client
                 .as_ref()
+                .filter(|client| client.has_seat)
                 .map(|client| shown.client_pill(client)),
+            placed: shown.placed_clients(),
             tip,
             is_pointing: target.is_some_and(|target| !matches!(target, HitTarget::Sign(_))),
         })
@@ -367,6 +376,19 @@ impl Shown {
             height * layout.scale,
             text,
         )
+    }
+
+    fn placed_clients(&self) -> Vec<(ClientView, Point, f64, f64)> {
+        let scale = self.layout.scale;
+        let pairs = self.scene.placed_clients().iter().zip(&self.layout.stands);
+        Vec::from_iter(pairs.map(|(&client, stand)| {
+            (
+                client,
+                stand.middle.times(scale),
+                stand.size.0 * scale,
+                stand.size.1 * scale,
+            )
+        }))
     }
 
     fn buttons(&self) -> Vec<ServerButton> {

@@ -286,8 +286,5 @@ fn for_each_stretch<'a>(branch: &'a Branch, mut draw: impl FnMut(&'a LaneChange,
 
 /// The operation of a step of the branch's script.
 fn written(branch: &Branch, step: usize) -> Option<&Operation> {
-    match &branch.script().steps.get(step)?.verb {
-        Verb::Operation { operation, .. } | Verb::Request { operation, .. } => Some(operation),
-        _ => None,
-    }
+    branch.script().steps.get(step)?.verb.operation()
 }

@@ -159,7 +159,7 @@ impl ServerBrush<'_> {
 
     /// Writes the role, the term, and whatever else is special about the server. `group` is its letter while groups are
     /// chosen.
-    pub fn label(&self, scene: &Scene, group: Option<char>, offers_restart: bool) {
+    pub fn label(&self, scene: &Scene, group: Option<usize>, offers_restart: bool) {
         let Brush { pen, sizes } = self.brush;
         let texts = SceneTexts::new(self.lang);
         let role = self.role();
@@ -238,7 +238,7 @@ impl ServerBrush<'_> {
     }
 
     /// The most important comes first.
-    fn notes(&self, scene: &Scene, group: Option<char>) -> Vec<(String, &str)> {
+    fn notes(&self, scene: &Scene, group: Option<usize>) -> Vec<(String, &str)> {
         let theme = self.brush.pen.theme;
         let texts = SceneTexts::new(self.lang);
         let node = &self.server.node;
@@ -266,7 +266,7 @@ impl ServerBrush<'_> {
         });
 
         let notes = [
-            group.map(|letter| (texts.side(letter), &*theme.accent)),
+            group.map(|number| (texts.side(number), &*theme.accent)),
             node.disk
                 .hangs
                 .then(|| (texts.disk().to_owned(), &*theme.bad)),

@@ -32,7 +32,7 @@ catalogue! {
         Votes: "votes: granted, and still needed";
         Joint: "a decision needs majorities of both the old and the new configuration";
         Suspect: "involved in the reported problem";
-        River: "a partition: no message crosses it";
+        River: "a partition: no server hears the other side";
         Cut: "a cut link, marked on the side that cannot send";
         Lost: "a lost message";
         Unsent: "a message that has not left its server yet: a crash of that server loses it";
@@ -218,6 +218,7 @@ fn sample_contents(term: Term) -> impl Iterator<Item = FlightContent> {
         number: 1,
         label: chip.label,
         answer,
+        reply: None,
     };
 
     [

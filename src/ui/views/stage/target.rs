@@ -32,6 +32,16 @@ pub(super) enum HitTarget {
 impl Frame<'_> {
     /// `reach` is the greatest distance at which a pointer still hits a message or a link.
     pub fn target(&self, point: Point, reach: f64) -> Option<HitTarget> {
+        // A client has a button of its own.
+        if self
+            .layout
+            .stands
+            .iter()
+            .any(|stand| stand.distance(point) == 0.0)
+        {
+            return None;
+        }
+
         let marks = self.flight_marks();
         let names = self.burst_names(&marks);
         let named = names

@@ -37,7 +37,7 @@ catalogue! {
         /// The same under rules that need another number of servers. Keep it short.
         cannot_commit: "cannot commit";
         /// Beside a server, while the user chooses the groups of a partition.
-        side(letter: char): "side {letter}";
+        side(number: usize): "side {number}";
         /// A small label beside a server.
         vote(candidate: &str): "vote: {candidate}";
         menu(name: &str): "Actions for {name}";
@@ -61,6 +61,9 @@ catalogue! {
         all_clients: "clients";
         /// Under "clients", while a river parts the servers. Keep it short.
         reach_all: "reach every server";
+        proxy: "proxy";
+        /// After "proxy". Keep it short.
+        reaches_all: "reaches every server";
         /// A button on a server. Keep it short.
         time_out: "Time out";
         ready: "ready";
@@ -90,7 +93,7 @@ catalogue! {
         enter_answers: "Enter: answer with this server.";
         enter_selects: "Enter: explain this server.";
         arrows: "Arrows: other servers.";
-        on_side(name: &str, side: char): "{name}, side {side}";
+        on_side(name: &str, side: usize): "{name}, side {side}";
         link(one: NodeId, other: NodeId): "The link between {one} and {other}";
         unsent(name: &str): "This message has not left {name} yet. If {name} crashes now, it is lost.";
         copy(what: &str, to: &str): "{what}, on its way to {to}";
@@ -220,6 +223,24 @@ impl SceneTexts {
 
 /// Returns the ways to fill the two lines of the client's pill, the fullest first. There is at least one.
 pub(super) fn client_lines(client: &SceneClient, scene: &Scene, lang: Lang) -> Vec<[String; 2]> {
+    let texts = SceneTexts::new(lang);
+    let wordings = operation_lines(client, scene, lang);
+    if client.placed.is_none() {
+        return wordings;
+    }
+
+    // Beside clients in the network, the seat must say how it differs from them.
+    let proxy = [texts.proxy().to_owned(), texts.reaches_all().to_owned()];
+    if scene.groups.len() > 1 || client.ends_with_request() || client.newest.is_none() {
+        return vec![proxy];
+    }
+    let named = wordings
+        .into_iter()
+        .map(|[title, state]| [format!("{} · {title}", texts.proxy()), state]);
+    named.chain([proxy]).collect()
+}
+
+fn operation_lines(client: &SceneClient, scene: &Scene, lang: Lang) -> Vec<[String; 2]> {
     let texts = SceneTexts::new(lang);
     if scene.has_chips() || scene.is_lab && client.clients == 0 {
         let state = match client.pending {

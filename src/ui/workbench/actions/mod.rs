@@ -9,7 +9,7 @@ use std::rc::Rc;
 pub(crate) use cutting::focus_cut_button;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::selection::Selection;
-use flotilla_app::session::view::UndoTarget;
+use flotilla_app::session::view::{ClientView, UndoTarget};
 use flotilla_raft::NodeSet;
 use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::scenario::lesson::AllowedVerbs;
@@ -22,6 +22,7 @@ use super::transport::texts::TransportTexts;
 use crate::ui::texts::cluster::StageText;
 use crate::ui::views::cluster::Grouping;
 use crate::ui::views::cluster::menus::Menus;
+use crate::ui::views::operations::client_texts::ClientTexts;
 use crate::ui::views::operations::form::{OperationForm, OperationKind};
 use crate::ui::views::operations::texts::OperationsTexts;
 use crate::ui::widgets::hooks::{CLUSTER, focus, focus_new};
@@ -41,6 +42,8 @@ pub(crate) struct ActionsProps {
     pub(crate) menus: Menus,
     /// The groups of the cut that is in force.
     pub(crate) groups: Rc<[NodeSet]>,
+    /// `None` where the form reaches every server.
+    pub(crate) clients: Option<Rc<[ClientView]>>,
     pub(crate) arrangement: Arrangement,
     pub(crate) operation: OperationForm,
     pub(crate) is_card: bool,
@@ -146,7 +149,7 @@ impl ActionsProps {
         let texts = self.texts();
         let words = OperationsTexts::new(self.menus.lang);
         let mut leaders = self.menus.leaders();
-        if leaders.len() < 2 || self.is_card {
+        if leaders.len() < 2 || self.is_card || self.clients.is_some() {
             leaders.clear();
         }
 
@@ -168,7 +171,30 @@ impl ActionsProps {
         self.operation.render([
             self.pair(write, "writes", texts.other_writes(), Self::write_items),
             html! { if self.may.allows("get") { { self.pair(read, "reads", texts.other_reads(), Self::read_items) } } },
+            self.client_choice(),
         ])
+    }
+
+    /// Appears with the second client.
+    fn client_choice(&self) -> Html {
+        let Some(clients) = self.clients.as_ref().filter(|clients| clients.len() > 1) else {
+            return Html::default();
+        };
+
+        let texts = ClientTexts::new(self.menus.lang);
+        let button = |client: &ClientView| {
+            let beside = client.beside;
+            html! {
+                <button type="button" aria-pressed={client.is_chosen.to_string()} aria-label={texts.send_as(client)} title={texts.send_as(client)}
+                    onclick={self.menus.on_act.reform(move |_| Act::ChooseClient(beside))}>{ client.letter.to_string() }</button>
+            }
+        };
+        html! {
+            <span class="client-choice" role="group" aria-label={texts.choice()}>
+                <span aria-hidden="true">{ texts.as_client() }</span>
+                { for clients.iter().map(button) }
+            </span>
+        }
     }
 
     fn crash_button(&self) -> Html {

@@ -93,19 +93,12 @@ catalogue! {
 }
 
 /// The labels that undo and redo a common act.
-const fn undo_and_redo(act: &Verb) -> Option<[Text; 2]> {
+fn undo_and_redo(act: &Verb) -> Option<[Text; 2]> {
     Some(match act {
-        Verb::Operation {
-            operation: Operation::Get { .. },
-            ..
+        _ if act.operation().is_some_and(Operation::is_read) => {
+            [text!("Undo the read"), text!("Redo the read")]
         }
-        | Verb::Request {
-            operation: Operation::Get { .. },
-            ..
-        } => [text!("Undo the read"), text!("Redo the read")],
-        Verb::Operation { .. } | Verb::Request { .. } => {
-            [text!("Undo the write"), text!("Redo the write")]
-        }
+        _ if act.operation().is_some() => [text!("Undo the write"), text!("Redo the write")],
         Verb::Crash(_) | Verb::Unplug(_) => [text!("Undo the crash"), text!("Redo the crash")],
         Verb::Restart(_) => [text!("Undo the restart"), text!("Redo the restart")],
         Verb::Partition(_) | Verb::Cut(_) | Verb::Isolate(_) => {

@@ -21,7 +21,7 @@ impl OpenRun {
     /// Returns `false` if the place does not allow the action. A remark then says why.
     pub(super) fn take_action(&mut self, gesture: Verb) -> Result<bool, Obstacle> {
         let verb = match self.admit(gesture) {
-            Ok(verb) => verb,
+            Ok(verb) => self.with_client(verb),
             Err(refusal) => {
                 self.say(refusal);
                 return Ok(false);
@@ -36,7 +36,8 @@ impl OpenRun {
             .count();
 
         self.reach_to_last_stops();
-        self.playhead.act(verb)?;
+        self.playhead.act(verb.clone())?;
+        self.follow_action(&verb);
         self.player.pace.reset();
         self.origin.is_guest = false;
         self.history.forget_undone();

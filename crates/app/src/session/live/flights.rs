@@ -1,18 +1,23 @@
 //! Makes the [`FlightView`]s of the page from the messages and operations of the world.
 
 use flotilla_decision::{Decision, DecisionInput};
-use flotilla_raft::{AppendResult, Body, Message, Term};
-use flotilla_simulator::sim::kv::SharedCommand;
+use flotilla_raft::{AppendResult, Body, Message, Refusal, Term};
+use flotilla_simulator::sim::kv::{Response, SharedCommand};
 use flotilla_simulator::sim::{
     self, Happening, LegEnd, LegLoad, LossCause, OperationAnswer, World,
 };
 
 use super::scene::chip;
-use crate::session::view::{FlightContent, FlightView, Label, LostFlight};
+use crate::session::view::{ClientReply, FlightContent, FlightView, Label, LostFlight};
+
+/// Legs are numbered apart from messages. Their flights begin here, so that no two flights have the same id.
+const FIRST_LEG: u64 = 1 << 63;
 
 pub(super) fn all(world: &World) -> Vec<FlightView> {
     let messages = world.flights().map(|flight| of_message(flight, world));
-    let legs = world.legs().filter_map(|leg| of_leg(leg, world));
+    let legs = world
+        .legs()
+        .filter_map(|leg| of_leg(leg, will_be_dropped(leg, world), world));
     messages.chain(legs).collect()
 }
 
@@ -27,13 +32,20 @@ pub(super) fn are_routine(world: &World) -> bool {
 
 /// Returns the messages that were lost in the last event.
 pub(super) fn lost(world: &World) -> impl Iterator<Item = LostFlight> {
-    world.lost().iter().map(|lost| LostFlight {
+    let messages = world.lost().iter().map(|lost| LostFlight {
         flight: FlightView {
             is_unsent: is_lost_in_crash(lost, world),
             ..of_message(lost, world)
         },
         at: world.last_event(),
-    })
+    });
+    let legs = world.lost_legs().filter_map(|(leg, cause)| {
+        Some(LostFlight {
+            flight: of_leg(leg, cause == LossCause::Dropped, world)?,
+            at: world.last_event(),
+        })
+    });
+    messages.chain(legs)
 }
 
 fn is_lost_in_crash(flight: &sim::Flight, world: &World) -> bool {
@@ -155,14 +167,56 @@ fn tells_leader_news(
     }
 }
 
-fn of_leg(leg: &sim::Leg, world: &World) -> Option<FlightView> {
+/// `true` for the first result on its way to a client that loses its next one.
+fn will_be_dropped(leg: &sim::Leg, world: &World) -> bool {
+    let place = |leg: &sim::Leg| Some(world.trail(leg.operation)?.beside);
+    if !place(leg).is_some_and(|beside| world.loses_next_reply(beside)) {
+        return false;
+    }
+
+    let results = world.legs().filter(|other| {
+        other.has_result()
+            && place(other) == place(leg)
+            && world.request_state(other.operation).is_some()
+    });
+    results.min_by_key(|result| result.arrives) == Some(leg)
+}
+
+fn client_reply(leg: &sim::Leg, world: &World) -> Option<ClientReply> {
+    world.trail(leg.operation)?;
+    let (LegEnd::Node(by), LegLoad::Answer { answer, .. }) = (leg.from, &leg.load) else {
+        return None;
+    };
+
+    Some(match *answer {
+        OperationAnswer::Response(Response::Done) if world.says_already_saved(leg) => {
+            ClientReply::AlreadySaved
+        }
+        OperationAnswer::Response(Response::Done) => ClientReply::Saved,
+        OperationAnswer::Response(Response::Value(_)) => ClientReply::Value,
+        OperationAnswer::Response(Response::Mismatch(_)) => ClientReply::Mismatch,
+        OperationAnswer::Refused(Refusal::NotLeader { leader }) => {
+            leader.map_or(ClientReply::NoHint, ClientReply::Hint)
+        }
+        OperationAnswer::Refused(Refusal::HandsOver { to }) => ClientReply::Hint(to),
+        OperationAnswer::Refused(Refusal::Deposed) => ClientReply::SteppedDown(by),
+        OperationAnswer::ConnectionRefused | OperationAnswer::ConnectionReset => {
+            ClientReply::Down(by)
+        }
+        OperationAnswer::SessionExpired(_) => ClientReply::SessionExpired,
+        OperationAnswer::Unknown => return None,
+    })
+}
+
+/// The run drops a reply when it would arrive. The picture lets it come only half way.
+fn of_leg(leg: &sim::Leg, is_dropped: bool, world: &World) -> Option<FlightView> {
     let record = world.operation(leg.operation)?;
     let answer = match &leg.load {
         LegLoad::Request => None,
         LegLoad::Answer { answer, .. } => Some(matches!(answer, OperationAnswer::Response(_))),
     };
     Some(FlightView {
-        id: leg.id,
+        id: FIRST_LEG + leg.id,
         from: leg.from,
         to: leg.to,
         kind: None,
@@ -171,12 +225,17 @@ fn of_leg(leg: &sim::Leg, world: &World) -> Option<FlightView> {
             number: record.number,
             label: Label::of_operation(&record.operation),
             answer,
+            reply: client_reply(leg, world),
         },
         is_routine: false,
         is_held: false,
         is_unsent: false,
         berth: None,
         sent: leg.sent,
-        arrives: leg.arrives,
+        arrives: if is_dropped {
+            leg.arrives + leg.arrives.since(leg.sent)
+        } else {
+            leg.arrives
+        },
     })
 }

@@ -7,6 +7,7 @@ mod acting;
 mod asking;
 mod berths;
 mod card_scene;
+mod clients;
 mod cluster_views;
 mod deadline;
 mod deciding;
@@ -31,6 +32,7 @@ mod previous_run;
 mod renders;
 mod requests;
 mod scene;
+mod search_pace;
 mod speed_meter;
 mod state;
 mod stops;
@@ -105,6 +107,10 @@ impl Session {
     /// Begins with a fresh, running cluster.
     pub fn new(clock: Clock) -> Self {
         Self::with_controls(clock, Controls::lab())
+    }
+
+    pub fn of_free_lab(clock: Clock) -> Self {
+        Self::with_controls(clock, Controls::free_lab())
     }
 
     /// A session whose runs the user can watch, but not change.
@@ -255,10 +261,11 @@ impl Session {
         let shown = &mut *self.shown_mut();
         let in_turns = shown.player.is_moving() && shown.wait().is_none() && !shown.is_calm();
         let narration = shown.headline();
+        let clients = shown.client_views();
 
         let run = shown.playhead.timeline.run();
         let watch = &mut shown.playhead.watch;
-        let mut view = watch.views.view(run, watch.log.end(), in_turns);
+        let mut view = watch.views.view(run, clients, watch.log.end(), in_turns);
         view.narration = narration;
         view.featured = watch.views.featured.entries(&view, run);
         card_scene::keep_answer_out_of_logs(&mut view, shown);
@@ -393,6 +400,11 @@ impl Session {
     /// Returns `true` while the run belongs to a lesson's card.
     pub fn is_card(&self) -> bool {
         self.shown().card().is_some()
+    }
+
+    /// `true` if the form sends from clients in the network.
+    pub fn has_lab_clients(&self) -> bool {
+        self.shown().has_lab_clients()
     }
 
     pub fn is_challenge(&self) -> bool {

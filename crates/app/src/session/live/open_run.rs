@@ -13,6 +13,7 @@ use flotilla_timeline::share::{Presentation, SharedRun};
 use flotilla_timeline::{Branch, BranchId, Moment, Timeline};
 
 use super::asking::Asking;
+use super::clients::ClientChoice;
 use super::deciding::Deciding;
 use super::flights;
 use super::inspecting::Inspecting;
@@ -43,6 +44,7 @@ pub(super) struct OpenRun {
     pub(super) teller: Teller,
     pub(super) deciding: Deciding,
     pub(super) selected: Option<Selection>,
+    pub(super) client_choice: Option<ClientChoice>,
     pub(super) remark: Option<ByAddress<Remark>>,
 }
 
@@ -104,6 +106,7 @@ impl OpenRun {
             teller: Teller::default(),
             deciding: Deciding::default(),
             selected: None,
+            client_choice: None,
             remark: None,
         }
     }

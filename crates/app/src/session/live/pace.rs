@@ -5,6 +5,7 @@ use flotilla_simulator::scenario::Run;
 use flotilla_timeline::Tempo;
 use flotilla_timeline::share::AUTOMATIC;
 
+use super::search_pace;
 use super::speed_meter::SpeedMeter;
 
 /// The longest wall time that the user waits for a goal that must hold for a while.
@@ -56,7 +57,8 @@ impl Pace {
             return from + wall * self.speed * 1e6;
         }
         let least = from + wall * goal_speed(run) * 1e6;
-        self.tempo.pass(run, from, wall / slowdown).max(least)
+        let wanted = self.tempo.pass(run, from, wall / slowdown);
+        search_pace::advance(run.world(), from, wall / slowdown, wanted).max(least)
     }
 
     /// Notes a frame that should have played `wanted` µs, and has played `played`.

@@ -2,26 +2,29 @@
 
 use std::rc::Rc;
 
-use flotilla_raft::{Configuration, Entry, LogIndex, NodeId, NodeSet, Payload, Span, Time};
+use flotilla_raft::{Configuration, Entry, LogIndex, NodeId, Payload, Span, Time};
 use flotilla_simulator::check::Suspects;
 use flotilla_simulator::explain::facts::marks;
 use flotilla_simulator::explain::state::waiting;
 use flotilla_simulator::scenario::lesson::{PicturePart, PictureParts};
 use flotilla_simulator::scenario::{Run, Verb};
 use flotilla_simulator::sim::kv::{ClientId, SharedCommand};
-use flotilla_simulator::sim::{Action, Outcome, Server, SpanRange, World, is_starting_entry};
+use flotilla_simulator::sim::{
+    Action, Outcome, REQUEST_CLIENTS, Server, SpanRange, World, is_starting_entry,
+};
 
 use super::berths::add_berths;
 use super::card_scene::{marks_conflicts, spotlight};
 use super::log_views::log_base;
 use super::open_run::OpenRun;
 use super::suspects::suspects;
-use super::{cluster_views, flights, requests, verbs};
+use super::{clients, cluster_views, flights, requests, verbs};
 use crate::by_address::ByAddress;
 use crate::session::controls::StopSource;
 use crate::session::view::{
-    CHIPS_MAX, Chip, FlightView, Label, NewestOperation, NodeView, Quorums, RequestFlaw, RoleView,
-    Scene, SceneClient, SceneLease, SceneServer, SceneSnapshot, Spotlight,
+    CHIPS_MAX, Chip, ClientView, FlightView, Label, NewestOperation, NodeView, Quorums,
+    RequestFlaw, RequestSender, RoleView, Scene, SceneClient, SceneLease, SceneServer,
+    SceneSnapshot, Spotlight,
 };
 
 /// The client names the reason for waiting after this time. A usual write is done before.
@@ -36,6 +39,7 @@ pub(super) fn scene(open: &OpenRun, before: Option<&Scene>) -> Scene {
         open.run(),
         open.playhead.drawn(),
         suspects(open),
+        open.client_views(),
         take,
         before,
     );
@@ -146,7 +150,7 @@ impl Scene {
     pub(crate) fn still_with(run: &Run, suspects: Suspects) -> Self {
         let now = run.world().now().0 as f64;
         let take = ByAddress::new(&Rc::new(()));
-        let mut scene = Self::of(run, now, suspects, take, None);
+        let mut scene = Self::of(run, now, suspects, clients::watched(run), take, None);
         scene.remove_rigging();
         scene
     }
@@ -155,6 +159,7 @@ impl Scene {
         run: &Run,
         now: f64,
         suspects: Suspects,
+        placed: Option<Vec<ClientView>>,
         take: ByAddress<()>,
         before: Option<&Self>,
     ) -> Self {
@@ -173,7 +178,7 @@ impl Scene {
             }
         });
 
-        let groups = groups(world);
+        let groups = world.sides();
         let cuts_within_groups = cluster_views::cuts(world).filter(|&(from, to)| {
             groups
                 .iter()
@@ -199,7 +204,7 @@ impl Scene {
             latencies: link_latencies(world),
             flights: flights::all(world),
             lost: Vec::new(),
-            client: Some(client(run)),
+            client: Some(client(run, placed)),
             hidden: PictureParts::default(),
             spotlight: Spotlight::default(),
             groups,
@@ -378,26 +383,27 @@ pub(super) fn lid(
     })
 }
 
-/// Returns the connected components of the network. A link connects if either direction works.
-pub(super) fn groups(world: &World) -> Vec<NodeSet> {
-    let mut groups: Vec<NodeSet> = Vec::new();
-    for id in world.servers().iter().map(Server::id) {
-        let is_linked = |other| world.carries(id, other) || world.carries(other, id);
-        let linked = groups.extract_if(.., |group| group.iter().any(is_linked));
-        let group = linked.fold(NodeSet::from(id), NodeSet::union);
-        groups.push(group);
-    }
-    groups
-}
-
-fn client(run: &Run) -> SceneClient {
+fn client(run: &Run, placed: Option<Vec<ClientView>>) -> SceneClient {
     let world = run.world();
-    let clients = (0..).map_while(|id| world.client(ClientId(id)));
+    let clients = (0..)
+        .map_while(|id| world.client(ClientId(id)))
+        .filter(|client| client.has_asked());
+    let requests = requests::all(run, placed.is_some());
+    let has_seat = placed.is_none()
+        || clients
+            .clone()
+            .any(|client| !client.name().starts_with(REQUEST_CLIENTS))
+        || requests
+            .iter()
+            .any(|request| request.sender == RequestSender::Anywhere);
+
     SceneClient {
-        clients: clients.filter(|client| client.has_asked()).count(),
+        clients: clients.count(),
         pending: world.tally().pending,
-        requests: requests::all(run),
+        requests,
         newest: newest_operation(run),
+        placed,
+        has_seat,
     }
 }
 

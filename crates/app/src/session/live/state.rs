@@ -108,7 +108,7 @@ impl SessionState {
 
         if self.shown.player.is_stepping() {
             match (&act, &self.shown.controls.stops) {
-                (Act::Play | Act::Halt | Act::Speed(_), _) => {}
+                (Act::Play | Act::Halt | Act::Speed(_) | Act::ChooseClient(_), _) => {}
                 (Act::Why(WhyAct::Select(_)) | Act::WhyOfTwin(WhyAct::Select(_)), _) => {}
                 // At the stop, the message would be gone.
                 (Act::DoToMessage(..), StopSource::Hops) => self.shown.player.halt(),
@@ -130,7 +130,11 @@ impl SessionState {
     /// *Why?* may show a past moment. A move in time goes on from there, but an action must not start a branch by accident.
     fn end_excursion(&mut self, act: &Act) {
         match act {
-            Act::Why(_) | Act::Speed(_) | Act::Halt | Act::Decide(DecisionAct::Show(_)) => {}
+            Act::Why(_)
+            | Act::ChooseClient(_)
+            | Act::Speed(_)
+            | Act::Halt
+            | Act::Decide(DecisionAct::Show(_)) => {}
             // It returns once it has its verb.
             Act::Click(_) => {}
             Act::Do(_) | Act::WriteTo(_) | Act::AddServer | Act::Undo | Act::Redo | Act::Play => {
@@ -152,6 +156,7 @@ impl SessionState {
                 self.take_action(verb)?
             }
             Act::WriteTo(id) => self.take_action(verbs::write_to(id, world))?,
+            Act::ChooseClient(beside) => self.shown.choose_client(beside),
             Act::AddServer => self.take_action(verbs::add_server(world)?)?,
             Act::Undo if self.undo_target() == Some(UndoTarget::Run) => self.swap_runs()?,
             Act::Redo if self.redo_target() == Some(UndoTarget::Run) => self.swap_runs()?,

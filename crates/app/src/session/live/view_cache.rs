@@ -10,8 +10,8 @@ use flotilla_simulator::sim::{Happening, Server, World};
 
 use super::cluster_views::{cuts, nodes, operations, own_conditions};
 use super::featured::FeaturedCache;
-use super::{log_views, requests, scene};
-use crate::session::view::{SafetyView, StateView, View};
+use super::{log_views, requests};
+use crate::session::view::{ClientView, SafetyView, StateView, View};
 
 /// The logs with the stores, the operations and the event log are slow to render, so they take turns. One turn is free.
 const TABLES: u8 = 4;
@@ -60,16 +60,26 @@ impl ViewCache {
 
     /// Leaves the narration to the caller. `lines` is the end of the event log.
     /// `in_turns` rebuilds only one table, so the others lag by a few frames.
-    pub(super) fn view(&mut self, run: &Run, lines: u64, in_turns: bool) -> View {
+    pub(super) fn view(
+        &mut self,
+        run: &Run,
+        clients: Option<Vec<ClientView>>,
+        lines: u64,
+        in_turns: bool,
+    ) -> View {
         let world = run.world();
         let view = &mut self.view;
 
         replace(&mut view.nodes, nodes(world));
         replace(&mut view.groups, world.groups().iter().copied());
-        replace(&mut view.components, scene::groups(world).into_iter());
+        replace(&mut view.components, world.sides().into_iter());
         replace(&mut view.cuts, cuts(world));
         replace(&mut view.own, own_conditions(world));
-        replace(&mut view.requests, requests::all(run).into_iter());
+        replace(
+            &mut view.requests,
+            requests::all(run, clients.is_some()).into_iter(),
+        );
+        replace(&mut view.clients, clients.into_iter().flatten());
         renew_safety(&mut view.safety, run);
 
         let turn = if in_turns { self.turn } else { None };

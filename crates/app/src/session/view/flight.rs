@@ -3,6 +3,7 @@
 use flotilla_raft::{AppendResult, InstallResult, LogIndex, MessageKind, Term, Time};
 use flotilla_simulator::sim::LegEnd;
 
+use super::ClientReply;
 use super::scene::{Chip, Label};
 use crate::session::selection::Selection;
 
@@ -40,6 +41,8 @@ pub enum FlightContent {
         label: Label,
         /// `None` on the way to a server; on the way back, `true` if the server did the operation.
         answer: Option<bool>,
+        /// Only on the way to one of the lab's clients.
+        reply: Option<ClientReply>,
     },
 }
 
@@ -58,7 +61,7 @@ impl FlightContent {
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct FlightView {
-    /// Messages and operations are numbered separately.
+    /// A message's number. Those of operations lie far above.
     pub id: u64,
     pub from: LegEnd,
     pub to: LegEnd,
@@ -85,6 +88,13 @@ impl FlightView {
         match self.content {
             FlightContent::Operation { number, .. } => Selection::Operation(number),
             _ => Selection::Message(self.id),
+        }
+    }
+
+    pub const fn client_reply(&self) -> Option<ClientReply> {
+        match self.content {
+            FlightContent::Operation { reply, .. } => reply,
+            _ => None,
         }
     }
 

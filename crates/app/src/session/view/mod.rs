@@ -5,6 +5,7 @@
 //! renders only then. The stage draws a new [`Scene`] in every frame.
 
 mod banks;
+mod clients;
 mod command_words;
 mod events;
 mod flight;
@@ -20,6 +21,9 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 pub use banks::Banks;
+pub use clients::{
+    CLIENTS_MAX, ClientReply, ClientView, RequestSender, RequestView, featured_requests,
+};
 pub use command_words::{CommandWords, EntryForm, SMALL_LETTER, WHOLE_LETTERS, shortened};
 pub use events::{EventLog, LoggedEvent};
 pub use flight::{FlightContent, FlightView, LostFlight};
@@ -33,7 +37,7 @@ use flotilla_simulator::scenario::Run;
 use flotilla_simulator::scenario::lesson::Variable;
 pub use flotilla_simulator::sim::EventKind;
 use flotilla_simulator::sim::kv::SharedCommand;
-use flotilla_simulator::sim::{ClockRate, NetworkChange, OperationRecord, RequestState, SpanRange};
+use flotilla_simulator::sim::{ClockRate, NetworkChange, OperationRecord, SpanRange};
 use flotilla_timeline::inspect::{self, EventTime, Inspection, MessageFate, Milestones};
 pub(super) use log_table::first_where;
 pub use log_table::{FeaturedEntries, RowTerms, TableColumn};
@@ -79,6 +83,8 @@ pub struct View {
     pub operations: Rc<[OperationView]>,
     /// The oldest comes first.
     pub requests: Rc<[RequestView]>,
+    /// Empty outside the free lab, unless the run has used such clients.
+    pub clients: Rc<[ClientView]>,
     pub safety: Rc<SafetyView>,
 }
 
@@ -239,17 +245,6 @@ pub struct OperationView {
     pub client: Arc<str>,
     /// The reason why it is pending, if that is known.
     pub waiting: Option<Rc<OperationWait>>,
-    pub flaw: Option<RequestFlaw>,
-}
-
-/// An operation that the user has sent by hand.
-#[derive(Clone, PartialEq, Debug)]
-pub struct RequestView {
-    pub record: OperationRecord,
-    /// `None` once it has ended.
-    pub state: Option<RequestState>,
-    /// `true` for a write that is worth a retry.
-    pub is_stuck: bool,
     pub flaw: Option<RequestFlaw>,
 }
 

@@ -10,7 +10,7 @@ use flotilla_simulator::scenario::lesson::PictureParts;
 use flotilla_simulator::sim::SpanRange;
 pub use label::Label;
 
-use super::{FlightView, LostFlight, NodeView, RequestView};
+use super::{ClientView, FlightView, LostFlight, NodeView, RequestView};
 use crate::by_address::ByAddress;
 
 /// A still picture shows so many entries of a log at most.
@@ -85,6 +85,14 @@ impl Scene {
                 .client
                 .as_ref()
                 .is_some_and(SceneClient::ends_with_request)
+    }
+
+    pub fn placed_clients(&self) -> &[ClientView] {
+        let placed = self
+            .client
+            .as_ref()
+            .and_then(|client| client.placed.as_deref());
+        placed.unwrap_or_default()
     }
 
     pub fn server(&self, id: NodeId) -> Option<&SceneServer> {
@@ -263,7 +271,7 @@ pub struct SceneSnapshot {
     pub pairs: Rc<[String]>,
 }
 
-/// The clients, which share one seat.
+/// The clients. All but the lab's own share one seat.
 #[derive(Clone, PartialEq, Debug)]
 pub struct SceneClient {
     /// Number of clients that have asked for something.
@@ -274,9 +282,19 @@ pub struct SceneClient {
     pub newest: Option<NewestOperation>,
     /// The user's own operations, which have their chips beside the stage.
     pub requests: Vec<RequestView>,
+    /// The clients that stand in the network. `None` where all clients reach every server.
+    pub placed: Option<Vec<ClientView>>,
+    /// `false` if every operation so far came from a place in the network, so that the shared seat stays empty.
+    pub has_seat: bool,
 }
 
 impl SceneClient {
+    pub fn request(&self, number: u64) -> Option<&RequestView> {
+        self.requests
+            .iter()
+            .rfind(|request| request.record.number == number)
+    }
+
     /// `true` if the newest operation is a request of the user.
     pub fn ends_with_request(&self) -> bool {
         let pair = self.newest.as_ref().zip(self.requests.last());

@@ -96,12 +96,21 @@ fn news(run: &Run, decision: Option<&Decision>, waits: &PastWaits) -> Option<Com
         .flat_map(TurningPoint::of_decision)
         .chain(is_violation.then_some(TurningPoint::Violation))
         .filter(|&kind| waits.allows(kind, run) && !is_hectic(run))
+        .filter(|&kind| kind != TurningPoint::Win || !is_leader_sought(run))
         .max();
     let is_told = turning_point.is_some() || has_sentence && !is_outdated_soon(run);
     is_told.then(|| ComingNews {
         moment: Moment::of(run),
         turning_point,
     })
+}
+
+/// The user then waits for a request, so time does not stand at the win.
+fn is_leader_sought(run: &Run) -> bool {
+    let world = run.world();
+    world
+        .open_requests()
+        .any(|number| world.trail(number).is_some() && !world.is_stuck(number))
 }
 
 /// `true` if another sentence comes in the same instant, or one of the same kind with the same wave of messages. So followers

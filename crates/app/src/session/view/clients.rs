@@ -1,0 +1,113 @@
+//! The lab's clients, and the requests that the user has sent.
+
+use flotilla_raft::NodeId;
+use flotilla_simulator::sim::{ClientFinding, ClientLetter, OperationRecord, RequestState};
+
+use super::RequestFlaw;
+
+/// The stage and the form show so many clients. The list of requests has the others.
+pub const CLIENTS_MAX: usize = 3;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct ClientView {
+    pub beside: NodeId,
+    pub letter: ClientLetter,
+    /// The reason why it takes some server for the leader, or none.
+    pub belief: Option<ClientFinding>,
+    /// The form sends from this client.
+    pub is_chosen: bool,
+    pub loses_reply: bool,
+}
+
+impl ClientView {
+    pub fn leader(&self) -> Option<NodeId> {
+        self.belief?.leader()
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum RequestSender {
+    /// The lab's client beside this server.
+    Client(NodeId, ClientLetter),
+    /// Somebody at this server.
+    AtServer(NodeId),
+    /// A client of a lesson or an older run, which reaches every server.
+    Anywhere,
+}
+
+impl RequestSender {
+    pub const fn letter(self) -> Option<ClientLetter> {
+        match self {
+            Self::Client(_, letter) => Some(letter),
+            Self::AtServer(_) | Self::Anywhere => None,
+        }
+    }
+}
+
+/// An operation that the user has sent by hand.
+#[derive(Clone, PartialEq, Debug)]
+pub struct RequestView {
+    pub record: OperationRecord,
+    pub sender: RequestSender,
+    /// `None` once it has ended.
+    pub state: Option<RequestState>,
+    /// Its client tries to connect to this server over a cut link.
+    pub connecting: Option<NodeId>,
+    /// It has not reached its server yet, or a refusal is on its way back.
+    pub is_travelling: bool,
+    /// `true` for a write that is worth a retry.
+    pub is_stuck: bool,
+    /// The network has lost its last attempt, or the reply. Its client cannot know that.
+    pub has_lost_leg: bool,
+    /// The server has recognised a retry.
+    pub was_already_saved: bool,
+    pub flaw: Option<RequestFlaw>,
+}
+
+/// What a server tells one of the lab's clients.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ClientReply {
+    Saved,
+    AlreadySaved,
+    Value,
+    Mismatch,
+    Hint(NodeId),
+    NoHint,
+    SteppedDown(NodeId),
+    Down(NodeId),
+    SessionExpired,
+}
+
+/// The requests that stand in the line under the logs: the latest of each client, for the `room` most recent ones.
+/// A request without such a client stands there only while it is the newest of all.
+pub fn featured_requests(requests: &[RequestView], room: usize) -> Vec<&RequestView> {
+    if requests
+        .iter()
+        .all(|request| request.sender == RequestSender::Anywhere)
+    {
+        return most_telling(requests).into_iter().collect();
+    }
+
+    let mut latest = Vec::from_iter(requests.last());
+    for request in requests.iter().rev() {
+        let letter = request.sender.letter();
+        if letter.is_some() && latest.iter().all(|other| other.sender.letter() != letter) {
+            latest.push(request);
+        }
+    }
+    latest.truncate(room);
+    latest.sort_by_key(|request| (request.sender.letter().is_none(), request.sender.letter()));
+    latest
+}
+
+/// A lesson asks for the retry of an open write, so that goes first. Only a last read beats it, whose value nothing else shows.
+fn most_telling(requests: &[RequestView]) -> Option<&RequestView> {
+    let last_read = requests
+        .last()
+        .filter(|last| last.record.operation.is_read());
+    last_read.or_else(|| {
+        requests
+            .iter()
+            .max_by_key(|request| (request.state.is_some(), request.flaw.is_some()))
+    })
+}

@@ -1,0 +1,108 @@
+//! The texts about the lab's clients.
+
+use flotilla_app::session::view::{ClientReply, ClientView};
+use flotilla_simulator::sim::ClientFinding;
+use flotilla_text::i18n::{catalogue, paragraph, say};
+
+use super::texts::OperationsTexts;
+
+catalogue! {
+    pub(crate) ClientTexts {
+        /// Under a client: the server that it takes for the leader, or "?". Keep it short.
+        believes(server: &str): "leader: {server}";
+        /// Between the buttons "Write" and "Read", and the letters of the clients. Keep it short.
+        as_client: "as client";
+        choice: "The client that writes and reads";
+        use_client: "Use a client here";
+        lose_reply: "Lose the next reply";
+        will_lose_reply: "The next reply will be lost";
+        no_requests: "It has sent no request yet.";
+        for_all: "For all clients";
+        follower_reads: "Read from followers";
+        library: "In a real system, a client's library or a proxy finds the leader and retries.";
+    }
+}
+
+impl ClientTexts {
+    pub(crate) fn name(self, client: &ClientView) -> String {
+        say!(
+            self.lang(),
+            "Client {letter}, beside {server}",
+            letter = client.letter.to_string(),
+            server = client.beside
+        )
+    }
+
+    pub(crate) fn send_as(self, client: &ClientView) -> String {
+        say!(
+            self.lang(),
+            "Send as client {letter}",
+            letter = client.letter.to_string()
+        )
+    }
+
+    /// What the client believes, and why.
+    pub(crate) fn belief(self, client: &ClientView) -> String {
+        let lang = self.lang();
+        let belief = match client.leader() {
+            Some(server) => say!(lang, "It takes {server} for the leader.", server),
+            None => say!(lang, "It does not know the leader."),
+        };
+        let reason = match client.belief {
+            Some(finding) => self.finding(finding),
+            None => say!(
+                lang,
+                "It will send its first write to {server}.",
+                server = client.beside
+            ),
+        };
+        paragraph([belief, reason], lang)
+    }
+
+    fn finding(self, finding: ClientFinding) -> String {
+        let lang = self.lang();
+        let server = finding.server();
+        match finding {
+            ClientFinding::Served(_) => {
+                say!(lang, "{server} has executed one of its writes.", server)
+            }
+            ClientFinding::Hint { leader, .. } => {
+                say!(lang, "{server} has pointed it to {leader}.", server, leader)
+            }
+            ClientFinding::UselessHint { leader, .. } => {
+                say!(
+                    lang,
+                    "{server} named {leader}, which the client had just tried in vain.",
+                    server,
+                    leader
+                )
+            }
+            ClientFinding::NoHint(_) => say!(lang, "{server} knew no leader either.", server),
+            ClientFinding::Down(_) => say!(lang, "{server} refused the connection.", server),
+            ClientFinding::Unreachable(_) => {
+                say!(lang, "It could not connect to {server}.", server)
+            }
+            ClientFinding::Crashed(_) => say!(lang, "Its connection to {server} broke.", server),
+            ClientFinding::SteppedDown(_) => {
+                say!(lang, "{server} replied that it had stepped down.", server)
+            }
+            ClientFinding::Silent(_) => say!(lang, "It got no reply from {server}.", server),
+        }
+    }
+
+    /// The label of a reply on the stage.
+    pub(crate) fn reply(self, reply: ClientReply) -> String {
+        let lang = self.lang();
+        match reply {
+            ClientReply::Saved => OperationsTexts::new(lang).saved().to_owned(),
+            ClientReply::AlreadySaved => OperationsTexts::new(lang).already_saved().to_owned(),
+            ClientReply::Value => say!(lang, "the value"),
+            ClientReply::Mismatch => say!(lang, "another value"),
+            ClientReply::Hint(server) => say!(lang, "ask {server}", server),
+            ClientReply::NoHint => say!(lang, "no leader known"),
+            ClientReply::SteppedDown(server) => say!(lang, "{server} stepped down", server),
+            ClientReply::Down(server) => say!(lang, "{server} is down", server),
+            ClientReply::SessionExpired => say!(lang, "session expired"),
+        }
+    }
+}

@@ -1,0 +1,218 @@
+//! Finds a stand for each of the lab's clients: a place near its server, on its bank, that covers nothing.
+
+use std::f64::consts::TAU;
+
+use flotilla_raft::NodeId;
+
+use super::layout::{Curve, Layout, box_distance};
+use super::player::MENU_BUTTON;
+use super::sizes::Sizes;
+use crate::ui::widgets::point::Point;
+
+/// The search tries so many directions around the server, each at so many distances.
+const DIRECTIONS: u32 = 36;
+const DISTANCES: u32 = 12;
+/// On a narrower stage, a button of the page stands in the upper right corner.
+const PHONE_WIDTH: f64 = 430.0;
+const CORNER_BUTTON: f64 = 48.0;
+/// The wrong bank is worse than an overlap of so many pixels.
+const WRONG_BANK: f64 = 100.0;
+
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(super) struct Stand {
+    pub beside: NodeId,
+    /// The middle of the body and the line under it.
+    pub middle: Point,
+    pub size: (f64, f64),
+    /// The line has room only for a star and a name.
+    pub is_narrow: bool,
+}
+
+impl Stand {
+    fn new(beside: NodeId, middle: Point, is_narrow: bool, sizes: Sizes) -> Self {
+        let letters = if is_narrow { 2.8 } else { 5.4 };
+        Self {
+            beside,
+            middle,
+            size: (letters * sizes.text, 3.3 * sizes.text),
+            is_narrow,
+        }
+    }
+
+    pub fn distance(&self, point: Point) -> f64 {
+        box_distance(point, self.middle, self.size)
+    }
+
+    /// The distance by which it would have to move to leave a box.
+    fn overlap(&self, middle: Point, (width, height): (f64, f64)) -> f64 {
+        let across = self.size.0.midpoint(width) - (self.middle.x - middle.x).abs();
+        let down = self.size.1.midpoint(height) - (self.middle.y - middle.y).abs();
+        across.min(down).max(0.0)
+    }
+}
+
+impl Layout {
+    /// An earlier client keeps its stand when a later one comes.
+    pub fn with_stands(mut self, places: impl Iterator<Item = NodeId>) -> Self {
+        for beside in places {
+            let stand = self.best_stand(beside);
+            self.stands.extend(stand);
+        }
+        self
+    }
+
+    fn best_stand(&self, beside: NodeId) -> Option<Stand> {
+        let seat = *self.seats.get(self.position_of(beside))?;
+        let text = self.sizes.text;
+        let mut stands = Vec::new();
+        for direction in 0..DIRECTIONS {
+            for distance in 0..DISTANCES {
+                let angle = TAU * f64::from(direction) / f64::from(DIRECTIONS);
+                let length = self.sizes.radius(1.0) + (2.0 + 0.8 * f64::from(distance)) * text;
+                for is_narrow in [false, true] {
+                    let stand = self.within_stage(Stand::new(
+                        beside,
+                        seat.polar(angle, length),
+                        is_narrow,
+                        self.sizes,
+                    ));
+                    stands.push((self.awkwardness(&stand, seat), stand));
+                }
+            }
+        }
+        stands.sort_by(|one, other| one.0.total_cmp(&other.0));
+
+        // Measuring the rivers is slow, so the search ends at the first stand that covers nothing.
+        let mut best = (f64::MAX, None);
+        for (_, stand) in stands {
+            let mut covered = self.covered_land(&stand);
+            if covered < best.0 {
+                covered += self.covered_water(&stand, seat);
+            }
+            if covered < best.0 {
+                best = (covered, Some(stand));
+            }
+        }
+        best.1
+    }
+
+    fn within_stage(&self, stand: Stand) -> Stand {
+        let within =
+            |at: f64, own: f64, whole: f64| at.min(whole - own / 2.0 - 3.0).max(own / 2.0 + 3.0);
+        let middle = Point::new(
+            within(stand.middle.x, stand.size.0, self.size.0),
+            within(stand.middle.y, stand.size.1, self.size.1),
+        );
+        Stand { middle, ..stand }
+    }
+
+    /// A good stand leaves room for a message to its server, is nearer to it than to any other, and keeps off the ring's links.
+    fn awkwardness(&self, stand: &Stand, seat: Point) -> f64 {
+        let text = self.sizes.text;
+        let length = stand.middle.distance(seat);
+        let gap = stand.distance(seat) - self.sizes.radius(1.0);
+        let others = self.seats.iter().filter(|&&other| other != seat);
+        let to_other = others
+            .map(|&other| stand.middle.distance(other))
+            .fold(f64::MAX, f64::min);
+        let half_way = seat.towards(stand.middle, 0.6);
+        let is_behind_label = self.label_distance(self.position_of(stand.beside), half_way) == 0.0;
+
+        (gap - 3.0 * text).abs()
+            + 2.0 * (1.3 * length - to_other).max(0.0)
+            + 30.0 * text * (1.1 - self.outwardness(stand.middle)).max(0.0)
+            + 2.0 * text * f64::from(is_behind_label)
+            + 8.0 * text * f64::from(stand.is_narrow)
+    }
+
+    /// The sum of its overlaps with the servers, their labels and buttons, and the other clients, in pixels.
+    fn covered_land(&self, stand: &Stand) -> f64 {
+        let sizes = self.sizes;
+        let radius = sizes.radius(1.0);
+        let mut covered = stand.overlap(self.client, (3.0 * sizes.pill().0, sizes.pill().1)) / 10.0;
+        for &seat in &self.seats {
+            covered += 3.0 * (radius + 2.0 - stand.distance(seat)).max(0.0);
+            // A star or a row of votes stands above the disc.
+            covered += stand.overlap(seat.moved(0.0, -radius), (1.4 * radius, 30.0 * sizes.unit));
+            if sizes.has_labels {
+                // The label of a server that is down has up to four lines.
+                let middle = self.label(seat).moved(0.0, 0.6 * sizes.text);
+                covered += stand.overlap(middle, (sizes.label().0, 5.0 * sizes.text));
+            }
+            if self.size.0 >= PHONE_WIDTH {
+                let menu = self
+                    .menu_button(seat, radius, false)
+                    .times(1.0 / self.scale);
+                covered += stand.overlap(menu, (MENU_BUTTON, MENU_BUTTON));
+            }
+        }
+
+        if self.size.0 < PHONE_WIDTH {
+            covered += stand.overlap(
+                Point::new(self.size.0, 0.0),
+                (2.0 * CORNER_BUTTON, 2.0 * CORNER_BUTTON),
+            );
+        }
+        let others = self
+            .stands
+            .iter()
+            .map(|other| 3.0 * stand.overlap(other.middle, other.size));
+        covered + others.sum::<f64>()
+    }
+
+    /// Wet feet hide nothing, so they count little.
+    fn covered_water(&self, stand: &Stand, seat: Point) -> f64 {
+        if self
+            .rivers
+            .crossing(Curve::straight(seat, stand.middle))
+            .is_some()
+        {
+            return WRONG_BANK;
+        }
+        let water = self.rivers.courses.iter().flatten();
+        let depths = water.map(|&middle| self.rivers.width / 2.0 - stand.distance(middle));
+        depths.fold(0.0, f64::max) / 4.0
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use flotilla_raft::NodeSet;
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    use super::super::sizes::ClientLook;
+    use super::*;
+
+    #[test]
+    fn clients_stand_on_their_banks_and_cover_no_server_or_label() {
+        for (count, stage) in [
+            (3, (660.0, 404.0)),
+            (5, (660.0, 404.0)),
+            (9, (660.0, 404.0)),
+            (5, (374.0, 230.0)),
+        ] {
+            for first in 0..count {
+                let server = |offset| NodeId::from_index((first + offset) % count);
+                let minority = NodeSet::from_iter((0..count / 2).map(server));
+                let groups = [minority, NodeSet::first(count).difference(minority)];
+                let layout = Layout::largest(count, ClientLook::Sign, stage)
+                    .parted(&groups, &[])
+                    .with_stands([server(0), server(count - 1)].into_iter());
+
+                assert_eq!(layout.stands.len(), 2);
+                for stand in &layout.stands {
+                    let case = format!("{stand:?} of {count} on {stage:?}");
+                    let own = layout.seats[layout.position_of(stand.beside)];
+                    assert!(layout.covered_water(stand, own) < WRONG_BANK, "{case}");
+                    for &seat in &layout.seats {
+                        assert!(stand.distance(seat) >= layout.sizes.radius(1.0), "{case}");
+                        assert!(
+                            stand.overlap(layout.label(seat), layout.sizes.label()) < 1.0,
+                            "{case}"
+                        );
+                    }
+                }
+            }
+        }
+    }
+}
