@@ -132,12 +132,13 @@ walk("a minority leader commits nothing and healing repairs its log", async (pag
   await button(page, words.partition).click();
   await button(page, words.apply).click();
   const second = await newLeader(page, [leader]);
+  await button(page, "Send as client B").click();
   await write(page, "x", "2");
   await eventually(async () => assert.equal((await stateOf(page, second)).state.x, "2"));
   // The old leader takes a write that is sent to it, but cannot commit it.
   const length = async () => (await stateOf(page, leader)).log.length;
   const before = await length();
-  await button(page, `Write to ${leader}, the old leader`).click();
+  await choose(page, leader, "Write here");
   await eventually(async () => assert((await length()) > before));
   assert.equal((await stateOf(page, leader)).state.x, "1");
   await button(page, words.heal).click();

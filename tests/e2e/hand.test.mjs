@@ -14,7 +14,7 @@ const wait = async (page, ms) => stand(page, (await state(page)).simulated_us + 
 const shows = (locator, texts) => eventually(async () => assert.deepEqual(await locator.allTextContents(), texts));
 const stores = (page, ...texts) => shows(page.locator(".store"), texts);
 
-/** The line shows one request, and unfolds the others. */
+/** The line shows the latest request of each client, and unfolds the others. */
 async function chips(page, ...texts) {
   const fold = page.locator(".request.is-fold");
   if (texts.length > 1) await fold.click();
@@ -71,7 +71,8 @@ walk("a write that never left is overwritten, and its retry takes effect once", 
   await stores(page, ...Array(5).fill("z: 2"));
   await chips(page, "y=1 outcome unknown", "z=2 ✓ saved");
 
-  await button(page, /^Retry at S\d: y=1/).click();
+  await page.locator(".request.is-fold").click();
+  await button(page, "Retry: y=1").click();
   await wait(page, 500);
   await chips(page, "y=1 ✓ saved", "z=2 ✓ saved");
   await counts(entries(page, "y=1"), 5);
@@ -84,8 +85,10 @@ walk("two leaders have two histories, until the network heals", async (page) => 
   await button(page, words.partition).click();
   await button(page, words.apply).click();
   await wait(page, 1000);
-  await button(page, /^Write to S\d$/).dblclick();
-  await button(page, "Write to S3, the old leader").dblclick();
+  for (const letter of ["B", "A"]) {
+    await button(page, `Send as client ${letter}`).click();
+    await button(page, words.write).dblclick();
+  }
   await wait(page, 300);
   await chips(page, "x=1 ✓ saved", "x=2 ✓ saved", "x=3 waits at S3", "x=4 waits at S3");
   await stores(page, "x: 2", "x: 2", "x: 2", "", "");
@@ -106,12 +109,71 @@ walk("a write waits for the next leader, and a follower refuses one", async (pag
   await wait(page, 10);
   await button(page, words.crashLeader).click();
   await button(page, words.write).click();
-  await chips(page, "x=1 refused by S1", "x=2 waits for a leader");
+  await wait(page, 50);
+  await chips(page, "x=1 refused by S1", "x=2 seeks the leader");
   await wait(page, 1000);
   await button(page, words.read).click();
   await wait(page, 100);
   await chips(page, "x=1 refused by S1", "x=2 ✓ saved", `read x ✓ 2, from ${(await state(page)).leader}`);
   await shows(page.locator(".store .is-read"), ["x: 2"]);
+});
+
+/** Client A stands beside S3, which has saved x=0 for it. */
+async function withClient(page) {
+  await elected(page);
+  await counts(page.locator(".stage-stand, .stage-client"), 0);
+  await write(page, "x", "0");
+  await wait(page, 100);
+}
+
+async function believes(page, pattern) {
+  await button(page, "Client A, beside S3").click();
+  await reads(page.locator(".client-belief"), pattern);
+  await page.keyboard.press("Escape");
+}
+
+walk("a client tries the crashed leader, and then finds the next", async (page) => {
+  await withClient(page);
+  await button(page, words.crashLeader).click();
+  await believes(page, /takes S3 for the leader/);
+  await button(page, words.write).click();
+  await wait(page, 4);
+  await believes(page, /does not know the leader. S3 refused the connection/);
+  await wait(page, 1000);
+  await believes(page, new RegExp(`takes ${(await state(page)).leader} for the leader`));
+  await chips(page, "x=0 ✓ saved", "x=1 ✓ saved");
+});
+
+walk("the minority's client waits, and its retry is saved once", async (page) => {
+  await withClient(page);
+  await button(page, words.partition).click();
+  await button(page, words.apply).click();
+  await button(page, words.write).click();
+  await button(page, "Send as client B").click();
+  await button(page, words.write).click();
+  await wait(page, 1500);
+  await shows(page.locator(".request:not(.is-fold)"), ["x=1 waits at S3", "x=2 ✓ saved"]);
+
+  await button(page, words.heal).click();
+  await wait(page, 500);
+  await counts(entries(page, "x=1"), 0);
+  await button(page, "Retry: x=1").click();
+  await wait(page, 500);
+  await counts(entries(page, "x=1"), 5);
+  await everywhere(page, "x", "1");
+});
+
+walk("a retry after a lost reply is already saved", async (page) => {
+  await withClient(page);
+  await button(page, "Client A, beside S3").click();
+  await button(page, "Lose the next reply").click();
+  await button(page, words.write).dblclick();
+  await wait(page, 200);
+  await page.locator(".request.is-fold").click();
+  await button(page, "Retry: x=1").click();
+  await wait(page, 200);
+  await chips(page, "x=0 ✓ saved", "x=1 ✓ already saved", "x=2 ✓ saved");
+  await everywhere(page, "x", "2");
 });
 
 walk("Step plays one hop at a time, and goes back to the same stops", async (page) => {

@@ -29,8 +29,13 @@ for (const locale of ["en", "es"]) {
     await page.locator("#cut").tap();
     await fitsAt(600_000);
     await page.locator("#cut-off").tap();
+    await fitsAt(600_000);
+    assert(await page.locator(".client-choice").evaluate(isInSight));
+
+    // A second leader moves no control.
+    const heal = await page.locator(".heal").boundingBox();
     await fitsAt(2_000_000);
-    assert(await page.locator(".old-leader").evaluate(isInSight));
+    assert.deepEqual(await page.locator(".heal").boundingBox(), heal);
   }, { ...PHONE, locale });
 }
 

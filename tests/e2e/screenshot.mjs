@@ -20,6 +20,16 @@ const LAPTOP = { viewport: { width: 1366, height: 650 }, colorScheme: "light" };
 const PROJECTOR = { width: 1280, height: 720 };
 /** Narrow, so that its words can be read in the README. */
 const FILM_WINDOW = { width: 1200, height: 620 };
+const FILM = `title = "Two clients, and two leaders"
+until = "1200ms"
+step = [
+  { at = "0ms", timeout = "S1" },
+  { at = "100ms", request = { put = "city", value = "Rome", beside = "S1" } },
+  { at = "200ms", partition = [["S1", "S2"], ["S3", "S4", "S5"]] },
+  { at = "230ms", request = { put = "city", value = "Paris", beside = "S1" } },
+  { at = "600ms", request = { put = "city", value = "Berlin", beside = "S4" } },
+  { at = "800ms", heal = true },
+]`;
 const CRASH = `title = "The leader crashes"
 until = "2s"
 [[step]]
@@ -62,7 +72,7 @@ function advanceAnimations(milliseconds) {
 
 async function film(page) {
   await page.setViewportSize(FILM_WINDOW);
-  await stand(page, FILM_US.from, await readFile(path.join(ROOT, "tests/data/two-leaders-and-repair.toml"), "utf8"));
+  await stand(page, FILM_US.from, FILM);
   await page.mouse.move(0, 0);
   await sleep(SETTLED_MS);
 

@@ -231,8 +231,8 @@ walk("a server's button describes its timer, partition and action", async (page)
   await stand(page, 20_000, STORY);
   assert.match(await description(page, "S2"), /election timer expires in \d+ ms.*Enter: crash/);
   await button(page, words.partition).click();
-  await button(page, /^S5, .*, side B$/).press("Enter");
-  await button(page, /^S5, .*, side A$/).waitFor();
+  await button(page, /^S5, .*, side 2$/).press("Enter");
+  await button(page, /^S5, .*, side 1$/).waitFor();
   await page.keyboard.press("Escape");
   await openCard(page, "first-election/first-timer");
   await eventually(async () => assert.match(await description(page, "S2"), /expires in \d+ ms.*Enter: answer/));

@@ -94,7 +94,7 @@ pub(super) fn watched(run: &Run) -> Option<Vec<ClientView>> {
 }
 
 fn uses_lab_clients(run: &Run) -> bool {
-    run.world().latest_lab_client().is_some()
+    run.script().steps.iter().any(|step| step.verb.is_client_step())
 }
 
 /// The place of the script's last request. It does not depend on the playhead, so playing never switches the form.
