@@ -421,7 +421,7 @@ fn a_held_message_waits_until_it_is_released() {
 }
 
 /// Makes a challenge of the shown logs, and opens its link in another browser.
-fn hand_out(tab: &mut Tab) -> Result<Tab, String> {
+pub fn hand_out(tab: &mut Tab) -> Result<Tab, String> {
     tab.send(Msg::Reach(ReachMsg::Make));
     tab.app.log_challenge().unwrap().clone()?;
     tab.send(Msg::Reach(ReachMsg::CopyLink));

@@ -323,14 +323,14 @@ fn reply_gives_the_same_marks_only_to_its_exercise() {
     }
 }
 
-fn students_link(lecturer: &mut Tab) -> String {
+pub fn students_link(lecturer: &mut Tab) -> String {
     lecturer.send(Msg::UseHomework(HomeworkUse::CopyLink));
     assert_eq!(lecturer.app.composer().mistakes, []);
     lecturer.clipboard.clone()
 }
 
 /// For each link, the number of met items and the problems.
-fn grade(lecturer: &mut Tab, links: &[&str]) -> Vec<(usize, Vec<Problem>)> {
+pub fn grade(lecturer: &mut Tab, links: &[&str]) -> Vec<(usize, Vec<Problem>)> {
     lecturer.send(Msg::UseHomework(HomeworkUse::Grade));
     lecturer.send(Msg::Grading(GradingMsg::RemoveInput(0)));
     let links = links.iter().map(|link| format!("#{link}\n"));
@@ -351,7 +351,7 @@ fn changed(number: usize, card: &str, change: ItemChange) -> Problem {
     }
 }
 
-fn choose_goal(tab: &mut Tab, ask: &str) {
+pub fn choose_goal(tab: &mut Tab, ask: &str) {
     let rubric = tab.app.composer().draft.items[0].rubric().unwrap();
     let mut goals = rubric.listed_goals(Lang::English).into_iter();
     let goal = goals.find(|goal| goal.ask == ask).unwrap();

@@ -507,7 +507,7 @@ fn student_returns_to_a_moment_and_keeps_the_answer_after_a_huge_paste() {
 }
 
 /// Answers each question about the lab's moment in its link. Returns the questions with their right answers.
-fn forecasts(lab: &mut Tab) -> Vec<String> {
+pub fn forecasts(lab: &mut Tab) -> Vec<String> {
     let all = lab
         .app
         .session()

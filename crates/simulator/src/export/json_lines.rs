@@ -10,8 +10,8 @@ use crate::explain::wording::event_line;
 use crate::scenario::probability;
 use crate::sim::kv::{Operation, Response};
 use crate::sim::{
-    Happening, MessageHead, MessageSummary, NetworkConditions, NodeChange, OperationFailure,
-    OperationStep, Outcome, SpanRange, World,
+    Happening, Leg, LegEnd, MessageHead, MessageSummary, NetworkConditions, NodeChange,
+    OperationFailure, OperationStep, Outcome, SpanRange, World,
 };
 
 /// A JSON object that is written field by field, without its closing brace.
@@ -56,7 +56,17 @@ pub(super) fn event(world: &World, out: &mut String) {
     put!(map, event: world.events(), at_us: world.now(), cause: world.cause().0);
     put!(map, nodes: about.fold(NodeSet::EMPTY, NodeSet::union));
     map.put_json("happenings", &format!("[{happenings}]"));
+    if world.lost_legs().next().is_some() {
+        let lost = joined(world.lost_legs().map(|(leg, _)| lost_leg(leg)), ",");
+        map.put_json("lost_for_clients", &format!("[{lost}]"));
+    }
     out.extend([&map.end(), "\n"]);
+}
+
+fn lost_leg(leg: &Leg) -> String {
+    let mut map = ObjectWriter::default();
+    put!(map, operation: leg.operation, attempt: leg.attempt, node: leg.server(), is_reply: leg.to == LegEnd::Client);
+    map.end()
 }
 
 #[derive(Serialize)]

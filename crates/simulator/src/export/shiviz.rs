@@ -58,6 +58,9 @@ impl VectorClocks {
         for leg in world.ended_legs() {
             self.legs.remove(&leg.id);
         }
+        for (leg, _) in world.lost_legs() {
+            self.legs.remove(&leg.id);
+        }
         self.depart(world);
     }
 

@@ -107,6 +107,15 @@ impl ClientLab {
         self.world().trail(number).unwrap()
     }
 
+    fn findings(&self, number: u64) -> Vec<ClientFinding> {
+        Vec::from_iter(
+            self.trail(number)
+                .findings
+                .iter()
+                .map(|&(finding, _)| finding),
+        )
+    }
+
     /// The values of the writes in a server's log, one after the other.
     fn log(&self, server: NodeId) -> String {
         let entries = self
@@ -152,7 +161,7 @@ fn client_tries_the_crashed_leader_and_then_others() {
 
         let number = lab.write(lab.first, "1");
         lab.await_result(number);
-        let findings = &lab.trail(number).findings;
+        let findings = lab.findings(number);
         assert_eq!(findings[0], ClientFinding::Down(lab.first));
         assert_eq!(findings.last(), Some(&ClientFinding::Served(lab.leader())));
         attempts.push(lab.record(number).tries);
@@ -250,7 +259,7 @@ fn read_falls_back_to_another_server() {
         lab.crash(follower);
         let read = lab.read();
         assert_eq!(lab.await_result(read), Response::Value(Some("0".into())));
-        assert_eq!(lab.trail(read).findings, [ClientFinding::Down(follower)]);
+        assert_eq!(lab.findings(read), [ClientFinding::Down(follower)]);
         assert_eq!(
             lab.world().client_beside(lab.first).unwrap().leader(),
             Some(lab.first)
@@ -310,10 +319,7 @@ fn retry_leaves_a_paused_leader() {
             Verb::Retry(number)
         });
         lab.await_result(number);
-        assert_eq!(
-            lab.trail(number).findings[0],
-            ClientFinding::Silent(lab.first)
-        );
+        assert_eq!(lab.findings(number)[0], ClientFinding::Silent(lab.first));
     }
 }
 

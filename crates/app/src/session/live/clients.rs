@@ -94,7 +94,10 @@ pub(super) fn watched(run: &Run) -> Option<Vec<ClientView>> {
 }
 
 fn uses_lab_clients(run: &Run) -> bool {
-    run.script().steps.iter().any(|step| step.verb.is_client_step())
+    run.script()
+        .steps
+        .iter()
+        .any(|step| step.verb.is_client_step())
 }
 
 /// The place of the script's last request. It does not depend on the playhead, so playing never switches the form.

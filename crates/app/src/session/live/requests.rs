@@ -1,7 +1,7 @@
 //! Makes the views of the user's requests.
 
 use flotilla_simulator::scenario::Run;
-use flotilla_simulator::sim::{RequestState, SearchWait, World};
+use flotilla_simulator::sim::{SearchWait, World};
 
 use crate::session::view::{RequestFlaw, RequestSender, RequestView};
 
@@ -32,19 +32,14 @@ fn request_view(run: &Run, number: u64, has_places: bool) -> Option<RequestView>
         _ => None,
     };
 
-    let is_sent = trail.is_some() && matches!(state, Some(RequestState::Sent(_)));
-    let mut legs = world
-        .legs()
-        .filter(|leg| (leg.operation, leg.attempt) == (number, record.tries));
-    let lost = trail.and_then(|trail| trail.lost.as_ref());
     Some(RequestView {
         record: record.clone(),
         sender,
         state,
         connecting,
-        is_travelling: is_sent && legs.any(|leg| !leg.has_result() && leg.arrives > world.now()),
+        is_travelling: world.is_travelling(number),
         is_stuck: world.is_stuck(number) && may_retry(sender, world),
-        has_lost_leg: is_sent && lost.is_some_and(|(leg, ..)| leg.attempt == record.tries),
+        has_lost_leg: world.lost_leg_of(number).is_some(),
         was_already_saved: trail.is_some_and(|trail| trail.was_already_saved),
         flaw: RequestFlaw::of(run, number),
     })

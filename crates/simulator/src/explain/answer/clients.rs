@@ -5,7 +5,7 @@ use flotilla_raft::{NodeId, NodeSet, Refusal, RequestWait, Time};
 use super::hindrances;
 use super::reasoner::Reasoner;
 use super::silence::{self, ended_reign};
-use super::{damage, elections, logs};
+use super::{damage, elections, lab_clients, logs};
 use crate::explain::facts::{EntryStanding, Hindrances, Passage, overlapping_write, reach};
 use crate::explain::narration::short_form;
 use crate::explain::observed::{Career, Circumstance, Period};
@@ -339,6 +339,19 @@ pub(super) fn retry(why: &mut Reasoner<'_>, operation: u64) -> Option<Principle>
         why.say(Reason::SessionGone(operation));
     }
     why.rest_on_request(operation);
+    if why
+        .world
+        .trail(operation)
+        .is_some_and(|trail| trail.was_already_saved)
+    {
+        why.say(Reason::RecognisedRetry(
+            why.world.operation(operation)?.answered_by?,
+            operation,
+        ));
+        if let Some(principle) = lab_clients::loss(why, operation) {
+            return Some(principle);
+        }
+    }
 
     // A transfer, or the end of the first leader, made the retry necessary.
     if let Some((leader, Refusal::HandsOver { to })) =
@@ -367,6 +380,29 @@ pub(super) fn retry(why: &mut Reasoner<'_>, operation: u64) -> Option<Principle>
 
 /// The causes of an operation's state. It has reasons where the truth differs from what its client knows.
 pub(super) fn state_of(why: &mut Reasoner<'_>, operation: u64) -> Option<Principle> {
+    let world = why.world;
+    let Some(trail) = world.trail(operation) else {
+        return state_at_server(why, operation);
+    };
+
+    let record = world.operation(operation)?;
+    let is_searching = world.request_state(operation) == Some(RequestState::WaitsForLeader)
+        || world.is_travelling(operation);
+    if world.lost_leg_of(operation).is_some() {
+        lab_clients::loss(why, operation)
+    } else if trail.was_already_saved
+        && !record.operation.is_read()
+        && matches!(record.outcome, Outcome::Ok(_))
+    {
+        retry(why, operation)
+    } else if is_searching || record.outcome == Outcome::Unknown {
+        lab_clients::search(why, operation)
+    } else {
+        state_at_server(why, operation).or_else(|| lab_clients::search(why, operation))
+    }
+}
+
+fn state_at_server(why: &mut Reasoner<'_>, operation: u64) -> Option<Principle> {
     let record = why.world.operation(operation)?;
     let period = Period::new(record.asked, record.ended.unwrap_or(why.world.now()));
     why.rest_on_request(operation);

@@ -12,6 +12,7 @@ mod damage;
 mod description;
 mod elections;
 mod hindrances;
+mod lab_clients;
 mod lag;
 mod liveness;
 mod logs;
@@ -170,6 +171,8 @@ fn trace_event(why: &mut Reasoner<'_>, question: &WhyQuestion) -> Option<Princip
         WhyQuestion::Read(server, operation) => clients::read(why, server, operation),
         WhyQuestion::Unserved(server, operation) => clients::unserved(why, server, operation),
         WhyQuestion::Retry(operation) => clients::retry(why, operation),
+        WhyQuestion::Search(operation) => lab_clients::search(why, operation),
+        WhyQuestion::NoReply(operation) => lab_clients::loss(why, operation),
         WhyQuestion::Members(leader) => members::change(why, leader),
         WhyQuestion::ChangeWaits(leader) => members::waits(why, leader),
         WhyQuestion::ChangeDropped(leader) => members::dropped(why, leader),

@@ -8,7 +8,7 @@ use super::Sentence;
 use super::happenings::{of_operation, operation_text};
 use crate::explain::observed::{Count, Observers};
 use crate::explain::wording::{
-    AddedLine, Line, Needed, ServerGroup, Share, event_line, on_one_line,
+    AddedLine, Line, Needed, ServerGroup, Share, client_name, event_line,
 };
 use crate::sim::{Happening, MessageHead, MessageSummary, OperationStep, Server, World};
 
@@ -147,7 +147,11 @@ impl DeedReporter {
         told.sort_by_key(|sentence| {
             matches!(
                 sentence,
-                Sentence::Added(AddedLine::Applies(..) | AddedLine::SkipsRetry(..))
+                Sentence::Added(
+                    AddedLine::Applies(..)
+                        | AddedLine::SkipsRetry(..)
+                        | AddedLine::SkipsExpired(..)
+                )
             )
         });
         told
@@ -230,6 +234,13 @@ fn new_state(happening: &Happening, world: &World) -> Vec<AddedLine> {
             deeds.extend(world.server(id).map(has_log))
         }
         Happening::Restarted(id) => deeds.extend(world.server(id).into_iter().flat_map(restart)),
+        Happening::Applied { node, index, .. }
+            if world
+                .happenings()
+                .contains(&Happening::SessionExpired { node, index }) =>
+        {
+            deeds.push(AddedLine::SkipsExpired(node, index))
+        }
         Happening::Applied {
             node,
             index,
@@ -339,6 +350,6 @@ fn result(number: u64, world: &World) -> Option<Sentence> {
         return of_operation(record, OperationStep::Ok, world).map(Sentence::Line);
     }
 
-    let client = on_one_line(world.client(record.client)?.name());
+    let client = client_name(record, world)?;
     Some(AddedLine::Confirmed(client, operation_text(record)).into())
 }

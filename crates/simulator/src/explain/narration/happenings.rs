@@ -6,9 +6,11 @@ use flotilla_text::util::joined::joined;
 
 use super::entries::shortened;
 use super::{Sentence, short_form};
-use crate::explain::wording::{AddedLine, Line, on_one_line};
+use crate::explain::wording::{AddedLine, Line, client_name, on_one_line};
 use crate::sim::kv::{Operation, Response};
-use crate::sim::{Happening, OperationRecord, OperationStep, Outcome, Server, World};
+use crate::sim::{
+    Happening, OperationFailure, OperationRecord, OperationStep, Outcome, Server, World,
+};
 
 /// A real cluster may break the rules, so these lines state a change without its usual reason.
 pub(super) fn of_recorded(node: NodeId, rule: &Rule, world: &World) -> Option<Line> {
@@ -41,6 +43,19 @@ pub(super) fn of_happening(happening: &Happening, world: &World) -> Option<Sente
         Happening::Wiped(node) => Some(AddedLine::Wiped(node).into()),
         Happening::Restarted(node) if is_blank(world.server(node)?) => {
             Some(AddedLine::RestartsEmpty(node).into())
+        }
+        Happening::Operation { number, .. } if world.trail(number).is_some() => None,
+        Happening::Operation {
+            number,
+            step: OperationStep::Failed,
+        } if let Some(record) = world.operation(number)
+            && matches!(
+                record.outcome,
+                Outcome::Failed(OperationFailure::Mismatch(_))
+            ) =>
+        {
+            let key = on_one_line(record.operation.key());
+            Some(AddedLine::Mismatches(operation_text(record), key, number).into())
         }
         _ => line_of(happening, world).map(Sentence::Line),
     }
@@ -133,7 +148,7 @@ pub(super) fn of_operation(
     step: OperationStep,
     world: &World,
 ) -> Option<Line> {
-    let client = || Some(on_one_line(world.client(record.client)?.name()));
+    let client = || client_name(record, world);
 
     match step {
         OperationStep::Asked(_) => Some(match &record.operation {

@@ -5,6 +5,7 @@ mod deeds;
 mod entries;
 mod happenings;
 mod hop_deeds;
+mod lab_clients;
 mod members;
 mod named_entries;
 mod question;

@@ -101,6 +101,7 @@ const fn index_in_added_line(line: &AddedLine) -> Option<LogIndex> {
         | AddedLine::Believes(_, index)
         | AddedLine::Applies(_, index, _)
         | AddedLine::SkipsRetry(_, index)
+        | AddedLine::SkipsExpired(_, index)
         | AddedLine::ServesRead(_, index, _) => Some(*index),
         _ => None,
     }

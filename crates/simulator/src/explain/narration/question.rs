@@ -38,6 +38,8 @@ catalogue! {
         Read(server: NodeId, _operation: u64): "Why could {server} serve the read?";
         Unserved(server: NodeId, _operation: u64): "Why did {server} not serve the request?";
         Retry(_operation: u64): "Why did the retry end like this?";
+        Search(_operation: u64): "Why did the client have to search?";
+        NoReply(_operation: u64): "Why did the client get no reply?";
         Members(_leader: NodeId): "Why did the members change in this way?";
         ChangeWaits(_leader: NodeId): "Why did the membership change not finish?";
         ChangeDropped(leader: NodeId): "Why did {leader} not finish the membership change?";
@@ -221,10 +223,19 @@ impl WhyQuestion {
             Overtaken(ref read, ..) => Self::about_line(&read.0, run)?,
             CannotAsk(server, _) => Self::Unserved(server, operation(world)?),
             Fails(_, request) => Self::Unserved(world.operation(request)?.direct?, request),
+            GetsNoReply(_, request) if world.trail(request).is_some() => Self::Search(request),
             GetsNoReply(_, request) => {
                 let record = world.operation(request)?;
                 Self::Unserved(record.asked_of.or(record.direct)?, request)
             }
+            FindsDown(.., request)
+            | CannotConnect(.., request)
+            | LeavesSilent(.., request)
+            | GetsHint(.., request)
+            | GetsNoHint(.., request)
+            | SearchesInVain(_, request) => Self::Search(request),
+            ResultLost(.., request) | CutLoses(.., request) => Self::NoReply(request),
+            AlreadySaved(.., request) => Self::Retry(request),
             Abandoned(_, server, request) => Self::Unserved(server, request),
 
             ChangesDropped(leader, ..) => Self::ChangeDropped(leader),
@@ -265,6 +276,10 @@ impl WhyQuestion {
             | CountsMissingCopy(..)
             | Applies(..)
             | SkipsRetry(..)
+            | SkipsExpired(..)
+            | WillLoseReply(_)
+            | Retries(..)
+            | SavedFor(..)
             | ServesRead(..)
             | Confirmed(..) => return None,
         })

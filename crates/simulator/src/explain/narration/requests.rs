@@ -6,7 +6,7 @@ use flotilla_raft::{
 use flotilla_text::i18n::{Translated, list};
 
 use super::entries::{is_just_removed, shortened};
-use super::{Sentence, short_form, translated};
+use super::{Sentence, lab_clients, short_form, translated};
 use crate::explain::facts::{EntryStanding, holders, holds_back, is_deaf, overlapping_write, team};
 use crate::explain::observed::dry_run::in_reach;
 use crate::explain::observed::{Count, Observers, OperationEntry, Witness};
@@ -25,6 +25,9 @@ pub(super) fn of_event(world: &World, witness: &Witness) -> Option<Sentence> {
         .happenings()
         .iter()
         .find_map(|happening| match *happening {
+            Happening::Operation { number, step } if world.trail(number).is_some() => {
+                lab_clients::of_step(world.operation(number)?, step, world)
+            }
             Happening::Operation { number, step }
                 if world.requests().any(|request| request == number) =>
             {
@@ -34,7 +37,9 @@ pub(super) fn of_event(world: &World, witness: &Witness) -> Option<Sentence> {
                 world.request_state(world.ended_legs().first()?.operation)?;
                 stuck_at(world.server(node)?, world)
             }
-            Happening::Rule(node, Rule::NotLeader { leader }) => {
+            Happening::Rule(node, Rule::NotLeader { leader })
+                if !world.has_delivered_for_lab_client() =>
+            {
                 let record = world.operation(world.ended_legs().first()?.operation)?;
                 world.request_state(record.number).and(record.direct)?;
                 Some(not_leader(node, record, leader, world))

@@ -88,7 +88,7 @@ impl HeadlineSelector {
     /// `true` for the end of a request that only repeats the headline about its commit, its refusal or its wait.
     pub(super) fn repeats_headline(&self, sentence: &Sentence, run: Observers<'_>) -> bool {
         match *sentence {
-            Sentence::Added(AddedLine::Saved(_, request)) => {
+            Sentence::Added(AddedLine::Saved(_, request) | AddedLine::SavedFor(.., request)) => {
                 let mut entries = run.witness.entries_of(request).flatten();
                 entries
                     .next()

@@ -126,6 +126,8 @@ impl Sentence {
         match *self {
             Self::Added(
                 AddedLine::Saved(_, request)
+                | AddedLine::SavedFor(.., request)
+                | AddedLine::AlreadySaved(.., request)
                 | AddedLine::Abandoned(.., request)
                 | AddedLine::Fails(_, request)
                 | AddedLine::GetsNoReply(_, request)
@@ -179,6 +181,7 @@ impl Sentence {
                 | AddedLine::LacksDisksAndReplies(..)
                 | AddedLine::Overtaken(..)
                 | AddedLine::CannotAsk(..)
+                | AddedLine::LeavesSilent(..)
                 | AddedLine::StepsDown(_),
             ) => Weight::TurningPoint,
             _ if self.is_outcome() || self.is_win() || self.request().is_some() => {

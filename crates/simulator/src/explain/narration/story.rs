@@ -529,9 +529,8 @@ fn committed_write(sentence: &Sentence) -> Option<&str> {
 
 fn saved_write(sentence: &Sentence) -> Option<&str> {
     match sentence {
-        Sentence::Added(AddedLine::Saved(write, _)) | Sentence::Line(Line::SavedOnce(write)) => {
-            Some(write)
-        }
+        Sentence::Added(AddedLine::Saved(write, _) | AddedLine::SavedFor(_, write, _))
+        | Sentence::Line(Line::SavedOnce(write)) => Some(write),
         _ => None,
     }
 }

@@ -101,6 +101,9 @@ impl TurningPoints {
             }
         }
 
+        if !world.client_events().is_empty() {
+            told.extend(super::lab_clients::of_event(world));
+        }
         if !self.changes.is_empty()
             && let Some(lost) = self.changes.take_superseded(run.witness)
             && !lost.servers.is_empty()
@@ -188,7 +191,8 @@ fn reply(record: &OperationRecord, run: Observers<'_>) -> Option<Sentence> {
             return Some(line.without_client_name().into());
         }
         ClientKnowledge::Saved | ClientKnowledge::SavedButLost => {
-            AddedLine::Saved(short_form(&record.operation), record.number)
+            super::lab_clients::saved(record, run.world)
+                .unwrap_or_else(|| AddedLine::Saved(short_form(&record.operation), record.number))
         }
         ClientKnowledge::Refused => AddedLine::Fails(what, record.number),
         ClientKnowledge::NoReplyInTime if is_read => AddedLine::GetsNoReply(what, record.number),

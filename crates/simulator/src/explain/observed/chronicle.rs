@@ -11,8 +11,8 @@ use super::spells::CutBy;
 use super::{Circumstance, Initiator, Leadership, Occasion, Spells};
 use crate::explain::wording::{CauseNote, InWords, Several};
 use crate::sim::{
-    Action, ClockRate, Happening, LossCause, OperationStep, Probability, REQUESTS_MAX, Server,
-    SpanRange, World,
+    Action, ClientEvent, ClockRate, Happening, LossCause, OperationStep, Probability, REQUESTS_MAX,
+    Server, SpanRange, World,
 };
 
 /// A link or a disk is slow if this many trips or writes fill an election timeout. A vote needs two of each.
@@ -109,6 +109,13 @@ impl Chronicle {
         }
 
         let fault = Occasion::now(world, action.unwrap_or(Initiator::RandomFault));
+        if let [ClientEvent::WillLoseReply(beside)] = *world.client_events() {
+            self.spells.mark(
+                Circumstance::LosesReply(beside),
+                CauseNote::LosesReply(beside),
+                fault,
+            );
+        }
         for happening in world.happenings() {
             match *happening {
                 Happening::Sent(_) => {}

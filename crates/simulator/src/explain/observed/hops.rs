@@ -3,6 +3,7 @@
 
 use flotilla_raft::{MessageKind, NodeId, Rule, Time};
 
+use super::client_news;
 use crate::sim::{Happening, LegEnd, MessageHead, OperationStep, Server, World};
 
 /// Follows the events of a run. It never looks ahead, so the stops are the same in both directions.
@@ -37,7 +38,7 @@ impl Hops {
     pub(crate) fn observe(&mut self, world: &World, is_action: bool) {
         self.began = self.end;
 
-        let mut ends = is_action;
+        let mut ends = is_action || client_news(world).next().is_some();
         let mut message = None;
         for happening in world.happenings() {
             match happening {
@@ -54,6 +55,9 @@ impl Hops {
                 Happening::Rule(_, rule) if is_decisive(rule) => ends = true,
                 // Under load, the waves never end.
                 Happening::Rule(..) | Happening::Operation { .. } if world.under_load() => {}
+                // A search stops where its client gets news.
+                Happening::Rule(_, Rule::NotLeader { .. })
+                    if world.has_delivered_for_lab_client() => {}
                 Happening::Rule(node, rule) => match message {
                     Some(head) => self.react(*node, rule, head, world),
                     None => ends = true,

@@ -6,6 +6,7 @@
 
 mod backlog;
 mod chronicle;
+mod client_news;
 pub(crate) mod dry_run;
 mod forecast;
 pub mod hops;
@@ -19,6 +20,7 @@ mod wrong_rules;
 
 pub(crate) use backlog::{Backlog, EmptyDisk, MissedCommit};
 pub(crate) use chronicle::{Chronicle, Intent, Replier, is_slow};
+pub(crate) use client_news::{ClientNews, client_news};
 use flotilla_raft::NodeId;
 pub use forecast::VoteForecast;
 pub(crate) use forecast::{forecast, next_steps};

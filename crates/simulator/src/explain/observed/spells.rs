@@ -26,6 +26,8 @@ pub(crate) enum Circumstance {
 
     // These take no time.
     Compacted(NodeId),
+    /// For the client beside this server.
+    LosesReply(NodeId),
     Membership(NodeId),
     Transfer,
     Lost(NodeId, NodeId),

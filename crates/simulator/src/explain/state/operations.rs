@@ -468,6 +468,9 @@ fn pending(world: &World, record: &OperationRecord, past: OperationHistory) -> O
     match (world.request_state(record.number), record.asked_of) {
         (Some(RequestState::WaitsForLeader), _) => return OperationState::WaitsForLeader,
         (Some(RequestState::Unknown), Some(node)) => return OperationState::Abandoned(node),
+        (_, Some(node)) if world.lost_leg_of(record.number).is_some() => {
+            return OperationState::Abandoned(node);
+        }
         _ => {}
     }
     if record.began.is_none() {

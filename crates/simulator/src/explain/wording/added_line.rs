@@ -5,6 +5,7 @@ use flotilla_text::i18n::{Translated, catalogue};
 
 use super::{EntryName, InWords, Line, Needed, Several, Share};
 use crate::check::{Contradiction, Detail};
+use crate::sim::ClientLetter;
 
 catalogue! {
     /// The extension of [`Line`](super::Line), which is released and cannot grow. A new sentence goes here.
@@ -161,6 +162,7 @@ catalogue! {
         Applies(servers: Several, index: LogIndex, term: Term):
             "{servers} applies entry {index} of term {term}." | "{servers} apply entry {index} of term {term}." for servers;
         SkipsRetry(server: NodeId, index: LogIndex): "{server} skips entry {index}, which is a retry.";
+        SkipsExpired(server: NodeId, index: LogIndex): "{server} skips entry {index}, because its session has expired.";
         ServesRead(leader: NodeId, index: LogIndex, last: LogIndex):
             "{leader} confirms a read with commitIndex {index}, while its log ends at index {last}.";
         /// `what` is an operation, such as "write x=1".
@@ -172,6 +174,20 @@ catalogue! {
         Fails(what: Translated, _request: u64): "The client hears that “{what}” has failed.";
         GetsNoReply(what: Translated, _request: u64): "The client has got no reply to “{what}”, and gives up.";
         Mismatches(what: Translated, key: String, _request: u64): "The client hears that “{what}” has failed: {key} is not as expected.";
+
+        /// `client` is a letter, here and below.
+        FindsDown(client: ClientLetter, server: NodeId, _request: u64): "Client {client} finds {server} down, and looks for another server.";
+        CannotConnect(client: ClientLetter, server: NodeId, _request: u64): "Client {client} cannot connect to {server}, and looks for another server.";
+        LeavesSilent(client: ClientLetter, server: NodeId, _request: u64): "Client {client} has no reply from {server}, and looks for another server.";
+        GetsHint(client: ClientLetter, server: NodeId, leader: NodeId, _request: u64): "{server} points client {client} to {leader}.";
+        GetsNoHint(client: ClientLetter, server: NodeId, _request: u64): "{server} cannot point client {client} to a new leader, so the client pauses.";
+        SearchesInVain(client: ClientLetter, _request: u64): "Client {client} reaches no running leader. It keeps trying, with longer pauses.";
+        WillLoseReply(client: ClientLetter): "The network will lose the next result on its way to client {client}.";
+        ResultLost(client: ClientLetter, what: Translated, _request: u64): "The reply to “{what}” is lost, so client {client} still waits.";
+        CutLoses(client: ClientLetter, server: NodeId, _request: u64): "A message between client {client} and {server} is lost at the cut.";
+        Retries(client: ClientLetter, write: String, _request: u64): "Client {client} retries {write}.";
+        SavedFor(client: ClientLetter, write: String, _request: u64): "Client {client} hears that {write} is saved.";
+        AlreadySaved(server: NodeId, write: String, _request: u64): "{server} recognises the retry of {write}, and replies that it is already saved.";
     }
 }
 

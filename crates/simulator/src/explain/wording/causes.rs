@@ -44,6 +44,7 @@ catalogue! {
         SteppedDown(server: NodeId): "{server} stepped down.";
         Committed(leader: NodeId, index: LogIndex): "{leader} committed entry {index}.";
         CommittedWithout(leader: NodeId, index: LogIndex, server: NodeId): "{leader} committed entry {index} without {server}.";
+        LosesReply(server: NodeId): "The next result for the client beside {server} was to be lost.";
         Compacted(server: NodeId, index: LogIndex): "{server} replaced the entries up to index {index} with a snapshot.";
         /// `deed` is a whole sentence, such as "S1 applies entry 1 of term 1."
         LeftRaft(deed: Translated): "Here the run first differs from Raft: {deed}";

@@ -32,6 +32,7 @@ pub use hosts::{HostEvent, by_host};
 pub use lapse::Lapse;
 pub use line::{EntryFate, EntryName, Line, Topic};
 pub use numbers::ServerGroup;
+pub(crate) use operations::client_name;
 pub use operations::{client_label, leg_arrives, leg_departs, leg_words, on_one_line};
 pub use placeholders::{
     Addressee, InWords, LinkDirection, Needed, OnLinks, Several, Share, Voters,

@@ -9,8 +9,8 @@ use flotilla_text::i18n::{Lang, say};
 use super::{Rounded, Say};
 use crate::sim::kv::{Operation, Response};
 use crate::sim::{
-    ClientLetter, Leg, LegEnd, LegLoad, OperationAnswer, OperationFailure, OperationStep, Outcome,
-    REQUEST_CLIENTS, World,
+    ClientLetter, Leg, LegEnd, LegLoad, OperationAnswer, OperationFailure, OperationRecord,
+    OperationStep, Outcome, REQUEST_CLIENTS, World,
 };
 
 impl Operation {
@@ -54,6 +54,12 @@ pub fn client_label(name: &str, lang: Lang) -> String {
     }
 }
 
+/// The name that follows the word "client": a letter for one of the lab's clients.
+pub(crate) fn client_name(record: &OperationRecord, world: &World) -> Option<String> {
+    let name = world.client(record.client)?.name();
+    Some(on_one_line(&ClientLetter::in_name(name).unwrap_or(name)))
+}
+
 /// A step of an operation, with the data for its sentence.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct OperationLine {
@@ -91,7 +97,14 @@ impl Say for OperationLine {
         let is_yours = self.client.starts_with(REQUEST_CLIENTS);
         let client = client_label(&self.client, lang);
         let what = on_one_line(&self.operation.text(lang));
+        let letter = ClientLetter::in_name(&self.client);
         match self.step {
+            OperationStep::Asked(_) if let Some(client) = letter => {
+                say!(lang, "Client {client} sends “{what}”.", client, what)
+            }
+            OperationStep::Retried if let Some(client) = letter => {
+                say!(lang, "Client {client} retries “{what}”.", client, what)
+            }
             OperationStep::Asked(_) if is_yours => say!(lang, "Your client sends “{what}”.", what),
             OperationStep::Asked(_) => say!(lang, "Client {client} sends “{what}”.", client, what),
             OperationStep::Tried {
@@ -258,7 +271,7 @@ pub fn leg_arrives(leg: &Leg, world: &World) -> Option<String> {
 /// Says that an operation or its answer leaves, or `arrives` at, a client, the proxy or a node.
 pub fn leg_words(leg: &Leg, world: &World, arrives: bool, lang: Lang) -> Option<String> {
     let record = world.operation(leg.operation)?;
-    let client = on_one_line(world.client(record.client)?.name());
+    let client = client_name(record, world)?;
     let operation = on_one_line(&record.operation.text(lang));
     let what = if leg.from == LegEnd::Client || leg.to == LegEnd::Client {
         say!(lang, "“{operation}”", operation)

@@ -492,6 +492,21 @@ catalogue! {
         Unreported: "The server had not yet acknowledged the entry (Figure 2, persistent state).";
         PerhapsReported: "The server may already have acknowledged the entry (Figure 2, persistent state).";
 
+        // The lab's clients.
+        KnowsOnlyReplies(_operation: u64): "Nobody tells a client who the leader is, until it asks (§8).";
+        FoundDown(servers: Several, _operation: u64): "The client found {servers} down.";
+        FoundCutOff(servers: Several, _operation: u64): "A cut kept the client from {servers}.";
+        FoundSilent(servers: Several, _operation: u64): "The client had waited in vain for {servers}.";
+        FoundNoHint(servers: Several, _operation: u64):
+            "{servers} named no leader, or one that the client had just tried." | "{servers} named no leader, or one that the client had just tried." for servers;
+        WasPointed(server: NodeId, leader: NodeId, _operation: u64): "{server} refused the request, and named {leader}.";
+        ResultWasLost(server: NodeId, _operation: u64):
+            "{server} executed the request, but the network lost its reply. The client cannot tell that from a lost request (§8).";
+        LegWasCut(server: NodeId, _operation: u64): "A message between the client and {server} was lost at a cut.";
+        RecognisedRetry(server: NodeId, _operation: u64): "The client's session showed {server} that it had already applied this write.";
+        Searches: "The client is looking for a server that takes this request.";
+        GaveUpRead: "The client got no result in time, and has given up this read.";
+
         // Clients' operations.
         Completed(count: u32):
             "The operation completed in one attempt (§8)." | "The operation completed in {count} attempts (§8)." for count;

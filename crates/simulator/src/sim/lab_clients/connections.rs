@@ -98,7 +98,9 @@ impl World {
     }
 
     fn note_lost(&mut self, leg: Leg, cause: LossCause) {
-        self.lab_clients.trail_mut(leg.operation).lost = Some((leg.clone(), cause, self.now));
+        if self.is_of_last_attempt(&leg) {
+            self.lab_clients.trail_mut(leg.operation).lost = Some((leg.clone(), cause, self.now));
+        }
         self.lab_clients.events.push(ClientEvent::Lost(leg, cause));
     }
 }

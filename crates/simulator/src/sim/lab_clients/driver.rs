@@ -159,13 +159,17 @@ impl World {
 
     /// `true` if the leg belongs to the attempt for which its client waits. A late result is as good as that one's.
     pub(super) fn is_awaited(&self, leg: &Leg) -> bool {
-        let Some(state) = self.request_state(leg.operation) else {
-            return false;
-        };
-        let is_last = self
+        self.is_of_last_attempt(leg)
+            || leg.has_result() && self.request_state(leg.operation).is_some()
+    }
+
+    pub(super) fn is_of_last_attempt(&self, leg: &Leg) -> bool {
+        matches!(
+            self.request_state(leg.operation),
+            Some(RequestState::Sent(_))
+        ) && self
             .operation(leg.operation)
-            .is_some_and(|record| record.tries == leg.attempt);
-        leg.has_result() || is_last && matches!(state, RequestState::Sent(_))
+            .is_some_and(|record| record.tries == leg.attempt)
     }
 
     /// Sends all requests that are due. The `instant` one has no latency, so it arrives while time stands.
@@ -222,9 +226,9 @@ impl World {
             match effect {
                 ClientEffect::Finds(request, finding) => {
                     let findings = &mut self.lab_clients.trail_mut(request).findings;
-                    let is_new = !findings.contains(&finding);
+                    let is_new = findings.iter().all(|&(earlier, _)| earlier != finding);
                     if is_new {
-                        findings.push(finding);
+                        findings.push((finding, self.now));
                     }
                     self.lab_clients.events.push(ClientEvent::Finds {
                         request,

@@ -45,9 +45,9 @@ pub enum ClientEvent {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct RequestTrail {
     pub beside: NodeId,
-    /// Each once, in the order in which they first came.
-    pub findings: Vec<ClientFinding>,
-    /// Its last lost leg, with the time of the loss.
+    /// Each once, with the time at which it first came.
+    pub findings: Vec<(ClientFinding, Time)>,
+    /// The last lost leg for which its client waited, with the time of the loss.
     pub lost: Option<(Leg, LossCause, Time)>,
     pub is_retried: bool,
     /// Its result came from a server that had recognised the retry.
@@ -149,11 +149,6 @@ impl World {
         self.client_beside(self.trail(operation)?.beside)
     }
 
-    /// The client that has sent the newest of these requests.
-    pub fn latest_lab_client(&self) -> Option<&LabClient> {
-        self.client_beside(self.lab_clients.trails.last()?.1.beside)
-    }
-
     /// The sender of an operation. A lab's client has several sessions, and its first stands for all.
     pub fn sender_of(&self, operation: u64) -> Option<ClientId> {
         match self.trail(operation) {
@@ -173,6 +168,30 @@ impl World {
             ClientEvent::Lost(leg, cause) => Some((leg, *cause)),
             _ => None,
         })
+    }
+
+    /// The lost leg of the attempt for which a client still waits, with the time of its loss.
+    pub fn lost_leg_of(&self, operation: u64) -> Option<&(Leg, LossCause, Time)> {
+        self.trail(operation)?
+            .lost
+            .as_ref()
+            .filter(|(leg, ..)| self.is_of_last_attempt(leg))
+    }
+
+    /// `true` while the last attempt of such a request has not reached its server, or a refusal is on its way back.
+    pub fn is_travelling(&self, operation: u64) -> bool {
+        let mut legs = self
+            .legs()
+            .filter(|leg| leg.operation == operation && leg.arrives > self.now);
+        self.trail(operation).is_some()
+            && legs.any(|leg| !leg.has_result() && self.is_of_last_attempt(leg))
+    }
+
+    /// `true` if the last event was the arrival of a leg of such a request.
+    pub(crate) fn has_delivered_for_lab_client(&self) -> bool {
+        self.ended_legs
+            .first()
+            .is_some_and(|leg| self.trail(leg.operation).is_some())
     }
 
     pub fn loses_next_reply(&self, beside: NodeId) -> bool {
@@ -206,6 +225,15 @@ impl World {
         self.lab_client_of(operation).is_some_and(|client| {
             client.pauses(operation) >= SHORT_PAUSES && !self.reaches_leader(client.beside)
         })
+    }
+
+    /// `true` during the first pause of such a search.
+    pub(crate) fn begins_to_search_in_vain(&self, operation: u64) -> bool {
+        self.searches_in_vain(operation)
+            && self.lab_client_of(operation).is_some_and(|client| {
+                client.pauses(operation) == SHORT_PAUSES
+                    && matches!(client.wait(operation), Some((SearchWait::Pausing, _)))
+            })
     }
 
     /// The groups of servers that no message can leave. A link connects if either direction works.

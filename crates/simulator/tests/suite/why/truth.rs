@@ -12,6 +12,7 @@ mod click;
 mod future;
 mod headlines;
 mod history;
+mod lab_clients;
 mod marks;
 mod oracle;
 mod promises;
@@ -65,7 +66,10 @@ fn every_kind_of_sentence_occurs_and_is_true() {
         .chain(runs::RARE_SEEDS.iter().copied())
         .map(runs::lab);
     for lab in labs.chain((0..seeds / 12).map(runs::lab_with_logs)) {
-        runs::act_randomly(Visit::of_scenario(lab, &mut verdicts));
+        runs::act_randomly(Visit::of_scenario(lab, &mut verdicts), runs::USUAL_VERBS);
+    }
+    for lab in (0..seeds / 6).map(runs::lab) {
+        runs::act_randomly(Visit::of_scenario(lab, &mut verdicts), runs::CLIENT_VERBS);
     }
 
     let kinds = [

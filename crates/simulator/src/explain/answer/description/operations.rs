@@ -29,7 +29,19 @@ impl Describe for OperationWhy {
 }
 
 fn situation(operation: &OperationWhy, to: &mut Description<'_>) {
+    let has_lab_client = to
+        .simulated()
+        .is_some_and(|world| world.trail(operation.number).is_some());
+    let has_lost_leg = to
+        .simulated()
+        .is_some_and(|world| world.lost_leg_of(operation.number).is_some());
     match operation.state {
+        // The answer goes on to explain the loss.
+        _ if has_lost_leg => to.say(Reason::Waits),
+        OperationState::WaitsForLeader if has_lab_client => to.say(Reason::Searches),
+        OperationState::Unknown(_) if has_lab_client && operation.reads => {
+            to.say(Reason::GaveUpRead)
+        }
         OperationState::Done { by, after, tries } => {
             if tries > 1 || by.zip(after).is_none() {
                 to.say(Reason::Completed(tries));

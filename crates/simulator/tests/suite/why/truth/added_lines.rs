@@ -3,7 +3,7 @@
 use flotilla_raft::{AppendResult, LogIndex, Node, Rule, VoteRefusal};
 use flotilla_simulator::explain::wording::{AddedLine, Reason};
 use flotilla_simulator::sim::{
-    Happening, MessageSummary, OperationFailure, Outcome, Server, World,
+    Happening, MessageSummary, OperationFailure, OperationStep, Outcome, Server, World,
 };
 
 use super::claims::claims_of;
@@ -14,7 +14,7 @@ use super::headlines::{
 use super::history::{Truth, each, english, ever, now};
 use super::oracle::{is_majority, is_subset};
 use super::reasons::{end, has_campaigned, has_timely_majority, is_stuck_behind};
-use super::{headlines, reasons};
+use super::{headlines, lab_clients, reasons};
 
 claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
     AsksInVain(server, term) => [
@@ -218,7 +218,8 @@ claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
     SnapshotTogether(servers) => [servers.0.len() > 1, at.were(servers.0, |server| server.log().base().0 > LogIndex::ZERO)],
     Believes(servers, index) => [at.were(servers.0, |server| server.commit_index() >= index)],
     Applies(servers, index, term) => [each(servers.0, |server| at.server(server).log().covers(index, term) && at.server(server).last_applied() >= index)],
-    SkipsRetry(server, skipped) => [now!(at, Happening::Applied { node, index, duplicate: true, .. } if (node, index) == (server, skipped))],
+    SkipsRetry(server, skipped) => [now!(at, Happening::Applied { node, index, duplicate: true, .. } if (node, index) == (server, skipped)), !now!(at, Happening::SessionExpired { index, .. } if index == skipped)],
+    SkipsExpired(server, skipped) => [now!(at, Happening::SessionExpired { node, index } if (node, index) == (server, skipped))],
     ServesRead(leader, index, last) => [at.server(leader).log().last_index() == last, index <= at.server(leader).commit_index()],
     Confirmed(_, what) => [at.is_operation(&english(&what), |record| matches!(record.outcome, Outcome::Ok(_)) && record.ended == Some(at.world.now()))],
     Saved(write, request) => [at.is_operation(&write, |record| record.number == request && matches!(record.outcome, Outcome::Ok(_)))],
@@ -226,6 +227,32 @@ claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
         at.is_operation(&write, |record| record.number == request && record.outcome == Outcome::Pending && record.asked_of == Some(server)),
         at.server(server).request_wait(|waiting| World::operation_of(waiting) == request).is_none(),
     ],
+    FindsDown(client, server, request) => [lab_clients::is_of(at, client, request), lab_clients::found_down(at, server, request)],
+    CannotConnect(client, server, request) => [lab_clients::is_of(at, client, request), lab_clients::was_cut_off(at, server, request)],
+    LeavesSilent(client, server, request) => [lab_clients::is_of(at, client, request), lab_clients::has_asked(at, server, request)],
+    GetsHint(client, server, leader, request) => [lab_clients::is_of(at, client, request), lab_clients::was_pointed(at, server, leader, request)],
+    GetsNoHint(client, server, request) => [lab_clients::is_of(at, client, request), lab_clients::was_refused(at, server, request)],
+    SearchesInVain(client, request) => [lab_clients::is_of(at, client, request), lab_clients::reaches_no_leader(at, request)],
+    WillLoseReply(letter) => [at.world.lab_clients().any(|client| client.letter == letter && at.world.loses_next_reply(client.beside))],
+    ResultLost(client, what, request) => [
+        lab_clients::is_of(at, client, request),
+        lab_clients::has_lost(at, request, |leg| leg.has_result()),
+        at.is_operation(&english(&what), |record| record.number == request && record.outcome == Outcome::Pending),
+    ],
+    CutLoses(client, server, request) => [
+        lab_clients::is_of(at, client, request),
+        lab_clients::was_cut_off(at, server, request),
+        lab_clients::has_lost(at, request, |leg| leg.server() == Some(server)),
+    ],
+    Retries(client, _, request) => [
+        lab_clients::is_of(at, client, request),
+        now!(at, Happening::Operation { number, step: OperationStep::Retried } if number == request),
+    ],
+    SavedFor(client, write, request) => [
+        lab_clients::is_of(at, client, request),
+        at.is_operation(&write, |record| record.number == request && matches!(record.outcome, Outcome::Ok(_))),
+    ],
+    AlreadySaved(server, write, request) => [at.is_operation(&write, |record| record.number == request && record.tries > 1 && record.answered_by == Some(server))],
     Fails(what, request) => [at.is_operation(&english(&what), |record| record.number == request && matches!(record.outcome, Outcome::Failed(_)))],
     GetsNoReply(what, request) => [at.is_operation(&english(&what), |record| record.number == request && record.outcome == Outcome::Unknown)],
     Mismatches(what, key, request) => [at.is_operation(&english(&what), |record| {

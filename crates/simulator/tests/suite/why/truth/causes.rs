@@ -54,6 +54,7 @@ claims_of!(CauseNote, CAUSES, fn note(at) {
     SteppedDown(server) => [now!(at, Happening::Rule(id, Rule::StepDown { .. }) if id == server)],
     Committed(leader, index) => [now!(at, Happening::Rule(id, Rule::LeaderCommit { new, .. }) if (id, new) == (leader, index))],
     CommittedWithout(leader, index, server) => [commits_without(at.world, leader, index, server)],
+    LosesReply(beside) => [at.world.loses_next_reply(beside)],
     Compacted(server, last) => [now!(at, Happening::Rule(id, Rule::TakeSnapshot { index }) if (id, index) == (server, last))],
 
     PreVoteOn => [!at.those(|server| server.raft().pre_vote).is_empty()],

@@ -38,6 +38,8 @@ claims_of!(WhyQuestion, QUESTIONS, fn question(at) {
     Read(server, number) => [at.world.operation(number).is_some_and(|record| record.operation.is_read() && record.answered_by == Some(server))],
     Unserved(_, number) => [!is_ok(at, number)],
     Retry(number) => [at.world.operation(number).is_some_and(|record| record.tries > 1)],
+    Search(number) => [at.world.trail(number).is_some(), !is_ok(at, number)],
+    NoReply(number) => [super::lab_clients::has_lost(at, number, |_| true), !is_ok(at, number)],
     Unsent(server) => [now!(at, Happening::Lost(head, LossCause::Unsent) if head.from == server)],
     Empty(server) => [at.server(server).log().is_empty()],
     RandomFault => [at.world.in_chaos() && step_of(at, at.world.events()).is_none()],

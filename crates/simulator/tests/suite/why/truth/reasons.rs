@@ -18,6 +18,7 @@ use super::claims::claims_of;
 use super::future::Replies;
 use super::headlines::has_refused;
 use super::history::{Truth, each, ever, now};
+use super::lab_clients;
 use super::oracle::{is_majority, is_subset, needs};
 
 /// `true` if the clicked operation has had a step with this pattern.
@@ -489,7 +490,17 @@ claims_of!(Reason, REASONS, fn reason(at) {
     AllTimedOut(count) => [count as usize == attempts(at), count as usize == timeouts(at)],
     SomeTimedOut(timed_out, count) => [count as usize == attempts(at), timed_out as usize == timeouts(at)],
     WasDownForIt(server) => [stepped!(at, OperationStep::ConnectionRefused(id) | OperationStep::NodeDown(id) if id == server)],
-    WaitsForLeader => [at.world.request_state(at.operation().number) == Some(RequestState::WaitsForLeader)],
+    KnowsOnlyReplies(request) => [at.world.trail(request).is_some()],
+    FoundDown(servers, request) => [each(servers.0, |server| lab_clients::found_down(at, server, request))],
+    FoundCutOff(servers, request) => [each(servers.0, |server| lab_clients::was_cut_off(at, server, request))],
+    FoundSilent(servers, request) => [each(servers.0, |server| lab_clients::has_asked(at, server, request))],
+    FoundNoHint(servers, request) => [each(servers.0, |server| lab_clients::was_refused(at, server, request))],
+    WasPointed(server, leader, request) => [lab_clients::was_pointed(at, server, leader, request)],
+    ResultWasLost(server, request) => [lab_clients::has_lost(at, request, |leg| leg.has_result() && leg.server() == Some(server))],
+    LegWasCut(server, request) => [lab_clients::was_cut_off(at, server, request), lab_clients::has_lost(at, request, |leg| leg.server() == Some(server))],
+    RecognisedRetry(server, request) => [at.world.operation(request).is_some_and(|record| record.tries > 1 && record.answered_by == Some(server))],
+    GaveUpRead => [at.operation().operation.is_read(), at.operation().outcome == Outcome::Unknown],
+    WaitsForLeader | Searches => [at.world.request_state(at.operation().number) == Some(RequestState::WaitsForLeader)],
     RequestAbandoned(server) => [stepped!(at, OperationStep::ConnectionReset(id) | OperationStep::Refused(id, Refusal::Deposed) if id == server)],
     Deposed(server) => [at.operation().direct == Some(server), has_ever_stepped_down(at, server)],
     Withdrawn(server, time, index) => [!at.has_rafts_rules(), happened_at(at, time.0, |happening| {

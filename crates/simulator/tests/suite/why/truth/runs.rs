@@ -23,7 +23,7 @@ pub const RARE_SEEDS: &[u64] = &[
 const ACTS: u64 = 30;
 
 /// `$V` is often the leader, `$A` is any server, `$D` one that is down or paused, `$R` an open request, and `#` a fresh number.
-const USUAL_VERBS: &[&str] = &[
+pub const USUAL_VERBS: &[&str] = &[
     "request = { put = 'x', value = '#' }",
     "request = { put = 'x', value = '#' }",
     "request = { put = 'x', value = '#', node = '$V' }",
@@ -37,6 +37,21 @@ const USUAL_VERBS: &[&str] = &[
     "heal = true",
     "heal = true",
     "timeout = '$A'",
+    "retry = $R",
+];
+
+/// The usual verbs in the free lab, whose clients stand in the network.
+pub const CLIENT_VERBS: &[&str] = &[
+    "request = { put = 'x', value = '#', beside = 'S1' }",
+    "request = { put = 'x', value = '#', beside = 'S1' }",
+    "request = { put = 'x', value = '#', beside = '$V' }",
+    "request = { get = 'x', beside = '$V' }",
+    "lose_reply = 'S1'",
+    "unplug = '$V'",
+    "restart = 'all'",
+    "isolate = '$V'",
+    "heal = true",
+    "retry = $R",
     "retry = $R",
 ];
 
@@ -294,7 +309,7 @@ fn open_lab(config: Config, seed: u64) -> Scenario {
     lab
 }
 
-pub fn act_randomly(mut visit: Visit<'_>) {
+pub fn act_randomly(mut visit: Visit<'_>, usual: &[&str]) {
     let random = &mut Random(!visit.run().world().seed());
     for number in 0..ACTS {
         let pause = Span::from_millis(pick(random, &[0, 0, 8, 25, 70, 200, 400]));
@@ -311,7 +326,7 @@ pub fn act_randomly(mut visit: Visit<'_>) {
             .servers()
             .iter()
             .find(|server| !server.is_up() || server.is_paused());
-        let verbs = pick(random, &[USUAL_VERBS, USUAL_VERBS, OTHER_VERBS]);
+        let verbs = pick(random, &[usual, usual, OTHER_VERBS]);
         let verb = pick(random, verbs)
             .replace("$A", &any.to_string())
             .replace("$V", &victim.to_string())

@@ -251,7 +251,12 @@ fn tells_outcome(sentence: &Sentence, record: &OperationRecord) -> bool {
         (Sentence::Line(Line::SavedOnce(_)), Outcome::Ok(_)) => !record.operation.is_read(),
         (Sentence::Line(Line::SessionExpired(_)), Outcome::Unknown) => true,
         (
-            Sentence::Added(AddedLine::Saved(_, request) | AddedLine::Overtaken(.., request)),
+            Sentence::Added(
+                AddedLine::Saved(_, request)
+                | AddedLine::SavedFor(.., request)
+                | AddedLine::AlreadySaved(.., request)
+                | AddedLine::Overtaken(.., request),
+            ),
             Outcome::Ok(_),
         )
         | (Sentence::Added(AddedLine::GetsNoReply(_, request)), Outcome::Unknown)

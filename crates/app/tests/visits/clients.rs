@@ -1,0 +1,256 @@
+//! The free lab's form sends from clients that stand in the network.
+
+use std::rc::Rc;
+
+use flotilla_app::Msg;
+use flotilla_app::composer::ComposerMsg;
+use flotilla_app::session::act::Act;
+use flotilla_app::session::view::featured_requests;
+use flotilla_app::what_if::{RunChange, WhatIfMsg};
+use flotilla_simulator::scenario::{ClientStep, Verb};
+use flotilla_simulator::sim::kv::{ClientId, Operation};
+use flotilla_simulator::sim::{Config, World};
+use flotilla_text::i18n::Lang;
+
+use crate::browser::{Tab, node, own_steps, project_file};
+use crate::challenges::hand_out;
+use crate::composer::{choose_goal, grade, students_link};
+use crate::homework::hand_in;
+use crate::worksheets::forecasts;
+
+const FRAME: f64 = 1.0 / 30.0;
+
+fn write(tab: &mut Tab, value: &str) {
+    tab.act(Act::Do(Verb::Operation {
+        client: ClientId(0),
+        operation: Operation::Put {
+            key: "x".into(),
+            value: value.into(),
+        },
+        node: None,
+    }));
+}
+
+fn world(tab: &Tab) -> World {
+    tab.app
+        .session()
+        .timeline(|timeline| timeline.run().world().clone())
+}
+
+/// The form's client has a star.
+fn clients(tab: &Tab) -> String {
+    let view = tab.app.session().view();
+    let names = view.clients.iter().map(|client| {
+        format!(
+            "{}{} {}",
+            client.letter,
+            if client.is_chosen { "*" } else { "" },
+            client.beside
+        )
+    });
+    Vec::from_iter(names).join(", ")
+}
+
+/// The leader S3 has saved x=0 for client A.
+fn lab() -> Tab {
+    let mut tab = Tab::new();
+    tab.act(Act::Halt);
+    tab.run_for(410);
+    assert_eq!(clients(&tab), "");
+    write(&mut tab, "0");
+    tab.run_for(100);
+    tab
+}
+
+/// Client A's x=1 waits at the isolated S3, and client B's x=2 is saved.
+fn parted_lab() -> Tab {
+    let mut tab = lab();
+    tab.act(Act::Do(Verb::Isolate(node(3).into())));
+    write(&mut tab, "1");
+    tab.act(Act::ChooseClient(node(1)));
+    write(&mut tab, "2");
+    tab.run_for(1_000);
+    tab
+}
+
+#[test]
+fn cut_gives_each_side_a_client_and_undo_takes_it_away() {
+    let mut tab = lab();
+    tab.act(Act::Do(Verb::Isolate(node(3).into())));
+    tab.run_for(1_000);
+    assert_eq!(clients(&tab), "A* S3, B S1");
+
+    tab.act(Act::ChooseClient(node(1)));
+    tab.act(Act::Undo);
+    assert_eq!(clients(&tab), "A* S3");
+}
+
+#[test]
+fn form_takes_the_client_on_the_leaders_side() {
+    let mut tab = lab();
+    tab.act(Act::ChooseClient(node(5)));
+    assert_eq!(clients(&tab), "A S3, B* S5");
+    tab.act(Act::Do(Verb::Isolate(node(5).into())));
+    assert_eq!(clients(&tab), "A* S3, B S5");
+}
+
+#[test]
+fn remembered_run_chooses_the_client_of_its_last_request() {
+    let mut tab = parted_lab();
+    tab.act(Act::ChooseClient(node(3)));
+    tab.wait();
+    tab.reload();
+    assert_eq!(clients(&tab), "A S3, B* S1");
+}
+
+#[test]
+fn open_write_hides_no_later_result() {
+    let mut tab = parted_lab();
+    write(&mut tab, "3");
+    let view = tab.app.session().view();
+    let shown = featured_requests(&view.requests, 3);
+    assert_eq!(
+        Vec::from_iter(shown.iter().map(|request| request.record.number)),
+        [2, 4]
+    );
+}
+
+#[test]
+fn opened_file_gets_a_client_beside_its_proxy() {
+    let mut tab = Tab::new();
+    tab.drop_file(
+        "run.toml",
+        &project_file("examples/scenarios/leader_crash.toml"),
+    );
+    tab.run_for(2_000);
+    write(&mut tab, "1");
+    let client = tab.app.session().scene(None).client.unwrap();
+    assert!(client.has_seat);
+    assert_eq!(client.placed.unwrap().len(), 1);
+}
+
+#[test]
+fn run_with_clients_becomes_a_question_a_challenge_and_homework() {
+    let mut lecturer = parted_lab();
+    lecturer.act(Act::Do(ClientStep::lose_reply(node(1))));
+    assert!(!forecasts(&mut lecturer).is_empty());
+    assert!(
+        hand_out(&mut lecturer)
+            .unwrap()
+            .app
+            .session()
+            .is_challenge()
+    );
+
+    let prepared = world(&lecturer);
+    let wanted = [1, 2]
+        .map(node)
+        .into_iter()
+        .find(|&id| Some(id) != prepared.leader())
+        .unwrap();
+    lecturer.follow("teach/homework");
+    lecturer.send(Msg::Composer(ComposerMsg::AddOwnTask));
+    choose_goal(&mut lecturer, &format!("Make {wanted} the leader."));
+
+    let mut student = Tab::open(&Rc::default(), &students_link(&mut lecturer));
+    assert_eq!(world(&student).digest(), prepared.digest());
+    student.act(Act::Do(ClientStep::lose_reply(node(3))));
+    assert_eq!(own_steps(student.app.session()), []);
+
+    student.act(Act::Do(Verb::Timeout(wanted.into())));
+    student.run_for(500);
+    hand_in(&mut student, "Ana");
+    assert_eq!(grade(&mut lecturer, &[&student.clipboard]), [(1, vec![])]);
+}
+
+#[test]
+fn comparison_outlasts_a_clients_pause() {
+    for wait in [5_000, 5_500, 6_000] {
+        let mut tab = lab();
+        for server in 1..=3 {
+            tab.crash(server);
+        }
+        write(&mut tab, "1");
+        tab.run_for(wait);
+        tab.act(Act::Click(node(1)));
+
+        tab.send(Msg::WhatIf(WhatIfMsg::Ask(Some(RunChange::PreVote(true)))));
+        for _ in 0..50 {
+            tab.send(Msg::Tick(FRAME));
+        }
+        assert_eq!(world(&tab).tally().ok, 2, "after {wait} ms");
+    }
+}
+
+/// Plays until no request is open. Returns the seconds on the screen, and prints the headlines.
+fn seconds_until_saved(tab: &mut Tab) -> f64 {
+    tab.act(Act::Play);
+    let mut seconds = 0.0;
+    let mut headline = String::new();
+    while world(tab).tally().pending > 0 && seconds < 60.0 {
+        let shown = tab.app.session().view().narration.say(Lang::English);
+        if shown != headline {
+            println!("{seconds:4.1} {shown}");
+            headline = shown;
+        }
+        tab.app.session().tick(FRAME);
+        seconds += FRAME;
+    }
+    tab.run_for(200);
+    seconds
+}
+
+#[test]
+fn writes_are_saved_within_seconds_on_the_screen() {
+    let mut seconds = [const { Vec::new() }; 3];
+    for seed in 1..=21 {
+        let mut tab = Tab::new();
+        tab.act(Act::NewRun {
+            config: Box::new(Config::fresh()),
+            seed,
+        });
+        tab.run_for(1_000);
+
+        for (position, seconds) in seconds.iter_mut().enumerate() {
+            if position == 1 {
+                tab.act(Act::Click(world(&tab).leader().unwrap()));
+            }
+            write(&mut tab, &position.to_string());
+            seconds.push(seconds_until_saved(&mut tab));
+        }
+    }
+
+    let [first, after_crash, later] = seconds.map(|mut seconds| {
+        seconds.sort_by(f64::total_cmp);
+        seconds[seconds.len() / 2]
+    });
+    println!("medians: first {first:.1}, after a crash {after_crash:.1}, later {later:.1}");
+    assert!(first <= 2.5 && after_crash <= 12.0 && later <= 3.5);
+}
+
+#[test]
+fn long_pause_passes_quickly_once_a_leader_is_in_reach() {
+    let mut tab = lab();
+    tab.act(Act::Do(Verb::ManualTimeouts(true)));
+    tab.act(Act::Do(Verb::Isolate(node(5).into())));
+    tab.act(Act::ChooseClient(node(5)));
+    write(&mut tab, "1");
+    tab.run_for(10_000);
+
+    let rest = |tab: &Tab| {
+        let world = world(tab);
+        world
+            .lab_client_of(2)?
+            .wait(2)
+            .map(|(_, end)| end.since(world.now()).0)
+    };
+    while rest(&tab) < Some(1_500_000) {
+        tab.run_for(50);
+    }
+    tab.act(Act::Do(Verb::Heal(None)));
+    tab.act(Act::Play);
+    for _ in 0..60 {
+        tab.app.session().tick(1.0 / 60.0);
+    }
+    assert!(rest(&tab) < Some(100_000), "{:?}", rest(&tab));
+}

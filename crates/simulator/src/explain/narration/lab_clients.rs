@@ -1,0 +1,87 @@
+//! The sentences about the lab's clients. A search gets one where it begins, and one where a hint ends it.
+
+use super::happenings::{of_operation, operation_text};
+use super::{Sentence, short_form};
+use crate::explain::observed::{ClientNews, client_news};
+use crate::explain::wording::{AddedLine, Line};
+use crate::sim::{ClientEvent, ClientFinding, EventId, OperationRecord, OperationStep, World};
+
+/// The sentences for what no happening of the last event tells.
+pub(super) fn of_event(world: &World) -> Vec<Sentence> {
+    if let [ClientEvent::WillLoseReply(beside)] = *world.client_events() {
+        return vec![AddedLine::WillLoseReply(world.letter_beside(beside)).into()];
+    }
+    let lines = client_news(world).filter_map(|(request, news)| of_news(request, news, world));
+    lines.map(Sentence::Added).collect()
+}
+
+fn of_news(request: u64, news: ClientNews, world: &World) -> Option<AddedLine> {
+    let client = world.lab_client_of(request)?.letter;
+    let record = world.operation(request)?;
+    let finding = match news {
+        ClientNews::Finding(finding) => finding,
+        ClientNews::InVain => return Some(AddedLine::SearchesInVain(client, request)),
+        ClientNews::LostResult => {
+            return Some(AddedLine::ResultLost(
+                client,
+                operation_text(record),
+                request,
+            ));
+        }
+        ClientNews::LostMessage(server) => {
+            return Some(AddedLine::CutLoses(client, server, request));
+        }
+    };
+
+    Some(match finding {
+        ClientFinding::Down(server) => AddedLine::FindsDown(client, server, request),
+        ClientFinding::Unreachable(server) => AddedLine::CannotConnect(client, server, request),
+        ClientFinding::Silent(server) => AddedLine::LeavesSilent(client, server, request),
+        ClientFinding::Hint { by, leader } => AddedLine::GetsHint(client, by, leader, request),
+        ClientFinding::NoHint(server) | ClientFinding::UselessHint { by: server, .. } => {
+            AddedLine::GetsNoHint(client, server, request)
+        }
+        ClientFinding::Crashed(server) | ClientFinding::SteppedDown(server) => {
+            AddedLine::Abandoned(short_form(&record.operation), server, request)
+        }
+        ClientFinding::Served(_) => return None,
+    })
+}
+
+/// The sentence for a step of such a client's request. The single attempts get none.
+pub(super) fn of_step(
+    record: &OperationRecord,
+    step: OperationStep,
+    world: &World,
+) -> Option<Sentence> {
+    let number = record.number;
+    let trail = world.trail(number)?;
+    let client = world.letter_beside(trail.beside);
+    let write = short_form(&record.operation);
+    let is_press = world.cause() == EventId::default();
+
+    Some(match step {
+        OperationStep::Asked(_) => match record.asked_of {
+            Some(server) if world.server(server)?.is_paused() => {
+                Line::WaitsAtPaused(operation_text(record), server).into()
+            }
+            _ => of_operation(record, step, world)?.into(),
+        },
+        OperationStep::Retried if is_press => AddedLine::Retries(client, write, number).into(),
+        OperationStep::SessionExpired(_) if record.ended.is_some() => {
+            Line::SessionExpired(write).into()
+        }
+        _ => return None,
+    })
+}
+
+/// The sentence for a saved write, if one of these clients has sent it.
+pub(super) fn saved(record: &OperationRecord, world: &World) -> Option<AddedLine> {
+    let trail = world.trail(record.number)?;
+    let write = short_form(&record.operation);
+    Some(if trail.was_already_saved {
+        AddedLine::AlreadySaved(record.answered_by?, write, record.number)
+    } else {
+        AddedLine::SavedFor(world.letter_beside(trail.beside), write, record.number)
+    })
+}

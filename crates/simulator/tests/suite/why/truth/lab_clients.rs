@@ -1,0 +1,84 @@
+//! The facts about the lab's clients, from the legs that have travelled.
+
+use flotilla_raft::{NodeId, Refusal};
+use flotilla_simulator::sim::{ClientLetter, Leg, LegEnd, LegLoad, OperationAnswer};
+
+use super::history::Truth;
+
+pub fn is_of(at: &Truth<'_>, client: ClientLetter, request: u64) -> bool {
+    at.world
+        .lab_client_of(request)
+        .is_some_and(|sender| sender.letter == client)
+}
+
+/// `true` if such a reply from the server has reached the request's client.
+fn has_heard(
+    at: &Truth<'_>,
+    server: NodeId,
+    request: u64,
+    fits: impl Fn(&OperationAnswer) -> bool,
+) -> bool {
+    let mut legs = at.worlds.iter().flat_map(|(world, _)| world.ended_legs());
+    legs.any(|leg| {
+        leg.operation == request
+            && leg.from == LegEnd::Node(server)
+            && matches!(&leg.load, LegLoad::Answer { answer, .. } if fits(answer))
+    })
+}
+
+pub fn found_down(at: &Truth<'_>, server: NodeId, request: u64) -> bool {
+    has_heard(at, server, request, |answer| {
+        matches!(
+            answer,
+            OperationAnswer::ConnectionRefused | OperationAnswer::ConnectionReset
+        )
+    })
+}
+
+pub fn was_refused(at: &Truth<'_>, server: NodeId, request: u64) -> bool {
+    has_heard(at, server, request, |answer| {
+        matches!(answer, OperationAnswer::Refused(_))
+    })
+}
+
+pub fn was_pointed(at: &Truth<'_>, server: NodeId, leader: NodeId, request: u64) -> bool {
+    has_heard(
+        at,
+        server,
+        request,
+        |answer| matches!(*answer, OperationAnswer::Refused(Refusal::NotLeader { leader: Some(to) } | Refusal::HandsOver { to }) if to == leader),
+    )
+}
+
+pub fn was_cut_off(at: &Truth<'_>, server: NodeId, request: u64) -> bool {
+    let beside = at.world.trail(request).unwrap().beside;
+    at.worlds.iter().any(|(world, _)| {
+        world.server(server).is_some()
+            && !(world.carries(beside, server) && world.carries(server, beside))
+    })
+}
+
+/// `true` if any request of the same client has gone to the server.
+pub fn has_asked(at: &Truth<'_>, server: NodeId, request: u64) -> bool {
+    let mut legs = at
+        .worlds
+        .iter()
+        .flat_map(|(world, _)| world.departed_legs());
+    legs.any(|leg| {
+        leg.to == LegEnd::Node(server)
+            && at.world.sender_of(leg.operation) == at.world.sender_of(request)
+    })
+}
+
+pub fn has_lost(at: &Truth<'_>, request: u64, fits: impl Fn(&Leg) -> bool) -> bool {
+    let mut legs = at.worlds.iter().flat_map(|(world, _)| world.lost_legs());
+    legs.any(|(leg, _)| leg.operation == request && fits(leg))
+}
+
+pub fn reaches_no_leader(at: &Truth<'_>, request: u64) -> bool {
+    let beside = at.world.trail(request).unwrap().beside;
+    let leaders = at.those(|server| server.is_leader() && !server.is_paused());
+    leaders
+        .iter()
+        .all(|leader| !at.world.carries(beside, leader) || !at.world.carries(leader, beside))
+}
