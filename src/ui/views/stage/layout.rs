@@ -347,7 +347,17 @@ impl Layout {
             .unwrap_or(curves[0])
     }
 
-    /// A client stands outside the ring, so its way swerves to either side: around servers, and if possible around rivers.
+    /// Counts among a few points of a curve.
+    fn points_on_labels(&self, curve: Curve) -> usize {
+        let points = (1..16).map(|step| curve.at(f64::from(step) / 16.0));
+        let is_on_label = |&point: &Point| {
+            (0..self.seats.len())
+                .any(|seat| self.label_distance(seat, point) < self.sizes.text / 2.0)
+        };
+        points.filter(is_on_label).count()
+    }
+
+    /// A client stands outside the ring, so its way swerves to either side: around rivers, servers and labels.
     fn swerving(&self, start: Point, end: Point, to: usize) -> Curve {
         let control = |aside: f64| {
             start
@@ -363,6 +373,7 @@ impl Layout {
                 leaves_stage,
                 self.rivers.crossing(curve).is_some(),
                 self.passes_over(curve, to, to),
+                self.points_on_labels(curve),
             )
         });
         best.unwrap_or(curves[0])

@@ -4,7 +4,6 @@
 use flotilla_app::session::names::ServerNames;
 use flotilla_app::session::view::Label;
 use flotilla_raft::{NodeId, Term, Time};
-use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::scenario::lesson::{PicturePart, PictureParts};
 use flotilla_simulator::sim::kv::Operation;
 use flotilla_text::i18n::Lang;

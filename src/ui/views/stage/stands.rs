@@ -15,8 +15,11 @@ const DISTANCES: u32 = 12;
 /// On a narrower stage, a button of the page stands in the upper right corner.
 const PHONE_WIDTH: f64 = 430.0;
 const CORNER_BUTTON: f64 = 48.0;
-/// The wrong bank is worse than an overlap of so many pixels.
-const WRONG_BANK: f64 = 100.0;
+/// The cost of a stand counts in pixels from its best distance. These are the costs of a pixel that covers something, of a
+/// pixel in the water, and of the wrong bank.
+const OVERLAP: f64 = 200.0;
+const WATER: f64 = 6.0;
+const WRONG_BANK: f64 = 100.0 * OVERLAP;
 
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(super) struct Stand {
@@ -76,21 +79,22 @@ impl Layout {
                         is_narrow,
                         self.sizes,
                     ));
-                    stands.push((self.awkwardness(&stand, seat), stand));
+                    let cost = self.awkwardness(&stand, seat) + OVERLAP * self.covered(&stand);
+                    stands.push((cost, stand));
                 }
             }
         }
         stands.sort_by(|one, other| one.0.total_cmp(&other.0));
 
-        // Measuring the rivers is slow, so the search ends at the first stand that covers nothing.
+        // Measuring the rivers is slow, so only a stand that may still be the best is measured.
         let mut best = (f64::MAX, None);
-        for (_, stand) in stands {
-            let mut covered = self.covered_land(&stand);
-            if covered < best.0 {
-                covered += self.covered_water(&stand, seat);
+        for (on_land, stand) in stands {
+            if on_land >= best.0 {
+                break;
             }
-            if covered < best.0 {
-                best = (covered, Some(stand));
+            let cost = on_land + self.wetness(&stand, seat);
+            if cost < best.0 {
+                best = (cost, Some(stand));
             }
         }
         best.1
@@ -122,11 +126,11 @@ impl Layout {
             + 2.0 * (1.3 * length - to_other).max(0.0)
             + 30.0 * text * (1.1 - self.outwardness(stand.middle)).max(0.0)
             + 2.0 * text * f64::from(is_behind_label)
-            + 8.0 * text * f64::from(stand.is_narrow)
+            + 14.0 * text * f64::from(stand.is_narrow)
     }
 
     /// The sum of its overlaps with the servers, their labels and buttons, and the other clients, in pixels.
-    fn covered_land(&self, stand: &Stand) -> f64 {
+    fn covered(&self, stand: &Stand) -> f64 {
         let sizes = self.sizes;
         let radius = sizes.radius(1.0);
         let mut covered = stand.overlap(self.client, (3.0 * sizes.pill().0, sizes.pill().1)) / 10.0;
@@ -160,8 +164,7 @@ impl Layout {
         covered + others.sum::<f64>()
     }
 
-    /// Wet feet hide nothing, so they count little.
-    fn covered_water(&self, stand: &Stand, seat: Point) -> f64 {
+    fn wetness(&self, stand: &Stand, seat: Point) -> f64 {
         if self
             .rivers
             .crossing(Curve::straight(seat, stand.middle))
@@ -171,7 +174,7 @@ impl Layout {
         }
         let water = self.rivers.courses.iter().flatten();
         let depths = water.map(|&middle| self.rivers.width / 2.0 - stand.distance(middle));
-        depths.fold(0.0, f64::max) / 4.0
+        WATER * depths.fold(0.0, f64::max)
     }
 }
 
@@ -203,7 +206,7 @@ mod tests {
                 for stand in &layout.stands {
                     let case = format!("{stand:?} of {count} on {stage:?}");
                     let own = layout.seats[layout.position_of(stand.beside)];
-                    assert!(layout.covered_water(stand, own) < WRONG_BANK, "{case}");
+                    assert!(layout.wetness(stand, own) < WRONG_BANK, "{case}");
                     for &seat in &layout.seats {
                         assert!(stand.distance(seat) >= layout.sizes.radius(1.0), "{case}");
                         assert!(
