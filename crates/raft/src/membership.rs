@@ -56,6 +56,11 @@ impl PendingChanges {
         self.leaving
     }
 
+    pub(super) fn waits_for(&self, learner: NodeId) -> bool {
+        self.catch_up
+            .is_some_and(|round| round.learners.contains(learner))
+    }
+
     pub(super) fn into_waiting(self) -> impl Iterator<Item = MembershipChange> {
         self.waiting.into_iter()
     }
@@ -202,8 +207,8 @@ impl<C: Clone> State<C> {
     }
 
     /// Returns `true` if the learners got all entries of a round within an election timeout. Then
-    /// they hardly delay commits when they get their vote (dissertation §4.2.1). A learner that lacks
-    /// nothing has caught up, even if it is down.
+    /// they hardly delay commits when they get their vote (dissertation §4.2.1). A silent learner may
+    /// be down, so it has to reply first, even if it lacks nothing.
     fn has_caught_up(&self, leader: &mut Leader, learners: NodeSet, out: &mut Output<C>) -> bool {
         let now = self.now;
         let target = self.log.last_index();
@@ -221,7 +226,7 @@ impl<C: Clone> State<C> {
             });
             if learners
                 .iter()
-                .any(|id| leader.match_index(id) < Some(round.target))
+                .any(|id| leader.match_index(id) < Some(round.target) || !self.hears(leader, id))
             {
                 return false;
             }
@@ -254,7 +259,8 @@ impl<C: Clone> State<C> {
         for id in round.learners.iter() {
             let progress = &leader.progress[id.index()];
             let is_silent = self.now.since(progress.heard_at()) >= patience;
-            if progress.match_index() < round.target && (is_silent || round.number > MAX_ROUNDS) {
+            let is_slow = progress.match_index() < round.target && round.number > MAX_ROUNDS;
+            if is_silent || is_slow {
                 learners.insert(id);
             }
         }
@@ -312,12 +318,16 @@ impl<C: Clone> State<C> {
 
     /// "The leader steps down (returns to follower state) once it has committed the C_new log
     /// entry" (§6). It orders a follower with the whole log to campaign at once (dissertation
-    /// §3.10).
+    /// §3.10). During a transfer, that can only be its target: two successors would split the vote.
     fn retire(&mut self, leader: &mut Leader, out: &mut Output<C>) -> LeaderFlow {
         let index = self.configuration_index();
         out.rules.push(Rule::LeaderRemoved { index });
         let has_all = |&id: &NodeId| leader.match_index(id) == Some(self.log.last_index());
-        let successor = self.configuration.voters().iter().find(has_all);
+        let eligible = match leader.transfer {
+            Some(transfer) => transfer.to.into(),
+            None => self.configuration.voters(),
+        };
+        let successor = eligible.iter().find(has_all);
         self.heartbeat_all(leader, out);
         if let Some(to) = successor {
             out.rules.push(Rule::SendTimeoutNow { to });

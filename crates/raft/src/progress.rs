@@ -39,12 +39,15 @@ enum Probe {
     Unanswered,
 }
 
-/// A snapshot on its way to a follower. The leader finishes sending it even if it takes newer ones
-/// meanwhile.
+/// A snapshot on its way to a follower. Once the follower has a part of it, the leader finishes
+/// sending it even if it takes newer ones meanwhile.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(super) struct OutgoingSnapshot {
     snapshot: Snapshot,
     acked_bytes: u64,
+    /// The last index of the first snapshot that was sent. A follower with a slow disk may confirm
+    /// that one after the leader has replaced it.
+    first_sent: LogIndex,
 }
 
 impl OutgoingSnapshot {
@@ -201,7 +204,7 @@ impl Progress {
     pub(super) fn matched(&mut self, index: LogIndex) -> bool {
         // An acknowledgement from before the snapshot does not prove that the snapshot has arrived.
         let sending = self.outgoing_snapshot();
-        if sending.is_none_or(|sending| sending.snapshot.last_index <= index) {
+        if sending.is_none_or(|sending| sending.first_sent <= index) {
             self.mode = Mode::Replicate;
         }
         self.loss_check = LossCheck::Idle;
@@ -269,10 +272,24 @@ impl Progress {
 
     pub(super) fn send_snapshot(&mut self, snapshot: Snapshot) {
         self.mode = Mode::Snapshot(Box::new(OutgoingSnapshot {
+            first_sent: snapshot.last_index,
             snapshot,
             acked_bytes: 0,
         }));
         self.inflight.clear();
+    }
+
+    /// Returns `true` if `newest` replaces an older snapshot of which the follower has acknowledged
+    /// no byte.
+    pub(super) fn replace_snapshot(&mut self, newest: &Snapshot) -> bool {
+        if let Mode::Snapshot(sending) = &mut self.mode
+            && sending.acked_bytes == 0
+            && sending.snapshot.last_index < newest.last_index
+        {
+            sending.snapshot = newest.clone();
+            return true;
+        }
+        false
     }
 
     /// Records how much the follower has of the snapshot that ends at `last_index`. Returns `true` if the

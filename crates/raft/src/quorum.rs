@@ -11,7 +11,6 @@ use super::effect::{Effect, Output};
 use super::leader::{Leader, LeaderFlow, StepDown};
 use super::message::{Body, Message};
 use super::node::Node;
-use super::progress::Progress;
 use super::rule::{CountedIn, Rule, VoteRefusal};
 use super::state::State;
 use super::types::{NodeId, Term};
@@ -48,14 +47,19 @@ impl<C: Clone> State<C> {
         Break(StepDown)
     }
 
-    /// Returns `true` if a majority has answered within the longest election timeout. In a healthy
+    /// Returns `true` if the follower has answered within the longest election timeout. In a healthy
     /// cluster, the gap between two answers may exceed the shortest one.
+    pub(super) fn hears(&self, leader: &Leader, follower: NodeId) -> bool {
+        leader
+            .progress
+            .get(follower.index())
+            .is_some_and(|progress| {
+                self.now.since(progress.heard_at()) < self.settings.election_timeout_max
+            })
+    }
+
     fn hears_majority(&self, leader: &Leader) -> bool {
-        let is_recent = |progress: &Progress| {
-            self.now.since(progress.heard_at()) < self.settings.election_timeout_max
-        };
-        let is_heard =
-            |&id: &NodeId| id == self.id || leader.progress.get(id.index()).is_some_and(is_recent);
+        let is_heard = |&id: &NodeId| id == self.id || self.hears(leader, id);
         let heard = self.configuration.electorate().iter().filter(is_heard);
         self.configuration.for_commits().is_quorum(heard.collect())
     }

@@ -133,6 +133,7 @@ impl<C: Clone> State<C> {
         }
         let progress = &leader.progress[peer.index()];
         if progress.outgoing_snapshot().is_some() && self.peers(leader).contains(peer) {
+            self.renew_snapshot(leader, peer, out);
             return self.send_chunk(leader, peer);
         }
         if self.needs_snapshot(leader, peer) {
@@ -230,6 +231,9 @@ impl<C: Clone> State<C> {
             out.rules.push(Rule::MatchAdvanced { of, match_index });
             self.advance_commit_index(leader, out)?;
             // A learner may have caught up now.
+            self.advance_membership(leader, out);
+        } else if leader.changes.waits_for(of) {
+            // The learner may lack nothing, and have been silent until now.
             self.advance_membership(leader, out);
         }
         Continue(())

@@ -211,6 +211,20 @@ impl<C: Clone> State<C> {
         }
     }
 
+    /// A follower that has been away should not begin with an obsolete snapshot. One that replies
+    /// keeps its snapshot, because newer ones could restart a slow transfer for ever.
+    pub(super) fn renew_snapshot(&self, leader: &mut Leader, peer: NodeId, out: &mut Output<C>) {
+        if let Some(snapshot) = self.snapshots.latest()
+            && !self.hears(leader, peer)
+            && leader.progress[peer.index()].replace_snapshot(snapshot)
+        {
+            out.rules.push(Rule::SendSnapshot {
+                to: peer,
+                last_index: snapshot.last_index,
+            });
+        }
+    }
+
     /// "Leaders always send chunks in order" (Figure 13), each after the answer to the last one.
     pub(super) fn send_chunk(&mut self, leader: &Leader, peer: NodeId) {
         if let Some(sending) = leader.progress[peer.index()].outgoing_snapshot() {

@@ -33,15 +33,16 @@ impl Transfer {
 impl<C: Clone> State<C> {
     /// Only another voter can take over.
     ///
-    /// A repeated request starts the timeout again, so repetitions can block writes for ever. etcd
-    /// ignores a repetition.
+    /// Like etcd, the leader ignores a request for the transfer that is under way. Starting its
+    /// timeout again would block writes, and put off CheckQuorum.
     pub(super) fn transfer_leadership(
         &mut self,
         leader: &mut Leader,
         to: NodeId,
         out: &mut Output<C>,
     ) {
-        if to == self.id || !self.configuration.voters().contains(to) {
+        let is_repeated = leader.transfer.is_some_and(|transfer| transfer.to == to);
+        if is_repeated || to == self.id || !self.configuration.voters().contains(to) {
             return;
         }
         leader.transfer = Some(Transfer {
