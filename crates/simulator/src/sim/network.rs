@@ -121,14 +121,6 @@ impl Link {
             last_arrival: Time::ZERO,
         }
     }
-
-    /// Returns the arrival of a message that takes until `earliest`: later if the link keeps the
-    /// order.
-    fn arrival(&mut self, earliest: Time, reorder: bool) -> Time {
-        let latest = self.last_arrival.max(earliest);
-        self.last_arrival = latest;
-        if reorder { earliest } else { latest }
-    }
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -202,7 +194,7 @@ impl Network {
             let third = earliest.since(now).as_micros() / 3;
             now + Span(third + link.random.below(third + 1))
         });
-        let arrives = link.arrival(earliest, conditions.reorder);
+        let arrives = self.arrival(&message, now, earliest, conditions);
         let flight = self.new_flight(message, now, arrives, dies, cause);
         self.launch(flight)
     }
@@ -221,13 +213,59 @@ impl Network {
         let cause = original.cause;
 
         let earliest = now + original.arrives.since(original.sent);
-        let reorder = self.conditions(message.from, message.to).reorder;
-        let link = self.link_mut(message.from, message.to);
-        let arrives = link.arrival(earliest, reorder);
+        let arrives = if original.is_held() {
+            // The copy is held, too, so other messages overtake it.
+            earliest
+        } else {
+            let conditions = self.conditions(message.from, message.to);
+            self.arrival(&message, now, earliest, conditions)
+        };
 
         let copy = self.new_flight(message, now, arrives, None, cause);
         let head = copy.head();
         Some((self.launch(copy), head, cause))
+    }
+
+    /// Returns the arrival of a message that takes until `earliest`: later if its link keeps the
+    /// order.
+    fn arrival(
+        &mut self,
+        message: &Message<SharedCommand>,
+        now: Time,
+        earliest: Time,
+        conditions: NetworkConfig,
+    ) -> Time {
+        if !conditions.reorder {
+            self.unblock(message.from, message.to, now + conditions.latency.high());
+        }
+
+        let link = self.link_mut(message.from, message.to);
+        link.last_arrival = link.last_arrival.max(earliest);
+        if conditions.reorder {
+            earliest
+        } else {
+            link.last_arrival
+        }
+    }
+
+    /// Slow messages no longer hold up their link once they are lost or delivered. A message is
+    /// slow if it arrives after `usual`; the digests of saved runs depend on all shorter waits.
+    fn unblock(&mut self, from: NodeId, to: NodeId, usual: Time) {
+        let last = self.link_mut(from, to).last_arrival;
+        if last <= usual {
+            return;
+        }
+
+        let ahead = || {
+            self.messages()
+                .filter(|flight| flight.message.from == from && flight.message.to == to)
+                .map(Flight::arrives)
+                .filter(|&arrives| arrives <= last)
+        };
+        if ahead().all(|arrives| arrives <= usual) {
+            let remaining = ahead().max().unwrap_or_default();
+            self.link_mut(from, to).last_arrival = remaining;
+        }
     }
 
     /// Draws whether the link duplicates the next message.

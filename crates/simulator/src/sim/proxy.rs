@@ -6,12 +6,12 @@
 
 use std::collections::BTreeMap;
 
-use flotilla_raft::{NodeId, NodeSet, Refusal, Span, Time};
+use flotilla_raft::{Configuration, Node, NodeId, NodeSet, Refusal, Span, Time};
 
 use super::config::{ProxyConfig, ReadFrom};
 use super::digest::Digest;
 use super::legs::OperationAnswer;
-use crate::sim::kv::Operation;
+use crate::sim::kv::{Operation, SharedCommand};
 
 /// After one timeout, the proxy asks that node last for this many timeout periods.
 const SUSPICION_TIMEOUTS: u64 = 4;
@@ -109,6 +109,24 @@ impl Proxy {
 
     pub(super) const fn last_declined(&self) -> Option<DeclinedHint> {
         self.last_declined
+    }
+
+    /// The voters, and a leader without an entry of its own term. If that leader has no vote, only
+    /// a write lets it commit its removal and step down (§5.4.2). With `follow_hints`, a hint
+    /// leads there anyway.
+    pub(super) fn known_nodes(
+        &self,
+        configuration: Configuration,
+        leader: Option<&Node<SharedCommand>>,
+    ) -> NodeSet {
+        let mut nodes = configuration.electorate();
+        if let Some(leader) = leader
+            && leader.log().last_term() < leader.current_term()
+            && !self.config.follow_hints
+        {
+            nodes.insert(leader.id());
+        }
+        nodes
     }
 
     /// Returns the operations that wait for an answer of `node`, each with its attempt.

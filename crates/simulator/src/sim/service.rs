@@ -235,7 +235,8 @@ impl World {
 
     /// The nodes that the proxy knows.
     fn voters(&self) -> NodeSet {
-        self.configuration().electorate()
+        let leader = self.leader().and_then(|id| self.servers[id].node());
+        self.proxy.known_nodes(self.configuration(), leader)
     }
 }
 
