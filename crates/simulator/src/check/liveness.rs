@@ -10,7 +10,7 @@ use flotilla_raft::{LogIndex, Node, NodeId, NodeSet, Rule, Span, Time};
 use promise::servers;
 
 use super::detail::Detail;
-use super::exemption::LivenessExemption;
+use super::exemption::{LivenessExemption, NotJudged};
 use crate::sim::kv::{Operation, SharedCommand};
 use crate::sim::{Action, ActionError, Happening, Outcome, Server, World};
 
@@ -24,19 +24,22 @@ const FRESH: &str = "fresh write at the end of the run";
 ///
 /// # Errors
 /// The reason why Raft promises nothing for this cluster.
-pub(super) fn judge(world: &World, is_safe: bool) -> Result<Option<Detail>, LivenessExemption> {
+pub(super) fn judge(world: &World, is_safe: bool) -> Result<Option<Detail>, NotJudged> {
     let patience = promise::longest_timeout(world) * PATIENCE_ELECTION_TIMEOUTS;
     let mut trial = LivenessProbe::new(world, patience)?;
     // A majority is enough only because it has every committed entry.
     if !is_safe && !promise::is_whole(world) {
-        return Err(LivenessExemption::Unsafe);
+        return Err(LivenessExemption::Unsafe.into());
     }
     let Err(wrong) = trial.run() else {
         return Ok(None);
     };
     // A membership change that was under way may have made the cluster depend on a server that is away.
     promise::working_side(&trial.world)?;
-    Ok(Some(wrong))
+    match trial.disruptive_server() {
+        Some(server) => Err(NotJudged::Disrupted(server)),
+        None => Ok(Some(wrong)),
+    }
 }
 
 /// Repeats the trial for an explanation. If it fails, returns the clone at its end, and the violation.
@@ -59,6 +62,8 @@ struct LivenessProbe<'a> {
     /// The servers that must work without the others.
     side: NodeSet,
     patience: Span,
+    /// The servers from which another one has adopted a term.
+    spread_terms: NodeSet,
 }
 
 impl LivenessProbe<'_> {
@@ -68,6 +73,7 @@ impl LivenessProbe<'_> {
             side: promise::working_side(world)?,
             world: world.clone(),
             patience,
+            spread_terms: NodeSet::EMPTY,
         })
     }
 
@@ -96,6 +102,24 @@ impl LivenessProbe<'_> {
         let crash = self.act(Action::Crash(follower));
         crash.map_err(|_| unserved.clone())?;
         self.serve(fresh_write(), self.world.now() + patience, unserved)
+    }
+
+    /// The removed server that made the trial fail (dissertation §4.2.3): it has raised the terms of others, and a
+    /// second trial succeeds without the servers that do not know of their removal.
+    fn disruptive_server(mut self) -> Option<NodeId> {
+        let removed = self.side.difference(self.world.configuration().members());
+        let unaware: NodeSet = servers(&self.world, removed)
+            .filter_map(Server::node)
+            .filter(|node| node.configuration().is_voter(node.id()))
+            .map(Node::id)
+            .collect();
+        let disruptive = unaware.intersection(self.spread_terms).iter().next()?;
+
+        for id in unaware.iter() {
+            self.act(Action::Crash(id)).ok()?;
+        }
+        Self::new(&self.world, self.patience).ok()?.run().ok()?;
+        Some(disruptive)
     }
 
     /// Without a no-op, each new leader needs a write before it can commit, read or change the members (§8).
@@ -131,6 +155,11 @@ impl LivenessProbe<'_> {
     }
 
     fn report(&mut self) {
+        for happening in self.world.happenings() {
+            if let Happening::Rule(_, Rule::HigherTerm { from, .. }) = *happening {
+                self.spread_terms.insert(from);
+            }
+        }
         if let Some(observer) = &mut self.observer {
             observer(&self.world);
         }

@@ -7,7 +7,7 @@ use super::certificate::CertificateCheck;
 use super::committed::CommittedEntries;
 use super::detail::Detail;
 use super::effects::{AppliedEntry, ExactlyOnceCheck};
-use super::exemption::LivenessExemption;
+use super::exemption::{LivenessExemption, NotJudged};
 use super::history::LogHistory;
 use super::indices::IndexCheck;
 use super::linearizability::{ClientHistory, Linearizability};
@@ -42,7 +42,7 @@ pub struct Monitor {
     /// The kinds of data that a trace of a real cluster recorded; `None` for a simulated run.
     coverage: Option<Coverage>,
     /// The reason why liveness was not judged at the end of the run.
-    unhealthy: Option<LivenessExemption>,
+    unhealthy: Option<NotJudged>,
 }
 
 impl Monitor {
@@ -193,8 +193,8 @@ impl Monitor {
         &self.disputed
     }
 
-    /// The properties that were not judged because a trace lacks the data, or, for liveness, because of
-    /// [`unhealthy`](Self::unhealthy).
+    /// The properties that were not judged because a trace lacks the data, or, for liveness, because Raft promises
+    /// nothing for the cluster.
     pub fn not_judged(&self) -> impl Iterator<Item = Property> {
         Property::ALL
             .into_iter()
@@ -214,9 +214,19 @@ impl Monitor {
         }
     }
 
-    /// The reason why liveness was not judged at the end of the run.
+    /// The reason why liveness was not judged at the end of the run. It is also `None` if a removed server has disrupted
+    /// the cluster; [`Self::not_judged`] covers that case, too.
     pub const fn unhealthy(&self) -> Option<&LivenessExemption> {
-        self.unhealthy.as_ref()
+        match &self.unhealthy {
+            Some(NotJudged::Exempt(exemption)) => Some(exemption),
+            Some(NotJudged::Disrupted(_)) | None => None,
+        }
+    }
+
+    /// Any reason why liveness was not judged, in English.
+    #[doc(hidden)]
+    pub fn liveness_caveat(&self) -> Option<String> {
+        self.unhealthy.as_ref().map(ToString::to_string)
     }
 
     /// Linearizability is no safety property: with `reads = "local"`, the user asks for stale answers.

@@ -142,7 +142,7 @@ impl Report {
                 .map(|violation| ViolationReport::new(violation, violation.detail.to_string()))
                 .collect(),
             not_judged: run.monitor().not_judged().map(Property::name).collect(),
-            unhealthy: run.monitor().unhealthy().map(ToString::to_string),
+            unhealthy: run.monitor().liveness_caveat(),
             cut_short: run
                 .cut_short()
                 .map(|(activity, _)| activity.name())

@@ -38,6 +38,7 @@ fn serves(world: &World, patience: Span) -> Result<(), Detail> {
         world,
         side,
         patience,
+        spread_terms: NodeSet::EMPTY,
     };
     trial.run()
 }
@@ -130,7 +131,7 @@ fn majority_must_progress_alone() {
         assert_eq!(judge(&right, true), Ok(None), "{steps:?}");
         assert_eq!(
             judge(&right, false),
-            Err(LivenessExemption::Unsafe),
+            Err(LivenessExemption::Unsafe.into()),
             "{steps:?}"
         );
         let wrong = led_by_s1(needs_all, steps);
@@ -174,7 +175,7 @@ fn skips_faults_outside_raft_guarantees() {
         ),
     ] {
         let world = led_by_s1(Policy::CORRECT, &[&steps]);
-        assert_eq!(judge(&world, true), Err(why), "{steps:?}");
+        assert_eq!(judge(&world, true), Err(why.into()), "{steps:?}");
     }
 }
 
@@ -187,7 +188,10 @@ fn slow_network_is_not_judged() {
     };
     act(&mut slow, Action::Network(change));
     let verdict = judge(&slow, true);
-    assert!(matches!(verdict, Err(LivenessExemption::SlowElections(..))));
+    assert!(matches!(
+        verdict,
+        Err(NotJudged::Exempt(LivenessExemption::SlowElections(..)))
+    ));
 }
 
 #[test]
