@@ -239,6 +239,38 @@ fn reports_skipped_checks_with_reason() {
 }
 
 #[test]
+fn stale_read_passes_with_a_note() {
+    let stale = r#"title = "t"
+        raft = { reads = "local" }
+        proxy = { latency = "1ms" }
+        step = [
+          { timeout = "S1" },
+          { isolate = "S5" },
+          { at = "1s", put = { key = "x", value = "1" } },
+          { at = "2s", get = { key = "x", node = "S5" } },
+        ]"#;
+    let finished = Folder::new().with("t.toml", stale).run(["t.toml"]);
+    assert_eq!(finished.status, Some(OK));
+    assert_eq!(
+        finished.out,
+        "t: ok (seed 1; the history is not linearizable: no order of the operations on key `x` explains the reply at 2.002000 s)\n"
+    );
+}
+
+#[test]
+fn help_shows_a_scenario_that_runs() {
+    for command in ["run", "measure"] {
+        let help = Folder::new().command(command, ["--help"]).out;
+        let example = &help[help.find("title =").expect("there is an example")..];
+        assert_eq!(example.lines().count(), 5);
+
+        let folder = Folder::new().with("t.toml", example);
+        let finished = folder.command(command, ["t.toml", "--seeds", "1..5"]);
+        assert_eq!(finished.status, Some(OK));
+    }
+}
+
+#[test]
 fn hyphen_means_standard_input_or_output() {
     let mut program = Command::new(env!("CARGO_BIN_EXE_flotilla"));
     program.args(["run", "--log", "-", "-"]);

@@ -40,6 +40,14 @@ pub use self::terminal::{
 use self::trace::TraceArguments;
 pub use self::values::seeds;
 
+const EXAMPLE: &str = r#"A scenario is a TOML file such as this one (see docs/scenarios.md):
+
+  title = "A write after the leader's crash"
+  nodes = 3
+  step = [{ at = "1s", crash = "leader" },
+          { put = { key = "x", value = "1" } },
+          { expect = { ops = { ok = 1 }, within = "5s" } }]"#;
+
 /// Simulates Raft clusters, checks the logs of real ones, and grades homework.
 #[derive(Parser)]
 #[command(name = "flotilla", version)]
@@ -54,6 +62,7 @@ enum ProgramCommand {
     ///
     /// The exit status is 0 if every run passes, 1 if an expectation fails or a safety property is violated, and 2 if a
     /// file cannot be read or is not a valid scenario.
+    #[command(after_help = EXAMPLE)]
     Run(RunArguments),
     /// Searches random runs for a violation, and shrinks it to a small scenario.
     ///
@@ -84,6 +93,7 @@ enum ProgramCommand {
     /// committed entry costs.
     ///
     /// The exit status is 0 if the runs are measured, and 2 if a file cannot be read or an argument is invalid.
+    #[command(after_help = EXAMPLE)]
     Measure(MeasureArguments),
     /// Combines the results of `flotilla measure --json --shard`.
     ///

@@ -9,7 +9,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use flotilla_course as course;
 use flotilla_decision::check_figure;
 use flotilla_exam::StartFlaw;
-use flotilla_simulator::check::Linearizability;
+use flotilla_simulator::check::{Linearizability, NotLinearizable};
 use flotilla_simulator::export::{Exporter, Format};
 use flotilla_simulator::scenario::lesson::Lesson;
 use flotilla_simulator::scenario::{
@@ -371,14 +371,23 @@ fn caveats(run: &Run) -> String {
     if StartFlaw::of(&run.scenario().config).is_some() {
         text += "; the starting state cannot occur in Raft";
     }
-    if let Some(why) = run.monitor().unhealthy() {
+    if let Some(why) = run.monitor().liveness_caveat() {
         text += &format!("; liveness not judged: {why}");
     }
-    if let Linearizability::Undecided { key, at } = run.monitor().linearizability() {
-        let key = key.escape_debug();
-        text += &format!(
-            "; linearizability not judged: from {at} on, too many operations on key `{key}` were concurrent"
-        );
+    match run.monitor().linearizability() {
+        Linearizability::Holds => {}
+        Linearizability::Broken(NotLinearizable { key, at, .. }) => {
+            let key = key.escape_debug();
+            text += &format!(
+                "; the history is not linearizable: no order of the operations on key `{key}` explains the reply at {at}"
+            );
+        }
+        Linearizability::Undecided { key, at } => {
+            let key = key.escape_debug();
+            text += &format!(
+                "; linearizability not judged: from {at} on, too many operations on key `{key}` were concurrent"
+            );
+        }
     }
     text
 }
