@@ -1,7 +1,7 @@
 //! Tests the crate from outside. All files form one program, which builds much faster than one for each file.
 
 mod by_hand;
-mod chaos;
+mod corner_cases;
 mod crash_points;
 mod exports;
 mod format;
@@ -13,6 +13,8 @@ mod mutants;
 mod mutants_in_chaos;
 mod no_op;
 mod outlook;
+mod random_runs;
+mod random_verbs;
 mod requests;
 mod rules;
 mod scenarios;

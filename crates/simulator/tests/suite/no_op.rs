@@ -34,20 +34,3 @@ fn leader_after_the_end_gets_a_write() {
     assert_eq!(run.monitor().violations(), []);
     assert_eq!(run.monitor().unhealthy(), None);
 }
-
-#[test]
-fn random_faults_violate_nothing() {
-    for seed in 1..=60 {
-        let run = ended(run(&format!(
-            r#"
-            title = "t"
-            seed = {seed}
-            until = "3001ms"
-            raft = {{ no_op = false, max_batch = 2 }}
-            step = [{{ chaos.until = "3s" }}, {{ load = {{ rate = 10, until = "2s" }} }}]
-            "#
-        )));
-        assert!(run.is_ok(), "{seed}: {:?}", run.monitor().violations());
-        assert_eq!(run.monitor().unhealthy(), None);
-    }
-}

@@ -1,14 +1,12 @@
 //! The verbs of the lab: requests, retries, the crash that stops a copy, and timeouts by hand.
 
-use std::collections::BTreeSet;
-
 use flotilla_raft::{NodeId, Span};
 use flotilla_simulator::explain::wording::Line;
 use flotilla_simulator::scenario::lesson::AllowedVerbs;
-use flotilla_simulator::scenario::{Advance, NodeSelector, NodeWord, Run, Selector, Verb};
+use flotilla_simulator::scenario::{NodeSelector, Run, Verb};
 use flotilla_simulator::sim::kv::Operation;
 use flotilla_simulator::sim::obstacle::Obstacle;
-use flotilla_simulator::sim::{Config, Happening, Outcome, REQUESTS_MAX, RequestState, Stream};
+use flotilla_simulator::sim::{Config, REQUESTS_MAX, RequestState};
 
 struct Lab(Run);
 
@@ -164,96 +162,6 @@ fn a_task_allows_the_verbs_of_the_lab_only_by_name() {
     ] {
         assert!(!AllowedVerbs::Not(Vec::new()).allows(verb), "{verb}");
         assert!(AllowedVerbs::Only(vec![verb]).allows(verb), "{verb}");
-    }
-}
-
-fn random_verb(random: &mut Stream, run: &Run) -> Verb {
-    let node = server(1 + random.below(5) as u8);
-    let leader = run.world().leader().unwrap_or(node);
-    let value = (run.world().operations().len() + 1).to_string();
-    let all = Selector(vec![NodeWord::All]);
-    match random.below(16) {
-        0..=2 => put(&value, None),
-        3 => put(&value, Some(node)),
-        4 => Verb::Request {
-            operation: Operation::Get { key: "x".into() },
-            node: None,
-        },
-        5 | 6 => Verb::Retry(run.world().open_requests().next().unwrap_or(1)),
-        7 => Verb::Unplug(leader.into()),
-        8 => Verb::Restart(all),
-        9 => Verb::Pause(leader.into()),
-        10 => Verb::Resume(all),
-        11 => Verb::Isolate(leader.into()),
-        12 => Verb::Heal(None),
-        13 => Verb::Transfer(node.into()),
-        14 => Verb::AutoRetry(random.below(2) == 0),
-        _ => Verb::ManualTimeouts(random.below(4) == 0),
-    }
-}
-
-/// Each write has its number as its value, so the stores tell which ones took effect.
-#[test]
-fn whatever_the_hand_does_a_saved_write_takes_effect_once() {
-    for seed in 0..150 {
-        let mut random = Stream::new(seed, "hand", 0);
-        let mut config =
-            [Config::fresh(), Config::default(), Config::figure_2()][seed as usize % 3].clone();
-        config.clients.session_timeout = Span::from_secs(1 + seed % 2 * 60);
-        let mut run = Run::live(config, seed);
-        let mut effects = BTreeSet::new();
-        for _ in 0..120 {
-            // An impossible action changes nothing.
-            let _ = run.improvise(random_verb(&mut random, &run));
-            let until =
-                run.world().now() + Span::from_millis([0, 5, 20, 300][random.below(4) as usize]);
-            while run.advance(until) != Advance::Idle {
-                for happening in run.world().happenings() {
-                    if let Happening::Applied {
-                        node,
-                        index,
-                        duplicate: false,
-                        ..
-                    } = *happening
-                        && let Some(entry) = run.world().server(node).unwrap().log().get(index)
-                        && let flotilla_raft::Payload::Command(command) = &entry.payload
-                        && let Operation::Put { value, .. } = &command.operation
-                    {
-                        effects.insert((value.parse::<u64>().unwrap(), index));
-                    }
-                }
-            }
-            run.rest_until(until);
-        }
-        for record in run
-            .world()
-            .operations()
-            .iter()
-            .filter(|record| !record.operation.is_read())
-        {
-            let allowed = match record.outcome {
-                Outcome::Ok(_) => 1..=1,
-                Outcome::Failed(_) => 0..=0,
-                Outcome::Pending | Outcome::Unknown => 0..=1,
-            };
-            let count = effects
-                .iter()
-                .filter(|(number, _)| *number == record.number)
-                .count();
-            assert!(
-                allowed.contains(&count),
-                "seed {seed}: {count} effects of {record:?}"
-            );
-        }
-        assert_eq!(run.monitor().violations(), [], "seed {seed}");
-        assert_ne!(
-            run.monitor().linearizability().verdict(),
-            Some(false),
-            "seed {seed}"
-        );
-        let mut again = Run::new(run.script().clone(), seed);
-        again.run_to(run.world().now());
-        assert_eq!(again.world().digest(), run.world().digest(), "seed {seed}");
     }
 }
 

@@ -7,7 +7,7 @@ mod committed;
 mod limits;
 mod prose;
 mod story;
-mod transcripts;
+pub mod transcripts;
 mod truth;
 
 use std::collections::BTreeSet;

@@ -5,12 +5,13 @@ use std::rc::Rc;
 
 use flotilla_app::session::recorded::{CheckedLog, LogFile, RecordedRun};
 use flotilla_raft::{Policy, RuleChange, Span};
-use flotilla_simulator::scenario::{Run, Scenario, Verb};
+use flotilla_simulator::scenario::{Run, Scenario};
 use flotilla_simulator::sim::Config;
 use flotilla_trace::{CheckedRun, Split};
 use test_support::{Random, scenario};
 
 use super::visit::Visit;
+use crate::random_verbs::{OTHER_VERBS, USUAL_VERBS, draw, pick, verb_of};
 use crate::why::transcripts::{files_in, scenario_files};
 
 /// Every third run has the next changed rule, so these seeds try each.
@@ -21,69 +22,6 @@ pub const RARE_SEEDS: &[u64] = &[
     3248, 3357, 3380, 3846, 5727, 6011,
 ];
 const ACTS: u64 = 30;
-
-/// `$V` is often the leader, `$A` is any server, `$D` one that is down or paused, `$R` an open request, and `#` a fresh number.
-const USUAL_VERBS: &[&str] = &[
-    "request = { put = 'x', value = '#' }",
-    "request = { put = 'x', value = '#' }",
-    "request = { put = 'x', value = '#', node = '$V' }",
-    "request = { get = 'x', node = '$V' }",
-    "put = { key = 'x', value = '#' }",
-    "unplug = '$V'",
-    "restart = '$D'",
-    "restart = 'all'",
-    "resume = '$D'",
-    "isolate = '$V'",
-    "heal = true",
-    "heal = true",
-    "timeout = '$A'",
-    "retry = $R",
-];
-
-const OTHER_VERBS: &[&str] = &[
-    "request = { get = 'x' }",
-    "request = { delete = 'x' }",
-    "request = { cas = 'x', expect = '1', value = '#' }",
-    "get = { key = 'x' }",
-    "delete = { key = 'x', node = '$V' }",
-    "cas = { key = 'x', expect = '1', value = '#' }",
-    "auto_retry = true",
-    "manual_timeouts = true",
-    "manual_timeouts = false",
-    "crash = '$V'",
-    "crash = 'followers'",
-    "wipe = '$D'",
-    "pause = '$V'",
-    "transfer = '$A'",
-    "snapshot = '$V'",
-    "add = 'S6'",
-    "add_learner = 'S7'",
-    "remove = '$V'",
-    "members = ['S1', 'S4', 'S6']",
-    "partition = [['S1', 'S2'], ['S3']]",
-    "cut = { from = 'followers', to = 'leader' }",
-    "cut = { from = 'leader', to = 'follower' }",
-    "heal = { between = ['S1', 'S2'] }",
-    "drop = { nth = 1 }",
-    "drop = { nth = 2 }",
-    "deliver = { nth = 1 }",
-    "duplicate = {}",
-    "delay = { by = '200ms' }",
-    "hold = {}",
-    "link = { from = 'leader', to = 'followers', latency = '120ms' }",
-    "network = { loss = 0.4 }",
-    "network = { loss = 0.0 }",
-    "node = { id = '$V', disk_hangs = true }",
-    "node = { id = 'followers', sync = '200ms' }",
-    "node = { id = 'all', reset = true }",
-    "clock = { node = '$V', rate = 0.2 }",
-    "clock = { node = '$A', rate = 5.0 }",
-    "proxy = { reads = 'followers' }",
-    "load = { rate = 20 }",
-    "stop = 'load'",
-    "chaos = {}",
-    "stop = 'chaos'",
-];
 
 /// S1 leads three servers from the start, and these steps follow. Random visits do not lead to such states.
 const RARE_STATES: &[&str] = &[
@@ -210,17 +148,6 @@ pub fn play_and_recover(mut visit: Visit<'_>) {
     visit.play_until(visit.run().world().now() + Span::from_secs(1));
 }
 
-fn verb_of(text: &str) -> Verb {
-    let script = scenario(&format!(
-        "title = 'T'\nnodes = 7\nstep = [{{ at = '1ms', {text} }}]"
-    ));
-    script.steps[0].verb.clone()
-}
-
-fn pick<T: Copy>(random: &mut Random, choices: &[T]) -> T {
-    choices[random.below(choices.len() as u64) as usize]
-}
-
 pub fn lab(seed: u64) -> Scenario {
     let random = &mut Random(seed);
     let nodes = pick(random, &[1, 3, 3, 3, 4, 5, 5, 5]);
@@ -303,21 +230,8 @@ pub fn act_randomly(mut visit: Visit<'_>) {
             return;
         }
 
-        let run = visit.run();
-        let world = run.world();
-        let any = world.servers()[random.below(world.servers().len() as u64) as usize].id();
-        let victim = pick(random, &[any, world.leader().unwrap_or(any)]);
-        let stopped = world
-            .servers()
-            .iter()
-            .find(|server| !server.is_up() || server.is_paused());
-        let verbs = pick(random, &[USUAL_VERBS, USUAL_VERBS, OTHER_VERBS]);
-        let verb = pick(random, verbs)
-            .replace("$A", &any.to_string())
-            .replace("$V", &victim.to_string())
-            .replace("$D", &stopped.map_or(any, |server| server.id()).to_string())
-            .replace("$R", &world.open_requests().next().unwrap_or(1).to_string())
-            .replace('#', &number.to_string());
+        let groups = [USUAL_VERBS, USUAL_VERBS, OTHER_VERBS];
+        let verb = draw(random, &groups, visit.run().world(), number);
         visit.act(verb_of(&verb));
     }
 }
