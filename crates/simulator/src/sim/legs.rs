@@ -67,12 +67,35 @@ pub struct Leg {
     pub cause: EventId,
 }
 
+impl Leg {
+    /// `true` for the reply to an operation that was executed.
+    #[doc(hidden)]
+    pub const fn has_result(&self) -> bool {
+        matches!(
+            self.load,
+            LegLoad::Answer {
+                answer: OperationAnswer::Response(_),
+                ..
+            }
+        )
+    }
+}
+
+/// The content of a leg for which the released [`Leg`] has no field.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub(super) struct LegHeader {
+    /// The session in which an attempt left. In a later one, no server would recognise it as a retry.
+    pub(super) session: Option<Time>,
+    /// The server has recognised a retry, and repeats its reply.
+    pub(super) is_repeated: bool,
+}
+
 /// The legs under way.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Legs {
     random: Stream,
     /// In order of their ids.
-    legs: Vec<Leg>,
+    legs: Vec<(Leg, LegHeader)>,
     sent: u64,
 }
 
@@ -86,16 +109,20 @@ impl Legs {
     }
 
     /// Sends a leg; returns its id and its arrival time.
-    pub(super) fn send(&mut self, leg: Leg, latency: SpanRange) -> (u64, Time) {
+    pub(super) fn send(&mut self, leg: Leg, header: LegHeader, latency: SpanRange) -> (u64, Time) {
         self.sent += 1;
         let id = self.sent;
         let arrives = leg.sent + self.random.span(latency);
-        self.legs.push(Leg { id, arrives, ..leg });
+        self.legs.push((Leg { id, arrives, ..leg }, header));
         (id, arrives)
     }
 
-    pub(super) fn take(&mut self, id: u64) -> Option<Leg> {
+    pub(super) fn take(&mut self, id: u64) -> Option<(Leg, LegHeader)> {
         Some(self.legs.remove(self.place(id)?))
+    }
+
+    pub(super) fn header(&self, id: u64) -> Option<LegHeader> {
+        Some(self.legs[self.place(id)?].1)
     }
 
     pub(super) fn contains(&self, id: u64) -> bool {
@@ -103,11 +130,11 @@ impl Legs {
     }
 
     fn place(&self, id: u64) -> Option<usize> {
-        self.legs.binary_search_by(|leg| leg.id.cmp(&id)).ok()
+        self.legs.binary_search_by(|(leg, _)| leg.id.cmp(&id)).ok()
     }
 
     pub(super) fn to_node(&self, id: u64) -> Option<NodeId> {
-        match self.legs[self.place(id)?].to {
+        match self.legs[self.place(id)?].0.to {
             LegEnd::Node(node) => Some(node),
             LegEnd::Client | LegEnd::Proxy => None,
         }
@@ -115,10 +142,10 @@ impl Legs {
 
     /// The number of each leg's operation.
     pub(super) fn operations(&self) -> impl Iterator<Item = u64> {
-        self.legs.iter().map(|leg| leg.operation)
+        self.iter().map(|leg| leg.operation)
     }
 
     pub(super) fn iter(&self) -> impl DoubleEndedIterator<Item = &Leg> {
-        self.legs.iter()
+        self.legs.iter().map(|(leg, _)| leg)
     }
 }
