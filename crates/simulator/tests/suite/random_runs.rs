@@ -13,15 +13,17 @@ use std::thread;
 use flotilla_raft::{LogIndex, NodeId, Payload, Span};
 use flotilla_simulator::check::{Linearizability, Monitor};
 use flotilla_simulator::scenario::settings::ALL_SETTINGS;
-use flotilla_simulator::scenario::{Run, Scenario, parse, verb_name, write};
+use flotilla_simulator::scenario::{ClientStep, Run, Scenario, parse, verb_name, write};
 use flotilla_simulator::sim::kv::Store;
 use flotilla_simulator::sim::{Config, OperationFailure, Outcome, ReadMode, World};
-use generator::{EXCUSED, random_run, wait};
+use generator::{EXCUSED, random_run, try_step, wait};
 use test_support::Random;
 
-use crate::random_verbs::verb_of;
+use crate::random_verbs::{pick, verb_of};
 
-const SEEDS: RangeInclusive<u64> = 1..=1_500;
+const SEEDS: RangeInclusive<u64> = 1..=3_000;
+/// The test begins no further run after this many have failed.
+const FAILURES_MAX: usize = 10;
 /// The time in which a client must get its write saved.
 const PATIENCE: Span = Span::from_secs(60);
 
@@ -43,7 +45,9 @@ fn raft_keeps_its_promises() {
     let next_seed = || seeds.lock().unwrap().next();
     let failed = Mutex::new(BTreeSet::new());
     let work = || {
-        while let Some(seed) = next_seed() {
+        while failed.lock().unwrap().len() < FAILURES_MAX
+            && let Some(seed) = next_seed()
+        {
             if std::panic::catch_unwind(|| check(seed)).is_err() {
                 failed.lock().unwrap().insert(seed);
             }
@@ -62,6 +66,7 @@ fn raft_keeps_its_promises() {
 #[test]
 fn every_setting_and_verb_is_drawn_or_excused() {
     let mut missing = BTreeSet::from_iter(all_verbs());
+    missing.insert(ClientStep::BESIDE.to_owned());
     missing.extend(
         ALL_SETTINGS
             .iter()
@@ -131,15 +136,39 @@ fn fail(run: &Run, reason: &str) -> ! {
 
 fn check(seed: u64) {
     let random = &mut Random(seed);
-    let run = random_run(random, seed);
+    let mut run = random_run(random, seed);
     if !check_properties(&run) {
         return;
     }
 
+    // Each kind of client starts from the same state, because one write can end an outage for all.
+    let by_proxy = "put = { key = 'x', value = 'last', client = 'c3' }";
+    let Some(side) = save_write(run.clone(), by_proxy) else {
+        return;
+    };
+
+    let beside = pick(random, &side);
+    try_step(&mut run, "auto_retry = true");
     save_write(
-        run.clone(),
-        "put = { key = 'x', value = 'last', client = 'c3' }",
+        run,
+        &format!("request = {{ put = 'x', value = 'last', beside = '{beside}' }}"),
     );
+}
+
+/// The leader, and the running members whose links to it work in both directions.
+fn side_of(leader: NodeId, world: &World) -> Vec<NodeId> {
+    let members = world
+        .configuration_of(world.server(leader).unwrap())
+        .members();
+    let others = members.iter().filter(|&id| {
+        let server = world.server(id).unwrap();
+        id != leader
+            && server.is_up()
+            && !server.is_paused()
+            && world.carries(id, leader)
+            && world.carries(leader, id)
+    });
+    Vec::from_iter(others.chain([leader]))
 }
 
 /// The verdicts if the run ended now.
@@ -171,9 +200,9 @@ fn check_safety(run: &Run) {
     }
 }
 
-/// Takes `step` again whenever its write ends without success. Returns the server that saved it, or `None` if liveness
+/// Takes `step` again whenever its write ends without success. Returns the side that saved it, or `None` if liveness
 /// is no longer promised.
-fn save_write(mut run: Run, step: &str) -> Option<NodeId> {
+fn save_write(mut run: Run, step: &str) -> Option<Vec<NodeId>> {
     let until = run.world().now() + PATIENCE;
     while run.world().now() < until {
         let number = run.world().operations().len() as u64 + 1;
@@ -188,7 +217,7 @@ fn save_write(mut run: Run, step: &str) -> Option<NodeId> {
             let server = record.answered_by.expect("a server has replied");
             check_safety(&run);
             check_effects(&run);
-            return Some(server);
+            return Some(side_of(server, run.world()));
         }
     }
 

@@ -102,6 +102,16 @@ const FURTHER_VERBS: &[&str] = &[
     "clock = { node = '$V', rate = <0.5|0.9|1.1|2.0> }",
 ];
 
+const LAB_CLIENT_VERBS: &[&str] = &[
+    "request = { put = 'x', value = '#', beside = 'S1' }",
+    "request = { put = 'x', value = '#', beside = '$V' }",
+    "request = { get = 'x', beside = '<S1|$V>' }",
+    "request = { <delete = 'x'|cas = 'x', expect = '', value = '#'>, beside = '<S1|$V>' }",
+    "lose_reply = '<S1|$V>'",
+    "retry = $R",
+    "auto_retry = <true|true|false>",
+];
+
 const END_OF_FAULTS: &[&str] = &[
     "stop = 'load'",
     "stop = 'chaos'",
@@ -139,6 +149,9 @@ pub fn random_run(random: &mut Random, seed: u64) -> Run {
     for verbs in [USUAL_VERBS, OTHER_VERBS, MEMBERSHIP_VERBS, FURTHER_VERBS] {
         let percent = pick(random, &[0, 20, 50, 80]);
         groups.push(subset(random, verbs, percent));
+    }
+    if seed % 3 == 1 {
+        groups.push(subset(random, LAB_CLIENT_VERBS, 80));
     }
     groups.retain(|group| !group.is_empty());
     let groups = Vec::from_iter(groups.iter().map(Vec::as_slice));
