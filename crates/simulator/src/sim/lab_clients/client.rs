@@ -44,7 +44,7 @@ struct ClientRequest {
     asked: NodeId,
     /// The time of the last attempt, or of the news that its outcome is unknown.
     since: Time,
-    /// An earlier attempt of this write may take effect, so it must keep its session.
+    /// An earlier attempt may take effect, so the request must keep its session. A read can be a log entry, too.
     is_retry: bool,
 }
 
@@ -221,11 +221,11 @@ impl LabClient {
     /// Leaves the server of the last attempt if nothing has come from there since.
     fn send_again(&mut self, number: u64, context: &ClientContext) {
         let request = self.open[&number];
+        self.request_mut(number).is_retry |= !request.is_unsent();
         if request.is_read() {
             self.effects
                 .push(ClientEffect::TimesOut(number, request.asked));
         } else {
-            self.request_mut(number).is_retry |= !request.is_unsent();
             self.effects.push(ClientEffect::Retries(number));
         }
 
@@ -351,6 +351,7 @@ impl LabClient {
         self.learn(number, finding);
         let request = self.request_mut(number);
         if request.is_read() {
+            request.is_retry = true;
             self.enqueue(number, now);
         } else {
             request.state = RequestState::Unknown;
