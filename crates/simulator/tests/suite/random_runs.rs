@@ -10,14 +10,14 @@ use std::ops::RangeInclusive;
 use std::sync::Mutex;
 use std::thread;
 
-use flotilla_raft::{LogIndex, NodeId, Payload, Span};
+use flotilla_raft::{LogIndex, NodeId, Payload, Rule, Span};
 use flotilla_simulator::check::{Linearizability, Monitor};
 use flotilla_simulator::scenario::settings::ALL_SETTINGS;
 use flotilla_simulator::scenario::{ClientStep, Run, Scenario, parse, verb_name, write};
 use flotilla_simulator::sim::kv::Store;
-use flotilla_simulator::sim::{Config, OperationFailure, Outcome, ReadMode, World};
+use flotilla_simulator::sim::{Config, Happening, OperationFailure, Outcome, ReadMode, World};
 use generator::{EXCUSED, random_run, try_step, wait};
-use test_support::Random;
+use test_support::{Random, watch};
 
 use crate::random_verbs::{pick, verb_of};
 
@@ -118,6 +118,19 @@ fn printed_scenario_repeats_the_run() {
     }
 }
 
+#[test]
+fn slow_backup_is_excused_only_while_it_lasts() {
+    let mut run = test_support::run(include_str!(
+        "../../../../tests/data/known-limits/slow-backup.toml"
+    ));
+    run.extend();
+    wait(&mut run, 1_000);
+    assert!(backs_up_slowly(&run));
+
+    wait(&mut run, 60_000);
+    assert!(!backs_up_slowly(&run));
+}
+
 fn first_runs() -> impl Iterator<Item = Run> {
     (1..=100).map(|seed| random_run(&mut Random(seed), seed))
 }
@@ -184,9 +197,29 @@ fn check_properties(run: &Run) -> bool {
 
     let monitor = judged(run);
     if let Some(violation) = monitor.violations().first() {
+        if backs_up_slowly(run) {
+            return false;
+        }
         fail(run, &violation.detail.to_string());
     }
     monitor.liveness_caveat().is_none()
+}
+
+/// Excuses a known limit: without `fast_backup`, a leader may still be lowering a `nextIndex` seconds after the faults.
+fn backs_up_slowly(run: &Run) -> bool {
+    let mut run = run.clone();
+    run.extend();
+    wait(&mut run, 2_000);
+
+    let mut backs_up = false;
+    let until = run.world().now() + Span::from_secs(1);
+    watch(&mut run, until, |world| {
+        backs_up |= world
+            .happenings()
+            .iter()
+            .any(|happening| matches!(happening, Happening::Rule(_, Rule::BackUp { .. })));
+    });
+    backs_up && !run.world().config().raft.fast_backup
 }
 
 fn check_safety(run: &Run) {
@@ -203,12 +236,22 @@ fn check_safety(run: &Run) {
 /// Takes `step` again whenever its write ends without success. Returns the side that saved it, or `None` if liveness
 /// is no longer promised.
 fn save_write(mut run: Run, step: &str) -> Option<Vec<NodeId>> {
+    // With these settings, a retry can wait for an entry from an earlier term, which only another write commits.
+    let raft = run.world().config().raft;
+    let needs_new_writes = raft.append_once && !raft.no_op;
+    let longest_wait = if needs_new_writes {
+        Span::from_secs(10)
+    } else {
+        PATIENCE
+    };
+
     let until = run.world().now() + PATIENCE;
     while run.world().now() < until {
         let number = run.world().operations().len() as u64 + 1;
         run.improvise(verb_of(step)).expect("a client can write");
         let is_open = |world: &World| world.operation(number).unwrap().outcome == Outcome::Pending;
-        while is_open(run.world()) && run.world().now() < until {
+        let gives_up = until.min(run.world().now() + longest_wait);
+        while is_open(run.world()) && run.world().now() < gives_up {
             wait(&mut run, 50);
         }
 
@@ -222,7 +265,7 @@ fn save_write(mut run: Run, step: &str) -> Option<Vec<NodeId>> {
     }
 
     // A membership change that was under way may have ended the promise.
-    if check_properties(&run) {
+    if check_properties(&run) && !backs_up_slowly(&run) {
         fail(&run, "the last write is not saved");
     }
     None
