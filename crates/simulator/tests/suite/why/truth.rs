@@ -28,6 +28,8 @@ use claims::Verdicts;
 pub use questions::QUESTIONS;
 use visit::Visit;
 
+use crate::random_verbs::USUAL_VERBS;
+
 /// The page never says these. They word values that only a program can make with the released types.
 const ONLY_IN_LIBRARY: [&str; 8] = [
     // The session quotes the rule instead.
@@ -66,10 +68,10 @@ fn every_kind_of_sentence_occurs_and_is_true() {
         .chain(runs::RARE_SEEDS.iter().copied())
         .map(runs::lab);
     for lab in labs.chain((0..seeds / 12).map(runs::lab_with_logs)) {
-        runs::act_randomly(Visit::of_scenario(lab, &mut verdicts), runs::USUAL_VERBS);
+        runs::act_randomly(Visit::of_scenario(lab, &mut verdicts), USUAL_VERBS);
     }
     for lab in (0..seeds / 6).map(runs::lab) {
-        runs::act_randomly(Visit::of_scenario(lab, &mut verdicts), runs::CLIENT_VERBS);
+        runs::act_randomly(Visit::of_scenario(lab, &mut verdicts), runs::FREE_LAB_VERBS);
     }
 
     let kinds = [
