@@ -187,7 +187,7 @@ async function grading(page) {
 
 async function spacetime(page) {
   await page.setViewportSize({ width: 1490, height: 650 });
-  await stand(page, 850_000, await readFile(path.join(ROOT, "tests/data/repair.toml"), "utf8"));
+  await stand(page, 850_000, await readFile(path.join(ROOT, "tests/data/two-leaders-and-repair.toml"), "utf8"));
   await tab(page, words.spacetime).click();
   await photograph(page, "spacetime");
 }

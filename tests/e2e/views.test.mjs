@@ -258,7 +258,7 @@ walk("the history marks stale reads and steps through them", async (page) => {
 });
 
 walk("Messages opens at the last news, scrolls back, and leads to an event", async (page) => {
-  const repair = await readFile(new URL("../data/repair.toml", import.meta.url), "utf8");
+  const repair = await readFile(new URL("../data/two-leaders-and-repair.toml", import.meta.url), "utf8");
   await stand(page, 60_000_000, repair.replace("1200ms", "60s"));
   await tab(page, words.spacetime).click();
   const diagram = page.getByRole("application", { name: words.diagram });

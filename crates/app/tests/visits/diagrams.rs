@@ -19,7 +19,7 @@ use flotilla_timeline::Timeline;
 use flotilla_timeline::spacetime::{LineEnd, SpaceTime};
 use test_support::{at_millis, run, s};
 
-const REPAIR: &str = include_str!("../../../../tests/data/repair.toml");
+const REPAIR: &str = include_str!("../../../../tests/data/two-leaders-and-repair.toml");
 const STALE_READ: &str = include_str!("../../../../examples/wrong-rules/read-without-quorum.toml");
 
 fn played(scenario: &str) -> Timeline {
