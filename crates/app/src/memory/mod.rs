@@ -217,7 +217,7 @@ impl RunMemory {
         }
 
         let stored = StoredRun {
-            shared: session.shared(),
+            shared: session.remembered(),
             address: run.link().map_or("", |(_, address)| address).to_owned(),
             is_guest: session.is_guest(),
         };

@@ -1,10 +1,13 @@
 //! Each gesture means the same in every place that offers it.
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use flotilla_app::composer::{ComposerMsg, HomeworkUse};
+use flotilla_app::host::Clock;
 use flotilla_app::learn::{CardMsg, LearnMsg};
 use flotilla_app::screen::{Screen, Sheet};
+use flotilla_app::session::Session;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::{Remark, UndoTarget};
@@ -451,4 +454,29 @@ fn back_leaves_figure_2_and_forward_finds_its_run() {
     assert_eq!((tab.address(), tab.seed()), ("", 7));
     tab.traverse(1);
     assert_eq!(shown_run(&tab), figure_2);
+}
+
+#[test]
+fn click_acts_where_an_unfinished_undo_leads() {
+    // On this machine, each slice of a jump takes a whole frame.
+    thread_local!(static NOW: Cell<f64> = const { Cell::new(0.0) });
+    let clock = Clock {
+        millis: || NOW.replace(NOW.get() + 20.0),
+        wake: || (),
+    };
+
+    let mut unfinished = 0;
+    for seconds in 1..12 {
+        let session = Session::new(clock);
+        session.run_until(Time(seconds * 1_000_000));
+        session.act(Act::Click(node(1))).unwrap();
+        let crashed = session.report();
+        session.run_until(Time(20_000_000));
+
+        session.act(Act::Undo).unwrap();
+        unfinished += usize::from(session.time().under_way.is_some());
+        session.act(Act::Click(node(1))).unwrap();
+        assert_eq!(session.report(), crashed);
+    }
+    assert!(unfinished > 0);
 }

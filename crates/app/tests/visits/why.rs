@@ -189,3 +189,24 @@ fn no_rule_links_to_a_question_about_a_crashed_leader() {
         );
     }
 }
+
+#[test]
+fn pause_and_reload_keep_the_moment_before_an_open_answer() {
+    let mut tab = Tab::new();
+    tab.make_run(3);
+    tab.pause_server(2);
+    tab.run_for(3_000);
+    let own = tab.app.session().moment();
+    let asked = AskedQuestion::latest(&tab.app.session().view().narration).unwrap();
+    assert!(tab.app.session().is_playing());
+    tab.act(Act::Why(WhyAct::Ask(asked)));
+    assert_ne!(tab.app.session().moment(), own);
+
+    let mut reloaded = tab.reloaded_copy();
+    reloaded.settle();
+    tab.act(Act::Halt);
+    tab.act(Act::Why(WhyAct::Close));
+    let states =
+        [reloaded, tab].map(|tab| (tab.app.session().moment(), tab.app.session().is_playing()));
+    assert_eq!(states, [(own, false); 2]);
+}

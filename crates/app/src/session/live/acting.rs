@@ -139,7 +139,7 @@ impl OpenRun {
             }
         }
 
-        if let Some(removed) = self.playhead.start_jump(Timeline::remove_last_act) {
+        if let Some(removed) = self.playhead.start_undo_or_redo(Timeline::remove_last_act) {
             self.origin.is_guest = false;
             self.presenting.move_stops(removed.from, removed.rest);
             self.say(Remark::Undone(
@@ -159,7 +159,7 @@ impl OpenRun {
         self.player.forget_presented_stop();
 
         self.playhead
-            .start_jump(|timeline| timeline.restore_act(&removed));
+            .start_undo_or_redo(|timeline| timeline.restore_act(&removed));
         self.playhead.finish_instant_on_arrival();
         if !removed.was_fork {
             self.presenting.move_stops(removed.rest, removed.from);

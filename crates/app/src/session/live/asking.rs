@@ -104,8 +104,14 @@ impl Asking {
         self.asked.clone()
     }
 
-    pub(super) const fn is_on_excursion(&self) -> bool {
-        self.excursion.is_some()
+    pub(super) fn excursion_start(&self) -> Option<Moment> {
+        Some(self.excursion.as_ref()?.from)
+    }
+
+    pub(super) const fn come_back_paused(&mut self) {
+        if let Some(excursion) = &mut self.excursion {
+            excursion.was_playing = false;
+        }
     }
 
     /// The user goes on from the shown moment.

@@ -308,7 +308,7 @@ impl Session {
 
     /// `true` while closing the answer would return to the moment at which the user asked.
     pub(crate) fn is_on_excursion(&self) -> bool {
-        self.shown().analyses.asking.is_on_excursion()
+        self.shown().analyses.asking.excursion_start().is_some()
     }
 
     /// The time to which [`WhyAct::Return`] leads.
@@ -493,6 +493,17 @@ impl Session {
     /// Returns the whole run and the playhead in the form that a link holds.
     pub fn shared(&self) -> SharedRun {
         self.shown().shared()
+    }
+
+    /// Like [`Self::shared`], but at the user's own moment while *Why?* shows another one.
+    pub(crate) fn remembered(&self) -> SharedRun {
+        let asked_at = self.shown().analyses.asking.excursion_start();
+        let Moment { tick, at } = asked_at.unwrap_or_else(|| self.moment());
+        SharedRun {
+            tick,
+            at,
+            ..self.shared()
+        }
     }
 
     /// Returns the shown branch at its start, and the playhead.

@@ -42,6 +42,7 @@ struct Jump {
     progress: Option<f32>,
     search: Option<Direction>,
     finishes_instant: bool,
+    is_undo_or_redo: bool,
 }
 
 pub(super) enum JumpStatus {
@@ -195,6 +196,17 @@ impl Playhead {
         self.watch.show(before, self.branch());
         self.watch.keep_logs_of(self.timeline.branches());
         result
+    }
+
+    /// Like [`Self::start_jump`], for the jump of *Undo* or *Redo*.
+    pub(super) fn start_undo_or_redo<T>(&mut self, start: impl FnOnce(&mut Timeline) -> T) -> T {
+        let result = self.start_jump(start);
+        self.jump.is_undo_or_redo = true;
+        result
+    }
+
+    pub(super) const fn is_in_undo_or_redo(&self) -> bool {
+        self.jump.is_undo_or_redo
     }
 
     /// The current jump leads to an action, whose effect must show.

@@ -73,6 +73,15 @@ impl SessionState {
             }
         }
 
+        // A timeline refuses actions on its way to another branch. On a slow machine, a quick click would be lost.
+        let is_action = matches!(
+            act,
+            Act::Do(_) | Act::Click(_) | Act::WriteTo(_) | Act::AddServer
+        );
+        if is_action && self.shown.playhead.is_in_undo_or_redo() {
+            self.arrive();
+        }
+
         let starts_at_playhead = match act {
             Act::Step | Act::StepBack => !self.follows_presentation(),
             Act::NextEvent | Act::PreviousEvent | Act::Find { .. } | Act::Undo | Act::Redo => true,
@@ -130,7 +139,8 @@ impl SessionState {
     /// *Why?* may show a past moment. A move in time goes on from there, but an action must not start a branch by accident.
     fn end_excursion(&mut self, act: &Act) {
         match act {
-            Act::Why(_) | Act::Speed(_) | Act::Halt | Act::Decide(DecisionAct::Show(_)) => {}
+            Act::Why(_) | Act::Speed(_) | Act::Decide(DecisionAct::Show(_)) => {}
+            Act::Halt => self.shown.analyses.asking.come_back_paused(),
             // It returns once it has its verb.
             Act::Click(_) => {}
             Act::Do(_) | Act::WriteTo(_) | Act::AddServer | Act::Undo | Act::Redo | Act::Play => {
