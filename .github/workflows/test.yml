@@ -44,6 +44,11 @@ jobs:
         env:
           # Firefox refuses to run as root in the home directory of another user.
           HOME: /root
+      - uses: actions/upload-artifact@v6
+        if: failure() && matrix.name == 'e2e'
+        with:
+          name: failed-walks
+          path: target/failed-walks
 
   native:
     name: Native tests

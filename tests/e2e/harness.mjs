@@ -1,9 +1,12 @@
 // What the tests stand on: walks through the page, each in a new visitor's browser, which must not complain.
 
 import assert from "node:assert/strict";
+import { mkdir, writeFile } from "node:fs/promises";
+import path from "node:path";
 import { after, test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 import { PATIENCE_MS } from "./eventually.mjs";
-import { limitFrames, SHORT_VISITS, start } from "./site.mjs";
+import { limitFrames, ROOT, SHORT_VISITS, start } from "./site.mjs";
 import { loaded } from "./user.mjs";
 
 /** The walk through every view takes over four minutes on a busy machine. */
@@ -12,6 +15,18 @@ const WALK_TIMEOUT_MS = 900_000;
 /** Walks that run at the same time each need a browser, because all pages of a browser share its clipboard. */
 const idleBrowsers = [];
 after(() => Promise.all(idleBrowsers.map((browser) => browser.close())));
+
+/** Saves a screenshot, the state of the run, and the storage, which has the links of the runs. */
+async function saveEvidence(page, folder) {
+  await mkdir(folder, { recursive: true });
+  await page.screenshot({ path: path.join(folder, "screenshot.png") });
+  const run = await page.evaluate(() => {
+    // The page stores its runs when the user leaves it.
+    window.dispatchEvent(new Event("pagehide"));
+    return { address: location.href, stored: { ...localStorage, ...sessionStorage }, state: window.flotilla?.state() };
+  });
+  await writeFile(path.join(folder, "run.json"), JSON.stringify(run, null, 2));
+}
 
 /** A test that walks through the page: `body` is given the page, in which the lab has started, and the site's address.
  * The options are those of `open` in site.mjs, `mayComplain` for a walk in which the page is meant to fail, and `init`,
@@ -29,6 +44,10 @@ export function walk(name, body, { mayComplain = false, init, ...options } = {})
       if (!mayComplain) assert.deepEqual(problems, [], "the page complained");
     } catch (error) {
       if (problems.length > 0) error.message += `\nThe page complained:\n${problems.join("\n")}`;
+      const folder = path.join(ROOT, "target", "failed-walks", name.replace(/\W+/g, "-"));
+      // A page that hangs or has crashed must not hide the error.
+      const saved = saveEvidence(page, folder).then(() => `The screenshot and the run are in ${folder}`, (why) => `${folder} is incomplete: ${why}`);
+      context.diagnostic(await Promise.race([saved, sleep(PATIENCE_MS, `${folder} is incomplete: the page hangs`, { ref: false })]));
       throw error;
     } finally {
       await close();
