@@ -17,16 +17,18 @@ pub enum Preference {
     PictureKey,
     DetailsWidth,
     Indices,
+    TrueTime,
 }
 
 impl Preference {
-    pub(crate) const ALL: [Self; 6] = [
+    pub(crate) const ALL: [Self; 7] = [
         Self::Language,
         Self::Theme,
         Self::Shortcuts,
         Self::PictureKey,
         Self::DetailsWidth,
         Self::Indices,
+        Self::TrueTime,
     ];
 
     pub(crate) const fn key(self) -> &'static str {
@@ -38,6 +40,7 @@ impl Preference {
             Self::PictureKey => "flotilla-key",
             Self::DetailsWidth => "flotilla-details-width",
             Self::Indices => "flotilla-indices",
+            Self::TrueTime => "flotilla-true-time",
         }
     }
 }

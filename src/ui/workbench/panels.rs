@@ -6,6 +6,7 @@ use flotilla_app::Msg;
 use flotilla_app::by_address::ByAddress;
 use flotilla_app::details::{BRANCH_TREE, EDITOR, EXPORT, STORY, WHY};
 use flotilla_app::session::selection::Selection;
+use flotilla_app::storage::Preference;
 use flotilla_app::what_if::{RunChange, WhatIfMsg};
 use flotilla_raft::{NodeId, NodeSet};
 use flotilla_simulator::scenario::{Panel, Verb};
@@ -232,7 +233,11 @@ impl Workbench {
             selected: self.selected,
             on_select: self.on_select.clone(),
             opens_in_true_time: self.is_card()
+                || self.app.state().preference(Preference::TrueTime) == "true"
                 || self.uses_verb(|verb| matches!(verb, Verb::Load(_))),
+            on_true_time: self
+                .app
+                .on(|is_on: bool| Msg::Prefer(Preference::TrueTime, is_on.to_string())),
             switches: self.logs_switch(),
         }
     }

@@ -117,6 +117,7 @@ pub(crate) struct ChartInputs {
     pub(crate) on_select: Callback<Option<Selection>>,
     /// Holds until the user presses *True time*.
     pub(crate) opens_in_true_time: bool,
+    pub(crate) on_true_time: Callback<bool>,
     /// Further switches, after *True time*.
     pub(crate) switches: Html,
 }
@@ -220,7 +221,10 @@ impl ChartHandle {
             })
         };
         let true_time = self.true_time.setter();
-        let on_true_time = Callback::from(move |is_on| true_time.set(Some(is_on)));
+        let on_true_time = self.inputs.on_true_time.reform(move |is_on| {
+            true_time.set(Some(is_on));
+            is_on
+        });
 
         let after = html! {
             <>
