@@ -193,7 +193,7 @@ pub enum Act {
     },
     /// Shows a scenario from its start.
     Open(Rc<Scenario>),
-    /// Shows a trace at its first violation or warning, or else from its start.
+    /// Shows a trace at its first violation or warning, or else at its end.
     OpenTrace(RecordedRun),
     /// Shows a link's run, paused at its moment.
     OpenLink(Rc<SharedRun>),

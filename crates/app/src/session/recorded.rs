@@ -97,10 +97,11 @@ impl RecordedRun {
         Rc::ptr_eq(&self.log, &other.log) && self.place == other.place
     }
 
-    /// The event of the chosen finding, or the start if the run has no findings.
+    /// The event of the chosen finding, or the last one if the run has no findings.
     pub fn chosen_event(&self) -> u64 {
         let chosen = self.checked().findings.get(self.chosen);
-        chosen.map_or(0, |finding| finding.event)
+        let last = self.trace().recording().events.len() as u64;
+        chosen.map_or(last, |finding| finding.event)
     }
 
     /// The position of the finding that the user should mend first. A cause comes before its violation.

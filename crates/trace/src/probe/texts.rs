@@ -396,7 +396,7 @@ impl FailureSign {
             Self::MisstatedLog(..) => text!("Send the index and the term of the last entry (Figure 2)."),
             Self::SentShifted(..) => text!("Send the entries from `nextIndex` on, and set `prevLogIndex` to the index before the first of them (Figure 2)."),
             Self::AcceptedAsFollower(..) => text!("Return `false` on every other server."),
-            Self::AppliedUnsubmitted(.., command) if command.is_empty() => text!("Raft allows a no-op entry, but MIT's tester does not. Append and apply only the commands that `Start` gets."),
+            Self::AppliedUnsubmitted(.., command) if command.is_empty() => text!("Raft allows a no-op entry, but MIT's tester does not. Append and apply only the commands that the tester submits."),
             Self::AppliedUnsubmitted(..) => text!("Send the entry's own command on `applyCh`, and not the entry or its neighbour."),
             Self::NeverCampaigns(..) => text!("Start the election timer's goroutine in `Make`, and check the condition under which it sends `RequestVote` (§5.2)."),
             Self::NegativeIndex(..) => text!("On the leader, append the command and return its index. Return `false` on every other server."),

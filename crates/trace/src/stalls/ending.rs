@@ -2,15 +2,17 @@
 
 use std::collections::BTreeMap;
 
-use flotilla_raft::{LogIndex, NodeId, NodeSet, Term};
+use flotilla_raft::{LogIndex, NodeId, NodeSet, Span, Term};
 use flotilla_text::i18n::{Lang, catalogue, list_with_and};
 
 use super::progress::{ClusterProgress, NodeProgress};
+use super::{QUIET, rounded};
 use crate::Trace;
 
 catalogue! {
     EndingTexts {
         leader(server: NodeId, term: Term): "The log ends with {server} as the leader of term {term}.";
+        silent_leader(server: NodeId, term: Term, age: Span): "The last known leader is {server} in term {term}, but its last line is {age} before the end of the log.";
         no_leader: "The log ends without a leader that a majority follows.";
         one_uncommitted(index: LogIndex): "Entry {index} is stored, but no line shows it as committed.";
         uncommitted(first: LogIndex, last: LogIndex): "Entries {first} to {last} are stored, but no line shows them as committed.";
@@ -22,6 +24,8 @@ catalogue! {
 #[derive(Clone, Debug)]
 pub(crate) struct LogEnding {
     leader: Option<(NodeId, Term)>,
+    /// The time since the last line of the leader, if that is long.
+    silence: Option<Span>,
     has_had_leader: bool,
     committed: LogIndex,
     /// The last index of the leader, or else of the longest log.
@@ -49,6 +53,9 @@ impl LogEnding {
 
         Self {
             leader: leader.map(|node| (node.id, node.term())),
+            silence: leader
+                .map(|node| trace.end().since(node.last_active.at))
+                .filter(|&age| age > QUIET),
             has_had_leader: !progress.victories.is_empty(),
             committed,
             last: leader
@@ -62,7 +69,10 @@ impl LogEnding {
         let texts = EndingTexts::new(lang);
         let mut sentences = Vec::new();
         if let Some((server, term)) = self.leader {
-            sentences.push(texts.leader(server, term));
+            sentences.push(match self.silence {
+                Some(age) => texts.silent_leader(server, term, rounded(age)),
+                None => texts.leader(server, term),
+            });
         } else if self.has_had_leader {
             sentences.push(texts.no_leader().to_owned());
         }

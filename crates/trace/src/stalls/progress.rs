@@ -6,7 +6,7 @@ use flotilla_raft::{LogIndex, NodeId, NodeSet, ObservedRole, Term, Time};
 use flotilla_simulator::sim::{NodeEvent, NodeState, Observed, Recording};
 
 use super::{MANY_ELECTIONS, QUIET};
-use crate::event::{MessageType, TraceEvent};
+use crate::event::TraceEvent;
 
 /// The time of the last line with each field. An absent field keeps its value, which must not look like a stall.
 #[derive(Clone, Copy, Default, Debug)]
@@ -14,8 +14,6 @@ pub(crate) struct LastPrinted {
     pub(super) role: Option<Time>,
     pub(super) term: Option<Time>,
     pub(super) commit: Option<Time>,
-    /// A request for a vote, or its reply.
-    pub(super) election_message: Option<Time>,
 }
 
 impl LastPrinted {
@@ -29,15 +27,8 @@ impl LastPrinted {
             role: last(|line| line.role.is_some()),
             term: last(|line| line.term.is_some()),
             commit: last(|line| line.commit.is_some()),
-            election_message: last(|line| has_election_message(line)),
         }
     }
-}
-
-fn has_election_message(line: &TraceEvent) -> bool {
-    use MessageType::{PreVote, PreVoteResp, Vote, VoteResp};
-    let kind = line.message.as_ref().map(|message| message.kind);
-    matches!(kind, Some(Vote | VoteResp | PreVote | PreVoteResp))
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]

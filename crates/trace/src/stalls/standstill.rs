@@ -77,7 +77,8 @@ impl StallFinder<'_> {
         let progress = &self.progress;
         // A commit proves a leader, even if no line shows it.
         let since = progress.leader_changed.max(progress.last_commit());
-        let until = self.trace.last_printed.role?.min(self.last_activity().at);
+        let last_role = self.trace.last_printed.role?;
+        let until = self.last_activity().at;
 
         let nodes = progress.nodes.values();
         let first_campaign = nodes
@@ -85,12 +86,12 @@ impl StallFinder<'_> {
             .min();
         let is_long = match first_campaign {
             Some((start, _)) => {
-                // A candidate that goes on asking for votes is still a candidate.
-                let until = until.max(self.trace.last_printed.election_message.unwrap_or_default());
+                // A candidate stays one until a line says otherwise.
                 self.rounds_since(since) >= MANY_ELECTIONS || until.since(start.at) > QUIET
             }
             None => {
-                until.since(since.max(progress.last_restart).at) > QUIET && !self.may_hide_leader()
+                let start = since.max(progress.last_restart);
+                until.min(last_role).since(start.at) > QUIET && !self.may_hide_leader()
             }
         };
 

@@ -54,6 +54,8 @@ pub(super) struct Batch {
 enum TestOutcome {
     Passed,
     Failed,
+    /// It was skipped, or has failed as expected.
+    Excused,
 }
 
 #[derive(Default, Debug)]
@@ -94,6 +96,11 @@ impl Test {
 
     pub(super) fn has_passed(&self) -> bool {
         self.outcome == Some(TestOutcome::Passed)
+    }
+
+    /// `true` if the runner says nothing about this test alone.
+    const fn is_unmentioned(&self) -> bool {
+        self.outcome.is_none() && !self.is_announced
     }
 
     pub(super) fn signs(&self) -> Vec<Evidence> {
@@ -138,6 +145,10 @@ pub(super) struct Tester {
     has_marks: bool,
     /// `true` if a runner has reported its success after the last event.
     ends_in_success: bool,
+    /// `true` if pytest has stopped early. Its tally leaves out the test that was running.
+    is_interrupted: bool,
+    /// `true` between unittest's count of its tests and its verdict.
+    awaits_verdict: bool,
     expected: Expected,
     at: SourceLine,
     /// The line before, which may be that of Go's `log.Fatal`.
@@ -152,8 +163,12 @@ impl Tester {
     }
 
     /// A quiet runner says this only once, and not for each test.
-    pub(super) const fn have_all_passed(&self) -> bool {
-        self.ends_in_success && self.failures == 0
+    pub(super) fn have_all_passed(&self) -> bool {
+        let mut printing = self.tests.iter().filter(|test| test.has_events);
+        self.ends_in_success
+            && self.failures == 0
+            && !self.is_interrupted
+            && printing.all(|test| test.has_passed() || test.is_unmentioned())
     }
 
     /// Returns the number of the event's section.

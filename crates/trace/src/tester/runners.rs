@@ -23,7 +23,7 @@ fn outcome(text: &str) -> Option<TestOutcome> {
     match word {
         "ok" | "PASSED" | "XPASS" if is_alone => Some(TestOutcome::Passed),
         "ignored" | "ignored," | "skipped" | "SKIPPED" | "XFAIL" if is_alone => {
-            Some(TestOutcome::Passed)
+            Some(TestOutcome::Excused)
         }
         "FAIL" | "FAILED" | "ERROR" if is_alone => Some(TestOutcome::Failed),
         _ => None,
@@ -80,9 +80,9 @@ impl Tester {
             self.go_on(name);
         } else if let Some((name, rest)) = after(line, "--- FAIL:") {
             self.go_result(name, TestOutcome::Failed, rest, line);
-        } else if let Some((name, rest)) =
-            after(line, "--- PASS:").or_else(|| after(line, "--- SKIP:"))
-        {
+        } else if let Some((name, rest)) = after(line, "--- SKIP:") {
+            self.go_result(name, TestOutcome::Excused, rest, line);
+        } else if let Some((name, rest)) = after(line, "--- PASS:") {
             self.go_result(name, TestOutcome::Passed, rest, line);
         } else if line.trim_start().starts_with("... Passed --") {
             // Without `-v`, only this line of MIT's tester separates the tests.
@@ -251,6 +251,8 @@ impl Tester {
 
         if let Some(heading) = title('=').filter(|title| headings.contains(title)) {
             self.heading = Some(heading.to_owned());
+        } else if title('!').is_some_and(|why| why.contains("Interrupt") || why.contains("Exit")) {
+            self.is_interrupted = true;
         } else if title('=') == Some("test session starts") {
             self.heading = None;
             self.end_program();
@@ -345,6 +347,8 @@ impl Tester {
 
         let outcome = if has_failed {
             TestOutcome::Failed
+        } else if "sx".contains(mark) {
+            TestOutcome::Excused
         } else {
             TestOutcome::Passed
         };
@@ -371,8 +375,11 @@ impl Tester {
             if let Some(section) = self.sections.last_mut() {
                 section.is_repeat = self.tests[self.subject].has_events;
             }
-        } else if line == "OK" {
+        } else if line.starts_with("Ran ") && line.contains(" test") {
+            self.awaits_verdict = true;
+        } else if std::mem::take(&mut self.awaits_verdict) && line == "OK" {
             self.pass_unnamed(line);
+            self.ends_in_success = true;
         } else {
             // The first line of a test's docstring stands before its result.
             return self.end_announced(result, line);

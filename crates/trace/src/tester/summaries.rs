@@ -68,13 +68,16 @@ fn counted(line: &str) -> usize {
     if has_others && is_of_tests { failed } else { 0 }
 }
 
-/// `true` for the last line of Go, cargo, pytest or unittest after tests that have passed.
+/// `true` for the last line of Go, cargo, pytest or JUnit, if all tests that ran have passed.
 pub(super) fn is_success(line: &str) -> bool {
     let tally = line.trim_start_matches(['=', ' ']).split_once(" passed");
-    let is_of_pytest = tally.is_some_and(|(count, _)| count.parse::<u32>().is_ok());
-    matches!(line, "PASS" | "OK")
-        || ["ok  ", "OK (", "test result: ok."]
-            .iter()
-            .any(|start| line.starts_with(start))
-        || is_of_pytest
+    let is_of_pytest = tally.is_some_and(|(count, rest)| {
+        count.parse::<u32>().is_ok()
+            && !["skipped", "failed", "error"]
+                .iter()
+                .any(|word| rest.contains(word))
+    });
+    let is_of_junit = line.starts_with("OK (") && line.contains(" test");
+    let is_of_go = line == "PASS" || line.starts_with("ok  ");
+    is_of_pytest || is_of_junit || is_of_go || line.starts_with("test result: ok.")
 }

@@ -140,7 +140,8 @@ pub(super) fn own_entry(run: FailedRun<'_, '_>) -> Option<Evidence> {
         .filter_map(|id| Some((id, run.delivery(id, index)?)));
     let (id, entry) = entries.min_by_key(|(id, _)| Some(*id) != run.leader())?;
     let command = entry.command?;
-    if run.submissions(command).next().is_some() {
+    // The tester has submitted nothing for this index, so only the program can have got it from `Start`.
+    if other_index(run, command, index).is_some() {
         return None;
     }
 

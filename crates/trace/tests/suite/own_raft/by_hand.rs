@@ -115,12 +115,30 @@ fn summary_says_what_is_not_committed() {
 
 #[test]
 fn run_has_passed_only_if_its_runner_says_so() {
-    for (result, has_passed) in [
-        ("", false),
-        ("--- FAIL: TestA (1.00s)", false),
-        ("--- PASS: TestA (1.00s)", true),
-    ] {
-        let file = read(&log(&format!("=== RUN   TestA{START}{COMMIT}\n{result}")));
-        assert_eq!(file.runs[0].has_passed(), has_passed, "{result}");
-    }
+    // `@` stands for the lines of a cluster.
+    let has_passed = |output: &&str| {
+        read(&output.replace('@', &log(&format!("{START}{COMMIT}")))).runs[0].has_passed()
+    };
+    let passed = [
+        "=== RUN   TestA\n@--- PASS: TestA (1.00s)",
+        "@@Ran 2 tests in 1.0s\n\nOK",
+        "@@=== 2 passed, 1 warning in 1.0s ===",
+        "@OK (1 test)",
+        "t.py::test_a @PASSED\nt.py::test_b @!!! KeyboardInterrupt !!!\n1 passed in 1.0s",
+        "t.py @.@s\n1 passed, 1 skipped in 1.0s",
+    ];
+    let others = [
+        "=== RUN   TestA\n@",
+        "=== RUN   TestA\n@--- FAIL: TestA (1.00s)",
+        "=== RUN   TestA\n@--- SKIP: TestA (1.00s)\nPASS",
+        "@OK",
+        "t.py .@!!! KeyboardInterrupt !!!\n1 passed in 1.0s",
+        "t.py::test_a PASSED\nt.py::test_b @1 passed in 1.0s",
+        "t.py::test_a @XFAIL\n1 passed, 1 xfailed in 1.0s",
+        "t.py::test_a @SKIPPED (slow)\n1 passed, 1 skipped in 1.0s",
+        "@1 passed, 1 skipped in 1.0s",
+        "@x\nRan 1 test in 1.0s\nOK (expected failures=1)",
+    ];
+    let all = passed.into_iter().chain(others);
+    assert_eq!(Vec::from_iter(all.filter(has_passed)), passed);
 }

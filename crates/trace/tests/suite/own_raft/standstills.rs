@@ -61,15 +61,17 @@ fn nobody_starts_an_election() {
 }
 
 #[test]
-fn candidate_that_asks_for_votes_is_still_a_candidate() {
+fn candidate_that_goes_on_printing_is_still_a_candidate() {
     let candidates = "State 0 candidate 1 0 0 []\nState 1 candidate 1 1 0 []";
     let requests = repeated(
         r#"{"name":"Send","nid":0,"msg":{"type":"RequestVote","from":0,"to":2,"term":1}}
         {"name":"Send","nid":1,"msg":{"type":"RequestVote","from":1,"to":2,"term":1}}"#,
     );
-    let text = from_start(&format!("{candidates}\n{requests}"));
-    warning(&text, "no leader for 12 s");
-    is_ok(&without("role", &text));
+    for rows in [requests, repeated(r#"{"nid":0,"term":1,"commit":0}"#)] {
+        let text = from_start(&format!("{candidates}\n{rows}"));
+        warning(&text, "no leader for 12 s");
+        is_ok(&without("role", &text));
+    }
 }
 
 #[test]
@@ -164,4 +166,14 @@ fn healthy_log_may_end_at_any_line() {
     for (end, _) in text.match_indices('\n') {
         assert_eq!(verdict(&text[..end]).stalls, [], "{}", &text[..end]);
     }
+}
+
+#[test]
+fn summary_gives_the_age_of_a_silent_leader() {
+    let text = from_commit(&repeated("State 1 follower 1 0 1 [1]"));
+    let summary = read(&text).runs[0].say_summary(Lang::English);
+    assert!(
+        summary.contains("its last line is 12 s before the end"),
+        "{summary}"
+    );
 }

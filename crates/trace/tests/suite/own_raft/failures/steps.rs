@@ -339,3 +339,15 @@ fn finds_a_missing_commit_however_the_program_counts() {
         .broadcast("prev=1 prevTerm=1 commit=1 entries=", 1)
         .explains("one(7) failed to reach agreement", "Uncommitted(S1, 1, 3)");
 }
+
+#[test]
+fn program_submits_its_own_entry() {
+    Script::submitted()
+        .replicate()
+        .set(0, "advance", "commit=1")
+        .line("apply s=0 index=1 | 7")
+        .explains(
+            "some have committed before Start()",
+            "AppliedUnsubmitted(S1, \"7\", 1, \"\")",
+        );
+}
