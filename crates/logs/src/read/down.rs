@@ -7,6 +7,7 @@ use super::note::ReadingNote;
 use super::problem::{ChoiceLabel, LogsProblem, Unreadable};
 use super::roles::Survey;
 use super::row::TypedRow;
+use super::shared_rows::spell_out_ranges;
 use super::table::TypedTable;
 use super::text::quote;
 use super::words;
@@ -22,9 +23,12 @@ enum SentenceWord {
 pub(super) fn apply(table: &mut TypedTable) -> Result<(), Unreadable> {
     while !table.sentences.is_empty() {
         let TypedRow { line, text, .. } = table.sentences.remove(0);
-        let words = classified(&words::join_down(&text), table);
+        let sentence = spell_out_ranges(&words::join_down(&text));
+        let words = classified(&sentence, table);
         let names = subjects(&words);
-        let says_more = words.contains(&SentenceWord::Other) || text.contains('?');
+        let says_more = words.contains(&SentenceWord::Other)
+            || text.contains('?')
+            || has_unread_range(&sentence, &words);
         // Released versions answered a text with "fora do ar" in a longer sentence, so it gets no question.
         if names.is_empty() || (says_more && !words::mentions_down(&text)) {
             table.notes.push(ReadingNote::Line(line, quote(&text)));
@@ -48,6 +52,17 @@ pub(super) fn apply(table: &mut TypedTable) -> Result<(), Unreadable> {
         Some(row) => ask(table, &[row.name().to_owned()], row.line),
         None => Ok(()),
     }
+}
+
+/// `true` for `A-C` or `S1..S3`, which may stand for more servers than they name.
+fn has_unread_range(sentence: &str, classes: &[SentenceWord]) -> bool {
+    sentence.match_indices(['-', '.', '~', '…']).any(|(at, _)| {
+        let (before, after) = classes.split_at(words::split(&sentence[..at]).len());
+        matches!(
+            (before, after),
+            ([.., SentenceWord::Name(_)], [SentenceWord::Name(_), ..])
+        )
+    })
 }
 
 fn ask(table: &TypedTable, names: &[String], line: usize) -> Result<(), Unreadable> {

@@ -61,7 +61,23 @@ fn begins_with_mark(text: &str) -> bool {
 
     let rest = rest.trim_start_matches(|c: char| !c.is_alphanumeric());
     let word = rest.split([' ', '=', ':']).next().unwrap_or(rest);
-    words::is_status(word) || is_address(word) || begins_with_time(rest)
+    let is_status = words::is_status(word) && !assigns_value(&rest[word.len()..]);
+    is_status || words::names_time(word) || is_address(word) || begins_with_time(rest)
+}
+
+/// `true` for the `=full` of `disk=full`, which makes any word a key. `stored=true` and `sent=10:00` remain marks.
+fn assigns_value(text: &str) -> bool {
+    let signs = [":=", "=", ":", "←", "<-"];
+    let value = signs
+        .iter()
+        .find_map(|sign| text.trim_start().strip_prefix(sign));
+    value.map(str::trim_start).is_some_and(|value| {
+        let word = value.split(' ').next().unwrap_or(value);
+        !(words::is_yes_or_no(word)
+            || words::is_nothing(word)
+            || is_address(word)
+            || begins_with_time(value))
+    })
 }
 
 /// `true` for Go's `0xc000012345`, and for Java's `Entry@1b6d3586`.

@@ -1,6 +1,6 @@
 //! Reads a row that several servers share, such as `S1, S2: 1 1 2`.
 
-use super::label::{family, label_number, split_label};
+use super::label::{family, split_label};
 use super::pieces::number;
 use super::row::TypedRow;
 use super::style::RowStyle;
@@ -23,12 +23,20 @@ pub(super) fn one_for_each_server(lines: &[PlainLine]) -> Vec<PlainLine> {
         let mut other_labels = labels[..index].iter().chain(&labels[index + 1..]).flatten();
         if let Some((names, rest)) = split_names(&line.text)
             && !other_labels.any(|label| names.contains(label))
-            && gives_log(rest, labels.get(index + 1))
+            && fills_row(rest, labels.get(index + 1))
         {
             all.extend(names.iter().map(|name| PlainLine {
                 number: line.number,
                 text: format!("{name}{rest}"),
             }));
+        } else if let Some((names, rest)) = split_names(&line.text)
+            && words::is_down(rest)
+        {
+            // As a label, the list would name one more server.
+            all.push(PlainLine {
+                number: line.number,
+                text: format!("{} are down", names.join(", ")),
+            });
         } else {
             all.push(line.clone());
         }
@@ -36,12 +44,13 @@ pub(super) fn one_for_each_server(lines: &[PlainLine]) -> Vec<PlainLine> {
     all
 }
 
-/// A colon alone gives an empty log, unless the log may follow on the next line.
-fn gives_log(rest: &str, next_label: Option<&Option<String>>) -> bool {
+/// `true` for a log or the word for "down". A colon alone gives an empty log, unless the log may follow on the next line.
+fn fills_row(rest: &str, next_label: Option<&Option<String>>) -> bool {
     if rest.trim() == ":" {
         return next_label.is_none_or(|label| label.as_deref().and_then(family).is_some());
     }
-    TypedRow::read(&format!("S1{rest}"), 1, &RowStyle::default()).is_only_log()
+    words::is_down(rest)
+        || TypedRow::read(&format!("S1{rest}"), 1, &RowStyle::default()).is_only_log()
 }
 
 /// Returns the names and the rest, if the line begins with several names of one family.
@@ -52,10 +61,11 @@ pub(super) fn split_names(line: &str) -> Option<(Vec<String>, &str)> {
         line.find([':', '|', '[', '(']),
         line.find("= "),
         before_number,
+        line.rfind(' ').filter(|&at| words::is_down(&line[at..])),
     ];
     ends.into_iter().flatten().find_map(|end| {
         let (head, rest) = line.split_at(end);
-        let names = range(head).unwrap_or_else(|| listed(head));
+        let names = listed(&spell_out_ranges(head));
 
         let first = family(names.first()?)?;
         let is_member =
@@ -91,16 +101,36 @@ fn listed(text: &str) -> Vec<String> {
     names.map(str::to_owned).collect()
 }
 
-/// Reads `S1-S3`.
-fn range(text: &str) -> Option<Vec<String>> {
-    let (first, last) = text.split_once('-')?;
-    let stem = first.trim().trim_end_matches(|c: char| c.is_ascii_digit());
-    let from = label_number(first.trim())?;
-    let to = number(last.trim().strip_prefix(stem)?)?;
+/// Turns each range such as `S1-S3` into `S1, S2, S3`.
+pub(super) fn spell_out_ranges(text: &str) -> String {
+    let mut spelled = String::new();
+    for (at, letter) in text.char_indices() {
+        if letter == '-'
+            && let Some(names) = names_between(text[..at].trim_end(), text[at + 1..].trim_start())
+        {
+            spelled += ", ";
+            spelled.extend(names.into_iter().map(|name| name + ", "));
+        } else {
+            spelled.push(letter);
+        }
+    }
+    spelled
+}
 
-    let fits = to.checked_sub(from)? < MAX_SERVERS as u64;
-    fits.then(|| {
-        (from..=to)
+/// `None` unless `before` ends with the first name of a range, and `after` begins with its last.
+fn names_between(before: &str, after: &str) -> Option<Vec<String>> {
+    let is_digit = |c: char| c.is_ascii_digit();
+    let (stem, rest) = after.split_at(after.find(is_digit)?);
+    let to = number(rest.split(|c| !is_digit(c)).next()?)?;
+    let head = before.trim_end_matches(is_digit);
+    let from = number(&before[head.len()..])?;
+
+    let has_same_stem = !head
+        .strip_suffix(stem)?
+        .ends_with(|c: char| c.is_ascii_alphanumeric());
+    let fits = (1..MAX_SERVERS as u64).contains(&to.checked_sub(from)?);
+    (has_same_stem && fits).then(|| {
+        (from + 1..to)
             .map(|number| format!("{stem}{number}"))
             .collect()
     })

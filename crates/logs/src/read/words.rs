@@ -232,18 +232,18 @@ pub(super) fn says_write(word: &str) -> bool {
         .any(|verb| word.eq_ignore_ascii_case(verb))
 }
 
-/// A word for what has become of an entry, for its place in the log, or for its time.
+/// A word for what has become of an entry, or for its place in the log.
 pub(super) fn is_status(word: &str) -> bool {
     const ENGLISH: &str = "pending waiting tentative replicated confirmed acked acknowledged accepted rejected received sent \
         appended stored saved written persisted persistent durable volatile stable synced flushed executed done ok safe lost stale \
         old new conflict conflicting diverged divergent overwritten truncated deleted missing extra matched matches matching match \
-        copied created local disk memory flight inflight head tail last latest prev next here time timestamp ts";
+        copied created local disk memory flight inflight head tail last latest prev next here";
     // Spanish and Portuguese, without the endings for gender and number.
     const STEMS: &str = "confirmad confirmar confirmação comprometid consolidad comitad efetivad pendient pendent esper aguardand \
         aplicad aplicar replicad replicar aceptad aceit rechazad rejeitad recibid recebid enviad añadid anexad almacenad armazenad \
         guardad gravad salv persistid ejecutad executad segur insegur perdid obsolet antigu antig viej velh nuev nov conflict conflit \
-        conflictiv conflitant divergent sobrescrit truncad borrad apagad descartad copiad disc memori memóri últim hor";
-    const CHINESE: &str = "应用 确认 复制 同步 持久 冲突 覆盖 丢失 安全 过期 等待 最新 时间";
+        conflictiv conflitant divergent sobrescrit truncad borrad apagad descartad copiad disc memori memóri últim";
+    const CHINESE: &str = "应用 确认 复制 同步 持久 冲突 覆盖 丢失 安全 过期 等待 最新";
 
     let word = word.to_lowercase();
     if word.starts_with(is_wide) {
@@ -256,6 +256,15 @@ pub(super) fn is_status(word: &str) -> bool {
         || is_one_of(stem, STEMS)
         || is_one_of(&word, STEMS);
     is_known && !word.contains(char::is_numeric)
+}
+
+pub(super) fn names_time(word: &str) -> bool {
+    word.contains("时间")
+        || (is_one_of(word, "time timestamp ts hora horas") && !word.contains(char::is_numeric))
+}
+
+pub(super) fn is_yes_or_no(word: &str) -> bool {
+    is_one_of(word, "true false yes no sí si sim não nao 是 否")
 }
 
 /// A word before a status, a time or a pointer, as in "not yet replicated" or `t=5s`.

@@ -150,3 +150,15 @@ fn logs_from_one_index_are_read() {
         assert_eq!(dialogue(text), ["index: 10 11 / S1: 3 3 / S2: 3"], "{text}");
     }
 }
+
+#[test]
+fn word_for_a_status_may_be_a_key() {
+    let mut texts = Vec::new();
+    for key in ["y", "disk", "head", "last", "next", "memory", "disco"] {
+        for (one, other) in [("=full", "=free"), ("=5", "=7"), (" ← a", " ← b")] {
+            texts.push(format!("S1: (1,{key}{one})\nS2: (1,{key}{other})"));
+        }
+    }
+    texts.retain(|text| Reading::of(text).is_ok());
+    assert!(texts.is_empty(), "{texts:#?}");
+}

@@ -59,6 +59,7 @@ fn status_is_no_command() {
         ("已应用", "待定"),
         ("已复制", "未复制"),
         ("head", "tail"),
+        ("stored=true", "stored=false"),
         ("at 5 s", "at 7 s"),
         ("t=5ms", "t=7ms"),
     ] {
@@ -162,4 +163,30 @@ fn each_language_marks_a_server_as_down() {
         ],
         "S1: 1 2 / S2: 1",
     );
+}
+
+#[test]
+fn list_of_servers_is_read_alike_wherever_it_stands() {
+    let mut wrong = Vec::new();
+    for rows in [2, 3, 5] {
+        let logs = String::from_iter((1..=rows).map(|number| format!("S{number}: 1\n")));
+        let expected = Logs::read(&format!("{logs}S3, S4 and S5 are down")).unwrap();
+        for list in [
+            "S3, S4, S5",
+            "S3-S5",
+            "S3 – S5",
+            "S3 and S4-S5",
+            "Servers 3-5",
+        ] {
+            for form in ["# are down", "#: down", "# (down)", "# down", "Down: #"] {
+                let text = logs.clone() + &form.replace('#', list);
+                let read = Logs::read(&text).map(|logs| logs.to_string()).ok();
+                if read != Some(expected.to_string()) {
+                    wrong.push(format!("{text} gives {read:?}"));
+                }
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+    assert!(Logs::read("A: 1\nB: 1\nC: 1\nA-C are down").is_err());
 }
