@@ -91,9 +91,10 @@ async function stateOfCopy({ version, translations }) {
   return copy.version === version ? "complete" : "earlier";
 }
 
-/** Confirms a complete copy without the network. Any other state may still change. */
+/** Confirms the state that the page hopes for, without the network. Any other state may still change. */
 async function look({ data, source }) {
-  if ((await stateOfCopy(data)) === "complete") source.postMessage("complete");
+  const { hopesFor = "complete" } = data;
+  if ((await stateOfCopy(data)) === hopesFor) source.postMessage(hopesFor);
 }
 
 /** Completes the copy for a page, and tells it the result. */
@@ -115,16 +116,22 @@ const inTurn = (task) => navigator.locks.request(PAGES, task);
 /** Some hosts redirect `a.html` to `a`, and a browser refuses such a stored response as a page. */
 const withoutRedirect = (response) => (response?.redirected ? new Response(response.body, response) : response);
 
+/** On those hosts, a reader's address lacks the `.html` or the `index.html` of the file. */
 async function storedPage(request) {
-  const storedIn = (cacheName) => caches.match(request, { cacheName, ...BY_PATH });
+  const file = new URL(request.url);
+  if (file.pathname.endsWith("/")) file.pathname += "index";
+  if (!/\.\w+$/.test(file.pathname)) file.pathname += ".html";
+
+  const storedIn = (cacheName) => caches.match(file, { cacheName, ...BY_PATH });
   return (await storedIn(PAGES)) ?? withoutRedirect(await storedIn(cacheOf((await offlineCopy()).version)));
 }
 
-/** Prefers the page from the network, if it comes in time, so that updates appear. */
+/** Prefers the page from the network, if it comes in time, so that updates appear. `?stored` asks for the copy. */
 async function page(request) {
   // The site must work with a network even if the browser's storage is damaged.
   const stored = await storedPage(request).catch(() => {});
   if (!stored) return fetch(request);
+  if (new URL(request.url).searchParams.has("stored")) return stored;
   // The browser may have an old one, because the host allowed it.
   const newest = new Request(request, { cache: "no-cache" });
   const fresh = fetch(newest).then((answer) => (answer.status < 500 ? answer : stored), () => stored);

@@ -4,6 +4,9 @@
 /** The first versions with popovers, the newest feature that the page needs. Every menu is a popover. */
 const BROWSERS = "Chrome 114, Edge 114, Firefox 125, Safari 17";
 
+/** After this time without the program, the page offers a stored version. */
+const PATIENCE_MS = 4000;
+
 const isSupported = "popover" in HTMLElement.prototype;
 
 const root = document.documentElement;
@@ -128,6 +131,7 @@ function explain(reason) {
   // Without the line, the program has started. It reports its own failures.
   if (line) line.textContent = problem(reason);
   progressBar.hidden = true;
+  offerEarlierCopy();
 }
 
 function failDownload() {
@@ -167,11 +171,24 @@ function reportCopy(state) {
 
 const neededCopy = () => ({ version: root.dataset.version, translations: languageFiles() });
 
-/** Asks the worker of this page what it has stored. Unlike `storeSite`, this never waits for the network. */
-function lookAtCopy() {
+/** Asks the worker of this page to confirm a state of its copy. Unlike `storeSite`, this never waits for the network. */
+function lookAtCopy(hopesFor) {
   const worker = navigator.serviceWorker.controller;
   const isOurs = worker && worker.scriptURL === new URL(`${site}worker.js`, location.href).href;
-  if (isOurs) worker.postMessage(Object.assign(neededCopy(), { onlyLooks: true }));
+  if (isOurs) worker.postMessage(Object.assign(neededCopy(), { onlyLooks: true, hopesFor }));
+}
+
+/** The program of an update may be missing or hang, although an earlier version is stored. */
+function offerEarlierCopy() {
+  const line = document.getElementById("loading");
+  if (!line || root.dataset.offline !== "storing") return;
+
+  navigator.serviceWorker.onmessage = (event) => {
+    if (event.data !== "earlier" || line.querySelector("a")) return;
+    const textContent = say("Open the version that this browser has stored");
+    line.append(" ", Object.assign(document.createElement("a"), { href: `?stored${location.hash}`, textContent }));
+  };
+  lookAtCopy("earlier");
 }
 
 /** Asks the newest worker to fetch what the stored site lacks. It answers with a message. */
@@ -189,7 +206,7 @@ async function storeSite() {
 
 function checkCopy() {
   reportCopy("storing");
-  lookAtCopy();
+  lookAtCopy("complete");
   const whenIdle = window.requestIdleCallback || setTimeout;
   whenIdle(storeSite);
 }
@@ -227,7 +244,12 @@ async function start() {
   const keepsCopy = root.dataset.version && self === top && !isSharedHost && navigator.serviceWorker;
   if (keepsCopy) reportCopy("storing");
 
+  // The next reload tries the update again.
+  if (location.search === "?stored") history.replaceState(history.state, "", location.pathname + location.hash);
+
+  const offer = setTimeout(offerEarlierCopy, PATIENCE_MS);
   await runProgram();
+  window.clearTimeout(offer);
   if (keepsCopy) keepSiteStored();
 }
 

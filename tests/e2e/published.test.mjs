@@ -13,7 +13,7 @@ import { after, before, test } from "node:test";
 import { promisify } from "node:util";
 import { eventually, PATIENCE_MS } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
-import { DIST, launch, limitFrames, ROOT, serveSite, SHORT_VISITS, slowLine } from "./site.mjs";
+import { DIST, HANGS, launch, limitFrames, ROOT, serveSite, SHORT_VISITS, slowLine } from "./site.mjs";
 import { button, card, dropFiles, loaded, openCard, openTab, stand, words } from "./user.mjs";
 
 const OPTIONS = { timeout: 120_000 };
@@ -308,6 +308,33 @@ test("an incomplete update leaves the complete copy", OPTIONS, async () => {
   const last = await open(context, `${site.url}#teach`);
   await last.getByText(WORKS_OFFLINE).waitFor();
   await openCard(last, "split-vote/what-ends-a-tie");
+  await context.close();
+});
+
+for (const [fault, body] of [["is missing", undefined], ["hangs", HANGS]]) {
+  test(`the stored version is offered if the program of an update ${fault}`, OPTIONS, async () => {
+    const { site, context } = await visit();
+    const program = readdirSync(DIST).find((name) => name.endsWith(".wasm"));
+    publish(site, "two");
+    for (const name of ["", "worker.js"]) alter(site, name, (text) => text.replaceAll(program, "two.wasm"));
+    alter(site, "two.wasm", () => body);
+
+    const next = await context.newPage();
+    await next.goto(`${site.url}#teach`, { waitUntil: "commit" });
+    await next.getByRole("link", { name: "Open the version that this browser has stored" }).click();
+    await next.getByText(WORKS_OFFLINE).waitFor();
+    assert.equal(next.url(), `${site.url}#teach`);
+    await context.close();
+    site.close();
+  });
+}
+
+test("a stored page also opens without the .html that some hosts drop", OPTIONS, async () => {
+  const { site, context, page } = await visit();
+  site.close();
+  await page.goto(`${site.url}answers/en/`);
+  await page.goto(`${site.url}answers/en/how-raft-works#repairing-a-log`);
+  await page.getByRole("heading", { name: "How Raft works" }).waitFor();
   await context.close();
 });
 

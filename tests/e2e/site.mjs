@@ -27,6 +27,9 @@ const MIME_TYPES = {
   ".zip": "application/zip",
 };
 
+/** In place of a file, this leaves its requests without a response. */
+export const HANGS = Symbol("hangs");
+
 const ENCODERS = { br: brotliCompressSync, gzip: gzipSync };
 
 const CHROMIUM_FLAGS = ["--no-sandbox", "--disable-gpu", "--disable-quic", "--disable-background-networking"];
@@ -54,6 +57,7 @@ export async function serveSite({ encoding = undefined, host = "127.0.0.1", vary
     const { pathname } = new URL(request.url, "http://localhost");
     const body = bodies.get(pathname);
     const type = MIME_TYPES[path.extname(pathname) || ".html"];
+    if (body === HANGS) return undefined;
     if (!body || !type) return response.writeHead(404).end();
     const compression = encoding ? { "content-encoding": encoding } : {};
     response.writeHead(200, { "content-type": type, vary, ...compression }).end(body);
