@@ -5,16 +5,19 @@ use std::sync::Arc;
 
 use flotilla_course::{Figure, QUESTION_SETS, QuestionSet, ServerQuestion};
 use flotilla_decision::{ComparedValue, Dilemma, QuizAnswer};
-use flotilla_raft::{LogIndex, NodeId, Time};
+use flotilla_raft::{LogIndex, NodeId, NodeSet, Time};
 use flotilla_simulator::scenario::FigureScript;
 use flotilla_simulator::scenario::lesson::RuleSwitch;
+use flotilla_simulator::sim::Server;
 use flotilla_text::i18n::Lang;
 
 use crate::chapter::{CaptionPlace, FigurePlay, FigurePress};
 use crate::context::Context;
 use crate::effect::{PageEffect, SiteFile};
+use crate::learn::{CardStatus, ReaderProgress};
 use crate::route::Route;
 use crate::session::Session;
+use crate::session::view::{RoleView, Scene, SceneServer};
 use crate::stepper::CaptionPhase;
 
 /// Follows the id of a set in the address of its last screen.
@@ -107,6 +110,40 @@ impl ShownQuestion {
             return Vec::new();
         }
         self.play.in_world(|world| self.dilemma.compared(world))
+    }
+
+    /// The servers whose logs the reader cannot see before the answer.
+    pub fn unseen(&self) -> NodeSet {
+        let is_unseen = |&id: &NodeId| self.answer.is_none() && id != self.dilemma.decision.server;
+        self.play.in_world(|world| {
+            world
+                .servers()
+                .iter()
+                .map(Server::id)
+                .filter(is_unseen)
+                .collect()
+        })
+    }
+
+    /// The scene for the logs. Until the answer, it has only what the reader's server knows.
+    pub fn scene(&self) -> Scene {
+        let mut scene = self.play.session().scene_with_decision();
+        if self.answer.is_some() {
+            return scene;
+        }
+
+        scene.decision = None;
+        scene.groups = vec![scene.servers.iter().map(|server| server.node.id).collect()];
+        for server in &mut scene.servers {
+            server.is_stranded = false;
+            if server.node.id == self.dilemma.decision.server {
+                scene.last_index = server.last_index;
+            } else {
+                server.node.role = RoleView::Follower;
+                *server = SceneServer::bare(server.node.clone());
+            }
+        }
+        scene
     }
 
     fn show_reason(&mut self) {
@@ -213,6 +250,24 @@ impl QuestionRound {
 
     pub fn question(&self) -> Option<&'static ServerQuestion> {
         self.set.questions.get(*self.coming.front()?)
+    }
+
+    /// Whether the first answer was right. After a reload, only the stored progress knows that.
+    pub fn result(&self, place: usize, progress: &ReaderProgress) -> Option<bool> {
+        let stored = progress.of(self.set.questions[place].key());
+        self.results[place].or(stored.map(|status| status == CardStatus::Known))
+    }
+
+    /// The numbers of right answers and of questions. A question from which the reader is excused does not count.
+    pub fn score(&self, progress: &ReaderProgress) -> (usize, usize) {
+        let mut right = 0;
+        let mut counted = 0;
+        for (place, question) in self.set.questions.iter().enumerate() {
+            let result = self.result(place, progress);
+            right += usize::from(result == Some(true));
+            counted += usize::from(result.is_some() || !progress.has_settled(question));
+        }
+        (right, counted)
     }
 
     pub(crate) fn route(&self) -> Route {

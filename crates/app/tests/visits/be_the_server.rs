@@ -353,3 +353,18 @@ fn new_questions_count_only_in_unfinished_sets() {
     newcomer.visit("be-the-server");
     assert_eq!(newcomer.address(), "be-the-server/votes-7");
 }
+
+#[test]
+fn reader_sees_only_their_own_log_until_they_answer() {
+    let drawn = |tab: &Tab| {
+        let shown = tab.app.round().unwrap().shown.as_ref().unwrap();
+        let servers = shown.scene().servers.into_iter();
+        Vec::from_iter(servers.map(|server| !server.chips.is_empty()))
+    };
+    let mut tab = Tab::new();
+    tab.visit("be-the-server/commits-2");
+    assert_eq!(drawn(&tab), [false, true, false]);
+
+    tab.send(Msg::Round(RoundMsg::Answer(0)));
+    assert_eq!(drawn(&tab), [true; 3]);
+}

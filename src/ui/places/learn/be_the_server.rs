@@ -2,7 +2,7 @@
 
 use flotilla_app::Msg;
 use flotilla_app::be_the_server::{QuestionRound, QuestionStage, RoundMsg, ShownQuestion};
-use flotilla_app::learn::{CardStatus, PathPart};
+use flotilla_app::learn::PathPart;
 use flotilla_app::route::{CardRoute, Route, RulesStage};
 use flotilla_app::stepper::CaptionPhase;
 use flotilla_course::{CHAPTERS, QUESTION_SETS, ServerQuestion};
@@ -163,16 +163,17 @@ impl RoundScreen<'_> {
         };
         let has_words = words.is_some();
 
-        let mut picture = FigurePicture::of(play, lang);
-        picture.marks.compared = shown.compared();
+        // The ring shows who is down or cut off, which no server knows.
+        let hides_ring = stage == QuestionStage::Open && !shown.tells_way;
+        let picture = FigurePicture::of_question(shown, lang);
         html! {
             <>
                 <h2 id={HEADLINE} class={classes!(is_harm.then_some("bad"), is_playing.then_some("is-coming"))} tabindex="-1" aria-live="polite">{ headline }</h2>
-                <div class={classes!("round-deck", "tile", has_words.then_some("has-words"))} style={format!("--logs: {}", self.bench.view.logs.len())}>
+                <div class={classes!("round-deck", "tile", has_words.then_some("has-words"), hides_ring.then_some("hides-ring"))} style={format!("--logs: {}", self.bench.view.logs.len())}>
                     <div class="round-ring" inert=true>
                         <StageCanvas session={play.session().clone()} selected={None} answers={NodeSet::EMPTY} draft={None} has_menus=false on_press={Callback::noop()} />
                     </div>
-                    <div class="round-logs" role="img" aria-label={self.logs_in_words()}>
+                    <div class="round-logs" role="img" aria-label={self.logs_in_words(shown.unseen())}>
                         <StillPicture of={StillSubject::FigureLogs(picture)} />
                     </div>
                     <div class="round-words" aria-live="polite">
@@ -188,8 +189,14 @@ impl RoundScreen<'_> {
         }
     }
 
-    fn logs_in_words(&self) -> String {
-        let logs = self.bench.view.logs.iter().map(|view| {
+    fn logs_in_words(&self, unseen: NodeSet) -> String {
+        let seen = self
+            .bench
+            .view
+            .logs
+            .iter()
+            .filter(|view| !unseen.contains(view.id));
+        let logs = seen.map(|view| {
             let terms =
                 (1..=view.log.last_index().0).filter_map(|index| view.log.term_at(LogIndex(index)));
             self.texts.log_of(view.id, &list(terms, self.texts.lang()))
@@ -304,21 +311,13 @@ impl RoundScreen<'_> {
         let lang = texts.lang();
         let state = self.bench.app.state();
         let questions = round.set.questions;
-
-        // After a reload, only the stored progress knows the earlier answers.
-        let result = |place: usize| {
-            round.results[place].or_else(|| {
-                Some(state.learn().progress.of(questions[place].key())? == CardStatus::Known)
-            })
-        };
-        let right = (0..questions.len()).filter(|&place| result(place) == Some(true));
-        // A question from which the reader is excused does not count.
-        let counted = (0..questions.len()).filter(|&place| {
-            result(place).is_some() || !state.learn().progress.has_settled(&questions[place])
-        });
+        let progress = &state.learn().progress;
+        let (right, counted) = round.score(progress);
 
         let mut missed = Vec::new();
-        for place in (0..questions.len()).filter(|&place| result(place) == Some(false)) {
+        for place in
+            (0..questions.len()).filter(|&place| round.result(place, progress) == Some(false))
+        {
             if let Some(rule) = change_of(&questions[place]).map(plain_rule)
                 && missed.iter().all(|(known, _)| *known != rule)
             {
@@ -334,7 +333,7 @@ impl RoundScreen<'_> {
         let (next, href) = self.sequel();
         html! {
             <div class="round-end">
-                <h2 id={HEADLINE} tabindex="-1">{ texts.score(right.count(), counted.count()) }</h2>
+                <h2 id={HEADLINE} tabindex="-1">{ texts.score(right, counted) }</h2>
                 if !missed.is_empty() {
                     <p>{ texts.read_again() }</p>
                     <ul>for (rule, section) in missed { <li>{ rule.get(lang) }{ " " }{ section }</li> }</ul>

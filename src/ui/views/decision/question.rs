@@ -97,12 +97,7 @@ pub(crate) fn variables(card: &DecisionCard) -> Html {
     ];
 
     let members = server.configuration();
-    if card
-        .decision
-        .checks
-        .iter()
-        .any(|check| matches!(check.operands, Operands::Copies { .. }))
-    {
+    if Office::of(server.role()) == Office::Leader {
         for id in members.electorate().iter() {
             if let Some(progress) = server.progress(id) {
                 fields.push((

@@ -4,7 +4,7 @@ use flotilla_app::chapter::{FigureHarm, FigurePlay};
 use flotilla_app::diagram::history::OutcomeTexts;
 use flotilla_app::session::view::Chip;
 use flotilla_decision::ComparedValue;
-use flotilla_raft::{LogIndex, NodeId};
+use flotilla_raft::{LogIndex, NodeId, NodeSet};
 use flotilla_text::i18n::{Lang, say};
 
 use super::FigurePicture;
@@ -26,11 +26,12 @@ const COMMIT_LINE: f64 = 16.0;
 /// The width of the column with the variables that a server compares.
 const VARIABLES: f64 = 100.0;
 
-/// The marks that the logs get after the wrong answer to a question.
+/// The marks that the logs get before the answer to a question, and after a wrong one.
 #[derive(Clone, PartialEq)]
 pub(crate) struct AnswerMarks {
     lost: Option<Chip>,
     pub compared: Vec<(NodeId, ComparedValue)>,
+    pub unseen: NodeSet,
 }
 
 impl AnswerMarks {
@@ -38,6 +39,7 @@ impl AnswerMarks {
         Self {
             lost: play.harm().and_then(FigureHarm::lost_entry),
             compared: Vec::new(),
+            unseen: NodeSet::EMPTY,
         }
     }
 
@@ -110,6 +112,23 @@ fn lost_entry(pen: &Pen, entry: Chip, rafts: &Rafts<'_>, lang: Lang) -> Option<(
     Some(())
 }
 
+/// A blank row would look like an empty log.
+fn unseen_logs(pen: &Pen, unseen: NodeSet, rafts: &Rafts<'_>, lang: Lang) {
+    for &(server, y) in &rafts.rows {
+        if unseen.contains(server.node.id) {
+            let at = Point::new(rafts.edges(None)[1] + 4.0, y);
+            let words = say!(lang, "You cannot see this log.");
+            pen.write_at(
+                Anchor::Start,
+                &words,
+                at,
+                Font::Plain(13.0),
+                &pen.theme.muted,
+            );
+        }
+    }
+}
+
 /// A frame alone is hard to find among the outlines of the entries.
 fn veil_uncompared(pen: &Pen, picture: &FigurePicture, rafts: &Rafts<'_>) {
     for &(server, y) in &rafts.rows {
@@ -172,6 +191,7 @@ fn draw_rows(pen: &Pen, picture: &FigurePicture, size: (f64, f64), lang: Lang) {
     };
     let rafts = Rafts::new(scene, (width - variables, size.1));
     rafts.draw(pen);
+    unseen_logs(pen, picture.marks.unseen, &rafts, lang);
 
     // A decision has its own outlines.
     if let Some(subject) = figure.subject

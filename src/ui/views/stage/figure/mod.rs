@@ -6,6 +6,7 @@ mod voters;
 
 use std::rc::Rc;
 
+use flotilla_app::be_the_server::ShownQuestion;
 use flotilla_app::by_address::ByAddress;
 use flotilla_app::chapter::{FigurePlay, ServerLanes};
 use flotilla_app::members::VoterGroup;
@@ -31,7 +32,7 @@ const GAP: f64 = 6.0;
 pub(crate) struct FigurePicture {
     figure: FigureLook,
     pub(super) scene: ByAddress<Scene>,
-    pub(crate) marks: logs::AnswerMarks,
+    marks: logs::AnswerMarks,
     values: Option<String>,
     serials: Vec<(u64, String)>,
     session: Session,
@@ -52,6 +53,14 @@ impl FigurePicture {
                 Some(FigureChart::History | FigureChart::Voters) | None => ServerLanes::default(),
             },
         }
+    }
+
+    pub(crate) fn of_question(shown: &ShownQuestion, lang: Lang) -> Self {
+        let mut picture = Self::of(&shown.play, lang);
+        picture.scene = ByAddress::new(&Rc::new(shown.scene()));
+        picture.marks.compared = shown.compared();
+        picture.marks.unseen = shown.unseen();
+        picture
     }
 
     /// A larger picture than that of the chapter is magnified, so that its text grows with it.
