@@ -72,7 +72,7 @@ walk("a student finishes the course and prints a recap", async (page) => {
   await button(page, words.watchAgain).or(button(page, words.skip)).waitFor();
 
   await goTo(page, words.learn);
-  await reads(page.locator(".path"), /3 of 3 done/);
+  await reads(page.locator(".path > li").nth(3), /^✓/);
   await link(page, words.allLessons).click();
   await button(page, /^A network partition Lesson 5 · correct on the first try/).waitFor();
   await button(page, /^What counts as a majority\? Lesson 1 · done/).waitFor();
@@ -177,5 +177,5 @@ walk("a wrong vote loses a write, by keys and without scrolling on a phone", asy
 walk("the last question of Be the server leads to the lessons of the path", async (page) => {
   await page.evaluate(() => (location.hash = "be-the-server/commits/end"));
   await link(page, "Next: Predict what happens").click();
-  await page.locator(".lesson-position").getByText("When is an entry committed?").waitFor();
+  await page.locator(".lesson-position").getByText("Figure 7: Log Matching").waitFor();
 });

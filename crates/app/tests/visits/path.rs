@@ -28,14 +28,11 @@ fn go_through_lessons(tab: &mut Tab, first: &str) -> (Vec<String>, NextStop) {
 }
 
 #[test]
-fn three_lessons_lead_to_the_second_chapter() {
+fn chosen_lesson_leads_to_the_second_chapter() {
     let mut tab = Tab::new();
     let (met, stop) = go_through_lessons(&mut tab, "one-place-equal");
 
-    assert_eq!(
-        met,
-        ["one-place-equal", "longest-log", "only-the-leader-knew"]
-    );
+    assert_eq!(met, ["one-place-equal"]);
     assert!(stop == NextStop::Chapter(&CHAPTERS[1]));
     let progress = &tab.app.learn().progress;
     assert!(progress.has_finished(PathPart::Lessons));
@@ -75,12 +72,12 @@ fn main_button_continues_where_the_student_is() {
             PathPart::Chapter(first),
         ),
         (
-            "chapter/how-raft-works/repairing-a-log\nlongest-log/best-log",
+            "chapter/how-raft-works/repairing-a-log\none-place-equal/how-many-rejections",
             PathPart::Chapter(first),
         ),
         ("chapter/how-raft-works", PathPart::BeTheServer),
         (
-            "chapter/how-raft-works\nlongest-log/best-log",
+            "chapter/how-raft-works\none-place-equal/how-many-rejections",
             PathPart::Lessons,
         ),
     ] {

@@ -24,7 +24,7 @@ catalogue! {
         length(minutes: u32): "About {minutes} minutes.";
         bookmark(section: &str): "You were at “{section}”.";
         predict: "Predict what happens";
-        lessons(count: usize): "{count} lessons that go beyond the chapter.";
+        lessons(count: usize): "One lesson that goes beyond the chapter." | "{count} lessons that go beyond the chapter." for count;
         whole_length(minutes: u32): "About {minutes} minutes in all.";
         further: "Go further";
         all_lessons_are: "By the sections of the two chapters.";
@@ -137,7 +137,7 @@ impl Contents<'_> {
         FigureMoment::find(figure).map(Cover::Figure)
     }
 
-    /// If the part has several lessons, a press on its summary lists them.
+    /// A press on the summary of the lessons lists them.
     fn summary(&self, part: PathPart, summary: &str) -> Html {
         let Self {
             app, learn, texts, ..
