@@ -256,11 +256,12 @@ impl MarkedExport<'_> {
         replaced
     }
 
-    /// The grades in the list that differ from the new ones.
+    /// The grades in the list that differ from the new ones. Moodle keeps a locked grade, whatever the list says.
     pub fn replacements(&self, position: usize, choices: ListChoices) -> Vec<GradeReplacement> {
         let list = &self.grades.inbox.lists[position];
         let targets = list.targets(choices);
         self.rows_of(position)
+            .filter(|&(_, row)| !self.grades.rows[row].submission.is_locked)
             .filter_map(|(place, row)| {
                 self.replacement(list, row, &list.rows[place].cells, &targets)
             })
@@ -372,7 +373,7 @@ impl MarkedExport<'_> {
             }
             match self.replacement(list, row, cells, targets) {
                 Some(replacement) if replacement.is_declined => continue,
-                Some(_) => replaced += 1,
+                Some(_) => replaced += usize::from(!self.grades.rows[row].submission.is_locked),
                 None => {}
             }
             troubled += usize::from(self.grades.rows[row].problems().next().is_some());
