@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { walk } from "./harness.mjs";
 import { ROOT } from "./site.mjs";
-import { button, goTo, words } from "./user.mjs";
+import { button, goTo, link, reads, region, words } from "./user.mjs";
 
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
 
@@ -26,7 +26,7 @@ for (const [index, name] of ["how-raft-works", "raft-in-real-systems"].entries()
 
   walk(`the handout of ${name} has at most twelve light pages, also from a slide`, async (page) => {
     await goTo(page, words.teach);
-    await page.getByRole("link", { name: "Handout to print" }).nth(index).click();
+    await page.getByRole("link", { name: "Handout to print" }).nth(index + 1).click();
     await page.evaluate(() => (window.print = () => (window.hasPrinted = true)));
     await button(page, "Print or save as PDF").click();
     await page.waitForFunction(() => window.hasPrinted);
@@ -58,3 +58,32 @@ for (const [index, name] of ["how-raft-works", "raft-in-real-systems"].entries()
     }
   }, LAPTOP);
 }
+
+walk("a lecturer shortens the hour, prints it and presents it", async (page) => {
+  const box = (name) => page.getByRole("checkbox", { name, exact: true });
+  const length = page.getByRole("main").getByRole("status");
+  await goTo(page, words.teach);
+  await link(region(page, "Raft in one hour"), "Choose slides").click();
+  await reads(length, /^9\d slides, about (5\d|60) minutes$/);
+  assert(await box("Electing a leader").evaluate((box) => box.indeterminate));
+
+  for (const chapter of await page.locator("h3").getByRole("checkbox").all()) {
+    await chapter.check();
+    await chapter.uncheck();
+  }
+  await reads(length, /^Tick at least/);
+  await box("Five servers, one order").press("Space");
+  await box(/^Run of 3 slides: The star/).uncheck();
+  await box("The rule: joint consensus").check();
+  await page.reload();
+  await reads(length, /^4 slides, about 3 minutes$/);
+
+  await link(page, "Handout to print").click();
+  await page.locator(".handout-row").first().waitFor();
+  assert.equal((await print(page, "A4")).grounds.length, 3);
+  await page.keyboard.press("Escape");
+  await button(page.getByRole("main"), words.present).click();
+  await reads(page.locator(".slide-number"), /^1 \/ 4$/);
+  await page.keyboard.press("End");
+  await reads(page.locator(".slide-text h2"), /joint consensus/);
+}, LAPTOP);

@@ -46,6 +46,7 @@ const OF_THE_PAGE: &[&str] = &[
     "rules.css",
     "presentation.css",
     "handout.css",
+    "slide-chooser.css",
     "grading.css",
     "homework.css",
     "worksheets.css",

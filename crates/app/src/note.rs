@@ -19,6 +19,8 @@ pub enum Note {
     /// The lab has opened this figure of the chapter.
     Figure(&'static Figure),
     UnknownSlide,
+    /// A choice of slides has these ids, which the chapters lack.
+    UnknownParts(Vec<String>),
     UnknownQuestion,
     FileTooLarge,
     Unreadable,
@@ -89,6 +91,7 @@ impl Note {
             | Self::Unreadable
             | Self::Unfetched(_)
             | Self::UnknownSlide
+            | Self::UnknownParts(_)
             | Self::UnknownQuestion
             | Self::BadLink(_)
             | Self::NoLink(_)

@@ -2,10 +2,12 @@
 
 use std::fmt;
 
-use flotilla_course::{CourseChapter, LessonSeries, Part, SearchIndex};
+use flotilla_course::{LessonSeries, Part, SearchIndex};
 use flotilla_exam::{Claim, EntryId, ExerciseId};
 use flotilla_raft::{LogIndex, NodeId, Term};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
+
+use crate::slides::SlideChoice;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Route {
@@ -40,10 +42,10 @@ pub enum Route {
     Teach,
     Prepare,
     Present,
-    /// The names of a chapter and of one of its slides.
-    Slides(&'static str, String),
-    /// The name of a chapter.
-    Handout(&'static str),
+    /// Has the address of one of the slides, or nothing for the first.
+    Slides(SlideChoice, String),
+    Handout(SlideChoice),
+    SlideChooser(SlideChoice),
     Composer,
     Grading,
     Submission,
@@ -202,10 +204,11 @@ impl Route {
 
     fn parse_slides(text: &str) -> Option<Self> {
         let (name, slide) = text.split_once('/').unwrap_or((text, ""));
-        let chapter = CourseChapter::find(name)?.name;
+        let choice = SlideChoice::parse(name)?;
         Some(match slide {
-            "handout" => Self::Handout(chapter),
-            _ => Self::Slides(chapter, slide.to_owned()),
+            "handout" => Self::Handout(choice),
+            "choose" => Self::SlideChooser(choice),
+            _ => Self::Slides(choice, slide.to_owned()),
         })
     }
 
@@ -267,9 +270,10 @@ impl fmt::Display for Route {
             Self::Proof(proven, exam) => write!(f, "proof/{proven}/{exam}"),
             Self::BeTheServer(name) if name.is_empty() => f.write_str("be-the-server"),
             Self::BeTheServer(name) => write!(f, "be-the-server/{name}"),
-            Self::Slides(chapter, slide) if slide.is_empty() => write!(f, "teach/{chapter}"),
-            Self::Slides(chapter, slide) => write!(f, "teach/{chapter}/{slide}"),
-            Self::Handout(chapter) => write!(f, "teach/{chapter}/handout"),
+            Self::Slides(choice, slide) if slide.is_empty() => write!(f, "teach/{choice}"),
+            Self::Slides(choice, slide) => write!(f, "teach/{choice}/{slide}"),
+            Self::Handout(choice) => write!(f, "teach/{choice}/handout"),
+            Self::SlideChooser(choice) => write!(f, "teach/{choice}/choose"),
             fixed => {
                 let row = FIXED.into_iter().find(|(route, _)| route == fixed);
                 f.write_str(row.expect("every other route is in the table").1)

@@ -77,6 +77,8 @@ pub enum Screen {
     Slides,
     /// The slides of a chapter, as pages to print.
     Handout,
+    /// The slides of all chapters, with boxes to tick.
+    SlideChooser,
     /// Puts homework together.
     Composer,
     Grading,
@@ -103,6 +105,7 @@ impl Screen {
             | Self::Present
             | Self::Slides
             | Self::Handout
+            | Self::SlideChooser
             | Self::Composer
             | Self::Grading
             | Self::Submission => Place::Teach,

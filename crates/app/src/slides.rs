@@ -1,75 +1,60 @@
-//! A chapter before a class: a slide for each text, each diagram and each caption of a figure.
+//! The chapters before a class: loads their slides, and turns through the chosen ones.
 
+mod choice;
+mod slide;
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
 use std::sync::Arc;
 
-use flotilla_course::{
-    FIGURES, Figure, FigurePart, Illustration, OutlineContent, OutlineItem, ServerQuestion,
-};
-use flotilla_decision::{Dilemma, QuizQuestion};
+pub use choice::{HOUR_TITLE, LecturePart, SlideChoice};
+use flotilla_course::{FIGURES, Figure, Illustration, OutlineContent, OutlineItem, ServerQuestion};
 use flotilla_simulator::scenario::FigureScript;
 use flotilla_simulator::scenario::lesson::{Phrase, RuleSwitch};
 use flotilla_simulator::sim::obstacle::Obstacle;
 use flotilla_text::i18n::Lang;
 use flotilla_timeline::share::SharedRun;
+use slide::slides_of;
+pub use slide::{PicturedMoment, Slide};
 
 use crate::chapter::{CaptionPlace, FigurePlay};
 use crate::context::Context;
 use crate::effect::{PageEffect, SiteFile};
-use crate::host::Clock;
 use crate::note::Note;
 use crate::route::Route;
+use crate::screen::Screen;
 use crate::session::Session;
 use crate::session::act::Act;
 use crate::stepper::{CaptionMove, CaptionPhase, Stepper};
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+/// An estimate of the time that a lecturer speaks between two presses.
+const MINUTES_PER_SLIDE: f64 = 0.63;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub enum SlideMsg {
     GoTo(usize),
     Switch(RuleSwitch),
-}
-
-pub struct Slide {
-    /// The end of its address.
-    pub name: String,
-    pub item: OutlineItem,
-    /// The class answers it before the next caption does.
-    pub question: Option<QuizQuestion>,
-    caption: Option<(Arc<FigureScript>, CaptionPlace)>,
-}
-
-/// The moment of a figure that stands beside a text.
-#[derive(Clone, PartialEq)]
-pub struct PicturedMoment {
-    pub part: FigurePart,
-    file: Arc<FigureScript>,
-    place: CaptionPlace,
-}
-
-impl PicturedMoment {
-    pub fn caption(&self, lang: Lang) -> String {
-        let CaptionPlace { side, index } = self.place;
-        let caption = self.file.captions(side)[index];
-        caption.text.say(lang, &self.file.names_in(caption, side))
-    }
-
-    /// The figure waits at this moment, in a session of its own.
-    pub fn play(&self, clock: Clock) -> FigurePlay {
-        let mut play = FigurePlay::new(self.file.clone(), Session::new(clock));
-        play.show(self.place);
-        play
-    }
+    Tick {
+        parts: Vec<LecturePart>,
+        is_on: bool,
+    },
 }
 
 pub struct SlideShow {
     /// `None` for a figure that the user has opened from a file.
-    pub chapter: Option<&'static str>,
+    pub choice: Option<SlideChoice>,
     /// All figures play in this session.
     pub(crate) session: Session,
-    outline: Vec<OutlineItem>,
+    /// The names of the chapters that it loads.
+    pub(crate) chapters: Vec<&'static str>,
+    outlines: BTreeMap<&'static str, Vec<OutlineItem>>,
     files: Vec<Arc<FigureScript>>,
-    /// Empty until all files have arrived, so that a lecture that has begun does not wait for the network.
-    pub slides: Vec<Slide>,
-    /// The name of the slide to show then.
+    awaited: Vec<SiteFile>,
+    /// All slides of the chapters. Empty until all files have arrived, so that a lecture that has begun does not wait for the network.
+    pub available: Vec<Rc<Slide>>,
+    /// The chosen ones.
+    pub slides: Vec<Rc<Slide>>,
+    /// The address of the slide to show once they have arrived.
     wanted: String,
     pub index: usize,
     /// `None` on a slide without a run.
@@ -77,10 +62,12 @@ pub struct SlideShow {
 }
 
 impl SlideShow {
-    pub(crate) fn fetch(chapter: &'static str, cx: &mut Context) -> Self {
-        cx.effects
-            .push(PageEffect::Fetch(SiteFile::Chapter(chapter)));
-        Self::empty(Some(chapter), cx)
+    pub(crate) fn fetch(chapters: Vec<&'static str>, cx: &mut Context) -> Self {
+        let mut show = Self::empty(cx);
+        for &chapter in &chapters {
+            show.request(SiteFile::Chapter(chapter), cx);
+        }
+        Self { chapters, ..show }
     }
 
     pub(crate) fn of_figure(figure: Arc<FigureScript>, cx: &Context) -> Self {
@@ -88,25 +75,41 @@ impl SlideShow {
             heading: Phrase::english(&figure.runs.scenario(RuleSwitch::With).title, ""),
             content: OutlineContent::Figure(figure.id().to_owned()),
         };
-        let mut show = Self::empty(None, cx);
-        show.slides = slides_of(&[item], &[figure]).unwrap_or_default();
+        let mut show = Self::empty(cx);
+        show.slides = slides_of("", &[item], &[figure]).unwrap_or_default();
         show.go(0, FigurePlay::show);
         show
     }
 
-    fn empty(chapter: Option<&'static str>, cx: &Context) -> Self {
+    fn empty(cx: &Context) -> Self {
         let session = Session::new(cx.host.clock());
         session.stand_still();
         Self {
-            chapter,
+            choice: None,
             session,
-            outline: Vec::new(),
+            chapters: Vec::new(),
+            outlines: BTreeMap::new(),
             files: Vec::new(),
+            awaited: Vec::new(),
+            available: Vec::new(),
             slides: Vec::new(),
             wanted: String::new(),
             index: 0,
             play: None,
         }
+    }
+
+    fn request(&mut self, file: SiteFile, cx: &mut Context) {
+        self.awaited.push(file);
+        cx.effects.push(PageEffect::Fetch(file));
+    }
+
+    pub(crate) fn awaits(&self, file: SiteFile) -> bool {
+        self.awaited.contains(&file)
+    }
+
+    pub const fn has_arrived(&self) -> bool {
+        self.awaited.is_empty()
     }
 
     /// Fails if the text is not that of the file.
@@ -116,38 +119,41 @@ impl SlideShow {
         text: &str,
         cx: &mut Context,
     ) -> Result<(), String> {
-        if let SiteFile::Chapter(name) = file
-            && self.chapter == Some(name)
-        {
-            self.outline =
+        self.awaited.retain(|&awaited| awaited != file);
+        if let SiteFile::Chapter(name) = file {
+            let outline =
                 OutlineItem::all_in(name, text).map_err(|why| format!("{}: {why}", file.path()))?;
-            for item in &self.outline {
+            for item in &outline {
                 if let OutlineContent::Figure(id) = &item.content {
                     let figures = FIGURES.iter().map(|figure| figure.id);
                     let id = figures
                         .chain(ServerQuestion::all().map(|question| question.id))
                         .find(|known| known == id)
                         .ok_or_else(|| format!("this page lacks the figure `{id}`; reload it"))?;
-                    cx.effects.push(PageEffect::Fetch(SiteFile::Figure(id)));
+                    self.request(SiteFile::Figure(id), cx);
                 }
             }
+            self.outlines.insert(name, outline);
         } else if let SiteFile::Figure(id) = file {
             self.files.push(Figure::read_file(id, text)?);
         }
 
-        if let Some(slides) = slides_of(&self.outline, &self.files) {
-            self.slides = slides;
+        if self.has_arrived() {
+            for name in &self.chapters {
+                let slides = slides_of(name, &self.outlines[name], &self.files);
+                self.available.extend(slides.unwrap_or_default());
+            }
             self.check_pictures()?;
-            self.open(self.wanted.clone(), cx);
+            self.show_wanted(cx);
         }
         Ok(())
     }
 
     fn check_pictures(&self) -> Result<(), String> {
         for picture in self
-            .outline
+            .available
             .iter()
-            .filter_map(|item| item.content.picture())
+            .filter_map(|slide| slide.item.content.picture())
         {
             if let Illustration::Moment { slide, .. } = picture
                 && self.moment_of(picture).is_none()
@@ -160,50 +166,124 @@ impl SlideShow {
         Ok(())
     }
 
-    /// `None` for a diagram.
+    /// `None` for a diagram. The moment may belong to a run that is left out.
     pub fn moment_of(&self, picture: &Illustration) -> Option<PicturedMoment> {
         let Illustration::Moment { part, slide: name } = picture else {
             return None;
         };
-        let slide = self.slides.iter().find(|slide| slide.name == *name)?;
-        let (file, place) = slide.caption.clone()?;
-        Some(PicturedMoment {
-            part: *part,
-            file,
-            place,
-        })
+        self.available
+            .iter()
+            .find(|slide| slide.name == *name)?
+            .moment(*part)
     }
 
     /// The slides without a run. A question is left out, because the slide with its answer repeats it.
-    pub fn handout(&self) -> Vec<&OutlineItem> {
-        let slides = self.slides.iter();
+    pub fn handout(&self) -> Vec<&Slide> {
+        let slides = self.slides.iter().map(Rc::as_ref);
         slides
             .filter(|slide| slide.caption.is_none() && !slide.name.starts_with("question/"))
-            .map(|slide| &slide.item)
             .collect()
     }
 
-    /// For an unknown name, a note says so, and its figure or else the chapter opens at its start.
-    pub(crate) fn open(&mut self, name: String, cx: &mut Context) {
-        let mut index = self.slides.iter().position(|slide| slide.name == name);
-        if index.is_none() && !name.is_empty() && !self.slides.is_empty() {
+    pub(crate) fn open(&mut self, choice: SlideChoice, slide: String, cx: &mut Context) {
+        self.choice = Some(choice);
+        self.wanted = slide;
+        if self.has_arrived() {
+            self.show_wanted(cx);
+        }
+    }
+
+    /// For an unknown address, a note says so, and its figure or else the lecture opens at its start.
+    fn show_wanted(&mut self, cx: &mut Context) {
+        let Some(choice) = &self.choice else { return };
+        let known = Slide::parts_of(&self.available);
+        let mut parts = choice.parts(&known);
+        self.choose(&parts);
+        if self.slides.is_empty() {
+            cx.show(Screen::SlideChooser);
+        }
+
+        let mut index = self
+            .slides
+            .iter()
+            .position(|slide| self.address(slide, &slide.name) == self.wanted);
+        if index.is_none() && !self.wanted.is_empty() {
             cx.note = Some(Note::UnknownSlide);
             index = self.slides.iter().position(|slide| {
-                slide.caption.is_some() && slide.name.split('/').next() == name.split('/').next()
+                let rest = self
+                    .wanted
+                    .strip_prefix(&self.address(slide, &slide.part.id));
+                rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
             });
         }
-        self.wanted = name;
         self.go(index.unwrap_or(0), FigurePlay::show);
+
+        parts.retain(|part| !known.contains(part));
+        if !parts.is_empty() {
+            cx.note = Some(Note::UnknownParts(
+                parts.into_iter().map(|part| part.id).collect(),
+            ));
+        }
+    }
+
+    /// The slides keep the order of the chapters, but the summaries come last.
+    fn choose(&mut self, parts: &[LecturePart]) {
+        self.slides.clone_from(&self.available);
+        self.slides.retain(|slide| parts.contains(&slide.part));
+        self.slides.sort_by_key(|slide| slide.name == "summary");
+    }
+
+    fn tick(&mut self, ticked: &[LecturePart], is_on: bool) {
+        let mut parts = Slide::parts_of(&self.available);
+        parts.retain(|part| {
+            if ticked.contains(part) {
+                is_on
+            } else {
+                self.has_chosen(part)
+            }
+        });
+        self.choose(&parts);
+        self.choice = Some(SlideChoice::Ticked(parts));
+    }
+
+    pub fn has_chosen(&self, part: &LecturePart) -> bool {
+        self.slides.iter().any(|slide| slide.part == *part)
+    }
+
+    pub fn minutes(&self) -> usize {
+        (self.slides.len() as f64 * MINUTES_PER_SLIDE).round() as usize
     }
 
     pub fn shown(&self) -> Option<&Slide> {
-        self.slides.get(self.index)
+        self.slides.get(self.index).map(Rc::as_ref)
+    }
+
+    pub fn heading<'s>(&self, slide: &'s Slide, lang: Lang) -> &'s str {
+        if self.choice == Some(SlideChoice::Hour) && slide.name == "title" {
+            HOUR_TITLE.get(lang)
+        } else {
+            slide.item.heading.get(lang)
+        }
+    }
+
+    /// Both chapters have a `rule/1`, so a choice from both puts the slide's chapter before a `name`.
+    fn address(&self, slide: &Slide, name: &str) -> String {
+        match self.choice {
+            Some(SlideChoice::Chapter(_)) | None => name.to_owned(),
+            Some(SlideChoice::Hour | SlideChoice::Ticked(_)) => {
+                format!("{}/{name}", slide.part.chapter)
+            }
+        }
     }
 
     pub(crate) fn route(&self) -> Route {
-        let name = self.shown().map_or(&self.wanted, |slide| &slide.name);
-        self.chapter
-            .map_or(Route::Teach, |chapter| Route::Slides(chapter, name.clone()))
+        let slide = match self.shown() {
+            Some(slide) => self.address(slide, &slide.name),
+            None => self.wanted.clone(),
+        };
+        self.choice
+            .clone()
+            .map_or(Route::Teach, |choice| Route::Slides(choice, slide))
     }
 
     pub fn phase(&self) -> CaptionPhase {
@@ -215,6 +295,7 @@ impl SlideShow {
     pub(crate) fn update(&mut self, msg: SlideMsg) {
         match msg {
             SlideMsg::GoTo(index) => self.go(index, FigurePlay::show),
+            SlideMsg::Tick { parts, is_on } => self.tick(&parts, is_on),
             SlideMsg::Switch(side) => self.go(
                 self.nearest_on(side).unwrap_or(self.index),
                 FigurePlay::show,
@@ -299,60 +380,4 @@ impl SlideShow {
             lang,
         ))
     }
-}
-
-/// `None` while the file of a figure is missing.
-fn slides_of(outline: &[OutlineItem], files: &[Arc<FigureScript>]) -> Option<Vec<Slide>> {
-    let mut slides: Vec<Slide> = Vec::new();
-    for item in outline {
-        match &item.content {
-            OutlineContent::Text { id, .. } | OutlineContent::Diagram { id, .. } => {
-                slides.push(Slide {
-                    name: id.clone(),
-                    item: item.clone(),
-                    question: None,
-                    caption: None,
-                })
-            }
-            OutlineContent::Figure(id) => {
-                let file = files.iter().find(|file| file.id() == id)?;
-                let captions = |side| caption_slides(item, file, side);
-                let sides = file.runs.sides();
-                let rule = slides.pop_if(|last| sides.len() > 1 && last.name.starts_with("rule/"));
-
-                slides.extend(captions(None));
-                if let Some(rule) = rule {
-                    // The class sees the failure before the rule that prevents it.
-                    slides.extend(captions(Some(RuleSwitch::Without)));
-                    slides.push(rule);
-                    slides.extend(captions(Some(RuleSwitch::With)));
-                } else {
-                    slides.extend(sides.iter().flat_map(|&side| captions(Some(side))));
-                }
-            }
-        }
-    }
-    Some(slides)
-}
-
-/// The captions that only one side has, or with `None` those of both.
-fn caption_slides(
-    item: &OutlineItem,
-    file: &Arc<FigureScript>,
-    only: Option<RuleSwitch>,
-) -> Vec<Slide> {
-    let side = only.unwrap_or(file.runs.first_side);
-    let mut dilemma = Dilemma::of(file).ok();
-    let captions = file.captions(side).into_iter().enumerate();
-    captions
-        .filter(|(_, caption)| caption.in_figure.side == only)
-        .map(|(index, caption)| Slide {
-            name: format!("{}/{}", file.id(), caption.id),
-            item: item.clone(),
-            question: dilemma
-                .take_if(|dilemma| dilemma.caption == index)
-                .map(|dilemma| dilemma.quiz.question),
-            caption: Some((file.clone(), CaptionPlace { side, index })),
-        })
-        .collect()
 }

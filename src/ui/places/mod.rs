@@ -46,6 +46,7 @@ pub(crate) fn screen(bench: &Rc<Workbench>) -> Html {
         Screen::Present => teach::presentation(bench),
         Screen::Slides => teach::slides(bench),
         Screen::Handout => teach::handout(app),
+        Screen::SlideChooser => teach::slide_chooser(app),
         Screen::Composer => teach::composer::screen(app),
         Screen::Grading => teach::grading::screen(app),
     };
@@ -85,11 +86,13 @@ pub(crate) fn title(bench: &Workbench) -> String {
         (Screen::Search, _) => learn::SearchTexts::new(lang).title().to_owned(),
         (Screen::Recap(_), _) => learn::LessonTexts::new(lang).recap().to_owned(),
         (Screen::Composer, _) => teach::composer::ComposerTexts::new(lang).title().to_owned(),
+        (Screen::SlideChooser, _) => teach::ChooserTexts::new(lang).title().to_owned(),
         (Screen::Grading, _) => teach::grading::GradingTexts::new(lang).title().to_owned(),
         (Screen::Slides | Screen::Handout, _)
-            if let Some(slide) = state.slides().and_then(|show| show.shown()) =>
+            if let Some(show) = state.slides()
+                && let Some(slide) = show.shown() =>
         {
-            slide.item.heading.get(lang).to_owned()
+            show.heading(slide, lang).to_owned()
         }
         _ if state.shown_session().is_some() => bench.title(),
         (screen, _) => bench.texts().place(screen.place()).to_owned(),

@@ -6,7 +6,7 @@ use flotilla_app::note::{Arrival, CUT_LINK_CHARS, Note, NoteKind};
 use flotilla_app::screen::{Place, Screen};
 use flotilla_app::session::act::Act;
 use flotilla_simulator::scenario::{Error, LIVE_TITLE};
-use flotilla_text::i18n::paragraph;
+use flotilla_text::i18n::{list_with_and, paragraph};
 use gloo_timers::callback::Interval;
 use yew::prelude::*;
 
@@ -175,6 +175,7 @@ fn content(note: &Note, app: &AppHandle, texts: RunTexts) -> Html {
         Note::Figure(figure) => figure_note(figure, lang),
         Note::FileTooLarge => say(&texts.too_large()),
         Note::UnknownSlide => say(texts.unknown_slide()),
+        Note::UnknownParts(ids) => say(&texts.unknown_parts(&list_with_and(ids.iter(), lang))),
         Note::UnknownQuestion => say(texts.unknown_question()),
         Note::Unreadable => say(texts.unreadable()),
         Note::Unfetched(why) => say(&paragraph([texts.unfetched(), why], lang)),

@@ -61,6 +61,8 @@ catalogue! {
         too_large_for(scenario: usize, trace: usize):
             "The file is too large. The limit is {scenario} bytes for a scenario, and {trace} bytes for a trace.";
         unknown_slide: "The lecture has no slide with this address. “Sections” leads to all its parts.";
+        /// `ids` is a list such as "log and rule.1".
+        unknown_parts(ids: &str): "The link names slides that this site lacks: {ids}. They are left out.";
         unknown_question: "No question has this address. Here is your next one.";
         unreadable: "The file could not be read.";
         problems(count: usize):

@@ -31,7 +31,9 @@ impl App {
             _ if place == self.screen().place() => place.first_screen(),
             // A presentation hides the header, so a link in the header does not lead into one.
             Screen::Present if self.talk.presented_from == Screen::Prepare => Screen::Prepare,
-            Screen::Present | Screen::Slides | Screen::Handout => Screen::Teach,
+            Screen::Present | Screen::Slides | Screen::Handout | Screen::SlideChooser => {
+                Screen::Teach
+            }
             screen => screen,
         })
     }
@@ -79,10 +81,8 @@ impl App {
             Screen::Prepare => Route::Prepare,
             Screen::Present => Route::Present,
             Screen::Slides => self.slides().map_or(Route::Teach, SlideShow::route),
-            Screen::Handout => self
-                .slides()
-                .and_then(|show| show.chapter)
-                .map_or(Route::Teach, Route::Handout),
+            Screen::Handout => self.route_of_choice(Route::Handout),
+            Screen::SlideChooser => self.route_of_choice(Route::SlideChooser),
             Screen::Composer => Route::Composer,
             Screen::Grading => Route::Grading,
             Screen::Submission => Route::Submission,
@@ -159,7 +159,10 @@ impl App {
         if before == Screen::Card {
             self.learn.has_audience = false;
         }
-        if !matches!(self.screen(), Screen::Slides | Screen::Handout) {
+        if !matches!(
+            self.screen(),
+            Screen::Slides | Screen::Handout | Screen::SlideChooser
+        ) {
             self.slides = None;
         }
         if before == Screen::Present {
@@ -225,8 +228,11 @@ impl App {
             Route::Prepare => self.show_talk(Screen::Prepare),
             Route::Present => self.show_talk(Screen::Present),
             Route::BeTheServer(name) => self.open_question(&name),
-            Route::Handout(chapter) => self.open_handout(chapter),
-            Route::Slides(chapter, slide) => self.open_slides(chapter, slide),
+            Route::Handout(choice) => self.open_slides(Screen::Handout, choice, String::new()),
+            Route::SlideChooser(choice) => {
+                self.open_slides(Screen::SlideChooser, choice, String::new())
+            }
+            Route::Slides(choice, slide) => self.open_slides(Screen::Slides, choice, slide),
             Route::Composer => {
                 self.learn.library.request_lessons(cx);
                 self.composer.show(cx);

@@ -145,9 +145,13 @@ impl App {
                 turning: Turning::Slides,
                 has_audience: true,
                 copies_to_lab: false,
-                way_back: Some(WayBack::To(Screen::Teach)),
+                way_back: Some(WayBack::To(self.screen_before_slides())),
             },
             Screen::Handout => ScreenOffer {
+                way_back: Some(WayBack::To(self.screen_before_slides())),
+                ..ScreenOffer::WITHOUT_RUN
+            },
+            Screen::SlideChooser => ScreenOffer {
                 way_back: Some(WayBack::To(Screen::Teach)),
                 ..ScreenOffer::WITHOUT_RUN
             },

@@ -13,6 +13,7 @@ use crate::job::JobKind;
 use crate::learn::{HandIn, LearnMsg};
 use crate::memory::{is_prepared, screen_for};
 use crate::note::Note;
+use crate::route::Route;
 use crate::screen::{LectureExport, Screen};
 
 impl App {
@@ -28,6 +29,10 @@ impl App {
                 };
             }
             (Screen::WhatIf, _) => self.link_to_what_if(),
+            (Screen::SlideChooser, _) => {
+                let start = self.route_of_choice(|choice| Route::Slides(choice, String::new()));
+                Ok(start.to_string())
+            }
             _ => Ok(self.route().to_string()),
         };
         self.copy(link, false);

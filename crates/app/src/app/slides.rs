@@ -2,16 +2,19 @@
 
 use std::rc::Rc;
 
+use flotilla_course::CHAPTERS;
+
 use super::App;
 use crate::details::{DetailsState, PRESENTATION};
 use crate::effect::SiteFile;
 use crate::note::Note;
+use crate::route::Route;
 use crate::screen::Screen;
 use crate::session::act::{Act, LectureAct};
-use crate::slides::SlideShow;
+use crate::slides::{SlideChoice, SlideShow};
 
 impl App {
-    /// `None` unless the slides or their handout are shown.
+    /// `None` unless the slides are shown, printed or chosen.
     pub const fn slides(&self) -> Option<&SlideShow> {
         self.slides.as_ref()
     }
@@ -23,26 +26,36 @@ impl App {
         }
     }
 
-    pub(super) fn open_slides(&mut self, chapter: &'static str, slide: String) {
-        self.cx.show(Screen::Slides);
-        self.load_slides(chapter, slide);
+    /// The address that `route` gives the chosen slides.
+    pub(super) fn route_of_choice(&self, route: fn(SlideChoice) -> Route) -> Route {
+        let choice = self.slides().and_then(|show| show.choice.clone());
+        choice.map_or(Route::Teach, route)
     }
 
-    pub(super) fn open_handout(&mut self, chapter: &'static str) {
-        self.cx.show(Screen::Handout);
-        self.load_slides(chapter, String::new());
+    /// Only the address keeps a lecturer's own choice, so Escape must not drop it.
+    pub(super) fn screen_before_slides(&self) -> Screen {
+        match self.slides().and_then(|show| show.choice.as_ref()) {
+            Some(SlideChoice::Ticked(_)) => Screen::SlideChooser,
+            Some(SlideChoice::Chapter(_) | SlideChoice::Hour) | None => Screen::Teach,
+        }
     }
 
-    fn load_slides(&mut self, chapter: &'static str, slide: String) {
-        self.slides.take_if(|show| show.chapter != Some(chapter));
+    pub(super) fn open_slides(&mut self, screen: Screen, choice: SlideChoice, slide: String) {
+        let chapters = match choice {
+            SlideChoice::Chapter(name) if screen != Screen::SlideChooser => vec![name],
+            _ => CHAPTERS.iter().map(|chapter| chapter.name).collect(),
+        };
+
+        self.cx.show(screen);
+        self.slides.take_if(|show| show.chapters != chapters);
         self.slides
-            .get_or_insert_with(|| SlideShow::fetch(chapter, &mut self.cx))
-            .open(slide, &mut self.cx);
+            .get_or_insert_with(|| SlideShow::fetch(chapters, &mut self.cx))
+            .open(choice, slide, &mut self.cx);
     }
 
     pub(super) fn receive_for_slides(&mut self, file: SiteFile, text: Result<String, String>) {
         if let Some(show) = &mut self.slides
-            && show.slides.is_empty()
+            && show.awaits(file)
             && let Err(why) = text.and_then(|text| show.receive(file, &text, &mut self.cx))
         {
             self.cx.show(Screen::Teach);

@@ -53,6 +53,7 @@ screens! {
     Present => lecture(),
     Slides => at("teach/how-raft-works/overwritten/uncommitted"),
     Handout => at("teach/how-raft-works/handout"),
+    SlideChooser => at("teach/how-raft-works/choose"),
     Composer => at("teach/homework"),
     Grading => at("teach/grade"),
     Submission => submission(),
@@ -196,7 +197,7 @@ fn escape_takes_the_way_back() {
             Screen::Demonstration => Screen::Rules,
             Screen::Proof => Screen::Question,
             Screen::Present => Screen::Prepare,
-            Screen::Slides | Screen::Handout => Screen::Teach,
+            Screen::Slides | Screen::Handout | Screen::SlideChooser => Screen::Teach,
             Screen::Submission => Screen::Grading,
             _ => screen,
         };

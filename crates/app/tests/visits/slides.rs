@@ -5,11 +5,12 @@ use std::rc::Rc;
 
 use flotilla_app::Msg;
 use flotilla_app::learn::LearnMsg;
+use flotilla_app::note::Note;
 use flotilla_app::route::{CardRoute, Route};
 use flotilla_app::screen::Screen;
 use flotilla_app::session::WhyAct;
 use flotilla_app::session::act::{Act, LectureAct};
-use flotilla_app::slides::{SlideMsg, SlideShow};
+use flotilla_app::slides::{Slide, SlideMsg, SlideShow};
 use flotilla_app::stepper::CaptionPhase;
 use flotilla_course::{CHAPTERS, FIGURES, Figure, OutlineContent, ServerQuestion};
 use flotilla_simulator::scenario::lesson::RuleSwitch;
@@ -263,5 +264,105 @@ fn lectures_have_short_texts_and_ask_the_class() {
                 assert!(words.count() <= 40, "{}", slide.name);
             }
         }
+    }
+}
+
+fn names(tab: &Tab) -> Vec<&str> {
+    show(tab)
+        .slides
+        .iter()
+        .map(|slide| slide.name.as_str())
+        .collect()
+}
+
+#[test]
+fn hour_has_its_title_its_topics_and_an_address_for_each_slide() {
+    let mut tab = Tab::open(&Rc::default(), "teach/raft-in-one-hour");
+    let hour = show(&tab);
+    assert!(tab.app.note().is_none());
+    assert!(
+        hour.minutes() <= 60 && hour.slides.len() <= 95,
+        "{:?}",
+        names(&tab)
+    );
+    assert_eq!(
+        hour.heading(&hour.slides[0], tab.app.lang()),
+        "Raft in one hour"
+    );
+    assert_eq!(names(&tab).last(), Some(&"summary"));
+    for run in [
+        "candidate",
+        "commit",
+        "repaired",
+        "refused",
+        "overwritten",
+        "retry",
+        "two-majorities",
+    ] {
+        assert!(
+            hour.slides.iter().any(|slide| slide.part.id == run),
+            "{run}"
+        );
+    }
+
+    for index in 0..hour.slides.len() {
+        tab.send(Msg::Slide(SlideMsg::GoTo(index)));
+        let address = tab.address().to_owned();
+        tab.visit(&address);
+        assert_eq!(show(&tab).index, index, "{address}");
+    }
+}
+
+#[test]
+fn link_and_handout_keep_the_ticked_slides() {
+    let mut tab = open("choose");
+    let mut parts = Slide::parts_of(&show(&tab).available);
+    tab.send(Msg::Slide(SlideMsg::Tick {
+        parts: parts.clone(),
+        is_on: false,
+    }));
+    parts.retain(|part| ["rule.2", "question.no-reply", "one-order"].contains(&part.id.as_str()));
+    tab.send(Msg::Slide(SlideMsg::Tick { parts, is_on: true }));
+    tab.reload();
+    tab.send(Msg::CopyLink);
+    assert_eq!(
+        tab.clipboard,
+        "teach/slides=how-raft-works:one-order+rule.2+question.no-reply+raft-in-real-systems:rule.2"
+    );
+
+    let mut hall = Tab::open(&Rc::default(), &tab.clipboard.replace('+', "%2B"));
+    assert_eq!(
+        names(&hall)[2..],
+        [
+            "one-order/copied",
+            "rule/2",
+            "question/no-reply",
+            "answer/no-reply",
+            "rule/2"
+        ]
+    );
+    let handout = show(&hall).handout();
+    assert_eq!(handout.len(), 3);
+    let borrowed = handout[0].item.content.picture().unwrap();
+    assert!(show(&hall).moment_of(borrowed).is_some());
+
+    hall.send(Msg::Escape);
+    assert_eq!(hall.address(), tab.address());
+}
+
+#[test]
+fn unknown_id_gets_a_note_and_the_rest_opens() {
+    for (list, slides, screen) in [
+        ("how-raft-works:gone+log+log", &["log"][..], Screen::Slides),
+        ("paxos:gone", &[], Screen::SlideChooser),
+        ("gone++:", &[], Screen::SlideChooser),
+    ] {
+        let tab = Tab::open(&Rc::default(), &format!("teach/slides={list}"));
+        assert!(
+            matches!(tab.app.note(), Some(Note::UnknownParts(ids)) if *ids == ["gone"]),
+            "{list}"
+        );
+        assert_eq!(names(&tab), slides);
+        assert_eq!(tab.app.screen(), screen);
     }
 }

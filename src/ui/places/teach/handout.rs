@@ -1,4 +1,4 @@
-//! The lecture of a chapter on a few pages: its texts with their pictures, its diagrams, and its answered questions.
+//! A lecture on a few pages: its texts with their pictures, its diagrams, and its answered questions.
 
 use flotilla_app::route::Route;
 use flotilla_app::slides::SlideShow;
@@ -17,6 +17,7 @@ catalogue! {
         loading: "The chapter is loading…";
         offer: "Handout to print";
         print: "Print or save as PDF";
+        only_runs: "You have chosen only runs, and a handout leaves them out.";
         to_slides: "Slides";
     }
 }
@@ -31,11 +32,12 @@ pub(in crate::ui::places) fn handout(app: &AppHandle) -> Html {
 
     html! {
         <main key="handout" class="place handout" id={CLUSTER} tabindex="-1">
-            if let Some(chapter) = show.chapter && !show.slides.is_empty() {
+            if let Some(choice) = &show.choice && show.has_arrived() {
                 <div class="buttons">
                     <button type="button" class="primary" onclick={|_| printing::open_dialog()}>{ texts.print() }</button>
-                    { link("button", texts.to_slides(), &Route::Slides(chapter, String::new())) }
+                    { link("button", texts.to_slides(), &Route::Slides(choice.clone(), String::new())) }
                 </div>
+                if show.handout().is_empty() { <p>{ texts.only_runs() }</p> }
                 { sections(show, PictureUse::Handout, lang) }
             } else {
                 <p role="status">{ texts.loading() }</p>
@@ -47,7 +49,7 @@ pub(in crate::ui::places) fn handout(app: &AppHandle) -> Html {
 /// The hidden handout that a lecture prints in place of its slide.
 pub(in crate::ui::places) fn handout_behind_slides(app: &AppHandle) -> Html {
     let state = app.state();
-    let Some(show) = state.slides().filter(|show| show.chapter.is_some()) else {
+    let Some(show) = state.slides().filter(|show| show.choice.is_some()) else {
         return Html::default();
     };
     let lang = state.lang();
@@ -55,17 +57,17 @@ pub(in crate::ui::places) fn handout_behind_slides(app: &AppHandle) -> Html {
 }
 
 fn sections(show: &SlideShow, used_on: PictureUse, lang: Lang) -> Html {
-    let items = show.handout();
-    let sections = items.chunk_by(|one, next| one.heading == next.heading);
+    let slides = show.handout();
+    let sections = slides.chunk_by(|one, next| one.item.heading == next.item.heading);
     html! {
         for section in sections {
             <section>
-                for (index, item) in section.iter().enumerate() {
+                for (index, slide) in section.iter().enumerate() {
                     <div class="handout-item">
-                        if index == 0 { <h2>{ item.heading.get(lang) }</h2> }
+                        if index == 0 { <h2>{ show.heading(slide, lang) }</h2> }
                         <div class="handout-row">
-                            <div>{ words(&item.content, show, lang) }</div>
-                            { item.content.picture().map(|picture| illustration(picture, used_on, show, lang)) }
+                            <div>{ words(&slide.item.content, show, lang) }</div>
+                            { slide.item.content.picture().map(|picture| illustration(picture, used_on, show, lang)) }
                         </div>
                     </div>
                 }

@@ -10,12 +10,14 @@ mod offline;
 mod pictures;
 mod prepare;
 mod present;
+mod slide_chooser;
 mod slide_parts;
 mod slides;
 
 use flotilla_app::Msg;
 use flotilla_app::learn::{Cover, LearnMsg};
 use flotilla_app::route::Route;
+use flotilla_app::slides::{HOUR_TITLE, SlideChoice};
 use flotilla_course::draft::{ItemField, ReadyWorksheet};
 use flotilla_course::{CHAPTERS, FigureMoment};
 use flotilla_text::i18n::catalogue;
@@ -27,6 +29,7 @@ use offline::OfflineStatus;
 pub(super) use prepare::prepare_tab;
 pub(crate) use present::{fill_screen, use_audience};
 pub(super) use present::{leave_button, presentation};
+pub(super) use slide_chooser::{ChooserTexts, slide_chooser};
 pub(super) use slides::{slide_bar, slides};
 use yew::prelude::*;
 
@@ -38,6 +41,9 @@ use crate::ui::widgets::button::{button, link};
 use crate::ui::widgets::hooks::CLUSTER;
 use crate::ui::widgets::manual::{self, ManualTopic};
 
+/// A moment of Figure 8.
+const HOUR_COVER: &str = "old-entry";
+
 catalogue! {
     TeachTexts {
         title: "Teach with Flotilla";
@@ -46,6 +52,7 @@ catalogue! {
         present_is: "Show the run of the lab on a projector, in type that the last row can read. You can crash a server whenever somebody asks.";
         present_tour: "Present “Raft in five minutes”";
         present_chapter(title: &str): "Present “{title}”";
+        hour_is: "The core of both lectures: elections, replication, repair, Figure 8, clients and joint consensus.";
         lecture_is(number: usize, minutes: u32): "Lecture {number}, about {minutes} minutes. It has slides, live runs and questions for the class.";
         prepare: "Prepare a lecture";
         prepare_is: "Choose the moments at which a run pauses, and write a caption for each. A lecture joins several runs, and you step through it with a remote.";
@@ -80,18 +87,50 @@ pub(super) fn overview(app: &AppHandle) -> Html {
         fill_screen();
         Msg::Learn(LearnMsg::PresentTour)
     });
+    let lecture = |choice: SlideChoice, cover, title: &'static str, about: &str| {
+        let picture = html! { if let Some(moment) = FigureMoment::find(cover) { <CoverImage of={Cover::Figure(moment)} /> } };
+        let class = if choice == SlideChoice::Hour && !has_talk {
+            "primary"
+        } else {
+            ""
+        };
+        tile(
+            picture,
+            title,
+            about,
+            vec![
+                button(
+                    class,
+                    &texts.present_chapter(title),
+                    present_slides(app, &choice),
+                ),
+                link(
+                    "button",
+                    HandoutTexts::new(lang).offer(),
+                    &Route::Handout(choice.clone()),
+                ),
+                link(
+                    "button",
+                    ChooserTexts::new(lang).title(),
+                    &Route::SlideChooser(choice),
+                ),
+            ],
+        )
+    };
+    let hour = lecture(
+        SlideChoice::Hour,
+        HOUR_COVER,
+        HOUR_TITLE.get(lang),
+        texts.hour_is(),
+    );
     let chapters = (1..).zip(CHAPTERS).map(|(number, chapter)| {
-        let open = app.on(move |_| {
-            fill_screen();
-            Msg::Go(Route::Slides(chapter.name, String::new()))
-        });
-        let title = chapter.title.get(lang);
-        let picture = html! { if let Some(moment) = FigureMoment::find(chapter.cover) { <CoverImage of={Cover::Figure(moment)} /> } };
-        let class = if number == 1 && !has_talk { "primary" } else { "" };
-        tile(picture, title, &texts.lecture_is(number, chapter.lecture_minutes), vec![
-            button(class, &texts.present_chapter(title), open),
-            link("button", HandoutTexts::new(lang).offer(), &Route::Handout(chapter.name)),
-        ])
+        let about = texts.lecture_is(number, chapter.lecture_minutes);
+        lecture(
+            SlideChoice::Chapter(chapter.name),
+            chapter.cover,
+            chapter.title.get(lang),
+            &about,
+        )
     });
     let worksheets = ReadyWorksheet::ALL.map(|worksheet| {
         let open = app.on(move |_| Msg::OpenWorksheet(worksheet));
@@ -105,6 +144,7 @@ pub(super) fn overview(app: &AppHandle) -> Html {
                 <p>{ texts.promise() }</p>
                 <OfflineStatus {lang} />
             </header>
+            { hour }
             { for chapters }
             { tile(pictures::run(), texts.present(), texts.present_is(), vec![
                 button("", PresentationTexts::new(lang).full_screen(), present),
@@ -125,6 +165,14 @@ pub(super) fn overview(app: &AppHandle) -> Html {
             { tile(pictures::site(), texts.host(), texts.host_is(), vec![manual::link(ManualTopic::Hosting, lang)]) }
         </main>
     }
+}
+
+fn present_slides(app: &AppHandle, choice: &SlideChoice) -> Callback<MouseEvent> {
+    let route = Route::Slides(choice.clone(), String::new());
+    app.on(move |_| {
+        fill_screen();
+        Msg::Go(route.clone())
+    })
 }
 
 fn tile(picture: Html, title: &'static str, about: &str, buttons: Vec<Html>) -> Html {

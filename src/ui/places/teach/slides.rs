@@ -75,7 +75,7 @@ pub(in crate::ui::places) fn slides(bench: &Workbench) -> Html {
 
     html! {
         <main key="slides" class="presentation slides" id={CLUSTER} tabindex="-1" style={bench.style()}>
-            <h1>{ item.map_or("Flotilla", |item| item.heading.get(lang)) }{ side_note(show, lang) }</h1>
+            <h1>{ show.shown().map_or("Flotilla", |slide| show.heading(slide, lang)) }{ side_note(show, lang) }</h1>
             <div class="words row">{ words }</div>
             <div class="deck">
                 <div class="stage-slot">{ picture }</div>
@@ -144,7 +144,7 @@ fn figure_words(bench: &Workbench, show: &SlideShow, play: &FigurePlay) -> Html 
 }
 
 fn send<E: 'static>(bench: &Workbench, msg: SlideMsg) -> Callback<E> {
-    bench.app.on(move |_| Msg::Slide(msg))
+    bench.app.on(move |_| Msg::Slide(msg.clone()))
 }
 
 /// `None` while the slides load.
@@ -188,16 +188,14 @@ fn sections(bench: &Workbench, show: &SlideShow) -> Html {
     let mut firsts = Vec::from_iter(
         show.slides
             .iter()
-            .map(|slide| &slide.item.heading)
+            .map(|slide| show.heading(slide, bench.lang))
             .enumerate(),
     );
     firsts.dedup_by_key(|(_, heading)| *heading);
-    let items = Vec::from_iter(firsts.into_iter().map(|(index, heading)| {
-        Item::new(
-            heading.get(bench.lang).to_owned(),
-            send(bench, SlideMsg::GoTo(index)),
-        )
-    }));
+    let items =
+        Vec::from_iter(firsts.into_iter().map(|(index, heading)| {
+            Item::new(heading.to_owned(), send(bench, SlideMsg::GoTo(index)))
+        }));
 
     let label = SlideTexts::new(bench.lang).sections();
     html! { <Dropdown id="sections" panel={menu_panel(label, move || items.clone())}>{ label }</Dropdown> }
