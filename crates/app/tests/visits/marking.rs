@@ -443,6 +443,21 @@ fn released_points_and_scale_give_the_same_grades() {
 }
 
 #[test]
+fn released_choice_keeps_the_old_grade() {
+    let file = |name| project_file(&format!("tests/released/files/scaled{name}"));
+    let mut tab = Tab::open(&Rc::default(), "teach/grade");
+    let key = "flotilla-marks/stop-a-small-cluster".to_owned();
+    tab.browser()
+        .storage
+        .borrow_mut()
+        .insert(key, file("-kept-marks.json"));
+    tab.drop_file("homework.toml", &file(".toml"));
+    tab.drop_file("sheet.csv", &file("-graded.csv"));
+
+    assert_eq!(column(&mut tab, 4), ["100", "55.00"]);
+}
+
+#[test]
 fn dash_is_nobodys_signature() {
     let shared = link("-", "One.");
     let tab = lecturer(
@@ -482,4 +497,16 @@ fn old_grade_stays_on_request_also_at_the_next_visit() {
 
     send(&mut tab, keep(false));
     assert_eq!(moodle_grades(&mut tab), new_grades);
+}
+
+#[test]
+fn locked_grade_is_not_said_to_change() {
+    let list = moodle_list(&[("Ana", "One.")]).replace(",Yes,", ",No,");
+    let mut tab = lecturer(&Rc::default(), &list);
+    choose(&mut tab, None);
+
+    let grading = tab.app.grading();
+    let scheme = grading.scheme().unwrap();
+    let export = scheme.export(grading.grades.as_ref().unwrap(), "");
+    assert_eq!(export.replacements(0, grading.choices(0)), []);
 }

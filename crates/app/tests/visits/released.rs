@@ -46,7 +46,12 @@ fn open(visit: &Value) -> Tab {
             .storage
             .replace(serde_json::from_value(stored.clone()).unwrap());
     }
-    Tab::open(&Rc::new(browser), text(&visit["address"]))
+
+    let mut tab = Tab::open(&Rc::new(browser), text(&visit["address"]));
+    if let Some(name) = visit["file"].as_str() {
+        tab.drop_file(name, &project_file(&format!("tests/released/files/{name}")));
+    }
+    tab
 }
 
 fn assert_shows(tab: &Tab, facts: &Value, visit: &Value) {
@@ -74,6 +79,15 @@ fn shown(tab: &Tab, key: &str) -> Option<Value> {
         "operations" => world().operations().iter().map(operation).collect(),
         "student" => json!(app.grading().watched.verdict.as_ref()?.work.student),
         "presentation" => json!(session.presentation().title),
+        "view" => json!(session.presentation().panel),
+        "handout" => {
+            let slides = app.slides()?.handout();
+            json!(joined(
+                slides.iter().map(|slide| slide.title(Lang::English)),
+                " "
+            ))
+        }
+        "score" => json!(app.round()?.score(&app.learn().progress)),
         "caption" => json!(session.caption()),
         "figure_caption" => json!(app.slides()?.play.as_ref()?.caption_text(Lang::English)),
         "dilemma" => {
@@ -351,7 +365,7 @@ fn imported_progress_shows_the_same_as_stored_progress() {
             "tests/released/files/{}",
             text(&visit["progress_file"])
         ));
-        let mut tab = Tab::new();
+        let mut tab = open(&json!({ "address": "", "date": visit["date"] }));
         tab.send(Msg::Learn(LearnMsg::ImportProgress(Some(file))));
         tab.visit(text(&visit["address"]));
         assert_shows(&tab, &visit["shows"], &visit);
