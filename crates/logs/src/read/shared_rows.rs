@@ -1,6 +1,6 @@
 //! Reads a row that several servers share, such as `S1, S2: 1 1 2`.
 
-use super::label::{family, split_label};
+use super::label::{family, label_number, split_label};
 use super::pieces::number;
 use super::row::TypedRow;
 use super::style::RowStyle;
@@ -22,7 +22,9 @@ pub(super) fn one_for_each_server(lines: &[PlainLine]) -> Vec<PlainLine> {
         // A line about servers that have rows of their own is a remark.
         let mut other_labels = labels[..index].iter().chain(&labels[index + 1..]).flatten();
         if let Some((names, rest)) = split_names(&line.text)
-            && !other_labels.any(|label| names.contains(label))
+            && !other_labels.any(|label| {
+                names.contains(label) || (words::is_down(rest) && has_number_of(label, &names))
+            })
             && fills_row(rest, labels.get(index + 1))
         {
             all.extend(names.iter().map(|name| PlainLine {
@@ -42,6 +44,12 @@ pub(super) fn one_for_each_server(lines: &[PlainLine]) -> Vec<PlainLine> {
         }
     }
     all
+}
+
+/// `true` for `S3` and the names in `Servers 3 and 4`.
+fn has_number_of(label: &str, names: &[String]) -> bool {
+    label_number(label)
+        .is_some_and(|number| names.iter().any(|name| label_number(name) == Some(number)))
 }
 
 /// `true` for a log or the word for "down". A colon alone gives an empty log, unless the log may follow on the next line.

@@ -67,7 +67,10 @@ fn candidate_that_goes_on_printing_is_still_a_candidate() {
         r#"{"name":"Send","nid":0,"msg":{"type":"RequestVote","from":0,"to":2,"term":1}}
         {"name":"Send","nid":1,"msg":{"type":"RequestVote","from":1,"to":2,"term":1}}"#,
     );
-    for rows in [requests, repeated(r#"{"nid":0,"term":1,"commit":0}"#)] {
+    for rows in [
+        requests,
+        repeated(r#"{"name":"State","nid":0,"term":1,"commit":0}"#),
+    ] {
         let text = from_start(&format!("{candidates}\n{rows}"));
         warning(&text, "no leader for 12 s");
         is_ok(&without("role", &text));
