@@ -277,6 +277,11 @@ walk("Messages opens at the last news, scrolls back, and leads to an event", asy
   const event = await told(page, page.locator(".chart-caption"), "ArrowLeft");
   await page.keyboard.press("Enter");
   await isAt(page, Math.round(Number.parseFloat(event) * 1e6));
+
+  await page.getByRole("checkbox", { name: "True time" }).check();
+  await page.reload();
+  await tab(page, words.spacetime).click();
+  await page.getByRole("checkbox", { name: "True time", checked: true }).waitFor();
 });
 
 walk("the space-time diagram shows events and their causes", async (page) => {
