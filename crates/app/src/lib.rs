@@ -52,6 +52,7 @@ pub mod route;
 pub mod rules;
 pub mod screen;
 pub mod session;
+mod slide_choice;
 pub mod slides;
 mod sources;
 pub mod stepper;

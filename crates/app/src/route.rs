@@ -7,7 +7,7 @@ use flotilla_exam::{Claim, EntryId, ExerciseId};
 use flotilla_raft::{LogIndex, NodeId, Term};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
-use crate::slides::SlideChoice;
+use crate::slide_choice::SlideChoice;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Route {

@@ -1,13 +1,11 @@
 //! The chapters before a class: loads their slides, and turns through the chosen ones.
 
-mod choice;
 mod slide;
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::Arc;
 
-pub use choice::{HOUR_TITLE, LecturePart, SlideChoice};
 use flotilla_course::{FIGURES, Figure, Illustration, OutlineContent, OutlineItem, ServerQuestion};
 use flotilla_simulator::scenario::FigureScript;
 use flotilla_simulator::scenario::lesson::{Phrase, RuleSwitch};
@@ -25,6 +23,7 @@ use crate::route::Route;
 use crate::screen::Screen;
 use crate::session::Session;
 use crate::session::act::Act;
+pub use crate::slide_choice::{HOUR_TITLE, LecturePart, SlideChoice};
 use crate::stepper::{CaptionMove, CaptionPhase, Stepper};
 
 /// An estimate of the time that a lecturer speaks between two presses.

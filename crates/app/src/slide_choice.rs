@@ -32,7 +32,7 @@ pub struct LecturePart {
 }
 
 impl LecturePart {
-    pub(super) fn new(chapter: &str, id: &str) -> Self {
+    pub(crate) fn new(chapter: &str, id: &str) -> Self {
         Self {
             chapter: chapter.to_owned(),
             id: id.replace("answer/", "question/").replace('/', "."),
@@ -78,7 +78,7 @@ impl SlideChoice {
     }
 
     /// The parts of a link need not be among the `known` ones.
-    pub(super) fn parts(&self, known: &[LecturePart]) -> Vec<LecturePart> {
+    pub(crate) fn parts(&self, known: &[LecturePart]) -> Vec<LecturePart> {
         match self {
             Self::Chapter(name) => known
                 .iter()
