@@ -9,6 +9,7 @@ use flotilla_simulator::sim::{LegEnd, World};
 use crate::changes::{self, VariableChange};
 use crate::check::{Operands, Refinement, RuleCheck, Ruling};
 use crate::checks;
+use crate::deed::{Deed, DeedVerb, PriorState, TurningPoint};
 use crate::mark::DecisionMark;
 use crate::transition::{DecisionInput, Outgoing, Transition};
 
@@ -30,6 +31,7 @@ pub struct Decision {
     /// All that the core has reported.
     pub rules: Vec<Rule>,
 
+    pub deeds: Vec<Deed>,
     pub changes: Vec<VariableChange>,
     pub restarts_timer: bool,
     pub sends: Vec<Outgoing>,
@@ -66,6 +68,11 @@ impl Decision {
             before: event.before.clone(),
             checks: list.checks,
             refinements: list.refinements,
+            deeds: Deed::all(
+                world.server(server)?,
+                PriorState::of(earlier.server(server)?),
+                world,
+            ),
             changes: changes::of(&event),
             restarts_timer: timer.is_some() && timer != earlier.server(server)?.election_timer(),
             replies_to_client: replies(world) > replies(earlier),
@@ -98,7 +105,21 @@ impl Decision {
 
     /// `true` if nothing changes but a timer, as with a heartbeat that is accepted.
     pub fn is_routine(&self) -> bool {
-        self.rules.is_empty() && self.changes.is_empty() && self.deviation().is_none()
+        self.deeds.is_empty() && self.changes.is_empty() && self.deviation().is_none()
+    }
+
+    pub fn turning_points(&self) -> impl Iterator<Item = TurningPoint> {
+        self.deeds.iter().filter_map(|deed| deed.turning_point)
+    }
+
+    /// The question about the main deed, if *Why?* has one.
+    pub fn why_question(&self) -> Option<WhyQuestion> {
+        Some(match Deed::main(&self.deeds)?.question()? {
+            WhyQuestion::Commit(leader, index) if !self.before.policy().is_correct() => {
+                WhyQuestion::Declaration(leader, index)
+            }
+            question => question,
+        })
     }
 
     /// `true` unless a check has stopped the server.
@@ -140,12 +161,26 @@ impl Decision {
             .or(self.checks.last())
     }
 
-    /// The check that has decided the very thing that is asked. Without a question, it is the deciding one.
+    /// The check that has decided the very thing that is asked. Without a question, that is the main deed.
     pub fn answer_to(&self, question: Option<&WhyQuestion>) -> Option<&RuleCheck> {
         use WhyQuestion::*;
         let check = self.check_for(question)?;
         let Some(question) = question else {
-            return Some(check);
+            return match Deed::main(&self.deeds).and_then(|deed| deed.verb) {
+                // Figure 2 has no check for these.
+                Some(
+                    DeedVerb::ConfirmsRead
+                    | DeedVerb::UsesLease
+                    | DeedVerb::TakesSnapshot
+                    | DeedVerb::Applies,
+                ) => None,
+                Some(DeedVerb::ForgetsVote) => self.deviation(),
+                Some(DeedVerb::AdoptsTerm | DeedVerb::Follows) => self
+                    .checks
+                    .iter()
+                    .rfind(|check| matches!(check.actual, Ruling::Become(..))),
+                _ => Some(check),
+            };
         };
 
         let decider = match (question, check.operands) {

@@ -6,12 +6,15 @@
 //! A check has two rulings. The one that Raft demands follows from the compared values. The actual one comes from the
 //! core, and only a changed rule makes them differ.
 //!
+//! A [`Deed`] says what the server did, and how much that matters. It needs no copy of the world, and recordings have deeds, too.
+//!
 //! The page's session chooses the decision to show. It draws its [`DecisionMark`] in the logs, and asks its [`Quiz`].
 
 mod changes;
 mod check;
 mod checks;
 mod decision;
+mod deed;
 mod dilemma;
 mod headline;
 mod mark;
@@ -23,6 +26,7 @@ mod wording;
 pub use changes::VariableChange;
 pub use check::{Office, Operands, Refinement, RuleCheck, Ruling};
 pub use decision::Decision;
+pub use deed::{Deed, DeedVerb, PriorState, TurningPoint};
 pub use dilemma::{ComparedValue, Dilemma, check_figure};
 pub use headline::told_by;
 pub use mark::{DecisionMark, MarkSpot};

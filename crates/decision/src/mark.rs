@@ -1,6 +1,6 @@
 //! The deciding comparison, as the logs draw it: the things compared, and a line that says the result.
 
-use flotilla_raft::{Entry, LogIndex, MessageKind, NodeId, Term};
+use flotilla_raft::{Entry, LogIndex, NodeId, Term};
 use flotilla_simulator::explain::answer::WhyQuestion;
 use flotilla_simulator::explain::why::Say;
 use flotilla_simulator::sim::World;
@@ -10,6 +10,7 @@ use flotilla_text::i18n::{Lang, Translated, catalogue, paragraph};
 use crate::changes::VariableChange;
 use crate::check::{Operands, RuleCheck, Ruling};
 use crate::decision::Decision;
+use crate::deed::{Deed, DeedVerb};
 use crate::wording::compared;
 
 /// No table shows more entries in a row with their commands.
@@ -67,6 +68,9 @@ catalogue! {
     enum MarkOutcome {
         Accepts: "It accepts.";
         Overwrites: "It overwrites.";
+        Deletes: "It deletes entries.";
+        ForgetsVote: "It forgets its vote.";
+        LowersCommit: "It lowers commitIndex.";
         Applies: "It applies.";
         Rejects: "It rejects.";
         Votes: "It grants its vote.";
@@ -136,7 +140,7 @@ impl DecisionMark {
             passes: check.actual != Ruling::Stop,
             lost: lost_entries(decision),
             comparison,
-            outcome: outcome(check, decision)?,
+            outcome: outcome(check, decision),
         })
     }
 }
@@ -154,37 +158,7 @@ impl Decision {
             passes: true,
             lost: Vec::new(),
             comparison: comparison(check, self)?,
-            outcome: outcome(check, self)?,
-        })
-    }
-
-    /// The question about the marked deed, if *Why?* has one.
-    pub fn why_question(&self) -> Option<WhyQuestion> {
-        let mark = self.mark.as_ref()?;
-        let server = self.server;
-        let index = mark.spots.first()?.index;
-        Some(match mark.outcome {
-            MarkOutcome::Rejects if !matches!(mark.comparison, MarkComparison::MessageTerm(..)) => {
-                WhyQuestion::Rejection(server)
-            }
-            MarkOutcome::Retries => WhyQuestion::BackUp(server, self.message()?.from),
-            MarkOutcome::Overwrites => WhyQuestion::Overwrite(server),
-            MarkOutcome::Votes => WhyQuestion::Vote(server, self.message()?.from),
-            MarkOutcome::Refuses => WhyQuestion::Refusal(server, self.message()?.from),
-            MarkOutcome::Commits if self.deviation().is_some() => {
-                WhyQuestion::Declaration(server, index?)
-            }
-            MarkOutcome::Commits => WhyQuestion::Commit(server, index?),
-            MarkOutcome::Waits if matches!(mark.comparison, MarkComparison::EarlierTerm(..)) => {
-                WhyQuestion::OwnTerm(server, index?)
-            }
-            MarkOutcome::Accepts
-            | MarkOutcome::Rejects
-            | MarkOutcome::Applies
-            | MarkOutcome::WouldVote
-            | MarkOutcome::Waits
-            | MarkOutcome::Adopts
-            | MarkOutcome::Ignores => return None,
+            outcome: outcome(check, self),
         })
     }
 }
@@ -360,31 +334,32 @@ pub(crate) fn entries(operands: Operands, decision: &Decision, world: &World) ->
     spots
 }
 
-fn outcome(check: &RuleCheck, decision: &Decision) -> Option<MarkOutcome> {
-    let either = |passed, stopped| if decision.passes() { passed } else { stopped };
-    if let Operands::Copies { .. } | Operands::OwnTerm { .. } = check.operands {
-        return Some(either(MarkOutcome::Commits, MarkOutcome::Waits));
-    }
+fn outcome(check: &RuleCheck, decision: &Decision) -> MarkOutcome {
+    use DeedVerb::*;
 
-    let deletes = decision
-        .checks
-        .iter()
-        .any(|check| matches!(check.actual, Ruling::DeleteFrom(_)));
-    Some(match (decision.message()?.kind(), check.actual) {
+    let is_count = matches!(
+        check.operands,
+        Operands::Copies { .. } | Operands::OwnTerm { .. }
+    );
+    let verb = Deed::main(&decision.deeds).and_then(|deed| deed.verb);
+    match (verb, check.actual) {
+        _ if is_count && decision.passes() => MarkOutcome::Commits,
+        _ if is_count => MarkOutcome::Waits,
         (_, Ruling::Become(..)) => MarkOutcome::Adopts,
         (_, Ruling::CommitIndex(new)) if new > decision.before.last_applied() => {
             MarkOutcome::Applies
         }
-        (MessageKind::AppendEntries, _) if deletes => {
-            either(MarkOutcome::Overwrites, MarkOutcome::Rejects)
-        }
-        (MessageKind::AppendEntries | MessageKind::InstallSnapshot, _) => {
-            either(MarkOutcome::Accepts, MarkOutcome::Rejects)
-        }
-        (MessageKind::RequestVote, _) => either(MarkOutcome::Votes, MarkOutcome::Refuses),
-        (MessageKind::PreVote, _) => either(MarkOutcome::WouldVote, MarkOutcome::Refuses),
+        (Some(Overwrites), _) => MarkOutcome::Overwrites,
+        (Some(Deletes), _) => MarkOutcome::Deletes,
+        (Some(ForgetsVote), _) => MarkOutcome::ForgetsVote,
+        (Some(LowersCommit), _) => MarkOutcome::LowersCommit,
+        (Some(Rejects | RejectsTerm | RejectsGap | RejectsConflict), _) => MarkOutcome::Rejects,
+        (Some(Votes), _) => MarkOutcome::Votes,
+        (Some(WouldVote), _) => MarkOutcome::WouldVote,
+        (Some(Refuses | HasVoted | HasNewerLog | HasLeader), _) => MarkOutcome::Refuses,
         (_, Ruling::NextIndex(_)) => MarkOutcome::Retries,
         (_, Ruling::GoOn) => MarkOutcome::Accepts,
+        _ if decision.input.is_call() && decision.passes() => MarkOutcome::Accepts,
         _ => MarkOutcome::Ignores,
-    })
+    }
 }

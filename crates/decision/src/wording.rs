@@ -3,16 +3,16 @@
 use std::cmp::Ordering;
 use std::fmt::Display;
 
-use flotilla_raft::{AppendResult, Body, LogIndex, NodeId, NodeSet, Rule, Term, VoteRefusal};
+use flotilla_raft::{AppendResult, Body, LogIndex, NodeId, NodeSet, Term, VoteRefusal};
 use flotilla_simulator::explain::observed::Count;
 use flotilla_simulator::explain::why::Say;
 use flotilla_simulator::explain::wording::{Needed, ServerGroup};
-use flotilla_simulator::sim::Happening;
 use flotilla_text::i18n::{Lang, Translated, say, text};
 
 use crate::changes::VariableChange;
 use crate::check::{Office, Operands, Ruling};
 use crate::decision::Decision;
+use crate::deed::Deed;
 use crate::transition::{DecisionInput, Outgoing};
 
 impl Decision {
@@ -47,23 +47,11 @@ impl Decision {
         }
     }
 
-    /// A headline for a decision that the narrator passes over: the core's most telling report.
+    /// The sentence of the main deed. It is the headline of a decision that the narrator passes over.
     pub fn summary(&self) -> Translated {
-        let is_aside = |rule: &&Rule| {
-            matches!(
-                rule,
-                Rule::FollowerCommit { .. } | Rule::LeaderAppend { .. } | Rule::TakeSnapshot { .. }
-            )
-        };
-        let mut rules = self.rules.iter();
-        let overwrite = rules
-            .clone()
-            .find(|rule| matches!(rule, Rule::TruncateConflict { .. }));
-        let rule = overwrite.or_else(|| rules.rfind(|rule| !is_aside(rule)));
-        let rule = rule.or(self.rules.first()).copied();
         let decision = self.clone();
-        Translated::new(move |lang| match rule {
-            Some(rule) => Happening::Rule(decision.server, rule).say(lang),
+        Translated::new(move |lang| match Deed::main(&decision.deeds) {
+            Some(deed) => deed.say(lang),
             None => say!(lang, /// Makes a sentence of "S2 gets AppendEntries from S1".
                 "{title}.", title = decision.title(lang)),
         })
@@ -398,11 +386,12 @@ fn say_vote(vote: Option<NodeId>) -> String {
     vote.map_or_else(|| "null".to_owned(), |server| server.to_string())
 }
 
+/// The check is Raft's. Under a changed rule, the server may need another number.
 fn say_count(count: Count, lang: Lang) -> String {
     let mut share = count.say(lang);
     if !count.nodes().is_empty() {
         share += &format!(" ({})", ServerGroup(count.nodes()));
     }
-    say!(lang, /// "2 of 5 (S1, S2), needs 3"
-        "{share}, needs {needed}", share, needed = Needed(count))
+    say!(lang, /// "2 of 5 (S1, S2); a majority is 3"
+        "{share}; a majority is {needed}", share, needed = Needed(count))
 }

@@ -6,11 +6,12 @@ use std::sync::Arc;
 use flotilla_raft::{NodeSet, Time};
 use flotilla_simulator::metrics::Metrics;
 use flotilla_simulator::scenario::{MAX_DURATION, Run, Scenario, Step};
+use flotilla_simulator::sim::Happening;
 
 use super::checkpoints::{Checkpoints, Granularity};
 use super::episodes::{self, Episode};
 use super::lanes::{LaneChange, Lanes};
-use super::mark::{Before, Mark, MarkKind, all, each_line, each_mark};
+use super::mark::{Before, Mark, MarkKind, all, each_line, each_mark, struck};
 use super::moment::Moment;
 use super::segments::Segments;
 
@@ -26,6 +27,14 @@ pub struct TakenStep {
     /// The first tick of the step. A step with several actions takes several ticks.
     pub tick: u64,
     pub at: Time,
+}
+
+/// An action of a step that was possible.
+#[derive(Clone, Copy, Debug)]
+struct TakenAction {
+    step: usize,
+    tick: u64,
+    struck: NodeSet,
 }
 
 /// The point at which the script of a branch leaves that of its parent.
@@ -50,6 +59,7 @@ pub struct Branch {
     /// The end that a link reported, until `end` catches up with it. Otherwise the default.
     linked_end: Moment,
     done: Vec<TakenStep>,
+    actions: Vec<TakenAction>,
     pub(super) checkpoints: Checkpoints,
     pub(super) segments: Segments,
     lanes: Lanes,
@@ -70,6 +80,7 @@ impl Branch {
             end: Moment::of(run),
             linked_end: Moment::default(),
             done: Vec::new(),
+            actions: Vec::new(),
             lanes: Lanes::of(run),
             episodes: Vec::new(),
             metrics: Metrics::of(run.world(), run.tallies()),
@@ -137,6 +148,7 @@ impl Branch {
             ..self.clone()
         };
         fork.done.retain(|done| done.tick <= end.tick);
+        fork.actions.retain(|action| action.tick <= end.tick);
         fork.lanes.truncate(end.tick, run.world());
         fork.episodes.retain(|episode| episode.tick <= end.tick);
         fork.metrics.truncate(run.world(), run.tallies());
@@ -201,6 +213,17 @@ impl Branch {
 
         if before.had_event(run) {
             self.metrics.observe(run.world(), run.tallies());
+            let mut happenings = run.world().happenings().iter();
+            if happenings.any(|happening| matches!(happening, Happening::Wrote { .. })) {
+                self.segments.note_write(run.ticks());
+            }
+        }
+        if before.had_action(run) {
+            self.actions.push(TakenAction {
+                step: run.steps_taken() - 1,
+                tick: run.ticks(),
+                struck: struck(run).into_iter().collect(),
+            });
         }
         self.lanes.record(run);
         episodes::record(&mut self.episodes, run);
@@ -358,6 +381,16 @@ impl Branch {
     /// The steps taken up to [`Branch::end`], in order.
     pub fn done(&self) -> &[TakenStep] {
         &self.done
+    }
+
+    /// The servers that a step's faults have struck. `None` if the step has done nothing at all.
+    #[doc(hidden)]
+    pub fn struck_by(&self, step: usize) -> Option<NodeSet> {
+        let first = self.actions.partition_point(|action| action.step < step);
+        let actions = self.actions[first..]
+            .iter()
+            .take_while(|action| action.step == step);
+        actions.map(|action| action.struck).reduce(NodeSet::union)
     }
 
     /// The changes of the nodes' roles, oldest first. At 65,536 changes, the older half is dropped.

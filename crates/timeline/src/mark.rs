@@ -148,6 +148,7 @@ pub(super) struct Before {
     violations: usize,
     steps: usize,
     events: u64,
+    is_within_step: bool,
 }
 
 impl Before {
@@ -156,11 +157,17 @@ impl Before {
             violations: run.monitor().violations().len(),
             steps: run.steps_taken(),
             events: run.world().events(),
+            is_within_step: run.is_within_step(),
         }
     }
 
     pub(super) fn had_violation(self, run: &Run) -> bool {
         run.monitor().violations().len() > self.violations
+    }
+
+    /// `true` if the tick carried out an action of a step.
+    pub(super) fn had_action(self, run: &Run) -> bool {
+        (self.is_within_step || run.steps_taken() > self.steps) && self.had_event(run)
     }
 
     /// `false` if the tick was a step that left the world unchanged.
@@ -265,6 +272,25 @@ pub(super) fn appearance(happening: &Happening) -> (Sign, Option<MarkKind>) {
         | Happening::AutoRetry(_)
         | Happening::LoadStopped => (Sign::Plain, Some(MarkKind::Network)),
     }
+}
+
+/// The server that the run's last action has struck, if it is a fault of one server.
+pub(super) fn struck(run: &Run) -> Option<NodeId> {
+    run.world()
+        .happenings()
+        .iter()
+        .find_map(|happening| match *happening {
+            Happening::Crashed(node)
+            | Happening::Restarted(node)
+            | Happening::Paused(node)
+            | Happening::Resumed(node)
+            | Happening::Wiped(node)
+            | Happening::Isolated(node)
+            | Happening::ElectionTimeout(node)
+            | Happening::Clock { node, .. }
+            | Happening::Node { node, .. } => Some(node),
+            _ => None,
+        })
 }
 
 fn marked_nodes(happening: &Happening) -> NodeSet {

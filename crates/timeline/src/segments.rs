@@ -13,6 +13,8 @@ struct Segment {
     nodes: [NodeSet; MarkKind::COUNT],
     /// One bit for each kind that occurred, with or without a node.
     kinds: u32,
+    /// `true` if a server changed its term, its vote or its log. Under a changed rule, that may have no mark.
+    has_write: bool,
     /// For each line of the Raft paper's Figure 2, the nodes on which it fired or blocked.
     lines: [NodeSet; FigureLine::COUNT],
 }
@@ -22,6 +24,7 @@ impl Default for Segment {
         Self {
             nodes: [NodeSet::EMPTY; MarkKind::COUNT],
             kinds: 0,
+            has_write: false,
             lines: [NodeSet::EMPTY; FigureLine::COUNT],
         }
     }
@@ -66,6 +69,10 @@ impl Segments {
         self.segment_mut(tick).lines[line as usize].insert(node);
     }
 
+    pub(super) fn note_write(&mut self, tick: u64) {
+        self.segment_mut(tick).has_write = true;
+    }
+
     fn segment_mut(&mut self, tick: u64) -> &mut Segment {
         while self.index_of(tick) >= SEGMENTS_MAX {
             self.merge_pairs();
@@ -104,6 +111,13 @@ impl Segments {
         (begin..self.all.len()).find(|&index| self.all[index].may_match(filter))
     }
 
+    /// Like [`Self::first_after`], but a write to a disk matches, too.
+    pub(super) fn first_change_after(&self, tick: u64, filter: EventFilter) -> Option<usize> {
+        let begin = self.index_of(tick + 1);
+        (begin..self.all.len())
+            .find(|&index| self.all[index].has_write || self.all[index].may_match(filter))
+    }
+
     /// Drops the segments after that of `tick`. That one keeps its notes of later ticks, so a
     /// search may replay it in vain.
     pub(super) fn truncate(&mut self, tick: u64) {
@@ -118,6 +132,7 @@ impl Segments {
 impl Segment {
     fn union(mut self, other: &Self) -> Self {
         self.kinds |= other.kinds;
+        self.has_write |= other.has_write;
         let nodes = self.nodes.iter_mut().zip(&other.nodes);
         for (own, other) in nodes.chain(self.lines.iter_mut().zip(&other.lines)) {
             *own = own.union(*other);

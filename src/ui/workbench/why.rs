@@ -94,8 +94,10 @@ impl Workbench {
                 }
             )
         };
-        let act = asked
-            .map(WhyAct::Ask)
+        let act = self
+            .session
+            .why_of_click()
+            .or(asked.map(WhyAct::Ask))
             .or_else(|| has_decision().then_some(WhyAct::Open));
         let hint = act
             .is_none()
@@ -178,8 +180,8 @@ impl Workbench {
 
     pub(super) fn picked_or_answer(&self) -> Html {
         match self.selected {
-            Some(selection) => self.explanation(selection),
-            None => self.answer(),
+            Some(selection) if !self.session.has_clicked_deed() => self.explanation(selection),
+            _ => self.answer(),
         }
     }
 
@@ -204,12 +206,19 @@ impl Workbench {
             .principle
             .or_else(|| Some(check?.operands.principle()));
 
+        // An answer never begins with a formula.
+        let deed = decision
+            .filter(|_| reasoning.reasons.is_empty())
+            .map(|decision| self.with_names(&decision.summary().get(self.lang)));
+        let has_words = deed.is_some() || !reasoning.reasons.is_empty();
+
         html! {
-            <ExplanationPanel name={title.clone()} described_by={(!reasoning.reasons.is_empty()).then_some(REASONS)}>
+            <ExplanationPanel name={title.clone()} described_by={has_words.then_some(REASONS)}>
                 <header class="why-question row-flush"><h2>{ title }</h2><small>{ at.rounded_in(self.lang) }</small></header>
                 <div class="caption-said">
                     { self.way_back() }
                     { self.quiz_hint() }
+                    if let Some(deed) = deed { <div id={REASONS} class="why-answer"><p>{ glossed(&deed, self.lang) }</p></div> }
                     { self.reasons(&reasoning, "polite") }
                     { self.decision(&view, check) }
                     { self.background(&reasoning) }

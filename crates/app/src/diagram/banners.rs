@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 
 use flotilla_raft::Time;
-use flotilla_simulator::scenario::Verb;
+use flotilla_simulator::scenario::{Target, Verb};
 use flotilla_text::i18n::{Lang, say};
 use flotilla_timeline::{Branch, MarkKind, TakenStep};
 
@@ -17,20 +17,33 @@ pub struct Banner {
 }
 
 impl Banner {
-    /// `None` for an expectation, and for an operation, which has a label in its lane.
+    /// `None` for a step that has done nothing, and for an operation, which has a label in its lane.
     pub(super) fn of_step(branch: &Branch, step: &TakenStep, lang: Lang) -> Option<Self> {
-        match &branch.script().steps.get(step.step)?.verb {
-            Verb::Operation { .. } | Verb::Request { .. } | Verb::Expect(_) => None,
-            verb => Some(Self {
-                key: AxisKey::new(step.at, step.tick),
-                label: Lettering::plain(verb.text(lang)),
-            }),
+        let struck = branch.struck_by(step.step)?;
+        let mut verb = branch.script().steps.get(step.step)?.verb.clone();
+        if is_operation(&verb) {
+            return None;
         }
+
+        // The lanes have names, and no roles.
+        if let Target::Nodes(servers) = verb.target()
+            && !struck.is_empty()
+        {
+            *servers = struck.iter().collect();
+        }
+        Some(Self {
+            key: AxisKey::new(step.at, step.tick),
+            label: Lettering::plain(verb.text(lang)),
+        })
     }
 
     pub(super) fn room(&self) -> Room {
         Room::around(Track::Banners, self.label.width + 8.0)
     }
+}
+
+pub(super) const fn is_operation(verb: &Verb) -> bool {
+    matches!(verb, Verb::Operation { .. } | Verb::Request { .. })
 }
 
 pub(super) fn steps_within<'a>(

@@ -1,13 +1,15 @@
 //! Gives one name to the requests that a server sends together.
 
-use flotilla_raft::{LogIndex, NodeId, Payload, Term};
+use std::collections::BTreeMap;
+
+use flotilla_raft::{LogIndex, MessageKind, NodeId, Payload, Term};
 use flotilla_simulator::sim::kv::Operation;
 use flotilla_simulator::sim::{MessageHead, MessageSummary, World};
-use flotilla_text::i18n::{Lang, catalogue, labelled};
+use flotilla_text::i18n::{Lang, catalogue, labelled, list};
 
 use super::axis::AxisKey;
 use super::lettering::{Lettering, shortened};
-use super::news::is_heartbeat;
+use super::repetitions::is_heartbeat;
 
 catalogue! {
     BroadcastTexts {
@@ -31,6 +33,8 @@ pub struct Broadcast {
     pub title: Lettering,
     /// The term or the entries.
     pub detail: Lettering,
+    /// The parts of the title.
+    names: BTreeMap<MessageKind, String>,
     /// The first and the last index in any of the requests.
     entries: Option<(u64, u64)>,
 }
@@ -40,11 +44,6 @@ impl Broadcast {
         let texts = BroadcastTexts::new(lang);
         // A recording may lack the entries of a request.
         let is_simulated = world.coverage().is_none();
-        let title = if is_heartbeat(head) && is_simulated {
-            texts.heartbeat()
-        } else {
-            head.kind().name()
-        };
         let detail = match head.says {
             MessageSummary::PreVote { campaign_term, .. } => texts.term(campaign_term),
             MessageSummary::InstallSnapshot { last_index, .. } if is_simulated => {
@@ -60,14 +59,31 @@ impl Broadcast {
             key,
             from: head.from,
             term: head.term,
-            title: Lettering::plain(title),
+            title: Lettering::plain(""),
+            names: BTreeMap::new(),
             detail: Lettering::plain(detail),
             entries: None,
         }
     }
 
-    /// Adds the entries of one request to the name.
+    /// Adds the kind and the entries of one request to the name.
     pub(super) fn include(&mut self, head: &MessageHead, world: &World, lang: Lang) {
+        self.include_entries(head, world, lang);
+
+        let kind = head.kind();
+        let name = match kind {
+            _ if world.coverage().is_some() => kind.name().to_owned(),
+            _ if is_heartbeat(head) && self.entries.is_none() => {
+                BroadcastTexts::new(lang).heartbeat().to_owned()
+            }
+            MessageKind::TimeoutNow => format!("{} → {}", kind.name(), head.to),
+            _ => kind.name().to_owned(),
+        };
+        self.names.insert(kind, name);
+        self.title = Lettering::plain(list(self.names.values(), lang));
+    }
+
+    fn include_entries(&mut self, head: &MessageHead, world: &World, lang: Lang) {
         let MessageSummary::AppendEntries {
             previous: (previous, _),
             entries: count @ 1..,
@@ -88,7 +104,6 @@ impl Broadcast {
         }
 
         let texts = BroadcastTexts::new(lang);
-        self.title = Lettering::plain(head.kind().name());
         self.detail = Lettering::plain(if first < last {
             texts.entries(first, last)
         } else if let Some(command) = command(head, LogIndex(first), world, texts) {

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use flotilla_raft::{NodeId, Time};
 use flotilla_simulator::explain::why::Rounded;
-use flotilla_simulator::scenario::{Run, Verb};
+use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::kv::{ClientId, Response};
 use flotilla_simulator::sim::{
     OperationFailure, OperationRecord, Outcome, REQUEST_CLIENTS, RequestState, World,
@@ -14,7 +14,7 @@ use flotilla_text::i18n::{Lang, catalogue, list, width_in_letters};
 use flotilla_timeline::Timeline;
 
 use super::axis::{AxisKey, EventAxis, Room, Track};
-use super::banners::{Banner, steps_within};
+use super::banners::{Banner, is_operation, steps_within};
 use super::lettering::{Emphasis, Lettering};
 use super::order::{HistoryEvidence, RANKS, call_key, reply_key};
 use crate::session::view::RequestFlaw;
@@ -98,8 +98,16 @@ impl HistoryLayout {
         let Some(first) = records.first() else {
             return Self::default();
         };
-        let begin = call_key(first).at;
-        let banners = actions(timeline, begin, lang);
+        let first_call = call_key(first).at;
+        let since = if first.number == 1 {
+            Time::ZERO
+        } else {
+            first_call
+        };
+        let banners = actions(timeline, since, lang);
+        let begin = banners
+            .first()
+            .map_or(first_call, |banner| banner.key.at.min(first_call));
 
         let mut events = points(&records, evidence.order());
         for (bar, record) in records.iter().enumerate() {
@@ -333,7 +341,7 @@ fn actions(timeline: &Timeline, begin: Time, lang: Lang) -> Vec<Banner> {
             if let Some(mut banner) = Banner::of_step(branch, step, lang) {
                 banner.key.rank = RANKS * asked + 2;
                 banners.push(banner);
-            } else if !matches!(branch.script().steps[step.step].verb, Verb::Expect(_)) {
+            } else if is_operation(&branch.script().steps[step.step].verb) {
                 asked += 1;
             }
         }

@@ -7,7 +7,7 @@
 //! | [`axis`] | places events from left to right, and folds quiet stretches |
 //! | [`window`] | keeps the visible part of an axis in place while the axis changes |
 //! | [`banners`] | names the actions that cross all lanes |
-//! | [`sequence`] | collects the content of *Messages*, with the help of `news`, `deeds`, [`broadcast`] and [`waters`] |
+//! | [`sequence`] | collects the content of *Messages*, with the help of `labels`, `repetitions`, [`broadcast`] and [`waters`] |
 //! | [`spacing`] | puts that content on an axis |
 //! | [`replay`] | replays as much of a branch as the window needs |
 //! | [`history`] | puts the operations of *Clients* on an axis |
@@ -16,11 +16,11 @@
 pub mod axis;
 pub mod banners;
 pub mod broadcast;
-mod deeds;
 pub mod history;
+mod labels;
 pub mod lettering;
-mod news;
 pub mod order;
+mod repetitions;
 pub mod replay;
 pub mod sequence;
 pub mod spacing;

@@ -2,20 +2,21 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use flotilla_decision::{Deed, DeedVerb, PriorState};
 use flotilla_raft::{NodeId, NodeSet, Rule, Span, Time};
 use flotilla_simulator::explain::why::Say;
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::{Flight, Happening, Host, MessageHead, World};
-use flotilla_text::i18n::Lang;
+use flotilla_text::i18n::{Lang, paragraph};
 use flotilla_timeline::Branch;
 use flotilla_timeline::spacetime::{DiagramContent, DiagramLine, DiagramPoint, LineEnd, SpaceTime};
 
 use super::axis::AxisKey;
 use super::banners::Banner;
 use super::broadcast::Broadcast;
-use super::deeds;
+use super::labels;
 use super::lettering::Lettering;
-use super::news::{NewsFilter, is_heartbeat, is_reply};
+use super::repetitions::{RepetitionFilter, is_heartbeat, is_reply};
 use super::waters::{Waters, network_change};
 use crate::session::names::ServerNames;
 
@@ -93,8 +94,17 @@ impl Sequence {
         }
     }
 
-    /// A routine event has no text of its own, so it borrows that of its message.
     pub fn point_text(&self, point: usize) -> String {
+        let unreported = self.notes.unreported.iter().filter(|(at, _)| *at == point);
+        let sentences = unreported.map(|(_, deed)| deed.say(self.notes.lang));
+        paragraph(
+            [self.logged_text(point)].into_iter().chain(sentences),
+            self.notes.lang,
+        )
+    }
+
+    /// A routine event has no text of its own, so it borrows that of its message.
+    fn logged_text(&self, point: usize) -> String {
         let text = &self.events.points()[point].text;
         if !text.is_empty() {
             return text.to_string();
@@ -150,8 +160,12 @@ pub struct SequenceNotes {
     pub network_changes: Vec<Banner>,
     pub(super) lang: Lang,
     names: ServerNames,
-    filter: NewsFilter,
+    filter: RepetitionFilter,
     last_event: Option<u64>,
+    /// Each server after its last event.
+    states: BTreeMap<NodeId, Option<PriorState>>,
+    /// The deeds that the event log lacks, each with its point.
+    unreported: Vec<(usize, Deed)>,
     /// The line of each message in flight, by its id.
     in_flight: BTreeMap<u64, usize>,
     /// The first line and the receivers of each server's latest broadcast.
@@ -169,6 +183,10 @@ impl SequenceNotes {
 
         // The replay has begun, or has skipped a stretch.
         if previous.is_none_or(|previous| previous + 1 != world.events()) {
+            let servers = world.servers().iter();
+            self.states = servers
+                .map(|server| (server.id(), PriorState::of(server)))
+                .collect();
             self.waters
                 .push((AxisKey::new(world.now(), 0), Waters::of(world)));
             for line in &lines[self.lines.len()..] {
@@ -178,9 +196,18 @@ impl SequenceNotes {
         }
 
         let key = AxisKey::new(world.now(), run.ticks());
+        let mut deeds = Vec::new();
         for (point, &DiagramPoint { host, .. }) in points.iter().enumerate().skip(self.keys.len()) {
             self.keys.push(key);
-            if let Some(label) = deeds::label(host, run, self.lang) {
+            let label = match host {
+                Host::Node(id) => {
+                    deeds = self.note_deeds(id, point, world);
+                    labels::of_server(&deeds, world, self.lang)
+                }
+                Host::Client(_) => labels::of_client(host, run, self.lang),
+                Host::Proxy => None,
+            };
+            if let Some(label) = label {
                 self.deeds.push(LaneDeed {
                     key,
                     point,
@@ -191,11 +218,24 @@ impl SequenceNotes {
         }
 
         // An arrival decides whether its reply is news, and a message can be lost as it leaves.
-        self.note_arrivals(world);
+        self.note_arrivals(&deeds, world);
         for line in &lines[self.lines.len()..] {
             self.add_line(line, key, world);
         }
         self.note_faults(key, world);
+    }
+
+    fn note_deeds(&mut self, id: NodeId, point: usize, world: &World) -> Vec<Deed> {
+        let Some(server) = world.server(id) else {
+            return Vec::new();
+        };
+        let prior = self.states.insert(id, PriorState::of(server)).flatten();
+        let deeds = Deed::all(server, prior, world);
+
+        let unreported = deeds.iter().filter(|deed| deed.report.is_none());
+        self.unreported
+            .extend(unreported.map(|deed| (point, deed.clone())));
+        deeds
     }
 
     fn add_line(&mut self, line: &DiagramLine, sent: AxisKey, world: &World) {
@@ -241,7 +281,10 @@ impl SequenceNotes {
         let continues = (is_same || world.coverage().is_some())
             && sent.at <= began.sent.at + BROADCAST
             && !receivers.contains(head.to);
-        let belongs = is_alike && (sent == began.sent || continues);
+        // Two names would have no room above one event.
+        let is_together =
+            sent == began.sent && began.head.is_some_and(|first| first.term == head.term);
+        let belongs = is_together || is_alike && continues;
         if !belongs {
             *first = index;
             *receivers = NodeSet::EMPTY;
@@ -251,35 +294,29 @@ impl SequenceNotes {
         self.lines[index].broadcast = *first;
     }
 
-    fn note_arrivals(&mut self, world: &World) {
-        let happenings = world.happenings();
-        let applies_rule = happenings
-            .iter()
-            .any(|happening| matches!(happening, Happening::Rule(..)));
+    fn note_arrivals(&mut self, deeds: &[Deed], world: &World) {
+        let has_acted = !deeds.is_empty();
+        for happening in world.happenings() {
+            if let Happening::Delivered(head) = happening
+                && let Some(line) = self.in_flight.remove(&head.id)
+            {
+                let is_reply_news = self.lines[line].is_news || has_acted && !is_heartbeat(head);
+                self.filter.delivered(head, is_reply_news);
+                self.last_received.insert(head.to, line);
+                if has_acted {
+                    self.mark_as_news(line, world);
+                }
+            }
+        }
 
-        for happening in happenings {
-            match happening {
-                Happening::Delivered(head) if let Some(line) = self.in_flight.remove(&head.id) => {
-                    let is_reply_news =
-                        self.lines[line].is_news || applies_rule && !is_heartbeat(head);
-                    self.filter.delivered(head, is_reply_news);
-                    self.last_received.insert(head.to, line);
-                    if applies_rule {
-                        self.mark_as_news(line, world);
-                    }
-                }
-                // A recording may show the effect of a message in a later event.
-                Happening::Rule(
-                    node,
-                    Rule::HigherTerm { .. }
-                    | Rule::AppendEntries { .. }
-                    | Rule::FollowerCommit { .. },
-                ) => {
-                    if let Some(line) = self.last_received.remove(node) {
-                        self.mark_as_news(line, world);
-                    }
-                }
-                _ => {}
+        // A recording may show the effect of a message in a later event.
+        for deed in deeds {
+            if matches!(
+                deed.verb,
+                Some(DeedVerb::AdoptsTerm | DeedVerb::Stores | DeedVerb::Learns)
+            ) && let Some(line) = self.last_received.remove(&deed.server)
+            {
+                self.mark_as_news(line, world);
             }
         }
     }

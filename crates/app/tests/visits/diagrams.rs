@@ -22,7 +22,7 @@ use test_support::{at_millis, run, s};
 const REPAIR: &str = include_str!("../../../../tests/data/repair.toml");
 const STALE_READ: &str = include_str!("../../../../examples/wrong-rules/read-without-quorum.toml");
 
-fn played(scenario: &str) -> Timeline {
+pub fn played(scenario: &str) -> Timeline {
     let mut timeline = Timeline::new(run(scenario));
     timeline.play(Time(u64::MAX), usize::MAX, &mut |_| {});
     timeline
@@ -173,6 +173,49 @@ fn lanes_tell_the_repair() {
             .any(|&line| quiet.contains(&notes.lines[line].sent.at))
     );
     assert!(notes.news.len() * 2 < notes.lines.len());
+}
+
+#[test]
+fn requests_of_two_kinds_are_both_named() {
+    let timeline = played(
+        r#"title = "T"
+        nodes = 3
+        until = "300ms"
+        step = [{ at = "10ms", timeout = "S1" }, { at = "200ms", remove = "S1" }]"#,
+    );
+    let notes = replayed(&timeline, at_millis(300), Lang::English).notes;
+    let titles = Vec::from_iter(notes.broadcasts.values().map(|name| &name.title.text));
+    assert!(
+        titles
+            .iter()
+            .any(|title| title.starts_with("heartbeat, TimeoutNow → S")),
+        "{titles:?}"
+    );
+}
+
+#[test]
+fn banners_say_what_the_actions_did() {
+    let timeline = played(
+        r#"title = "T"
+        until = "400ms"
+        step = [
+          { at = "5ms", crash = "leader" },
+          { at = "10ms", timeout = "S2" },
+          { at = "100ms", request = { put = "x", value = "1" } },
+          { at = "200ms", crash = "leader" },
+        ]"#,
+    );
+    let end = at_millis(400);
+    let in_messages = banners(timeline.branch(), Time::ZERO..=end, &[], Lang::English);
+    let labels = Vec::from_iter(in_messages.iter().map(|banner| &banner.label.text));
+    assert_eq!(labels[1..], ["crash S2"]);
+
+    let evidence = HistoryEvidence::of(timeline.run());
+    let in_clients = HistoryLayout::new(&timeline, &evidence, end, "", Lang::English).banners;
+    assert_eq!(
+        Vec::from_iter(in_clients.iter().map(|(_, label)| &label.text)),
+        labels
+    );
 }
 
 #[test]

@@ -9,6 +9,7 @@ mod chapter;
 mod composer;
 mod controls;
 mod deciding;
+mod deeds;
 mod diagrams;
 mod downloads;
 mod earlier_attempts;

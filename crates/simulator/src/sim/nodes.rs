@@ -339,6 +339,14 @@ impl World {
         self.schedule(at, trigger);
     }
 
+    /// `true` if a simulated server has deleted entries in the last event, and has put none in their place.
+    #[doc(hidden)]
+    pub fn has_only_deleted(&self) -> bool {
+        self.coverage().is_none() && self.happenings().iter().any(|happening| {
+            matches!(*happening, Happening::Wrote { log: Some((first, last, 1..)), .. } if last < first)
+        })
+    }
+
     fn persist(&mut self, id: NodeId, write: Write<SharedCommand>) -> Option<WriteSeq> {
         let seq = write.seq;
         let hides_no_entry = self.has_only_taken_snapshots();

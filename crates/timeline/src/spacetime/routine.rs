@@ -1,4 +1,5 @@
-//! Lets a replay pass over long stretches in which the servers only exchange heartbeats.
+//! Lets a replay pass over long stretches in which the servers only exchange heartbeats. This only saves time:
+//! an event that is replayed gets its point in any case, and the diagram decides whether to draw it.
 
 use flotilla_raft::Time;
 use flotilla_simulator::scenario::Run;
@@ -46,7 +47,7 @@ pub(super) fn is_calm(run: &Run, last_news: Moment) -> bool {
 
 /// The checkpoint before the next segment with news; `None` if the rest of the branch is routine.
 pub(super) fn before_next_news(branch: &Branch, tick: u64) -> Option<&Run> {
-    let segment = branch.segments.first_after(tick, news())?;
+    let segment = branch.segments.first_change_after(tick, news())?;
     Some(
         branch
             .checkpoints

@@ -4,10 +4,10 @@ use flotilla_app::diagram::axis::AxisKey;
 use flotilla_app::diagram::banners::banners;
 use flotilla_app::diagram::replay::WindowReplay;
 use flotilla_app::diagram::sequence::Sequence;
-use flotilla_app::session::Deadline;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::names::ServerNames;
 use flotilla_app::session::selection::Selection;
+use flotilla_app::session::{Deadline, DecisionAct};
 use flotilla_raft::{NodeSet, Time};
 use flotilla_simulator::sim::Host;
 use flotilla_text::i18n::paragraph;
@@ -337,8 +337,9 @@ impl Chart for Diagram {
     fn choose(&self, view: &Viewport, _: &Timeline, at: Option<Point>) -> ChartChoice {
         match (self.find(view, view.cursor), at) {
             (Some((Sequence { events, .. }, StretchItem::Point(place))), _) => {
-                let event = events.points()[place].event;
-                (selection_at(events, place), Some(Act::SeekEvent(event)))
+                let point = &events.points()[place];
+                let visit = DecisionAct::Visit(point.event, point.host);
+                (selection_at(events, place), Some(Act::Decide(visit)))
             }
             (Some((Sequence { events, .. }, StretchItem::Line(place))), _) => {
                 // A message can be inspected only during its flight.

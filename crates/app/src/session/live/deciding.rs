@@ -5,17 +5,19 @@
 
 use std::rc::Rc;
 
-use flotilla_decision::{Decision, DecisionMark, Quiz, QuizAnswer, told_by};
-use flotilla_raft::NodeId;
+use flotilla_decision::{Decision, DecisionMark, Decisions, Quiz, QuizAnswer, told_by};
+use flotilla_raft::{NodeId, Time};
 use flotilla_simulator::scenario::lesson::PicturePart;
+use flotilla_simulator::sim::Host;
 use flotilla_timeline::Moment;
 use flotilla_timeline::share::AUTOMATIC;
 
 use super::decision_cache::{DecisionCache, ScriptKey};
 use super::open_run::OpenRun;
 use super::player::PlayState;
-use super::{AskedQuestion, Session, card_scene, stops};
+use super::{AskedQuestion, Session, WhyAct, card_scene, stops};
 use crate::session::controls::StopSource;
+use crate::session::selection::Selection;
 
 /// Above so many simulated seconds per second, nobody could read a decision.
 const SPEED_MAX: f64 = 0.1;
@@ -27,6 +29,8 @@ pub enum DecisionAct {
     Answer(QuizAnswer),
     /// Shows the decision of this event, which belongs to the same hop.
     Show(u64),
+    /// Goes to an event that the user has clicked on this lane. *Why?* then explains its deed, or else the selection.
+    Visit(u64, Host),
     /// Goes to the arrival of the message that the shown decision sends.
     Follow,
 }
@@ -53,8 +57,15 @@ pub(super) struct Deciding {
     pub(super) marked: Option<NodeId>,
     asks: bool,
     pinned: Option<PinnedDecision>,
+    clicked: Option<ClickedEvent>,
     undelivered: Option<(ScriptKey, u64)>,
     cache: DecisionCache,
+}
+
+struct ClickedEvent {
+    script: ScriptKey,
+    event: u64,
+    selected: Option<Selection>,
 }
 
 struct PinnedDecision {
@@ -80,11 +91,26 @@ impl Session {
     /// The question about the decision that the caption of a figure tells.
     pub fn question_of_caption(&self) -> Option<AskedQuestion> {
         let decision = self.shown_mut().decision_in_figure()?;
-        Some(AskedQuestion {
-            question: decision.why_question()?,
-            event: decision.event,
-            at: decision.at,
-        })
+        question_about(&decision)
+    }
+
+    /// The meaning of *Why?* while the run stands at an event that the user has clicked.
+    pub fn why_of_click(&self) -> Option<WhyAct> {
+        let shown = self.shown();
+        let clicked = shown.clicked()?;
+        match shown.pinned_decision() {
+            Some(decision) => Some(question_about(&decision).map_or(WhyAct::Open, WhyAct::Ask)),
+            None => clicked.selected.map(WhyAct::Select),
+        }
+    }
+
+    /// `true` if the selection only came with a click on a server's deed. The tab *Why* then explains the deed.
+    pub fn has_clicked_deed(&self) -> bool {
+        let shown = self.shown();
+        shown.pinned().is_some()
+            && shown
+                .clicked()
+                .is_some_and(|clicked| clicked.selected == shown.selected)
     }
 
     /// The question about the decision that the logs mark.
@@ -118,6 +144,19 @@ impl OpenRun {
         let is_here = pinned.moment == self.timeline().moment()
             && pinned.script == ScriptKey::of(self.timeline());
         is_here.then_some(pinned)
+    }
+
+    fn clicked(&self) -> Option<&ClickedEvent> {
+        self.deciding.clicked.as_ref().filter(|clicked| {
+            clicked.event == self.run().world().events()
+                && clicked.script == ScriptKey::of(self.timeline())
+                && !self.player.is_moving()
+                && !self.timeline().is_resting()
+        })
+    }
+
+    pub(super) fn has_clicked_event(&self) -> bool {
+        self.clicked().is_some()
     }
 
     pub(super) fn pinned_decision(&self) -> Option<Rc<Decision>> {
@@ -333,6 +372,7 @@ impl OpenRun {
                     self.pin(decision, self.timeline().moment(), None);
                 }
             }
+            DecisionAct::Visit(event, host) => self.visit_event(event, host),
             DecisionAct::Follow => self.follow_message(),
         }
         self.analyses.asking.follow_headline();
@@ -383,6 +423,29 @@ impl OpenRun {
         }
     }
 
+    fn visit_event(&mut self, event: u64, host: Host) {
+        let before = self
+            .timeline()
+            .run_before(event)
+            .at_event(event.saturating_sub(1));
+        let decision = Decisions::after(before, event, Time(u64::MAX)).next();
+        self.pause_and_jump(|timeline| timeline.seek_event(event));
+
+        self.deciding.clicked = Some(ClickedEvent {
+            script: ScriptKey::of(self.timeline()),
+            event,
+            selected: self.selected,
+        });
+        self.deciding.pinned = None;
+        if let Some(decision) = decision
+            && host == Host::Node(decision.server)
+            && !decision.deeds.is_empty()
+        {
+            let moment = moment_after(&decision);
+            self.pin(Rc::new(decision), moment, None);
+        }
+    }
+
     fn follow_message(&mut self) {
         let Some(shown) = self.explained_decision() else {
             return;
@@ -404,6 +467,14 @@ impl OpenRun {
         self.pause_and_jump(|timeline| timeline.seek_moment(moment));
         self.pin(Rc::new(arrival), moment, None);
     }
+}
+
+fn question_about(decision: &Decision) -> Option<AskedQuestion> {
+    Some(AskedQuestion {
+        question: decision.why_question()?,
+        event: decision.event,
+        at: decision.at,
+    })
 }
 
 const fn moment_after(decision: &Decision) -> Moment {

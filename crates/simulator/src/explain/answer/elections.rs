@@ -450,7 +450,13 @@ pub(super) fn abdication(why: &mut Reasoner<'_>, reign: &Reign) -> Option<Princi
             // Its row of elections may have begun under an earlier leader.
             let in_office = Period::new(reign.won.at, occasion.at);
             let heartbeats = Passage::one_way(id, first.server, in_office);
-            if first.occasion.at >= reign.won.at
+            if first.occasion.is_by_action() && first.term < term {
+                // The action began an earlier term. The later ones came because no heartbeat did.
+                let since_action = Period::new(first.occasion.at.max(reign.won.at), occasion.at);
+                if !hindrances::name(why, Passage::one_way(id, first.server, since_action)) {
+                    earlier_candidacy(why, first);
+                }
+            } else if first.occasion.at >= reign.won.at
                 || !Hindrances::on(why.run, heartbeats).barriers().name(why)
             {
                 why.only_faults(|why| candidacy(why, first));
@@ -560,7 +566,7 @@ fn failed_election(
     Some(())
 }
 
-/// Names the delays that gave rivals the time to become candidates, before the first one's requests arrived.
+/// Names the delays and losses that gave rivals the time to become candidates, before the first one's requests arrived.
 fn late_requests(why: &mut Reasoner<'_>, ballots: &[Ballot]) -> Option<()> {
     let first = ballots.iter().min_by_key(|ballot| ballot.opened)?;
     let config = why.world.config();
@@ -588,6 +594,16 @@ fn late_requests(why: &mut Reasoner<'_>, ballots: &[Ballot]) -> Option<()> {
             })
             .name(why);
     }
+
+    let flight = Passage::one_way(first.candidate, late, Period::new(first.opened, due));
+    Hindrances::on(why.run, flight)
+        .only(|spell| {
+            matches!(
+                spell.circumstance,
+                Circumstance::LossyLink(..) | Circumstance::Dropped(..)
+            )
+        })
+        .name(why);
     Some(())
 }
 

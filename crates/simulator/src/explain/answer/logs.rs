@@ -113,7 +113,7 @@ pub(super) fn store(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
 pub(super) fn commit(why: &mut Reasoner<'_>, id: NodeId, index: LogIndex) -> Option<Principle> {
     let world = why.world;
     let leader = world.server(id)?;
-    let holders = counted_for_commit(world, leader, index);
+    let holders = confirmed_for_commit(why, leader, index);
     let copies = Count::of_copies(
         holders,
         configuration_of_commit(world, leader, index),
@@ -154,6 +154,25 @@ pub(super) fn commit(why: &mut Reasoner<'_>, id: NodeId, index: LogIndex) -> Opt
         return Some(Principle::OWN_TERM);
     }
     Some(Principle::COMMIT)
+}
+
+/// A commit that removes a server also ends the leader's record of it. That server counts only if its reply had arrived.
+fn confirmed_for_commit(why: &Reasoner<'_>, leader: &Server, index: LogIndex) -> NodeSet {
+    let id = leader.id();
+    let reign = why.career(id).and_then(|career| career.reign.as_ref());
+    let mut confirmed = reign.map_or(NodeSet::EMPTY, |reign| reign.confirmers(index));
+    confirmed.insert(id);
+    confirmed.extend(received(id, why.world).map(|reply| reply.from));
+
+    let has_record = |voter| {
+        leader
+            .node()
+            .is_some_and(|node| node.counted_index(voter).is_some())
+    };
+    let holders = counted_for_commit(why.world, leader, index).iter();
+    holders
+        .filter(|&voter| has_record(voter) || confirmed.contains(voter))
+        .collect()
 }
 
 /// The newest write that the commit of `index` covers, if it is from an earlier term. The headline names that write.
@@ -689,16 +708,6 @@ pub(super) fn state_of(why: &mut Reasoner<'_>, id: NodeId, index: LogIndex) -> O
 
         let term = server.log().term_at(index)?;
         origin(why, server, index);
-        // The entries that conflict with this one.
-        for other in why.world.servers() {
-            if other
-                .log()
-                .term_at(index)
-                .is_some_and(|rival| rival != term)
-            {
-                origin(why, other, index);
-            }
-        }
 
         if index > server.commit_index()
             && let Some(reign) = why.leadership.reign_in(term)

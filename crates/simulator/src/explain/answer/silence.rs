@@ -32,22 +32,26 @@ pub(super) fn candidacy(why: &mut Reasoner<'_>, candidacy: &Candidacy) {
         earlier_candidacy(why, first);
     }
 
-    let mut is_hasty = false;
-    if !missed_leaders(why, candidacy) {
+    let is_explained = missed_leaders(why, candidacy);
+    if !is_explained {
         // A paused server notices its timeout only when it resumes.
         let just_before = Period::instant(Time(at.0.saturating_sub(1)));
         Hindrances::on(why.run, Passage::one_way(server, server, just_before)).name(why);
-
-        is_hasty = clock(why, server, candidacy.timer, |rate| rate > ClockRate::TRUE);
-        if !is_hasty && matches!(candidacy.reset, TimerReset::Heartbeat(..)) {
-            why.give_up();
-        }
     }
 
+    // No missing heartbeat explains a timer that ran for less than the shortest timeout.
+    let timer = candidacy.timer;
     let timeout = why
         .world
         .server(server)
         .map(|server| server.raft().election_timeout);
+    let is_early = timeout.is_some_and(|timeout| timer.end.since(timer.start) < timeout.low());
+    let is_hasty =
+        (is_early || !is_explained) && clock(why, server, timer, |rate| rate > ClockRate::TRUE);
+    if !is_explained && !is_hasty && matches!(candidacy.reset, TimerReset::Heartbeat(..)) {
+        why.give_up();
+    }
+
     let is_random = timeout.is_some_and(|timeout| timeout.low() < timeout.high());
     let note = if is_random && !is_hasty {
         CauseNote::LuckyTimer(server)

@@ -21,6 +21,9 @@ const ENTRIES_MAX: u64 = 64;
 pub(super) fn of_entry(happening: &Happening, run: Observers<'_>) -> Option<(Line, Term)> {
     let Observers { world, witness, .. } = run;
     match *happening {
+        Happening::Rule(node, Rule::TruncateConflict { first, .. }) if world.has_only_deleted() => {
+            Some((Line::RecordedRemoval(node, first), Term::ZERO))
+        }
         Happening::Rule(node, Rule::TruncateConflict { first, last }) => {
             let named = removed_own(node, (first, last), world, witness)
                 .or_else(|| removed_copies(world.server(node)?, (first, last), run));

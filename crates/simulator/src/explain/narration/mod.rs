@@ -6,6 +6,7 @@ mod entries;
 mod happenings;
 mod hop_deeds;
 mod members;
+mod milestones;
 mod named_entries;
 mod question;
 mod repairs;
@@ -15,7 +16,6 @@ mod selection;
 mod sentence;
 mod servers;
 mod story;
-mod turning_points;
 mod violations;
 
 use std::sync::Arc;
@@ -26,13 +26,13 @@ pub(crate) use entries::{short_form, write_at};
 use flotilla_raft::{LogIndex, NodeSet, Term, Time};
 use flotilla_text::i18n::{Lang, Translated, list, paragraph};
 use hop_deeds::HopDeeds;
+use milestones::Milestones;
 pub use question::WhyQuestion;
 use selection::HeadlineSelector;
 pub use sentence::Sentence;
 use sentence::Weight;
 pub(crate) use story::RowTexts;
 pub use story::{RowContent, RunStory, Sequel, StoryRow};
-use turning_points::TurningPoints;
 pub use violations::BrokenAssumption;
 use violations::ToldDamage;
 
@@ -73,7 +73,7 @@ pub struct Narration {
     pub needs_timeout: bool,
     deeds: HopDeeds,
     selector: HeadlineSelector,
-    turning_points: TurningPoints,
+    milestones: Milestones,
     damage: ToldDamage,
     /// The last event that was an action.
     acted: u64,
@@ -127,7 +127,7 @@ impl Default for Narration {
             needs_timeout: false,
             deeds: HopDeeds::default(),
             selector: HeadlineSelector::default(),
-            turning_points: TurningPoints::default(),
+            milestones: Milestones::default(),
             damage: ToldDamage::default(),
             acted: 0,
             told_by_row: 0,
@@ -170,7 +170,7 @@ impl Narration {
     }
 
     pub(crate) const fn failed_terms(&self) -> FailedTerms {
-        self.turning_points.failed_terms
+        self.milestones.failed_terms
     }
 
     /// Notes that the world's last event is an action. Call this before [`Self::observe`].
@@ -194,9 +194,9 @@ impl Narration {
 
         // Most events have no sentence, and they decide what a run costs.
         let usual = self.selector.select(run, &self.sentence, self.at);
-        let turning_points = self.turning_points.of_event(run);
-        if usual.is_some() || !turning_points.is_empty() || violations::may_have_damage(run) {
-            let told = self.sentences_of_event(usual, turning_points, run);
+        let milestones = self.milestones.of_event(run);
+        if usual.is_some() || !milestones.is_empty() || violations::may_have_damage(run) {
+            let told = self.sentences_of_event(usual, milestones, run);
             self.tell_weightiest(told, run, hops);
         } else if self.event <= hops.began() {
             self.deeds.observe(run, hops.began());
@@ -212,8 +212,7 @@ impl Narration {
     fn tell_weightiest(&mut self, told: Vec<Utterance>, run: Observers<'_>, hops: &Hops) {
         for utterance in &told {
             self.add_to_story(utterance, run.world);
-            self.turning_points.lacks_majority |=
-                utterance.question == Some(WhyQuestion::NoMajority);
+            self.milestones.lacks_majority |= utterance.question == Some(WhyQuestion::NoMajority);
         }
 
         let headline = told
@@ -255,16 +254,16 @@ impl Narration {
     fn sentences_of_event(
         &mut self,
         usual: Option<(Sentence, Term)>,
-        turning_points: Vec<Sentence>,
+        milestones: Vec<Sentence>,
         run: Observers<'_>,
     ) -> Vec<Utterance> {
         let mut told = Vec::new();
         let named = usual.as_ref().and_then(|(sentence, _)| sentence.entry());
-        let turning_points = turning_points
+        let milestones = milestones
             .into_iter()
             .chain(requests::inherited(named.map(|(write, _)| write), run))
             .map(|sentence| (sentence, Term::ZERO));
-        for (sentence, term) in turning_points.chain(usual).chain(self.of_damage(run)) {
+        for (sentence, term) in milestones.chain(usual).chain(self.of_damage(run)) {
             let sentence = requests::with_overlap(sentence, run);
             told.retain(|earlier: &Utterance| !sentence.includes(&earlier.sentence));
             told.push(Utterance::now(sentence, term, run));

@@ -136,6 +136,8 @@ impl HeadlineSelector {
             Some(&Happening::HeartbeatTimeout(leader)) if is_quiet => {
                 self.of_standstill(leader, run)
             }
+            // The sentence about a request would say that its entry is overwritten.
+            _ if world.has_only_deleted() => None,
             _ => self.of_requests(world, run.witness),
         };
         if let Some(sentence) = urgent.and_then(|sentence| self.shown.filter(sentence, world)) {

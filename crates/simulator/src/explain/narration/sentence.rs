@@ -23,7 +23,7 @@ pub enum Sentence {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Weight {
     Routine,
-    TurningPoint,
+    Milestone,
     Harm,
 }
 
@@ -180,9 +180,9 @@ impl Sentence {
                 | AddedLine::Overtaken(..)
                 | AddedLine::CannotAsk(..)
                 | AddedLine::StepsDown(_),
-            ) => Weight::TurningPoint,
+            ) => Weight::Milestone,
             _ if self.is_outcome() || self.is_win() || self.request().is_some() => {
-                Weight::TurningPoint
+                Weight::Milestone
             }
             _ => Weight::Routine,
         }

@@ -11,7 +11,7 @@ use flotilla_simulator::explain::narration::Narration;
 use flotilla_simulator::explain::wording::Line;
 use flotilla_text::i18n::Translated;
 
-use super::turning_point::TurningPoint;
+use super::turning_point::told_in;
 use crate::session::controls::StopSource;
 use crate::session::live::open_run::OpenRun;
 
@@ -66,11 +66,11 @@ fn untold_decision<'a>(
 
     if headline.event <= hop {
         return of_hop
-            .rfind(|decision| !decision.rules.is_empty() && (is_at_stop || is_last(decision)));
+            .rfind(|decision| !decision.deeds.is_empty() && (is_at_stop || is_last(decision)));
     }
 
-    let told = TurningPoint::of_headline(headline);
-    of_hop.rfind(|decision| match TurningPoint::of_decision(decision).max() {
+    let told = told_in(headline);
+    of_hop.rfind(|decision| match decision.turning_points().max() {
         None => false,
         Some(_) if decision.event == headline.event => told.is_none(),
         // A stop sums up its hop.
@@ -92,9 +92,11 @@ fn of_pinned(decision: &Decision, open: &mut OpenRun) -> Narration {
     let recent = open.decisions_around(decision.event);
     let is_told = told_by(usual.event, usual.question.as_ref(), &recent)
         .is_some_and(|told| told.event == decision.event);
-    let hides_turning_point = TurningPoint::of_decision(decision).next().is_some()
-        && TurningPoint::of_headline(&usual).is_none();
-    if is_told && !hides_turning_point {
+    let hides_turning_point =
+        decision.turning_points().next().is_some() && told_in(&usual).is_none();
+    let hides_click = open.has_clicked_event()
+        && (usual.event != decision.event || usual.question != decision.why_question());
+    if is_told && !hides_turning_point && !hides_click {
         return usual;
     }
     retold(usual, decision, decision.summary())

@@ -1,11 +1,11 @@
 //! Plays a copy of the run a little ahead of the playhead, to find the next event that gets the headline.
 
-use flotilla_decision::Decision;
+use flotilla_decision::{Decision, TurningPoint};
 use flotilla_raft::{Span, Time};
 use flotilla_simulator::scenario::{Advance, Run};
 use flotilla_timeline::Moment;
 
-use super::turning_point::{PastWaits, TurningPoint};
+use super::turning_point::PastWaits;
 use crate::session::live::player::FrameLimit;
 
 /// The copy's lead. No frame at the automatic speed plays more.
@@ -93,7 +93,7 @@ fn news(run: &Run, decision: Option<&Decision>, waits: &PastWaits) -> Option<Com
 
     let turning_point = decision
         .into_iter()
-        .flat_map(TurningPoint::of_decision)
+        .flat_map(Decision::turning_points)
         .chain(is_violation.then_some(TurningPoint::Violation))
         .filter(|&kind| waits.allows(kind, run) && !is_hectic(run))
         .max();

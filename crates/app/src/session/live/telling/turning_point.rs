@@ -1,7 +1,6 @@
-//! The events at which time stands, and how often it may do so.
+//! How long time stands at a turning point, and how often it may do so.
 
-use flotilla_decision::Decision;
-use flotilla_raft::{Body, Rule, VoteRefusal};
+use flotilla_decision::TurningPoint;
 use flotilla_simulator::explain::answer::WhyQuestion;
 use flotilla_simulator::explain::narration::Narration;
 use flotilla_simulator::scenario::Run;
@@ -13,55 +12,17 @@ const OVERWRITE_SECONDS: f64 = 3.8;
 /// The limit for all waits between two actions.
 const TOTAL_SECONDS: f64 = 12.0;
 
-/// The weightiest comes last. One event can be of several kinds.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub(super) enum TurningPoint {
-    RefusedVote,
-    Mismatch,
-    Win,
-    StepDown,
-    Overwrite,
-    Violation,
-}
-
-impl TurningPoint {
-    pub(super) fn of_decision(decision: &Decision) -> impl Iterator<Item = Self> {
-        decision.rules.iter().filter_map(|rule| match rule {
-            Rule::RefuseVote {
-                why: VoteRefusal::LogNotUpToDate { .. },
-                ..
-            } => Some(Self::RefusedVote),
-            Rule::LogMismatch { found: None, .. } if lacks_only_new_entries(decision) => None,
-            Rule::LogMismatch { .. } => Some(Self::Mismatch),
-            Rule::BecomeLeader { .. } => Some(Self::Win),
-            Rule::StepDown { .. } => Some(Self::StepDown),
-            Rule::TruncateConflict { .. } => Some(Self::Overwrite),
-            _ => None,
-        })
+/// The kind that a headline speaks of.
+pub(super) fn told_in(headline: &Narration) -> Option<TurningPoint> {
+    match headline.question {
+        _ if headline.sentence.is_violation() => Some(TurningPoint::Violation),
+        _ if headline.sentence.is_win() => Some(TurningPoint::Win),
+        Some(WhyQuestion::Refusal(..)) => Some(TurningPoint::RefusedVote),
+        Some(WhyQuestion::Rejection(_)) => Some(TurningPoint::Mismatch),
+        Some(WhyQuestion::StepDown(_)) => Some(TurningPoint::StepDown),
+        Some(WhyQuestion::Overwrite(_)) => Some(TurningPoint::Overwrite),
+        _ => None,
     }
-
-    /// The kind that a headline speaks of.
-    pub(super) fn of_headline(headline: &Narration) -> Option<Self> {
-        match headline.question {
-            _ if headline.sentence.is_violation() => Some(Self::Violation),
-            _ if headline.sentence.is_win() => Some(Self::Win),
-            Some(WhyQuestion::Refusal(..)) => Some(Self::RefusedVote),
-            Some(WhyQuestion::Rejection(_)) => Some(Self::Mismatch),
-            Some(WhyQuestion::StepDown(_)) => Some(Self::StepDown),
-            Some(WhyQuestion::Overwrite(_)) => Some(Self::Overwrite),
-            _ => None,
-        }
-    }
-}
-
-/// `true` if the leader is still replicating all that the follower lacks. With ordinary writes, that happens whenever one
-/// message overtakes another.
-fn lacks_only_new_entries(decision: &Decision) -> bool {
-    let log = decision.before.log();
-    decision.message().is_some_and(|message| {
-        matches!(message.body, Body::AppendEntries { leader_commit, .. }
-            if log.last_term() == message.term && leader_commit <= log.last_index())
-    })
 }
 
 /// The waits since the last action.

@@ -1,4 +1,4 @@
-//! Compares the story with the world's events: no action and no turning point goes unsaid, and every row is true.
+//! Compares the story with the world's events: no action and no milestone goes unsaid, and every row is true.
 
 use flotilla_raft::{MessageKind, NodeId, Term};
 use flotilla_simulator::explain::narration::{RunStory, Sentence, Sequel, StoryRow};

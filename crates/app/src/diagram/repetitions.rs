@@ -1,4 +1,5 @@
-//! Tells the messages that carry news from heartbeats, plain acknowledgements and repetitions.
+//! Tells the first message on a link from heartbeats, plain acknowledgements and repetitions. It knows nothing of what
+//! a receiver does: a message that leads to a deed is drawn in any case.
 
 use std::collections::BTreeMap;
 
@@ -23,11 +24,11 @@ struct LinkMemory {
 }
 
 #[derive(Default)]
-pub(super) struct NewsFilter {
+pub(super) struct RepetitionFilter {
     links: BTreeMap<(NodeId, NodeId), LinkMemory>,
 }
 
-impl NewsFilter {
+impl RepetitionFilter {
     fn link(&mut self, from: NodeId, to: NodeId) -> &mut LinkMemory {
         self.links.entry((from, to)).or_default()
     }
