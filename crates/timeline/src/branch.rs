@@ -3,10 +3,11 @@
 
 use std::sync::Arc;
 
-use flotilla_raft::{NodeSet, Time};
+use flotilla_raft::{NodeId, NodeSet, Time};
 use flotilla_simulator::metrics::Metrics;
 use flotilla_simulator::scenario::{MAX_DURATION, Run, Scenario, Step};
-use flotilla_simulator::sim::Happening;
+use flotilla_simulator::sim::kv::ClientId;
+use flotilla_simulator::sim::{ClientEvent, ClientLetter, Happening, World};
 
 use super::checkpoints::{Checkpoints, Granularity};
 use super::episodes::{self, Episode};
@@ -37,6 +38,40 @@ struct TakenAction {
     struck: NodeSet,
 }
 
+/// One of the lab's clients that has sent a request.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct LabSender {
+    pub id: ClientId,
+    pub letter: ClientLetter,
+    pub beside: NodeId,
+}
+
+impl LabSender {
+    fn of_last_event(world: &World) -> Option<Self> {
+        let &Happening::Operation { number, .. } = world.happenings().first()? else {
+            return None;
+        };
+        let client = world.lab_client_of(number)?;
+        Some(Self {
+            id: world.sender_of(number)?,
+            letter: client.letter,
+            beside: client.beside,
+        })
+    }
+}
+
+fn has_change(world: &World) -> bool {
+    let is_write = |happening: &Happening| matches!(happening, Happening::Wrote { .. });
+    let is_news = |event: &ClientEvent| {
+        matches!(
+            event,
+            ClientEvent::Finds { is_new: true, .. } | ClientEvent::Lost(..)
+        )
+    };
+    world.happenings().iter().any(is_write) || world.client_events().iter().any(is_news)
+}
+
 /// The point at which the script of a branch leaves that of its parent.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default, Debug)]
 pub struct ForkPoint {
@@ -60,6 +95,8 @@ pub struct Branch {
     linked_end: Moment,
     done: Vec<TakenStep>,
     actions: Vec<TakenAction>,
+    /// Each with the tick of its first request.
+    senders: Vec<(u64, LabSender)>,
     pub(super) checkpoints: Checkpoints,
     pub(super) segments: Segments,
     lanes: Lanes,
@@ -81,6 +118,7 @@ impl Branch {
             linked_end: Moment::default(),
             done: Vec::new(),
             actions: Vec::new(),
+            senders: Vec::new(),
             lanes: Lanes::of(run),
             episodes: Vec::new(),
             metrics: Metrics::of(run.world(), run.tallies()),
@@ -149,6 +187,7 @@ impl Branch {
         };
         fork.done.retain(|done| done.tick <= end.tick);
         fork.actions.retain(|action| action.tick <= end.tick);
+        fork.senders.retain(|&(tick, _)| tick <= end.tick);
         fork.lanes.truncate(end.tick, run.world());
         fork.episodes.retain(|episode| episode.tick <= end.tick);
         fork.metrics.truncate(run.world(), run.tallies());
@@ -213,12 +252,16 @@ impl Branch {
 
         if before.had_event(run) {
             self.metrics.observe(run.world(), run.tallies());
-            let mut happenings = run.world().happenings().iter();
-            if happenings.any(|happening| matches!(happening, Happening::Wrote { .. })) {
-                self.segments.note_write(run.ticks());
+            if has_change(run.world()) {
+                self.segments.note_change(run.ticks());
             }
         }
         if before.had_action(run) {
+            if let Some(sender) = LabSender::of_last_event(run.world())
+                && self.lab_senders().all(|known| known != sender)
+            {
+                self.senders.push((run.ticks(), sender));
+            }
             self.actions.push(TakenAction {
                 step: run.steps_taken() - 1,
                 tick: run.ticks(),
@@ -381,6 +424,11 @@ impl Branch {
     /// The steps taken up to [`Branch::end`], in order.
     pub fn done(&self) -> &[TakenStep] {
         &self.done
+    }
+
+    #[doc(hidden)]
+    pub fn lab_senders(&self) -> impl Iterator<Item = LabSender> {
+        self.senders.iter().map(|&(_, sender)| sender)
     }
 
     /// The servers that a step's faults have struck. `None` if the step has done nothing at all.

@@ -74,6 +74,8 @@ pub mod spacetime;
 mod tempo;
 mod timelines;
 
+#[doc(hidden)]
+pub use branch::LabSender;
 pub use branch::{Branch, BranchId, ForkPoint, TakenStep};
 pub use checkpoints::Granularity;
 pub use compare::{Differences, NodeDifferences, OPERATIONS_MAX, Pair, differences};

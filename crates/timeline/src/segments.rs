@@ -13,8 +13,8 @@ struct Segment {
     nodes: [NodeSet; MarkKind::COUNT],
     /// One bit for each kind that occurred, with or without a node.
     kinds: u32,
-    /// `true` if a server changed its term, its vote or its log. Under a changed rule, that may have no mark.
-    has_write: bool,
+    /// `true` if a server changed its term, its vote or its log, or a client learned something. That may have no mark.
+    has_change: bool,
     /// For each line of the Raft paper's Figure 2, the nodes on which it fired or blocked.
     lines: [NodeSet; FigureLine::COUNT],
 }
@@ -24,7 +24,7 @@ impl Default for Segment {
         Self {
             nodes: [NodeSet::EMPTY; MarkKind::COUNT],
             kinds: 0,
-            has_write: false,
+            has_change: false,
             lines: [NodeSet::EMPTY; FigureLine::COUNT],
         }
     }
@@ -69,8 +69,8 @@ impl Segments {
         self.segment_mut(tick).lines[line as usize].insert(node);
     }
 
-    pub(super) fn note_write(&mut self, tick: u64) {
-        self.segment_mut(tick).has_write = true;
+    pub(super) fn note_change(&mut self, tick: u64) {
+        self.segment_mut(tick).has_change = true;
     }
 
     fn segment_mut(&mut self, tick: u64) -> &mut Segment {
@@ -111,11 +111,11 @@ impl Segments {
         (begin..self.all.len()).find(|&index| self.all[index].may_match(filter))
     }
 
-    /// Like [`Self::first_after`], but a write to a disk matches, too.
+    /// Like [`Self::first_after`], but any change matches, too.
     pub(super) fn first_change_after(&self, tick: u64, filter: EventFilter) -> Option<usize> {
         let begin = self.index_of(tick + 1);
         (begin..self.all.len())
-            .find(|&index| self.all[index].has_write || self.all[index].may_match(filter))
+            .find(|&index| self.all[index].has_change || self.all[index].may_match(filter))
     }
 
     /// Drops the segments after that of `tick`. That one keeps its notes of later ticks, so a
@@ -132,7 +132,7 @@ impl Segments {
 impl Segment {
     fn union(mut self, other: &Self) -> Self {
         self.kinds |= other.kinds;
-        self.has_write |= other.has_write;
+        self.has_change |= other.has_change;
         let nodes = self.nodes.iter_mut().zip(&other.nodes);
         for (own, other) in nodes.chain(self.lines.iter_mut().zip(&other.lines)) {
             *own = own.union(*other);

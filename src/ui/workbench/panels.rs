@@ -238,11 +238,7 @@ impl Workbench {
     }
 
     pub(crate) fn diagram(&self) -> Html {
-        let with_proxy = self
-            .uses_verb(|verb| matches!(verb, Verb::Load(_) | Verb::Operation { node: None, .. }));
-        let with_clients = with_proxy
-            || self.uses_verb(|verb| matches!(verb, Verb::Operation { .. } | Verb::Request { .. }));
-        html! { <SpaceTimeDiagram inputs={self.chart_inputs()} {with_clients} {with_proxy} /> }
+        html! { <SpaceTimeDiagram inputs={self.chart_inputs()} /> }
     }
 
     fn metrics(&self) -> Html {

@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 
 use flotilla_raft::Time;
-use flotilla_simulator::scenario::{Target, Verb};
+use flotilla_simulator::scenario::Target;
 use flotilla_text::i18n::{Lang, say};
 use flotilla_timeline::{Branch, MarkKind, TakenStep};
 
@@ -21,7 +21,7 @@ impl Banner {
     pub(super) fn of_step(branch: &Branch, step: &TakenStep, lang: Lang) -> Option<Self> {
         let struck = branch.struck_by(step.step)?;
         let mut verb = branch.script().steps.get(step.step)?.verb.clone();
-        if is_operation(&verb) {
+        if verb.operation().is_some() {
             return None;
         }
 
@@ -40,10 +40,6 @@ impl Banner {
     pub(super) fn room(&self) -> Room {
         Room::around(Track::Banners, self.label.width + 8.0)
     }
-}
-
-pub(super) const fn is_operation(verb: &Verb) -> bool {
-    matches!(verb, Verb::Operation { .. } | Verb::Request { .. })
 }
 
 pub(super) fn steps_within<'a>(

@@ -14,7 +14,7 @@ use flotilla_text::i18n::{Lang, catalogue, list, width_in_letters};
 use flotilla_timeline::Timeline;
 
 use super::axis::{AxisKey, EventAxis, Room, Track};
-use super::banners::{Banner, is_operation, steps_within};
+use super::banners::{Banner, steps_within};
 use super::lettering::{Emphasis, Lettering};
 use super::order::{HistoryEvidence, RANKS, call_key, reply_key};
 use crate::session::view::RequestFlaw;
@@ -68,7 +68,7 @@ impl OperationBar {
 pub struct HistoryLayout {
     pub axis: Rc<EventAxis>,
     pub bars: Vec<OperationBar>,
-    /// The client of each row. The lab's requests share rows that have none.
+    /// The client of each row. Requests without `beside` share rows that have none.
     pub rows: Vec<Option<ClientId>>,
     pub banners: Vec<(f64, Lettering)>,
     /// The number of operations before the anchor.
@@ -157,7 +157,9 @@ impl HistoryLayout {
 
         let owner = |record: &OperationRecord| {
             let client = run.world().client(record.client)?;
-            (!client.name().starts_with(REQUEST_CLIENTS)).then_some(record.client)
+            let has_name = !client.name().starts_with(REQUEST_CLIENTS)
+                || run.world().trail(record.number).is_some();
+            run.world().sender_of(record.number).filter(|_| has_name)
         };
         self.rows = records.iter().map(|record| owner(record)).collect();
         self.rows.sort();
@@ -341,7 +343,7 @@ fn actions(timeline: &Timeline, begin: Time, lang: Lang) -> Vec<Banner> {
             if let Some(mut banner) = Banner::of_step(branch, step, lang) {
                 banner.key.rank = RANKS * asked + 2;
                 banners.push(banner);
-            } else if is_operation(&branch.script().steps[step.step].verb) {
+            } else if branch.script().steps[step.step].verb.operation().is_some() {
                 asked += 1;
             }
         }

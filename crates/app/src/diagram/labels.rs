@@ -1,13 +1,31 @@
 //! Says in a word or two what a server or a client did in an event.
 
 use flotilla_decision::{Deed, DeedVerb};
-use flotilla_raft::Rule;
+use flotilla_raft::{NodeId, Rule};
 use flotilla_simulator::scenario::Run;
-use flotilla_simulator::sim::{Happening, Host, OperationStep, World};
-use flotilla_text::i18n::{Lang, labelled, list};
+use flotilla_simulator::sim::{ClientEvent, ClientFinding, Happening, Host, OperationStep, World};
+use flotilla_text::i18n::{Lang, catalogue, labelled, list};
 
 use super::history::{OutcomeTexts, command_with_result, is_unknown};
 use super::lettering::{Emphasis, Lettering, shortened};
+use super::rounds::{RoundFolder, was_unreachable};
+
+catalogue! {
+    /// Labels on the lane of a client, which is their subject. Keep them short.
+    ClientLaneTexts {
+        /// A server has refused a request, and has named the leader.
+        hint(leader: NodeId): "hint: try {leader}";
+        useless_hint(leader: NodeId): "ignores the hint to {leader}";
+        no_hint: "gets no hint";
+        down(server: NodeId): "{server} is down";
+        unreachable(server: NodeId): "cannot reach {server}";
+        crashed: "connection breaks";
+        stepped_down(server: NodeId): "{server} has stepped down";
+        silent(server: NodeId): "{server} is silent";
+        keeps_trying: "keeps trying";
+        already_saved: "already saved";
+    }
+}
 
 /// The second verb of each pair goes without saying beside the first.
 const IMPLIED: [(DeedVerb, DeedVerb); 9] = [
@@ -76,11 +94,59 @@ const fn emphasis(verb: DeedVerb) -> Emphasis {
     }
 }
 
-pub(super) fn of_client(host: Host, run: &Run, lang: Lang) -> Option<Lettering> {
+/// One label stands for all rounds of a search that bring nothing new.
+pub(super) fn of_client(
+    host: Host,
+    run: &Run,
+    rounds: &mut RoundFolder,
+    lang: Lang,
+) -> Option<Lettering> {
     let world = run.world();
+    let texts = ClientLaneTexts::new(lang);
     let happenings = world.happenings().iter();
     let mut own = happenings.filter(|happening| Host::of(happening, world) == Some(host));
-    own.find_map(|happening| of_step(happening, run, lang))
+    let step = own.find_map(|happening| of_step(happening, run, lang));
+
+    let emphasis = step.as_ref().map_or(Emphasis::Plain, |step| step.emphasis);
+    let mut parts = Vec::from_iter(step.map(|step| step.text));
+    let mut repeats = false;
+    for event in world.client_events() {
+        match *event {
+            ClientEvent::Finds {
+                finding,
+                is_new: true,
+                ..
+            } => parts.extend(of_finding(finding, texts)),
+            ClientEvent::ConnectsInVain { request, server }
+                if !was_unreachable(request, server, world) =>
+            {
+                parts.push(texts.unreachable(server))
+            }
+            ClientEvent::Finds { .. } | ClientEvent::ConnectsInVain { .. } => repeats = true,
+            ClientEvent::Lost(..) | ClientEvent::WillLoseReply(_) => {}
+        }
+    }
+
+    if parts.is_empty() {
+        return (repeats && rounds.announced.insert(host))
+            .then(|| Lettering::plain(texts.keeps_trying()));
+    }
+    rounds.announced.remove(&host);
+    Some(Lettering::new(list(parts, lang), emphasis))
+}
+
+fn of_finding(finding: ClientFinding, texts: ClientLaneTexts) -> Option<String> {
+    Some(match finding {
+        ClientFinding::Hint { leader, .. } => texts.hint(leader),
+        ClientFinding::UselessHint { leader, .. } => texts.useless_hint(leader),
+        ClientFinding::NoHint(_) => texts.no_hint().to_owned(),
+        ClientFinding::Down(server) => texts.down(server),
+        ClientFinding::Crashed(_) => texts.crashed().to_owned(),
+        ClientFinding::SteppedDown(server) => texts.stepped_down(server),
+        ClientFinding::Silent(server) => texts.silent(server),
+        // The result and the failed connection have their own labels.
+        ClientFinding::Served(_) | ClientFinding::Unreachable(_) => return None,
+    })
 }
 
 fn of_step(happening: &Happening, run: &Run, lang: Lang) -> Option<Lettering> {
@@ -96,6 +162,17 @@ fn of_step(happening: &Happening, run: &Run, lang: Lang) -> Option<Lettering> {
         OperationStep::Asked(_) | OperationStep::Retried => Lettering::plain(command),
         OperationStep::Ok if run.monitor().stale_reads().contains(&number) => {
             Lettering::new(with(texts.stale()), Emphasis::Harm)
+        }
+        OperationStep::Ok
+            if run
+                .world()
+                .trail(number)
+                .is_some_and(|trail| trail.was_already_saved) =>
+        {
+            Lettering::new(
+                format!("✓ {}", with(ClientLaneTexts::new(lang).already_saved())),
+                Emphasis::Success,
+            )
         }
         OperationStep::Ok => Lettering::new(format!("✓ {command}"), Emphasis::Success),
         OperationStep::Failed => Lettering::plain(with(texts.failed())),

@@ -6,8 +6,9 @@
 //! | --- | --- |
 //! | [`axis`] | places events from left to right, and folds quiet stretches |
 //! | [`window`] | keeps the visible part of an axis in place while the axis changes |
+//! | [`lanes`] | orders the lanes of servers and clients |
 //! | [`banners`] | names the actions that cross all lanes |
-//! | [`sequence`] | collects the content of *Messages*, with the help of `labels`, `repetitions`, [`broadcast`] and [`waters`] |
+//! | [`sequence`] | collects the content of *Messages*, with the help of `labels`, `repetitions`, `rounds`, [`broadcast`] and [`waters`] |
 //! | [`spacing`] | puts that content on an axis |
 //! | [`replay`] | replays as much of a branch as the window needs |
 //! | [`history`] | puts the operations of *Clients* on an axis |
@@ -18,10 +19,12 @@ pub mod banners;
 pub mod broadcast;
 pub mod history;
 mod labels;
+pub mod lanes;
 pub mod lettering;
 pub mod order;
 mod repetitions;
 pub mod replay;
+mod rounds;
 pub mod sequence;
 pub mod spacing;
 pub mod waters;

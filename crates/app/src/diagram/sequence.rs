@@ -17,6 +17,7 @@ use super::broadcast::Broadcast;
 use super::labels;
 use super::lettering::Lettering;
 use super::repetitions::{RepetitionFilter, is_heartbeat, is_reply};
+use super::rounds::RoundFolder;
 use super::waters::{Waters, network_change};
 use crate::session::names::ServerNames;
 
@@ -161,6 +162,8 @@ pub struct SequenceNotes {
     pub(super) lang: Lang,
     names: ServerNames,
     filter: RepetitionFilter,
+    rounds: RoundFolder,
+    legs_in_flight: BTreeMap<u64, usize>,
     last_event: Option<u64>,
     /// Each server after its last event.
     states: BTreeMap<NodeId, Option<PriorState>>,
@@ -200,11 +203,12 @@ impl SequenceNotes {
         for (point, &DiagramPoint { host, .. }) in points.iter().enumerate().skip(self.keys.len()) {
             self.keys.push(key);
             let label = match host {
+                Host::Node(_) if self.rounds.hides_refusal(world) => None,
                 Host::Node(id) => {
                     deeds = self.note_deeds(id, point, world);
                     labels::of_server(&deeds, world, self.lang)
                 }
-                Host::Client(_) => labels::of_client(host, run, self.lang),
+                Host::Client(_) => labels::of_client(host, run, &mut self.rounds, self.lang),
                 Host::Proxy => None,
             };
             if let Some(label) = label {
@@ -223,6 +227,7 @@ impl SequenceNotes {
             self.add_line(line, key, world);
         }
         self.note_faults(key, world);
+        self.note_legs(key, world);
     }
 
     fn note_deeds(&mut self, id: NodeId, point: usize, world: &World) -> Vec<Deed> {
@@ -252,6 +257,14 @@ impl SequenceNotes {
             head,
             broadcast: index,
         });
+        if let DiagramContent::Operation { number, .. } = line.cargo {
+            if line.end == LineEnd::UnderWay {
+                self.legs_in_flight.insert(line.id, index);
+            }
+            if self.rounds.holds_back(number, index, line, world) {
+                return;
+            }
+        }
         let Some(head) = head else {
             return self.mark_as_news(index, world);
         };
@@ -318,6 +331,20 @@ impl SequenceNotes {
             {
                 self.mark_as_news(line, world);
             }
+        }
+    }
+
+    fn note_legs(&mut self, key: AxisKey, world: &World) {
+        // A leg that ends at a server that is down is lost, too.
+        let lost = world.lost_legs().map(|(leg, _)| leg);
+        for leg in lost.chain(world.ended_legs()) {
+            if let Some(line) = self.legs_in_flight.remove(&leg.id) {
+                self.lines[line].lost_tick = key.rank;
+            }
+        }
+
+        for line in self.rounds.release(world) {
+            self.mark_as_news(line, world);
         }
     }
 

@@ -8,6 +8,7 @@ use flotilla_timeline::spacetime::LineEnd;
 
 use super::axis::{AxisKey, EventAxis, Room, Track};
 use super::banners::banners;
+use super::lanes::LaneOrder;
 use super::sequence::Sequence;
 
 /// The least width of an arrow in pixels: between servers, and for a client or a loss.
@@ -30,7 +31,9 @@ pub fn lay_out(sequence: &Sequence, branch: &Branch) -> EventAxis {
     );
     let notes = &sequence.notes;
 
-    let mut demands = arrow_demands(sequence, end);
+    let lanes = LaneOrder::of(branch);
+    let track = |host| Track::Lane(lanes.row(host));
+    let mut demands = arrow_demands(sequence, end, track);
     let mut reserve = |key, room| demands.entry(key).or_default().rooms.push(room);
     for deed in &notes.deeds {
         reserve(deed.key, Room::around(track(deed.host), deed.width()));
@@ -59,7 +62,11 @@ pub fn lay_out(sequence: &Sequence, branch: &Branch) -> EventAxis {
 }
 
 /// An arrow slants, and no label of another event covers its ends.
-fn arrow_demands(sequence: &Sequence, end: AxisKey) -> BTreeMap<AxisKey, Demand> {
+fn arrow_demands(
+    sequence: &Sequence,
+    end: AxisKey,
+    track: impl Fn(Host) -> Track,
+) -> BTreeMap<AxisKey, Demand> {
     let mut demands = BTreeMap::from([(end, Demand::default())]);
     for &index in &sequence.notes.news {
         let line = &sequence.events.lines()[index];
@@ -89,13 +96,4 @@ fn arrow_demands(sequence: &Sequence, end: AxisKey) -> BTreeMap<AxisKey, Demand>
         }
     }
     demands
-}
-
-/// All clients share a lane.
-fn track(host: Host) -> Track {
-    Track::Lane(match host {
-        Host::Client(_) => 0,
-        Host::Proxy => 1,
-        Host::Node(node) => 2 + node.index(),
-    })
 }

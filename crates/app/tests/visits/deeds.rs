@@ -28,7 +28,7 @@ const EVENTFUL: &str = r#"title = "T"
       { request = { put = "x", value = "0" } },
       { at = "200ms", partition = [["S1"], ["S2", "S3", "S4", "S5"]] },
       { request = { put = "x", value = "1" } },
-      { at = "230ms", timeout = "S2" },
+      { timeout = "S2" },
       { at = "400ms", request = { put = "y", value = "2" } },
       { at = "600ms", heal = true },
     ]"#;

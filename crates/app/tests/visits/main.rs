@@ -6,6 +6,7 @@ mod be_the_server;
 mod browser;
 mod challenges;
 mod chapter;
+mod client_lanes;
 mod composer;
 mod controls;
 mod deciding;

@@ -6,9 +6,10 @@ use std::collections::BTreeMap;
 use flotilla_simulator::explain::why::Say;
 use flotilla_simulator::explain::wording::{HostEvent, by_host, event_line, leg_words};
 use flotilla_simulator::sim::{
-    Flight, Happening, Host, Leg, LegLoad, MessageHead, MessageSummary, World,
+    ClientEvent, Flight, Happening, Host, Leg, LegLoad, LossCause, MessageHead, MessageSummary,
+    World,
 };
-use flotilla_text::i18n::{Lang, paragraph};
+use flotilla_text::i18n::{Lang, paragraph, say};
 
 use super::routine::is_routine;
 use super::{DiagramContent, DiagramLine, DiagramPoint, LineEnd, Sign};
@@ -71,11 +72,25 @@ impl DiagramBuilder {
     /// Adds the points and lines of the world's last event.
     pub(super) fn event(&mut self, world: &World) {
         let first = self.points.len();
-        let parts = if self.skips_routine && is_routine(world) {
+        let mut parts = if self.skips_routine && is_routine(world) {
             Vec::from_iter(wordless_part(world))
         } else {
             by_host(world, self.lang)
         };
+        let failed = failed_connection(world, self.lang);
+        if let Some(line) = &failed {
+            // Such an event affects no host but the client.
+            if parts.is_empty() {
+                parts.push(HostEvent {
+                    host: line.from,
+                    happenings: Vec::new(),
+                    has_leg: true,
+                    texts: Vec::new(),
+                });
+            }
+            parts[0].texts.push(line.text.to_string());
+        }
+
         for part in parts {
             let signs = part
                 .happenings
@@ -105,6 +120,13 @@ impl DiagramBuilder {
         }
         for leg in world.departed_legs() {
             self.leg_departs(leg, first, world);
+        }
+        for (leg, cause) in world.lost_legs() {
+            self.leg_is_lost(leg, cause, first, world);
+        }
+        if let Some(line) = failed {
+            let departure = self.point(first, line.from);
+            self.lines.push(DiagramLine { departure, ..line });
         }
     }
 
@@ -172,6 +194,16 @@ impl DiagramBuilder {
         }
     }
 
+    fn leg_is_lost(&mut self, leg: &Leg, cause: LossCause, first: usize, world: &World) {
+        // A cut link loses a reply in the event that sends it.
+        if !self.legs.contains_key(&leg.id) {
+            self.leg_departs(leg, first, world);
+        }
+        if let Some(line) = self.legs.remove(&leg.id) {
+            self.lines[line].end = LineEnd::Lost(world.now(), Some(cause));
+        }
+    }
+
     fn leg_ends(&mut self, leg: &Leg, first: usize, world: &World) {
         let Some(line) = self.legs.remove(&leg.id) else {
             return;
@@ -225,6 +257,40 @@ fn sent(head: &MessageHead, world: &World) -> DiagramLine {
         end: LineEnd::UnderWay,
         text: Box::default(),
     }
+}
+
+/// The line of a client that has just begun to connect over a cut link.
+fn failed_connection(world: &World, lang: Lang) -> Option<DiagramLine> {
+    let (number, server) = world
+        .client_events()
+        .iter()
+        .find_map(|event| match *event {
+            ClientEvent::ConnectsInVain { request, server } => Some((request, server)),
+            _ => None,
+        })?;
+    let letter = world.lab_client_of(number)?.letter.to_string();
+
+    Some(DiagramLine {
+        // It has no leg, so it takes a number that no leg reaches.
+        id: u64::MAX - world.events(),
+        cargo: DiagramContent::Operation {
+            number,
+            answer: false,
+        },
+        from: Host::Client(world.sender_of(number)?),
+        to: Host::Node(server),
+        sent: world.now(),
+        due: world.now(),
+        departure: None,
+        end: LineEnd::Lost(world.now(), Some(LossCause::Cut)),
+        text: say!(
+            lang,
+            "Client {letter} tries to connect to {server}, but the link is cut.",
+            letter,
+            server
+        )
+        .into(),
+    })
 }
 
 fn of_leg(leg: &Leg, world: &World, lang: Lang) -> Option<DiagramLine> {

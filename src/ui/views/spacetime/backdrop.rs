@@ -1,6 +1,7 @@
 //! Draws what lies under the messages: partitions, the lanes and their names. As on the stage, the colour is the term.
 
 use flotilla_app::diagram::axis::AxisKey;
+use flotilla_app::diagram::lanes::LaneOwner;
 use flotilla_app::diagram::sequence::Sequence;
 use flotilla_app::session::names::ServerNames;
 use flotilla_app::session::selection::Selection;
@@ -21,7 +22,7 @@ const NAME_LETTERS: usize = 7;
 pub(super) struct Backdrop<'a> {
     pen: &'a Pen<'a>,
     lanes: &'a LaneGeometry<'a>,
-    /// For each server, its state at the left edge and its changes in the window, each with its x.
+    /// For each row, its server's state at the left edge and its changes in the window, each with its x.
     states: Vec<Vec<(f64, LaneChange)>>,
 }
 
@@ -35,10 +36,10 @@ impl<'a> Backdrop<'a> {
             .partition_point(|change| x(change) <= view.size.0)
             .max(first);
 
-        let mut states = Vec::new();
-        for node in lanes.nodes.iter() {
+        let mut states = vec![Vec::new(); lanes.count];
+        for node in lanes.nodes() {
             let at_edge = changes[..first].iter().rfind(|change| change.node == node);
-            states.push(Vec::from_iter(at_edge.map(|&change| (NAMES, change))));
+            states[lanes.row(Host::Node(node))].extend(at_edge.map(|&change| (NAMES, change)));
         }
         for change in &changes[first..last] {
             states[lanes.row(Host::Node(change.node))].push((x(change), *change));
@@ -67,8 +68,8 @@ impl<'a> Backdrop<'a> {
             for node in waters.rivers_below.iter() {
                 stream(lanes.river_below(node), (0.3 * lanes.pitch).min(14.0));
             }
-            for node in waters.islands.iter() {
-                stream(lanes.y_of(Host::Node(node)), (0.8 * lanes.pitch).min(32.0));
+            for row in waters.islands.iter().flat_map(|node| lanes.rows_at(node)) {
+                stream(lanes.y(row), (0.8 * lanes.pitch).min(32.0));
             }
         }
     }
@@ -91,7 +92,8 @@ impl<'a> Backdrop<'a> {
             }
         }
 
-        for row in lanes.nodes.len()..lanes.count {
+        let is_server = |row: usize| matches!(lanes.order.0[row], LaneOwner::Server(_));
+        for row in (0..lanes.count).filter(|&row| !is_server(row)) {
             let size = ((lanes.right() - NAMES).max(0.0), 1.0);
             pen.block(Point::new(NAMES, lanes.y(row)), size, &pen.theme.idle);
         }
@@ -141,9 +143,10 @@ impl<'a> Backdrop<'a> {
             pen.write_at(Anchor::Start, text, Point::new(0.0, y), font, colour)
         };
 
-        let names = Vec::from_iter(lanes.nodes.iter().map(|node| names.of(node)));
-        let names = lanes.nodes.iter().zip(lane_names(names, NAME_LETTERS));
-        for (row, (node, mut name)) in names.enumerate() {
+        let names = Vec::from_iter(lanes.nodes().map(|node| names.of(node)));
+        let names = lanes.nodes().zip(lane_names(names, NAME_LETTERS));
+        for (node, mut name) in names {
+            let row = lanes.row(Host::Node(node));
             let mut y = lanes.y(row);
             // Readers take these words for the whole lane, so they stand only while they hold for all of it.
             let mut in_sight = self.states[row]
@@ -179,13 +182,14 @@ impl<'a> Backdrop<'a> {
             );
         }
 
-        let others = lanes
-            .with_proxy
-            .then(|| texts.proxy())
-            .into_iter()
-            .chain([texts.clients()]);
-        for (row, name) in (lanes.nodes.len()..lanes.count).zip(others) {
-            write(name, lanes.y(row), Font::Bold(13.0), &theme.muted);
+        for (row, lane) in lanes.order.0.iter().enumerate() {
+            let name = match lane {
+                LaneOwner::Server(_) => continue,
+                LaneOwner::LabClient(client) => texts.client(&client.letter.to_string()),
+                LaneOwner::Proxy => texts.proxy().to_owned(),
+                LaneOwner::OtherClients => texts.clients().to_owned(),
+            };
+            write(&name, lanes.y(row), Font::Bold(13.0), &theme.muted);
         }
     }
 }

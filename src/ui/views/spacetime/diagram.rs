@@ -2,13 +2,14 @@
 
 use flotilla_app::diagram::axis::AxisKey;
 use flotilla_app::diagram::banners::banners;
+use flotilla_app::diagram::lanes::LaneOrder;
 use flotilla_app::diagram::replay::WindowReplay;
 use flotilla_app::diagram::sequence::Sequence;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::names::ServerNames;
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::{Deadline, DecisionAct};
-use flotilla_raft::{NodeSet, Time};
+use flotilla_raft::Time;
 use flotilla_simulator::sim::Host;
 use flotilla_text::i18n::paragraph;
 use flotilla_timeline::Timeline;
@@ -30,10 +31,8 @@ const DURATION_MILLIS: f64 = 250.0;
 
 #[derive(Default)]
 pub(super) struct Diagram {
-    pub with_clients: bool,
-    pub with_proxy: bool,
     pub names: ServerNames,
-    nodes: NodeSet,
+    order: LaneOrder,
     store: StretchCache,
     replay: WindowReplay,
     duration_due: Option<Deadline>,
@@ -44,8 +43,8 @@ pub(super) struct Diagram {
 }
 
 impl Diagram {
-    fn lanes<'a>(&self, view: &'a Viewport) -> LaneGeometry<'a> {
-        LaneGeometry::new(view, self.nodes, self.with_clients, self.with_proxy)
+    fn lanes<'a>(&'a self, view: &'a Viewport) -> LaneGeometry<'a> {
+        LaneGeometry::new(view, &self.order)
     }
 
     fn sequence(&self, view: &Viewport) -> Option<&Sequence> {
@@ -144,7 +143,7 @@ impl Chart for Diagram {
 
     fn lay_out(&mut self, view: &mut Viewport, timeline: &Timeline) -> bool {
         let branch = timeline.branch();
-        self.nodes = branch.nodes();
+        self.order = LaneOrder::of(branch);
         let content = |view: &Viewport| (view.branch, view.lang, view.spaced.is_some());
         if content(&self.drawn.0) != content(view) {
             self.store.clear();

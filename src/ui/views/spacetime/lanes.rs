@@ -1,9 +1,10 @@
-//! The diagram's geometry: a lane for each server, and below them one for the proxy, if the run uses it, and one for all clients.
+//! The diagram's geometry: the places of lanes, points and lines.
 
 use flotilla_app::diagram::axis::AxisKey;
+use flotilla_app::diagram::lanes::{LaneOrder, LaneOwner};
 use flotilla_app::diagram::sequence::{LaneDeed, Sequence};
 use flotilla_app::diagram::spacing::SHORT_FLIGHT;
-use flotilla_raft::{NodeId, NodeSet};
+use flotilla_raft::NodeId;
 use flotilla_simulator::sim::{Host, LossCause};
 use flotilla_timeline::spacetime::{DiagramLine, LineEnd};
 
@@ -28,9 +29,8 @@ pub(super) enum StretchItem {
 
 pub(super) struct LaneGeometry<'a> {
     pub view: &'a Viewport,
-    pub nodes: NodeSet,
+    pub order: &'a LaneOrder,
     pub count: usize,
-    pub with_proxy: bool,
     /// The distance between two lanes.
     pub pitch: f64,
     /// The upper edge of the first lane's row.
@@ -38,8 +38,8 @@ pub(super) struct LaneGeometry<'a> {
 }
 
 impl<'a> LaneGeometry<'a> {
-    pub fn new(view: &'a Viewport, nodes: NodeSet, with_clients: bool, with_proxy: bool) -> Self {
-        let count = nodes.len() + usize::from(with_clients) + usize::from(with_proxy);
+    pub fn new(view: &'a Viewport, order: &'a LaneOrder) -> Self {
+        let count = order.0.len();
         let pitch = ((view.size.1 - MARGINS) / count.max(1) as f64).clamp(PITCH_MIN, PITCH_MAX);
         let below = if view.spaced.is_some() {
             DURATIONS
@@ -48,9 +48,8 @@ impl<'a> LaneGeometry<'a> {
         };
         Self {
             view,
-            nodes,
+            order,
             count,
-            with_proxy,
             pitch,
             top: MARGINS - below - view.scrolled,
         }
@@ -80,11 +79,19 @@ impl<'a> LaneGeometry<'a> {
     }
 
     pub fn row(&self, host: Host) -> usize {
-        match host {
-            Host::Node(node) => self.nodes.iter().take_while(|&other| other < node).count(),
-            Host::Proxy => self.nodes.len(),
-            Host::Client(_) => self.nodes.len() + usize::from(self.with_proxy),
-        }
+        self.order.row(host)
+    }
+
+    pub fn nodes(&self) -> impl Iterator<Item = NodeId> {
+        self.order.0.iter().filter_map(|lane| match *lane {
+            LaneOwner::Server(node) => Some(node),
+            _ => None,
+        })
+    }
+
+    /// The rows of a server and of the client beside it.
+    pub fn rows_at(&self, node: NodeId) -> impl Iterator<Item = usize> {
+        (0..self.count).filter(move |&row| self.order.0[row].place() == Some(node))
     }
 
     /// Returns the middle of a row, at a whole pixel.
@@ -94,10 +101,9 @@ impl<'a> LaneGeometry<'a> {
 
     pub fn node_at(&self, y: f64) -> Option<NodeId> {
         let row = (y - self.top) / self.pitch;
-        if row >= 0.0 {
-            self.nodes.iter().nth(row as usize)
-        } else {
-            None
+        match *self.order.0.get(row as usize)? {
+            LaneOwner::Server(node) if row >= 0.0 => Some(node),
+            _ => None,
         }
     }
 
@@ -106,7 +112,7 @@ impl<'a> LaneGeometry<'a> {
     }
 
     pub fn river_below(&self, node: NodeId) -> f64 {
-        self.y_of(Host::Node(node)) + self.pitch / 2.0
+        self.y(self.rows_at(node).max().unwrap_or_default()) + self.pitch / 2.0
     }
 
     pub fn at(&self, key: AxisKey, host: Host) -> Point {

@@ -24,9 +24,6 @@ use crate::ui::widgets::text::use_lang;
 #[derive(Properties, PartialEq)]
 pub(crate) struct SpaceTimeDiagramProps {
     pub(crate) inputs: ChartInputs,
-    /// `false` until a client has asked for something.
-    pub(crate) with_clients: bool,
-    pub(crate) with_proxy: bool,
 }
 
 #[component]
@@ -35,8 +32,6 @@ pub(crate) fn SpaceTimeDiagram(props: &SpaceTimeDiagramProps) -> Html {
     let diagram = use_mut_ref(Diagram::default);
     let names = use_server_names();
 
-    diagram.borrow_mut().with_clients = props.with_clients;
-    diagram.borrow_mut().with_proxy = props.with_proxy;
     diagram.borrow_mut().names = names;
 
     let chart = use_chart(diagram, &props.inputs, Framing::FollowsPlayhead);

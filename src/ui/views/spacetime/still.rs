@@ -3,13 +3,13 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
+use flotilla_app::diagram::lanes::LaneOrder;
 use flotilla_app::diagram::sequence::Sequence;
 use flotilla_app::diagram::spacing::lay_out;
 use flotilla_app::diagram::window::AxisWindow;
 use flotilla_app::session::names::ServerNames;
 use flotilla_raft::Time;
 use flotilla_simulator::scenario::{self, Run};
-use flotilla_simulator::sim::Host;
 use flotilla_text::i18n::Lang;
 use flotilla_timeline::spacetime::SpaceTime;
 use flotilla_timeline::{Branch, Timeline};
@@ -39,12 +39,9 @@ pub(crate) fn messages_as_svg(name: &str, file: &str, lang: Lang) -> Result<Stri
     sequence.work(branch, until, usize::MAX);
 
     let view = whole_view(&sequence, branch, lang);
-    let points = sequence.events.points();
-    let with_clients = points
-        .iter()
-        .any(|point| matches!(point.host, Host::Client(_)));
-    let with_proxy = points.iter().any(|point| point.host == Host::Proxy);
-    let lanes = LaneGeometry::new(&view, branch.nodes(), with_clients, with_proxy);
+    let hosts = Vec::from_iter(sequence.events.points().iter().map(|point| point.host));
+    let order = LaneOrder::of(branch).only_for(&hosts);
+    let lanes = LaneGeometry::new(&view, &order);
 
     let picture = Picture::of_drawing(name, (view.size.0 + 2.0 * MARGIN, HEIGHT), &|pen| {
         let painter = DiagramPainter {

@@ -7,6 +7,7 @@ catalogue! {
     pub(crate) SpaceTimeTexts {
         diagram: "Space-time diagram";
         clients: "clients";
+        client(letter: &str): "client {letter}";
         proxy: "proxy";
         term(term: Term): "term {term}";
         /// The state of a server, under its name.
@@ -23,6 +24,6 @@ catalogue! {
         under_way(sent: Time): "Sent at {sent}, still in flight.";
         lanes:
             "Each lane has the colour of its server's term, and is thick for a leader. A solid arrow is a request, a dashed one is a reply, and × marks a loss. A grey band stands for a time without news.";
-        proxy_is: "The proxy finds the leader for the clients.";
+        proxy_is: "A client with a letter has its lane under its server. Other clients may have a proxy that finds the leader for them.";
     }
 }

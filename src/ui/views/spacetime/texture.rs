@@ -42,7 +42,8 @@ pub(super) fn draw(pen: &Pen, lanes: &LaneGeometry, metrics: &Metrics) {
                 .iter()
                 .filter(|column| shade_of(column.1[kind]) == shade)
             {
-                for row in 1..lanes.nodes.len() {
+                let placed = lanes.order.0.iter().filter_map(|lane| lane.place());
+                for row in 1..placed.count() {
                     // Alternate the slant, because messages go both ways.
                     let [from, to] = [row - row % 2, row - 1 + row % 2].map(|row| lanes.y(row));
                     strokes.push([
