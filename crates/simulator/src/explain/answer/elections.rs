@@ -450,7 +450,12 @@ pub(super) fn abdication(why: &mut Reasoner<'_>, reign: &Reign) -> Option<Princi
             // Its row of elections may have begun under an earlier leader.
             let in_office = Period::new(reign.won.at, occasion.at);
             let heartbeats = Passage::one_way(id, first.server, in_office);
-            if first.occasion.is_by_action() && first.term < term {
+            let is_by_timer = why
+                .leadership
+                .ballots(term)
+                .iter()
+                .any(|ballot| ballot.candidate == first.server && !ballot.began.is_by_action());
+            if first.occasion.is_by_action() && is_by_timer {
                 // The action began an earlier term. The later ones came because no heartbeat did.
                 let since_action = Period::new(first.occasion.at.max(reign.won.at), occasion.at);
                 if !hindrances::name(why, Passage::one_way(id, first.server, since_action)) {

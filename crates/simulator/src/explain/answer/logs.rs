@@ -708,6 +708,12 @@ pub(super) fn state_of(why: &mut Reasoner<'_>, id: NodeId, index: LogIndex) -> O
 
         let term = server.log().term_at(index)?;
         origin(why, server, index);
+        // An entry of a later term displaces this one. One of an earlier term only shares its index.
+        for other in why.world.servers() {
+            if other.log().term_at(index) > Some(term) {
+                origin(why, other, index);
+            }
+        }
 
         if index > server.commit_index()
             && let Some(reign) = why.leadership.reign_in(term)
