@@ -279,6 +279,19 @@ walk("Messages opens at the last news, scrolls back, and leads to an event", asy
   await isAt(page, Math.round(Number.parseFloat(event) * 1e6));
 });
 
+walk("Why? explains the event that was chosen in Messages", async (page) => {
+  const scenario = await readFile(new URL("../../examples/wrong-rules/truncate-on-heartbeat.toml", import.meta.url), "utf8");
+  await stand(page, 101_000, scenario);
+  await tab(page, words.spacetime).click();
+  await reads(page.getByRole("list", { name: "Events in sight" }), /S3 deletes entries/);
+
+  await page.getByRole("application", { name: words.diagram }).focus();
+  await told(page, page.locator(".chart-caption"), "ArrowLeft");
+  await page.keyboard.press("Enter");
+  await button(page, "Why?").click();
+  await reads(region(page, "S3 gets AppendEntries from S1"), /S3 deletes entries, because a rule is changed/);
+});
+
 walk("the space-time diagram shows events and their causes", async (page) => {
   const load = '[[step]]\nload = { clients = 2, rate = 30, keys = 3, writes = 0.6, until = "4s" }\n';
   await stand(page, 900_000, `title = "T"\nseed = 49\nuntil = "10m"\n${load}[[step]]\nat = "520ms"\ncrash = "leader"`);
