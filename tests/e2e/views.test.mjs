@@ -283,7 +283,7 @@ walk("Why? explains the event that was chosen in Messages", async (page) => {
   const scenario = await readFile(new URL("../../examples/wrong-rules/truncate-on-heartbeat.toml", import.meta.url), "utf8");
   await stand(page, 101_000, scenario);
   await tab(page, words.spacetime).click();
-  await reads(page.getByRole("list", { name: "Events in sight" }), /S3 deletes entries/);
+  await reads(page.getByRole("list", { name: "Events in sight" }), /S3 deletes the entries/);
 
   await page.getByRole("application", { name: words.diagram }).focus();
   await told(page, page.locator(".chart-caption"), "ArrowLeft");

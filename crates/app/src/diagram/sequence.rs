@@ -167,7 +167,7 @@ pub struct SequenceNotes {
     last_event: Option<u64>,
     /// Each server after its last event.
     states: BTreeMap<NodeId, Option<PriorState>>,
-    /// The deeds that the event log lacks, each with its point.
+    /// The deeds that the event log lacks, each with its point. It does tell every deletion.
     unreported: Vec<(usize, Deed)>,
     /// The line of each message in flight, by its id.
     in_flight: BTreeMap<u64, usize>,
@@ -237,7 +237,9 @@ impl SequenceNotes {
         let prior = self.states.insert(id, PriorState::of(server)).flatten();
         let deeds = Deed::all(server, prior, world);
 
-        let unreported = deeds.iter().filter(|deed| deed.report.is_none());
+        let unreported = deeds
+            .iter()
+            .filter(|deed| deed.report.is_none() && deed.verb != Some(DeedVerb::Deletes));
         self.unreported
             .extend(unreported.map(|deed| (point, deed.clone())));
         deeds
