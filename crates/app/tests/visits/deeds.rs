@@ -106,7 +106,11 @@ fn each_change_of_a_server_has_its_label_and_its_arrow() {
 
 #[test]
 fn log_that_is_too_short_does_not_differ() {
-    let sequence = messages(EVENTFUL);
+    let mut sequence = messages(EVENTFUL);
+    sequence
+        .notes
+        .deeds
+        .retain(|deed| deed.host == Host::Node(s(3)));
     assert!(labels(&sequence).contains(&"rejects: log too short"));
     assert!(!labels(&sequence).contains(&"rejects: logs differ"));
 }
@@ -192,7 +196,11 @@ fn why_explains_the_clicked_label() {
             "applies" => "learn of the commit",
             "overwrites" => "overwrite",
             "steps down" => "step down",
-            "rejects: log too short" | "rejects: old term" => "reject",
+            "rejects: old term" => "does not accept",
+            label if label.starts_with("rejects") => "reject",
+            label if label.starts_with("refuses") => "refuse",
+            "adopts the term" => "term",
+            "follows" => "leader",
             "confirms the read" => {
                 assert_eq!(decision.answer_to(None), None);
                 "read"

@@ -1,7 +1,8 @@
 //! The claims of each headline, at the event that it describes.
 
 use flotilla_raft::{
-    Configuration, LogIndex, MessageKind, NodeId, NodeSet, Refusal, Rule, RuleChange, Term,
+    AppendResult, Body, Configuration, LogIndex, MessageKind, NodeId, NodeSet, Refusal, Rule,
+    RuleChange, Term,
 };
 use flotilla_simulator::check::Linearizability;
 use flotilla_simulator::explain::narration::BrokenAssumption;
@@ -224,7 +225,7 @@ claims_of!(Line, LINES, fn line(at) {
     Commits(leader, index) => [at.has_rafts_rules(), each(leader.0, |leader| at.server(leader).commit_index() >= index)],
     BacksUp(leader) => [now!(at, Happening::Rule(id, Rule::BackUp { .. }) if leader.0 == id.into())],
     WaitsForOwnTerm(leader, index) => [each(leader.0, |leader| at.server(leader).log().term_at(index) < Some(at.term(leader)))],
-    Event(sentence) => [at.world.happenings().iter().filter_map(|happening| event_line(happening, at.world)).any(|line| line.text(Lang::English) == english(&sentence))],
+    Event(sentence) => [has_happened(at, &english(&sentence))],
 });
 
 claims_of!(Damage, DAMAGES, fn damage(at) {
@@ -546,4 +547,45 @@ fn is_stale(at: &Truth<'_>, server: NodeId, value: &str, write: &str, number: u6
         && at.is_operation(write, |record| {
             matches!(record.outcome, Outcome::Ok(_)) && record.ended <= read.began
         })
+}
+
+/// The sentence is a line of the event log, or tells a deed that the core does not report.
+fn has_happened(at: &Truth, sentence: &str) -> bool {
+    let Some(deed) = sentence.strip_suffix(", because a rule is changed.") else {
+        let happenings = at.world.happenings().iter();
+        let mut lines = happenings.filter_map(|happening| event_line(happening, at.world));
+        return lines.any(|line| line.text(Lang::English) == sentence);
+    };
+
+    let (name, verb) = deed.split_once(' ').unwrap();
+    let server = at
+        .world
+        .servers()
+        .iter()
+        .find(|server| server.id().to_string() == name)
+        .unwrap();
+    let earlier = at.past().find(|world| world.events() < at.world.events());
+    let before = earlier.unwrap().server(server.id()).unwrap();
+
+    let is_done = match verb {
+        "deletes entries" => server.log().last_index() < before.log().last_index(),
+        "forgets its vote" => {
+            before.hard_state().voted_for.is_some() && server.hard_state().voted_for.is_none()
+        }
+        "lowers commitIndex" => server.commit_index() < before.commit_index(),
+        "rejects" => {
+            let mut held = server.node().unwrap().held();
+            held.any(|reply| {
+                matches!(
+                    reply.body,
+                    Body::AppendEntriesReply {
+                        result: AppendResult::Conflict { .. },
+                        ..
+                    }
+                )
+            }) || now!(at, Happening::Sent(head) if matches!(head.says, MessageSummary::AppendEntriesReply(AppendResult::Conflict { .. })))
+        }
+        _ => false,
+    };
+    is_done && !at.has_rafts_rules()
 }
