@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 
 use flotilla_raft::Time;
-use flotilla_simulator::scenario::Verb;
+use flotilla_simulator::scenario::Target;
 use flotilla_text::i18n::{Lang, say};
 use flotilla_timeline::{Branch, MarkKind, TakenStep};
 
@@ -17,15 +17,24 @@ pub struct Banner {
 }
 
 impl Banner {
-    /// `None` for an expectation, and for an operation, which has a label in its lane.
+    /// `None` for a step that has done nothing, and for an operation, which has a label in its lane.
     pub(super) fn of_step(branch: &Branch, step: &TakenStep, lang: Lang) -> Option<Self> {
-        match &branch.script().steps.get(step.step)?.verb {
-            Verb::Operation { .. } | Verb::Request { .. } | Verb::Expect(_) => None,
-            verb => Some(Self {
-                key: AxisKey::new(step.at, step.tick),
-                label: Lettering::plain(verb.text(lang)),
-            }),
+        let struck = branch.struck_by(step.step)?;
+        let mut verb = branch.script().steps.get(step.step)?.verb.clone();
+        if verb.operation().is_some() {
+            return None;
         }
+
+        // The lanes have names, and no roles.
+        if let Target::Nodes(servers) = verb.target()
+            && !struck.is_empty()
+        {
+            *servers = struck.iter().collect();
+        }
+        Some(Self {
+            key: AxisKey::new(step.at, step.tick),
+            label: Lettering::plain(verb.text(lang)),
+        })
     }
 
     pub(super) fn room(&self) -> Room {

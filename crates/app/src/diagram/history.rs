@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use flotilla_raft::{NodeId, Time};
 use flotilla_simulator::explain::why::Rounded;
-use flotilla_simulator::scenario::{Run, Verb};
+use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::kv::{ClientId, Response};
 use flotilla_simulator::sim::{
     OperationFailure, OperationRecord, Outcome, REQUEST_CLIENTS, RequestState, World,
@@ -68,7 +68,7 @@ impl OperationBar {
 pub struct HistoryLayout {
     pub axis: Rc<EventAxis>,
     pub bars: Vec<OperationBar>,
-    /// The client of each row. The lab's requests share rows that have none.
+    /// The client of each row. Requests without `beside` share rows that have none.
     pub rows: Vec<Option<ClientId>>,
     pub banners: Vec<(f64, Lettering)>,
     /// The number of operations before the anchor.
@@ -98,8 +98,16 @@ impl HistoryLayout {
         let Some(first) = records.first() else {
             return Self::default();
         };
-        let begin = call_key(first).at;
-        let banners = actions(timeline, begin, lang);
+        let first_call = call_key(first).at;
+        let since = if first.number == 1 {
+            Time::ZERO
+        } else {
+            first_call
+        };
+        let banners = actions(timeline, since, lang);
+        let begin = banners
+            .first()
+            .map_or(first_call, |banner| banner.key.at.min(first_call));
 
         let mut events = points(&records, evidence.order());
         for (bar, record) in records.iter().enumerate() {
@@ -149,7 +157,9 @@ impl HistoryLayout {
 
         let owner = |record: &OperationRecord| {
             let client = run.world().client(record.client)?;
-            (!client.name().starts_with(REQUEST_CLIENTS)).then_some(record.client)
+            let has_name = !client.name().starts_with(REQUEST_CLIENTS)
+                || run.world().trail(record.number).is_some();
+            run.world().sender_of(record.number).filter(|_| has_name)
         };
         self.rows = records.iter().map(|record| owner(record)).collect();
         self.rows.sort();
@@ -333,7 +343,7 @@ fn actions(timeline: &Timeline, begin: Time, lang: Lang) -> Vec<Banner> {
             if let Some(mut banner) = Banner::of_step(branch, step, lang) {
                 banner.key.rank = RANKS * asked + 2;
                 banners.push(banner);
-            } else if !matches!(branch.script().steps[step.step].verb, Verb::Expect(_)) {
+            } else if branch.script().steps[step.step].verb.operation().is_some() {
                 asked += 1;
             }
         }
