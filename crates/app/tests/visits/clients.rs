@@ -116,6 +116,18 @@ fn open_write_hides_no_later_result() {
 }
 
 #[test]
+fn retried_write_takes_the_place_of_a_later_one() {
+    let mut tab = lab();
+    tab.act(Act::Do(ClientStep::lose_reply(node(3))));
+    write(&mut tab, "1");
+    write(&mut tab, "2");
+    tab.run_for(200);
+    tab.act(Act::Do(Verb::Retry(2)));
+    tab.run_for(100);
+    assert!(featured_requests(&tab.app.session().view().requests, 3)[0].was_already_saved);
+}
+
+#[test]
 fn opened_file_gets_a_client_beside_its_proxy() {
     let mut tab = Tab::new();
     tab.drop_file(

@@ -240,7 +240,6 @@ fn outcome_text(request: &RequestView, texts: OperationsTexts) -> String {
             texts.outcome_unknown().to_owned()
         }
         Outcome::Pending if request.is_travelling => texts.tries_server(server),
-        Outcome::Pending if request.has_lost_leg => texts.no_reply_from(server),
         Outcome::Pending => texts.waits_at(server),
         Outcome::Ok(Response::Value(Some(value))) if !value.is_empty() => {
             texts.value_from(&cut(value, LETTERS_MAX), server)

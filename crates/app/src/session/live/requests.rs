@@ -35,6 +35,7 @@ fn request_view(run: &Run, number: u64, has_places: bool) -> Option<RequestView>
     Some(RequestView {
         record: record.clone(),
         sender,
+        pressed: trail.map(|trail| trail.pressed.0),
         state,
         connecting,
         is_travelling: world.is_travelling(number),

@@ -139,7 +139,10 @@ impl SessionState {
     /// *Why?* may show a past moment. A move in time goes on from there, but an action must not start a branch by accident.
     fn end_excursion(&mut self, act: &Act) {
         match act {
-            Act::Why(_) | Act::ChooseClient(_) | Act::Speed(_) | Act::Decide(DecisionAct::Show(_)) => {}
+            Act::Why(_)
+            | Act::ChooseClient(_)
+            | Act::Speed(_)
+            | Act::Decide(DecisionAct::Show(_)) => {}
             Act::Halt => self.shown.analyses.asking.come_back_paused(),
             // It returns once it has its verb.
             Act::Click(_) => {}

@@ -49,6 +49,8 @@ impl RequestSender {
 pub struct RequestView {
     pub record: OperationRecord,
     pub sender: RequestSender,
+    /// For a request of the lab's clients, the event of its press or of its last *Retry*.
+    pub pressed: Option<u64>,
     /// `None` once it has ended.
     pub state: Option<RequestState>,
     /// Its client tries to connect to this server over a cut link.
@@ -78,7 +80,7 @@ pub enum ClientReply {
     SessionExpired,
 }
 
-/// The requests that stand in the line under the logs: the latest of each client, for the `room` most recent ones.
+/// The requests that stand in the line under the logs: the last that each client has sent or retried, for the `room` most recent ones.
 /// A request without such a client stands there only while it is the newest of all.
 pub fn featured_requests(requests: &[RequestView], room: usize) -> Vec<&RequestView> {
     if requests
@@ -88,8 +90,15 @@ pub fn featured_requests(requests: &[RequestView], room: usize) -> Vec<&RequestV
         return most_telling(requests).into_iter().collect();
     }
 
-    let mut latest = Vec::from_iter(requests.last());
-    for request in requests.iter().rev() {
+    let mut by_press = Vec::from_iter(requests);
+    by_press.sort_by_key(|request| request.pressed);
+
+    let mut latest = Vec::from_iter(
+        requests
+            .last()
+            .filter(|last| last.sender.letter().is_none()),
+    );
+    for request in by_press.into_iter().rev() {
         let letter = request.sender.letter();
         if letter.is_some() && latest.iter().all(|other| other.sender.letter() != letter) {
             latest.push(request);

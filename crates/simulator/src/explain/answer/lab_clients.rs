@@ -1,6 +1,8 @@
 //! Explains why one of the lab's clients had to search, or got no reply.
 
-use flotilla_raft::{NodeId, NodeSet, Time};
+use std::mem::discriminant;
+
+use flotilla_raft::{NodeId, Time};
 
 use super::reasoner::Reasoner;
 use crate::explain::observed::Circumstance;
@@ -11,45 +13,31 @@ use crate::sim::{CONNECT_TIMEOUT, ClientFinding, LossCause};
 /// Sums up a search, with one sentence for each kind of setback. `None` if the request needed no search.
 pub(super) fn search(why: &mut Reasoner<'_>, request: u64) -> Option<Principle> {
     let trail = why.world.trail(request)?;
-    let [mut down, mut cut_off, mut silent, mut unhelpful] = [NodeSet::EMPTY; 4];
-    let mut hint = None;
-
+    let mut reasons = Vec::new();
     for &(finding, at) in &trail.findings {
         let server = finding.server();
-        match finding {
+        let named = Several(server.into());
+        let reason = match finding {
             ClientFinding::Down(_) | ClientFinding::Crashed(_) => {
-                down.insert(server);
                 why.rest_on_last(Circumstance::Down(server), at);
+                Reason::FoundDown(named, request)
             }
             ClientFinding::Unreachable(_) => {
-                cut_off.insert(server);
                 rest_on_cuts(why, trail.beside, server, Time(at.0 - CONNECT_TIMEOUT.0));
+                Reason::FoundCutOff(named, request)
             }
             ClientFinding::Silent(_) => {
-                silent.insert(server);
                 rest_on_present(why, Circumstance::Paused(server), at);
+                Reason::FoundSilent(named, request)
             }
             ClientFinding::NoHint(_) | ClientFinding::UselessHint { .. } => {
-                _ = unhelpful.insert(server)
+                Reason::FoundNoHint(named, request)
             }
-            ClientFinding::Hint { by, leader } => {
-                hint = Some(Reason::WasPointed(by, leader, request))
-            }
-            ClientFinding::Served(_) | ClientFinding::SteppedDown(_) => {}
-        }
+            ClientFinding::Hint { by, leader } => Reason::WasPointed(by, leader, request),
+            ClientFinding::Served(_) | ClientFinding::SteppedDown(_) => continue,
+        };
+        add(reason, server, &mut reasons);
     }
-
-    let setback = |servers: NodeSet, reason: fn(Several, u64) -> Reason| {
-        (!servers.is_empty()).then(|| reason(Several(servers), request))
-    };
-    let reasons = [
-        setback(down, Reason::FoundDown),
-        setback(cut_off, Reason::FoundCutOff),
-        setback(silent, Reason::FoundSilent),
-        setback(unhelpful, Reason::FoundNoHint),
-        hint,
-    ];
-    let reasons = Vec::from_iter(reasons.into_iter().flatten());
     if reasons.is_empty() {
         return None;
     }
@@ -58,6 +46,28 @@ pub(super) fn search(why: &mut Reasoner<'_>, request: u64) -> Option<Principle> 
     why.say_each(reasons);
     why.rest_on_request(request);
     Some(Principle::FIND_LEADER)
+}
+
+/// A setback joins an earlier one of its kind. Of the hints, only the last one stays.
+fn add(reason: Reason, server: NodeId, reasons: &mut Vec<Reason>) {
+    let kind = discriminant(&reason);
+    match reasons
+        .iter_mut()
+        .find(|earlier| discriminant(*earlier) == kind)
+    {
+        Some(
+            Reason::FoundDown(servers, _)
+            | Reason::FoundCutOff(servers, _)
+            | Reason::FoundSilent(servers, _)
+            | Reason::FoundNoHint(servers, _),
+        ) => {
+            servers.0.insert(server);
+        }
+        _ => {
+            reasons.retain(|earlier| discriminant(earlier) != kind);
+            reasons.push(reason);
+        }
+    }
 }
 
 /// `None` unless the network has lost a message of the request.

@@ -611,6 +611,9 @@ fn not_at_a_node(
             (false, true) => NotTaken::WasDown,
             (false, false) => NotTaken::Forgotten,
         },
-        until: past.tried.map(|tried| tried + world.proxy().timeout),
+        until: past
+            .tried
+            .filter(|_| world.trail(record.number).is_none())
+            .map(|tried| tried + world.proxy().timeout),
     }
 }

@@ -133,8 +133,8 @@ catalogue! {
         UsedAtOnce(leader: NodeId, index: LogIndex): "{leader} appended the new configuration as entry {index}. A server uses it at once, without waiting for the commit.";
         Joint(old: Several, new: Several): "The servers cannot all switch at the same moment. So each decision needs a majority of {old}, and also one of {new}.";
         PromotedUnheard(servers: Several):
-            "A leader promotes a learner that lacks no entry, however long it has been silent. So {servers} became a voter."
-            | "A leader promotes a learner that lacks no entry, however long it has been silent. So {servers} became voters." for servers;
+            "A leader promotes a learner that lacks no entry and has replied recently. So {servers} became a voter."
+            | "A leader promotes a learner that lacks no entry and has replied recently. So {servers} became voters." for servers;
         OnlyInMemory(leader: NodeId):
             "{leader} kept a waiting change only in its memory. The next leader does not know of it.";
         LearnsFirst(learners: Several): "A voter without the log would hold up commits, so {learners} must catch up before voting.";
@@ -498,12 +498,13 @@ catalogue! {
         FoundCutOff(servers: Several, _operation: u64): "A cut kept the client from {servers}.";
         FoundSilent(servers: Several, _operation: u64): "The client had waited in vain for {servers}.";
         FoundNoHint(servers: Several, _operation: u64):
-            "{servers} named no leader, or one that the client had just tried." | "{servers} named no leader, or one that the client had just tried." for servers;
+            "From {servers}, the client got no hint, or one that it had just tried.";
         WasPointed(server: NodeId, leader: NodeId, _operation: u64): "{server} refused the request, and named {leader}.";
         ResultWasLost(server: NodeId, _operation: u64):
             "{server} executed the request, but the network lost its reply. The client cannot tell that from a lost request (§8).";
         LegWasCut(server: NodeId, _operation: u64): "A message between the client and {server} was lost at a cut.";
         RecognisedRetry(server: NodeId, _operation: u64): "The client's session showed {server} that it had already applied this write.";
+        ReplyMayBeLost: "The reply is on its way, but the network will lose the next result for this client.";
         Searches: "The client is looking for a server that takes this request.";
         GaveUpRead: "The client got no result in time, and has given up this read.";
 

@@ -6,7 +6,7 @@ use flotilla_raft::NodeId;
 
 use super::client::{ClientEffect, Sought};
 use super::search::{ClientContext, first_pause};
-use super::{ClientEvent, RequestTrail};
+use super::{ClientEvent, ClientFinding, RequestTrail};
 use crate::sim::kv::{ClientId, Operation};
 use crate::sim::legs::LegHeader;
 use crate::sim::obstacle::Obstacle;
@@ -72,6 +72,7 @@ impl World {
             beside,
             findings: Vec::new(),
             lost: None,
+            pressed: self.event(),
             is_retried: false,
             was_already_saved: false,
         };
@@ -107,6 +108,7 @@ impl World {
     }
 
     pub(in crate::sim) fn retry_at_client(&mut self, beside: NodeId, number: u64) {
+        self.lab_clients.trail_mut(number).pressed = self.event();
         let context = self.client_context();
         self.lab_clients.at(beside).client.retry(number, &context);
         self.let_client_send(beside, None);
@@ -225,10 +227,9 @@ impl World {
         for effect in std::mem::take(&mut self.lab_clients.at(beside).client.effects) {
             match effect {
                 ClientEffect::Finds(request, finding) => {
-                    let findings = &mut self.lab_clients.trail_mut(request).findings;
-                    let is_new = findings.iter().all(|&(earlier, _)| earlier != finding);
-                    if is_new {
-                        findings.push((finding, self.now));
+                    let is_new = self.lab_clients.trail_mut(request).note(finding, self.now);
+                    for other in self.searching_with(beside, finding) {
+                        self.lab_clients.trail_mut(other).note(finding, self.now);
                     }
                     self.lab_clients.events.push(ClientEvent::Finds {
                         request,
@@ -246,6 +247,23 @@ impl World {
                 ClientEffect::GivesUp(number) => self.finish_operation(number, Outcome::Unknown),
             }
         }
+    }
+
+    /// The requests that share a finding: those that wait to leave, and those whose refusals arrive together.
+    fn searching_with(&self, beside: NodeId, finding: ClientFinding) -> Vec<u64> {
+        let open = self
+            .client_beside(beside)
+            .into_iter()
+            .flat_map(|client| client.open_requests());
+        Vec::from_iter(open.filter(|&number| {
+            let mut legs = self
+                .legs()
+                .filter(|leg| leg.operation == number && !leg.has_result());
+            self.request_state(number) == Some(RequestState::WaitsForLeader)
+                || legs.any(|leg| {
+                    leg.from == LegEnd::Node(finding.server()) && leg.arrives == self.now
+                })
+        }))
     }
 
     /// Call this when a setting of the clients has changed.

@@ -20,7 +20,7 @@ use search::SHORT_PAUSES;
 pub use search::{SearchWait, longest_pause};
 
 use super::kv::ClientId;
-use super::{Leg, LossCause, Server, Stream, World};
+use super::{EventId, Leg, LossCause, Server, Stream, World};
 
 /// Something that happens to a client, and for which the released `Happening` has no variant.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -49,9 +49,22 @@ pub struct RequestTrail {
     pub findings: Vec<(ClientFinding, Time)>,
     /// The last lost leg for which its client waited, with the time of the loss.
     pub lost: Option<(Leg, LossCause, Time)>,
+    /// The action that has sent it, or the last one that has retried it.
+    pub pressed: EventId,
     pub is_retried: bool,
     /// Its result came from a server that had recognised the retry.
     pub was_already_saved: bool,
+}
+
+impl RequestTrail {
+    /// Returns `false` if it has the finding already.
+    fn note(&mut self, finding: ClientFinding, now: Time) -> bool {
+        let is_new = self.findings.iter().all(|&(earlier, _)| earlier != finding);
+        if is_new {
+            self.findings.push((finding, now));
+        }
+        is_new
+    }
 }
 
 /// A client, and what the world keeps for it.

@@ -35,7 +35,21 @@ fn situation(operation: &OperationWhy, to: &mut Description<'_>) {
     let has_lost_leg = to
         .simulated()
         .is_some_and(|world| world.lost_leg_of(operation.number).is_some());
+    let loses_reply = to.simulated().is_some_and(|world| {
+        world
+            .trail(operation.number)
+            .is_some_and(|trail| world.loses_next_reply(trail.beside))
+    });
     match operation.state {
+        OperationState::OnItsWay { answer: true, .. } if loses_reply => {
+            to.say(Reason::ReplyMayBeLost)
+        }
+        // Only a changed rule lets a server drop such a request without a word.
+        OperationState::NotTaken { .. } | OperationState::NoLeaderKnown { .. }
+            if has_lab_client =>
+        {
+            to.say(Reason::Waits)
+        }
         // The answer goes on to explain the loss.
         _ if has_lost_leg => to.say(Reason::Waits),
         OperationState::WaitsForLeader if has_lab_client => to.say(Reason::Searches),

@@ -20,7 +20,7 @@ fn has_heard(
 ) -> bool {
     let mut legs = at.worlds.iter().flat_map(|(world, _)| world.ended_legs());
     legs.any(|leg| {
-        leg.operation == request
+        at.world.sender_of(leg.operation) == at.world.sender_of(request)
             && leg.from == LegEnd::Node(server)
             && matches!(&leg.load, LegLoad::Answer { answer, .. } if fits(answer))
     })

@@ -499,6 +499,7 @@ claims_of!(Reason, REASONS, fn reason(at) {
     ResultWasLost(server, request) => [lab_clients::has_lost(at, request, |leg| leg.has_result() && leg.server() == Some(server))],
     LegWasCut(server, request) => [lab_clients::was_cut_off(at, server, request), lab_clients::has_lost(at, request, |leg| leg.server() == Some(server))],
     RecognisedRetry(server, request) => [at.world.operation(request).is_some_and(|record| record.tries > 1 && record.answered_by == Some(server))],
+    ReplyMayBeLost => [at.world.loses_next_reply(at.world.trail(at.operation().number).unwrap().beside), at.world.legs().any(|leg| leg.operation == at.operation().number)],
     GaveUpRead => [at.operation().operation.is_read(), at.operation().outcome == Outcome::Unknown],
     WaitsForLeader | Searches => [at.world.request_state(at.operation().number) == Some(RequestState::WaitsForLeader)],
     RequestAbandoned(server) => [stepped!(at, OperationStep::ConnectionReset(id) | OperationStep::Refused(id, Refusal::Deposed) if id == server)],
