@@ -71,20 +71,18 @@ impl RoundFolder {
 }
 
 pub(super) fn was_unreachable(request: u64, server: NodeId, world: &World) -> bool {
-    world
-        .trail(request)
-        .is_some_and(|trail| trail.findings.contains(&ClientFinding::Unreachable(server)))
+    findings(request, world).any(|finding| *finding == ClientFinding::Unreachable(server))
 }
 
-/// Requests that search together share the findings of the oldest. A paused server gives no reply to wait for.
+/// A paused server gives no reply to wait for.
 fn is_asked_again(request: u64, server: NodeId, world: &World) -> bool {
-    let Some(client) = world.lab_client_of(request) else {
-        return false;
-    };
-    let trails = client.open_requests().filter_map(|open| world.trail(open));
-    let mut findings = trails.flat_map(|trail| &trail.findings);
-    findings.any(|finding| finding.server() == server)
+    findings(request, world).any(|finding| finding.server() == server)
         && !world.server(server).is_some_and(Server::is_paused)
+}
+
+fn findings(request: u64, world: &World) -> impl Iterator<Item = &ClientFinding> {
+    let trail = world.trail(request).into_iter();
+    trail.flat_map(|trail| trail.findings.iter().map(|(finding, _)| finding))
 }
 
 fn arrived_request(world: &World) -> Option<u64> {
