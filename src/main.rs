@@ -4,7 +4,7 @@
 //! page, hand it the presses on a chapter's figures, store the site for use without a network, and repeat a run in a worker.
 //!
 //! A component keeps only state that nothing else needs and that the browser does not remember, such as a scroll
-//! position. All other state belongs to `flotilla-app`. Saved pictures and print use the same drawing code as the screen.
+//! position. All other state belongs to `flotilla-app`.
 
 #![allow(
     clippy::disallowed_macros,

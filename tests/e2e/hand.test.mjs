@@ -45,7 +45,7 @@ walk("three writes wait for a majority, and are saved in order", async (page) =>
   await wait(page, 30_000);
   await reads(headline(page), /^S3 cannot commit x=1, x=2, x=3: it reaches only 2 of 5 servers/);
   await counts(entries(page, /x=\d$/), 6);
-  await chips(page, "x=1 waits at S3", "x=2 waits at S3", "x=3 waits at S3");
+  await chips(page, "x=1 waits for S3", "x=2 waits for S3", "x=3 waits for S3");
   await page.getByRole("checkbox", { name: "Indices" }).click();
   await reads(region(page, words.logs), /2 \+3/);
   await click(page, "S1");
@@ -90,7 +90,7 @@ walk("two leaders have two histories, until the network heals", async (page) => 
     await button(page, words.write).dblclick();
   }
   await wait(page, 300);
-  await chips(page, "x=1 ✓ saved", "x=2 ✓ saved", "x=3 waits at S3", "x=4 waits at S3");
+  await chips(page, "x=1 ✓ saved", "x=2 ✓ saved", "x=3 waits for S3", "x=4 waits for S3");
   await stores(page, "x: 2", "x: 2", "x: 2", "", "");
   await choose(page, "S3", "Read here");
   await wait(page, 1000);
@@ -109,7 +109,7 @@ walk("a write waits for the next leader, and a follower refuses one", async (pag
   await wait(page, 10);
   await button(page, words.crashLeader).click();
   await button(page, words.write).click();
-  await wait(page, 50);
+  await wait(page, 100);
   await chips(page, "x=1 refused by S1", "x=2 seeks the leader");
   await wait(page, 1000);
   await button(page, words.read).click();
@@ -152,7 +152,7 @@ walk("the minority's client waits, and its retry is saved once", async (page) =>
   await button(page, "Send as client B").click();
   await button(page, words.write).click();
   await wait(page, 1500);
-  await shows(page.locator(".request:not(.is-fold)"), ["x=1 waits at S3", "x=2 ✓ saved"]);
+  await shows(page.locator(".request:not(.is-fold)"), ["x=1 waits for S3", "x=2 ✓ saved"]);
 
   await button(page, words.heal).click();
   await wait(page, 500);
@@ -211,7 +211,8 @@ walk("Figure 8 by hand", async (page) => {
   await reads(headline(page), /waits for you to time out a server/);
   await timeOut("S5");
   await stepUntil(page, /S5 wins term 3/);
-  await button(page, words.write).click();
+  // The form's client still takes S1 for the leader.
+  await choose(page, "S5", "Write here");
   // (c) S1 replicates its entry to a majority. The votes of term 3 are given, so it times out twice.
   await click(page, "S5", "S1");
   await timeOut("S1");
@@ -237,7 +238,7 @@ walk("Figure 8 by hand", async (page) => {
 walk("keys write, crash the leader and restart all; a long value keeps the page's width", async (page) => {
   await elected(page);
   await page.keyboard.press("w");
-  await chips(page, "x=1 waits at S3");
+  await chips(page, "x=1 waits for S3");
   await page.keyboard.press("s");
   await page.keyboard.press("c");
   await becomes(page, "S3", "down");

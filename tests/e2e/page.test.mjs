@@ -5,7 +5,7 @@ import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import { isInSight } from "./layout.mjs";
 import {
-  button, card, clock, fromMenu, fromMore, hurry, newLeader, node, openCard, reads, region, stand, state, words,
+  button, card, clock, counts, fromMenu, fromMore, hurry, newLeader, node, openCard, reads, region, stand, state, words,
 } from "./user.mjs";
 
 const DESKTOP = { viewport: { width: 1440, height: 900 } };
@@ -68,6 +68,8 @@ async function reachAll(page, rows) {
     for (const name of shown) await control(page, name).waitFor();
     await page.keyboard.press("Escape");
     for (const close of await button(page, "Close the details").all()) await close.click();
+    // A press on a row that is still drawn as selected would deselect it.
+    await counts(page.getByRole("button", { name: /^S4$/, pressed: true }), 0);
   }
 }
 
@@ -97,14 +99,14 @@ walk("clients and hints cover nothing", async (page) => {
   await stand(page, 1_000_000);
   await fromMore(page, words.beginLoad);
   await stand(page, 2_000_000);
-  await page.getByRole("img", { name: /^3 clients/ }).waitFor();
+  await page.getByRole("img", { name: /^proxy · 3 clients/ }).waitFor();
 
   await stand(page, 1_000_000, WRITE);
   await node(page, await newLeader(page)).click();
   await stand(page, 1_010_000);
   await page.evaluate(() => (document.documentElement.requestFullscreen = () => {}));
   await fromMenu(page, words.fullScreen);
-  await page.locator(".presentation").getByRole("img", { name: /^client .*x=1.*plans to try S\d/ }).waitFor();
+  await page.locator(".presentation").getByRole("img", { name: /^proxy · client .*x=1.*plans to try S\d/ }).waitFor();
   for (const id of SERVERS) await isFree(node(page, id));
   await page.keyboard.press("Escape");
 

@@ -101,7 +101,7 @@ impl ClientTexts {
             ClientReply::Hint(server) => say!(lang, "ask {server}", server),
             ClientReply::NoHint => say!(lang, "no leader known"),
             ClientReply::SteppedDown(server) => say!(lang, "{server} stepped down", server),
-            ClientReply::Down(server) => say!(lang, "{server} is down", server),
+            ClientReply::Down => say!(lang, "no connection"),
             ClientReply::SessionExpired => say!(lang, "session expired"),
         }
     }

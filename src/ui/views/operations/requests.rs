@@ -203,7 +203,7 @@ impl RequestChips {
     }
 }
 
-/// Lists each request with its status: `x=1: ✓ saved · x=2: waits at S1`.
+/// Lists each request with its status: `x=1: ✓ saved · x=2: waits for S1`.
 pub(crate) fn requests_text(requests: &[RequestView], lang: Lang) -> String {
     let texts = OperationsTexts::new(lang);
     let chips = requests
@@ -240,7 +240,7 @@ fn outcome_text(request: &RequestView, texts: OperationsTexts) -> String {
             texts.outcome_unknown().to_owned()
         }
         Outcome::Pending if request.is_travelling => texts.tries_server(server),
-        Outcome::Pending => texts.waits_at(server),
+        Outcome::Pending => texts.waits_for(server),
         Outcome::Ok(Response::Value(Some(value))) if !value.is_empty() => {
             texts.value_from(&cut(value, LETTERS_MAX), server)
         }

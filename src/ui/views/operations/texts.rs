@@ -38,7 +38,7 @@ catalogue! {
         auto_retry: "Retry automatically";
         /// The state of a request, here and below. Keep it short.
         waits_for_leader: "waits for a leader";
-        waits_at(server: NodeId): "waits at {server}";
+        waits_for(server: NodeId): "waits for {server}";
         seeks_leader: "seeks the leader";
         tries_server(server: NodeId): "tries {server}";
         saved: "✓ saved";

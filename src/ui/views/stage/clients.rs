@@ -67,7 +67,7 @@ impl Frame<'_> {
             ClientReply::Saved | ClientReply::AlreadySaved => &theme.good,
             ClientReply::Hint(_) | ClientReply::Value => &theme.accent,
             ClientReply::NoHint | ClientReply::Mismatch => &theme.muted,
-            ClientReply::SteppedDown(_) | ClientReply::Down(_) | ClientReply::SessionExpired => {
+            ClientReply::SteppedDown(_) | ClientReply::Down | ClientReply::SessionExpired => {
                 &theme.bad
             }
         };

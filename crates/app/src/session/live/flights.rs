@@ -200,9 +200,7 @@ fn client_reply(leg: &sim::Leg, world: &World) -> Option<ClientReply> {
         }
         OperationAnswer::Refused(Refusal::HandsOver { to }) => ClientReply::Hint(to),
         OperationAnswer::Refused(Refusal::Deposed) => ClientReply::SteppedDown(by),
-        OperationAnswer::ConnectionRefused | OperationAnswer::ConnectionReset => {
-            ClientReply::Down(by)
-        }
+        OperationAnswer::ConnectionRefused | OperationAnswer::ConnectionReset => ClientReply::Down,
         OperationAnswer::SessionExpired(_) => ClientReply::SessionExpired,
         OperationAnswer::Unknown => return None,
     })

@@ -76,7 +76,7 @@ pub enum ClientReply {
     Hint(NodeId),
     NoHint,
     SteppedDown(NodeId),
-    Down(NodeId),
+    Down,
     SessionExpired,
 }
 
