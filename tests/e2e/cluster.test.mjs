@@ -346,10 +346,9 @@ walk("settings apply to the next run and violations are named", async (page) => 
   await openTab(page, words.operations);
   await write(page, "x", "2");
   await reads(operations, /write x=2\s+✓\s*ok/);
-  await eventually(async () => {
-    await button(page, words.read).click();
-    assert.match(await safety.innerText(), /not linearizable since/);
-  });
+  await button(page, "Send as client B").click();
+  await button(page, words.read).click();
+  await reads(safety, /not linearizable since/);
   await reads(operations, /ok .*, stale: it misses a saved write/);
 });
 

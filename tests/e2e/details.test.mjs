@@ -164,15 +164,15 @@ walk("an entry's card says whether it can be lost", async (page) => {
   await reads(page.locator(".caption .outlook"), /^This entry may still be lost: S1 /);
 }, LAPTOP);
 
-walk("a request's client has no number in its fields or on the stage", async (page) => {
+walk("a request's client has its letter in its fields and on the stage", async (page) => {
   await stand(page, 600_000, WRITE);
   await button(page, words.write).click();
   await stand(page, 800_000);
   await requests(page).getByRole("button").click();
   const inspector = await openTab(page, words.inspector);
-  await says(inspector, /client your client clientId/);
+  await says(inspector, /client client A clientId/);
 
   await button(page, words.whatIf).click();
   await button(page, "With PreVote").press("Enter");
-  await region(page, "With PreVote").getByRole("img", { name: /^your client/ }).waitFor();
+  await region(page, "With PreVote").getByRole("img", { name: /^Client A/ }).waitFor();
 }, LAPTOP);

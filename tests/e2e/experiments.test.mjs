@@ -76,8 +76,9 @@ walk("a read that waits stands beside a stale one", async (page) => {
   await pass(page, 200);
   await choose(page, "S3", words.isolate);
   await pass(page, 700);
+  await button(page, "Send as client B").click();
   await writeButton(page).click();
-  await pass(page, 200);
+  await pass(page, 400);
   await choose(page, "S3", "Read here");
   await button(page, words.whatIf).click();
   await button(page, "With local reads").press("Enter");

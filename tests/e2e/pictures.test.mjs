@@ -107,7 +107,7 @@ walk("other programs render exported pictures alike", async (page) => {
     ["Cluster", [AMBER, VIOLET, INK], '<i>&"=1 to its log'],
     ["Logs", [AMBER, VIOLET, INK], "x=1"],
     ["History", [INK], "write x=1"],
-    ["Space-time diagram", [VIOLET, INK], "clients"],
+    ["Space-time diagram", [VIOLET, INK], "client A"],
     ["Cluster of the second run", [VIOLET, INK], "S1"],
   ];
   for (const [name, colours, text] of views) {

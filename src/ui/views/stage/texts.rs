@@ -231,13 +231,18 @@ pub(super) fn client_lines(client: &SceneClient, scene: &Scene, lang: Lang) -> V
 
     // Beside clients in the network, the seat must say how it differs from them.
     let proxy = [texts.proxy().to_owned(), texts.reaches_all().to_owned()];
-    if scene.groups.len() > 1 || client.ends_with_request() || client.newest.is_none() {
+    if client.ends_with_request() || client.clients == 0 {
         return vec![proxy];
     }
-    let named = wordings
-        .into_iter()
-        .map(|[title, state]| [format!("{} · {title}", texts.proxy()), state]);
-    named.chain([proxy]).collect()
+
+    let across_river = (scene.groups.len() > 1).then(|| proxy.join(" · "));
+    let mut named = Vec::new();
+    for name in across_river.iter().chain([&proxy[0]]) {
+        for [title, state] in &wordings {
+            named.push([format!("{name} · {title}"), state.clone()]);
+        }
+    }
+    named
 }
 
 fn operation_lines(client: &SceneClient, scene: &Scene, lang: Lang) -> Vec<[String; 2]> {
