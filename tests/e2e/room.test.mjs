@@ -198,9 +198,10 @@ walk("an old entry shows its command while the headline names it", async (page) 
   await choose(page, "S3", words.isolate);
   await writeAll(page, WRITES.slice(0, 1));
   await pass(page, 1_000);
+  await button(page, "Send as client B").click();
   await writeAll(page, WRITES.slice(1, 10));
   await page.getByRole("textbox", { name: words.value }).fill("shut");
-  await button(page, /the old leader$/).click();
+  await choose(page, "S3", "Write here");
   await pass(page, 1_000);
   await reads(page.locator(".narration"), /data1=hola/);
   await showsData(page, ["data1=hola", "window=shut"]);

@@ -71,6 +71,10 @@ pub(crate) fn Requests(props: &RequestsProps) -> Html {
         .map(|is_on| checkbox(texts.auto_retry(), is_on, &on_switch));
     let folded_switch = switch.take_if(|_| !is_wide);
 
+    // Beside the clients' slots, the count has room only to warn of open requests.
+    let has_summary = !has_clients || open_count(&folded) > 0;
+    let summary = has_summary.then(|| summary(&folded, is_wide, texts));
+
     let chips = RequestChips {
         leader: props.leader,
         may_retry: props.may_retry,
@@ -82,7 +86,7 @@ pub(crate) fn Requests(props: &RequestsProps) -> Html {
         <section ref={root} class={classes!("requests", has_clients.then_some("of-clients"))} {role} aria-label={texts.requests()}>
             <ol ref={list} class="request-list" tabindex="-1">
                 <>{ for shown.iter().map(|request| chips.chip(request)) }</>
-                if !folded.is_empty() || folded_switch.is_some() { { fold(folded, folded_switch, is_wide, is_twin, chips.clone()) } }
+                if !folded.is_empty() || folded_switch.is_some() { { fold(folded, summary, folded_switch, is_wide, is_twin, chips.clone()) } }
             </ol>
             { switch }
         </section>
@@ -125,6 +129,7 @@ fn open_count(requests: &[RequestView]) -> usize {
 
 fn fold(
     requests: Vec<RequestView>,
+    summary: Option<(Option<&'static str>, String)>,
     switch: Option<Html>,
     is_wide: bool,
     is_twin: bool,
@@ -133,7 +138,7 @@ fn fold(
     let texts = OperationsTexts::new(chips.lang);
     let id = if is_twin { "twin-requests" } else { "requests" };
     let label = requests.is_empty().then(|| texts.auto_retry());
-    let (class, status) = summary(&requests, is_wide, texts);
+    let (class, status) = summary.unzip();
     let name = if is_wide {
         texts.more(requests.len())
     } else {
@@ -142,9 +147,12 @@ fn fold(
 
     let panel =
         move |()| html! { <>{ chips.list(&Vec::from_iter(&requests)) }{ switch.clone() }</> };
-    html! { <li class={classes!("request-fold", class)}>
+    html! { <li class={classes!("request-fold", class.flatten())}>
         <Dropdown {id} class="request is-fold" {label} {panel}>
-            if label.is_some() { <b>{ "…" }</b> } else { <b>{ name }</b>{ " " }<small>{ status }</small> }
+            if label.is_some() { <b>{ "…" }</b> } else {
+                <b>{ name }</b>
+                if let Some(status) = status { { " " }<small>{ status }</small> }
+            }
         </Dropdown>
     </li> }
 }

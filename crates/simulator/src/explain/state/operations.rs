@@ -589,9 +589,11 @@ fn not_at_a_node(
     record: &OperationRecord,
     past: OperationHistory,
 ) -> OperationState {
+    // A request gets here only while it awaits a reply, so any refusal was of an earlier attempt.
+    let is_request = world.request_state(record.number).is_some();
     let awaited = record.asked_of.filter(|&node| {
         let has_refused = past.refused.is_some_and(|(by, _)| by == node);
-        !has_refused && !past.disconnected.contains(node)
+        is_request || !has_refused && !past.disconnected.contains(node)
     });
     let is_down = |node: &NodeId| world.server(*node).is_none_or(|server| !server.is_up());
 
@@ -604,6 +606,8 @@ fn not_at_a_node(
         };
     };
 
+    let has_deadline =
+        !is_request || record.operation.is_read() && world.trail(record.number).is_none();
     OperationState::NotTaken {
         node,
         why: match (is_down(&node), past.node_down) {
@@ -613,7 +617,7 @@ fn not_at_a_node(
         },
         until: past
             .tried
-            .filter(|_| world.trail(record.number).is_none())
+            .filter(|_| has_deadline)
             .map(|tried| tried + world.proxy().timeout),
     }
 }

@@ -45,11 +45,7 @@ fn situation(operation: &OperationWhy, to: &mut Description<'_>) {
             to.say(Reason::ReplyMayBeLost)
         }
         // Only a changed rule lets a server drop such a request without a word.
-        OperationState::NotTaken { .. } | OperationState::NoLeaderKnown { .. }
-            if has_lab_client =>
-        {
-            to.say(Reason::Waits)
-        }
+        OperationState::NotTaken { .. } if has_lab_client => to.say(Reason::Waits),
         // The answer goes on to explain the loss.
         _ if has_lost_leg => to.say(Reason::Waits),
         OperationState::WaitsForLeader if has_lab_client => to.say(Reason::Searches),
