@@ -5,7 +5,7 @@ import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import { isInSight } from "./layout.mjs";
 import {
-  button, card, counts, everywhere, fromHeader, fromMenu, headline, newLeader, newRun, node, openCard, openStores, reads, region,
+  button, card, counts, everywhere, fromHeader, fromMenu, newLeader, newRun, node, openCard, openStores, reads, region,
   requests, stand, state, stateOf, words, write,
 } from "./user.mjs";
 
@@ -111,7 +111,7 @@ walk("a second leader moves neither Read nor the faults", async (page) => {
     await stand(page, 510_000, 'title = "T"\n[[step]]\nat = "500ms"\nisolate = "leader"');
     const before = await places();
     await pass(page, 1_000_000);
-    await reads(headline(page), /^Two leaders/);
+    await reads(page.locator(".narration"), /Two leaders/);
     for (const [place, { x }] of (await places()).entries()) {
       assert(Math.abs(x - before[place].x) < 0.5, `from ${before[place].x} to ${x}`);
     }

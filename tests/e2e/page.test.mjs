@@ -106,7 +106,7 @@ walk("clients and hints cover nothing", async (page) => {
   await stand(page, 1_010_000);
   await page.evaluate(() => (document.documentElement.requestFullscreen = () => {}));
   await fromMenu(page, words.fullScreen);
-  await page.locator(".presentation").getByRole("img", { name: /^proxy · client .*x=1.*plans to try S\d/ }).waitFor();
+  await page.locator(".presentation").getByRole("img", { name: /^client .*x=1.*plans to try S\d/ }).waitFor();
   for (const id of SERVERS) await isFree(node(page, id));
   await page.keyboard.press("Escape");
 

@@ -34,7 +34,10 @@ export async function launchWebKit() {
     detached: true,
     stdio: "ignore",
     // The display has no GPU, and WebKit would imitate one slowly. A visit is too short to gain from the optimising compiler.
-    env: { ...process.env, WEBKIT_DISABLE_COMPOSITING_MODE: "1", JSC_useOMGJIT: "0", LANG: "C.UTF-8", LANGUAGE: "en_US" },
+    // On x86-64, the in-place interpreter of WebKitGTK 2.50 can crash the browser's process.
+    env: {
+      ...process.env, WEBKIT_DISABLE_COMPOSITING_MODE: "1", JSC_useOMGJIT: "0", JSC_useWasmIPInt: "0", LANG: "C.UTF-8", LANGUAGE: "en_US",
+    },
   });
   const stop = () => process.kill(-driver.pid);
   process.once("exit", stop);
