@@ -17,8 +17,8 @@ const PHONE_WIDTH: f64 = 430.0;
 const CORNER_BUTTON: f64 = 48.0;
 /// The cost of a stand counts in pixels from its best distance. These are the costs of a pixel that covers something, of a
 /// pixel in the water, and of the wrong bank.
-const OVERLAP: f64 = 200.0;
-const WATER: f64 = 6.0;
+const OVERLAP: f64 = 500.0;
+const WATER: f64 = 25.0;
 const WRONG_BANK: f64 = 100.0 * OVERLAP;
 
 #[derive(Clone, Copy, PartialEq, Debug)]
