@@ -28,6 +28,10 @@ const LAYERS: &[(&str, &str)] = &[
         "by_address keys stepper host storage in_effect session diagram chapter screen slide_choice route note job effect context details file_name files sources editor memory drafts members what_if slides talk your_raft rules exam grading learn be_the_server composer app",
     ),
     (
+        "crates/app/src/session/live",
+        "world_views playhead pace telling parts open_run gestures explaining views handle",
+    ),
+    (
         "src/ui",
         "texts widgets views chapter browser workbench places shell",
     ),

@@ -70,7 +70,7 @@ fn has_change(world: &World) -> bool {
             ClientEvent::Finds { is_new: true, .. } | ClientEvent::Lost(..)
         )
     };
-    world.happenings().iter().any(is_write) || world.client_events().iter().any(is_news)
+    world.happenings().iter().any(is_write) || world.client_events().any(is_news)
 }
 
 /// The point at which the script of a branch leaves that of its parent.

@@ -123,7 +123,7 @@ pub(super) fn of_client(
                 parts.push(texts.unreachable(server))
             }
             ClientEvent::Finds { .. } | ClientEvent::ConnectsInVain { .. } => repeats = true,
-            ClientEvent::Lost(..) | ClientEvent::WillLoseReply(_) => {}
+            ClientEvent::Lost(..) => {}
         }
     }
 

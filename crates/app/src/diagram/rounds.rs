@@ -46,16 +46,13 @@ impl RoundFolder {
     /// message was lost.
     pub(super) fn release(&mut self, world: &World) -> Vec<usize> {
         let taken = arrived_request(world).filter(|&request| !is_refused(request, world));
-        let with_news = world
-            .client_events()
-            .iter()
-            .filter_map(|event| match event {
-                ClientEvent::Finds {
-                    request, is_new, ..
-                } => is_new.then_some(*request),
-                ClientEvent::Lost(leg, _) => Some(leg.operation),
-                ClientEvent::ConnectsInVain { .. } | ClientEvent::WillLoseReply(_) => None,
-            });
+        let with_news = world.client_events().filter_map(|event| match event {
+            ClientEvent::Finds {
+                request, is_new, ..
+            } => is_new.then_some(*request),
+            ClientEvent::Lost(leg, _) => Some(leg.operation),
+            ClientEvent::ConnectsInVain { .. } => None,
+        });
         with_news
             .chain(taken)
             .filter_map(|request| self.held.remove(&request))

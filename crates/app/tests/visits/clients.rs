@@ -7,7 +7,7 @@ use flotilla_app::composer::ComposerMsg;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::view::featured_requests;
 use flotilla_app::what_if::{RunChange, WhatIfMsg};
-use flotilla_simulator::scenario::{ClientStep, Verb};
+use flotilla_simulator::scenario::{AddedStep, Verb};
 use flotilla_simulator::sim::kv::{ClientId, Operation};
 use flotilla_simulator::sim::{Config, World};
 use flotilla_text::i18n::Lang;
@@ -118,7 +118,12 @@ fn open_write_hides_no_later_result() {
 #[test]
 fn retried_write_takes_the_place_of_a_later_one() {
     let mut tab = lab();
-    tab.act(Act::Do(ClientStep::lose_reply(node(3))));
+    tab.act(Act::Do(
+        AddedStep::LoseReply {
+            beside: node(3).into(),
+        }
+        .into(),
+    ));
     write(&mut tab, "1");
     write(&mut tab, "2");
     tab.run_for(200);
@@ -144,7 +149,12 @@ fn opened_file_gets_a_client_beside_its_proxy() {
 #[test]
 fn run_with_clients_becomes_a_question_a_challenge_and_homework() {
     let mut lecturer = parted_lab();
-    lecturer.act(Act::Do(ClientStep::lose_reply(node(1))));
+    lecturer.act(Act::Do(
+        AddedStep::LoseReply {
+            beside: node(1).into(),
+        }
+        .into(),
+    ));
     assert!(!forecasts(&mut lecturer).is_empty());
     assert!(
         hand_out(&mut lecturer)
@@ -166,7 +176,12 @@ fn run_with_clients_becomes_a_question_a_challenge_and_homework() {
 
     let mut student = Tab::open(&Rc::default(), &students_link(&mut lecturer));
     assert_eq!(world(&student).digest(), prepared.digest());
-    student.act(Act::Do(ClientStep::lose_reply(node(3))));
+    student.act(Act::Do(
+        AddedStep::LoseReply {
+            beside: node(3).into(),
+        }
+        .into(),
+    ));
     assert_eq!(own_steps(student.app.session()), []);
 
     student.act(Act::Do(Verb::Timeout(wanted.into())));

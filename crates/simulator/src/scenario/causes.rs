@@ -4,14 +4,12 @@ use flotilla_raft::NodeId;
 use flotilla_text::i18n::{Lang, say};
 use flotilla_text::util::joined::joined;
 
-use super::ClientStep;
 use super::verb::Target;
-use super::{NodeSelector, Scenario, Selector, Verb};
+use super::{AddedStep, NodeSelector, Scenario, Selector, StepKind, Verb};
 use crate::explain::answer::{Cause, Reasoning};
 use crate::explain::narration::short_form;
 use crate::explain::observed::Initiator;
 use crate::explain::wording::{CauseNote, Several, on_one_line};
-use crate::sim::ClientAction;
 use crate::sim::kv::Operation;
 
 impl Cause {
@@ -124,19 +122,19 @@ pub(super) fn as_step(verb: &Verb, lang: Lang) -> String {
 
 /// A whole sentence for the steps that nobody could take for a server's own deed.
 fn usual_step(verb: &Verb, lang: Lang) -> Option<String> {
-    if let Some(ClientStep {
-        beside: server,
-        action: ClientAction::Request(operation),
-    }) = verb.client_step()
-    {
-        let what = on_one_line(&operation.text(lang));
-        return Some(say!(
-            lang,
-            "The client beside {server} sends “{what}”.",
-            server,
-            what
-        ));
-    }
+    let verb = match verb.kind() {
+        StepKind::Released(verb) => verb,
+        StepKind::Added(AddedStep::Request { beside, operation }) => {
+            let what = on_one_line(&operation.text(lang));
+            return Some(say!(
+                lang,
+                "The client beside {server} sends “{what}”.",
+                server = beside,
+                what
+            ));
+        }
+        StepKind::Added(AddedStep::LoseReply { .. } | AddedStep::Timer { .. }) => return None,
+    };
 
     let only = |selector: &Selector| selector.named().next().filter(|_| selector.0.len() == 1);
     Some(match verb {
@@ -177,19 +175,22 @@ fn with_addressee(verb: &Verb, lang: Lang) -> String {
 
 /// A whole sentence for the usual actions.
 fn your_action(verb: &Verb, lang: Lang) -> Option<String> {
-    if let Some(ClientStep {
-        action: ClientAction::Request(operation),
-        ..
-    }) = verb.client_step()
-    {
-        return your_action(
-            &Verb::Request {
-                operation,
-                node: None,
-            },
-            lang,
-        );
-    }
+    let verb = match verb.kind() {
+        StepKind::Released(verb) => verb,
+        StepKind::Added(AddedStep::Request { operation, .. }) => &Verb::Request {
+            operation,
+            node: None,
+        },
+        StepKind::Added(AddedStep::Timer { node, lasts }) => {
+            return Some(say!(
+                lang,
+                "You set the timeout of {server} to {duration}.",
+                server = node,
+                duration = lasts
+            ));
+        }
+        StepKind::Added(AddedStep::LoseReply { .. }) => return None,
+    };
 
     Some(match verb {
         Verb::Crash(selector) | Verb::Unplug(selector) => {

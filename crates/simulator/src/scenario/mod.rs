@@ -2,8 +2,8 @@
 //!
 //! [`parse`] turns the text of a file into a [`Scenario`], a [`Run`] simulates it, and a [`Report`] sums up the run.
 
+mod added_step;
 mod causes;
-mod client_step;
 mod expect;
 mod figure;
 mod first_violation;
@@ -22,7 +22,7 @@ mod story;
 mod verb;
 
 #[doc(hidden)]
-pub use client_step::ClientStep;
+pub use added_step::{AddedStep, StepKind};
 #[doc(hidden)]
 pub use expect::all_hold;
 #[doc(hidden)]

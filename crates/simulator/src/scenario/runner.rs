@@ -280,6 +280,7 @@ impl Run {
                 }
             }
             StepAction::Client(beside, action) => self.world.act_at_client(beside, action)?,
+            StepAction::Timer(node, lasts) => self.world.choose_timeout(node, lasts)?,
         }
         self.observed(Some(initiator));
         Ok(())

@@ -7,14 +7,15 @@ use flotilla_raft::{MembershipChange, NodeId, Span, Time};
 use flotilla_text::i18n::{Lang, list, say};
 use flotilla_text::util::joined::joined;
 
+use super::StepKind;
 use super::resolve::{filter, fitting, links, one, runs, several};
 use super::script::{Expectation, InFlight, Links, NodeSelector, Selector};
 use crate::explain::wording::EventLine;
 use crate::sim::kv::{ClientId, Operation};
 use crate::sim::obstacle::Obstacle;
 use crate::sim::{
-    Action, Activity, ClientAction, ClockRate, HOLD, Heal, LoadConfig, NetworkChange, NodeChange,
-    ReadFrom, Server, World,
+    Action, Activity, ClockRate, HOLD, Heal, LoadConfig, NetworkChange, NodeChange, ReadFrom,
+    Server, World,
 };
 
 /// An act of a script or a user. It names nodes by words such as "leader", which become nodes when the step is taken.
@@ -46,6 +47,10 @@ pub enum Verb {
     /// Replaces all voters in one change.
     Members(Selector),
     /// Sends one of the four changes above to a particular node that believes it leads.
+    ///
+    /// A program can also meet other verbs inside, such as a request, a drop or a delay. The pair then stands for a step
+    /// that this enum has no variant for: `request` with `beside`, `lose_reply` or `timer`. The inner verb does not
+    /// mean what it means alone, and may change. Pass such a step on as it is; [`verb_name`](super::verb_name) names it.
     Ask {
         leader: NodeSelector,
         change: Box<Self>,
@@ -125,9 +130,7 @@ pub enum Target<'v> {
 impl Verb {
     /// The part that names nodes, for code that treats all verbs alike.
     pub const fn target(&mut self) -> Target<'_> {
-        let is_client_step = self.is_client_step();
         match self {
-            Self::Ask { leader, .. } if is_client_step => Target::Node(leader),
             Self::Crash(nodes)
             | Self::Unplug(nodes)
             | Self::Restart(nodes)
@@ -140,7 +143,13 @@ impl Verb {
             | Self::Isolate(nodes)
             | Self::Clock { nodes, .. }
             | Self::Node { nodes, .. } => Target::Nodes(nodes),
-            Self::Ask { change, .. } => change.target(),
+            Self::Ask { leader, change } => {
+                if change.is_membership_change() {
+                    change.target()
+                } else {
+                    Target::Node(leader)
+                }
+            }
             Self::Transfer(node)
             | Self::Add(node)
             | Self::AddLearner(node)
@@ -213,7 +222,7 @@ impl Verb {
                 return Ok(actions.collect());
             }
             // No `Action` stands for it.
-            Self::Ask { .. } if self.is_client_step() => return Ok(Vec::new()),
+            Self::Ask { .. } if matches!(self.kind(), StepKind::Added(_)) => return Ok(Vec::new()),
             Self::Ask { leader, change } => {
                 let leader = one(leader)?;
                 let mut actions = change.actions(world)?;
@@ -287,11 +296,8 @@ impl Verb {
 impl Verb {
     /// A label in that language: `crash S1`, `write x=1`.
     pub fn text(&self, lang: Lang) -> String {
-        if let Some(step) = self.client_step() {
-            return match step.action {
-                ClientAction::Request(operation) => operation.text(lang),
-                ClientAction::LoseReply => say!(lang, "lose the next reply"),
-            };
+        if let StepKind::Added(step) = self.kind() {
+            return step.text(lang);
         }
 
         let names = |nodes: &Selector| list(&nodes.0, lang);

@@ -4,7 +4,9 @@
 //! safety checks, exports and digests of a run use nothing but [`World::happenings`].
 
 mod action;
+mod added_event;
 mod chaos;
+mod chosen_timeout;
 mod client;
 mod clock;
 mod config;
@@ -40,6 +42,10 @@ pub use action::{
     Action, ActionError, Activity, ENDLESS, Heal, LoadConfig, MessageFilter, NetworkChange,
     NodeChange,
 };
+#[doc(hidden)]
+pub use added_event::AddedEvent;
+#[doc(hidden)]
+pub use chosen_timeout::TimerObstacle;
 pub use client::{
     Client, OPERATIONS_KEPT, OperationFailure, OperationRecord, Outcome, OutcomeCounts,
 };

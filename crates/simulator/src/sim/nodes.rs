@@ -524,11 +524,13 @@ impl World {
     /// Returns a timer that is set now and fires after `span` by the server's clock.
     fn armed_for(&self, id: NodeId, span: Span) -> ArmedTimer {
         let clock = &self.servers[id].clock;
-        let deadline = clock.shows(self.now) + span;
+        let started = clock.shows(self.now);
+        let deadline = started + span;
         ArmedTimer {
             since: self.now,
             fires: clock.true_time(deadline, self.now),
             deadline,
+            started,
             cause: self.event(),
         }
     }

@@ -3,7 +3,7 @@
 
 use flotilla_raft::{
     Configuration, HardState, LogIndex, MembershipChange, Node, NodeId, Output, Persistent,
-    Settings, Snapshot, Term, Time,
+    Settings, Snapshot, Span, Term, Time,
 };
 use flotilla_text::util::invariant::invariant;
 
@@ -38,8 +38,23 @@ pub struct ArmedTimer {
     pub fires: Time,
     /// The reading of the server's clock at that time.
     pub(super) deadline: Time,
+    /// The reading of that clock when the timer was set.
+    pub(super) started: Time,
     /// The event that set the timer.
     pub(super) cause: EventId,
+}
+
+#[doc(hidden)]
+impl ArmedTimer {
+    /// The whole timeout, on the server's clock.
+    pub fn length(&self) -> Span {
+        self.deadline.since(self.started)
+    }
+
+    /// The part of the timeout that has passed at the true time `now`, on the clock of the timer's `server`.
+    pub fn has_run(&self, server: &Server, now: Time) -> Span {
+        server.clock_shows(now).since(self.started)
+    }
 }
 
 /// The meaning of a timer's event in the queue.

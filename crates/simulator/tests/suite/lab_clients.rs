@@ -2,7 +2,7 @@
 
 use flotilla_raft::{LogIndex, NodeId, Payload, Policy, RuleChange, Span};
 use flotilla_simulator::scenario::lesson::AllowedVerbs;
-use flotilla_simulator::scenario::{ClientStep, Run, Verb, parse, verb_name, write};
+use flotilla_simulator::scenario::{AddedStep, Run, Verb, parse, verb_name, write};
 use flotilla_simulator::sim::kv::{Operation, Response};
 use flotilla_simulator::sim::{
     ClientFinding, Config, OperationRecord, Outcome, ReadFrom, ReadMode, RequestState,
@@ -60,7 +60,10 @@ impl ClientLab {
     }
 
     fn request(&mut self, beside: NodeId, operation: Operation) -> u64 {
-        self.act(ClientStep::request(beside, operation));
+        self.act(Verb::from(AddedStep::Request {
+            beside: beside.into(),
+            operation,
+        }));
         self.world().operations().len() as u64
     }
 
@@ -233,7 +236,12 @@ fn retry_after_a_lost_reply_needs_the_session() {
         config.raft.policy = policy;
         config.raft.append_once = append_once;
         for mut lab in labs_with(config) {
-            lab.act(ClientStep::lose_reply(lab.first));
+            lab.act(
+                AddedStep::LoseReply {
+                    beside: lab.first.into(),
+                }
+                .into(),
+            );
             let unheard = lab.write(lab.first, "1");
             let saved = lab.write(lab.first, "2");
             lab.await_result(saved);
@@ -374,7 +382,12 @@ fn cut_loses_the_reply_whenever_it_comes_too_early() {
 fn saved_run_has_the_same_clients_and_events() {
     let mut lab = labs().next().unwrap();
     let other = lab.partition();
-    lab.act(ClientStep::lose_reply(other));
+    lab.act(
+        AddedStep::LoseReply {
+            beside: other.into(),
+        }
+        .into(),
+    );
     lab.write(other, "1");
     lab.write(lab.followers[0], "2");
     lab.wait(2000);
@@ -408,8 +421,17 @@ fn wrong_place_is_an_error_with_its_line() {
 #[test]
 fn no_task_allows_the_steps_of_a_client() {
     let server = NodeId::from_index(0);
-    let read = ClientStep::request(server, Operation::Get { key: "x".into() });
-    for verb in [read, ClientStep::lose_reply(server)] {
+    let read = Verb::from(AddedStep::Request {
+        beside: server.into(),
+        operation: Operation::Get { key: "x".into() },
+    });
+    for verb in [
+        read,
+        AddedStep::LoseReply {
+            beside: server.into(),
+        }
+        .into(),
+    ] {
         for may in [
             AllowedVerbs::Not(Vec::new()),
             AllowedVerbs::Only(vec!["request", "drop"]),

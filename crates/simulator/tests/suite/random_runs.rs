@@ -13,7 +13,7 @@ use std::thread;
 use flotilla_raft::{LogIndex, NodeId, Payload, Rule, Span};
 use flotilla_simulator::check::{Linearizability, Monitor};
 use flotilla_simulator::scenario::settings::ALL_SETTINGS;
-use flotilla_simulator::scenario::{ClientStep, Run, Scenario, parse, verb_name, write};
+use flotilla_simulator::scenario::{AddedStep, Run, Scenario, parse, verb_name, write};
 use flotilla_simulator::sim::kv::Store;
 use flotilla_simulator::sim::{Config, Happening, OperationFailure, Outcome, ReadMode, World};
 use generator::{EXCUSED, random_run, try_step, wait};
@@ -66,7 +66,7 @@ fn raft_keeps_its_promises() {
 #[test]
 fn every_setting_and_verb_is_drawn_or_excused() {
     let mut missing = BTreeSet::from_iter(all_verbs());
-    missing.insert(ClientStep::BESIDE.to_owned());
+    missing.insert(AddedStep::BESIDE.to_owned());
     missing.extend(
         ALL_SETTINGS
             .iter()

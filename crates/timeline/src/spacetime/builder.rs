@@ -261,13 +261,10 @@ fn sent(head: &MessageHead, world: &World) -> DiagramLine {
 
 /// The line of a client that has just begun to connect over a cut link.
 fn failed_connection(world: &World, lang: Lang) -> Option<DiagramLine> {
-    let (number, server) = world
-        .client_events()
-        .iter()
-        .find_map(|event| match *event {
-            ClientEvent::ConnectsInVain { request, server } => Some((request, server)),
-            _ => None,
-        })?;
+    let (number, server) = world.client_events().find_map(|event| match *event {
+        ClientEvent::ConnectsInVain { request, server } => Some((request, server)),
+        _ => None,
+    })?;
     let letter = world.lab_client_of(number)?.letter.to_string();
 
     Some(DiagramLine {

@@ -5,7 +5,7 @@ use flotilla_app::session::act::Act;
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::ClientView;
 use flotilla_raft::NodeId;
-use flotilla_simulator::scenario::{ClientStep, Verb};
+use flotilla_simulator::scenario::{AddedStep, Verb};
 use flotilla_simulator::sim::ReadFrom;
 use yew::prelude::*;
 
@@ -77,7 +77,12 @@ fn controls(client: &ClientView, session: &Session, on_act: &Callback<Act>, lang
     let beside = client.beside;
     let on_lose = on_act.reform(move |event: MouseEvent| {
         close_around(&event);
-        Act::Do(ClientStep::lose_reply(beside))
+        Act::Do(
+            AddedStep::LoseReply {
+                beside: beside.into(),
+            }
+            .into(),
+        )
     });
     let on_retries = on_act.reform(|is_on| Act::Do(Verb::AutoRetry(is_on)));
     let on_reads = on_act.reform(|is_on| {

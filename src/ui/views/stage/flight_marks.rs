@@ -52,7 +52,7 @@ impl FlightMark<'_> {
 
     /// A message that is held, or has a button, stays apart from the others.
     fn can_join(&self, other: &Self) -> bool {
-        let is_loose = |mark: &Self| !mark.flight.is_held && mark.flight.berth.is_none();
+        let is_loose = |mark: &Self| !mark.flight.is_held && mark.flight.resting_place.is_none();
         let kind = |mark: &Self| {
             (
                 LegendSign::of_content(&mark.flight.content),
@@ -133,7 +133,8 @@ impl<'a> Frame<'a> {
 
     /// Entries show only their terms. Before a lesson has introduced terms, they keep their commands.
     fn small_mark(&self, flight: &'a FlightView, progress: f64) -> FlightMark<'a> {
-        let shows_terms = !self.scene.hidden.has(PicturePart::Terms) || flight.berth.is_some();
+        let shows_terms =
+            !self.scene.hidden.has(PicturePart::Terms) || flight.resting_place.is_some();
         let sizes = match flight.content {
             FlightContent::Entries {
                 chips: [Some(chip), ..],
@@ -164,7 +165,7 @@ impl<'a> Frame<'a> {
     /// The stretch on which entries are drawn in full. In the stream of a load, their commands would flicker.
     fn legible_stretch(&self, flight: &FlightView) -> Option<(f64, f64)> {
         let has_entries = matches!(flight.content, FlightContent::Entries { .. });
-        if !has_entries || self.scene.is_under_load || flight.berth.is_some() {
+        if !has_entries || self.scene.is_under_load || flight.resting_place.is_some() {
             return None;
         }
         // A lost message must not pass the bar or the river at which it breaks.
@@ -194,7 +195,7 @@ impl<'a> Frame<'a> {
                 .iter()
                 .any(|other| mark.lies_on(other) || other.has_arrived && mark.overlaps(other))
         };
-        if mark.flight.berth.is_some() || is_free(&mark) {
+        if mark.flight.resting_place.is_some() || is_free(&mark) {
             return mark;
         }
 

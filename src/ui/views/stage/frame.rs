@@ -182,16 +182,16 @@ impl Frame<'_> {
             0.0
         };
         let spot = way.at(progress).along(way.direction(progress), 0.0, aside);
-        let Some(berth) = flight.berth else {
+        let Some(resting_place) = flight.resting_place else {
             return spot;
         };
 
         let nudge = self.layout.nudges.iter().find(|(id, _)| *id == flight.id);
         // The message is back on its link at both ends.
-        let share = if progress < berth {
-            progress / berth
+        let share = if progress < resting_place {
+            progress / resting_place
         } else {
-            (1.0 - progress) / (1.0 - berth)
+            (1.0 - progress) / (1.0 - resting_place)
         };
         nudge.map_or(spot, |(_, by)| spot.moved(share * by.x, share * by.y))
     }
@@ -218,7 +218,7 @@ impl Frame<'_> {
         };
         flight
             .progress(at.0 as f64)
-            .max(barrier.or(flight.berth).unwrap_or(0.0))
+            .max(barrier.or(flight.resting_place).unwrap_or(0.0))
     }
 
     fn rivers(&self, pen: &Pen) {

@@ -136,11 +136,12 @@ impl Brush<'_> {
     }
 
     /// Draws a snapshot with as many whole `pairs` of its state as fit. It is filled, because its entries are committed.
-    pub fn lid(&self, middle: Point, width: f64, term: Term, pairs: &[String]) {
+    pub fn snapshot(&self, middle: Point, width: f64, term: Term, pairs: &[String]) {
         let Self { pen, sizes } = self;
         let height = sizes.chip.1;
-        let lid = pen.rounded(middle, (width, height), height / 4.0);
-        lid.fill(self.colour(term))
+        let snapshot = pen.rounded(middle, (width, height), height / 4.0);
+        snapshot
+            .fill(self.colour(term))
             .stroke(pen.theme.deep(term), 1.0);
         let inner = (width - height / 5.0, 0.8 * height);
         pen.rounded(middle, inner, height / 6.0)
@@ -310,7 +311,7 @@ impl Brush<'_> {
             FlightContent::TimeoutNow => self.star(at, 1.1 * unit, true),
             FlightContent::Snapshot { last_index, .. } => {
                 let (text, width) = sizes.snapshot(last_index);
-                self.lid(at, width, term, &[text]);
+                self.snapshot(at, width, term, &[text]);
             }
             FlightContent::SnapshotReply(result) => stored(result != InstallResult::Refused),
             FlightContent::Operation {

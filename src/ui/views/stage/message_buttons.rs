@@ -19,7 +19,7 @@ use crate::ui::widgets::text::{Decimal, Lang};
 /// The width and height of a message's button, and of *Time out*, in pixels; see the style sheets.
 const BUTTON: f64 = 30.0;
 const QUICK_BUTTON: (f64, f64) = (76.0, 24.0);
-/// A message looks for a free place on a grid of this width, up to so many places from its berth.
+/// A message looks for a free place on a grid of this width, up to so many places from its resting place.
 const GRID: f64 = 8.0;
 const REACH: i32 = 16;
 /// If none of so many places is free, a message rather covers a label than leaves its server or its link.
@@ -45,20 +45,20 @@ impl Frame<'_> {
             self.scene
                 .flights
                 .iter()
-                .filter(|flight| flight.berth.is_some() && !flight.is_unsent),
+                .filter(|flight| flight.resting_place.is_some() && !flight.is_unsent),
         );
         waiting.truncate(DETAILED_FLIGHTS_MAX);
 
         let mut taken = Vec::from_iter(self.arrived_mark().map(|mark| (mark.middle, mark.size)));
         let mut nudges = Vec::new();
         for flight in waiting {
-            let berth = self.spot(flight, flight.berth.unwrap_or_default());
+            let resting_place = self.spot(flight, flight.resting_place.unwrap_or_default());
             let size = if flight.is_unsent {
                 self.unsent_size()
             } else {
                 (BUTTON, BUTTON)
             };
-            let places = self.places_near(flight, berth);
+            let places = self.places_near(flight, resting_place);
             let is_free = |place: Point| {
                 self.is_free(place, size)
                     && taken.iter().all(|&other| are_apart((place, size), other))
@@ -73,7 +73,7 @@ impl Frame<'_> {
 
             if let Some(place) = free {
                 taken.push((place, size));
-                nudges.push((flight.id, place.moved(-berth.x, -berth.y)));
+                nudges.push((flight.id, place.moved(-resting_place.x, -resting_place.y)));
             }
         }
         nudges
@@ -88,7 +88,7 @@ impl Frame<'_> {
     }
 
     /// The best place comes first. A tag stays near its server, and another message on its link.
-    fn places_near(&self, flight: &FlightView, berth: Point) -> Vec<Point> {
+    fn places_near(&self, flight: &FlightView, resting_place: Point) -> Vec<Point> {
         let way = self.way(flight.from, flight.to).direction(0.5);
         let mut grid = Vec::from_iter(
             (-REACH..=REACH).flat_map(|ahead| (-REACH..=REACH).map(move |aside| (ahead, aside))),
@@ -101,7 +101,7 @@ impl Frame<'_> {
 
         grid.into_iter()
             .map(|(ahead, aside)| {
-                berth.along(way, GRID * f64::from(ahead), GRID * f64::from(aside))
+                resting_place.along(way, GRID * f64::from(ahead), GRID * f64::from(aside))
             })
             .collect()
     }
@@ -163,7 +163,9 @@ impl Frame<'_> {
     }
 
     fn message_button(&self, flight: &FlightView) -> Option<MessageButton> {
-        let middle = self.spot(flight, flight.berth?).times(self.layout.scale);
+        let middle = self
+            .spot(flight, flight.resting_place?)
+            .times(self.layout.scale);
         let (LegEnd::Node(from), LegEnd::Node(to)) = (flight.from, flight.to) else {
             return None;
         };

@@ -362,7 +362,7 @@ fn request_flight(number: u64, operation: &Operation, server: NodeId) -> FlightV
     FlightView {
         is_held: false,
         is_unsent: false,
-        berth: None,
+        resting_place: None,
         id: number,
         from: LegEnd::Client,
         to: LegEnd::Node(server),

@@ -204,7 +204,7 @@ impl<'a> Frame<'a> {
         let matters = |mark: &&FlightMark| {
             mark.has_arrived
                 || !self.scene.is_waiting
-                    && (!mark.flight.is_routine || mark.flight.berth.is_some())
+                    && (!mark.flight.is_routine || mark.flight.resting_place.is_some())
         };
         let covers_none = |name: &BurstName| {
             marks
@@ -232,7 +232,7 @@ impl<'a> Frame<'a> {
 
         let mut clear = names.filter(is_clear);
         let uncovering = clear.clone().find(covers_none);
-        if flight.berth.is_some() {
+        if flight.resting_place.is_some() {
             // In a challenge, each message is a button.
             return uncovering;
         }

@@ -346,14 +346,17 @@ impl<'a> Rafts<'a> {
             }
         }
 
-        let covered = server.lid.as_ref().map_or(0, |lid| lid.last_index);
-        if let Some(lid) = &server.lid {
+        let covered = server
+            .snapshot
+            .as_ref()
+            .map_or(0, |snapshot| snapshot.last_index);
+        if let Some(snapshot) = &server.snapshot {
             let width = self.width_up_to(covered);
-            brush.lid(
+            brush.snapshot(
                 Point::new(self.left + width / 2.0, y),
                 width - GAP * self.row,
-                lid.term,
-                &lid.pairs,
+                snapshot.term,
+                &snapshot.pairs,
             );
         }
 

@@ -1,91 +1,59 @@
-//! One run as the page has it open. `moving` moves its playhead, and `acting` changes its script.
+//! One run as the page has it open. It joins the parts, and lends them to each other.
 
 use std::rc::Rc;
 use std::sync::Arc;
 
-use flotilla_exam::Logs;
-use flotilla_simulator::scenario::FigureLook;
 use flotilla_simulator::scenario::Run;
-use flotilla_simulator::scenario::lesson::Card;
-use flotilla_simulator::sim::Config;
 use flotilla_simulator::sim::obstacle::Obstacle;
 use flotilla_timeline::share::{Presentation, SharedRun};
 use flotilla_timeline::{Branch, BranchId, Moment, Timeline};
 
-use super::asking::Asking;
-use super::clients::ClientChoice;
-use super::deciding::Deciding;
-use super::flights;
-use super::inspecting::Inspecting;
-use super::metrics::MetricsCache;
-use super::player::Player;
-use super::playhead::{JUMP_MILLIS, Playhead};
-use super::presenting::Presenting;
-use super::telling::Teller;
-use super::undo::UndoHistory;
 use crate::by_address::ByAddress;
 use crate::host::Clock;
 use crate::session::RunId;
 use crate::session::act::CardRun;
 use crate::session::controls::{Controls, Permission, UnmetGoal};
-use crate::session::names::ServerNames;
-use crate::session::recorded::RecordedRun;
+use crate::session::live::pace::player::Player;
+use crate::session::live::parts::asking::Asking;
+use crate::session::live::parts::client_choice::ClientChoice;
+use crate::session::live::parts::deciding::Deciding;
+use crate::session::live::parts::inspecting::Inspecting;
+use crate::session::live::parts::metrics::MetricsCache;
+use crate::session::live::parts::origin::RunOrigin;
+use crate::session::live::parts::presenting::Presenting;
+use crate::session::live::parts::undo::UndoHistory;
+use crate::session::live::playhead::{JUMP_MILLIS, Playhead};
+use crate::session::live::telling::Teller;
+use crate::session::live::world_views::flights;
 use crate::session::selection::Selection;
 use crate::session::view::Remark;
 
-pub(super) struct OpenRun {
-    pub(super) origin: RunOrigin,
-    pub(super) controls: Controls,
-    pub(super) playhead: Playhead,
-    pub(super) player: Player,
-    pub(super) history: UndoHistory,
-    pub(super) presenting: Presenting,
-    pub(super) analyses: Analyses,
-    pub(super) teller: Teller,
-    pub(super) deciding: Deciding,
-    pub(super) selected: Option<Selection>,
-    pub(super) client_choice: Option<ClientChoice>,
-    pub(super) remark: Option<ByAddress<Remark>>,
-}
-
-/// The source of a run decides its names and its picture.
-pub(super) struct RunOrigin {
-    pub(super) id: RunId,
-    pub(super) config: Rc<Config>,
-    /// `true` for a run from a link or another place, until the user changes it.
-    pub(super) is_guest: bool,
-    /// Present if the run replays a trace.
-    pub(super) recorded: Option<RecordedRun>,
-    /// Present if the run proves an answer about these logs.
-    pub(super) question: Option<Rc<Logs>>,
-    pub(super) card: Option<Rc<CardRun>>,
-    /// Present if the run plays in the chapter.
-    pub(super) figure: Option<FigureLook>,
-    /// The caption at which that figure waits, or to which it plays.
-    pub(super) caption: Option<Rc<Card>>,
+pub(crate) struct OpenRun {
+    pub(crate) origin: RunOrigin,
+    pub(crate) controls: Controls,
+    pub(crate) playhead: Playhead,
+    pub(crate) player: Player,
+    pub(crate) history: UndoHistory,
+    pub(crate) presenting: Presenting,
+    pub(crate) analyses: Analyses,
+    pub(crate) teller: Teller,
+    pub(crate) deciding: Deciding,
+    pub(crate) selected: Option<Selection>,
+    pub(crate) client_choice: Option<ClientChoice>,
+    pub(crate) remark: Option<ByAddress<Remark>>,
 }
 
 /// The views that replay parts of the run, over several frames.
 #[derive(Default)]
-pub(super) struct Analyses {
-    pub(super) metrics: MetricsCache,
-    pub(super) asking: Asking,
-    pub(super) inspecting: Inspecting,
-}
-
-impl RunOrigin {
-    pub(super) fn names(&self) -> ServerNames {
-        match (&self.recorded, &self.question) {
-            (Some(run), _) => ServerNames::Recorded(run.clone()),
-            (None, Some(logs)) if logs.has_own_names() => ServerNames::Question(logs.clone()),
-            (None, _) => ServerNames::Ids,
-        }
-    }
+pub(crate) struct Analyses {
+    pub(crate) metrics: MetricsCache,
+    pub(crate) asking: Asking,
+    pub(crate) inspecting: Inspecting,
 }
 
 impl OpenRun {
     /// The run begins paused.
-    pub(super) fn new(clock: Clock, timeline: Timeline, controls: Controls) -> Self {
+    pub(crate) fn new(clock: Clock, timeline: Timeline, controls: Controls) -> Self {
         Self {
             origin: RunOrigin {
                 id: RunId::new(),
@@ -112,7 +80,7 @@ impl OpenRun {
     }
 
     /// Opens a link and starts the jump to its moment. Fails if its branches do not belong to one run.
-    pub(super) fn of_link(
+    pub(crate) fn of_link(
         clock: Clock,
         shared: &SharedRun,
         controls: Controls,
@@ -144,7 +112,7 @@ impl OpenRun {
         Ok(open)
     }
 
-    pub(super) fn of_card(clock: Clock, card: &Rc<CardRun>) -> Self {
+    pub(crate) fn of_card(clock: Clock, card: &Rc<CardRun>) -> Self {
         let mut run = Run::new(card.script.clone(), card.seed);
         run.extend();
         run.watch_any_goal(card.at.at, &card.goals);
@@ -161,7 +129,7 @@ impl OpenRun {
     }
 
     /// The same run at the same moment, free of its card and its presentation. Its steps count as prepared.
-    pub(super) fn copy(&self, controls: Controls) -> Self {
+    pub(crate) fn copy(&self, controls: Controls) -> Self {
         let mut timeline = self.timeline().clone();
         timeline.continue_script();
 
@@ -174,44 +142,44 @@ impl OpenRun {
         copy
     }
 
-    pub(super) const fn timeline(&self) -> &Timeline {
+    pub(crate) const fn timeline(&self) -> &Timeline {
         &self.playhead.timeline
     }
 
-    pub(super) const fn run(&self) -> &Run {
+    pub(crate) const fn run(&self) -> &Run {
         self.playhead.run()
     }
 
-    pub(super) fn position(&self) -> (BranchId, Moment) {
+    pub(crate) fn position(&self) -> (BranchId, Moment) {
         (self.playhead.branch(), self.timeline().moment())
     }
 
-    pub(super) fn card(&self) -> Option<&CardRun> {
+    pub(crate) fn card(&self) -> Option<&CardRun> {
         self.origin.card.as_deref()
     }
 
     /// `true` if every action is possible.
-    pub(super) fn is_free(&self) -> bool {
+    pub(crate) fn is_free(&self) -> bool {
         self.controls.permission == Permission::All && self.origin.recorded.is_none()
     }
 
     /// `true` for a free run that neither a figure nor a presentation leads through.
-    pub(super) fn is_lab(&self) -> bool {
+    pub(crate) fn is_lab(&self) -> bool {
         self.is_free() && self.origin.figure.is_none() && !self.presenting.is_shown()
     }
 
     /// `true` while nothing but heartbeats happens.
-    pub(super) fn is_calm(&self) -> bool {
+    pub(crate) fn is_calm(&self) -> bool {
         self.origin.recorded.is_none() && flights::are_routine(self.run().world())
     }
 
     /// `true` if the user has acted on the run or made it a presentation.
-    pub(super) fn has_acted(&self) -> bool {
+    pub(crate) fn has_acted(&self) -> bool {
         self.has_steps_of_user() || self.presenting.of.is_some()
     }
 
     /// `true` if the run holds work of this user.
-    pub(super) fn is_made(&self) -> bool {
+    pub(crate) fn is_made(&self) -> bool {
         !self.origin.is_guest && (self.has_steps_of_user() || !self.presenting.stops().is_empty())
     }
 
@@ -219,7 +187,7 @@ impl OpenRun {
         self.timeline().branches().len() > 1 || self.timeline().branch().last_act().is_some()
     }
 
-    pub(super) fn shared(&self) -> SharedRun {
+    pub(crate) fn shared(&self) -> SharedRun {
         let branches = self.timeline().branches();
         let place = |id| branches.iter().position(|branch| branch.id() == id);
         let Moment { tick, at } = self.timeline().moment();
@@ -246,7 +214,7 @@ impl OpenRun {
         }
     }
 
-    pub(super) fn say(&mut self, remark: Remark) {
+    pub(crate) fn say(&mut self, remark: Remark) {
         self.remark = Some(ByAddress::new(&Rc::new(remark)));
     }
 }

@@ -76,7 +76,7 @@ pub struct FlightView {
     /// It has not left its sender, so a crash of that server loses it. For a lost message: a crash has just done so.
     pub is_unsent: bool,
     /// The part of its way at which it waits while time stands, if it has a button there.
-    pub berth: Option<f64>,
+    pub resting_place: Option<f64>,
     pub sent: Time,
     /// For a lost message, the time when it would have arrived.
     pub arrives: Time,

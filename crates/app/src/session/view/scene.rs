@@ -109,14 +109,14 @@ impl Scene {
     /// Returns the part of its way at which a flight is drawn. While time stands, messages that have just left keep a
     /// distance from their sender: otherwise four requests for votes would look like one.
     pub fn progress(&self, flight: &FlightView) -> f64 {
-        if let Some(berth) = flight.berth {
+        if let Some(resting_place) = flight.resting_place {
             let moves = self.is_playing && !flight.is_held;
             let covered = if moves {
                 flight.progress(self.now)
             } else {
                 0.0
             };
-            return berth + (1.0 - berth) * covered;
+            return resting_place + (1.0 - resting_place) * covered;
         }
         let is_spread = !self.is_playing && flight.kind.is_some();
         flight
@@ -158,7 +158,7 @@ pub struct SceneServer {
     pub index_shift: u64,
     /// Its entries among the [`CHIPS_MAX`] indices up to [`Scene::last_index`].
     pub chips: Vec<Chip>,
-    pub lid: Option<SceneSnapshot>,
+    pub snapshot: Option<SceneSnapshot>,
 }
 
 impl SceneServer {
@@ -183,7 +183,7 @@ impl SceneServer {
             commit_index: 0,
             index_shift: 0,
             chips: Vec::new(),
-            lid: None,
+            snapshot: None,
         }
     }
 
@@ -270,7 +270,7 @@ impl Chip {
 pub struct SceneSnapshot {
     pub last_index: u64,
     pub term: Term,
-    /// The first few pairs of its state, such as `x=4`; more than any lid has room for.
+    /// The first few pairs of its state, such as `x=4`; more than any picture has room for.
     pub pairs: Rc<[String]>,
 }
 

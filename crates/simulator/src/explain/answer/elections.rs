@@ -566,6 +566,9 @@ fn failed_election(
     }
 
     for ballot in ballots {
+        if let Some(choice) = ballot.choice {
+            silence::chosen_timeout(why, ballot.candidate, choice);
+        }
         why.moment(ballot.began, CauseNote::Campaigned(ballot.candidate, term));
     }
     Some(())

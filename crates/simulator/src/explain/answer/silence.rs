@@ -7,7 +7,8 @@ use super::reasoner::Reasoner;
 use crate::explain::facts::{Hindrances, Passage, is_removed};
 use crate::explain::observed::majority::configuration_at;
 use crate::explain::observed::{
-    Candidacy, Circumstance, Initiator, Occasion, Period, Reign, ReignEnd, TimerReset,
+    Candidacy, Circumstance, Initiator, Occasion, Period, Reign, ReignEnd, TimeoutChoice,
+    TimerReset,
 };
 use crate::explain::wording::{CauseNote, InWords, Reason, Share};
 use crate::sim::ClockRate;
@@ -39,6 +40,11 @@ pub(super) fn candidacy(why: &mut Reasoner<'_>, candidacy: &Candidacy) {
         Hindrances::on(why.run, Passage::one_way(server, server, just_before)).name(why);
     }
 
+    if let Some(choice) = candidacy.choice {
+        chosen_timeout(why, server, choice);
+        return why.moment(candidacy.occasion, CauseNote::TimedOut(server));
+    }
+
     // No missing heartbeat explains a timer that ran for less than the shortest timeout.
     let timer = candidacy.timer;
     let timeout = why
@@ -59,6 +65,13 @@ pub(super) fn candidacy(why: &mut Reasoner<'_>, candidacy: &Candidacy) {
         CauseNote::TimedOut(server)
     };
     why.moment(candidacy.occasion, note);
+}
+
+pub(super) fn chosen_timeout(why: &mut Reasoner<'_>, server: NodeId, choice: TimeoutChoice) {
+    why.moment(
+        choice.occasion,
+        CauseNote::TimeoutChosen(server, choice.lasts),
+    );
 }
 
 /// Says how long the timer had run, and since which event.

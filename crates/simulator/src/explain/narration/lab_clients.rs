@@ -4,15 +4,24 @@ use super::happenings::{of_operation, operation_text};
 use super::{Sentence, short_form};
 use crate::explain::observed::{ClientNews, client_news};
 use crate::explain::wording::{AddedLine, Line};
-use crate::sim::{ClientEvent, ClientFinding, EventId, OperationRecord, OperationStep, World};
+use crate::sim::{AddedEvent, ClientFinding, EventId, OperationRecord, OperationStep, World};
 
 /// The sentences for what no happening of the last event tells.
 pub(super) fn of_event(world: &World) -> Vec<Sentence> {
-    if let [ClientEvent::WillLoseReply(beside)] = *world.client_events() {
-        return vec![AddedLine::WillLoseReply(world.letter_beside(beside)).into()];
-    }
+    let of_steps = world
+        .added_events()
+        .iter()
+        .filter_map(|event| match *event {
+            AddedEvent::WillLoseReply(beside) => {
+                Some(AddedLine::WillLoseReply(world.letter_beside(beside)))
+            }
+            AddedEvent::TimeoutChosen(server, lasts) => {
+                Some(AddedLine::TimeoutChosen(server, lasts))
+            }
+            AddedEvent::Client(_) => None,
+        });
     let lines = client_news(world).filter_map(|(request, news)| of_news(request, news, world));
-    lines.map(Sentence::Added).collect()
+    of_steps.chain(lines).map(Sentence::Added).collect()
 }
 
 fn of_news(request: u64, news: ClientNews, world: &World) -> Option<AddedLine> {

@@ -101,7 +101,7 @@ impl MilestoneWatch {
             }
         }
 
-        if !world.client_events().is_empty() {
+        if !world.added_events().is_empty() {
             told.extend(super::lab_clients::of_event(world));
         }
         if !self.changes.is_empty()

@@ -254,8 +254,9 @@ impl WhyQuestion {
             CrashLeavesVoters(..) | RestartTogether(_) => random_fault(world)?,
 
             // These repeat an action, or continue the sentence before them.
-            Wiped(_) | VotesStayAway(..) | RegainsMajority(..) | Repaired(..) | Outrun(..)
-            | HearsLeaderAgain(..) | HasVotes(..) | Saved(..) | Mismatches(..) => {
+            Wiped(_) | TimeoutChosen(..) | VotesStayAway(..) | RegainsMajority(..)
+            | Repaired(..) | Outrun(..) | HearsLeaderAgain(..) | HasVotes(..) | Saved(..)
+            | Mismatches(..) => {
                 return None;
             }
             // Only the stories of changed rules tell these, beside a twin run that shows the reason.

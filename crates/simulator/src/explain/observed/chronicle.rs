@@ -8,10 +8,10 @@ use flotilla_raft::{LogIndex, MembershipChange, NodeId, NodeSet, Rule, Term, Tim
 use super::backlog::{Backlogs, ForgottenCommit};
 use super::majority::log_end;
 use super::spells::CutBy;
-use super::{Circumstance, Initiator, Leadership, Occasion, Spells};
+use super::{Circumstance, Initiator, Leadership, Occasion, Spells, TimeoutChoice};
 use crate::explain::wording::{CauseNote, InWords, Several};
 use crate::sim::{
-    Action, ClientEvent, ClockRate, Happening, LossCause, OperationStep, Probability, REQUESTS_MAX,
+    Action, AddedEvent, ClockRate, Happening, LossCause, OperationStep, Probability, REQUESTS_MAX,
     Server, SpanRange, World,
 };
 
@@ -109,12 +109,22 @@ impl Chronicle {
         }
 
         let fault = Occasion::now(world, action.unwrap_or(Initiator::RandomFault));
-        if let [ClientEvent::WillLoseReply(beside)] = *world.client_events() {
-            self.spells.mark(
-                Circumstance::LosesReply(beside),
-                CauseNote::LosesReply(beside),
-                fault,
-            );
+        for event in world.added_events() {
+            match *event {
+                AddedEvent::WillLoseReply(beside) => {
+                    let note = CauseNote::LosesReply(beside);
+                    self.spells
+                        .mark(Circumstance::LosesReply(beside), note, fault);
+                }
+                AddedEvent::TimeoutChosen(server, lasts) => self.leadership.note_choice(
+                    server,
+                    TimeoutChoice {
+                        occasion: fault,
+                        lasts,
+                    },
+                ),
+                AddedEvent::Client(_) => {}
+            }
         }
         for happening in world.happenings() {
             match *happening {

@@ -17,31 +17,28 @@ pub(crate) enum ClientNews {
 
 /// The news of the world's last event, each with the number of its request.
 pub(crate) fn client_news(world: &World) -> impl Iterator<Item = (u64, ClientNews)> {
-    world
-        .client_events()
-        .iter()
-        .filter_map(|event| match *event {
-            ClientEvent::Finds {
-                request,
-                finding,
-                is_new,
-            } => Some((request, of_finding(request, finding, is_new, world)?)),
-            ClientEvent::Lost(ref leg, _) => {
-                world
-                    .lost_leg_of(leg.operation)
-                    .filter(|(awaited, ..)| awaited.id == leg.id)?;
-                let server = world.operation(leg.operation)?.asked_of?;
-                Some((
-                    leg.operation,
-                    if leg.has_result() {
-                        ClientNews::LostResult
-                    } else {
-                        ClientNews::LostMessage(server)
-                    },
-                ))
-            }
-            ClientEvent::ConnectsInVain { .. } | ClientEvent::WillLoseReply(_) => None,
-        })
+    world.client_events().filter_map(|event| match *event {
+        ClientEvent::Finds {
+            request,
+            finding,
+            is_new,
+        } => Some((request, of_finding(request, finding, is_new, world)?)),
+        ClientEvent::Lost(ref leg, _) => {
+            world
+                .lost_leg_of(leg.operation)
+                .filter(|(awaited, ..)| awaited.id == leg.id)?;
+            let server = world.operation(leg.operation)?.asked_of?;
+            Some((
+                leg.operation,
+                if leg.has_result() {
+                    ClientNews::LostResult
+                } else {
+                    ClientNews::LostMessage(server)
+                },
+            ))
+        }
+        ClientEvent::ConnectsInVain { .. } => None,
+    })
 }
 
 fn of_finding(

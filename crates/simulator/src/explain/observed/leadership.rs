@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use flotilla_raft::{LogIndex, NodeId, NodeSet, Rule, Term, Time};
+use flotilla_raft::{LogIndex, NodeId, NodeSet, Rule, Span, Term, Time};
 
 use super::majority::log_end;
 use super::{Count, Initiator, Occasion, Period, place_of};
@@ -29,6 +29,7 @@ pub(crate) struct Candidacy {
     /// The time for which its election timer had run.
     pub timer: Period,
     pub reset: TimerReset,
+    pub choice: Option<TimeoutChoice>,
     /// The leader whose message had reset the timer, as things were at the timeout.
     pub followed: Option<Reign>,
     /// The first in the row of failed elections that led to this one.
@@ -47,6 +48,13 @@ impl Candidacy {
             Arc::make_mut(origin).forget_deposals();
         }
     }
+}
+
+/// The step that has given a running election timeout its length.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct TimeoutChoice {
+    pub occasion: Occasion,
+    pub lasts: Span,
 }
 
 /// The event that last set a server's election timer.
@@ -128,6 +136,7 @@ pub(crate) struct Ballot {
     pub term: Term,
     /// The timeout, which a round of PreVotes may have followed.
     pub began: Occasion,
+    pub choice: Option<TimeoutChoice>,
     /// The candidate voted for itself then.
     pub opened: Time,
     pub votes: Count,
@@ -175,7 +184,7 @@ pub(crate) struct Leadership {
     /// The lists are by the index of the server. Careers change seldom, so the copies of a run share them.
     careers: Arc<Vec<Career>>,
     heartbeats: Vec<LastHeartbeat>,
-    timers: Vec<(Time, TimerReset)>,
+    timers: Vec<(Time, TimerReset, Option<TimeoutChoice>)>,
     disruption: Option<Disruption>,
 }
 
@@ -291,7 +300,12 @@ impl Leadership {
                 _ => {}
             }
         }
-        *place_of(&mut self.timers, server) = (world.now(), reset);
+        *place_of(&mut self.timers, server) = (world.now(), reset, None);
+    }
+
+    pub fn note_choice(&mut self, server: NodeId, choice: TimeoutChoice) {
+        let (.., chosen) = place_of(&mut self.timers, server);
+        *chosen = Some(choice);
     }
 
     fn last_candidacy(&self, server: NodeId) -> Option<&Arc<Candidacy>> {
@@ -413,7 +427,7 @@ impl Leadership {
             _ => None,
         });
         let heartbeat = self.last_heartbeat(server);
-        let (since, reset) = *place_of(&mut self.timers, server);
+        let (since, reset, choice) = *place_of(&mut self.timers, server);
         let (followed, origin) = match reset {
             _ if told_by.is_some() || occasion.is_by_action() => (None, None),
             TimerReset::Heartbeat(leader, term) => {
@@ -447,6 +461,7 @@ impl Leadership {
             has_refused_leader: heartbeat.accepted.max(since) < heartbeat.arrived,
             timer: Period::new(since, occasion.at),
             reset,
+            choice,
             followed: followed.map(Reign::without_elections),
             origin,
         });
@@ -476,6 +491,7 @@ impl Leadership {
             candidate,
             term,
             began: candidacy.occasion,
+            choice: candidacy.choice,
             opened: world.now(),
             votes: Count::new(candidate.into(), world.configuration_of(server)),
             arrived: NodeSet::EMPTY,

@@ -25,7 +25,8 @@ use flotilla_raft::NodeId;
 pub use forecast::VoteForecast;
 pub(crate) use forecast::{forecast, next_steps};
 pub(crate) use leadership::{
-    Ballot, Candidacy, Career, Leadership, Reign, ReignEnd, Rise, TimerReset, rules_of,
+    Ballot, Candidacy, Career, Leadership, Reign, ReignEnd, Rise, TimeoutChoice, TimerReset,
+    rules_of,
 };
 pub(crate) use observers::Observers;
 pub use occasion::{Initiator, Occasion};

@@ -1,6 +1,6 @@
 //! The further sentences of the narration.
 
-use flotilla_raft::{LogIndex, MembershipChange, MessageKind, NodeId, Term};
+use flotilla_raft::{LogIndex, MembershipChange, MessageKind, NodeId, Span, Term};
 use flotilla_text::i18n::{Translated, catalogue};
 
 use super::{EntryName, InWords, Line, Needed, Several, Share};
@@ -174,6 +174,8 @@ catalogue! {
         Fails(what: Translated, _request: u64): "The client hears that “{what}” has failed.";
         GetsNoReply(what: Translated, _request: u64): "The client has got no reply to “{what}”, and gives up.";
         Mismatches(what: Translated, key: String, _request: u64): "The client hears that “{what}” has failed: {key} is not as expected.";
+
+        TimeoutChosen(server: NodeId, duration: Span): "This election timeout of {server} now lasts {duration}.";
 
         /// `client` is a letter, here and below.
         FindsDown(client: ClientLetter, server: NodeId, _request: u64): "Client {client} finds {server} down, and looks for another server.";

@@ -1,6 +1,6 @@
 //! The words of a cause.
 
-use flotilla_raft::{LogIndex, NodeId, Policy, Term};
+use flotilla_raft::{LogIndex, NodeId, Policy, Span, Term};
 use flotilla_text::i18n::{Translated, catalogue};
 
 use super::{InWords, Several};
@@ -38,6 +38,7 @@ catalogue! {
 
         TimedOut(server: NodeId): "{server} timed out.";
         LuckyTimer(server: NodeId): "The timer of {server} ran out. Its length is random.";
+        TimeoutChosen(server: NodeId, duration: Span): "The timeout of {server} was set to {duration}.";
         Campaigned(server: NodeId, term: Term): "{server} tried to win term {term}.";
         Voted(voter: NodeId, candidate: NodeId): "{voter} voted for {candidate}.";
         Won(server: NodeId, term: Term): "{server} won term {term}.";
@@ -84,6 +85,7 @@ impl CauseNote {
             | Self::Membership(server)
             | Self::Transfer(server)
             | Self::TimedOut(server)
+            | Self::TimeoutChosen(server, _)
             | Self::Compacted(server, _) => Some(server),
             _ => None,
         }

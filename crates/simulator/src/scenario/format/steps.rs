@@ -5,7 +5,6 @@ use toml::de::DeValue;
 
 use super::reader::{FileReader, TomlTable, TomlValue};
 use super::{MAX_DURATION, MAX_STEPS, verbs};
-use crate::scenario::ClientStep;
 use crate::scenario::script::Step;
 
 pub(super) const TIME_KEYS: [&str; 5] = ["at", "after", "after_events", "every", "times"];
@@ -100,7 +99,8 @@ fn step(
     previous: &mut Time,
     more: &[&'static str],
 ) -> Option<(Vec<Step>, bool)> {
-    let keys = [&TIME_KEYS, more, &verbs::NAMES, &[ClientStep::LOSE_REPLY]].concat();
+    let added = verbs::ADDED.map(|(key, _)| key);
+    let keys = [&TIME_KEYS, more, &verbs::NAMES, &added].concat();
     let table = reader.table(value, "in [[step]]", &keys)?;
     let at = time(reader, &table, *previous);
     *previous = at;

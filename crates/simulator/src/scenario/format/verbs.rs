@@ -12,10 +12,10 @@ use super::values::{
 };
 use super::write::expect::expectation as expected;
 use super::{MAX_DURATION, MAX_LOAD_CLIENTS, MAX_LOAD_KEYS, config, expect, node_settings};
-use crate::scenario::ClientStep;
 use crate::scenario::script::{InFlight, Links, NodeSelector, NodeWord, Selector, Verb};
+use crate::scenario::{AddedStep, StepKind};
 use crate::sim::kv::{ClientId, Operation};
-use crate::sim::{Activity, ClientAction, ENDLESS, LoadConfig, NetworkChange};
+use crate::sim::{Activity, ENDLESS, LoadConfig, NetworkChange};
 
 /// A function that reads the value of a verb. It gets the time of the step, because a load must end later.
 pub(super) type Read = fn(&mut FileReader<'_>, TomlValue<'_>, Time) -> Option<Verb>;
@@ -53,8 +53,8 @@ macro_rules! verbs {
 
         /// The key of a verb and its value as TOML.
         pub(super) fn written(verb: &Verb, $clients: &[String]) -> (&'static str, String) {
-            if let Some(step) = verb.client_step() {
-                return written_client_step(&step);
+            if let StepKind::Added(step) = verb.kind() {
+                return written_added_step(&step);
             }
             match verb {
                 $($verb => ($key, $value),)+
@@ -169,27 +169,43 @@ impl VerbKey {
 
 /// The key of a verb in a file, or `beside` for a request with that key. `clients` are the names in its scenario.
 pub fn verb_name(verb: &Verb, clients: &[String]) -> &'static str {
-    match verb.client_step() {
-        Some(step) => step.name(),
-        None => written(verb, clients).0,
+    match verb.kind() {
+        StepKind::Added(step) => step.name(),
+        StepKind::Released(verb) => written(verb, clients).0,
     }
 }
 
-/// The function that reads the verb with this key. The released [`VerbKey`] lacks `lose_reply`.
+/// The added steps that have a key of their own, which the released [`VerbKey`] lacks.
+pub(super) const ADDED: [(&str, Read); 2] = [
+    (AddedStep::LOSE_REPLY, |reader, value, _| {
+        let beside = reader.one(value)?;
+        Some(AddedStep::LoseReply { beside }.into())
+    }),
+    (AddedStep::TIMER, |reader, value, _| timer(reader, value)),
+];
+
+/// The function that reads the verb with this key.
 pub(super) fn reader_of(key: &str) -> Option<Read> {
-    if key == ClientStep::LOSE_REPLY {
-        return Some(|reader, value, _| reader.one(value).map(ClientStep::lose_reply));
+    match ADDED.iter().find(|(added, _)| *added == key) {
+        Some(&(_, read)) => Some(read),
+        None => Some(READERS[VerbKey::named(key)? as usize]),
     }
-    Some(READERS[VerbKey::named(key)? as usize])
 }
 
-fn written_client_step(step: &ClientStep) -> (&'static str, String) {
-    match &step.action {
-        ClientAction::Request(operation) => (
+fn written_added_step(step: &AddedStep) -> (&'static str, String) {
+    match *step {
+        AddedStep::Request {
+            beside,
+            ref operation,
+        } => (
             VerbKey::Request.name(),
-            request_text(operation, ClientStep::BESIDE, Some(step.beside)),
+            request_text(operation, step.name(), Some(beside)),
         ),
-        ClientAction::LoseReply => (ClientStep::LOSE_REPLY, one(step.beside)),
+        AddedStep::LoseReply { beside } => (step.name(), one(beside)),
+        AddedStep::Timer { node, lasts } => (
+            step.name(),
+            inline([("node", one(node)), ("lasts", duration(lasts))]),
+        ),
     }
 }
 
@@ -248,10 +264,10 @@ fn operation_text(
 /// Reads a request. The name of its operation holds the key, as in `{ put = "x", value = "1" }`.
 fn request(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Verb> {
     const KEYS: [&str; 6] = ["put", "get", "delete", "cas", "expect", "value"];
-    let keys = [KEYS.as_slice(), &["node", ClientStep::BESIDE]].concat();
+    let keys = [KEYS.as_slice(), &["node", AddedStep::BESIDE]].concat();
     let table = reader.table(value, "in `request`", &keys)?;
     let node = table.get("node").and_then(|node| reader.one(node));
-    let beside = table.get(ClientStep::BESIDE);
+    let beside = table.get(AddedStep::BESIDE);
     if let (Some(beside), Some(_)) = (beside, node) {
         let message = "a client `beside` a server chooses by itself which server to ask; remove either `beside` or `node`";
         return reader.refuse(beside, message);
@@ -280,7 +296,7 @@ fn request(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Verb> {
         }
     };
     Some(match beside {
-        Some(beside) => ClientStep::request(beside, operation),
+        Some(beside) => AddedStep::Request { beside, operation }.into(),
         None => Verb::Request { operation, node },
     })
 }
@@ -597,6 +613,19 @@ fn clock(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Verb> {
         nodes: nodes?,
         rate: rate?,
     })
+}
+
+fn timer(reader: &mut FileReader<'_>, value: TomlValue<'_>) -> Option<Verb> {
+    let table = reader.table(value, "in `timer`", &["node", "lasts"])?;
+    let node = reader.required(&table, "node", "\"S1\"");
+    let node = node.and_then(|node| reader.one(node));
+    let lasts = reader.required(&table, "lasts", "\"169ms\"");
+    let lasts = lasts.and_then(|lasts| reader.span(lasts));
+    let step = AddedStep::Timer {
+        node: node?,
+        lasts: lasts?,
+    };
+    Some(step.into())
 }
 
 fn load(reader: &mut FileReader<'_>, value: TomlValue<'_>, at: Time) -> Option<LoadConfig> {

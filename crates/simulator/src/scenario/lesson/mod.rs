@@ -16,7 +16,7 @@ pub use phrase::{Phrase, Placeholders};
 pub use picture::{CardPicture, Focus, PicturePart, PictureParts, SketchedServer, Variable};
 pub use points::Points;
 
-use super::ClientStep;
+use super::AddedStep;
 use super::VerbKey;
 use super::script::{Expectation, NodeSelector, Scenario, Step};
 use crate::sim::Config;
@@ -324,7 +324,7 @@ impl AllowedVerbs {
     pub fn allows(&self, verb: &str) -> bool {
         match self {
             Self::Only(these) => these.contains(&verb),
-            Self::Not(_) if [ClientStep::BESIDE, ClientStep::LOSE_REPLY].contains(&verb) => false,
+            Self::Not(_) if AddedStep::NAMES.contains(&verb) => false,
             Self::Not(_) if VerbKey::named(verb).is_some_and(VerbKey::must_be_named) => false,
             Self::Not(these) => {
                 let included = VerbKey::named(verb).map_or(&[][..], VerbKey::includes);

@@ -101,6 +101,6 @@ impl World {
         if self.is_of_last_attempt(&leg) {
             self.lab_clients.trail_mut(leg.operation).lost = Some((leg.clone(), cause, self.now));
         }
-        self.lab_clients.events.push(ClientEvent::Lost(leg, cause));
+        self.emit_at_client(ClientEvent::Lost(leg, cause));
     }
 }

@@ -12,7 +12,8 @@ use crate::sim::legs::LegHeader;
 use crate::sim::obstacle::Obstacle;
 use crate::sim::queue::Trigger;
 use crate::sim::{
-    Leg, LegEnd, LegLoad, OperationAnswer, OperationStep, Outcome, ReadFrom, RequestState, World,
+    AddedEvent, Leg, LegEnd, LegLoad, OperationAnswer, OperationStep, Outcome, ReadFrom,
+    RequestState, World,
 };
 
 /// An action at a client. The released `Action` has no variant for it.
@@ -49,9 +50,7 @@ impl World {
             ClientAction::Request(operation) => self.press(beside, operation),
             ClientAction::LoseReply => {
                 self.lab_clients.at(beside).loses_reply = true;
-                self.lab_clients
-                    .events
-                    .push(ClientEvent::WillLoseReply(beside));
+                self.added.push(AddedEvent::WillLoseReply(beside));
             }
         }
         self.end_event();
@@ -195,9 +194,7 @@ impl World {
                 }
             } else if let Some(&request) = client.search(sought).unsent.first() {
                 client.connect_in_vain(sought, self.now);
-                self.lab_clients
-                    .events
-                    .push(ClientEvent::ConnectsInVain { request, server });
+                self.emit_at_client(ClientEvent::ConnectsInVain { request, server });
             }
         }
         self.set_client_alarm(beside);
@@ -231,7 +228,7 @@ impl World {
                     for other in self.searching_with(beside, finding) {
                         self.lab_clients.trail_mut(other).note(finding, self.now);
                     }
-                    self.lab_clients.events.push(ClientEvent::Finds {
+                    self.emit_at_client(ClientEvent::Finds {
                         request,
                         finding,
                         is_new,

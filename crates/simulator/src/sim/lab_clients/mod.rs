@@ -22,7 +22,7 @@ pub use search::{SearchWait, longest_pause};
 use super::kv::ClientId;
 use super::{EventId, Leg, LossCause, Server, Stream, World};
 
-/// Something that happens to a client, and for which the released `Happening` has no variant.
+/// Something that happens to a client.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ClientEvent {
     /// If several requests search together, this names the oldest.
@@ -37,8 +37,6 @@ pub enum ClientEvent {
     /// The cause is `Cut`, or `Dropped` for `lose_reply`. The leg is not among the ended ones. A reply that meets a cut
     /// link is lost in the event that sends it, and is not among the departed ones either.
     Lost(Leg, LossCause),
-    /// The client beside this server will not get its next result.
-    WillLoseReply(NodeId),
 }
 
 /// The way of one request, as an observer saw it.
@@ -84,8 +82,6 @@ pub(super) struct LabClients {
     /// By the number of the request. A late reply needs its trail after the operation's record is forgotten.
     trails: RedBlackTreeMapSync<u64, RequestTrail>,
     latencies: Stream,
-    /// Those of the last event.
-    pub(super) events: Vec<ClientEvent>,
 }
 
 impl LabClients {
@@ -94,7 +90,6 @@ impl LabClients {
             placed: Vec::new(),
             trails: RedBlackTreeMapSync::new_sync(),
             latencies: Stream::new(seed, "lab clients", 0),
-            events: Vec::new(),
         }
     }
 
@@ -170,14 +165,9 @@ impl World {
         }
     }
 
-    /// What the last event did to the lab's clients, beyond its happenings.
-    pub fn client_events(&self) -> &[ClientEvent] {
-        &self.lab_clients.events
-    }
-
     /// The legs that the network lost in the last event.
     pub fn lost_legs(&self) -> impl Iterator<Item = (&Leg, LossCause)> {
-        self.client_events().iter().filter_map(|event| match event {
+        self.client_events().filter_map(|event| match event {
             ClientEvent::Lost(leg, cause) => Some((leg, *cause)),
             _ => None,
         })

@@ -100,6 +100,7 @@ const FURTHER_VERBS: &[&str] = &[
     "node = { id = '$V', <lose_unsynced|disk_hangs|pre_vote|check_quorum> = <true|false> }",
     "node = { id = '$V', <election_timeout = '80ms..200ms'|heartbeat = '30ms'|sync = '0ms..40ms'> }",
     "clock = { node = '$V', rate = <0.5|0.9|1.1|2.0> }",
+    "timer = { node = '$V', lasts = '<20|60|160|600>ms' }",
 ];
 
 const LAB_CLIENT_VERBS: &[&str] = &[

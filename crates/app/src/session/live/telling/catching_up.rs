@@ -6,12 +6,12 @@ use flotilla_simulator::sim::World;
 use flotilla_text::i18n::catalogue;
 
 /// The wall seconds from the rejection to the leader's step back, and from there to the arrival of its message.
-pub(super) const REJECTION_SECONDS: f64 = 2.1;
-pub(super) const STEP_BACK_SECONDS: f64 = 1.7;
+pub(crate) const REJECTION_SECONDS: f64 = 2.1;
+pub(crate) const STEP_BACK_SECONDS: f64 = 1.7;
 
 catalogue! {
     /// It follows the sentence about a rejected AppendEntries in the same headline. Keep it short.
-    pub(super) enum StepBack {
+    pub(crate) enum StepBack {
         Repeats(leader: NodeId): "{leader} goes back, step by step.";
         SendsEntries(leader: NodeId, index: LogIndex): "{leader} goes back, and sends its log from entry {index} on.";
         SendsSnapshot(leader: NodeId): "{leader} goes back, and sends its snapshot.";
@@ -19,20 +19,20 @@ catalogue! {
 }
 
 #[derive(Clone)]
-pub(super) enum CatchUpStage {
+pub(crate) enum CatchUpStage {
     Rejection,
     StepBack(StepBack),
     Arrival,
 }
 
 /// Follows the one follower whose rejection has had the headline.
-pub(super) struct CatchUp {
+pub(crate) struct CatchUp {
     follower: NodeId,
     told: CatchUpStage,
 }
 
 impl CatchUp {
-    pub(super) const fn new(follower: NodeId) -> Self {
+    pub(crate) const fn new(follower: NodeId) -> Self {
         Self {
             follower,
             told: CatchUpStage::Rejection,
@@ -40,7 +40,7 @@ impl CatchUp {
     }
 
     /// Returns the stage that the world's last decision begins. Repeated steps back are one stage.
-    pub(super) fn follow(&mut self, decision: &Decision, world: &World) -> Option<CatchUpStage> {
+    pub(crate) fn follow(&mut self, decision: &Decision, world: &World) -> Option<CatchUpStage> {
         let next = match &self.told {
             CatchUpStage::Arrival => return None,
             _ if self.has_caught_up(decision) => CatchUpStage::Arrival,

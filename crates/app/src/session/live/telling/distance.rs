@@ -10,7 +10,7 @@ use flotilla_text::i18n::catalogue;
 use crate::in_effect::{FAR, InEffect, move_far_away};
 
 catalogue! {
-    pub(super) enum DistanceNews {
+    pub(crate) enum DistanceNews {
         Far(server: NodeId, latency: Span): "{server} is far away: each new message between it and another server takes {latency}.";
         Back(server: NodeId, others: Several): "The links between {server} and {others} use the network's settings.";
     }
@@ -18,7 +18,7 @@ catalogue! {
 
 impl DistanceNews {
     /// `None` unless the headline only repeats the last step.
-    pub(super) fn of(headline: &Narration, run: &Run) -> Option<Self> {
+    pub(crate) fn of(headline: &Narration, run: &Run) -> Option<Self> {
         let step = run.script().steps.get(run.steps_taken().checked_sub(1)?)?;
         let Verb::Link {
             links: Links::Between(subject, _),

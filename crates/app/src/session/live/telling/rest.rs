@@ -12,7 +12,7 @@ const TIMEOUT_SECONDS: f64 = 4.3;
 const SOON: Span = Span::from_millis(150);
 
 #[derive(Default)]
-pub(super) struct RestWatch {
+pub(crate) struct RestWatch {
     /// The situation after the event `seen`. Most frames have no event.
     situation: Option<Situation>,
     seen: Option<u64>,
@@ -23,19 +23,19 @@ pub(super) struct RestWatch {
 }
 
 impl RestWatch {
-    pub(super) fn observe(&mut self, run: &Run) {
+    pub(crate) fn observe(&mut self, run: &Run) {
         let event = run.world().events();
         if self.seen.replace(event) != Some(event) {
             self.situation = Situation::of(run.world());
         }
     }
 
-    pub(super) const fn situation(&self) -> Option<&Situation> {
+    pub(crate) const fn situation(&self) -> Option<&Situation> {
         self.situation.as_ref()
     }
 
     /// `true` for the headline of an election that nobody can win.
-    pub(super) fn is_repetition(&self, headline: &Narration) -> bool {
+    pub(crate) fn is_repetition(&self, headline: &Narration) -> bool {
         use WhyQuestion::*;
         self.is_hopeless()
             && matches!(
@@ -45,7 +45,7 @@ impl RestWatch {
     }
 
     /// The latest time for a frame of `wall` seconds that begins at `from`, both in µs. The timers run out evenly.
-    pub(super) fn limit(&mut self, run: &Run, from: f64, wall: f64) -> f64 {
+    pub(crate) fn limit(&mut self, run: &Run, from: f64, wall: f64) -> f64 {
         if self.timeout.take().is_some_and(|at| at.0 as f64 <= from) {
             self.seconds_left = TIMEOUT_SECONDS;
         }
@@ -62,13 +62,13 @@ impl RestWatch {
         }
     }
 
-    pub(super) fn is_hopeless(&self) -> bool {
+    pub(crate) fn is_hopeless(&self) -> bool {
         self.situation().is_some_and(Situation::is_hopeless)
     }
 }
 
 /// `false` if news would replace the headline of a working cluster before anybody has taken it in.
-pub(super) fn lasts(situation: &Situation, run: &Run) -> bool {
+pub(crate) fn lasts(situation: &Situation, run: &Run) -> bool {
     let mut scout = run.clone();
     scout.run_to(run.world().now() + SOON);
     situation.is_hopeless() || scout.narration().event == run.narration().event

@@ -15,7 +15,7 @@ const MISMATCH_SECONDS: f64 = 1.0;
 const TOTAL_SECONDS: f64 = 12.0;
 
 /// The kind that a headline speaks of.
-pub(super) fn told_in(headline: &Narration) -> Option<TurningPoint> {
+pub(crate) fn told_in(headline: &Narration) -> Option<TurningPoint> {
     match headline.question {
         _ if headline.sentence.is_violation() => Some(TurningPoint::Violation),
         _ if headline.sentence.is_win() => Some(TurningPoint::Win),
@@ -29,7 +29,7 @@ pub(super) fn told_in(headline: &Narration) -> Option<TurningPoint> {
 
 /// The waits since the last action.
 #[derive(Default)]
-pub(super) struct PastWaits(Vec<PastWait>);
+pub(crate) struct PastWaits(Vec<PastWait>);
 
 struct PastWait {
     kind: TurningPoint,
@@ -41,12 +41,12 @@ struct PastWait {
 
 impl PastWaits {
     /// Forgets the waits after this moment, so that they come again.
-    pub(super) fn rewind(&mut self, run: &Run) {
+    pub(crate) fn rewind(&mut self, run: &Run) {
         self.0.retain(|wait| wait.event <= run.world().events());
     }
 
     /// `true` if time may stand at the run's last event. The other kinds leave time for the first overwrite.
-    pub(super) fn allows(&self, kind: TurningPoint, run: &Run) -> bool {
+    pub(crate) fn allows(&self, kind: TurningPoint, run: &Run) -> bool {
         let reserved = if self.has_stood(TurningPoint::Overwrite, run) {
             0.0
         } else {
@@ -59,12 +59,12 @@ impl PastWaits {
                 || self.seconds_left(run) >= USUAL_SECONDS + reserved)
     }
 
-    pub(super) fn has_stood(&self, kind: TurningPoint, run: &Run) -> bool {
+    pub(crate) fn has_stood(&self, kind: TurningPoint, run: &Run) -> bool {
         self.since_action(run).any(|wait| wait.kind == kind)
     }
 
     /// Notes a wait at the run's last event, and returns its wall seconds.
-    pub(super) fn begin(&mut self, kind: TurningPoint, run: &Run) -> f64 {
+    pub(crate) fn begin(&mut self, kind: TurningPoint, run: &Run) -> f64 {
         let seconds = match kind {
             TurningPoint::Overwrite => self
                 .seconds_left(run)

@@ -227,6 +227,7 @@ claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
         at.is_operation(&write, |record| record.number == request && record.outcome == Outcome::Pending && record.asked_of == Some(server)),
         at.server(server).request_wait(|waiting| World::operation_of(waiting) == request).is_none(),
     ],
+    TimeoutChosen(server, lasts) => [at.server(server).election_timer().is_some_and(|timer| timer.length() == lasts)],
     FindsDown(client, server, request) => [lab_clients::is_of(at, client, request), lab_clients::found_down(at, server, request)],
     CannotConnect(client, server, request) => [lab_clients::is_of(at, client, request), lab_clients::was_cut_off(at, server, request)],
     LeavesSilent(client, server, request) => [lab_clients::is_of(at, client, request), lab_clients::has_asked(at, server, request)],

@@ -1,11 +1,11 @@
 //! The claims of each cause.
 
-use flotilla_raft::{Policy, Rule};
+use flotilla_raft::{NodeId, Policy, Rule};
 use flotilla_simulator::explain::answer::Cause;
 use flotilla_simulator::explain::observed::Initiator;
 use flotilla_simulator::explain::wording::CauseNote;
 use flotilla_simulator::scenario::Run;
-use flotilla_simulator::sim::{Happening, OperationStep, ReadMode, Server, World};
+use flotilla_simulator::sim::{AddedEvent, Happening, OperationStep, ReadMode, Server, World};
 
 use super::claims::{Finding, claims_of};
 use super::history::{Truth, now};
@@ -46,7 +46,9 @@ claims_of!(CauseNote, CAUSES, fn note(at) {
     ManualTimeouts => [now!(at, Happening::ManualTimeouts(true))],
 
     TimedOut(server) => [now!(at, Happening::ElectionTimeout(id) if id == server)],
-    LuckyTimer(server) => [now!(at, Happening::ElectionTimeout(id) if id == server) && step_of(at, at.world.events()).is_none()],
+    LuckyTimer(server) => [now!(at, Happening::ElectionTimeout(id) if id == server) && step_of(at, at.world.events()).is_none()
+        && !was_chosen(at, server)],
+    TimeoutChosen(server, lasts) => [at.world.added_events() == [AddedEvent::TimeoutChosen(server, lasts)]],
     Campaigned(server, wanted) => [now!(at, Happening::Rule(id, Rule::StartElection { term } | Rule::StartPreVote { campaign_term: term }) if (id, term) == (server, wanted) || !at.has_rafts_rules())],
     Voted(voter, candidate) => [now!(at, Happening::Rule(id, Rule::GrantVote { to, .. }) if (id, to) == (voter, candidate))],
     LeftRaft(_) => [differs_from_raft(at)],
@@ -70,6 +72,17 @@ claims_of!(CauseNote, CAUSES, fn note(at) {
     ChangedRules(rules) => [!rules.is_correct() && rules.changes().all(|change| at.has_change(change))],
     StartingLogs => [!at.world.config().start.is_empty()],
 });
+
+/// `true` if a step has set the length of the timeout that has just ended.
+fn was_chosen(at: &Truth<'_>, server: NodeId) -> bool {
+    let before = at.worlds[..at.world.events() as usize].iter().rev();
+    let timer = |world: &World| world.server(server)?.election_timer();
+    let ended = timer(&at.worlds[at.world.events() as usize - 1].0);
+    before
+        .take_while(|(world, _)| timer(world) == ended)
+        .flat_map(|(world, _)| world.added_events())
+        .any(|event| matches!(*event, AddedEvent::TimeoutChosen(id, _) if id == server))
+}
 
 fn differs_from_raft(at: &Truth<'_>) -> bool {
     let mut scenario = at.run.scenario().clone();

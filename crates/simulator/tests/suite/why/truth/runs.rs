@@ -49,6 +49,7 @@ const RARE_STATES: &[&str] = &[
      proxy = { detect_down = true, retries = 1 }",
     "{ at = '1s', link = { from = 'S1', to = 'S3', loss = 1.0 } }]\nraft = { pre_vote = true }",
     "]\nraft = { heartbeat = '400ms' }",
+    "{ at = '1s', crash = 'S1' }, { at = '1020ms', timer = { node = 'S2', lasts = '100ms' } }, { timer = { node = 'S3', lasts = '100ms' } }]",
     "{ at = '1s', cut = { from = ['S2', 'S3'], to = 'S1' } }, { remove = 'S1' }, { get = { key = 'x', node = 'S1' } },
      { at = '1500ms', crash = 'S2' }, { timeout = 'S3' }, { at = '2s', crash = 'S1' }, { restart = 'S1' }]",
     "{ at = '1s', node = { id = 'S3', disk_hangs = true } }, { put = { key = 'x', value = '1' } },

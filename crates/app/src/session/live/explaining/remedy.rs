@@ -1,0 +1,28 @@
+//! Chooses the one action that the headline offers.
+
+use crate::session::live::open_run::OpenRun;
+use crate::session::live::telling::remedy::Remedy;
+
+impl OpenRun {
+    /// Before the script's last step, an action would start a branch, so none is offered.
+    pub(crate) fn remedy(&self) -> Option<Remedy> {
+        let stated = self.stated_situation()?;
+        if self.run().steps_taken() < self.run().script().steps.len() {
+            return None;
+        }
+        let Some(leader) = stated.situation.leader() else {
+            return stated.remedy;
+        };
+
+        let world = self.run().world();
+        let clients = self.client_views()?;
+        let chosen = clients.iter().find(|client| client.is_chosen)?;
+        let reaches = |beside| world.connects(beside, leader);
+        let other = clients.iter().find(|client| reaches(client.beside));
+        (!reaches(chosen.beside)).then(|| {
+            other.map_or(Remedy::Heal, |other| {
+                Remedy::WriteAs(other.beside, other.letter)
+            })
+        })
+    }
+}

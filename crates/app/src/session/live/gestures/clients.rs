@@ -1,0 +1,141 @@
+//! Decides from which of the lab's clients the form sends, and which clients the page shows.
+
+use flotilla_raft::NodeId;
+use flotilla_simulator::scenario::{AddedStep, NodeSelector, Run, StepKind, Verb};
+use flotilla_simulator::sim::World;
+
+use crate::session::live::open_run::OpenRun;
+use crate::session::live::parts::client_choice::ClientChoice;
+use crate::session::view::{CLIENTS_MAX, ClientView};
+
+impl OpenRun {
+    /// `true` if the form sends from clients in the network. Homework is graded by its own verbs, so it keeps them.
+    pub(crate) fn has_lab_clients(&self) -> bool {
+        let run = self.run();
+        self.is_free()
+            && self.origin.figure.is_none()
+            && !run.script().has_homework()
+            && (self.controls.places_clients || uses_lab_clients(run))
+    }
+
+    /// The place of the form's client. `None` while there is no client.
+    fn chosen_client(&self) -> Option<NodeId> {
+        let world = self.run().world();
+        if let Some(ClientChoice { beside, is_new }) = self.client_choice
+            && world.server(beside).is_some()
+            && (is_new || world.client_beside(beside).is_some())
+        {
+            return Some(beside);
+        }
+
+        let first = world.lab_clients().next()?;
+        let last = last_sender(self.run()).and_then(|beside| world.client_beside(beside));
+        Some(last.unwrap_or(first).beside)
+    }
+
+    pub(crate) fn choose_client(&mut self, beside: NodeId) {
+        let is_new = self.run().world().client_beside(beside).is_none();
+        self.client_choice = Some(ClientChoice { beside, is_new });
+    }
+
+    /// Lets the form's client send a request that names no server.
+    pub(crate) fn with_client(&self, verb: Verb) -> Verb {
+        let first = self.run().world().first_client_place();
+        match (verb, self.chosen_client().or(first)) {
+            (
+                Verb::Request {
+                    operation,
+                    node: None,
+                },
+                Some(beside),
+            ) if self.has_lab_clients() => AddedStep::Request {
+                beside: beside.into(),
+                operation,
+            }
+            .into(),
+            (verb, _) => verb,
+        }
+    }
+
+    /// After the user's partition or isolation, the form takes a client on the leader's side.
+    pub(crate) fn follow_action(&mut self, verb: &Verb) {
+        let Some(mut beside) = self.chosen_client() else {
+            return;
+        };
+
+        let world = self.run().world();
+        if matches!(verb, Verb::Partition(_) | Verb::Isolate(_))
+            && let Some(leader) = world.leader()
+            && !world.connects(beside, leader)
+            && let Some(other) = world
+                .lab_clients()
+                .find(|client| world.connects(client.beside, leader))
+        {
+            beside = other.beside;
+        }
+        self.choose_client(beside);
+    }
+
+    /// `None` where the page shows all clients as one, which reaches every server.
+    pub(crate) fn client_views(&self) -> Option<Vec<ClientView>> {
+        if self.has_lab_clients() {
+            Some(views(self.run().world(), self.chosen_client()))
+        } else {
+            watched(self.run())
+        }
+    }
+}
+
+/// The clients of a run that has no form.
+pub(crate) fn watched(run: &Run) -> Option<Vec<ClientView>> {
+    uses_lab_clients(run).then(|| views(run.world(), None))
+}
+
+fn uses_lab_clients(run: &Run) -> bool {
+    run.script()
+        .steps
+        .iter()
+        .any(|step| step.verb.is_client_step())
+}
+
+/// The place of the script's last request. It does not depend on the playhead, so playing never switches the form.
+fn last_sender(run: &Run) -> Option<NodeId> {
+    let mut steps = run.script().steps.iter().rev();
+    steps.find_map(|step| match step.verb.kind() {
+        StepKind::Added(AddedStep::Request {
+            beside: NodeSelector::Node(beside),
+            ..
+        }) => Some(beside),
+        StepKind::Added(_) | StepKind::Released(_) => None,
+    })
+}
+
+/// In the order of their letters. If there are too many, those of other sides or with open requests go first.
+fn views(world: &World, chosen: Option<NodeId>) -> Vec<ClientView> {
+    let mut places = Vec::from_iter(chosen);
+    while places.len() < CLIENTS_MAX {
+        let others = world
+            .lab_clients()
+            .filter(|client| !places.contains(&client.beside));
+        let next = others.min_by_key(|client| {
+            let shares_side = places
+                .iter()
+                .any(|&place| world.connects(place, client.beside));
+            (shares_side, client.open_requests().next().is_none())
+        });
+        match next {
+            Some(client) => places.push(client.beside),
+            None => break,
+        }
+    }
+
+    places.sort_by_key(|&beside| world.letter_beside(beside));
+    let views = places.into_iter().map(|beside| ClientView {
+        beside,
+        letter: world.letter_beside(beside),
+        belief: world.client_beside(beside).and_then(|client| client.belief),
+        is_chosen: chosen == Some(beside),
+        loses_reply: world.loses_next_reply(beside),
+    });
+    views.collect()
+}

@@ -1,0 +1,40 @@
+//! Stops time in a page that is left alone, so that it does not use the processor for ever.
+
+use crate::session::live::open_run::OpenRun;
+use crate::session::view::Remark;
+
+/// Wall seconds without input and with nothing but heartbeats or hopeless elections, after which time stops.
+const IDLE_SECONDS: f64 = 120.0;
+
+#[derive(Default)]
+pub(crate) struct IdleWatch {
+    /// Wall seconds since the last input or news.
+    pub(crate) seconds: f64,
+    /// The event of the last headline.
+    headline: u64,
+    /// `true` from a script's call of `window.flotilla` until time stands.
+    pub(crate) is_scripted: bool,
+}
+
+impl IdleWatch {
+    /// Counts `wall` seconds of playing.
+    pub(crate) fn count(&mut self, open: &mut OpenRun, wall: f64) {
+        let run = open.run();
+        let world = run.world();
+        let headline = run.narration().event;
+        let has_news = std::mem::replace(&mut self.headline, headline) != headline;
+        let is_busy = world.expects_reply() || world.under_load() || world.in_chaos();
+        let has_plans = open.player.cue().is_some() || run.steps_taken() < run.script().steps.len();
+        let is_shown = open.presenting.is_shown() || open.origin.recorded.is_some();
+        if (has_news || is_busy) && !open.is_hopeless() || has_plans || is_shown || self.is_scripted
+        {
+            self.seconds = 0.0;
+            return;
+        }
+        self.seconds += wall;
+        if self.seconds >= IDLE_SECONDS {
+            open.player.halt();
+            open.say(Remark::LeftAlone);
+        }
+    }
+}

@@ -1,0 +1,711 @@
+//! The [`Session`], through which the page reads and changes a run, and the state that outlives one run.
+
+mod decisions;
+mod figures;
+pub(crate) mod frame_request;
+mod idle;
+pub(crate) mod lecturing;
+mod pictured_logs;
+mod previous_run;
+mod renders;
+mod state;
+#[cfg(test)]
+mod tests;
+mod time;
+mod twin;
+
+use std::cell::{Ref, RefCell, RefMut};
+use std::rc::Rc;
+use std::sync::Arc;
+
+use crate::session::live::open_run::OpenRun;
+use crate::session::live::pace::player::PlayState;
+use crate::session::live::parts::asking::AskedQuestion;
+use crate::session::live::parts::presenting::Presenting;
+use crate::session::live::telling::ButtonAttention;
+use flotilla_exam::Logs;
+use flotilla_raft::Time;
+use flotilla_rules::answer_with_rules;
+use flotilla_simulator::check::Suspects;
+use flotilla_simulator::explain::answer::Reasoning;
+use flotilla_simulator::explain::narration::{Narration, RunStory};
+use flotilla_simulator::explain::state::{Subject, Why};
+use flotilla_simulator::scenario::lesson::PictureParts;
+use flotilla_simulator::scenario::{LIVE_TITLE, Report, Run, Scenario, Verb};
+use flotilla_simulator::sim::Config;
+use flotilla_simulator::sim::obstacle::Obstacle;
+use flotilla_timeline::share::AUTOMATIC;
+use flotilla_timeline::share::{Lecture, Presentation, SharedRun};
+use flotilla_timeline::{Moment, Timeline};
+use frame_request::FrameRequest;
+use lecturing::LectureView;
+use state::SessionState;
+use twin::Twin;
+
+use crate::by_address::ByAddress;
+use crate::host::Clock;
+use crate::session::act::Act;
+use crate::session::controls::{Controls, StopSource};
+use crate::session::live::explaining::card;
+use crate::session::live::views::card_scene;
+use crate::session::live::views::scene;
+use crate::session::live::views::suspects;
+use crate::session::live::views::variables;
+use crate::session::live::world_views::flights;
+use crate::session::names::ServerNames;
+use crate::session::selection::Selection;
+use crate::session::view::{
+    EventLog, FlightView, Inspected, MetricsView, Remark, Scene, Spotlight, TimeView,
+    VariableColumn, View,
+};
+use crate::session::{RunId, RunView};
+
+/// A handle to a run. Clones share one session.
+#[derive(Clone)]
+pub struct Session {
+    state: Rc<RefCell<SessionState>>,
+}
+
+impl PartialEq for Session {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.state, &other.state)
+    }
+}
+
+impl Session {
+    /// Begins with a fresh, running cluster.
+    pub fn new(clock: Clock) -> Self {
+        Self::with_controls(clock, Controls::lab())
+    }
+
+    pub fn of_free_lab(clock: Clock) -> Self {
+        Self::with_controls(clock, Controls::free_lab())
+    }
+
+    /// A session whose runs the user can watch, but not change.
+    pub(crate) fn for_watching(clock: Clock) -> Self {
+        Self::with_controls(clock, Controls::watching(StopSource::Hops))
+    }
+
+    pub(crate) fn with_controls(clock: Clock, controls: Controls) -> Self {
+        Self {
+            state: Rc::new(RefCell::new(SessionState::new(clock, controls))),
+        }
+    }
+
+    fn shown(&self) -> Ref<'_, OpenRun> {
+        Ref::map(self.state.borrow(), |state| &state.shown)
+    }
+
+    fn shown_mut(&self) -> RefMut<'_, OpenRun> {
+        RefMut::map(self.state.borrow_mut(), |state| &mut state.shown)
+    }
+
+    /// Lends the state for a change that the next frame must show.
+    fn touch(&self) -> RefMut<'_, SessionState> {
+        let mut state = self.state.borrow_mut();
+        (state.clock().wake)();
+        state.renders.is_touched = true;
+        state
+    }
+
+    /// Lets another session follow this one's playhead. The twin needs neither acts nor ticks of its own.
+    pub fn set_twin(&self, twin: Option<Self>) {
+        self.touch().twin = twin.map(Twin::new);
+    }
+
+    pub fn twin(&self) -> Option<Self> {
+        Some(self.state.borrow().twin.as_ref()?.session.clone())
+    }
+
+    /// Keeps *Undo* from removing the first `count` steps, which somebody else has prepared.
+    pub fn protect_steps(&self, count: usize) {
+        let shown = &mut *self.shown_mut();
+        shown.history.protect(shown.playhead.branch(), count);
+    }
+
+    /// Returns the JSON report that the command line would print for this moment.
+    pub fn report(&self) -> String {
+        Report::of(self.shown().run(), None).to_json()
+    }
+
+    /// Shows a copy of another session's run. The user can go back to the run that it replaces.
+    pub(crate) fn copy_from(&self, other: &Self) {
+        let copy = other.shown().copy(self.state.borrow().controls.clone());
+        let run = copy.run();
+        let has_script = other.is_card() && run.steps_taken() < run.script().steps.len();
+        let mut state = self.touch();
+        state.put(copy, true);
+        state.shown.say(if has_script {
+            Remark::LessonGoesOn
+        } else {
+            Remark::Copied
+        });
+    }
+
+    /// Shows a copy of this run's variant from *What if…*. *Undo* can remove the same actions as before.
+    pub(crate) fn continue_with(&self, variant: &Self) {
+        let is_guest = self.is_guest();
+        let prepared = variant.timeline(|variant| {
+            let shown = self.shown();
+            shown
+                .history
+                .prepared_steps_in(variant.branch(), shown.timeline().branch())
+        });
+
+        self.copy_from(variant);
+        self.mark_restored(is_guest);
+        self.protect_steps(prepared);
+    }
+
+    /// `true` for a run from a link or another place, until the user changes it.
+    pub(crate) fn is_guest(&self) -> bool {
+        self.shown().origin.is_guest
+    }
+
+    /// Says whose the run is that the browser had remembered.
+    pub(crate) fn mark_restored(&self, is_guest: bool) {
+        let mut shown = self.shown_mut();
+        shown.origin.is_guest = is_guest;
+        shown.remark = None;
+    }
+
+    /// The settings of the run to which [`Act::LastRun`] leads.
+    pub(crate) fn other_config(&self) -> Option<Rc<Config>> {
+        Some(self.state.borrow().other.as_ref()?.config.clone())
+    }
+
+    pub fn selected(&self) -> Option<Selection> {
+        self.shown().selected
+    }
+
+    pub(crate) fn select(&self, selection: Option<Selection>) {
+        self.touch().shown.selected = selection;
+    }
+
+    /// Runs to `until` or the end of the scenario, whichever comes first, within this call.
+    pub fn run_until(&self, until: Time) {
+        let mut state = self.touch();
+        state.arrive();
+        state.shown.teller.release();
+        state.shown.analyses.asking.stay();
+        state.shown.run_until(until);
+        state.arrive();
+    }
+
+    /// Shows the moment of a link within this call. Undo does not lead to the run that it replaces.
+    pub(crate) fn start_at(&self, shared: &SharedRun) -> Result<(), Obstacle> {
+        let mut state = self.touch();
+        let new = state.open_link(shared)?;
+        state.replace(new);
+        state.other = None;
+        state.arrive();
+        Ok(())
+    }
+
+    /// Pauses. A step that is playing ends first, so the moment does not depend on quick fingers.
+    pub(crate) fn stand_still(&self) {
+        let mut state = self.touch();
+        state.arrive();
+        state.shown.finish_step();
+        state.shown.player.halt();
+    }
+
+    /// Plays on. Unlike [`Act::Play`], it keeps a remark about the last action.
+    pub(crate) fn resume(&self) {
+        let shown = &mut self.touch().shown;
+        shown
+            .remark
+            .take_if(|remark| **remark == Remark::WaitsForPlay);
+        shown.play();
+    }
+
+    /// Moves the playhead forward or back within this call.
+    pub fn seek(&self, at: Time) {
+        let mut state = self.touch();
+        // A move in time cannot fail.
+        let _ = state.act(Act::Seek(at));
+        state.arrive();
+    }
+
+    /// The scene for a picture that has no table beside it.
+    pub fn scene_with_decision(&self) -> Scene {
+        let mut scene = self.scene(None);
+        scene.decision = self.decision_mark();
+        scene
+    }
+
+    pub fn view(&self) -> View {
+        let shown = &mut *self.shown_mut();
+        let in_turns = shown.player.is_moving() && shown.wait().is_none() && !shown.is_calm();
+        let narration = shown.headline();
+        let clients = shown.client_views();
+
+        let run = shown.playhead.timeline.run();
+        let watch = &mut shown.playhead.watch;
+        let mut view = watch.views.view(run, clients, watch.log.end(), in_turns);
+        view.narration = narration;
+        view.featured = watch.views.featured.entries(&view, run);
+        view.remedy = shown.remedy();
+        scene::follow_headline(&mut view, shown);
+        card_scene::keep_answer_out_of_logs(&mut view, shown);
+        view
+    }
+
+    /// The story up to the playhead.
+    pub fn story(&self) -> RunStory {
+        self.shown().run().narration().story.clone()
+    }
+
+    /// Keeps the `shown` headline until [`Self::let_go_of_headline`], an action or a turning point. The run goes on meanwhile.
+    pub fn hold_headline(&self, attention: ButtonAttention, shown: &Narration) {
+        self.shown_mut().teller.hold(attention, shown);
+    }
+
+    pub fn let_go_of_headline(&self, attention: ButtonAttention) {
+        self.touch().shown.teller.let_go(attention);
+    }
+
+    /// `true` from a press of *Why?* until the next action.
+    pub(crate) fn has_question(&self) -> bool {
+        let shown = &mut *self.shown_mut();
+        let asking = &mut shown.analyses.asking;
+        asking.follow(&shown.playhead.timeline);
+        asking.has_question()
+    }
+
+    /// The answer to the question that the user has asked, or else to that of the headline.
+    pub fn answer(&self, headline: &Narration) -> Option<(AskedQuestion, Rc<Reasoning>)> {
+        let shown = &mut *self.shown_mut();
+        shown
+            .analyses
+            .asking
+            .answer(&shown.playhead.timeline, headline)
+    }
+
+    /// `true` if the user has asked a question or selected something.
+    pub fn is_explaining(&self) -> bool {
+        let shown = self.shown();
+        shown.selected.is_some() || shown.analyses.asking.has_question()
+    }
+
+    pub(crate) fn explains_either_run(&self) -> bool {
+        self.is_explaining() || self.twin().is_some_and(|twin| twin.is_explaining())
+    }
+
+    /// `true` while closing the answer would return to the moment at which the user asked.
+    pub(crate) fn is_on_excursion(&self) -> bool {
+        self.shown().analyses.asking.excursion_start().is_some()
+    }
+
+    /// The time to which [`WhyAct::Return`] leads.
+    pub fn visit_start(&self) -> Option<Time> {
+        let shown = &mut *self.shown_mut();
+        shown.analyses.asking.home(&shown.playhead.timeline)
+    }
+
+    pub fn run(&self) -> RunView {
+        let state = self.state.borrow();
+        let OpenRun { origin, player, .. } = &state.shown;
+        let world = state.shown.run().world();
+        RunView {
+            id: origin.id,
+            playing: player.is_moving(),
+            is_stepping: player.is_stepping(),
+            is_at_single_event: !player.is_moving() && !state.shown.timeline().is_resting(),
+            is_at_last_stop: state.shown.is_at_last_stop(),
+            needs_time: state.shown.needs_time(),
+            has_manual_timeouts: world.has_manual_timeouts(),
+            has_auto_retry: world.has_auto_retry(),
+            speed: Some(player.pace.speed()).filter(|&speed| speed != AUTOMATIC),
+            wait: state.shown.wait(),
+            reached: player.pace.shortfall(),
+            network: world.network(),
+            under_load: world.under_load(),
+            in_chaos: world.in_chaos(),
+            read_from: world.proxy().reads,
+            config: origin.config.clone(),
+            seed: world.seed(),
+            is_trace: origin.recorded.is_some(),
+            recorded: origin.recorded.clone(),
+            has_last: state.other.is_some(),
+            is_watched: !state.controls.allows_changes() || origin.recorded.is_some(),
+        }
+    }
+
+    pub fn names(&self) -> ServerNames {
+        self.shown().origin.names()
+    }
+
+    /// Calls the servers as the question does, until another run opens.
+    pub(crate) fn take_names(&self, logs: &Logs) {
+        self.shown_mut().origin.question = Some(Rc::new(logs.clone()));
+    }
+
+    pub fn suspects(&self) -> Suspects {
+        suspects::suspects(&self.shown())
+    }
+
+    pub fn spotlight(&self) -> Spotlight {
+        card::spotlight(&self.shown())
+    }
+
+    /// Changes with every jump in time.
+    pub fn take(&self) -> ByAddress<()> {
+        ByAddress::new(&self.shown().playhead.watch.take)
+    }
+
+    /// The parts of the picture that the open card leaves out.
+    pub fn hidden(&self) -> PictureParts {
+        self.shown()
+            .card()
+            .map_or(PictureParts::NONE, |card| card.picture.hidden)
+    }
+
+    pub fn marks_conflicts(&self) -> bool {
+        let shown = self.shown();
+        card::marks_conflicts(&shown) && !shown.card().is_some_and(|card| card.introduces_question)
+    }
+
+    /// `true` in a task in which *Crash the leader* would lead the reader astray.
+    pub fn spares_leader(&self) -> bool {
+        self.shown().card().is_some_and(|card| card.spares_leader)
+    }
+
+    /// `indices` adds the indices of Figure 2, whatever is selected.
+    pub fn variables(&self, indices: bool) -> Vec<VariableColumn> {
+        variables::variables(&self.shown(), indices)
+    }
+
+    /// Returns `true` while the run belongs to a lesson's card.
+    pub fn is_card(&self) -> bool {
+        self.shown().card().is_some()
+    }
+
+    /// `true` if the form sends from clients in the network.
+    pub fn has_lab_clients(&self) -> bool {
+        self.shown().has_lab_clients()
+    }
+
+    pub fn is_challenge(&self) -> bool {
+        self.shown()
+            .card()
+            .is_some_and(|card| card.challenge.is_some())
+    }
+
+    /// `true` while the reader can act on a challenge.
+    pub fn is_solving(&self) -> bool {
+        let shown = self.shown();
+        let controls = &shown.controls;
+        controls.ends_at_goal && controls.allows_changes() && !controls.is_over(shown.run())
+    }
+
+    pub fn has_reached_goal(&self) -> bool {
+        self.timeline(|timeline| timeline.run().reached_goal().is_some())
+    }
+
+    /// The script as it was before the last *Undo*, while *Redo* can bring it back.
+    pub(crate) fn script_before_undo(&self) -> Option<Arc<Scenario>> {
+        Some(self.shown().history.redoable()?.script().clone())
+    }
+
+    pub fn time(&self) -> TimeView {
+        time::time(&self.state.borrow())
+    }
+
+    pub fn caption(&self) -> Option<String> {
+        let shown = self.shown();
+        shown
+            .presenting
+            .caption(shown.position())
+            .map(str::to_owned)
+    }
+
+    /// `true` if an audience sees something else than the lecturer has prepared.
+    pub fn has_left_prepared_run(&self) -> bool {
+        self.state.borrow().has_left_prepared_run()
+    }
+
+    pub fn presenting(&self) -> Presenting {
+        self.shown().presenting.clone()
+    }
+
+    /// The lecture with all changes to its shown run. It may have no runs.
+    pub fn lecture(&self) -> Lecture {
+        let state = &mut *self.state.borrow_mut();
+        state.lecturing.lecture(&state.shown)
+    }
+
+    pub fn lecture_view(&self) -> LectureView {
+        self.state.borrow().lecturing.view(&self.shown())
+    }
+
+    pub fn place_in_lecture(&self) -> Option<usize> {
+        self.state.borrow().lecturing.place()
+    }
+
+    pub fn moment(&self) -> Moment {
+        self.shown().timeline().moment()
+    }
+
+    /// Returns a scenario that reproduces the shown branch up to its end.
+    pub fn script(&self) -> Scenario {
+        self.shown().timeline().branch().saved()
+    }
+
+    /// The run's presentation, or else an empty one with the run's title.
+    pub fn presentation(&self) -> Presentation {
+        match self.presenting().of {
+            Some(of) => Rc::unwrap_or_clone(of),
+            None => {
+                let title = self.timeline(|timeline| timeline.run().script().title.clone());
+                let title = if title == LIVE_TITLE {
+                    String::new()
+                } else {
+                    title
+                };
+                Presentation {
+                    title,
+                    ..Presentation::default()
+                }
+            }
+        }
+    }
+
+    /// Returns `true` if the user has acted on the run or made it a presentation.
+    pub fn has_acted(&self) -> bool {
+        self.shown().has_acted()
+    }
+
+    /// Returns `true` if the user has acted on a lesson with homework.
+    pub fn has_homework(&self) -> bool {
+        self.has_acted() && self.shown().run().script().has_homework()
+    }
+
+    /// Returns the whole run and the playhead in the form that a link holds.
+    pub fn shared(&self) -> SharedRun {
+        self.shown().shared()
+    }
+
+    /// Like [`Self::shared`], but at the user's own moment while *Why?* shows another one.
+    pub(crate) fn remembered(&self) -> SharedRun {
+        let asked_at = self.shown().analyses.asking.excursion_start();
+        let Moment { tick, at } = asked_at.unwrap_or_else(|| self.moment());
+        SharedRun {
+            tick,
+            at,
+            ..self.shared()
+        }
+    }
+
+    /// Returns the shown branch at its start, and the playhead.
+    pub fn replay(&self) -> (Run, Moment) {
+        self.timeline(|timeline| (timeline.start(), timeline.moment()))
+    }
+
+    /// The answer to a click on something, as it is at the playhead.
+    pub fn answer_click(&self, subject: Subject) -> Reasoning {
+        answer_with_rules(self.shown().run(), subject)
+    }
+
+    /// Returns `None` if the subject does not exist at the playhead.
+    pub fn why(&self, subject: Subject) -> Option<Why> {
+        self.shown().run().why(subject)
+    }
+
+    /// Facts that need a replay arrive in later frames; see [`Self::found`].
+    pub fn inspect(&self, subject: Subject) -> Inspected {
+        let OpenRun {
+            playhead,
+            player,
+            analyses,
+            ..
+        } = &mut *self.shown_mut();
+        let stands = !player.is_moving() && !playhead.timeline.is_under_way();
+        let inspected =
+            analyses
+                .inspecting
+                .inspect(&playhead.timeline, subject, stands, playhead.clock);
+        if analyses.inspecting.asked {
+            (playhead.clock.wake)();
+        }
+        inspected
+    }
+
+    /// Increases whenever more is found about the inspected subject.
+    pub fn found(&self) -> u32 {
+        self.shown().analyses.inspecting.found
+    }
+
+    pub fn run_id(&self) -> RunId {
+        self.shown().origin.id
+    }
+
+    /// Each run has an event log of its own.
+    pub fn events(&self) -> Rc<dyn EventLog> {
+        self.shown().playhead.watch.log.clone()
+    }
+
+    /// Lends the timeline to views that replay a stretch of it.
+    pub fn timeline<R>(&self, look: impl FnOnce(&Timeline) -> R) -> R {
+        look(self.shown().timeline())
+    }
+
+    /// Returns the simulated time in µs. It advances smoothly between events.
+    pub fn now(&self) -> f64 {
+        self.shown().playhead.drawn()
+    }
+
+    /// Like [`Self::now`], but in a calm cluster it advances only a few times a second.
+    pub fn clock(&self) -> f64 {
+        if self.is_playing() {
+            self.state.borrow().renders.clock_time
+        } else {
+            self.now()
+        }
+    }
+
+    /// The stop to which *Step* is playing, or else the playhead.
+    pub(crate) fn destination(&self) -> Moment {
+        match self.shown().player.state() {
+            PlayState::Stepping { stop, .. } => stop,
+            PlayState::Standing | PlayState::Playing => self.moment(),
+        }
+    }
+
+    /// Returns the moment for the stage. `before` is the last scene, whose snapshots are reused.
+    pub fn scene(&self, before: Option<&Scene>) -> Scene {
+        let shown = &mut *self.shown_mut();
+        let mut scene = scene::scene(shown, before);
+        if scene.is_lab
+            && let Some(decision) = shown.decision_at_rest()
+        {
+            scene.arrived = flights::arrived(&decision, shown.run().world());
+        }
+        if let Some((winner, voters)) = shown.winning_votes() {
+            let servers = scene.servers.iter_mut();
+            for voter in servers.filter(|server| voters.contains(server.node.id)) {
+                voter.vote = Some(winner);
+                voter.has_counted_vote = true;
+            }
+        }
+        scene
+    }
+
+    pub fn is_playing(&self) -> bool {
+        self.shown().player.is_moving()
+    }
+
+    pub fn flights(&self) -> Vec<FlightView> {
+        flights::all(self.shown().run().world())
+    }
+
+    /// `false` if the run is only for watching, or the open card of a lesson forbids the verb.
+    pub fn allows(&self, verb: &Verb) -> bool {
+        let shown = self.shown();
+        shown.controls.admit(verb.clone(), shown.run()).is_ok()
+    }
+
+    /// Returns the reason why the verb is impossible now, if there is one.
+    pub fn obstacle(&self, verb: &Verb) -> Option<Obstacle> {
+        self.shown().run().check(verb).err()
+    }
+
+    pub fn metrics(&self) -> Rc<MetricsView> {
+        let axis = self.time().axis();
+        let state = &mut *self.state.borrow_mut();
+        let OpenRun {
+            playhead,
+            player,
+            analyses,
+            ..
+        } = &mut state.shown;
+
+        let (view, more) = analyses.metrics.view(
+            &playhead.timeline,
+            axis,
+            player.is_moving(),
+            (playhead.clock.millis)(),
+        );
+        if more {
+            // The next frame counts the rest.
+            state.renders.is_touched = true;
+            (playhead.clock.wake)();
+        }
+        view
+    }
+
+    /// Returns the zoomed range of the metrics, or `None` for the whole branch.
+    pub fn metrics_in_view(&self) -> Option<(Time, Time)> {
+        self.shown().analyses.metrics.within
+    }
+
+    /// Zooms the metrics to a range, or to the whole branch with `None`.
+    pub fn look_at_metrics(&self, within: Option<(Time, Time)>) {
+        self.touch().shown.analyses.metrics.within = within;
+    }
+
+    /// A refused act leaves the run unchanged.
+    pub fn act(&self, act: Act) -> Result<(), Obstacle> {
+        let mut state = self.touch();
+        let run = state.shown.origin.id;
+        let branch = state.shown.playhead.branch();
+        state.act(act)?;
+
+        // Another branch may lack the selected entry, message or operation.
+        let shown = &mut state.shown;
+        if shown.origin.id == run
+            && shown.playhead.branch() != branch
+            && let Some(selection) = shown.selected
+            && selection.node().is_none()
+            && shown.run().why(selection.into()).is_none()
+        {
+            shown.selected = None;
+        }
+        Ok(())
+    }
+
+    /// Notes a sign of the user, such as a move of the pointer. Without any, an idle run stops.
+    pub fn attend(&self) {
+        self.state.borrow_mut().idle.seconds = 0.0;
+    }
+
+    /// Notes that a script plays the run, which then does not stop when it is idle.
+    pub fn leave_to_script(&self) {
+        self.state.borrow_mut().idle.is_scripted = true;
+    }
+
+    /// Lets `wall` seconds pass, at most 0.1. The page calls this in every frame, also while
+    /// paused. Returns `true` if a view has changed.
+    pub fn tick(&self, wall: f64) -> bool {
+        self.state.borrow_mut().tick(wall)
+    }
+
+    /// Returns the need for frames after a tick. A calm cluster gets few, to spare the processor.
+    pub fn next_frame(&self, has_changed: bool) -> FrameRequest {
+        let state = self.state.borrow();
+        let shown = &state.shown;
+        let twin = state.twin.as_ref();
+        let moves = shown.player.is_stepping()
+            || shown.timeline().is_under_way()
+            || twin.is_some_and(|twin| twin.lags);
+        let replays = shown.playhead.watch.lacks.is_some()
+            || shown.analyses.inspecting.asked
+            || twin.is_some_and(|twin| twin.open().analyses.inspecting.asked);
+
+        if state.renders.is_touched || moves || replays {
+            FrameRequest::Frame
+        } else if !shown.player.is_moving() {
+            // Some views show a change only in the next frame.
+            FrameRequest::frame_if(has_changed)
+        } else if shown.wait().is_some() {
+            FrameRequest::HEARTBEATS
+        } else if !shown.is_calm() || twin.is_some() {
+            FrameRequest::Frame
+        } else if shown.run().world().flights().next().is_some() {
+            FrameRequest::HEARTBEATS
+        } else {
+            FrameRequest::TIMERS
+        }
+    }
+}

@@ -1,0 +1,585 @@
+//! Hands each act and each frame to the shown run, and replaces that run by others.
+
+use std::collections::VecDeque;
+use std::rc::Rc;
+use std::sync::Arc;
+
+use flotilla_simulator::scenario::{Run, Verb};
+use flotilla_simulator::sim::Config;
+use flotilla_simulator::sim::obstacle::Obstacle;
+use flotilla_timeline::Timeline;
+use flotilla_timeline::share::{Presentation, SharedRun};
+
+use super::idle::IdleWatch;
+use super::lecturing::{LectureOpening, Lecturing};
+use super::previous_run::OtherRun;
+use super::renders::RenderSchedule;
+use super::twin::Twin;
+use crate::host::Clock;
+use crate::session::act::{Act, CardRun};
+use crate::session::controls::{Controls, StopSource};
+use crate::session::live::explaining::why;
+use crate::session::live::gestures::verbs;
+use crate::session::live::open_run::OpenRun;
+use crate::session::live::parts::asking::WhyAct;
+use crate::session::live::parts::deciding::DecisionAct;
+use crate::session::live::parts::presenting::Turn;
+use crate::session::live::playhead::JUMP_MILLIS;
+use crate::session::recorded::{RecordedRun, file_names};
+use crate::session::view::{Remark, UndoTarget};
+
+pub(crate) struct SessionState {
+    /// The place's controls for each run that it opens. A card brings its own.
+    pub(crate) controls: Controls,
+    pub(crate) shown: OpenRun,
+    pub(crate) other: Option<OtherRun>,
+    pub(crate) twin: Option<Twin>,
+    pub(crate) lecturing: Lecturing,
+    pub(crate) renders: RenderSchedule,
+    pub(crate) idle: IdleWatch,
+    /// Acts that arrived during a long jump. They apply at its destination.
+    waiting: VecDeque<Act>,
+}
+
+impl SessionState {
+    pub(crate) fn new(clock: Clock, controls: Controls) -> Self {
+        let timeline = Timeline::new(Run::live(Config::fresh(), 1));
+        let mut state = Self {
+            shown: OpenRun::new(clock, timeline, controls.clone()),
+            controls,
+            other: None,
+            twin: None,
+            lecturing: Lecturing::default(),
+            renders: RenderSchedule::default(),
+            idle: IdleWatch::default(),
+            waiting: VecDeque::new(),
+        };
+        state.shown.play();
+        state.renders.is_touched = true;
+        state
+    }
+
+    pub(crate) const fn clock(&self) -> Clock {
+        self.shown.playhead.clock
+    }
+
+    pub(crate) fn act(&mut self, act: Act) -> Result<(), Obstacle> {
+        if !matches!(
+            act,
+            Act::Why(WhyAct::Ask(_)) | Act::WhyOfTwin(WhyAct::Ask(_))
+        ) {
+            self.shown.teller.release();
+            if let Some(twin) = &self.twin {
+                twin.open().teller.release();
+            }
+        }
+
+        // A timeline refuses actions on its way to another branch. On a slow machine, a quick click would be lost.
+        let is_action = matches!(
+            act,
+            Act::Do(_) | Act::Click(_) | Act::WriteTo(_) | Act::AddServer
+        );
+        if is_action && self.shown.playhead.is_in_undo_or_redo() {
+            self.arrive();
+        }
+
+        let starts_at_playhead = match act {
+            Act::Step | Act::StepBack => !self.follows_presentation(),
+            Act::NextEvent | Act::PreviousEvent | Act::Find { .. } | Act::Undo | Act::Redo => true,
+            _ => false,
+        };
+        if starts_at_playhead && self.under_way().is_some() {
+            self.shown.player.halt();
+            self.waiting.push_back(act);
+            return Ok(());
+        }
+        if !matches!(act, Act::Halt | Act::Speed(_) | Act::Present(_)) {
+            self.waiting.clear();
+        }
+
+        self.apply(act)?;
+        self.catch_up(JUMP_MILLIS);
+        Ok(())
+    }
+
+    fn apply(&mut self, act: Act) -> Result<(), Obstacle> {
+        let was_left_alone = self.shown.remark.take().as_deref() == Some(&Remark::LeftAlone);
+        if was_left_alone && matches!(act, Act::Do(_) | Act::Click(_) | Act::AddServer) {
+            // The user never paused, and expects to see the effect.
+            self.shown.play();
+        }
+
+        if matches!(
+            act,
+            Act::Step | Act::StepBack | Act::NextEvent | Act::PreviousEvent
+        ) {
+            self.shown.analyses.asking.follow_headline();
+        }
+
+        if self.shown.player.is_stepping() {
+            match (&act, &self.shown.controls.stops) {
+                (Act::Play | Act::Halt | Act::Speed(_) | Act::ChooseClient(_), _) => {}
+                (Act::Why(WhyAct::Select(_)) | Act::WhyOfTwin(WhyAct::Select(_)), _) => {}
+                // At the stop, the message would be gone.
+                (Act::DoToMessage(..), StopSource::Hops) => self.shown.player.halt(),
+                // The user has pressed a button of the card that they see.
+                (Act::Decide(_), _) => self.shown.player.halt(),
+                // A second press must not skip the question.
+                (Act::Step, _) if self.shown.asks() => {
+                    self.shown.finish_step();
+                    return Ok(());
+                }
+                _ => self.shown.finish_step(),
+            }
+        }
+
+        self.end_excursion(&act);
+        self.dispatch(act)
+    }
+
+    /// *Why?* may show a past moment. A move in time goes on from there, but an action must not start a branch by accident.
+    fn end_excursion(&mut self, act: &Act) {
+        match act {
+            Act::Why(_)
+            | Act::Halt
+            | Act::ChooseClient(_)
+            | Act::Speed(_)
+            | Act::Decide(DecisionAct::Show(_)) => {}
+            // It returns once it has its verb.
+            Act::Click(_) => {}
+            Act::Do(_) | Act::WriteTo(_) | Act::AddServer | Act::Undo | Act::Redo | Act::Play => {
+                why::come_back(&mut self.shown)
+            }
+            _ => self.shown.analyses.asking.stay(),
+        }
+    }
+
+    fn dispatch(&mut self, act: Act) -> Result<(), Obstacle> {
+        let world = self.shown.run().world();
+        match act {
+            Act::Do(verb) => self.take_action(verb)?,
+            Act::DoToMessage(id, verb) => self.take_action(verbs::to_message(id, verb, world)?)?,
+            Act::Click(id) => {
+                // A click means what the user sees, also while *Why?* shows a past moment.
+                let verb = verbs::click(id, world);
+                why::come_back(&mut self.shown);
+                self.take_action(verb)?
+            }
+            Act::WriteTo(id) => self.take_action(verbs::write_to(id, world))?,
+            Act::ChooseClient(beside) => self.shown.choose_client(beside),
+            Act::AddServer => self.take_action(verbs::add_server(world)?)?,
+            Act::Undo if self.undo_target() == Some(UndoTarget::Run) => self.swap_runs()?,
+            Act::Redo if self.redo_target() == Some(UndoTarget::Run) => self.swap_runs()?,
+            Act::Undo => {
+                if !self.shown.undo() {
+                    self.waiting.push_front(Act::Undo);
+                }
+            }
+            Act::Redo => self.shown.redo(),
+            Act::LeaveDeadEnd => self.shown.leave_dead_end(),
+
+            Act::Why(act) => {
+                if let Some(twin) = &self.twin {
+                    why::act(&mut twin.open(), WhyAct::Close);
+                    why::act(&mut self.shown, act);
+                } else if self.shown.is_lab() {
+                    why::act_in_lab(&mut self.shown, act);
+                } else {
+                    why::act(&mut self.shown, act);
+                }
+            }
+            Act::WhyOfTwin(act) => {
+                if let Some(twin) = &self.twin {
+                    twin.ask(act, &mut self.shown);
+                }
+            }
+            Act::Decide(act) => self.shown.decide(act),
+            Act::Play => self.play()?,
+            Act::Halt => self.shown.player.halt(),
+            Act::Speed(speed) => self.shown.player.pace.set_speed(speed),
+            Act::PlayUntil(at) => {
+                // A caption shows one thing, and needs half the time of an answer.
+                let share = self
+                    .shown
+                    .card()
+                    .map(|card| if card.is_caption { 0.5 } else { 1.0 });
+                self.arrive();
+                self.shown.play_until(at, share);
+            }
+            Act::Demonstrate(at) => self.shown.play_until(at, Some(1.0)),
+            Act::Step | Act::StepBack if self.follows_presentation() => {
+                self.turn(act == Act::StepBack)?
+            }
+            Act::AdjacentStop { back } => self.return_to_stops(|state| state.turn(back))?,
+            Act::Step => self.step(),
+            Act::StepBack => self.shown.step_back(),
+            Act::GoToStop(index) => self.return_to_stops(|state| {
+                state.shown.turn(Turn::Jump(index));
+                Ok(())
+            })?,
+
+            Act::NextEvent => {
+                self.shown.player.halt();
+                self.shown.playhead.take_event();
+            }
+            Act::PreviousEvent => self.shown.pause_and_jump(Timeline::step_back),
+            Act::Seek(at) => self.shown.jump(|timeline| timeline.seek(at)),
+            Act::SeekEvent(number) => self
+                .shown
+                .pause_and_jump(|timeline| timeline.seek_event(number)),
+            Act::SeekEnd => self.shown.jump(Timeline::seek_end),
+            Act::Find { wanted, back } => self.shown.find(wanted, back),
+            Act::Stop => match self.twin.as_ref().map(Twin::stop) {
+                Some(reached) => self.shown.pause_and_jump(|timeline| timeline.seek(reached)),
+                None => self.shown.pause_and_jump(Timeline::stop),
+            },
+
+            Act::Show(id) => self.shown.show_branch(id),
+            Act::Discard(id) => self.shown.discard(id)?,
+            Act::Present(of) => self.present(of)?,
+            Act::Lecture(act) => {
+                if let Some(opening) = self.lecturing.act(act, &mut self.shown) {
+                    self.open_in_lecture(&opening)?;
+                }
+            }
+
+            Act::NewRun { config, seed } => self.start_new_run(*config, seed),
+            Act::Open(script) => self.put(
+                self.open_run(Run::new(Arc::new((*script).clone()), script.seed)),
+                false,
+            ),
+            Act::OpenTrace(recorded) => self.open_trace(recorded),
+            Act::OpenLink(shared) => self.put(self.open_link(&shared)?, false),
+            Act::Card(card) => self.show_card(&card),
+            Act::LastRun => self.swap_runs()?,
+        }
+        Ok(())
+    }
+
+    fn take_action(&mut self, gesture: Verb) -> Result<(), Obstacle> {
+        if self.shown.take_action(gesture)?
+            && let Some(other) = &mut self.other
+        {
+            // *Redo* ends with the next action.
+            other.is_later = false;
+        }
+        Ok(())
+    }
+
+    pub(crate) fn undo_target(&self) -> Option<UndoTarget> {
+        match self.shown.undoable() {
+            Ok(index) => Some(UndoTarget::Act(
+                self.shown.timeline().branch().script().steps[index]
+                    .verb
+                    .clone(),
+            )),
+            Err(Remark::NothingToUndo) => self.other_run(false),
+            // The user has only opened this presentation.
+            Err(_) if self.shown.origin.is_guest => self.other_run(false),
+            Err(_) => None,
+        }
+    }
+
+    pub(crate) fn redo_target(&self) -> Option<UndoTarget> {
+        match self.shown.history.redoable() {
+            Some(removed) => Some(UndoTarget::Act(removed.step().verb.clone())),
+            None => self.other_run(true),
+        }
+    }
+
+    /// A stray key must not take the run away from an audience.
+    fn other_run(&self, is_later: bool) -> Option<UndoTarget> {
+        (self.other.as_ref()?.is_later == is_later && !self.shown.presenting.is_shown())
+            .then_some(UndoTarget::Run)
+    }
+
+    fn play(&mut self) -> Result<(), Obstacle> {
+        let shown = &mut self.shown;
+        if shown.player.cue().is_none() && shown.presenting.is_before_a_stop(shown.position()) {
+            return self.turn(false);
+        }
+        shown.play();
+        Ok(())
+    }
+
+    fn step(&mut self) {
+        match &mut self.twin {
+            Some(twin) => {
+                twin.follow(&self.shown, f64::INFINITY);
+                self.shown.step(Some(twin.open().run()));
+            }
+            None => self.shown.step(None),
+        }
+    }
+
+    /// `true` if an audience sees a run with stops, or a run of a lecture.
+    fn presents_stops(&self) -> bool {
+        let presenting = &self.shown.presenting;
+        presenting.is_shown()
+            && (!presenting.stops().is_empty() || self.lecturing.place().is_some())
+    }
+
+    /// `true` if an audience sees something else than the lecturer has prepared. A recorded run cannot change.
+    pub(crate) fn has_left_prepared_run(&self) -> bool {
+        let shown = &self.shown;
+        if !self.presents_stops() || shown.origin.recorded.is_some() {
+            return false;
+        }
+        if shown.presenting.stops().is_empty() {
+            return shown.undoable().is_ok();
+        }
+        !shown.presenting.is_prepared(shown.position())
+    }
+
+    /// `true` if *Step* and ‹ lead to the stops of the presentation and its lecture.
+    fn follows_presentation(&self) -> bool {
+        self.presents_stops() && !self.has_left_prepared_run() && !self.shown.asks()
+    }
+
+    /// Makes a move to a prepared stop. If it leaves an experiment behind, a remark says so.
+    fn return_to_stops(
+        &mut self,
+        go: impl FnOnce(&mut Self) -> Result<(), Obstacle>,
+    ) -> Result<(), Obstacle> {
+        let had_left = self.has_left_prepared_run();
+        go(self)?;
+
+        let is_back = self.under_way().is_some() || !self.has_left_prepared_run();
+        if had_left && is_back {
+            self.shown.say(Remark::BackInPreparedRun);
+        }
+        Ok(())
+    }
+
+    fn turn(&mut self, back: bool) -> Result<(), Obstacle> {
+        let presenting = &self.shown.presenting;
+        let turn = match self.shown.player.cue().and_then(|cue| cue.stop) {
+            _ if back => presenting.back(self.shown.position()),
+            // A second press must not skip the caption.
+            Some(next) => Some(Turn::Jump(next)),
+            None => presenting.forward(self.shown.position()),
+        };
+
+        if let Some(turn) = turn {
+            self.shown.turn(turn);
+        } else if let Some(opening) = self.lecturing.turn(back, &self.shown) {
+            self.open_in_lecture(&opening)?;
+        } else if let Some(last) = presenting.reached {
+            // The user may have acted since.
+            self.shown.turn(Turn::Jump(last));
+        }
+        Ok(())
+    }
+}
+
+/// The work of each frame.
+impl SessionState {
+    /// `Some` during a long jump of the run or its twin; inside, the progress if it is known.
+    pub(crate) fn under_way(&self) -> Option<Option<f32>> {
+        self.shown
+            .playhead
+            .under_way()
+            .or_else(|| self.twin.as_ref()?.open().playhead.under_way())
+    }
+
+    /// Lets `wall` seconds pass. Returns `true` if a view has changed.
+    pub(crate) fn tick(&mut self, wall: f64) -> bool {
+        let mut has_changed = std::mem::take(&mut self.renders.is_touched);
+        has_changed |= self.pass(wall);
+        self.catch_up(JUMP_MILLIS);
+
+        if let Some(twin) = &self.twin {
+            has_changed |= twin.session.state.borrow_mut().renew_views(has_changed);
+        }
+        self.renew_views(has_changed)
+    }
+
+    fn pass(&mut self, wall: f64) -> bool {
+        let shown = &mut self.shown;
+        if shown.timeline().is_under_way() {
+            shown.travel(JUMP_MILLIS);
+            return true;
+        }
+        if self.twin.as_ref().is_some_and(|twin| twin.lags) {
+            return true;
+        }
+
+        if !shown.player.is_moving() {
+            self.idle = IdleWatch::default();
+            return false;
+        }
+
+        let limit = self.twin.as_ref().map(|twin| twin.limit(shown, wall));
+        shown.play_frame(wall, limit);
+        self.idle.count(shown, wall);
+        self.renders.count(shown, wall)
+    }
+
+    /// Does a frame's share of the views' background work. Returns `true` if a view has changed.
+    fn renew_views(&mut self, mut has_changed: bool) -> bool {
+        let shown = &mut self.shown;
+        let has_arrived = !shown.timeline().is_under_way();
+        has_changed |= has_arrived && shown.playhead.refill_log();
+        if has_changed {
+            shown.playhead.watch.views.pass_turn();
+        }
+        if has_changed || !shown.is_calm() {
+            self.renders.clock_time = shown.playhead.drawn();
+        }
+
+        has_changed
+            | shown
+                .analyses
+                .inspecting
+                .work(&shown.playhead.timeline, shown.playhead.clock)
+    }
+
+    /// Brings the twin to the playhead, and applies the acts that have waited for a jump.
+    fn catch_up(&mut self, millis: f64) {
+        loop {
+            if let Some(twin) = &mut self.twin {
+                twin.follow(&self.shown, millis);
+            }
+            if self.under_way().is_some() {
+                return;
+            }
+            let Some(act) = self.waiting.pop_front() else {
+                return;
+            };
+            // Only moves in time wait, and they cannot fail.
+            let _ = self.apply(act);
+        }
+    }
+
+    /// Finishes the current jump, however long it takes.
+    pub(crate) fn arrive(&mut self) {
+        self.catch_up(f64::INFINITY);
+        while self.shown.timeline().is_under_way() {
+            self.shown.travel(f64::INFINITY);
+            self.catch_up(f64::INFINITY);
+        }
+    }
+}
+
+/// The ways to replace the shown run.
+impl SessionState {
+    /// Has the current speed, and plays if the shown run does.
+    fn open_run(&self, run: Run) -> OpenRun {
+        let mut open = OpenRun::new(self.clock(), Timeline::new(run), self.controls.clone());
+        open.player.take_over(&self.shown.player);
+        open
+    }
+
+    pub(crate) fn open_link(&self, shared: &SharedRun) -> Result<OpenRun, Obstacle> {
+        OpenRun::of_link(self.clock(), shared, self.controls.clone())
+    }
+
+    /// Shows another run, and returns the replaced one.
+    pub(crate) fn replace(&mut self, new: OpenRun) -> OpenRun {
+        self.lecturing.keep(&self.shown);
+        self.lecturing.shown = None;
+        self.waiting.clear();
+        self.idle = IdleWatch::default();
+        self.renders.clock_time = new.playhead.drawn();
+        std::mem::replace(&mut self.shown, new)
+    }
+
+    /// Shows another run. The user can go back to the replaced one: see [`OtherRun::after`].
+    pub(crate) fn put(&mut self, new: OpenRun, keeps_bare: bool) {
+        let mut old = self.replace(new);
+        if !self.controls.allows_changes() {
+            return;
+        }
+
+        old.history.forget_undone();
+        self.other = OtherRun::after(old, self.other.take(), keeps_bare);
+        if self.other.is_some() && self.shown.remark.is_none() {
+            self.shown.say(Remark::NewRun);
+        }
+    }
+
+    fn swap_runs(&mut self) -> Result<(), Obstacle> {
+        let Some(other) = self.other.take() else {
+            return Ok(());
+        };
+        let goes_back = !other.is_later;
+        let old = self.replace(other.reopen(self.clock(), self.controls.clone())?);
+
+        self.other = OtherRun::after(old, None, false);
+        if let Some(other) = &mut self.other {
+            other.is_later = goes_back;
+        }
+        self.lecturing.find(&self.shown);
+        self.shown.say(Remark::LastRun);
+        Ok(())
+    }
+
+    fn start_new_run(&mut self, mut config: Config, seed: u64) {
+        let clients = std::mem::take(&mut config.distances);
+        let servers = std::mem::take(&mut config.start);
+        self.put(self.open_run(Run::live(config, seed)), false);
+        self.shown.play();
+
+        if !clients.is_empty() || !servers.is_empty() {
+            self.shown.say(Remark::NewRunOfEquals);
+        }
+    }
+
+    /// *Undo* does not lead to the previous card. The selection stays, because a card may play its run again.
+    fn show_card(&mut self, card: &Rc<CardRun>) {
+        let old = self.replace(OpenRun::of_card(self.clock(), card));
+        self.shown.player.pace.set_speed(old.player.pace.speed());
+        self.shown.selected = old.selected;
+        self.other = None;
+    }
+
+    /// When the audience leaves, a run of the lecture returns to its prepared state.
+    fn present(&mut self, of: Option<Rc<Presentation>>) -> Result<(), Obstacle> {
+        let ends = self.shown.presenting.is_shown() && of.as_ref().is_some_and(|of| !of.is_shown);
+        if ends && let Some(opening) = self.lecturing.without_experiments(&self.shown) {
+            return self.open_in_lecture(&opening);
+        }
+
+        self.lecturing.keep(&self.shown);
+        self.shown.present(of);
+        Ok(())
+    }
+
+    fn open_in_lecture(&mut self, opening: &LectureOpening) -> Result<(), Obstacle> {
+        let new = self.open_link(&opening.run)?;
+        if self.lecturing.place().is_some() {
+            // The lecture itself leads back to its runs.
+            self.replace(new);
+        } else {
+            self.put(new, false);
+        }
+        self.lecturing.shown = Some(opening.index);
+        Ok(())
+    }
+
+    /// Goes to the chosen finding. A new run is first played to its end, so that the ribbon shows all of it.
+    fn open_trace(&mut self, recorded: RecordedRun) {
+        let old = self.shown.origin.recorded.as_ref();
+        if !old.is_some_and(|old| old.is_same_run(&recorded)) {
+            let new = self.open_run(Run::of_trace(recorded.trace()));
+            if old.is_some_and(|old| file_names(&old.log.files) == file_names(&recorded.log.files))
+            {
+                // Going back leads out of the log, however many of its runs the user has chosen.
+                self.replace(new);
+            } else {
+                self.put(new, false);
+            }
+            self.shown
+                .pause_and_jump(|timeline| timeline.seek(recorded.trace().end()));
+        }
+
+        let event = recorded.chosen_event();
+        self.shown.origin.recorded = Some(recorded);
+        if self.shown.timeline().is_under_way() {
+            self.waiting.push_back(Act::SeekEvent(event));
+        } else {
+            self.shown
+                .pause_and_jump(|timeline| timeline.seek_event(event));
+        }
+    }
+}

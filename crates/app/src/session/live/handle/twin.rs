@@ -1,0 +1,100 @@
+//! A second session that follows the playhead of the first.
+
+use std::cell::RefMut;
+use std::rc::Rc;
+
+use flotilla_raft::Time;
+use flotilla_timeline::{PlayOutcome, Timeline};
+
+use super::Session;
+use crate::session::live::explaining::why;
+use crate::session::live::open_run::OpenRun;
+use crate::session::live::pace::player::PlayState;
+use crate::session::live::parts::asking::WhyAct;
+
+pub(crate) struct Twin {
+    pub(crate) session: Session,
+    /// The take of the leading run that it has followed last.
+    take: Rc<()>,
+    /// `true` until it has caught up. The leading run waits meanwhile.
+    pub(crate) lags: bool,
+}
+
+impl Twin {
+    pub(crate) fn new(session: Session) -> Self {
+        Self {
+            session,
+            take: Rc::default(),
+            lags: true,
+        }
+    }
+
+    pub(crate) fn open(&self) -> RefMut<'_, OpenRun> {
+        RefMut::map(self.session.state.borrow_mut(), |state| &mut state.shown)
+    }
+
+    /// The time in µs that its own pace would reach after `wall` seconds.
+    pub(crate) fn limit(&self, lead: &OpenRun, wall: f64) -> f64 {
+        if lead.player.state() != PlayState::Playing {
+            return f64::INFINITY;
+        }
+        let OpenRun {
+            player, playhead, ..
+        } = &mut *self.open();
+        if player.pace.speed() != lead.player.pace.speed() {
+            player.pace.set_speed(lead.player.pace.speed());
+        }
+        player
+            .pace
+            .advance(playhead.run(), lead.playhead.drawn(), wall, 1.0)
+    }
+
+    /// Goes to the time of `lead`, and spends at most `millis` on a jump.
+    pub(crate) fn follow(&mut self, lead: &OpenRun, millis: f64) {
+        if lead.timeline().is_under_way() {
+            return;
+        }
+        let open = &mut self.session.state.borrow_mut().shown;
+        let now = Time(lead.playhead.drawn() as u64);
+        open.playhead.extend_to(now);
+
+        if !Rc::ptr_eq(&self.take, &lead.playhead.watch.take) {
+            self.take = lead.playhead.watch.take.clone();
+            open.playhead.start_jump(|timeline| timeline.seek(now));
+        }
+        if open.timeline().is_under_way() {
+            open.travel(millis);
+        }
+        self.lags = open.timeline().is_under_way()
+            || open.playhead.play(lead.playhead.drawn()) == PlayOutcome::Part;
+
+        // Its own player gets no time, but its views ask whether it plays.
+        if lead.player.is_moving() {
+            open.player.play();
+        } else {
+            open.player.halt();
+        }
+    }
+
+    /// Ends any question about `lead`, and takes it along to the time of a cause.
+    pub(crate) fn ask(&self, act: WhyAct, lead: &mut OpenRun) {
+        let destination = match &act {
+            WhyAct::Visit(occasion, _) => Some(occasion.at),
+            WhyAct::Return => self.session.visit_start(),
+            WhyAct::Ask(_) | WhyAct::Open | WhyAct::Select(_) | WhyAct::Close => None,
+        };
+
+        why::act(lead, WhyAct::Close);
+        why::act(&mut self.open(), act);
+        if let Some(at) = destination {
+            lead.pause_and_jump(|timeline| timeline.seek(at));
+        }
+    }
+
+    /// Cancels its jump, and returns the time that it has reached.
+    pub(crate) fn stop(&self) -> Time {
+        let mut open = self.open();
+        open.pause_and_jump(Timeline::stop);
+        open.run().world().now()
+    }
+}

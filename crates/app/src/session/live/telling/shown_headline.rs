@@ -1,0 +1,139 @@
+//! Remembers the headline that is on the screen during one stretch of movement, and how long it has been there.
+
+use flotilla_simulator::explain::narration::{Narration, Situation};
+use flotilla_simulator::scenario::Run;
+use flotilla_text::i18n::Lang;
+use flotilla_timeline::Moment;
+
+use super::look_ahead::LookAhead;
+use super::remedy::Remedy;
+use super::rest::{RestWatch, lasts};
+use super::situation::of_situation;
+use crate::session::live::playhead::decision_cache::ScriptKey;
+
+/// The wall time for reading a headline: a glance at the picture, and the time for each word.
+const GLANCE_SECONDS: f64 = 0.5;
+const WORD_SECONDS: f64 = 0.125;
+const READING_SECONDS_MIN: f64 = 1.5;
+const READING_SECONDS_MAX: f64 = 3.5;
+/// After this wall time without news, a headline loses its mark, and gives way to the situation.
+const NEWS_SECONDS: f64 = 4.5;
+
+/// A pause, a jump or an action ends it.
+pub(crate) struct ShownHeadline {
+    /// The position after the last frame. At any other position, this is over.
+    pub(crate) position: (ScriptKey, Moment),
+    pub(crate) headline: Narration,
+    /// The event of the last news, whether it was shown or was a repetition.
+    pub(crate) told: u64,
+    /// The wall seconds for which the headline has been shown.
+    age: f64,
+    /// The wall seconds since the last headline that was no repetition.
+    quiet: f64,
+    /// The headline stays until it has this age.
+    pub(crate) reading: f64,
+    /// Time stands until the headline has this age.
+    pub(crate) wait: f64,
+    /// Present while time waits for the reader.
+    pub(crate) look_ahead: Option<LookAhead>,
+    /// The rejection with which the headline begins, while a follower catches up.
+    pub(crate) rejection: Option<Narration>,
+    pub(crate) rest: RestWatch,
+    pub(crate) stated: Option<StatedSituation>,
+}
+
+/// The situation that the headline states.
+pub(crate) struct StatedSituation {
+    pub situation: Situation,
+    /// Only a hopeless cluster has one that does not depend on the form's client.
+    pub remedy: Option<Remedy>,
+}
+
+impl ShownHeadline {
+    pub(crate) fn new(position: (ScriptKey, Moment), headline: Narration) -> Self {
+        Self {
+            position,
+            told: headline.event,
+            age: 0.0,
+            quiet: 0.0,
+            reading: reading_seconds(&headline),
+            wait: 0.0,
+            headline,
+            look_ahead: None,
+            rejection: None,
+            rest: RestWatch::default(),
+            stated: None,
+        }
+    }
+
+    pub(crate) fn pass(&mut self, wall: f64) {
+        self.age += wall;
+        self.quiet += wall;
+    }
+
+    pub(crate) fn is_waiting(&self) -> bool {
+        self.age < self.wait
+    }
+
+    /// The wall seconds that the headline still needs.
+    pub(crate) fn unread(&self) -> f64 {
+        self.reading - self.age
+    }
+
+    pub(crate) fn is_news(&self) -> bool {
+        self.age < NEWS_SECONDS
+    }
+
+    /// Returns `false` for a repetition that only enters the story.
+    pub(crate) fn tell(&mut self, news: Narration) -> bool {
+        self.told = news.event;
+        if !self.rest.is_repetition(&news) {
+            self.quiet = 0.0;
+        } else if self.quiet >= NEWS_SECONDS {
+            return false;
+        }
+        self.show(news);
+        true
+    }
+
+    /// States the situation once no news has come for a while, and withdraws it as soon as it is over. A run with a violation
+    /// keeps its headline.
+    pub(crate) fn follow_situation(&mut self, run: &Run) {
+        let situation = self.rest.situation().filter(|_| run.monitor().is_safe());
+        if situation == self.stated.as_ref().map(|stated| &stated.situation) {
+            return;
+        }
+
+        let is_due = self.quiet >= NEWS_SECONDS && self.unread() <= 0.0 && !self.is_waiting();
+        match situation.cloned() {
+            Some(situation) if is_due && self.stated.is_none() && !lasts(&situation, run) => {
+                self.quiet = 0.0
+            }
+            Some(situation) if is_due || self.stated.is_some() => {
+                self.show(of_situation(&situation, run));
+                let remedy = situation.is_hopeless().then(|| Remedy::of_outage(run));
+                self.stated = Some(StatedSituation {
+                    situation,
+                    remedy: remedy.flatten(),
+                });
+            }
+            Some(_) => {}
+            None => self.show(run.narration().clone()),
+        }
+    }
+
+    fn show(&mut self, headline: Narration) {
+        self.reading = reading_seconds(&headline);
+        self.headline = headline;
+        self.age = 0.0;
+        self.wait = 0.0;
+        self.rejection = None;
+        self.stated = None;
+    }
+}
+
+/// The English words count, so a run has the same pace in every language.
+fn reading_seconds(headline: &Narration) -> f64 {
+    let words = headline.say(Lang::English).split_whitespace().count();
+    (GLANCE_SECONDS + WORD_SECONDS * words as f64).clamp(READING_SECONDS_MIN, READING_SECONDS_MAX)
+}

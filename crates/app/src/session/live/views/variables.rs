@@ -1,0 +1,107 @@
+//! Makes the columns of variables for the table of logs.
+
+use flotilla_raft::{Body, LogIndex, Term};
+use flotilla_simulator::scenario::lesson::Variable;
+use flotilla_simulator::sim::{Server, World};
+
+use crate::session::live::open_run::OpenRun;
+use crate::session::selection::Selection;
+use crate::session::view::{VariableColumn, VariableValue};
+
+/// The variables that the card names. Without a card, a selected server adds `commitIndex`, and a selected leader
+/// also its beliefs about the others. `indices` asks for all of these.
+pub(crate) fn variables(open: &OpenRun, indices: bool) -> Vec<VariableColumn> {
+    let world = open.run().world();
+    let selected = open.selected.and_then(Selection::node);
+    let selected = selected.and_then(|id| world.server(id));
+    let selected_leader = selected.filter(|server| server.is_leader());
+
+    let variables = match open.card().map(|card| &card.picture.variables[..]) {
+        Some(named @ [_, ..]) => named,
+        _ if indices || selected_leader.is_some() => &[
+            Variable::CommitIndex,
+            Variable::MatchIndex,
+            Variable::NextIndex,
+        ],
+        _ if selected.is_some() => &[Variable::CommitIndex],
+        _ => &[],
+    };
+
+    let leader = selected_leader.or_else(|| world.server(world.leader()?));
+    variables
+        .iter()
+        .map(|&variable| column(variable, leader, open))
+        .collect()
+}
+
+fn column(variable: Variable, leader: Option<&Server>, open: &OpenRun) -> VariableColumn {
+    let world = open.run().world();
+    let shows_sent_ahead = variable == Variable::NextIndex && open.card().is_none();
+
+    let values = world.servers().iter().map(|server| {
+        if shows_sent_ahead
+            && let Some(leader) = leader
+            && let Some(ahead) = sent_ahead(leader, server)
+        {
+            return Some(ahead);
+        }
+        value(variable, server, leader, world)
+    });
+    VariableColumn {
+        variable,
+        values: values.collect(),
+    }
+}
+
+/// A leader that pipelines raises nextIndex when it sends. In Figure 2, only a reply raises it.
+fn sent_ahead(leader: &Server, follower: &Server) -> Option<VariableValue> {
+    let progress = leader.node()?.progress(follower.id())?;
+    let confirmed = progress.match_index().next();
+    let ahead = progress.next_index().0.saturating_sub(confirmed.0);
+    (progress.inflight() > 0 && ahead > 0).then_some(VariableValue::SentAhead(confirmed, ahead))
+}
+
+fn value(
+    variable: Variable,
+    server: &Server,
+    leader: Option<&Server>,
+    world: &World,
+) -> Option<VariableValue> {
+    let progress = || leader?.node()?.progress(server.id());
+
+    Some(match variable {
+        Variable::CurrentTerm => VariableValue::Term(server.hard_state().current_term),
+        Variable::VotedFor => VariableValue::Server(server.hard_state().voted_for?),
+        Variable::CommitIndex if !server.is_up() => return None,
+        Variable::CommitIndex => VariableValue::Index(server.commit_index()),
+        Variable::NextIndex => VariableValue::Index(progress()?.next_index()),
+        Variable::MatchIndex => VariableValue::Index(progress()?.match_index()),
+        Variable::PrevLogIndex => VariableValue::Index(previous_entry(server, world)?.0),
+        Variable::PrevLogTerm => VariableValue::Term(previous_entry(server, world)?.1),
+        Variable::Configuration => {
+            let members = world.configuration_of(server);
+            if members.voters().is_empty() {
+                return None;
+            }
+            VariableValue::Members(members)
+        }
+    })
+}
+
+/// prevLogIndex and prevLogTerm of the newest AppendEntries on its way to this server.
+fn previous_entry(server: &Server, world: &World) -> Option<(LogIndex, Term)> {
+    let requests = world
+        .flights()
+        .filter_map(|flight| match flight.message().body {
+            Body::AppendEntries {
+                prev_log_index,
+                prev_log_term,
+                ..
+            } if flight.message().to == server.id() => {
+                Some((flight.id(), prev_log_index, prev_log_term))
+            }
+            _ => None,
+        });
+    let (_, index, term) = requests.max()?;
+    Some((index, term))
+}

@@ -1,0 +1,58 @@
+//! Chooses the entries whose commands get the room of the table first.
+
+use std::rc::Rc;
+use std::sync::Arc;
+
+use flotilla_simulator::explain::narration::Sentence;
+use flotilla_simulator::scenario::Run;
+
+use crate::by_address::ByAddress;
+use crate::session::view::{FeaturedEntries, LogView, View};
+
+/// The search for the latest writes reads so many operations.
+const OPERATIONS_MAX: usize = 40;
+
+/// Keeps the choice until the headline or the logs change.
+#[derive(Default)]
+pub(crate) struct FeaturedCache {
+    sentence: Option<Arc<Sentence>>,
+    logs: Option<ByAddress<[LogView]>>,
+    entries: Rc<FeaturedEntries>,
+}
+
+impl FeaturedCache {
+    pub(crate) fn entries(&mut self, view: &View, run: &Run) -> Rc<FeaturedEntries> {
+        let world = run.world();
+        let sentence = &view.narration.sentence;
+        // A load changes the logs all the time, and its latest writes are simply the last entries.
+        let logs = (!world.under_load()).then(|| ByAddress::new(&view.logs));
+        let has_sentence = self
+            .sentence
+            .as_ref()
+            .is_some_and(|old| Arc::ptr_eq(old, sentence));
+
+        if !has_sentence || logs != self.logs {
+            let named = view.narration.named_indices(world, run.witness());
+            self.entries = Rc::new(FeaturedEntries {
+                named: named.iter().map(|index| index.0).collect(),
+                latest: logs.iter().flat_map(|logs| latest(logs, run)).collect(),
+            });
+            self.sentence = Some(sentence.clone());
+            self.logs = logs;
+        }
+        self.entries.clone()
+    }
+}
+
+fn latest(logs: &[LogView], run: &Run) -> impl Iterator<Item = u64> {
+    let records = run.world().operations().iter().rev().take(OPERATIONS_MAX);
+    records
+        .filter(|record| !record.operation.is_read())
+        .filter_map(|record| run.witness().entries_of(record.number).next()?)
+        .filter(|entry| {
+            logs.iter()
+                .any(|view| view.log.term_at(entry.index) == Some(entry.term))
+        })
+        .map(|entry| entry.index.0)
+        .take(FeaturedEntries::LATEST_MAX)
+}

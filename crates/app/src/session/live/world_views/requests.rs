@@ -1,0 +1,57 @@
+//! Makes the views of the user's requests.
+
+use flotilla_simulator::scenario::Run;
+use flotilla_simulator::sim::{SearchWait, World};
+
+use crate::session::view::{RequestFlaw, RequestSender, RequestView};
+
+/// The open requests and the latest ones that have ended, in the order of the presses. Without `has_places`, a request
+/// to a named server comes from anywhere.
+pub(crate) fn all(run: &Run, has_places: bool) -> Vec<RequestView> {
+    let numbers = run.world().requests();
+    let mut requests =
+        Vec::from_iter(numbers.filter_map(|number| request_view(run, number, has_places)));
+    requests.sort_by_key(|request| request.record.number);
+    requests
+}
+
+fn request_view(run: &Run, number: u64, has_places: bool) -> Option<RequestView> {
+    let world = run.world();
+    let record = world.operation(number)?;
+    let state = world.request_state(number);
+    let trail = world.trail(number);
+    let client = world.lab_client_of(number);
+
+    let sender = match (client, world.named_server_of(number)) {
+        (Some(client), _) => RequestSender::Client(client.beside, client.letter),
+        (None, Some(server)) if has_places => RequestSender::AtServer(server),
+        (None, _) => RequestSender::Anywhere,
+    };
+    let connecting = match client.and_then(|client| client.wait(number)) {
+        Some((SearchWait::Connecting(server), _)) => Some(server),
+        _ => None,
+    };
+
+    Some(RequestView {
+        record: record.clone(),
+        sender,
+        pressed: trail.map(|trail| trail.pressed.0),
+        state,
+        connecting,
+        is_travelling: world.is_travelling(number),
+        is_stuck: world.is_stuck(number) && may_retry(sender, world),
+        has_lost_leg: world.lost_leg_of(number).is_some(),
+        was_already_saved: trail.is_some_and(|trail| trail.was_already_saved),
+        flaw: RequestFlaw::of(run, number),
+    })
+}
+
+/// The retry of somebody at a server goes straight to the leader, and must not cross a river.
+fn may_retry(sender: RequestSender, world: &World) -> bool {
+    match sender {
+        RequestSender::AtServer(server) => world
+            .leader()
+            .is_some_and(|leader| world.connects(server, leader)),
+        RequestSender::Client(..) | RequestSender::Anywhere => true,
+    }
+}

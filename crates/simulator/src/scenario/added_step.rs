@@ -1,0 +1,131 @@
+//! The steps that the released [`Verb`] has no variant for.
+//!
+//! [`Verb::Ask`] pairs any verb with a server, and a file can put only a membership change inside. Around any other
+//! verb, it therefore stands for an [`AddedStep`] at that server. Only this module knows that. All other code matches on
+//! [`Verb::kind`].
+
+use flotilla_raft::Span;
+use flotilla_text::i18n::{Lang, say};
+
+use super::script::{InFlight, NodeSelector, Verb};
+use crate::sim::kv::Operation;
+
+/// What a step does.
+#[derive(Clone, PartialEq, Debug)]
+pub enum StepKind<'v> {
+    /// An `Ask` here is a membership change.
+    Released(&'v Verb),
+    Added(AddedStep),
+}
+
+/// No task can name one of these, so none allows them.
+#[derive(Clone, PartialEq, Debug)]
+pub enum AddedStep {
+    /// The client beside a server sends an operation.
+    Request {
+        beside: NodeSelector,
+        operation: Operation,
+    },
+    /// The network loses the next result on its way to the client beside a server. Refusals pass.
+    LoseReply { beside: NodeSelector },
+    /// Gives the running election timeout another length: on the server's clock, and from its last reset.
+    Timer { node: NodeSelector, lasts: Span },
+}
+
+impl AddedStep {
+    pub const BESIDE: &str = "beside";
+    pub const LOSE_REPLY: &str = "lose_reply";
+    pub const TIMER: &str = "timer";
+    pub const NAMES: [&str; 3] = [Self::BESIDE, Self::LOSE_REPLY, Self::TIMER];
+
+    /// The key that marks the step in a file.
+    pub(super) const fn name(&self) -> &'static str {
+        match self {
+            Self::Request { .. } => Self::BESIDE,
+            Self::LoseReply { .. } => Self::LOSE_REPLY,
+            Self::Timer { .. } => Self::TIMER,
+        }
+    }
+
+    pub(super) fn text(&self, lang: Lang) -> String {
+        match self {
+            Self::Request { operation, .. } => operation.text(lang),
+            Self::LoseReply { .. } => say!(lang, "lose the next reply"),
+            Self::Timer { node, lasts } => say!(
+                lang,
+                "set the timeout of {server} to {duration}",
+                server = node,
+                duration = lasts
+            ),
+        }
+    }
+}
+
+impl From<AddedStep> for Verb {
+    fn from(step: AddedStep) -> Self {
+        let (server, inner) = match step {
+            AddedStep::Request { beside, operation } => (
+                beside,
+                Self::Request {
+                    operation,
+                    node: None,
+                },
+            ),
+            AddedStep::LoseReply { beside } => (beside, Self::Drop(InFlight::default())),
+            AddedStep::Timer { node, lasts } => (node, Self::Delay(InFlight::default(), lasts)),
+        };
+        Self::Ask {
+            leader: server,
+            change: Box::new(inner),
+        }
+    }
+}
+
+#[doc(hidden)]
+impl Verb {
+    pub fn kind(&self) -> StepKind<'_> {
+        let Self::Ask { leader, change } = self else {
+            return StepKind::Released(self);
+        };
+        StepKind::Added(match **change {
+            Self::Request {
+                ref operation,
+                node: None,
+            } => AddedStep::Request {
+                beside: *leader,
+                operation: operation.clone(),
+            },
+            Self::Drop(_) => AddedStep::LoseReply { beside: *leader },
+            Self::Delay(_, lasts) => AddedStep::Timer {
+                node: *leader,
+                lasts,
+            },
+            _ => return StepKind::Released(self),
+        })
+    }
+
+    /// `true` for a step at one of the lab's clients.
+    pub fn is_client_step(&self) -> bool {
+        match self.kind() {
+            StepKind::Added(AddedStep::Request { .. } | AddedStep::LoseReply { .. }) => true,
+            StepKind::Added(AddedStep::Timer { .. }) | StepKind::Released(_) => false,
+        }
+    }
+
+    /// The read or write that the step sends, by whichever client.
+    pub fn operation(&self) -> Option<&Operation> {
+        match self {
+            Self::Operation { operation, .. } | Self::Request { operation, .. } => Some(operation),
+            Self::Ask { change, .. } => change.operation(),
+            _ => None,
+        }
+    }
+
+    /// `true` if this verb, inside an `Ask`, is sent to a leader. Any other makes an added step.
+    pub(super) const fn is_membership_change(&self) -> bool {
+        matches!(
+            self,
+            Self::Add(_) | Self::AddLearner(_) | Self::Remove(_) | Self::Members(_)
+        )
+    }
+}
