@@ -22,6 +22,7 @@ const OF_THE_PAGE: &[&str] = &[
     "scene.css",
     "panels.css",
     "tables.css",
+    "timers.css",
     "views.css",
     "metrics.css",
     "menus.css",

@@ -15,6 +15,7 @@
 //! | [`learn`], [`rules`], [`exam`], [`your_raft`] | the state of these places. *Rules* plays two sessions in step |
 //! | `talk`, [`composer`], [`grading`] | the state of *Teach* |
 //! | [`diagram`] | the content and the layout of *Messages* and *Clients* |
+//! | [`race`] | who would win the next election, for every length of one timeout |
 //! | [`what_if`] | a run beside the same actions with one change, and how their outcomes differ |
 //! | [`chapter`], [`slides`] | the figures of a chapter, each with a session of its own; the same chapter before a class |
 //! | [`in_effect`], [`members`] | the facts behind the lab's marks, and behind a joint change |
@@ -48,6 +49,7 @@ pub mod learn;
 pub mod members;
 pub mod memory;
 pub mod note;
+pub mod race;
 pub mod route;
 pub mod rules;
 pub mod screen;

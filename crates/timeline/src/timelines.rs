@@ -282,6 +282,17 @@ impl Timeline {
         Ok(())
     }
 
+    /// A copy of the run as an act would find it: without the user's later acts.
+    #[doc(hidden)]
+    pub fn run_for_action(&self) -> Run {
+        let mut run = self.run.clone();
+        run.follow(Arc::new(without_later_acts(
+            &self.branches[self.shown].script,
+            run.steps_taken(),
+        )));
+        run
+    }
+
     /// Shows a new branch that begins at `run`. The user's later acts stay on the old branch.
     fn fork_at(&mut self, run: &mut Run) {
         let branch = &self.branches[self.shown];

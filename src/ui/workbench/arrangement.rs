@@ -13,6 +13,7 @@ use super::main_view::MainView;
 use crate::ui::browser::AppHandle;
 use crate::ui::views::cluster::Grouping;
 use crate::ui::views::cluster::activity::ActivitySettings;
+use crate::ui::views::logs::BesideTab;
 use crate::ui::widgets::hooks::use_media;
 
 /// `layout.css` has the same media queries.
@@ -38,8 +39,9 @@ pub(crate) struct Arrangement {
     pub(crate) shows_operations: UseStateHandle<Option<bool>>,
     /// `true` while a dialog asks for the new voters.
     pub(crate) shows_members: UseStateHandle<bool>,
-    /// `true` if the table has the columns commitIndex, matchIndex and nextIndex.
-    pub(crate) shows_indices: bool,
+    /// The tab that the user has chosen beside the logs, in this place. The inner `None` shows the logs alone.
+    pub(crate) beside: Option<Option<BesideTab>>,
+    pub(crate) on_beside: Callback<Option<BesideTab>>,
     /// `true` while a dialog shows all keys and values.
     pub(crate) shows_stores: UseStateHandle<bool>,
     pub(crate) on_stores: Callback<MouseEvent>,
@@ -57,7 +59,7 @@ pub(crate) struct Arrangement {
 #[hook]
 pub(crate) fn use_arrangement(app: &AppHandle, view: &View) -> Arrangement {
     let screen = app.state().screen();
-    let shows_indices = app.state().preference(Preference::Indices) == "true";
+    let beside = use_state_eq(|| None);
     let chosen_view = use_state_eq(|| MainView::Cluster);
     let shows_stores = use_state_eq(|| false);
     let cut = use_state_eq(|| None::<Grouping>);
@@ -71,6 +73,23 @@ pub(crate) fn use_arrangement(app: &AppHandle, view: &View) -> Arrangement {
     use_effect_with(screen.place(), {
         let chosen_view = chosen_view.setter();
         move |_| chosen_view.set(MainView::Cluster)
+    });
+
+    // Each run of a lecture names its own view.
+    use_effect_with(
+        (screen.place(), app.state().session().place_in_lecture()),
+        {
+            let beside = beside.setter();
+            move |_| beside.set(None)
+        },
+    );
+    let on_beside = use_callback((app.clone(), beside.setter()), |tab, (app, beside)| {
+        let shows_variables = tab == Some(BesideTab::Variables);
+        app.send(Msg::Prefer(
+            Preference::Indices,
+            shows_variables.to_string(),
+        ));
+        beside.set(Some(tab));
     });
 
     let groups = (*cut).clone().filter(|groups| groups.is_about(&view.nodes));
@@ -94,7 +113,8 @@ pub(crate) fn use_arrangement(app: &AppHandle, view: &View) -> Arrangement {
         shows_logs: use_state_eq(|| false),
         shows_operations: use_state_eq(|| None),
         shows_members: use_state_eq(|| false),
-        shows_indices,
+        beside: *beside,
+        on_beside,
         on_stores: use_callback(shows_stores.setter(), |_, shows| shows.set(true)),
         shows_stores,
         cut: groups,

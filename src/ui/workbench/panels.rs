@@ -27,7 +27,7 @@ use crate::ui::views::figure2::Figure;
 use crate::ui::views::history::History;
 use crate::ui::views::inspector::Inspector;
 use crate::ui::views::logs::texts::LogsTexts;
-use crate::ui::views::logs::{Logs, Stores};
+use crate::ui::views::logs::{BesideTab, Logs};
 use crate::ui::views::metrics::Metrics;
 use crate::ui::views::network::Network;
 use crate::ui::views::operations::OperationList;
@@ -93,7 +93,9 @@ impl Workbench {
         let texts = self.texts();
         let (title, view): (_, fn(&Self) -> Html) = match panel {
             Panel::Logs => (LogsTexts::new(lang).title(), Self::logs),
-            Panel::State => (LogsTexts::new(lang).stores(), Self::state),
+            // A trace has no stores to put beside its logs, and the table says so.
+            Panel::State if self.run.is_trace => (LogsTexts::new(lang).stores(), Self::state),
+            Panel::State => (BesideTab::Store.get(lang), Self::logs),
             Panel::Inspector => (texts.inspector(), Self::inspector),
             Panel::Figure => (texts.figure(), Self::why_tab),
             Panel::History => (MainView::Clients.get(lang), Self::history),
@@ -161,18 +163,14 @@ impl Workbench {
             && !run.is_trace
             && self.view.safety.violations.is_empty();
 
-        let stores = (self.has_hops() && self.arrangement.main_view == MainView::Cluster)
-            .then(|| Stores::of(&self.view, self.arrangement.on_stores.clone()));
-
-        // A selected server adds its indices, for which a narrow table has no room. The tab *Server* has them, too.
-        let shows_indices =
-            (self.has_tools() || self.is_presented()) && self.arrangement.shows_indices;
+        // The tab *Variables* has what a selected server adds elsewhere, and the narrow table of another view has no room.
+        let beside = self.beside();
         let is_narrow =
             self.arrangement.window.is_narrow || self.arrangement.main_view != MainView::Cluster;
-        let variables = if self.shows_twins() || self.has_tools() && is_narrow && !shows_indices {
+        let variables = if beside.is_some() || self.shows_twins() || self.has_tools() && is_narrow {
             Vec::new()
         } else {
-            self.session.variables(shows_indices)
+            self.session.variables()
         };
 
         // A trace does not show which entries are committed in fact.
@@ -182,7 +180,7 @@ impl Workbench {
             self.view.declared
         };
         html! {
-            <Logs logs={ByAddress::new(&self.view.logs)} committed={self.view.committed} {declared} {groups} {stores}
+            <Logs logs={ByAddress::new(&self.view.logs)} committed={self.view.committed} {declared} {groups} {beside}
                 decision={self.session.decision_mark()} has_decisions={!run.is_trace} on_why={self.on_mark()} featured={&self.view.featured} previews_cut={cut.is_some()} outsiders={self.outsiders()} {variables}
                 labels={self.labels()} is_short={self.is_card()} hidden={self.session.hidden()} spotlight={self.session.spotlight()}
                 marks_conflicts={self.session.marks_conflicts()} {foresees} is_moving={!run.under_load } take={self.session.take()}

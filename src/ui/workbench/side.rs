@@ -1,18 +1,16 @@
 //! The half beside the ring: the table of logs, and the user's requests.
 
-use flotilla_app::Msg;
 use flotilla_app::by_address::ByAddress;
-use flotilla_app::screen::Sheet;
+use flotilla_app::screen::{Screen, Sheet};
 use flotilla_app::storage::Preference;
-use flotilla_simulator::scenario::Verb;
+use flotilla_simulator::scenario::{Panel, Verb};
 use yew::prelude::*;
 
 use super::Workbench;
 use super::main_view::MainView;
-use crate::ui::views::logs;
 use crate::ui::views::logs::texts::LogsTexts;
+use crate::ui::views::logs::{self, Beside, BesideContent, BesideTab, Stores, Timers};
 use crate::ui::views::operations::Requests;
-use crate::ui::widgets::checkbox::checkbox;
 use crate::ui::widgets::dialog::Dialog;
 
 impl Workbench {
@@ -30,15 +28,63 @@ impl Workbench {
                 }
                 { self.requests() }
                 { self.side_foot() }
-                if *arrangement.shows_stores { { self.all_stores() } }
+                { self.all_stores() }
             </div>
         }
     }
 
-    fn all_stores(&self) -> Html {
+    /// The tabs beside the logs, with the content of the shown one. Cards and comparisons have none.
+    pub(super) fn beside(&self) -> Option<Beside> {
+        let is_presented = self.screen == Screen::Present && !self.run.is_trace;
+        if !(is_presented || self.has_hops() && self.arrangement.main_view == MainView::Cluster) {
+            return None;
+        }
+
+        let chosen = self.arrangement.beside.unwrap_or_else(|| self.preset_tab());
+        let usual = if self.is_lab() && self.session.is_race_on() {
+            BesideTab::Timers
+        } else {
+            BesideTab::Store
+        };
+        let content = chosen
+            .or((!is_presented).then_some(usual))
+            .map(|tab| match tab {
+                BesideTab::Store => {
+                    BesideContent::Store(Stores::of(&self.view, self.arrangement.on_stores.clone()))
+                }
+                BesideTab::Timers => BesideContent::Timers(Timers {
+                    view: self
+                        .session
+                        .timers(self.is_lab() || self.is_experiment || is_presented),
+                    session: self.session.clone(),
+                    on_act: self.on_act.clone(),
+                }),
+                BesideTab::Variables => BesideContent::Variables(self.session.all_variables()),
+            });
+        Some(Beside {
+            content,
+            is_chosen: chosen.is_some(),
+            is_optional: is_presented,
+            on_choose: self.arrangement.on_beside.clone(),
+        })
+    }
+
+    /// The tab that a presentation asks for, or that the browser remembers.
+    fn preset_tab(&self) -> Option<BesideTab> {
+        let presentation = self.session.presenting().of.filter(|of| of.is_shown);
+        if presentation.is_some_and(|of| Panel::from_name(&of.panel) == Some(Panel::State)) {
+            return Some(BesideTab::Store);
+        }
+        let shows_variables = self.app.state().preference(Preference::Indices) == "true";
+        shows_variables.then_some(BesideTab::Variables)
+    }
+
+    pub(crate) fn all_stores(&self) -> Html {
         let shows = self.arrangement.shows_stores.setter();
         html! {
-            <Dialog title={LogsTexts::new(self.lang).stores()} class="stores" on_close={move |()| shows.set(false)}>{ self.state() }</Dialog>
+            if *self.arrangement.shows_stores {
+                <Dialog title={LogsTexts::new(self.lang).stores()} class="stores" on_close={move |()| shows.set(false)}>{ self.state() }</Dialog>
+            }
         }
     }
 
@@ -52,19 +98,10 @@ impl Workbench {
         }
     }
 
-    pub(crate) fn indices_switch(&self) -> Html {
-        let on_switch = self
-            .app
-            .on(|is_on: bool| Msg::Prefer(Preference::Indices, is_on.to_string()));
-        let label = LogsTexts::new(self.lang).indices();
-        checkbox(label, self.arrangement.shows_indices, &on_switch)
-    }
-
     fn side_foot(&self) -> Html {
         html! {
             <div class="side-foot row-flush">
                 { self.key() }
-                { self.indices_switch() }
                 <button type="button" class="quiet" aria-haspopup="dialog" onclick={self.arrangement.open(Some(Sheet::Help))}>
                     { self.texts().legend() }
                 </button>

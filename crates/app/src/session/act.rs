@@ -13,7 +13,7 @@ use flotilla_timeline::share::{Lecture, Presentation, SharedRun};
 use flotilla_timeline::{BranchId, EventFilter, MarkKinds, Moment, SearchTarget};
 
 use super::recorded::RecordedRun;
-use super::{DecisionAct, WhyAct};
+use super::{DecisionAct, TimerAct, WhyAct};
 
 /// The run that a lesson's card shows.
 #[derive(Clone, PartialEq, Debug)]
@@ -153,6 +153,7 @@ pub enum Act {
     /// Asks about the run that follows this one's playhead.
     WhyOfTwin(WhyAct),
     Decide(DecisionAct),
+    Timer(TimerAct),
     Play,
     Halt,
     /// *Step*: plays to the next stop and pauses.

@@ -15,7 +15,7 @@ use flotilla_simulator::scenario::Scenario;
 use flotilla_simulator::sim::{Config, NetworkConfig, ReadFrom};
 pub use live::{
     AUTOMATIC, AskedQuestion, ButtonAttention, Deadline, DecisionAct, DecisionView, FrameRequest,
-    LectureView, Presenting, Remedy, Session, WhyAct, told_violation,
+    LectureView, Presenting, Remedy, Session, TimerAct, WhyAct, told_violation,
 };
 
 /// Equal for all moments and branches of one run, and for no other run.

@@ -37,6 +37,7 @@ mod rules;
 mod saved_diagrams;
 mod slides;
 mod story;
+mod timers;
 mod views;
 mod watching;
 mod what_if;

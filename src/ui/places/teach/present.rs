@@ -75,13 +75,13 @@ pub(in crate::ui::places) fn presentation(bench: &Rc<Workbench>) -> Html {
                 <div class="stage-slot" id={CLUSTER} tabindex="-1">{ bench.cluster() }</div>
                 if beside != Panel::Nothing { <div class="side">{ bench.view_tab(beside).panel.emit(()) }</div> }
             </div>
+            { bench.all_stores() }
             // That view is the answer already.
             if beside != Panel::Figure { { bench.why_of_latest() }{ bench.floating_answer() } }
             <div class="presenter row-lines apart">
                 <p class="detour row-lines" aria-live="polite">{ detour(bench) }</p>
                 <div class="row-lines">
                     if beside != Panel::Figure { { let_me_decide(bench.session.lets_user_decide(), bench.lang, &bench.on_act) } }
-                    if beside == Panel::Logs { { bench.indices_switch() } }
                 </div>
             </div>
             if !bench.run.is_trace { { bench.actions() } }

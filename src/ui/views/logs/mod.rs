@@ -1,5 +1,6 @@
 //! The logs of a run's servers, in the `table` that *Exam questions* uses too.
 
+mod beside;
 mod decision;
 pub(crate) mod entry;
 mod remarks;
@@ -7,11 +8,14 @@ mod sketch;
 mod stores;
 pub(crate) mod table;
 pub(crate) mod texts;
+mod timers;
 
 use std::cell::RefCell;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
+pub(crate) use beside::{Beside, BesideContent, BesideTab};
+use beside::{BesideCells, BesideColumn};
 use decision::TableDecision;
 use entry::{EntryButton, entry_state, members_text, words_in};
 pub(crate) use entry::{entry_mark, fold_mark, snapshot_mark};
@@ -19,8 +23,8 @@ use flotilla_app::by_address::ByAddress;
 use flotilla_app::session::names::ServerNames;
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::{
-    Banks, CommandWords, EntryForm, FeaturedEntries, LogView, RowTerms, Spotlight, TablePlay,
-    VariableColumn, VariableValue,
+    Banks, BesideNeeds, CommandWords, EntryForm, FeaturedEntries, LogView, RowTerms, Spotlight,
+    TablePlay, VariableColumn, VariableValue,
 };
 use flotilla_decision::DecisionMark;
 use flotilla_raft::{Entry, LogIndex, NodeId, NodeSet, Payload, Term};
@@ -28,12 +32,13 @@ use flotilla_simulator::check::Suspects;
 use flotilla_simulator::scenario::lesson::{PicturePart, PictureParts, Variable};
 use flotilla_simulator::sim::first_copy;
 use flotilla_simulator::sim::kv::SharedCommand;
-use flotilla_text::i18n::{Lang, width_in_letters};
+use flotilla_text::i18n::Lang;
 pub(crate) use sketch::sketched_logs;
 use stores::StoreColumn;
 pub(crate) use stores::Stores;
 use table::{CommandRoom, LogTable, TableContent, TableRow};
 use texts::LogsTexts;
+pub(crate) use timers::Timers;
 use yew::prelude::*;
 
 use crate::ui::widgets::hooks::{use_is_twin, use_server_names};
@@ -77,8 +82,8 @@ pub(crate) struct LogsProps {
     pub(crate) variables: Vec<VariableColumn>,
     /// The parts that servers play in a card. They get a column.
     pub(crate) labels: Vec<(NodeId, String)>,
-    /// `None` if the rows end without their stores.
-    pub(crate) stores: Option<Stores>,
+    /// `None` if the table has no tabs.
+    pub(crate) beside: Option<Beside>,
     /// `true` if the logs are likely to stay short, as in a lesson. The table can then be larger.
     pub(crate) is_short: bool,
     pub(crate) hidden: PictureParts,
@@ -98,15 +103,25 @@ pub(crate) struct LogsProps {
     pub(crate) on_select: Callback<Option<Selection>>,
 }
 
+impl LogsProps {
+    fn beside_content(&self) -> Option<&BesideContent> {
+        self.beside.as_ref()?.content.as_ref()
+    }
+
+    /// Those of the tab *Variables*, or else those that a card or a selection adds.
+    fn shown_variables(&self) -> &[VariableColumn] {
+        match self.beside_content() {
+            Some(BesideContent::Variables(columns)) => columns,
+            _ => &self.variables,
+        }
+    }
+}
+
 #[component]
 pub(crate) fn Logs(props: &LogsProps) -> Html {
     let texts = LogsTexts::new(use_lang());
     // An entry that merely comes into view must not fade in.
     let ends = use_memo(props.take.clone(), |_| RefCell::new(Vec::new()));
-    let stores = props.stores.as_ref();
-    let stores = stores.map(|stores| {
-        StoreColumn::new(stores, longest_write(props, texts), props.is_moving, texts)
-    });
     let logs = ServerLogs {
         added: use_context::<AddedColumn>(),
         props: props.clone(),
@@ -114,7 +129,7 @@ pub(crate) fn Logs(props: &LogsProps) -> Html {
         names: use_server_names(),
         texts,
     };
-    let content = ByAddress::new(&Rc::new(logs.content(stores)));
+    let content = ByAddress::new(&Rc::new(logs.content()));
 
     let is_empty = props
         .logs
@@ -135,27 +150,20 @@ pub(crate) fn Logs(props: &LogsProps) -> Html {
         texts.title()
     };
 
-    let mut values = props.variables.iter().flat_map(|column| &column.values);
+    let mut values = props
+        .shown_variables()
+        .iter()
+        .flat_map(|column| &column.values);
     let has_sent_ahead = values.any(|value| matches!(value, Some(VariableValue::SentAhead(..))));
     let table = html! {
         <div class="column-fills">
             <LogTable {content} />
-            if props.stores.is_some() && props.variables.len() >= 3 {
+            if let Some(BesideContent::Variables(_)) = props.beside_content() {
                 <small class="sent-ahead">if has_sent_ahead { { texts.sent_ahead() } }</small>
             }
         </div>
     };
     panel(class, title, note, table)
-}
-
-/// The letters of the longest among the latest writes.
-fn longest_write(props: &LogsProps, texts: LogsTexts) -> usize {
-    let latest = props.featured.latest.iter();
-    latest
-        .flat_map(|&index| commands_at(&props.logs, LogIndex(index), texts))
-        .map(|(words, _)| width_in_letters(words.text()))
-        .max()
-        .unwrap_or(0)
 }
 
 fn log_end(log: &LogView) -> (LogIndex, Term) {
@@ -221,7 +229,7 @@ struct ServerLogs {
 }
 
 impl ServerLogs {
-    fn content(self, stores: Option<StoreColumn>) -> TableContent {
+    fn content(self) -> TableContent {
         let props = self.props.clone();
         let texts = self.texts;
         let rows = self.rows();
@@ -244,7 +252,8 @@ impl ServerLogs {
                 LOAD_COLUMNS_MAX
             },
             featured: props.featured.clone(),
-            stores,
+            beside: props.beside.clone(),
+            column: props.beside_content().map(|content| self.column(content)),
             has_indices: !props.hidden.has(PicturePart::Indices),
             index_shift: self.names.index_shift(),
             committed: marked(props.committed),
@@ -280,6 +289,53 @@ impl ServerLogs {
                 }),
             )
         }
+    }
+
+    fn column(&self, content: &BesideContent) -> BesideColumn {
+        match content {
+            BesideContent::Store(stores) => {
+                StoreColumn::of(stores, self.props.is_moving, self.texts)
+            }
+            BesideContent::Timers(timers) => timers.column(self.texts.lang()),
+            BesideContent::Variables(columns) => self.variables_column(columns),
+        }
+    }
+
+    /// The variables share any further width evenly.
+    fn variables_column(&self, columns: &[VariableColumn]) -> BesideColumn {
+        let headings = Vec::from_iter(columns.iter().map(|column| self.heading(column)));
+        let rows = Vec::from_iter((0..self.props.logs.len()).map(|key| self.values(columns, key)));
+        let least: f64 = headings.iter().map(|(_, width)| width).sum();
+
+        let cells = move |width: f64| {
+            let further = (width - least) / headings.len() as f64;
+            let widened = headings
+                .iter()
+                .map(|(heading, own)| (heading.clone(), own + further));
+            BesideCells {
+                headings: widened.collect(),
+                rows: rows.clone(),
+            }
+        };
+        BesideColumn {
+            needs: BesideNeeds {
+                tab: BesideTab::Variables.id(),
+                least,
+                whole: least,
+                most: 1.4 * least,
+            },
+            cells: Box::new(cells),
+            line: None,
+        }
+    }
+
+    fn values(&self, columns: &[VariableColumn], key: usize) -> Html {
+        let values = columns
+            .iter()
+            .map(|column| column.values.get(key).copied().flatten());
+        Html::from_iter(
+            values.map(|value| html! { <td class="log-note">{ self.value(value) }</td> }),
+        )
     }
 
     fn lost_indices(&self) -> Vec<u64> {
@@ -411,7 +467,7 @@ impl ServerLogs {
 
     /// The row's `nextIndex`, if a column shows that variable.
     fn next_index(&self, key: usize) -> Option<u64> {
-        for column in &self.props.variables {
+        for column in self.props.shown_variables() {
             if column.variable == Variable::NextIndex
                 && let Some(Some(value)) = column.values.get(key)
                 && let VariableValue::Index(index) | VariableValue::SentAhead(index, _) = value
@@ -447,6 +503,7 @@ impl ServerLogs {
                 log,
                 &self.names.of(log.id),
                 log.copies?,
+                self.is_of_lab() && self.props.is_playing,
                 self.texts,
             ))
         } else if self.explains_no_op(log) {
@@ -456,11 +513,16 @@ impl ServerLogs {
         }
     }
 
+    fn is_of_lab(&self) -> bool {
+        let beside = self.props.beside.as_ref();
+        beside.is_some_and(|beside| !beside.is_optional)
+    }
+
     /// The first entry that a newcomer sees in the lab is a no-op. The leader's row explains it until a second entry comes.
     fn explains_no_op(&self, log: &LogView) -> bool {
         let first = LogIndex(1);
         let logs = &self.props.logs;
-        self.props.stores.is_some()
+        self.is_of_lab()
             && log.leads
             && log
                 .log
@@ -471,11 +533,7 @@ impl ServerLogs {
 
     /// The cells after a server's log.
     fn notes(&self, server: NodeId, key: usize) -> Html {
-        let mut cells = Vec::new();
-        for column in &self.props.variables {
-            let value = column.values.get(key).copied().flatten();
-            cells.push(html! { <td class="log-note">{ self.value(value) }</td> });
-        }
+        let mut cells = vec![self.values(&self.props.variables, key)];
         cells.extend(self.label(server));
         if let Some(column) = &self.added {
             cells.extend(column.cells.get(key).cloned());

@@ -11,6 +11,8 @@ use crate::ui::widgets::theme::term_style;
 const DOTS_MAX: usize = 5;
 
 /// Counts the servers that store the entry. A dot is full once the leader has that server's reply.
+///
+/// A reader has no time for two counts, so a table that `is_brief` has only the leader's once a majority stores the entry.
 pub(super) fn copies(
     log: &LogView,
     name: &str,
@@ -19,6 +21,7 @@ pub(super) fn copies(
         confirmed,
         awaiting_disk,
     }: Copies,
+    is_brief: bool,
     texts: LogsTexts,
 ) -> Html {
     let count = |voters: NodeSet| texts.copies(stored.intersection(voters).len(), voters.len());
@@ -48,11 +51,12 @@ pub(super) fn copies(
         texts.confirmed(replied)
     };
 
+    let has_count = !is_brief || stored < needed;
     html! {
         <p class="remark copies" style={term_style(log.log.last_term())} title={texts.copies_are()}>
-            <b>{ count(voters) }</b>
+            if has_count { <b>{ count(voters) }</b> }
             if needed <= DOTS_MAX { <span class="dots" aria-hidden="true">{ for dots }</span> }
-            <small class={classes!((stored < needed).then_some("needs"))}>{ " " }{ status }</small>
+            <small class={classes!((stored < needed || !has_count).then_some("needs"))}>{ " " }{ status }</small>
         </p>
     }
 }

@@ -1,24 +1,28 @@
-//! The end of each row: the store that the server has made of its log. It shows its latest keys, and those in which it
-//! differs from the store that has applied the most.
-
-use std::ops::RangeInclusive;
+//! The tab *Store*: the store that each server has made of its log, with a column for each key. If not all fit, it shows
+//! the latest keys, and those in which the stores differ.
 
 use flotilla_app::by_address::ByAddress;
-use flotilla_app::session::view::{SMALL_LETTER, StateView, View, WHOLE_LETTERS, shortened};
+use flotilla_app::session::view::{
+    BesideNeeds, SMALL_LETTER, StateView, View, WHOLE_LETTERS, shortened,
+};
 use flotilla_raft::NodeId;
 use flotilla_simulator::sim::Outcome;
 use flotilla_text::i18n::width_in_letters;
 use yew::prelude::*;
 
+use super::beside::{BesideCells, BesideColumn, BesideTab};
 use super::texts::LogsTexts;
 use crate::ui::widgets::theme::term_style;
 
-/// The width of the arrow, the box and its margin, in pixels.
-const FRAME: f64 = 32.0;
-/// The letters of a line in which a short pair fits, and in which a store has room to spare.
-const LINE_LETTERS: RangeInclusive<usize> = 11..=24;
-/// More keys than any row has room for.
-const KEYS_MAX: usize = 8;
+/// The width of the arrow, of the padding of a key's column, and of the end of a store, in pixels.
+const ARROW: f64 = 16.0;
+const PADDING: f64 = 12.0;
+const END: f64 = 16.0;
+/// The width in which two short keys fit, and in which a store has room to spare.
+const LEAST: f64 = 130.0;
+const GENEROUS: f64 = 210.0;
+/// More keys than a laptop has room for.
+const KEYS_MAX: usize = 12;
 /// The search for keys whose values differ reads so many of each store.
 const COMPARED_MAX: usize = 200;
 
@@ -53,6 +57,30 @@ impl Stores {
         self.running().max_by_key(|state| state.applied)
     }
 
+    /// The key that was read, the latest one, those that differ, and then the others.
+    fn keys_by_interest<'a>(&'a self, differing: &[&'a str]) -> Vec<&'a str> {
+        let read = self.read.iter().map(|(_, key)| &**key);
+        let latest = self.furthest().into_iter().flat_map(latest_keys);
+        let mut keys = read
+            .chain(latest)
+            .chain(self.running().flat_map(first_keys))
+            .filter(|key| self.running().any(|state| value(state, key).is_some()));
+
+        let first = keys.next().into_iter();
+        first_distinct(first.chain(differing.iter().copied()).chain(keys))
+    }
+
+    fn column(&self, key: &str) -> KeyColumn {
+        let texts = self.running().map(|state| value_text(state, key));
+        let letters = texts
+            .chain([short(key)])
+            .map(|text| width_in_letters(&text));
+        KeyColumn {
+            key: key.to_owned(),
+            width: PADDING + SMALL_LETTER * letters.max().unwrap_or(0) as f64,
+        }
+    }
+
     /// The keys whose values are not the same in all running servers, the latest first.
     fn differing_keys(&self) -> Vec<&str> {
         let Some(furthest) = self.furthest() else {
@@ -66,195 +94,134 @@ impl Stores {
     }
 }
 
-#[derive(Clone, Copy)]
-struct StoreRoom {
-    letters: usize,
-    lines: usize,
+/// A key with its own column.
+struct KeyColumn {
+    key: String,
+    width: f64,
 }
 
-pub(crate) struct StoreColumn {
+pub(super) struct StoreColumn {
     stores: Stores,
     differing: Vec<String>,
-    /// The letters of the longest recent write. Its pair has room before it is applied, so that no column moves then.
-    longest_write: usize,
-    /// `false` under a load. No value lights up then, and a store has one line, which keeps frames cheap.
+    /// The most interesting first.
+    columns: Vec<KeyColumn>,
+    /// `false` under a load. No value lights up then, and the keys stay the same, which keeps frames cheap.
     is_calm: bool,
     texts: LogsTexts,
 }
 
-/// The keys in one line of a store, each with its text.
-type StoreLine<'a> = Vec<(&'a str, String)>;
-
 impl StoreColumn {
-    pub(super) fn new(
-        stores: &Stores,
-        longest_write: usize,
-        is_calm: bool,
-        texts: LogsTexts,
-    ) -> Self {
-        Self {
+    pub(super) fn of(stores: &Stores, is_calm: bool, texts: LogsTexts) -> BesideColumn {
+        let differing = stores.differing_keys();
+        let keys = if is_calm {
+            stores.keys_by_interest(&differing)
+        } else {
+            first_distinct(stores.running().flat_map(first_keys))
+        };
+        let column = Self {
+            columns: keys.iter().map(|key| stores.column(key)).collect(),
+            differing: differing.into_iter().map(str::to_owned).collect(),
             stores: stores.clone(),
-            differing: stores
-                .differing_keys()
-                .into_iter()
-                .map(str::to_owned)
-                .collect(),
-            longest_write,
             is_calm,
             texts,
-        }
-    }
-
-    /// From the width in which each store shows its first pair and counts the others, to a generous one.
-    pub(super) fn widths(&self) -> RangeInclusive<f64> {
-        let mut least = *LINE_LETTERS.start();
-        for state in self.stores.running() {
-            let first = self
-                .own_keys(state)
-                .next()
-                .map(|key| self.pair_text(state, key));
-            let pair = width_in_letters(&first.unwrap_or_default()).max(self.longest_write + 1);
-            least = least.max(pair + format!("+{:2}", state.pairs.len()).len());
-        }
-
-        let width = |letters: usize| FRAME + SMALL_LETTER * letters as f64;
-        width(least)..=width(least.max(*LINE_LETTERS.end()))
-    }
-
-    pub(super) fn has_values(&self) -> bool {
-        self.stores.running().any(|state| !state.pairs.is_empty())
-    }
-
-    /// The key that was read comes first, and then the latest ones.
-    fn own_keys<'a>(&'a self, state: &'a StateView) -> impl Iterator<Item = &'a str> {
-        let read = self.stores.read.iter().map(|(_, key)| &**key);
-        read.chain(latest_keys(state))
-            .chain(first_keys(state))
-            .filter(|key| value(state, key).is_some())
-    }
-
-    pub(super) fn heading(&self) -> Html {
-        html! { <span title={self.texts.store_is()}>{ self.texts.store() }</span> }
-    }
-
-    pub(super) fn cell(&self, row: usize, width: f64, has_two_lines: bool) -> Html {
-        let Some(state) = self.stores.states.get(row) else {
-            return html! { <td /> };
         };
+
+        let widths = column.columns.iter().map(|column| column.width);
+        let first = widths.clone().next().unwrap_or(0.0);
+        let whole = ARROW + widths.sum::<f64>() + column.rest_width(column.columns.len());
+        let least = LEAST.max(ARROW + first + column.rest_width(1));
+        BesideColumn {
+            needs: BesideNeeds {
+                tab: BesideTab::Store.id(),
+                least,
+                whole,
+                most: whole.max(GENEROUS),
+            },
+            cells: Box::new(move |width| column.cells(width)),
+            line: None,
+        }
+    }
+
+    /// The last cell has room for a count, if a store has more than `shown` keys.
+    fn rest_width(&self, shown: usize) -> f64 {
+        let counts = self.stores.running().map(|state| state.pairs.len());
+        match counts.max().unwrap_or(0).max(self.columns.len()) {
+            count if count <= shown => END,
+            count => END + SMALL_LETTER * format!("+{count}").len() as f64,
+        }
+    }
+
+    /// The columns that fit, in the order of their keys.
+    fn fitting(&self, width: f64) -> Vec<&KeyColumn> {
+        let mut fitting = Vec::from_iter(&self.columns);
+        while fitting.len() > 1
+            && ARROW + total_width(&fitting) + self.rest_width(fitting.len()) > width + 0.01
+        {
+            fitting.pop();
+        }
+        fitting.sort_by_key(|column| &column.key);
+        fitting
+    }
+
+    fn cells(&self, width: f64) -> BesideCells {
+        let columns = self.fitting(width);
         let texts = self.texts;
-        let room = StoreRoom {
-            letters: ((width - FRAME) / SMALL_LETTER + 0.01) as usize,
-            lines: 1 + usize::from(self.is_calm && has_two_lines),
-        };
+
+        let name = html! { <span class="visually-hidden">{ texts.store_is() }</span> };
+        let mut headings = vec![(name, ARROW)];
+        headings.extend(columns.iter().map(|KeyColumn { key, width }| {
+            (
+                html! { <bdi class="store-key" title={key.clone()}>{ short(key) }</bdi> },
+                *width,
+            )
+        }));
+        let name = html! { <span class="visually-hidden">{ texts.open_stores() }</span> };
+        headings.push((name, width - ARROW - total_width(&columns)));
+
+        let rows = self.stores.states.iter();
+        BesideCells {
+            headings,
+            rows: rows.map(|state| self.row(state, &columns)).collect(),
+        }
+    }
+
+    fn row(&self, state: &StateView, columns: &[&KeyColumn]) -> Html {
+        let texts = self.texts;
+        let span = columns.len() + 1;
         html! {
-            <td class="log-store">
+            <>
+                <td class="store-arrow" />
                 if state.down {
-                    <span class="store is-down" title={texts.store_is_volatile()}>{ texts.down() }</span>
-                } else if state.pairs.is_empty() {
-                    <span class="store" />
+                    <td key={span} class="store is-down" colspan={span.to_string()} title={texts.store_is_volatile()}>{ texts.down() }</td>
                 } else {
-                    <button type="button" class="store" tabindex="-1" title={texts.open_stores()} aria-haspopup="dialog" onclick={&self.stores.on_open}>
-                        { self.content(state, room) }
-                    </button>
+                    for column in columns {
+                        <td class="store" onclick={&self.stores.on_open}>{ self.value(state, &column.key) }</td>
+                    }
+                    <td class="store is-rest">if !columns.is_empty() { { self.rest(state, columns) } }</td>
                 }
-            </td>
+            </>
         }
     }
 
-    fn content(&self, state: &StateView, room: StoreRoom) -> Html {
-        let mut lines = self.lines(state, room, 0);
-        let mut reserved = 0;
-        if hidden_count(state, &lines) > 0 || self.hides_difference(state, &lines) {
-            // The words for the rest take room from the last line, which may hide further keys, but never the first.
-            let first = lines[0].first().filter(|_| room.lines == 1);
-            let free = room.letters - first.map_or(0, |(_, text)| width_in_letters(text));
-            reserved = free.min(width_in_letters(
-                &self.texts.more_keys(state.pairs.len().max(2)),
-            ));
-            lines = self.lines(state, room, reserved);
-        }
-        let rest = self.rest(state, &lines, reserved);
+    /// Counts the keys that are not shown. It is marked like a value if one of them differs.
+    fn rest(&self, state: &StateView, columns: &[&KeyColumn]) -> Html {
+        let texts = self.texts;
+        let shown = columns.iter();
+        let shown = shown.filter(|column| value(state, &column.key).is_some());
+        let hidden = state.pairs.len() - shown.count();
+        let differs = self
+            .differing
+            .iter()
+            .any(|key| self.differs(state, key) && columns.iter().all(|column| column.key != *key));
 
-        let mut rendered = Vec::new();
-        for (number, mut line) in (1..).zip(lines) {
-            line.sort();
-            let has_rest = number == room.lines && rest.is_some();
-            if has_rest || !line.is_empty() {
-                rendered.push(html! {
-                    <span>
-                        <>{ for line.into_iter().map(|(key, text)| self.pair(state, key, text)) }</>
-                        if has_rest { { rest.clone() } }
-                    </span>
-                });
-            }
-        }
-        Html::from_iter(rendered)
-    }
-
-    /// The key that was read, the store's latest one, those that differ, and then its others.
-    fn by_interest<'a>(&'a self, state: &'a StateView) -> Vec<&'a str> {
-        let mut own = self.own_keys(state);
-
-        let differing = self.differing.iter().map(String::as_str);
-        let differing =
-            differing.filter(|key| self.differs(state, key) || value(state, key).is_some());
-        first_distinct(own.next().into_iter().chain(differing).chain(own))
-    }
-
-    /// Fills the lines with the most interesting keys. The last line leaves `reserved` letters free.
-    fn lines<'a>(
-        &'a self,
-        state: &'a StateView,
-        room: StoreRoom,
-        reserved: usize,
-    ) -> Vec<StoreLine<'a>> {
-        let mut keys = self.by_interest(state).into_iter().peekable();
-        let mut lines = Vec::new();
-        for number in 1..=room.lines {
-            let mut left =
-                room.letters
-                    .saturating_sub(if number == room.lines { reserved } else { 0 });
-            let mut line = StoreLine::new();
-
-            while let Some(&key) = keys.peek() {
-                let text = self.pair_text(state, key);
-                let letters = width_in_letters(&text);
-                if letters > left {
-                    break;
+        let title = differs.then(|| texts.store_differs());
+        html! {
+            <button type="button" tabindex="-1" title={texts.open_stores()} aria-haspopup="dialog" onclick={&self.stores.on_open}>
+                if hidden > 0 || differs {
+                    <small class={classes!(differs.then_some("differs"))} {title}>{ format!("+{hidden}") }</small>
                 }
-                left = left.saturating_sub(letters + 1);
-                line.push((key, text));
-                keys.next();
-            }
-            lines.push(line);
+            </button>
         }
-        lines
-    }
-
-    /// Counts the keys that are not shown, in words if `letters` allow. It is marked like a pair if one of them differs.
-    fn rest(&self, state: &StateView, lines: &[StoreLine<'_>], letters: usize) -> Option<Html> {
-        let differs = self.hides_difference(state, lines);
-        let (words, short) = match hidden_count(state, lines) {
-            0 if differs => (self.texts.differs().to_owned(), "…".to_owned()),
-            0 => return None,
-            count => (self.texts.more_keys(count), format!("+{count}")),
-        };
-
-        let text = if width_in_letters(&words) <= letters {
-            words
-        } else {
-            short
-        };
-        let title = differs.then(|| self.texts.store_differs());
-        Some(
-            html! { <small class={classes!(differs.then_some("differs"))} {title}>{ text }</small> },
-        )
-    }
-
-    fn hides_difference(&self, state: &StateView, lines: &[StoreLine<'_>]) -> bool {
-        self.differing.iter().any(|key| {
-            self.differs(state, key) && lines.iter().flatten().all(|(shown, _)| shown != key)
-        })
     }
 
     fn differs(&self, state: &StateView, key: &str) -> bool {
@@ -263,16 +230,7 @@ impl StoreColumn {
             .is_some_and(|furthest| value(furthest, key) != value(state, key))
     }
 
-    fn pair_text(&self, state: &StateView, key: &str) -> String {
-        let whole = match value(state, key) {
-            Some(value) => format!("{key}: {value}"),
-            None => self.texts.lacks_key(key),
-        };
-        // A pair has a space more than its command.
-        shortened(&whole, WHOLE_LETTERS + 1)
-    }
-
-    fn pair(&self, state: &StateView, key: &str, text: String) -> Html {
+    fn value(&self, state: &StateView, key: &str) -> Html {
         let differs = self.differs(state, key);
         let newest = state
             .latest
@@ -297,14 +255,28 @@ impl StoreColumn {
         // A new element starts the animation again.
         let index = newest.map_or(0, |(_, index, _)| index.0);
         html! {
-            <bdi key={format!("{index} {key}")} {class} style={newest.and_then(|&(.., term)| term_style(term))} {title}>{ text }</bdi>
+            <bdi key={format!("{index} {key}")} {class} style={newest.and_then(|&(.., term)| term_style(term))} {title}>
+                { value_text(state, key) }
+            </bdi>
         }
     }
 }
 
-fn hidden_count(state: &StateView, lines: &[StoreLine<'_>]) -> usize {
-    let shown = lines.iter().flatten();
-    state.pairs.len() - shown.filter(|(key, _)| value(state, key).is_some()).count()
+fn total_width(columns: &[&KeyColumn]) -> f64 {
+    columns.iter().map(|column| column.width).sum()
+}
+
+fn short(text: &str) -> String {
+    shortened(text, WHOLE_LETTERS)
+}
+
+/// Tells an absent value from an empty one.
+fn value_text(state: &StateView, key: &str) -> String {
+    match value(state, key) {
+        None => "–".to_owned(),
+        Some("") => "\"\"".to_owned(),
+        Some(value) => short(value),
+    }
 }
 
 fn latest_keys(state: &StateView) -> impl Iterator<Item = &str> {

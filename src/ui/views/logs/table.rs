@@ -19,9 +19,9 @@ use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 use yew::virtual_dom::Key;
 
+use super::beside::{Beside, BesideCells, BesideColumn};
 use super::decision::TableDecision;
 use super::entry::{fold_mark, snapshot_mark};
-use super::stores::StoreColumn;
 use super::texts::LogsTexts;
 use crate::ui::widgets::arrows::move_focus_in_table;
 use crate::ui::widgets::button::button;
@@ -123,7 +123,9 @@ pub(crate) struct TableContent {
     pub title_width: f64,
     /// The heading and the width of each column after the logs.
     pub note_headings: Vec<(Html, f64)>,
-    pub stores: Option<StoreColumn>,
+    /// The tabs, and the column that they have chosen.
+    pub beside: Option<Beside>,
+    pub column: Option<BesideColumn>,
     /// The width of the longest command at an index, or 0 if there is none.
     pub command_width: Box<dyn Fn(u64, EntryForm) -> f64>,
     /// `true` if no log has a command at an index. Such a column shrinks first.
@@ -155,7 +157,8 @@ impl TableContent {
             name_width: 64.0,
             title_width: 0.0,
             note_headings: Vec::new(),
-            stores: None,
+            beside: None,
+            column: None,
             command_width: Box::new(|_, _| 0.0),
             is_no_op: Box::new(|_| false),
             entry,
@@ -178,7 +181,11 @@ impl TableContent {
             rivers: self.rows.iter().filter(|row| row.has_river).count(),
             span: self.span.clone(),
             is_of_run: self.is_of_run,
-            is_large: is_window_large && self.stores.is_some(),
+            is_large: is_window_large
+                && self
+                    .beside
+                    .as_ref()
+                    .is_some_and(|beside| !beside.is_optional),
             columns: self.columns_min..=self.columns_max,
             opened,
             picked: [&self.wanted[..], &self.pointed].concat(),
@@ -191,7 +198,8 @@ impl TableContent {
             name_width: self.name_width,
             title_width: self.title_width,
             notes_width: self.note_headings.iter().map(|(_, width)| width).sum(),
-            store_width: self.stores.as_ref().map(StoreColumn::widths),
+            has_tabs: self.beside.is_some(),
+            beside: self.column.as_ref().map(|column| column.needs),
             snapshot_width: SMALL_LETTER * snapshot_letters as f64,
             foot: FOOT_LINE * f64::from(foot_lines),
         }
@@ -227,27 +235,26 @@ pub(crate) fn LogTable(LogTableProps { content }: &LogTableProps) -> Html {
     let size = (width / unit, height / unit);
     let mut measures = steady.borrow_mut().layout(&needs, size, &content.play);
 
-    let wants_stores = use_state_eq(|| false);
-    let hides_stores = measures.store_width.is_none()
-        && content
-            .stores
-            .as_ref()
-            .is_some_and(|stores| *wants_stores || stores.has_values());
-    if hides_stores && *wants_stores {
-        measures.show_only_stores();
+    let lang = use_lang();
+    let beside = content.beside.as_ref();
+    if !measures.has_room_beside && beside.is_some_and(|beside| beside.is_chosen) {
+        measures.show_only_beside();
     }
+    let (tabs, id) = beside
+        .map(|beside| beside.tabs(measures.has_room_beside, lang))
+        .unzip();
+    let column = content.column.as_ref().zip(measures.beside_width);
+    let cells = column.map(|(column, width)| (column.cells)(width));
+    let cells = cells.unwrap_or_default();
 
     // The stage leads its rivers to those of the table, so it draws again when they may have moved.
     let rivers = Vec::from_iter(content.rows.iter().map(|row| row.has_river));
     use_effect_with((rivers, width, height, measures.row), |_| wake());
 
-    let mut widths = vec![
-        measures.scale * unit,
-        measures.name_width,
-        measures.store_width.unwrap_or(0.0),
-    ];
+    let mut widths = vec![measures.scale * unit, measures.name_width];
     widths.extend(measures.columns.iter().map(|column| column.width));
-    widths.extend(content.note_headings.iter().map(|&(_, width)| width));
+    let headings = content.note_headings.iter().chain(&cells.headings);
+    widths.extend(headings.map(|&(_, width)| width));
     let element = use_node_ref();
     use_effect_with((element.clone(), widths), |(element, _)| {
         _ = refresh_columns(element)
@@ -266,32 +273,35 @@ pub(crate) fn LogTable(LogTableProps { content }: &LogTableProps) -> Html {
         (measures.form == EntryForm::TwoLines).then_some("is-stacked"),
         (!content.has_indices).then_some("no-indices"),
     );
+    let root_class = classes!(
+        "log-table",
+        beside.map(|_| "has-tabs"),
+        measures.has_line_of_tabs.then_some("has-line-of-tabs")
+    );
     let table = FoldedTable {
         content,
+        cells,
         on_open: opened.setter(),
-        texts: LogsTexts::new(use_lang()),
+        texts: LogsTexts::new(lang),
         measures,
     };
-    let other_half = if *wants_stores {
-        table.texts.title()
-    } else {
-        table.texts.stores()
+    let line = column.and_then(|(column, _)| column.line.as_ref());
+    let line = match (line, &content.decision) {
+        (Some(line), decision) if line.is_urgent || decision.is_none() => Some(line.words.clone()),
+        (_, decision) => decision.as_ref().map(TableDecision::line),
     };
-    let on_swap = Callback::from(move |_| wants_stores.set(!*wants_stores));
     let has_foot = table.measures.has_folds() && content.has_foot(first_opened);
 
     html! {
-        <div ref={root} class="log-table" tabindex="-1">
-            <table ref={element} {class} style={style.clone()} onkeydown={move_focus_in_table}>
+        <div ref={root} class={root_class} tabindex="-1">
+            if let Some(tabs) = tabs { <div class="beside-tabs" style={style.clone()}>{ tabs }</div> }
+            <table ref={element} {id} {class} style={style.clone()} onkeydown={move_focus_in_table}>
                 { table.widths() }
                 <thead>{ table.committed_mark() }{ table.headings() }</thead>
                 <tbody>{ for content.rows.iter().flat_map(|row| table.river(row).into_iter().chain([table.row(row)])) }</tbody>
             </table>
             if content.has_decisions {
-                <div class="under-logs" {style}>
-                    { content.decision.as_ref().map(TableDecision::line) }
-                    if hides_stores { { button("link", other_half, on_swap) } }
-                </div>
+                <div class="under-logs" {style}>{ line }</div>
             }
             if has_foot { { table.foot(first_opened.is_some()) } }
         </div>
@@ -339,6 +349,8 @@ fn bank_points(y: f64, amplitude: f64) -> Vec<String> {
 struct FoldedTable<'a> {
     content: &'a TableContent,
     measures: TableLayout,
+    /// Empty unless a column stands beside the logs.
+    cells: BesideCells,
     /// Takes the first index to open, or `None` to follow the ends of the logs again.
     on_open: UseStateSetter<Option<u64>>,
     texts: LogsTexts,
@@ -349,9 +361,10 @@ impl FoldedTable<'_> {
         &self.measures.columns
     }
 
-    /// The stores with their width, if they are in sight.
-    fn stores(&self) -> Option<(&StoreColumn, f64)> {
-        self.content.stores.as_ref().zip(self.measures.store_width)
+    /// The heading and the width of each column after the logs.
+    fn notes(&self) -> impl Iterator<Item = &(Html, f64)> {
+        let added = self.content.note_headings.iter();
+        added.chain(&self.cells.headings)
     }
 
     /// The number of columns that end at `index` or before it.
@@ -394,14 +407,12 @@ impl FoldedTable<'_> {
 
     /// A column without a width takes the rest.
     fn widths(&self) -> Html {
-        let content = self.content;
         html! {
             <colgroup>
                 { col(self.measures.name_width) }
                 <>{ for self.columns().iter().map(|column| col(column.width)) }</>
                 <col />
-                <>{ for content.note_headings.iter().map(|&(_, width)| col(width)) }</>
-                { self.measures.store_width.map(col) }
+                <>{ for self.notes().map(|&(_, width)| col(width)) }</>
             </colgroup>
         }
     }
@@ -431,12 +442,7 @@ impl FoldedTable<'_> {
     }
 
     fn headings(&self) -> Html {
-        let notes = self
-            .content
-            .note_headings
-            .iter()
-            .map(|(heading, _)| heading.clone());
-        let notes = notes.chain(self.stores().map(|(stores, _)| stores.heading()));
+        let notes = self.notes().map(|(heading, _)| heading.clone());
         html! {
             <tr class="log-indices">
                 <th scope="col" class="log-corner">{ self.texts.index() }</th>
@@ -495,8 +501,7 @@ impl FoldedTable<'_> {
         let upper = bank_points(0.0, 1.6).join(" ");
         let lower = Vec::from_iter(bank_points(30.0, 1.0).into_iter().rev()).join(" ");
         // The names and the remarks have a column each.
-        let notes = self.content.note_headings.len() + usize::from(self.stores().is_some());
-        let columns = self.columns().len() + notes + 2;
+        let columns = self.columns().len() + self.notes().count() + 2;
         Some(html! {
             <tr key={format!("river {}", row.key)} class="log-river">
                 <td key={columns} colspan={columns.to_string()}>
@@ -537,7 +542,7 @@ impl FoldedTable<'_> {
                 <>{ for (covered..end).map(|position| self.cell(row, position, mark(position + 1))) }</>
                 { self.rest(row, end) }
                 { row.notes.clone() }
-                if let Some((stores, width)) = self.stores() { { stores.cell(row.key, width, self.measures.has_two_lines()) } }
+                { self.cells.rows.get(row.key).cloned() }
             </tr>
         }
     }

@@ -58,20 +58,13 @@ catalogue! {
         /// Beside the first attempt of a write whose retry is saved. Keep it short.
         old_copy: "old copy";
         retry_saved: "The retry is saved";
-        /// The heading of the key-value stores. Keep it short.
-        store: "Store" as "noun";
+        beside: "Beside the logs";
         stores: "Stores" as "noun";
         store_is: "The keys and values that the server has made of its applied entries";
         store_is_volatile: "The store is volatile. The server rebuilds it after a restart.";
         open_stores: "Show all keys and values";
-        /// In a store that lacks a key which another store has. Keep it short.
-        lacks_key(key: &str): "no {key}";
-        /// The keys of a store that have no room. Keep it short.
-        more_keys(count: usize): "+{count} key" | "+{count} keys" for count;
         store_differs: "Differs from the store that has applied the most entries";
         was_read: "Your read got its value here";
-        /// A switch that shows commitIndex, matchIndex and nextIndex.
-        indices: "Indices";
         sent_ahead: "+n: so many entries are sent ahead (pipelining), but not confirmed";
         /// `indices` is a range such as "1–3".
         snapshot_of(indices: &str): "snapshot {indices}";

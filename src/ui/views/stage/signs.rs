@@ -170,6 +170,7 @@ fn sample_disc(pen: &Pen, at: Point, role: RoleView, term: Term) {
     };
     let server = &SceneServer {
         timer: Some((Time::ZERO, Time(10))),
+        ring_time: Span(10),
         lease: (role == RoleView::Leader).then_some(SceneLease {
             left: Span(7),
             share: 0.7,

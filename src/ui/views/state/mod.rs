@@ -8,6 +8,7 @@ use std::rc::Rc;
 use flotilla_app::by_address::ByAddress;
 use flotilla_app::session::names::ServerNames;
 use flotilla_app::session::view::StateView;
+use flotilla_text::i18n::width_in_letters;
 use rows::{Freshness, KeyValue, key_values, keys};
 use yew::prelude::*;
 
@@ -21,8 +22,6 @@ use crate::ui::widgets::text::{cut, use_lang};
 const ROW: f64 = 28.0;
 /// Rows rendered beyond each end of the visible part.
 const SPARE: usize = 4;
-/// A value of this length fits the column of one server.
-const COLUMN_CHARS: usize = 6;
 /// A cell cuts longer values. A click shows them in full.
 const CELL_CHARS: usize = 64;
 
@@ -88,8 +87,13 @@ fn table(
         let members = &state.members;
         *members != states[0].members || members.is_joint() || !members.learners().is_empty()
     });
+    let values = keys[shown.clone()]
+        .iter()
+        .flat_map(|key| key_values(states, key));
+    let letters = values.filter_map(|held| Some(width_in_letters(&held?.value?)));
+    let style = format!("--letters: {}", letters.max().unwrap_or(0));
     html! {
-        <table class="states" aria-rowcount={(keys.len() + 1).to_string()}>
+        <table class="states" {style} aria-rowcount={(keys.len() + 1).to_string()}>
             <thead>
                 <tr>
                     <th scope="col">{ texts.key() }</th>
@@ -145,18 +149,12 @@ fn row(
                     <bdi>{ &**key }</bdi>
                 </button>
             </th>
-            { for values.chunk_by(share_a_cell).map(|equal| cell(equal[0].as_ref(), equal.len(), texts)) }
+            { for values.iter().map(|held| cell(held.as_ref(), texts)) }
         </tr>
     }
 }
 
-/// Neighbours with the same long value show it once, across their columns.
-fn share_a_cell(one: &Option<KeyValue>, next: &Option<KeyValue>) -> bool {
-    let value = one.as_ref().and_then(|held| held.value.as_deref());
-    one == next && value.is_some_and(|value| value.chars().count() > COLUMN_CHARS)
-}
-
-fn cell(held: Option<&KeyValue>, columns: usize, texts: StateTexts) -> Html {
+fn cell(held: Option<&KeyValue>, texts: StateTexts) -> Html {
     let Some(held) = held else {
         return html! { <td class="down"></td> };
     };
@@ -166,7 +164,7 @@ fn cell(held: Option<&KeyValue>, columns: usize, texts: StateTexts) -> Html {
         Freshness::Differs => (Some("differs"), texts.differs()),
     };
     html! {
-        <td class={classes!(class)} colspan={(columns > 1).then(|| columns.to_string())} title={held.value.as_ref().map(ToString::to_string)}>
+        <td class={classes!(class)} title={held.value.as_ref().map(ToString::to_string)}>
             if held.standing == Freshness::Differs {
                 <span class="sign unequal" aria-hidden="true"></span>
             }

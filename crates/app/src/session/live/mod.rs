@@ -25,6 +25,7 @@ pub use handle::lecturing::LectureView;
 pub use parts::asking::{AskedQuestion, WhyAct};
 pub use parts::deciding::{DecisionAct, DecisionView};
 pub use parts::presenting::Presenting;
+pub use parts::timer_grip::TimerAct;
 pub use playhead::deadline::Deadline;
 pub use telling::ButtonAttention;
 pub use telling::remedy::Remedy;

@@ -21,6 +21,7 @@ use crate::session::live::parts::inspecting::Inspecting;
 use crate::session::live::parts::metrics::MetricsCache;
 use crate::session::live::parts::origin::RunOrigin;
 use crate::session::live::parts::presenting::Presenting;
+use crate::session::live::parts::timer_grip::Racing;
 use crate::session::live::parts::undo::UndoHistory;
 use crate::session::live::playhead::{JUMP_MILLIS, Playhead};
 use crate::session::live::telling::Teller;
@@ -49,6 +50,7 @@ pub(crate) struct Analyses {
     pub(crate) metrics: MetricsCache,
     pub(crate) asking: Asking,
     pub(crate) inspecting: Inspecting,
+    pub(crate) racing: Racing,
 }
 
 impl OpenRun {

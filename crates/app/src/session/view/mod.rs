@@ -15,6 +15,7 @@ mod scene;
 mod steady_table;
 mod table_layout;
 mod time;
+mod timers;
 
 use std::ops::Range;
 use std::rc::Rc;
@@ -47,8 +48,9 @@ pub use scene::{
     SceneSnapshot, Spotlight,
 };
 pub use steady_table::{SteadyTable, TablePlay};
-pub use table_layout::{GUTTER, NARROW_GUTTER, TableLayout, TableNeeds};
+pub use table_layout::{BesideNeeds, GUTTER, NARROW_GUTTER, TableLayout, TableNeeds};
 pub use time::{BranchView, Remark, TimeView, UndoTarget};
+pub use timers::{GripView, RunningTimer, TimerRow, TimerState, TimersView};
 
 use super::Remedy;
 

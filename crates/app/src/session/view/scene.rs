@@ -131,6 +131,8 @@ pub struct SceneServer {
     pub name: Rc<str>,
     /// The start and the end of its election timeout.
     pub timer: Option<(Time, Time)>,
+    /// The time that a whole ring stands for. It is the same for all servers, so the shortest arc runs out first.
+    pub ring_time: Span,
     /// Only a leader has one, and only if reads use leases.
     pub lease: Option<SceneLease>,
     /// `true` if timeouts are by hand, and it may start an election.
@@ -168,6 +170,7 @@ impl SceneServer {
             name: node.id.to_string().into(),
             node,
             timer: None,
+            ring_time: Span::ZERO,
             lease: None,
             offers_timeout: false,
             offers_write: false,
@@ -187,11 +190,11 @@ impl SceneServer {
         }
     }
 
-    /// Returns the rest of the election timeout at `now` µs, from 1 to 0.
+    /// Returns the rest of the election timeout at `now` µs, as a share of the ring.
     pub fn timer_rest(&self, now: f64) -> Option<f64> {
-        let (since, fires) = self.timer?;
-        let timeout = fires.since(since).0.max(1) as f64;
-        Some(((fires.0 as f64 - now) / timeout).clamp(0.0, 1.0))
+        let (_, fires) = self.timer?;
+        let whole = self.ring_time.0.max(1) as f64;
+        Some(((fires.0 as f64 - now) / whole).clamp(0.0, 1.0))
     }
 }
 

@@ -37,6 +37,7 @@ struct UserChoices {
     opened: Option<u64>,
     picked: Vec<u64>,
     has_notes: bool,
+    tab: Option<&'static str>,
     columns_max: usize,
 }
 
@@ -85,6 +86,7 @@ impl UserChoices {
             opened: needs.opened,
             picked: needs.picked.clone(),
             has_notes: needs.notes_width > 0.0,
+            tab: needs.beside.map(|beside| beside.tab),
             columns_max: *needs.columns.end(),
         }
     }
@@ -111,13 +113,14 @@ impl ShownTable {
         let layout = &self.layout;
         let last = layout.columns.last().map_or(0, |last| *last.indices.end());
         let mut wide = layout.columns.iter().filter(|column| column.has_commands);
-        let stores = layout.store_width.zip(needs.store_width.as_ref());
+        let beside = layout.beside_width.zip(needs.beside);
+        let table = self.choices.width / layout.scale;
 
         *needs.span.end() <= last
             && wide.all(|column| {
                 (needs.command_width)(*column.indices.end(), layout.form) <= column.width
             })
-            && stores.is_none_or(|(width, needed)| *needed.start() <= width)
+            && beside.is_none_or(|(width, needed)| needed.reserved(table) <= width)
             && play
                 .turning_point
                 .iter()
@@ -151,10 +154,6 @@ impl ShownTable {
         steady.featured = &featured;
         steady.may_be_wide = &may_be_wide;
         steady.widest_form = self.layout.form;
-        // The stores do not take back the width that they have given to the logs.
-        if let Some((store, old)) = steady.store_width.as_mut().zip(self.layout.store_width) {
-            *store = *store.start()..=old.max(*store.start());
-        }
         TableLayout::of(&steady, size)
     }
 }

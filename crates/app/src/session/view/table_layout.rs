@@ -18,6 +18,8 @@ const COMPACT_WIDTH: f64 = 420.0;
 /// The height above the first row, in a usual and in a compact table.
 const HEAD: f64 = 48.0;
 const COMPACT_HEAD: f64 = 24.0;
+/// The height of the tabs, where they need a line of their own.
+const TABS: f64 = 24.0;
 /// The height of a river, in rows.
 const RIVER: f64 = 0.9;
 const SCALE_MAX: f64 = 2.4;
@@ -31,8 +33,14 @@ pub const NARROW_GUTTER: f64 = 70.0;
 /// The width of a column with a short command, and the least width of a narrow one, unless the table is compact.
 const COLUMN: f64 = 92.0;
 const BARE: f64 = 23.0;
-/// The table grows once its logs have the second width. Neither the stores nor the gutter leave them less than the first.
+/// The table grows once its logs have the second width. The gutter does not leave them less than the first.
 const LOG_WIDTH: RangeInclusive<f64> = 320.0..=450.0;
+/// A narrower table has no room for a column beside the logs.
+const BESIDE_TABLE: f64 = 440.0;
+/// That column takes more than this share of the table only from what the logs leave, or for its least width.
+const BESIDE_SHARE: f64 = 0.4;
+/// Beside that column, the logs fold down to this width before the narrow gutter goes.
+const FOLDED_LOG: f64 = 130.0;
 /// A log of this length is rather unfolded than given more commands. The logs of Figure 7 have twelve entries.
 const UNFOLDED_MAX: usize = 14;
 
@@ -64,12 +72,31 @@ pub struct TableNeeds<'a> {
     /// The title stands above the names, unless the table is compact.
     pub title_width: f64,
     pub notes_width: f64,
-    /// From the width for one whole pair to that for all. `None` if the rows have no stores.
-    pub store_width: Option<RangeInclusive<f64>>,
+    /// `true` if tabs choose the column beside the logs, even if none is chosen.
+    pub has_tabs: bool,
+    pub beside: Option<BesideNeeds>,
     /// The width in which the first column shows the values of the snapshots, or 0.
     pub snapshot_width: f64,
     /// The height of the lines under the table.
     pub foot: f64,
+}
+
+/// The widths of the column beside the logs.
+#[derive(Clone, Copy)]
+pub struct BesideNeeds {
+    pub tab: &'static str,
+    pub least: f64,
+    /// The width in which it shows all that it has.
+    pub whole: f64,
+    /// It grows up to this width in the room that the logs leave.
+    pub most: f64,
+}
+
+impl BesideNeeds {
+    /// The width that it gets before the logs get any, in a table of this width.
+    pub(super) fn reserved(&self, table: f64) -> f64 {
+        self.whole.min(BESIDE_SHARE * table).max(self.least)
+    }
 }
 
 #[derive(Clone)]
@@ -82,8 +109,11 @@ pub struct TableLayout {
     pub columns: Vec<TableColumn>,
     /// The width between the last column and the notes. It includes the gutter.
     pub rest: f64,
-    /// `None` if the stores have no room beside the logs.
-    pub store_width: Option<f64>,
+    /// `false` on a phone, where the column beside the logs can only take their place.
+    pub has_room_beside: bool,
+    pub beside_width: Option<f64>,
+    /// `true` if the tabs have a line of their own. Otherwise they share the line of the title.
+    pub has_line_of_tabs: bool,
     /// The number of indices that a press on a fold opens.
     pub page: u64,
 }
@@ -91,17 +121,21 @@ pub struct TableLayout {
 impl TableLayout {
     pub fn of(needs: &TableNeeds<'_>, (width, height): (f64, f64)) -> Self {
         let rows = needs.rows.len() as f64 + RIVER * needs.rivers as f64;
+        let has_room_beside = width >= BESIDE_TABLE;
+        let beside = needs.beside.filter(|_| has_room_beside);
+        let tabs = if needs.has_tabs { TABS } else { 0.0 };
+        let head = if beside.is_some() { HEAD } else { HEAD + tabs };
         let scale = needs
             .scale_for(width)
-            .min(height / (HEAD + ROW * rows + needs.foot))
+            .min(height / (head + ROW * rows + needs.foot))
             .clamp(1.0, SCALE_MAX);
 
         let row_below = |head: f64| ((height / scale - needs.foot - head) / rows).floor();
-        let is_compact = row_below(HEAD) < COMPACT_ROW || width < COMPACT_WIDTH;
+        let is_compact = row_below(head) < COMPACT_ROW || width < COMPACT_WIDTH;
         let row = if is_compact {
-            row_below(COMPACT_HEAD).clamp(ROW_MIN, COMPACT_ROW + 3.0)
+            row_below(COMPACT_HEAD + tabs).clamp(ROW_MIN, COMPACT_ROW + 3.0)
         } else {
-            row_below(HEAD).min(if needs.is_of_run { ROW_MAX } else { ROW })
+            row_below(head).min(if needs.is_of_run { ROW_MAX } else { ROW })
         };
 
         // The names of a compact table have less padding.
@@ -110,20 +144,12 @@ impl TableLayout {
         } else {
             needs.name_width.max(needs.title_width)
         };
-        let mut log_width = width / scale - name_width - needs.notes_width;
-        let mut reserve = |wished: f64| {
-            let fits = log_width - wished >= *LOG_WIDTH.start();
-            log_width -= if fits { wished } else { 0.0 };
-            fits
-        };
-        // The gutter keeps its width while it is empty, so that a count moves no column.
-        let has_gutter = needs.is_of_run && reserve(GUTTER);
-        let stores = needs
-            .store_width
-            .clone()
-            .filter(|store| has_gutter && reserve(*store.start()));
+        let reserved = beside.map_or(0.0, |beside| beside.reserved(width / scale));
+        let mut log_width = width / scale - name_width - needs.notes_width - reserved;
+        let mut gutter = needs.gutter(log_width, beside.is_some());
+        log_width -= gutter;
 
-        let lacks_gutter = needs.is_of_run && !has_gutter;
+        let lacks_gutter = needs.is_of_run && gutter == 0.0;
         let narrow = needs.narrow_width(is_compact);
         let form = needs.form(
             log_width - if lacks_gutter { NARROW_GUTTER } else { 0.0 },
@@ -134,13 +160,12 @@ impl TableLayout {
         let page = sharing.page_length();
         sharing.show_subjects(page);
 
-        let mut gutter = if has_gutter { GUTTER } else { 0.0 };
         if lacks_gutter && sharing.columns.spare >= NARROW_GUTTER {
             gutter = sharing.columns.take_spare(NARROW_GUTTER);
         }
         sharing.show_latest();
-        let store_width = stores
-            .map(|store| store.start() + sharing.columns.take_spare(store.end() - store.start()));
+        let beside_width =
+            beside.map(|beside| reserved + sharing.columns.take_spare(beside.most - reserved));
         sharing.show_others(row.min(ROW));
 
         Self {
@@ -151,15 +176,17 @@ impl TableLayout {
             name_width,
             rest: gutter + sharing.columns.spare,
             columns: sharing.columns.all,
-            store_width,
+            has_room_beside,
+            beside_width,
+            has_line_of_tabs: needs.has_tabs && (is_compact || beside.is_none()),
             page,
         }
     }
 
-    /// Gives the stores the place of the logs. The rows stay where they are.
-    pub fn show_only_stores(&mut self) {
+    /// Gives the column beside the logs their place. The rows stay where they are.
+    pub fn show_only_beside(&mut self) {
         let logs: f64 = self.columns.drain(..).map(|column| column.width).sum();
-        self.store_width = Some(logs + std::mem::take(&mut self.rest));
+        self.beside_width = Some(logs + std::mem::take(&mut self.rest));
     }
 
     pub(super) fn is_wide(&self, index: u64) -> bool {
@@ -171,13 +198,25 @@ impl TableLayout {
     pub fn has_folds(&self) -> bool {
         self.columns.iter().any(TableColumn::is_fold)
     }
-
-    pub fn has_two_lines(&self) -> bool {
-        self.row >= TWO_LINES
-    }
 }
 
 impl TableNeeds<'_> {
+    /// The gutter keeps its width while it is empty, so that a count moves no column.
+    fn gutter(&self, log_width: f64, is_beside_column: bool) -> f64 {
+        let usual_logs = if is_beside_column {
+            LOG_WIDTH.end()
+        } else {
+            LOG_WIDTH.start()
+        };
+        if self.is_of_run && log_width - GUTTER >= *usual_logs {
+            GUTTER
+        } else if is_beside_column && log_width - NARROW_GUTTER >= FOLDED_LOG {
+            NARROW_GUTTER
+        } else {
+            0.0
+        }
+    }
+
     fn scale_for(&self, width: f64) -> f64 {
         let usual = self.usual_width();
         if !self.is_large {
@@ -198,12 +237,12 @@ impl TableNeeds<'_> {
         } else {
             ROW * count.min(10.0)
         };
-        let stores = if self.store_width.is_some() {
+        let beside = if self.beside.is_some() {
             1.5 * COLUMN
         } else {
             0.0
         };
-        self.name_width + logs + self.notes_width + stores
+        self.name_width + logs + self.notes_width + beside
     }
 
     /// Commands get small type before the older entries fold, and two lines only if the latest writes need that.

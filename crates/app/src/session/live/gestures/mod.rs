@@ -4,4 +4,5 @@ pub(crate) mod acting;
 pub(crate) mod clients;
 pub(crate) mod moving;
 pub(crate) mod quiz;
+pub(crate) mod timers;
 pub(crate) mod verbs;

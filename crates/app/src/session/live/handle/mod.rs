@@ -50,12 +50,13 @@ use crate::session::live::explaining::card;
 use crate::session::live::views::card_scene;
 use crate::session::live::views::scene;
 use crate::session::live::views::suspects;
+use crate::session::live::views::timers;
 use crate::session::live::views::variables;
 use crate::session::live::world_views::flights;
 use crate::session::names::ServerNames;
 use crate::session::selection::Selection;
 use crate::session::view::{
-    EventLog, FlightView, Inspected, MetricsView, Remark, Scene, Spotlight, TimeView,
+    EventLog, FlightView, Inspected, MetricsView, Remark, Scene, Spotlight, TimeView, TimersView,
     VariableColumn, View,
 };
 use crate::session::{RunId, RunView};
@@ -372,9 +373,24 @@ impl Session {
         self.shown().card().is_some_and(|card| card.spares_leader)
     }
 
-    /// `indices` adds the indices of Figure 2, whatever is selected.
-    pub fn variables(&self, indices: bool) -> Vec<VariableColumn> {
-        variables::variables(&self.shown(), indices)
+    /// The variables that a card names, or that the selected server adds.
+    pub fn variables(&self) -> Vec<VariableColumn> {
+        variables::variables(&self.shown())
+    }
+
+    /// The columns of the tab *Variables*.
+    pub fn all_variables(&self) -> Vec<VariableColumn> {
+        variables::all(&self.shown())
+    }
+
+    /// `is_offered` is `false` on a screen that offers neither dragging nor a forecast.
+    pub fn timers(&self, is_offered: bool) -> TimersView {
+        timers::timers(&mut self.shown_mut(), is_offered)
+    }
+
+    /// `true` while the free lab shows *Timers* by itself.
+    pub fn is_race_on(&self) -> bool {
+        timers::is_race_on(&self.shown())
     }
 
     /// Returns `true` while the run belongs to a lesson's card.
@@ -691,6 +707,7 @@ impl Session {
             || twin.is_some_and(|twin| twin.lags);
         let replays = shown.playhead.watch.lacks.is_some()
             || shown.analyses.inspecting.asked
+            || shown.analyses.racing.has_work()
             || twin.is_some_and(|twin| twin.open().analyses.inspecting.asked);
 
         if state.renders.is_touched || moves || replays {

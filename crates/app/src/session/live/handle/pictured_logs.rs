@@ -48,7 +48,8 @@ impl PicturedLogs<'_> {
             name_width: 0.0,
             title_width: 0.0,
             notes_width: 0.0,
-            store_width: None,
+            has_tabs: false,
+            beside: None,
             snapshot_width: 0.0,
             foot: 0.0,
         };

@@ -24,9 +24,14 @@ use crate::session::live::open_run::OpenRun;
 use crate::session::live::parts::asking::WhyAct;
 use crate::session::live::parts::deciding::DecisionAct;
 use crate::session::live::parts::presenting::Turn;
+use crate::session::live::parts::timer_grip::Racing;
 use crate::session::live::playhead::JUMP_MILLIS;
+use crate::session::live::playhead::deadline::Deadline;
 use crate::session::recorded::{RecordedRun, file_names};
 use crate::session::view::{Remark, UndoTarget};
+
+/// The share of a frame for the strip of a grabbed timer.
+const STRIP_MILLIS: f64 = 8.0;
 
 pub(crate) struct SessionState {
     /// The place's controls for each run that it opens. A card brings its own.
@@ -122,8 +127,8 @@ impl SessionState {
                 (Act::Why(WhyAct::Select(_)) | Act::WhyOfTwin(WhyAct::Select(_)), _) => {}
                 // At the stop, the message would be gone.
                 (Act::DoToMessage(..), StopSource::Hops) => self.shown.player.halt(),
-                // The user has pressed a button of the card that they see.
-                (Act::Decide(_), _) => self.shown.player.halt(),
+                // The user has pressed a button of the card that they see, or grabbed a timer that they see.
+                (Act::Decide(_) | Act::Timer(_), _) => self.shown.player.halt(),
                 // A second press must not skip the question.
                 (Act::Step, _) if self.shown.asks() => {
                     self.shown.finish_step();
@@ -133,6 +138,9 @@ impl SessionState {
             }
         }
 
+        if !matches!(act, Act::Timer(_)) {
+            self.shown.analyses.racing = Racing::default();
+        }
         self.end_excursion(&act);
         self.dispatch(act)
     }
@@ -194,6 +202,12 @@ impl SessionState {
                 }
             }
             Act::Decide(act) => self.shown.decide(act),
+            Act::Timer(act) => {
+                let step = self.shown.begin_timer_act(act);
+                let taken = step.map_or(Ok(()), |step| self.take_action(step));
+                self.shown.end_timer_act(act);
+                taken?
+            }
             Act::Play => self.play()?,
             Act::Halt => self.shown.player.halt(),
             Act::Speed(speed) => self.shown.player.pace.set_speed(speed),
@@ -426,6 +440,9 @@ impl SessionState {
         if has_changed || !shown.is_calm() {
             self.renders.clock_time = shown.playhead.drawn();
         }
+
+        let deadline = Deadline::after_ms(shown.playhead.clock, STRIP_MILLIS);
+        has_changed |= shown.analyses.racing.work(&deadline);
 
         has_changed
             | shown

@@ -7,4 +7,5 @@ pub(crate) mod inspecting;
 pub(crate) mod metrics;
 pub(crate) mod origin;
 pub(crate) mod presenting;
+pub(crate) mod timer_grip;
 pub(crate) mod undo;

@@ -5,4 +5,5 @@ pub(crate) mod figure_scene;
 pub(crate) mod resting_flights;
 pub(crate) mod scene;
 pub(crate) mod suspects;
+pub(crate) mod timers;
 pub(crate) mod variables;

@@ -290,6 +290,7 @@ fn without_log(node: NodeView, server: &Server, run: &Run) -> SceneServer {
             .recorded_name(id)
             .map_or(bare.name.clone(), Into::into),
         timer: timer.map(|timer| (timer.since, timer.fires)),
+        ring_time: world.config().raft.election_timeout.high(),
         offers_timeout: world.has_manual_timeouts() && world.allows(&Action::Timeout(id)).is_ok(),
         followers: marks::followers(world, server),
         vote: marks::open_vote(run.witness(), server),

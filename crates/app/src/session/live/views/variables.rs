@@ -8,25 +8,40 @@ use crate::session::live::open_run::OpenRun;
 use crate::session::selection::Selection;
 use crate::session::view::{VariableColumn, VariableValue};
 
-/// The variables that the card names. Without a card, a selected server adds `commitIndex`, and a selected leader
-/// also its beliefs about the others. `indices` asks for all of these.
-pub(crate) fn variables(open: &OpenRun, indices: bool) -> Vec<VariableColumn> {
-    let world = open.run().world();
-    let selected = open.selected.and_then(Selection::node);
-    let selected = selected.and_then(|id| world.server(id));
-    let selected_leader = selected.filter(|server| server.is_leader());
+/// The persistent variables of Figure 2, and its indices.
+const ALL: [Variable; 5] = [
+    Variable::CurrentTerm,
+    Variable::VotedFor,
+    Variable::CommitIndex,
+    Variable::MatchIndex,
+    Variable::NextIndex,
+];
 
+/// The variables that the card names. Without a card, a selected server adds `commitIndex`, and a selected leader
+/// also its beliefs about the others.
+pub(crate) fn variables(open: &OpenRun) -> Vec<VariableColumn> {
+    let selected = selected(open);
     let variables = match open.card().map(|card| &card.picture.variables[..]) {
         Some(named @ [_, ..]) => named,
-        _ if indices || selected_leader.is_some() => &[
-            Variable::CommitIndex,
-            Variable::MatchIndex,
-            Variable::NextIndex,
-        ],
+        _ if selected.is_some_and(Server::is_leader) => &ALL[2..],
         _ if selected.is_some() => &[Variable::CommitIndex],
         _ => &[],
     };
+    columns(variables, open)
+}
 
+pub(crate) fn all(open: &OpenRun) -> Vec<VariableColumn> {
+    columns(&ALL, open)
+}
+
+fn selected(open: &OpenRun) -> Option<&Server> {
+    open.run().world().server(open.selected?.node()?)
+}
+
+/// With two leaders, `matchIndex` and `nextIndex` are those of the selected one.
+fn columns(variables: &[Variable], open: &OpenRun) -> Vec<VariableColumn> {
+    let world = open.run().world();
+    let selected_leader = selected(open).filter(|server| server.is_leader());
     let leader = selected_leader.or_else(|| world.server(world.leader()?));
     variables
         .iter()

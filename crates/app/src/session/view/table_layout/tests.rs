@@ -51,7 +51,13 @@ fn next_layout(
         name_width: 64.0,
         title_width: 0.0,
         notes_width: 0.0,
-        store_width: Some(140.0..=220.0),
+        has_tabs: true,
+        beside: Some(BesideNeeds {
+            tab: "store",
+            least: 130.0,
+            whole: 130.0,
+            most: 220.0,
+        }),
         snapshot_width: 0.0,
         foot: 32.0,
     };
@@ -68,7 +74,7 @@ fn each_screen_has_its_number_of_wide_writes() {
         ((1_219.0, 600.0), 9, true),
         ((1_219.0, 330.0), 9, true),
         ((854.0, 330.0), 6, true),
-        ((505.0, 330.0), 3, false),
+        ((505.0, 330.0), 3, true),
         ((374.0, 170.0), 3, false),
         ((344.0, 170.0), 2, false),
     ] {
@@ -79,7 +85,7 @@ fn each_screen_has_its_number_of_wide_writes() {
             .rev()
             .take_while(|column| column.has_commands);
         assert!(latest.count() >= wide, "{size:?}");
-        assert_eq!(layout.store_width.is_some(), has_stores, "{size:?}");
+        assert_eq!(layout.beside_width.is_some(), has_stores, "{size:?}");
     }
 }
 
@@ -118,7 +124,7 @@ fn any_table_fits_its_width_and_cuts_no_command() {
             "{seed}"
         );
         let logs: f64 = columns.iter().map(|column| column.width).sum();
-        let width = layout.name_width + logs + layout.rest + layout.store_width.unwrap_or(0.0);
+        let width = layout.name_width + logs + layout.rest + layout.beside_width.unwrap_or(0.0);
         assert!(
             layout.rest >= 0.0 && (layout.scale * width - size.0).abs() < 0.01,
             "{seed}"

@@ -1,0 +1,99 @@
+//! The column beside the logs, and the three tabs that choose it.
+
+use flotilla_app::session::view::{BesideNeeds, VariableColumn};
+use flotilla_text::i18n::{Lang, catalogue};
+use yew::prelude::*;
+
+use super::texts::LogsTexts;
+use super::{Stores, Timers};
+use crate::ui::widgets::tabs::tab_list;
+
+catalogue! {
+    /// The tabs beside the logs. All three share the width of a phone.
+    pub(crate) enum BesideTab {
+        Store: "Store" as "noun";
+        Timers: "Timers";
+        Variables: "Variables";
+    }
+}
+
+const TABS: [BesideTab; 3] = [BesideTab::Store, BesideTab::Timers, BesideTab::Variables];
+/// The id of the tab that shows the logs alone.
+const LOGS: &str = "only-logs";
+
+impl BesideTab {
+    pub(super) const fn id(self) -> &'static str {
+        match self {
+            Self::Store => "store",
+            Self::Timers => "timers",
+            Self::Variables => "variables",
+        }
+    }
+}
+
+#[derive(Clone, PartialEq)]
+pub(crate) enum BesideContent {
+    Store(Stores),
+    Timers(Timers),
+    Variables(Vec<VariableColumn>),
+}
+
+#[derive(Clone, PartialEq)]
+pub(crate) struct Beside {
+    /// `None` if the logs stand alone.
+    pub content: Option<BesideContent>,
+    /// `true` if the user has asked for it. Without room beside the logs, it then takes their place.
+    pub is_chosen: bool,
+    /// `true` where the logs stand alone until the user chooses a tab, however much room there is.
+    pub is_optional: bool,
+    /// `None` takes the choice back.
+    pub on_choose: Callback<Option<BesideTab>>,
+}
+
+impl Beside {
+    fn tab(&self) -> Option<BesideTab> {
+        Some(match self.content.as_ref()? {
+            BesideContent::Store(_) => BesideTab::Store,
+            BesideContent::Timers(_) => BesideTab::Timers,
+            BesideContent::Variables(_) => BesideTab::Variables,
+        })
+    }
+
+    /// The tabs, and the id of the element that they control.
+    pub(super) fn tabs(&self, has_room: bool, lang: Lang) -> (Html, String) {
+        let texts = LogsTexts::new(lang);
+        let logs = (self.is_optional || !has_room).then_some((LOGS, texts.title()));
+        let tabs = TABS.map(|tab| (tab.id(), tab.get(lang)));
+        let tabs = Vec::from_iter(logs.into_iter().chain(tabs));
+
+        let shown = self.tab().filter(|_| has_room || self.is_chosen);
+        let shown = shown.map_or(LOGS, BesideTab::id);
+        let on_choose = self
+            .on_choose
+            .reform(|id| TABS.into_iter().find(|tab| tab.id() == id));
+        let list = tab_list(texts.beside(), &tabs, shown, &on_choose);
+        (list, format!("sheet-{shown}"))
+    }
+}
+
+/// A column that can draw itself in any width that meets its needs.
+pub(crate) struct BesideColumn {
+    pub needs: BesideNeeds,
+    pub cells: Box<dyn Fn(f64) -> BesideCells>,
+    pub line: Option<BesideLine>,
+}
+
+#[derive(Default)]
+pub(crate) struct BesideCells {
+    /// The heading and the width of each of its own columns.
+    pub headings: Vec<(Html, f64)>,
+    /// The cells of each server, by its position.
+    pub rows: Vec<Html>,
+}
+
+/// Words for the line under the logs.
+pub(crate) struct BesideLine {
+    pub words: Html,
+    /// `true` if even a server's decision gives way to them.
+    pub is_urgent: bool,
+}
