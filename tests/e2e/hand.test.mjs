@@ -4,15 +4,28 @@ import assert from "node:assert/strict";
 import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import {
-  becomes, button, choose, counts, everywhere, fromHeader, isMoment, isSafe, loaded, moment, node, openTab, reads, region, said, stand,
-  state, stateOf, step, words, write,
+  becomes, button, choose, counts, everywhere, fromHeader, isMoment, isSafe, loaded, moment, node, openStores, openTab, reads, region, said, stand,
+  state, stateOf, step, tab, words, write,
 } from "./user.mjs";
 
 const headline = (page) => page.locator(".narration");
 const entries = (page, text) => page.locator(".logs .entry").and(page.getByTitle(text));
 const wait = async (page, ms) => stand(page, (await state(page)).simulated_us + 1000 * ms);
 const shows = (locator, texts) => eventually(async () => assert.deepEqual(await locator.allTextContents(), texts));
-const stores = (page, ...texts) => shows(page.locator(".store"), texts);
+
+/** In the page: each store as its visible keys and values. */
+function storeTexts() {
+  const keys = [...document.querySelectorAll(".store-key")].map((key) => key.textContent);
+  return [...document.querySelectorAll(".store-arrow")].map(({ parentElement: row }) => {
+    const pairs = [...row.querySelectorAll(".store bdi")].map((value, place) => `${keys[place]}: ${value.textContent}`);
+    return row.querySelector(".store.is-down")?.textContent ?? pairs.filter((pair) => !pair.endsWith("–")).join(" ");
+  });
+}
+
+async function stores(page, ...texts) {
+  await tab(page, words.store).click();
+  await eventually(async () => assert.deepEqual(await page.evaluate(storeTexts), texts));
+}
 
 /** The line shows the latest request of each client, and unfolds the others. */
 async function chips(page, ...texts) {
@@ -46,7 +59,7 @@ walk("three writes wait for a majority, and are saved in order", async (page) =>
   await reads(headline(page), /^S3 cannot commit x=1, x=2, x=3: it reaches only 2 of 5 servers/);
   await counts(entries(page, /x=\d$/), 6);
   await chips(page, "x=1 waits for S3", "x=2 waits for S3", "x=3 waits for S3");
-  await page.getByRole("checkbox", { name: "Indices" }).click();
+  await tab(page, words.variables).click();
   await reads(region(page, words.logs), /2 \+3/);
   await click(page, "S1");
   await wait(page, 500);
@@ -115,7 +128,7 @@ walk("a write waits for the next leader, and a follower refuses one", async (pag
   await button(page, words.read).click();
   await wait(page, 100);
   await chips(page, "x=1 refused by S1", "x=2 ✓ saved", `read x ✓ 2, from ${(await state(page)).leader}`);
-  await shows(page.locator(".store .is-read"), ["x: 2"]);
+  await shows(page.locator(".store .is-read"), ["2"]);
 });
 
 /** Client A stands beside S3, which has saved x=0 for it. */
@@ -249,6 +262,6 @@ walk("keys write, crash the leader and restart all; a long value keeps the page'
   await wait(page, 1000);
   assert.equal((await stateOf(page, "S3")).state.colour.length, 300);
   assert(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
-  await page.locator("button.store").first().click();
+  await openStores(page);
   await reads(page.getByRole("dialog", { name: "Stores" }), /colour[^]*x/);
 });

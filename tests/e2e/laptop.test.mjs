@@ -5,7 +5,7 @@ import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import { isInSight } from "./layout.mjs";
 import {
-  button, card, counts, everywhere, fromHeader, fromMenu, newLeader, newRun, node, openCard, openStores, reads, region,
+  button, card, counts, everywhere, fromHeader, fromMenu, newLeader, newRun, node, openCard, reads, region,
   requests, stand, state, stateOf, words, write,
 } from "./user.mjs";
 
@@ -59,15 +59,6 @@ walk("one write is one entry, even without a majority", async (page) => {
   await button(page, words.write).click();
   await pass(page, 5_000_000);
   assert.equal((await stateOf(page, leader)).log.length, 2, "the no-op and the write");
-}, LAPTOP);
-
-walk("a store leads to all keys and values", async (page) => {
-  await stand(page, 400_000);
-  await write(page, "city", "Ciudad Autónoma de Buenos Aires");
-  await pass(page, 200_000);
-  await openStores(page);
-  await isSeen(region(page, words.stateView).getByRole("columnheader", { name: /^S5/ }));
-  await isSeen(region(page, words.stateView).getByText("Ciudad Autónoma de Buenos Aires"));
 }, LAPTOP);
 
 walk("a new run or presentation clears the selection", async (page) => {

@@ -48,13 +48,9 @@ walk("a phone reaches the actions of a server without a long press", async (page
   await becomes(page, "S2", "paused");
 }, PHONE);
 
-walk("the table explains the first no-op", async (page) => {
+walk("the table explains the first no-op, and typing after Skip to Write fills the key", async (page) => {
   await stand(page, 410_000);
   await reads(region(page, words.logs), /a no-op: an entry without a command/);
-});
-
-walk("typing after Skip to Write fills the key", async (page) => {
-  await stand(page, 410_000);
   await link(page, "Skip to Write").press("Enter");
   await page.keyboard.type("cat\n");
   await stand(page, 800_000);

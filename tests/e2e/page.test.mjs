@@ -49,7 +49,7 @@ const ANYWHERE = [
 ];
 const CUTS = [/^Cut off /, "Three groups", "One link only…"];
 const VIEWS = ["Cluster", "Messages", "Clients", "Metrics"];
-const ON_A_DESKTOP = [[[], [...VIEWS, "Indices", "Legend", words.crashLeader]], [["Cut the network"], CUTS], [["Details"], TABS]];
+const ON_A_DESKTOP = [[[], [...VIEWS, words.timers, words.variables, "Legend", words.crashLeader]], [["Cut the network"], CUTS], [["Details"], TABS]];
 const ON_A_PHONE = [[["Cluster"], VIEWS], [["More"], [words.crashLeader]], [["More", "Cut the network"], CUTS], [["Menu", "Details"], TABS]];
 
 const ROLES = ["button", "menuitem", "menuitemradio", "tab", "slider", "textbox", "searchbox", "spinbutton", "checkbox"];

@@ -5,7 +5,7 @@ import { createServer } from "node:http";
 import { eventually } from "./eventually.mjs";
 import { otherVisitor, walk } from "./harness.mjs";
 import { isInSight, misfits } from "./layout.mjs";
-import { becomes, button, fromMenu, hasFocus, node, openCard, reads, region, seek, stand, state, step, words } from "./user.mjs";
+import { becomes, button, fromMenu, hasFocus, node, openCard, reads, region, seek, stand, state, step, tab, words } from "./user.mjs";
 
 const RUN = `title = "How a leader is replaced"
 seed = 7
@@ -153,7 +153,7 @@ walk("a lesson's run is presented paused, and shows its indices", async (page) =
   await openCard(page, "both-lists-count/replace-two-of-three");
   await page.evaluate(() => (document.documentElement.requestFullscreen = () => {}));
   await fromMenu(page, words.fullScreen);
-  await page.getByRole("checkbox", { name: "Indices" }).check();
+  await tab(page, words.variables).click();
   await reads(region(page, words.logs), /nextIndex/);
   assert.equal((await state(page)).simulated_us, 1_015_000);
   await button(page, words.play).waitFor();
@@ -162,9 +162,9 @@ walk("a lesson's run is presented paused, and shows its indices", async (page) =
 walk("a lecturer does what the class asks for, and the arrows still step", async (page) => {
   await stand(page, STOPS[0][0], RUN);
   await fromMenu(page, "Present full screen");
-  const indices = page.getByRole("checkbox", { name: "Indices" });
+  const variables = tab(page, words.variables);
   const now = async () => (await state(page)).simulated_us;
-  for (const control of [indices, node(page, "S2")]) {
+  for (const control of [variables, node(page, "S2")]) {
     await control.click();
     const before = await now();
     await page.keyboard.press("ArrowLeft");
@@ -178,5 +178,5 @@ walk("a lecturer does what the class asks for, and the arrows still step", async
   await button(page, words.apply).click();
   await button(page, "Heal").click();
   await page.reload();
-  assert(await indices.isChecked());
+  assert.equal(await variables.getAttribute("aria-selected"), "true");
 });

@@ -5,7 +5,8 @@ import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import { isInSight, misdrawnLogs } from "./layout.mjs";
 import {
-  button, choose, counts, drawn, fromHeader, inClock, newLeader, reads, region, requests, stand, state, step, words, write,
+  button, choose, counts, drawn, fromHeader, inClock, newLeader, openStores, reads, region, requests, stand, state, step, tab, words,
+  write,
 } from "./user.mjs";
 
 const LAPTOP = { viewport: { width: 1366, height: 650 }, reducedMotion: "reduce" };
@@ -46,11 +47,11 @@ function visibleTexts() {
 
   return {
     entries: all(".logs .entry").map((entry) => ({ title: `${entry.title},`, lines: texts(entry.firstElementChild, "bdi") })),
-    stores: all(".logs .store:not(.is-down)").map((store) => ({
-      id: store.closest("tr").querySelector(".own-name").textContent,
-      pairs: texts(store, "bdi").filter((text) => text.includes(":")),
-      rest: texts(store, "small").join(""),
-      isMarked: store.querySelector(".differs") !== null,
+    stores: all(".logs tr:has(.store.is-rest)").map((row) => ({
+      id: row.querySelector(".own-name").textContent,
+      pairs: [...row.querySelectorAll(".store")].flatMap((cell) => texts(cell, "bdi")).filter((text) => text && text !== "–"),
+      rest: texts(row.querySelector(".is-rest"), "small").join(""),
+      isMarked: row.querySelector(".store .differs") !== null,
     })),
     requests: all(".requests > ol").flatMap((list) => texts(list, "b, small")),
   };
@@ -66,9 +67,9 @@ function showsData(page, commands) {
 
     const { nodes } = await state(page);
     const storeOf = (id) => nodes.find((node) => node.id === id).state;
-    for (const { id, pairs, rest } of stores) {
+    for (const { id, pairs, rest, isMarked } of stores) {
       const count = Object.keys(storeOf(id)).length;
-      assert(count === 0 || pairs.length > 0, `the store of ${id} looks empty`);
+      assert(count === 0 || pairs.length > 0 || isMarked, `the store of ${id} looks empty`);
       assert.equal(pairs.length + (parseInt(rest) || 0), count, `${id} shows ${pairs} ${rest}`);
     }
     const unmarked = stores.filter(({ pairs, isMarked }) => pairs.length > 0 && !isMarked);
@@ -151,7 +152,7 @@ walk("the latest writes are whole, and the stores one press away", async (page) 
   await stand(page, 410_000);
   await writeAll(page, ["name=Ada", ...writes]);
   await showsData(page, writes.slice(-6));
-  await counts(page.locator(".logs .store"), 5);
+  await counts(page.locator(".store-arrow"), 5);
 
   const seats = await boxes(page.locator("[data-node]"));
   await page.locator(".decision-line").click();
@@ -166,8 +167,8 @@ walk("the latest writes are whole, and the stores one press away", async (page) 
   assert(await page.locator(".entry").first().evaluate(isInSight), "the answer covers the logs");
   assert.equal(await page.evaluate(() => document.documentElement.scrollHeight), 664);
 
-  await button(page, "Stores").click();
-  await reads(page.locator(".logs .store").last(), /name: Ada\s+stock: 259/);
+  await tab(page, words.store).click();
+  await reads(page.locator(".logs"), /name\s+stock[^]*Ada\s+259\s*$/);
   await button(requests(page), /^9 more/).click();
   await counts(page.locator(".request:not(.is-fold)"), 10);
 }, { ...LAPTOP, hasTouch: true });
@@ -181,15 +182,23 @@ walk("a large window shows nine writes, and the side panel leaves their type alo
   const type = () => page.locator(".log-name").first().evaluate((name) => getComputedStyle(name).fontSize);
   const before = await type();
   await fromHeader(page, words.details);
-  await counts(page.locator(".logs .store"), 0);
+  await counts(page.locator(".store-arrow"), 5);
   assert.equal(await type(), before);
 }, { ...LAPTOP, viewport: { width: 1920, height: 950 } });
 
-walk("long commands that differ do not look equal", async (page) => {
-  const writes = ["account:17:balance=100", "account:42:balance=100"];
+walk("five keys have their columns, and long words stay whole and distinct", async (page) => {
   await stand(page, 410_000);
+  await writeAll(page, ["city=Lisbon", "country=Portugal", "river=Tagus", "food=sardines", "music=fado"]);
+  await counts(page.locator(".store-key"), 5);
+
+  const writes = ["account:17:balance=100", "account:42:balance=100"];
   await writeAll(page, writes);
   await showsData(page, writes);
+
+  await writeAll(page, ["city=Ciudad Autónoma de Buenos Aires"]);
+  await openStores(page);
+  await counts(region(page, words.stateView).getByRole("cell", { name: "Ciudad Autónoma de Buenos Aires" }), 5);
+  assert(await region(page, words.stateView).getByRole("columnheader", { name: /^S5/ }).evaluate(isInSight));
 }, LAPTOP);
 
 walk("an old entry shows its command while the headline names it", async (page) => {

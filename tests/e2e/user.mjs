@@ -78,6 +78,9 @@ export const words = {
   networkPanel: "Links",
   comparison: "The branch “original run”",
   logs: "Logs",
+  store: "Store",
+  timers: "Timers",
+  variables: "Variables",
   stateView: "State",
   story: "Story",
   events: "Events",
@@ -234,7 +237,7 @@ export const requests = (page) => region(page, "Your requests");
 
 /** Opens the table of all keys and values. */
 export async function openStores(page) {
-  await page.locator("button.store").first().click();
+  await page.locator(".store > button").first().click();
   await page.getByRole("dialog", { name: "Stores" }).waitFor();
 }
 

@@ -119,7 +119,7 @@ walk("the logs fold 10,000 entries and keep their difference in sight", async (p
   for (const key of ["ArrowDown", "End", "ArrowLeft"]) await page.keyboard.press(key);
   await hasFocus(entry(10_000).nth(1));
   for (const key of ["Home", "Enter"]) await page.keyboard.press(key);
-  await reads(logs.locator("td.log-note").first(), /^5000$/);
+  await logs.getByRole("button", { name: /^S2/, pressed: true }).waitFor();
 });
 
 walk("nine logs show full writes and the leader's indices", async (page) => {
@@ -129,9 +129,9 @@ walk("nine logs show full writes and the leader's indices", async (page) => {
   const cut = await logs.locator(".entry *").evaluateAll((all) => all.filter((it) => it.scrollWidth > it.clientWidth).length);
   assert.equal(cut, 0);
   await button(logs, / leader$/).click();
-  // Beside the side panel, the indices take the place of the stores.
-  await reads(logs.locator("thead"), /commitIndex\s+matchIndex\s+nextIndex\s*$/);
-  await counts(logs.locator("td.log-note").getByText(/^\d+( \+\d+)?$/), 9 + 8 + 8);
+  await logs.getByRole("tab", { name: words.variables }).click();
+  await reads(logs.locator("thead"), /currentTerm\s+votedFor\s+commitIndex\s+matchIndex\s+nextIndex\s*$/);
+  await counts(logs.locator("td.log-note").getByText(/^\d+( \+\d+)?$/), 9 + 9 + 8 + 8);
   // An arrow shows the nextIndex of each follower.
   await counts(logs.locator(".is-next"), 8);
 });

@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use super::texts::LogsTexts;
 use super::{Stores, Timers};
+use crate::ui::widgets::hooks::{CLUSTER, focus_in_place};
 use crate::ui::widgets::tabs::tab_list;
 
 catalogue! {
@@ -72,6 +73,14 @@ impl Beside {
             .on_choose
             .reform(|id| TABS.into_iter().find(|tab| tab.id() == id));
         let list = tab_list(texts.beside(), &tabs, shown, &on_choose);
+
+        // A presenter's arrows go on stepping after a click. The arrows themselves click without a count.
+        let onclick = self.is_optional.then_some(|event: MouseEvent| {
+            if event.detail() > 0 {
+                focus_in_place(&[CLUSTER]);
+            }
+        });
+        let list = html! { <div {onclick}>{ list }</div> };
         (list, format!("sheet-{shown}"))
     }
 }

@@ -37,10 +37,10 @@ const BARE: f64 = 23.0;
 const LOG_WIDTH: RangeInclusive<f64> = 320.0..=450.0;
 /// A narrower table has no room for a column beside the logs.
 const BESIDE_TABLE: f64 = 440.0;
-/// That column takes more than this share of the table only from what the logs leave, or for its least width.
-const BESIDE_SHARE: f64 = 0.4;
+/// The names, five writes and the narrow gutter have this width before that column gets more than its least.
+const BEFORE_BESIDE: f64 = 510.0;
 /// Beside that column, the logs fold down to this width before the narrow gutter goes.
-const FOLDED_LOG: f64 = 130.0;
+const FOLDED_LOG: f64 = 200.0;
 /// A log of this length is rather unfolded than given more commands. The logs of Figure 7 have twelve entries.
 const UNFOLDED_MAX: usize = 14;
 
@@ -95,7 +95,7 @@ pub struct BesideNeeds {
 impl BesideNeeds {
     /// The width that it gets before the logs get any, in a table of this width.
     pub(super) fn reserved(&self, table: f64) -> f64 {
-        self.whole.min(BESIDE_SHARE * table).max(self.least)
+        self.whole.min(table - BEFORE_BESIDE).max(self.least)
     }
 }
 

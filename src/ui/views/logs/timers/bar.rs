@@ -218,13 +218,13 @@ fn keys(props: &TimerBarProps, on_timer: &Callback<TimerAct>) -> Callback<Keyboa
     let moved = move |by: i64| TimerAct::Choose(step * steps.saturating_add_signed(by));
 
     Callback::from(move |event: KeyboardEvent| {
+        // PageUp and PageDown stay with the stops of a presentation.
+        let stride = if event.shift_key() { 10 } else { 1 };
         let acts = match (Arrow::of(&event), event.key().as_str()) {
-            (Some(Arrow::Left | Arrow::Down), _) => vec![grab, moved(-1)],
-            (Some(Arrow::Right | Arrow::Up), _) => vec![grab, moved(1)],
+            (Some(Arrow::Left | Arrow::Down), _) => vec![grab, moved(-stride)],
+            (Some(Arrow::Right | Arrow::Up), _) => vec![grab, moved(stride)],
             (Some(Arrow::Home), _) => vec![grab, TimerAct::Choose(min)],
             (Some(Arrow::End), _) => vec![grab, TimerAct::Choose(max)],
-            (None, "PageDown") => vec![grab, moved(-10)],
-            (None, "PageUp") => vec![grab, moved(10)],
             (None, "Enter") if is_grabbed => vec![TimerAct::Release],
             (None, "Enter") => vec![grab],
             (None, " ") if has_draft => vec![TimerAct::Release],
@@ -297,7 +297,7 @@ fn length(props: &TimerBarProps, on_timer: &Callback<TimerAct>, texts: TimersTex
     html! {
         <label>
             <input id={props.field_id()} type="text" inputmode="numeric" enterkeyhint="done" autocomplete="off"
-                aria-label={texts.field(id)} size={shown.len().to_string()} value={shown} {onchange} {onkeydown} />
+                aria-label={texts.field(id)} size={shown.len().to_string()} value={shown.clone()} {onchange} {onkeydown} />
             { " ms" }
         </label>
     }

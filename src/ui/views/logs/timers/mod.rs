@@ -23,8 +23,10 @@ use crate::ui::widgets::button::button;
 use crate::ui::widgets::text::Decimal;
 
 /// The width of the column of votes, and the margins of a track together, in pixels.
-const VOTES: f64 = 62.0;
+const VOTES: f64 = 72.0;
 const MARGINS: f64 = 20.0;
+/// A track of this width has room for the words that explain its diamonds.
+const KEY_TRACK: f64 = 240.0;
 
 /// Turns true time into places along a track.
 #[derive(Clone, PartialEq)]
@@ -63,9 +65,9 @@ impl Timers {
         BesideColumn {
             needs: BesideNeeds {
                 tab: BesideTab::Timers.id(),
-                least: 240.0,
+                least: 250.0,
                 whole: 340.0,
-                most: 540.0,
+                most: 500.0,
             },
             line: self.line(texts),
             cells: Box::new(move |width| timers.cells(width, texts)),
@@ -90,6 +92,7 @@ impl Timers {
                     { strip }
                 } else if self.has_bars() {
                     <NowLine session={self.session.clone()} scale={scale.clone()} label={texts.now()} />
+                    if has_votes && scale.width >= KEY_TRACK { <span class="timer-key"><i class="timer-request" />{ texts.request() }</span> }
                 }
             </div>
         };

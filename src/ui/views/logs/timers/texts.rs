@@ -23,7 +23,7 @@ catalogue! {
         time_out: "Time out";
 
         handle(server: NodeId): "Election timeout of {server}";
-        keys: "The arrow keys change it, Enter confirms, and Escape cancels.";
+        keys: "The arrow keys change it, faster with Shift. Enter confirms, and Escape cancels.";
         field(server: NodeId): "Election timeout of {server}, in milliseconds";
         /// After a new length. `length` is the old one.
         was(length: &str): "was {length}";
@@ -33,6 +33,8 @@ catalogue! {
         /// The same for a narrow table.
         soon_reset_short: "resets soon";
         step: "Step";
+        /// After the sample of a mark. Keep it short.
+        request: "RequestVote arrives";
         gets_request(candidate: NodeId): "The RequestVote of {candidate} would arrive here";
 
         strip(server: NodeId): "The outcome for each timeout of {server}";

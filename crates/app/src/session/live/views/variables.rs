@@ -5,7 +5,6 @@ use flotilla_simulator::scenario::lesson::Variable;
 use flotilla_simulator::sim::{Server, World};
 
 use crate::session::live::open_run::OpenRun;
-use crate::session::selection::Selection;
 use crate::session::view::{VariableColumn, VariableValue};
 
 /// The persistent variables of Figure 2, and its indices.
