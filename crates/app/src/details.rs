@@ -4,12 +4,14 @@ use flotilla_simulator::scenario::Panel;
 
 use crate::host::StorageArea;
 use crate::session::selection::Selection;
+use crate::settings::SettingsSubject;
 use crate::storage::Storage;
 
 // The browser's storage names tabs by their ids.
 pub const BRANCH_TREE: &str = "branch-tree";
 pub const EDITOR: &str = "editor";
 pub const EXPORT: &str = "export";
+pub const SETTINGS: &str = "settings";
 pub const STORY: &str = "story";
 pub const WHY: &str = "why";
 pub const PRESENTATION: &str = "presentation";
@@ -29,6 +31,8 @@ pub struct DetailsState {
     pub shows_rules: bool,
     /// `true` if it shows the message and all checks of a decision.
     pub unfolds_decision: bool,
+    /// The unfolded section of *Settings*.
+    pub subject: Option<SettingsSubject>,
 }
 
 impl DetailsState {

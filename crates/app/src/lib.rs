@@ -17,6 +17,7 @@
 //! | [`diagram`] | the content and the layout of *Messages* and *Clients* |
 //! | [`what_if`] | a run beside the same actions with one change, and how their outcomes differ |
 //! | [`chapter`], [`slides`] | the figures of a chapter, each with a session of its own; the same chapter before a class |
+//! | [`settings`] | the settings of the whole cluster, and the runs that they start |
 //! | [`in_effect`], [`members`] | the facts behind the lab's marks, and behind a joint change |
 //! | [`memory`], `drafts`, [`storage`] | the rules for what the browser remembers |
 //! | [`files`], `sources`, [`editor`] | tell what a file is, keep its text, and hold the editor's draft |
@@ -52,6 +53,7 @@ pub mod route;
 pub mod rules;
 pub mod screen;
 pub mod session;
+pub mod settings;
 mod slide_choice;
 pub mod slides;
 mod sources;

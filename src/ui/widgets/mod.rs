@@ -26,6 +26,7 @@ pub(crate) mod picture;
 pub(crate) mod point;
 pub(crate) mod popover;
 pub(crate) mod recording;
+pub(crate) mod settings_link;
 pub(crate) mod tabs;
 pub(crate) mod text;
 pub(crate) mod theme;

@@ -24,6 +24,7 @@ use crate::screen::{LectureExport, Sheet};
 use crate::session::WhyAct;
 use crate::session::act::Act;
 use crate::session::selection::Selection;
+use crate::settings::SettingsSubject;
 use crate::slides::SlideMsg;
 use crate::storage::Preference;
 use crate::what_if::WhatIfMsg;
@@ -125,6 +126,8 @@ pub enum Msg {
     ChooseTab(&'static str),
     /// Opens Details at this tab, and moves the focus there.
     OpenTab(&'static str),
+    /// Opens *Settings*, and unfolds this section alone.
+    OpenSettings(Option<SettingsSubject>),
     Note(Option<Note>),
     DismissArrival,
     DismissFailure,

@@ -33,7 +33,7 @@ use why::AnswerOrigin;
 use crate::be_the_server::QuestionRound;
 use crate::composer::{Composer, ComposerMsg};
 use crate::context::Context;
-use crate::details::{DetailsState, WHY};
+use crate::details::{DetailsState, SETTINGS, WHY};
 use crate::editor::Editor;
 use crate::effect::{FocusTarget, PageEffect, Timer};
 use crate::exam::Exam;
@@ -48,6 +48,7 @@ use crate::rules::{RulesMsg, RulesState};
 use crate::screen::{Place, RunTools, Screen, Sheet, Turning};
 use crate::session::act::Act;
 use crate::session::{Session, WhyAct};
+use crate::settings::SettingsSubject;
 use crate::slides::SlideShow;
 use crate::sources::Sources;
 use crate::storage::{PANICKED, Preference, Storage};
@@ -372,6 +373,7 @@ impl App {
             Msg::ShowDetails(is_open) => self.change_details(|details| details.is_open = is_open),
             Msg::ChooseTab(tab) => self.change_details(|details| details.tab = tab.to_owned()),
             Msg::OpenTab(tab) => self.open_tab(tab),
+            Msg::OpenSettings(subject) => self.open_settings(subject),
             Msg::Note(note) => self.cx.note = note,
             Msg::DismissArrival => self.dismiss_arrival(),
             Msg::DismissFailure => self.failure = None,
@@ -530,6 +532,11 @@ impl App {
         self.cx
             .effects
             .push(PageEffect::Focus(FocusTarget::Tab(tab)));
+    }
+
+    fn open_settings(&mut self, subject: Option<SettingsSubject>) {
+        self.change_details(|details| details.subject = subject);
+        self.change_details(|details| details.open_at(SETTINGS));
     }
 
     fn remember(&mut self) {
