@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use flotilla_simulator::export::Format;
 use flotilla_simulator::scenario::Run;
+use flotilla_text::i18n::Lang;
 use flotilla_timeline::Moment;
 
 use crate::job::Job;
@@ -36,9 +37,16 @@ pub enum PageEffect {
         job: Rc<Job>,
         run: Box<Run>,
         until: Moment,
-        format: Format,
+        format: EventsFormat,
     },
     Focus(FocusTarget),
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum EventsFormat {
+    /// The event log, in words.
+    Text(Lang),
+    ForPrograms(Format),
 }
 
 /// A file of the site that the page fetches on demand.

@@ -22,6 +22,8 @@ pub enum InEffect {
     Latency(SpanRange),
     NoReordering,
     FollowerReads,
+    AutoRetry,
+    ManualTimeouts,
     /// All links of the server have this latency of their own.
     Far {
         server: NodeId,
@@ -112,6 +114,8 @@ impl InEffect {
             (network.latency != usual.latency).then_some(Self::Latency(network.latency)),
             (!network.reorder).then_some(Self::NoReordering),
             (world.proxy().reads == ReadFrom::Followers).then_some(Self::FollowerReads),
+            world.has_auto_retry().then_some(Self::AutoRetry),
+            world.has_manual_timeouts().then_some(Self::ManualTimeouts),
         ];
 
         let of_servers = world
@@ -122,7 +126,7 @@ impl InEffect {
         all.sort_by_key(|condition| {
             matches!(
                 condition,
-                Self::Load(..) | Self::NoReordering | Self::FollowerReads
+                Self::Load(..) | Self::NoReordering | Self::FollowerReads | Self::AutoRetry
             )
         });
         all
@@ -197,6 +201,8 @@ impl InEffect {
             }),
 
             Self::FollowerReads => Verb::Reads(ReadFrom::Leader),
+            Self::AutoRetry => Verb::AutoRetry(false),
+            Self::ManualTimeouts => Verb::ManualTimeouts(false),
             Self::Far { server, near, .. } => {
                 let others = if near.is_empty() {
                     vec![NodeWord::All]

@@ -7,13 +7,14 @@ use flotilla_exam::{Claim, EntryId, ExerciseId};
 use flotilla_raft::{LogIndex, NodeId, Term};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
+use crate::settings::StartingPoint;
 use crate::slide_choice::SlideChoice;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Route {
     Lab,
-    /// The lab with the basic Raft of the paper's Figure 2.
-    FigureTwo,
+    /// The lab with the settings of a starting point.
+    Start(StartingPoint),
     /// The run of the link, or else the lab's, beside the change with this name. Without a name, the user chooses one.
     WhatIf {
         change: String,
@@ -120,10 +121,11 @@ pub struct RepairChoice {
     pub has_shortcut: bool,
 }
 
-const FIXED: [(Route, &str); 15] = [
+const FIXED: [(Route, &str); 16] = [
     (Route::Lab, ""),
     (Route::Lab, "lab"),
-    (Route::FigureTwo, "lab/figure-2"),
+    (Route::Start(StartingPoint::Three), "lab/three"),
+    (Route::Start(StartingPoint::FigureTwo), "lab/figure-2"),
     (Route::Contents, "learn"),
     (Route::AllLessons, "lessons"),
     (Route::Challenges, "challenges"),
@@ -231,6 +233,7 @@ impl Route {
 impl fmt::Display for Route {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            Self::Start(StartingPoint::Defaults) => Self::Lab.fmt(f),
             Self::Link(link) => f.write_str(link),
             Self::WhatIf { change, link } => match link {
                 Some(link) => write!(f, "what-if/{change}/{link}"),

@@ -2,7 +2,6 @@
 
 use flotilla_course::LessonSeries;
 use flotilla_raft::NodeId;
-use flotilla_simulator::sim::Activity;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Place {
@@ -176,10 +175,10 @@ impl Turning {
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub enum Sheet {
     Help,
-    NewRun,
-    Activity(Activity),
-    /// Delay and loss of one link, or of all.
-    Conditions(Option<(NodeId, NodeId)>),
+    /// The settings that a task allows, where there is no side panel for them.
+    Settings,
+    /// Latency and loss of the link between two servers.
+    Link(NodeId, NodeId),
     Pictures,
     /// Hands out the shown logs as a challenge.
     Reach,

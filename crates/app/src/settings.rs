@@ -1,4 +1,13 @@
 //! The settings of the whole cluster, as the panel *Settings* shows and changes them.
+//!
+//! A step can change some of them during a run. The others need a new run, which takes the first kind over as prepared
+//! steps at time 0.
+
+use flotilla_raft::{NodeSet, Time};
+use flotilla_simulator::scenario::settings::{Setting, SettingGroup};
+use flotilla_simulator::scenario::{Run, Scenario, Step, Verb};
+use flotilla_simulator::sim::{Config, NetworkChange, NetworkConfig, ReadFrom};
+use flotilla_timeline::share::PREPARED_LINE;
 
 /// A section of the panel.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -10,4 +19,203 @@ pub enum SettingsSubject {
     Replication,
     /// The load and the random faults.
     Activities,
+}
+
+impl SettingsSubject {
+    /// In the order of the panel.
+    pub const ALL: [Self; 6] = [
+        Self::Elections,
+        Self::Clients,
+        Self::Network,
+        Self::Storage,
+        Self::Replication,
+        Self::Activities,
+    ];
+
+    pub fn of(setting: &Setting) -> Self {
+        match (setting.form, setting.table) {
+            (Some((SettingGroup::Elections, _)), _) => Self::Elections,
+            (Some((SettingGroup::Clients, _)), _) | (None, "proxy") => Self::Clients,
+            (None, "network") => Self::Network,
+            (Some((SettingGroup::Storage, _)), _) => Self::Storage,
+            (Some((SettingGroup::Replication, _)) | None, _) => Self::Replication,
+        }
+    }
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct ClusterSettings {
+    /// Its network and its target of reads are the defaults, because `by_step` has them.
+    pub config: Config,
+    pub seed: u64,
+    pub by_step: StepSettings,
+}
+
+/// The settings that a step can change during a run.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct StepSettings {
+    /// Random faults depart from it for a while.
+    pub network: NetworkConfig,
+    pub read_from: ReadFrom,
+    pub has_auto_retry: bool,
+    pub has_manual_timeouts: bool,
+}
+
+impl ClusterSettings {
+    pub fn new(mut config: Config, seed: u64) -> Self {
+        let by_step = StepSettings::of(&config);
+        config.network = NetworkConfig::default();
+        config.proxy.reads = ReadFrom::Leader;
+        Self {
+            config,
+            seed,
+            by_step,
+        }
+    }
+
+    /// The settings at the run's moment. Its prepared settings hold from the start.
+    pub fn of(run: &Run) -> Self {
+        let script = run.script();
+        let steps = run.steps_taken().max(prepared_settings(script));
+        Self {
+            seed: run.world().seed(),
+            ..Self::after(script, steps)
+        }
+    }
+
+    fn after(script: &Scenario, steps: usize) -> Self {
+        let mut settings = Self::new(script.config.clone(), script.seed);
+        for step in &script.steps[..steps] {
+            settings.by_step.take(&step.verb);
+        }
+        settings
+    }
+
+    #[must_use]
+    pub fn with_servers(mut self, count: usize) -> Self {
+        self.config.nodes = NodeSet::first(count);
+        // The sizes of quorums belong to the size of their cluster.
+        self.config.raft.policy = self.config.raft.policy.with_quorums(0, 0);
+        self
+    }
+
+    /// The script of a new run.
+    pub(crate) fn script(self) -> Scenario {
+        let verbs = StepSettings::of(&self.config).steps_to(self.by_step);
+        let steps = verbs.into_iter().map(|verb| Step {
+            at: Time::ZERO,
+            after_events: 0,
+            line: PREPARED_LINE,
+            verb,
+        });
+        Scenario {
+            steps: steps.collect(),
+            ..Scenario::live(self.config, self.seed)
+        }
+    }
+}
+
+impl StepSettings {
+    const fn of(config: &Config) -> Self {
+        Self {
+            network: config.network,
+            read_from: config.proxy.reads,
+            has_auto_retry: false,
+            has_manual_timeouts: false,
+        }
+    }
+
+    /// Returns `false` if the verb is about something else.
+    fn take(&mut self, verb: &Verb) -> bool {
+        match *verb {
+            Verb::Network(change) => self.network = self.network.changed(change),
+            Verb::Reads(from) => self.read_from = from,
+            Verb::AutoRetry(is_on) => self.has_auto_retry = is_on,
+            Verb::ManualTimeouts(is_on) => self.has_manual_timeouts = is_on,
+            _ => return false,
+        }
+        true
+    }
+
+    /// One step for each setting that differs.
+    pub(crate) fn steps_to(self, wanted: Self) -> Vec<Verb> {
+        let mut verbs = Vec::new();
+        if self.network != wanted.network {
+            verbs.push(Verb::Network(network_change(self.network, wanted.network)));
+        }
+        if self.has_auto_retry != wanted.has_auto_retry {
+            verbs.push(Verb::AutoRetry(wanted.has_auto_retry));
+        }
+        if self.read_from != wanted.read_from {
+            verbs.push(Verb::Reads(wanted.read_from));
+        }
+        if self.has_manual_timeouts != wanted.has_manual_timeouts {
+            verbs.push(Verb::ManualTimeouts(wanted.has_manual_timeouts));
+        }
+        verbs
+    }
+}
+
+/// The change that names only the conditions that differ.
+pub fn network_change(from: NetworkConfig, to: NetworkConfig) -> NetworkChange {
+    NetworkChange {
+        latency: (from.latency != to.latency).then_some(to.latency),
+        loss: (from.loss != to.loss).then_some(to.loss),
+        duplicate: (from.duplicate != to.duplicate).then_some(to.duplicate),
+        reorder: (from.reorder != to.reorder).then_some(to.reorder),
+    }
+}
+
+/// `true` if the verb changes one of the [`StepSettings`].
+pub(crate) fn is_setting(verb: &Verb) -> bool {
+    StepSettings::of(&Config::default()).take(verb)
+}
+
+/// The number of steps at the start of the script that only give the run its settings.
+pub fn prepared_settings(script: &Scenario) -> usize {
+    let steps = script.steps.iter();
+    steps
+        .take_while(|step| step.at == Time::ZERO && !step.is_by_user() && is_setting(&step.verb))
+        .count()
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum StartingPoint {
+    Defaults,
+    /// Three servers. The clients do the work of a proxy: they retry by themselves, and read from followers.
+    Three,
+    /// The basic Raft of the paper.
+    FigureTwo,
+}
+
+impl StartingPoint {
+    pub const ALL: [Self; 3] = [Self::Defaults, Self::Three, Self::FigureTwo];
+
+    pub fn settings(self) -> ClusterSettings {
+        let mut settings = ClusterSettings::new(Config::fresh(), 1);
+        match self {
+            Self::Defaults => {}
+            Self::Three => {
+                settings = settings.with_servers(3);
+                settings.by_step.has_auto_retry = true;
+                settings.by_step.read_from = ReadFrom::Followers;
+            }
+            Self::FigureTwo => settings.config = Config::figure_2(),
+        }
+        settings
+    }
+
+    /// The starting point that has these settings, with any seed.
+    pub fn of(settings: &ClusterSettings) -> Option<Self> {
+        Self::ALL.into_iter().find(|point| {
+            let own = point.settings();
+            own.config == settings.config && own.by_step == settings.by_step
+        })
+    }
+
+    /// The starting point of the script, if it has an address of its own.
+    pub(crate) fn in_address(script: &Scenario) -> Option<Self> {
+        let at_start = ClusterSettings::after(script, prepared_settings(script));
+        Self::of(&at_start).filter(|&point| point != Self::Defaults)
+    }
 }

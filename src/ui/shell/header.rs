@@ -21,6 +21,7 @@ use crate::ui::workbench::Workbench;
 use crate::ui::workbench::actions::WRITE;
 use crate::ui::workbench::actions::undo_button;
 use crate::ui::workbench::details::DETAILS;
+use crate::ui::workbench::settings::{SETTINGS_BUTTON, SettingsTexts};
 
 pub(super) fn header(bench: &Rc<Workbench>, preferences: &Preferences) -> Html {
     let class = classes!(
@@ -117,6 +118,10 @@ fn tools(bench: &Workbench) -> Html {
             if bench.app.state().can_copy_to_lab() { { button("quiet", texts.copy_to_lab(), bench.app.on(|_| Msg::CopyToLab)) } }
             if bench.is_lab() {
                 { button("quiet to-what-if", WhatIfTexts::new(bench.lang).title(), bench.app.on(|_| Msg::WhatIf(WhatIfMsg::Ask(None)))) }
+            }
+            if bench.has_settings() {
+                <button type="button" class="quiet" id={SETTINGS_BUTTON} aria-pressed={arrangement.details.shows_settings().to_string()}
+                    onclick={arrangement.details.on_toggle_settings()}>{ SettingsTexts::new(bench.lang).title() }</button>
             }
             if bench.has_tools() {
                 <button type="button" class="quiet" id={DETAILS} aria-pressed={is_open.to_string()}

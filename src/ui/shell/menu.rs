@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use flotilla_app::details::{BRANCH_TREE, EXPORT};
+use flotilla_app::details::{BRANCH_TREE, EXPORT, SETTINGS};
 use flotilla_app::learn::LearnMsg;
 use flotilla_app::route::Route;
 use flotilla_app::screen::{Screen, Sheet};
@@ -23,6 +23,7 @@ use crate::ui::widgets::hooks::RUN;
 use crate::ui::widgets::menu::Item;
 use crate::ui::widgets::popover::{Dropdown, menu_panel};
 use crate::ui::workbench::Workbench;
+use crate::ui::workbench::settings::SettingsTexts;
 use crate::ui::workbench::transport::texts::TransportTexts;
 
 const SAVE_PRESENTATION: Text = text!("Save this presentation");
@@ -90,6 +91,10 @@ fn of_header(bench: &Workbench) -> Vec<Item> {
             Msg::WhatIf(WhatIfMsg::Ask(None))
         }));
     }
+    if bench.has_settings() {
+        let on_open = bench.app.on(|()| Msg::OpenTab(SETTINGS));
+        items.push(Item::new(SettingsTexts::new(bench.lang).title(), on_open));
+    }
     if bench.has_tools() {
         let details = &bench.arrangement.details;
         let name = if details.shows_tabs() {
@@ -111,9 +116,8 @@ fn of_start(bench: &Workbench) -> Vec<Item> {
     let texts = bench.texts();
     let mut items = Vec::new();
     if bench.tools.has_own_run() {
-        items.push(item(bench, texts.new_run(), || {
-            Msg::Sheet(Some(Sheet::NewRun))
-        }));
+        let name = SettingsTexts::new(bench.lang).start_again();
+        items.push(item(bench, name, || Msg::StartAgain));
     }
     items.push(item(bench, texts.help(), || Msg::Sheet(Some(Sheet::Help))));
     items

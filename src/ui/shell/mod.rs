@@ -17,6 +17,7 @@ use flotilla_app::screen::Screen;
 use flotilla_app::session::FrameRequest;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::names::ServerNames;
+use flotilla_app::settings::SettingsSubject;
 use keys::{use_input_method, use_keys};
 use preferences::use_preferences;
 use yew::prelude::*;
@@ -75,11 +76,13 @@ pub(crate) fn Shell(ShellProps { app }: &ShellProps) -> Html {
         <ContextProvider<Lang> context={bench.lang}>
             <ContextProvider<Callback<Act>> context={bench.on_act.clone()}>
                 <ContextProvider<ServerNames> context={bench.session.names()}>
-                    { header::header(&bench, &preferences) }
-                    { notice::notice(&bench, &preferences.language) }
-                    { places::screen(&bench) }
-                    { sheets::sheet(&bench, &preferences) }
-                    <FileDrop app={app.clone()} />
+                    <ContextProvider<Callback<SettingsSubject>> context={bench.arrangement.on_settings.clone()}>
+                        { header::header(&bench, &preferences) }
+                        { notice::notice(&bench, &preferences.language) }
+                        { places::screen(&bench) }
+                        { sheets::sheet(&bench, &preferences) }
+                        <FileDrop app={app.clone()} />
+                    </ContextProvider<Callback<SettingsSubject>>>
                 </ContextProvider<ServerNames>>
             </ContextProvider<Callback<Act>>>
         </ContextProvider<Lang>>

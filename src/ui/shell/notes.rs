@@ -4,7 +4,6 @@ use flotilla_app::Msg;
 use flotilla_app::job::{Job, JobKind};
 use flotilla_app::note::{Arrival, CUT_LINK_CHARS, Note, NoteKind};
 use flotilla_app::screen::{Place, Screen};
-use flotilla_app::session::act::Act;
 use flotilla_simulator::scenario::{Error, LIVE_TITLE};
 use flotilla_text::i18n::{list_with_and, paragraph};
 use gloo_timers::callback::Interval;
@@ -21,6 +20,7 @@ use crate::ui::widgets::link_field::link_field;
 use crate::ui::widgets::manual::figure_note;
 use crate::ui::widgets::text::{Decimal, use_lang};
 use crate::ui::workbench::Workbench;
+use crate::ui::workbench::settings::SettingsTexts;
 
 /// The selector of the notes.
 const NOTES: &str = ".run-notes";
@@ -51,7 +51,7 @@ pub(super) fn notes(bench: &Workbench) -> Html {
         <div class="run-notes stack">
             <div role="status">{ for jobs.filter_map(|job| job_note(app, job, texts)) }</div>
             <div role="status">if bench.screen == Screen::Submission && !state.grading().watched.has_notes() { { verdict_note(app) } }</div>
-            <div role="status">{ state.arrival().map(|arrival| arrival_note(bench, arrival, texts)) }{ status }</div>
+            <div role="status">{ arrival(bench).map(|arrival| arrival_note(bench, arrival, texts)) }{ status }</div>
             <div role="alert">{ alert }</div>
         </div>
     }
@@ -64,7 +64,13 @@ pub(super) fn are_in_header(bench: &Workbench) -> bool {
         .note()
         .is_some_and(|note| note.kind() != NoteKind::Problem);
     let has_job = state.jobs().iter().any(|job| job.done().is_some());
-    bench.is_lab() && (has_note || has_job || state.arrival().is_some())
+    bench.is_lab() && (has_note || has_job || arrival(bench).is_some())
+}
+
+/// `None` also if the workbench has its own line for it.
+fn arrival(bench: &Workbench) -> Option<Arrival> {
+    let arrival = bench.app.state().arrival();
+    arrival.filter(|_| !bench.says_restored())
 }
 
 /// Grading and searching have screens that show their progress.
@@ -102,24 +108,12 @@ fn job_note(app: &AppHandle, job: &Job, texts: RunTexts) -> Option<Html> {
     })
 }
 
-/// Starts a new run with the shown run's settings and seed.
-pub(super) fn start_anew(bench: &Workbench) -> impl Fn() -> Msg + 'static {
-    let config = bench.run.config.clone();
-    let seed = bench.run.seed;
-    move || {
-        Msg::Act(Act::NewRun {
-            config: Box::new((*config).clone()),
-            seed,
-        })
-    }
-}
-
 fn arrival_note(bench: &Workbench, arrival: Arrival, texts: RunTexts) -> Html {
     html! {
         <div class="run-note row-lines apart">
             if arrival == Arrival::Restored {
                 <p>{ texts.restored() }</p>
-                { button("", bench.texts().start_new_run(), leave(&bench.app, start_anew(bench))) }
+                { button("", SettingsTexts::new(bench.lang).start_again(), leave(&bench.app, || Msg::StartAgain)) }
             } else {
                 <p>{ if arrival == Arrival::Shared { texts.shared() } else { texts.paused() } }</p>
             }

@@ -3,11 +3,11 @@
 use flotilla_app::Msg;
 use yew::prelude::*;
 
-use super::notes::start_anew;
 use crate::ui::browser::language::LanguageChoice;
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::hooks::{CLUSTER, focus};
 use crate::ui::workbench::Workbench;
+use crate::ui::workbench::settings::SettingsTexts;
 
 pub(super) fn notice(bench: &Workbench, language: &LanguageChoice) -> Html {
     let texts = bench.texts();
@@ -16,7 +16,6 @@ pub(super) fn notice(bench: &Workbench, language: &LanguageChoice) -> Html {
         .state()
         .failure()
         .map(|obstacle| obstacle.say(bench.lang));
-    let again = start_anew(bench);
     let failed = language.failed.setter();
 
     // The live region always exists, so that screen readers announce new content.
@@ -26,7 +25,7 @@ pub(super) fn notice(bench: &Workbench, language: &LanguageChoice) -> Html {
                 <div class="notice row-wraps apart">
                     <p><strong>{ texts.failed() }</strong>{ " " }{ failure }</p>
                     <div class="buttons">
-                        if bench.tools.has_own_run() { { closing("", texts.start_new_run(), &bench.app.on(move |()| again())) } }
+                        if bench.tools.has_own_run() { { closing("", SettingsTexts::new(bench.lang).start_again(), &bench.app.on(|()| Msg::StartAgain)) } }
                         { closing("quiet", texts.dismiss(), &bench.app.on(|()| Msg::DismissFailure)) }
                     </div>
                 </div>

@@ -1,6 +1,5 @@
 //! Draws the open dialog.
 
-use flotilla_app::by_address::ByAddress;
 use flotilla_app::screen::Sheet;
 use yew::prelude::*;
 
@@ -8,12 +7,12 @@ use super::help::Help;
 use super::preferences::Preferences;
 use crate::ui::places::learn::{hand_in_dialog, reach_dialog};
 use crate::ui::places::teach::{ForecastDialog, offer_to_add};
-use crate::ui::views::cluster::activity::activity_form;
-use crate::ui::views::cluster::conditions::conditions;
+use crate::ui::views::cluster::conditions::link_dialog;
+use crate::ui::widgets::dialog::Dialog;
 use crate::ui::workbench::Workbench;
 use crate::ui::workbench::pictures::Pictures;
 use crate::ui::workbench::pictures::camera::Camera;
-use crate::ui::workbench::setup::Setup;
+use crate::ui::workbench::settings::SettingsTexts;
 
 pub(super) fn sheet(bench: &Workbench, preferences: &Preferences) -> Html {
     let Some(sheet) = bench.app.state().sheet() else {
@@ -25,23 +24,17 @@ pub(super) fn sheet(bench: &Workbench, preferences: &Preferences) -> Html {
         Sheet::Help => {
             html! { <Help shortcuts={preferences.shortcuts.clone()} picture_key={preferences.key.clone()} {on_close} /> }
         }
-        Sheet::NewRun => html! {
-            <Setup config={ByAddress::new(&bench.run.config)} seed={bench.run.seed} {on_close} />
+        Sheet::Settings => html! {
+            <Dialog title={SettingsTexts::new(bench.lang).title()} class="form-dialog" {on_close}>{ bench.settings() }</Dialog>
         },
-        Sheet::Activity(activity) => activity_form(
-            bench.arrangement.activity(activity),
-            &bench.session,
-            &bench.on_act,
-            on_close,
-            bench.lang,
-        ),
-        Sheet::Conditions(link) => {
+        Sheet::Link(one, other) => {
+            let link = (one, other);
             let mut changed_links = bench.view.own.iter();
             let link_change = changed_links
-                .find(|(from, to, _)| Some((*from, *to)) == link)
+                .find(|(from, to, _)| (*from, *to) == link)
                 .map(|(_, _, change)| *change);
             let network = bench.run.network.changed(link_change.unwrap_or_default());
-            conditions(network, link, &bench.on_act, on_close, bench.lang)
+            link_dialog(network, link, &bench.on_act, on_close, bench.lang)
         }
         Sheet::Reach => reach_dialog(&bench.app, on_close),
         Sheet::Pictures => {

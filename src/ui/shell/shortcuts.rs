@@ -1,9 +1,8 @@
 //! Carries out the meaning that the app gives a key.
 
 use flotilla_app::keys::KeyPress;
-use flotilla_app::session::act::{Act, run_until};
+use flotilla_app::session::act::run_until;
 use flotilla_app::{KeyMeaning, Msg, PageControl};
-use flotilla_simulator::scenario::{NodeSelector, Verb};
 
 use crate::ui::places::learn::{SEARCH_FIELD, press_answer};
 use crate::ui::views::operations::form::OperationKind;
@@ -42,11 +41,6 @@ fn operate(bench: &Workbench, control: PageControl) {
         PageControl::Answer(place) => press_answer(place + 1),
         PageControl::Diagram => bench.arrangement.toggle_messages().emit(()),
         PageControl::Write => bench.menus().operation.submit(OperationKind::Write, None),
-        PageControl::CrashLeader => {
-            let leader = bench.menus().leader();
-            let leader = leader.map_or(NodeSelector::Leader, NodeSelector::Node);
-            bench.on_act.emit(Act::Do(Verb::Crash(leader.into())));
-        }
         PageControl::Until => {
             let kinds = *bench.until.borrow();
             bench.on_act.emit(run_until(kinds));

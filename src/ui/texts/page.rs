@@ -16,7 +16,6 @@ catalogue! {
         network: "Links" as "network";
         why_tab: "Why";
         views: "Views of the run";
-        new_run: "New run…";
         details: "Details";
         close_details: "Close the details";
         details_width: "Width of the details";

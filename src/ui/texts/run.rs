@@ -15,7 +15,8 @@ catalogue! {
         edit: "Edit the scenario";
         export: "Export" as "noun";
         export_events: "Export the events…";
-        export_hint: "Save the events of this branch up to the playhead, for other programs.";
+        export_hint: "Save the events of this branch up to the playhead, to read them or for other programs.";
+        export_text: "Export the event log (text)";
         export_lines: "Export events (JSON lines)";
         export_shiviz: "Export for ShiViz";
         picture: "Save a picture…";

@@ -16,7 +16,6 @@ pub struct Item {
     /// `false` if a lesson's task forbids it: its menu leaves it out.
     pub is_allowed: bool,
     begins_group: bool,
-    hint: Option<&'static str>,
     form: ItemForm,
 }
 
@@ -39,7 +38,6 @@ impl Item {
             on_pick,
             is_allowed: true,
             begins_group: false,
-            hint: None,
             form: ItemForm::Line,
         }
     }
@@ -53,12 +51,6 @@ impl Item {
     /// Draws a rule above the item.
     pub fn beginning(mut self) -> Self {
         self.begins_group = true;
-        self
-    }
-
-    /// Adds a sentence under the item's group.
-    pub fn with_hint(mut self, hint: Option<&'static str>) -> Self {
-        self.hint = hint;
         self
     }
 
@@ -138,7 +130,6 @@ fn group(items: &[Item], pick: &Callback<(MouseEvent, Callback<()>)>) -> Html {
         <div role="group" class={classes!(row.map(|_| "menu-row"))} aria-label={row.cloned()}>
             if let Some(row) = row { <span aria-hidden="true">{ row }</span> }
             { for items.iter().map(|item| button(item, pick)) }
-            for hint in items.iter().filter_map(|item| item.hint) { <p class="menu-hint" aria-hidden="true">{ hint }</p> }
         </div>
     }
 }
@@ -169,7 +160,7 @@ fn button(item: &Item, pick: &Callback<(MouseEvent, Callback<()>)>) -> Html {
     // Touch and keyboard users see no tooltip, so the focused item shows the reason.
     html! {
         <button type="button" {role} tabindex="-1"
-            aria-disabled={item.barred.as_ref().map(|_| "true")} aria-checked={checked} aria-label={&item.label} aria-description={item.hint}
+            aria-disabled={item.barred.as_ref().map(|_| "true")} aria-checked={checked} aria-label={&item.label}
             {title} {onclick}>
             { text }
             if let Some(reason) = &item.barred { <small aria-hidden="true">{ reason }</small> }

@@ -3,6 +3,7 @@
 use flotilla_app::Msg;
 use flotilla_app::screen::{RunTools, Sheet};
 use flotilla_app::session::view::View;
+use flotilla_app::settings::SettingsSubject;
 use flotilla_app::storage::Preference;
 use flotilla_raft::NodeId;
 use flotilla_simulator::sim::Activity;
@@ -10,10 +11,10 @@ use yew::prelude::*;
 
 use super::details::{DetailsControls, use_details};
 use super::main_view::MainView;
+use super::settings::{ActivitySettings, section_id};
 use crate::ui::browser::AppHandle;
 use crate::ui::views::cluster::Grouping;
-use crate::ui::views::cluster::activity::ActivitySettings;
-use crate::ui::widgets::hooks::use_media;
+use crate::ui::widgets::hooks::{focus_new, use_media};
 
 /// `layout.css` has the same media queries.
 #[derive(Clone, Copy, PartialEq)]
@@ -49,6 +50,8 @@ pub(crate) struct Arrangement {
     pub(crate) on_cut: Callback<Grouping>,
     on_sheet: Callback<Option<Sheet>>,
     pub(crate) on_conditions: Callback<(NodeId, NodeId)>,
+    /// Opens *Settings* at this section, and moves the focus there.
+    pub(crate) on_settings: Callback<SettingsSubject>,
     pub(crate) details: DetailsControls,
     pub(crate) load: UseStateHandle<ActivitySettings>,
     pub(crate) chaos: UseStateHandle<ActivitySettings>,
@@ -100,8 +103,12 @@ pub(crate) fn use_arrangement(app: &AppHandle, view: &View) -> Arrangement {
         cut: groups,
         set_cut: cut.setter(),
         on_cut,
-        on_conditions: use_callback(app.clone(), |link, app| {
-            app.send(Msg::Sheet(Some(Sheet::Conditions(Some(link)))));
+        on_conditions: use_callback(app.clone(), |(one, other), app| {
+            app.send(Msg::Sheet(Some(Sheet::Link(one, other))));
+        }),
+        on_settings: use_callback(app.clone(), |subject, app| {
+            app.send(Msg::OpenSettings(Some(subject)));
+            focus_new(section_id(subject));
         }),
         on_sheet: use_callback(app.clone(), |sheet, app| app.send(Msg::Sheet(sheet))),
         details: use_details(app),

@@ -1,12 +1,13 @@
-//! *Details*: the side panel, with its tabs or with a tool of the menu.
+//! *Details*: the side panel, with its tabs or with a tool of the header.
 
 use flotilla_app::Msg;
-use flotilla_app::details::{BRANCH_TREE, EDITOR, EXPORT, WHY};
+use flotilla_app::details::{BRANCH_TREE, EDITOR, EXPORT, SETTINGS, WHY};
 use flotilla_app::storage::Preference;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
+use super::settings::{SETTINGS_BUTTON, SettingsTexts};
 use crate::ui::browser::AppHandle;
 use crate::ui::texts::PageTexts;
 use crate::ui::widgets::arrows::Arrow;
@@ -66,9 +67,9 @@ pub(crate) fn use_details(app: &AppHandle) -> DetailsControls {
     }
 }
 
-/// Only the menu leads to these.
+/// These have the panel to themselves.
 fn is_tool(tab: &str) -> bool {
-    [BRANCH_TREE, EDITOR, EXPORT].contains(&tab)
+    [BRANCH_TREE, EDITOR, EXPORT, SETTINGS].contains(&tab)
 }
 
 impl DetailsControls {
@@ -81,10 +82,27 @@ impl DetailsControls {
         self.on_open.reform(move |_| opens)
     }
 
-    /// Closes Details, and moves the focus to the button that opens them.
+    pub(crate) fn shows_settings(&self) -> bool {
+        self.tab.as_deref() == Some(SETTINGS)
+    }
+
+    pub(crate) fn on_toggle_settings<E: 'static>(&self) -> Callback<E> {
+        if self.shows_settings() {
+            self.on_close()
+        } else {
+            self.on_tab.reform(|_| SETTINGS)
+        }
+    }
+
+    /// Closes the panel, and moves the focus to the button that opens it.
     pub(crate) fn on_close<E: 'static>(&self) -> Callback<E> {
-        self.on_open.reform(|_| {
-            focus(&[DETAILS, RUN]);
+        let opener = if self.shows_settings() {
+            SETTINGS_BUTTON
+        } else {
+            DETAILS
+        };
+        self.on_open.reform(move |_| {
+            focus(&[opener, RUN]);
             false
         })
     }
@@ -132,13 +150,18 @@ pub(crate) fn Details(props: &DetailsProps) -> Html {
         _ => {}
     };
     let onclick = props.controls.on_close();
+    let close = if props.tabs.iter().any(|tab| tab.id == SETTINGS) {
+        SettingsTexts::new(texts.lang()).close()
+    } else {
+        texts.close_details()
+    };
 
     html! {
         <div ref={node} id={PANEL} class="details tile column-fills" tabindex="-1">
             <Tabs label={texts.details()} tabs={props.tabs.clone()} chosen={props.controls.tab.clone().unwrap_or_default()}
                 on_choose={&props.controls.on_tab} />
-            <button type="button" class="quiet icon-button details-close" aria-label={texts.close_details()}
-                title={texts.close_details()} {onclick}>{ "✕" }</button>
+            <button type="button" class="quiet icon-button details-close" aria-label={close}
+                title={close} {onclick}>{ "✕" }</button>
             <div class="details-edge" role="separator" tabindex="0" aria-orientation="vertical"
                 aria-label={texts.details_width()} aria-valuemin={WIDTH_MIN.to_string()}
                 aria-valuemax={WIDTH_MAX.to_string()} aria-valuenow={width.unwrap_or(WIDTH_MIN).to_string()}

@@ -1,8 +1,9 @@
-//! The tab that exports the run's events for other programs.
+//! The tab that exports the run's events.
 
 use std::rc::Rc;
 
 use flotilla_app::Msg;
+use flotilla_app::effect::EventsFormat;
 use flotilla_app::job::JobKind;
 use flotilla_simulator::export::Format;
 use yew::prelude::*;
@@ -23,7 +24,9 @@ impl Workbench {
             <div class="exports column-fills">
                 <p class="hint">{ if is_busy { texts.is_exporting() } else { texts.export_hint() } }</p>
                 <div class="buttons">
-                    { button(texts.export_lines(), Format::JsonLines) }{ button(texts.export_shiviz(), Format::ShiViz) }
+                    { button(texts.export_text(), EventsFormat::Text(self.lang)) }
+                    { button(texts.export_lines(), EventsFormat::ForPrograms(Format::JsonLines)) }
+                    { button(texts.export_shiviz(), EventsFormat::ForPrograms(Format::ShiViz)) }
                 </div>
             </div>
         }

@@ -1,10 +1,9 @@
-//! The marks of what is in effect, in one row. A press ends a condition, or asks about a setting.
+//! The marks of what is in effect, in one row. A press ends a condition, or leads to a setting.
 
-use flotilla_app::Msg;
 use flotilla_app::by_address::ByAddress;
 use flotilla_app::in_effect::{InEffect, leader_without_own_entry, unusual_settings};
 use flotilla_app::session::act::Act;
-use flotilla_app::what_if::{RunChange, WhatIfMsg};
+use flotilla_app::settings::SettingsSubject;
 use flotilla_raft::{NodeId, Span};
 use flotilla_simulator::scenario::settings::Setting;
 use flotilla_simulator::sim::{ClockRate, Config, SpanRange};
@@ -12,12 +11,12 @@ use flotilla_text::i18n::{catalogue, labelled, width_in_letters};
 use yew::prelude::*;
 
 use super::Workbench;
-use super::setup::texts::SetupTexts;
-use crate::ui::browser::AppHandle;
+use super::settings::{SettingsTexts, label};
 use crate::ui::widgets::hooks::{CLUSTER, focus, use_act};
 use crate::ui::widgets::icon::{self, icon};
 use crate::ui::widgets::number::percent;
 use crate::ui::widgets::popover::Dropdown;
+use crate::ui::widgets::settings_link::SettingsLink;
 use crate::ui::widgets::text::{Decimal, use_lang};
 
 /// The padding of a mark is as wide as so many letters.
@@ -39,6 +38,8 @@ catalogue! {
         latency(range: SpanRange): "latency {range}";
         no_reordering: "messages stay in order";
         follower_reads: "reads from followers";
+        auto_retry: "automatic retries";
+        manual_timeouts: "timeouts by hand";
         link(one: NodeId, other: NodeId): "{one} ↔ {other}: own settings";
         far(server: NodeId, latency: SpanRange): "{server}: {latency} away";
         hanging_disk(server: NodeId): "{server}: disk hangs";
@@ -57,7 +58,7 @@ catalogue! {
         proxy_timeout(timeout: Span): "clients wait {timeout} for a reply";
         proxy_retries(count: u32): "retries of clients: {count}";
         proxy_latency(range: SpanRange): "latency of clients {range}";
-        /// `setting` is a label of the form for a new run.
+        /// `setting` is a label in the panel "Settings".
         changed(setting: &str): "changed: {setting}";
     }
 }
@@ -75,6 +76,8 @@ impl EffectTexts {
             InEffect::Latency(range) => self.latency(range),
             InEffect::NoReordering => self.no_reordering().to_owned(),
             InEffect::FollowerReads => self.follower_reads().to_owned(),
+            InEffect::AutoRetry => self.auto_retry().to_owned(),
+            InEffect::ManualTimeouts => self.manual_timeouts().to_owned(),
             InEffect::Far {
                 server, latency, ..
             } => self.far(server, latency),
@@ -100,7 +103,7 @@ impl EffectTexts {
         match setting.key {
             "pre_vote" => "PreVote".to_owned(),
             "check_quorum" => "CheckQuorum".to_owned(),
-            "reads" => self.reads(SetupTexts::new(self.lang()).read_mode(config.raft.reads)),
+            "reads" => self.reads(SettingsTexts::new(self.lang()).read_mode(config.raft.reads)),
             "no_op" => self.no_no_ops().to_owned(),
             "fast_backup" => self.no_fast_backup().to_owned(),
             "election_timeout" => self.timeout(config.raft.election_timeout),
@@ -110,11 +113,7 @@ impl EffectTexts {
             "timeout" => self.proxy_timeout(config.proxy.timeout),
             "retries" => self.proxy_retries(config.proxy.retries),
             "latency" if setting.table == "proxy" => self.proxy_latency(config.proxy.latency),
-            key => self.changed(
-                setting
-                    .form
-                    .map_or(key, |(_, label)| label.get(self.lang())),
-            ),
+            key => self.changed(label(setting, self.lang()).unwrap_or(key)),
         }
     }
 }
@@ -138,8 +137,8 @@ impl Workbench {
             .timeline(|timeline| leader_without_own_entry(timeline.run().world()))
             .filter(|_| self.is_lab());
         html! {
-            <EffectMarks {waiting_leader} app={self.app.clone()} conditions={Vec::from_iter(conditions)} config={ByAddress::new(&self.run.config)}
-                is_lab={self.is_lab()} letters={self.letters_for_marks()} />
+            <EffectMarks {waiting_leader} conditions={Vec::from_iter(conditions)} config={ByAddress::new(&self.run.config)}
+                may_change={self.tools.has_own_run()} letters={self.letters_for_marks()} />
         }
     }
 
@@ -158,12 +157,12 @@ impl Workbench {
 
 #[derive(Properties, PartialEq)]
 struct EffectMarksProps {
-    app: AppHandle,
     /// Each has `true` if the user may end it.
     conditions: Vec<(InEffect, bool)>,
     config: ByAddress<Config>,
     waiting_leader: Option<NodeId>,
-    is_lab: bool,
+    /// `true` if *Settings* can start a new run.
+    may_change: bool,
     /// The room in the row, beside the mark that holds the rest.
     letters: usize,
 }
@@ -249,13 +248,10 @@ fn condition_mark(label: &str, on_end: Option<Callback<MouseEvent>>, texts: Effe
     }
 }
 
-fn setting_mark(setting: &'static Setting, label: &str, props: &EffectMarksProps) -> Html {
-    let onclick = props
-        .app
-        .on(move |_| Msg::WhatIf(WhatIfMsg::Ask(Some(RunChange::to_usual(setting)))));
+fn setting_mark(setting: &Setting, label: &str, props: &EffectMarksProps) -> Html {
     html! {
-        if props.is_lab {
-            <button type="button" class="effect is-setting" {onclick}><span>{ label }</span></button>
+        if props.may_change {
+            <SettingsLink class="effect is-setting" subject={SettingsSubject::of(setting)} label={label.to_owned()} />
         } else {
             <span class="effect">{ label }</span>
         }

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use flotilla_app::session::act::Act;
+use flotilla_app::settings::SettingsSubject;
 use flotilla_simulator::scenario::Verb;
 use flotilla_text::i18n::catalogue;
 use yew::prelude::*;
@@ -17,6 +18,7 @@ use crate::ui::views::metrics::texts::MetricsTexts;
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::checkbox::checkbox;
 use crate::ui::widgets::hooks::{CLUSTER, focus};
+use crate::ui::widgets::settings_link::SettingsLink;
 use crate::ui::widgets::tabs::tab_list;
 
 catalogue! {
@@ -123,7 +125,7 @@ impl Workbench {
 
     fn load_offer(&self) -> Html {
         let load = self.arrangement.load.verb(self.time.now);
-        if self.run.under_load || !self.session.allows(&load) {
+        if !self.session.allows(&load) {
             return Html::default();
         }
 
@@ -132,10 +134,14 @@ impl Workbench {
             focus(&[CLUSTER]);
             Act::Do(load.clone())
         });
+        let texts = ActionTexts::new(self.lang);
         html! {
             <p class="load-offer row">
-                { button("primary", ActionTexts::new(self.lang).load(), on_begin) }
-                <span class="sub">{ MetricsTexts::new(self.lang).no_load() }</span>
+                if !self.run.under_load {
+                    { button("primary", texts.load(), on_begin) }
+                    <span class="sub">{ MetricsTexts::new(self.lang).no_load() }</span>
+                }
+                if self.has_settings() { <SettingsLink subject={SettingsSubject::Activities} label={texts.set_up_load()} /> }
             </p>
         }
     }

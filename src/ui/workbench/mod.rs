@@ -17,7 +17,7 @@ pub(crate) mod recorded;
 mod remedy;
 mod safety;
 mod seeds;
-pub(crate) mod setup;
+pub(crate) mod settings;
 mod side;
 mod story;
 mod tooltip;
@@ -33,12 +33,14 @@ use arrangement::{Arrangement, use_arrangement};
 use details::Details;
 use flotilla_app::Msg;
 use flotilla_app::details::{STORY, WHY};
+use flotilla_app::note::Arrival;
 use flotilla_app::screen::{RunTools, Screen};
 use flotilla_app::session::act::Act;
 use flotilla_app::session::names::ServerNames;
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::{MomentKey, TimeView, View};
 use flotilla_app::session::{RunView, Session};
+use flotilla_app::settings::prepared_settings;
 use flotilla_raft::{NodeId, NodeSet};
 use flotilla_simulator::scenario::lesson::AllowedVerbs;
 use flotilla_text::i18n::{between_sentences, width_in_letters};
@@ -48,19 +50,21 @@ use pictures::camera::PictureSettings;
 use recorded::RecordedBar;
 use safety::warnings;
 use seeds::Repetition;
+use settings::SettingsTexts;
 pub(crate) use tooltip::TermTooltip;
 use transport::RemarkLine;
 use twin::{SideCallbacks, use_side_callbacks};
 use yew::prelude::*;
 
 use crate::ui::browser::AppHandle;
-use crate::ui::texts::PageTexts;
+use crate::ui::texts::{PageTexts, RunTexts};
 use crate::ui::views::cluster::Stage;
 use crate::ui::views::cluster::menus::Menus;
 use crate::ui::views::operations::form::{OperationForm, use_operation_form};
 use crate::ui::views::stage::headline;
 use crate::ui::views::story::RowRequest;
-use crate::ui::widgets::hooks::{Loaded, use_loaded};
+use crate::ui::widgets::button::button;
+use crate::ui::widgets::hooks::{CLUSTER, Loaded, focus, use_loaded};
 use crate::ui::widgets::tabs::Tab;
 use crate::ui::widgets::text::Lang;
 
@@ -224,7 +228,30 @@ impl Workbench {
     pub(crate) fn remark(&self) -> Html {
         html! {
             <RemarkLine remark={self.time.remark.clone()} playing={self.run.playing} has_last={self.run.has_last}
-                can_redo={self.time.redo.is_some()} />
+                can_redo={self.time.redo.is_some()} otherwise={self.restored_remark()} />
+        }
+    }
+
+    /// `true` while the lab's run waits after a reload. The header has no room to say so in every language.
+    pub(crate) fn says_restored(&self) -> bool {
+        self.is_lab() && self.app.state().arrival() == Some(Arrival::Restored)
+    }
+
+    fn restored_remark(&self) -> Html {
+        let offer = |name, msg: fn() -> Msg| {
+            let onclick = self.app.on(move |_| {
+                // The focused button is about to disappear.
+                focus(&[CLUSTER]);
+                msg()
+            });
+            button("link", name, onclick)
+        };
+        html! {
+            if self.says_restored() {
+                { RunTexts::new(self.lang).restored() }
+                { offer(SettingsTexts::new(self.lang).start_again(), || Msg::StartAgain) }
+                { offer(self.texts().dismiss(), || Msg::DismissArrival) }
+            }
         }
     }
 
@@ -314,10 +341,12 @@ impl Workbench {
         }
     }
 
-    /// The number of steps in the shown branch, prepared ones included.
+    /// The number of steps in the shown branch, prepared ones included. The settings at its start do not count.
     pub(crate) fn step_count(&self) -> usize {
-        self.session
-            .timeline(|timeline| timeline.run().script().steps.len())
+        self.session.timeline(|timeline| {
+            let script = timeline.run().script();
+            script.steps.len() - prepared_settings(script)
+        })
     }
 
     /// After a few actions, the user needs no hint and no invitation to the tour.

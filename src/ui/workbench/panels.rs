@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use flotilla_app::Msg;
 use flotilla_app::by_address::ByAddress;
-use flotilla_app::details::{BRANCH_TREE, EDITOR, EXPORT, STORY, WHY};
+use flotilla_app::details::{BRANCH_TREE, EDITOR, EXPORT, SETTINGS, STORY, WHY};
 use flotilla_app::diagram::order::HistoryEvidence;
 use flotilla_app::session::selection::Selection;
 use flotilla_app::storage::Preference;
@@ -16,6 +16,7 @@ use yew::prelude::*;
 use super::editor::texts::EditorTexts;
 use super::main_view::MainView;
 use super::recorded::{LINES_TAB, REPORT_TAB, RecordedTexts};
+use super::settings::SettingsTexts;
 use crate::ui::texts::{PresentationTexts, RunTexts};
 use crate::ui::views::branches::Branches;
 use crate::ui::views::branches::texts::BranchesTexts;
@@ -81,6 +82,9 @@ impl Workbench {
             )),
             EDITOR if self.tools.has_own_run() => {
                 Some(self.tool(EDITOR, EditorTexts::new(lang).scenario(), Self::editor))
+            }
+            SETTINGS if self.has_settings() => {
+                Some(self.tool(SETTINGS, SettingsTexts::new(lang).title(), |bench| bench.settings()))
             }
             EXPORT => Some(self.tool(EXPORT, RunTexts::new(lang).export(), Self::exports)),
             _ => None,

@@ -11,6 +11,7 @@ use flotilla_app::session::names::ServerNames;
 use flotilla_app::session::view::SafetyView;
 use flotilla_app::session::{Session, told_violation};
 use flotilla_exam::StartFlaw;
+use flotilla_app::settings::ClusterSettings;
 use flotilla_raft::{Policy, Time};
 use flotilla_rules::ChangedRule;
 use flotilla_simulator::check::{Linearizability, Property, Violation};
@@ -291,16 +292,15 @@ fn mend(session: &Session, on_act: &Callback<Act>) -> Callback<MouseEvent> {
     let on_act = on_act.clone();
     Callback::from(move |_| {
         let mut script = session.script();
-        script.config.raft.policy = Policy::CORRECT;
         // The focused button is about to disappear.
         focus(&[CLUSTER]);
         if script.is_live() {
-            return on_act.emit(Act::NewRun {
-                config: Box::new(script.config),
-                seed: script.seed,
-            });
+            let mut settings = session.timeline(|timeline| ClusterSettings::of(timeline.run()));
+            settings.config.raft.policy = Policy::CORRECT;
+            return on_act.emit(Act::StartWith(Box::new(settings)));
         }
 
+        script.config.raft.policy = Policy::CORRECT;
         // The expectations describe the wrong rule.
         script
             .steps

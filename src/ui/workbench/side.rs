@@ -47,7 +47,7 @@ impl Workbench {
         html! {
             if !self.view.requests.is_empty() {
                 <Requests requests={ByAddress::new(&self.view.requests)} leader={self.menus().leader()} may_retry={may(Verb::Retry(1))}
-                    auto_retry={may(Verb::AutoRetry(true)).then_some(self.run.has_auto_retry)} on_select={&self.on_select} />
+                    auto_retry={(may(Verb::AutoRetry(true)) && !self.has_settings()).then_some(self.run.has_auto_retry)} on_select={&self.on_select} />
             }
         }
     }

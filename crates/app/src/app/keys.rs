@@ -1,7 +1,7 @@
 //! Decides what a key does on the shown screen, and turns that screen.
 
 use flotilla_raft::Time;
-use flotilla_simulator::scenario::{NodeWord, Selector, Verb};
+use flotilla_simulator::scenario::{NodeSelector, NodeWord, Verb};
 
 use super::{App, Msg};
 use crate::be_the_server::RoundMsg;
@@ -29,7 +29,6 @@ pub enum PageControl {
     Answer(usize),
     Diagram,
     Write,
-    CrashLeader,
     Until,
 }
 
@@ -139,8 +138,13 @@ impl App {
             Shortcut::Diagram => KeyMeaning::Use(PageControl::Diagram),
 
             Shortcut::Write => KeyMeaning::Use(PageControl::Write),
-            Shortcut::CrashLeader => KeyMeaning::Use(PageControl::CrashLeader),
-            Shortcut::RestartAll => act(Act::Do(Verb::Restart(Selector(vec![NodeWord::All])))),
+            Shortcut::CrashLeader => {
+                // The step names the server, as a click on it does.
+                let leader = session.timeline(|timeline| timeline.run().world().leader());
+                let leader = leader.map_or(NodeSelector::Leader, NodeSelector::Node);
+                send(Msg::Try(Verb::Crash(leader.into())))
+            }
+            Shortcut::RestartAll => send(Msg::Try(Verb::Restart(NodeWord::All.into()))),
             Shortcut::Undo => act(Act::Undo),
             Shortcut::Redo => act(Act::Redo),
         }

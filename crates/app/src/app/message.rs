@@ -2,7 +2,7 @@
 
 use flotilla_course::draft::{Forecast, ReadyWorksheet};
 use flotilla_raft::Time;
-use flotilla_simulator::export::Format;
+use flotilla_simulator::scenario::Verb;
 use flotilla_text::i18n::Lang;
 
 use super::reach::ReachMsg;
@@ -10,7 +10,7 @@ use super::story::StoryMsg;
 use crate::be_the_server::RoundMsg;
 use crate::composer::{ComposerMsg, HomeworkUse};
 use crate::editor::EditorMsg;
-use crate::effect::{LinkPurpose, PageEffect, SiteFile, Timer, WhyButton};
+use crate::effect::{EventsFormat, LinkPurpose, PageEffect, SiteFile, Timer, WhyButton};
 use crate::exam::ExamMsg;
 use crate::files::{Content, RunFile};
 use crate::grading::GradingMsg;
@@ -55,6 +55,10 @@ pub enum Msg {
 
     /// Acts on the shown run.
     Act(Act),
+    /// Does the verb for a key. A key cannot show that it is barred, so an impossible verb gets only a remark.
+    Try(Verb),
+    /// Starts a new run with the settings and the seed of the shown one.
+    StartAgain,
     Select(Option<Selection>),
     /// Pauses a playing run until nothing is selected.
     PauseForSelection,
@@ -97,7 +101,7 @@ pub enum Msg {
     },
     Save,
     HandOutLecture(LectureExport),
-    Export(Format),
+    Export(EventsFormat),
     /// The job is done, or the user stops it.
     EndJob(JobKind),
 

@@ -47,8 +47,9 @@ use crate::route::{Layer, Route};
 use crate::rules::{RulesMsg, RulesState};
 use crate::screen::{Place, RunTools, Screen, Sheet, Turning};
 use crate::session::act::Act;
+use crate::session::view::Remark;
 use crate::session::{Session, WhyAct};
-use crate::settings::SettingsSubject;
+use crate::settings::{ClusterSettings, SettingsSubject};
 use crate::slides::SlideShow;
 use crate::sources::Sources;
 use crate::storage::{PANICKED, Preference, Storage};
@@ -282,6 +283,13 @@ impl App {
             }
 
             Msg::Act(act) => self.act(act),
+            Msg::Try(verb) => {
+                self.act(Act::Do(verb));
+                if let Some(obstacle) = self.failure.take() {
+                    self.session().say(Remark::Impossible(obstacle));
+                }
+            }
+            Msg::StartAgain => self.act(Act::StartWith(Box::new(self.settings()))),
             Msg::Select(selection) => self.session().select(selection),
             Msg::PauseForSelection => self.pause_for(PauseReason::Selection),
             Msg::AskWhy(button, act) => self.ask_why(button, act),
@@ -428,7 +436,7 @@ impl App {
         }
         // A drag of the playhead is many acts, and changes no step.
         self.acts += u32::from(!matches!(act, Act::Seek(_)));
-        if matches!(act, Act::LastRun | Act::NewRun { .. }) {
+        if matches!(act, Act::LastRun | Act::NewRun { .. } | Act::StartWith(_)) {
             self.cx.note = None;
         }
 
@@ -536,7 +544,11 @@ impl App {
 
     fn open_settings(&mut self, subject: Option<SettingsSubject>) {
         self.change_details(|details| details.subject = subject);
-        self.change_details(|details| details.open_at(SETTINGS));
+        if self.has_tools() {
+            self.change_details(|details| details.open_at(SETTINGS));
+        } else {
+            self.cx.sheet = Some(Sheet::Settings);
+        }
     }
 
     fn remember(&mut self) {
@@ -595,6 +607,12 @@ impl App {
     /// The shown run, or else the lab's.
     pub fn session(&self) -> &Session {
         self.shown_session().unwrap_or(&self.lab.session)
+    }
+
+    /// The settings of [`Self::session`] at its playhead.
+    pub fn settings(&self) -> ClusterSettings {
+        self.session()
+            .timeline(|timeline| ClusterSettings::of(timeline.run()))
     }
 
     pub const fn lab_session(&self) -> &Session {
@@ -710,7 +728,7 @@ fn leave_panic(storage: &Storage, is_return: bool) -> bool {
         return false;
     }
     let key = match Route::parse(&address) {
-        Route::Lab | Route::FigureTwo => Some(LAB),
+        Route::Lab | Route::Start(_) => Some(LAB),
         Route::Prepare | Route::Present => Some(TEACH),
         _ => [LAB, TEACH]
             .into_iter()

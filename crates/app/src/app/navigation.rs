@@ -1,7 +1,6 @@
 //! Leads from an address to its screen, and from the screen to its address.
 
 use flotilla_course::FigureMoment;
-use flotilla_simulator::sim::Config;
 use flotilla_timeline::share::ShareError;
 
 use super::offer::WayBack;
@@ -17,6 +16,7 @@ use crate::screen::{Place, Screen, Sheet};
 use crate::session::Session;
 use crate::session::act::Act;
 use crate::session::names::ServerNames;
+use crate::settings::StartingPoint;
 use crate::slides::SlideShow;
 
 impl App {
@@ -61,8 +61,7 @@ impl App {
             return Route::Link(link.to_owned());
         }
         match screen {
-            Screen::Lab if self.has_figure_2() => Route::FigureTwo,
-            Screen::Lab => Route::Lab,
+            Screen::Lab => self.starting_point().map_or(Route::Lab, Route::Start),
             Screen::WhatIf => match &self.what_if {
                 Some(what_if) => what_if.route(what_if.asked.link.clone()),
                 None => self.route_of(Screen::Lab),
@@ -187,13 +186,13 @@ impl App {
         match route {
             Route::Lab => {
                 self.return_to_lab(is_return);
-                if is_return && Route::parse(&self.address) == Route::FigureTwo {
-                    self.switch_figure_2(false, is_return);
+                if is_return && matches!(Route::parse(&self.address), Route::Start(_)) {
+                    self.switch_start(None, is_return);
                 }
             }
-            Route::FigureTwo => {
+            Route::Start(point) => {
                 self.return_to_lab(is_return);
-                self.switch_figure_2(true, is_return);
+                self.switch_start(Some(point), is_return);
             }
             Route::WhatIf { change, link } => self.open_what_if(&change, link),
             Route::Link(link) => self.go_to_link(&link, is_return),
@@ -270,32 +269,24 @@ impl App {
         }
     }
 
-    pub fn has_figure_2(&self) -> bool {
-        *self.lab.session.run().config == Config::figure_2()
+    fn starting_point(&self) -> Option<StartingPoint> {
+        let session = &self.lab.session;
+        session.timeline(|timeline| StartingPoint::in_address(timeline.run().script()))
     }
 
-    /// Gives the lab a run with the settings of Figure 2, or with others. *Back* and *Forward* find the run that was left.
-    fn switch_figure_2(&mut self, is_wanted: bool, is_return: bool) {
-        if self.has_figure_2() == is_wanted {
+    /// Gives the lab a run from this starting point, or with `None` from no particular one. *Back* and *Forward* find
+    /// the run that was left.
+    fn switch_start(&mut self, wanted: Option<StartingPoint>, is_return: bool) {
+        if self.starting_point() == wanted {
             return;
         }
-        let session = &self.lab.session;
-        let other_fits = session
-            .other_config()
-            .is_some_and(|config| (*config == Config::figure_2()) == is_wanted);
 
-        let act = if is_return && other_fits {
+        let session = &self.lab.session;
+        let act = if is_return && session.has_other_run_from(wanted) {
             Act::LastRun
         } else {
-            let config = if is_wanted {
-                Config::figure_2()
-            } else {
-                Config::fresh()
-            };
-            Act::NewRun {
-                config: Box::new(config),
-                seed: 1,
-            }
+            let settings = wanted.unwrap_or(StartingPoint::Defaults).settings();
+            Act::StartWith(Box::new(settings))
         };
         self.failure = session.act(act).err();
     }

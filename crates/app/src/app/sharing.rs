@@ -7,7 +7,7 @@ use flotilla_timeline::share::{Lecture, ShareError, SharedRun, encode};
 
 use super::{App, Msg};
 use crate::composer::HomeworkUse;
-use crate::effect::{FocusTarget, LinkPurpose, PageEffect};
+use crate::effect::{EventsFormat, FocusTarget, LinkPurpose, PageEffect};
 use crate::file_name;
 use crate::job::JobKind;
 use crate::learn::{HandIn, LearnMsg};
@@ -182,11 +182,12 @@ impl App {
     }
 
     /// Exports the shown branch up to the playhead.
-    pub(super) fn export(&mut self, format: Format) {
+    pub(super) fn export(&mut self, format: EventsFormat) {
         let (run, until) = self.session().replay();
         let ending = match format {
-            Format::JsonLines => "jsonl",
-            Format::ShiViz => "shiviz.log",
+            EventsFormat::Text(_) => "txt",
+            EventsFormat::ForPrograms(Format::JsonLines) => "jsonl",
+            EventsFormat::ForPrograms(Format::ShiViz) => "shiviz.log",
         };
         let name = file_name::of(self.cx.host.decoders(), run.scenario(), ending);
         let job = self.cx.start_job(JobKind::Export, name);

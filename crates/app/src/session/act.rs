@@ -14,6 +14,7 @@ use flotilla_timeline::{BranchId, EventFilter, MarkKinds, Moment, SearchTarget};
 
 use super::recorded::RecordedRun;
 use super::{DecisionAct, WhyAct};
+use crate::settings::ClusterSettings;
 
 /// The run that a lesson's card shows.
 #[derive(Clone, PartialEq, Debug)]
@@ -193,6 +194,8 @@ pub enum Act {
         config: Box<Config>,
         seed: u64,
     },
+    /// Starts a new run with these settings. *Undo* leads to the run before a series of such starts.
+    StartWith(Box<ClusterSettings>),
     /// Shows a scenario from its start.
     Open(Rc<Scenario>),
     /// Shows a trace at its first violation or warning, or else at its end.
@@ -216,6 +219,15 @@ pub enum Act {
     Lecture(LectureAct),
     /// Swaps this run with the previous one, which resumes where the user left it.
     LastRun,
+}
+
+/// The acts that give the cluster other settings: steps if they suffice, and otherwise a new run.
+pub fn change_settings(now: &ClusterSettings, wanted: ClusterSettings) -> Vec<Act> {
+    if wanted.config != now.config || wanted.seed != now.seed {
+        return vec![Act::StartWith(Box::new(wanted))];
+    }
+    let verbs = now.by_step.steps_to(wanted.by_step);
+    verbs.into_iter().map(Act::Do).collect()
 }
 
 /// Goes to the previous or next event that matters to the cluster, whatever is selected.

@@ -13,6 +13,7 @@ use flotilla_app::what_if::WhatIfMsg;
 use flotilla_app::{KeyMeaning, Msg};
 use flotilla_course::{CHALLENGES, LessonSeries};
 use flotilla_raft::Time;
+use flotilla_simulator::scenario::Verb;
 
 use crate::browser::{Tab, project_file};
 use crate::presenting::lecture;
@@ -124,6 +125,8 @@ fn meaning(tab: &Tab, key: &KeyPress) -> Option<String> {
         Msg::Act(Act::Play | Act::Halt) => "Play or Halt".to_owned(),
         Msg::Act(Act::Find { back, .. }) => format!("Find, back: {back}"),
         Msg::Act(act) => format!("{act:?}"),
+        Msg::Try(Verb::Crash(_)) => "Try to crash the leader".to_owned(),
+        Msg::Try(verb) => format!("Try {verb:?}"),
         Msg::Turn { back } => format!("Turn, back: {back}"),
         Msg::Round(msg) => format!("{msg:?}"),
         Msg::Slide(_) => "another slide".to_owned(),

@@ -5,15 +5,34 @@
 mod json_lines;
 mod shiviz;
 
+use flotilla_text::i18n::Lang;
 use serde::Serialize;
 use shiviz::VectorClocks;
 
+use crate::explain::wording::event_line;
 use crate::sim::World;
 
 /// Returns one line of JSON.
 #[doc(hidden)]
 pub fn json(value: &impl Serialize) -> String {
     serde_json::to_string(value).expect("the names of all fields are texts")
+}
+
+/// The world's last event as a line of the event log: its time, its number, its cause, and what happened.
+#[doc(hidden)]
+pub fn log_line(world: &World, lang: Lang) -> String {
+    let mut text = format!("{} #{}", world.now(), world.events());
+    if world.cause().0 > 0 {
+        text += &format!(" ←#{}", world.cause().0);
+    }
+
+    let happenings = world.happenings().iter();
+    let lines = happenings.filter_map(|happening| event_line(happening, world));
+    for (place, line) in lines.enumerate() {
+        text += if place == 0 { ": " } else { " " };
+        text += &line.text(lang);
+    }
+    text + "\n"
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -37,6 +37,8 @@ pub use limits::{
     MAX_TEXT_BYTES, MAX_UNDER_WAY,
 };
 pub use presentation::{Presentation, Stop};
+#[doc(hidden)]
+pub use view::PREPARED_LINE;
 pub use view::student_name;
 
 use crate::Moment;

@@ -10,6 +10,10 @@ use super::{Moment, ShareError, SharedRun, number};
 
 const MAX_STUDENT_CHARS: usize = 100;
 
+/// The line of a step with which the page prepares a live run. No file has it, and it is not the user's.
+#[doc(hidden)]
+pub const PREPARED_LINE: u32 = u32::MAX;
+
 pub(super) fn write(shared: &SharedRun) -> String {
     let mut text = format!(
         "shown = {}\ntick = {}\nat = {}\nspeed = {}\n",
@@ -47,8 +51,10 @@ pub(super) fn write(shared: &SharedRun) -> String {
 
     let steps = shared.branches.iter().flat_map(steps_of);
     for (index, (is_live, step)) in steps.enumerate() {
-        // All steps of a live run are the user's, so they need no mark.
-        if step.is_by_user() && !is_live {
+        // The other steps of a live run are the user's, so they need no mark.
+        if step.line == PREPARED_LINE {
+            text.push_str(&format!("prepared = {index}\n"));
+        } else if step.is_by_user() && !is_live {
             text.push_str(&format!("act = {index}\n"));
         }
     }
@@ -80,6 +86,8 @@ fn steps_of(branch: &Scenario) -> impl Iterator<Item = (bool, &Step)> {
 pub(super) struct BranchMarks {
     /// Indices of the steps that the user took. They count through all branches.
     acts: Vec<usize>,
+    /// Indices of the steps with [`PREPARED_LINE`], counted in the same way.
+    prepared: Vec<usize>,
     /// Indices of the branches that really end at [`LATEST`]. Other branches with this end are
     /// live: they have no end.
     days: Vec<usize>,
@@ -100,9 +108,11 @@ impl BranchMarks {
                 lines.push(&mut step.line);
             }
         }
-        for &place in &self.acts {
-            if let Some(line) = lines.get_mut(place) {
-                **line = Step::NO_LINE;
+        for (places, mark) in [(&self.acts, Step::NO_LINE), (&self.prepared, PREPARED_LINE)] {
+            for &place in places {
+                if let Some(line) = lines.get_mut(place) {
+                    **line = mark;
+                }
             }
         }
     }
@@ -122,6 +132,7 @@ pub(super) fn read(text: &str) -> Result<(SharedRun, BranchMarks), ShareError> {
         match name {
             "shown" => shared.shown = read_index(value)?,
             "act" => marks.acts.push(read_index(value)?),
+            "prepared" => marks.prepared.push(read_index(value)?),
             "day" => marks.days.push(read_index(value)?),
             "end" => shared.ends.push(moment(value).ok_or(ShareError::Damaged)?),
             "tick" => shared.tick = read_number(value)?,

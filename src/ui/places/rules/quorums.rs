@@ -13,7 +13,7 @@ use super::texts::RulesTexts;
 use crate::ui::browser::AppHandle;
 use crate::ui::widgets::choice::choice;
 use crate::ui::widgets::text::use_lang;
-use crate::ui::workbench::setup::SetupTexts;
+use crate::ui::workbench::settings::SettingsTexts;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct QuorumFormProps {
@@ -47,7 +47,7 @@ pub(super) fn QuorumForm(QuorumFormProps { app, set }: &QuorumFormProps) -> Html
         <section class={classes!("tile", "quorums", set.map(|_| "is-changed"))}>
             <h4>{ texts.quorums() }</h4>
             <p>{ texts.about_quorums() }</p>
-            { field(SetupTexts::new(texts.lang()).nodes(), QUORUM_CLUSTERS, sizes.nodes, |_, nodes| QuorumSizes::majorities(nodes)) }
+            { field(SettingsTexts::new(texts.lang()).nodes(), QUORUM_CLUSTERS, sizes.nodes, |_, nodes| QuorumSizes::majorities(nodes)) }
             { field(texts.votes(), 1..=sizes.nodes, sizes.votes, |sizes, votes| QuorumSizes { votes, ..sizes }) }
             { field(texts.copies(), 1..=sizes.nodes, sizes.copies, |sizes, copies| QuorumSizes { copies, ..sizes }) }
             <button type="button" disabled={is_idle} onclick={app.on(move |_| Msg::Rules(RulesMsg::SetQuorums(sizes)))}>

@@ -1,27 +1,29 @@
-//! The form for loss, duplication and latency on all links, or on one link in both directions.
+//! The fields for latency, loss and duplication, and the dialog that sets them for one link in both directions.
 
 use flotilla_app::session::act::Act;
-use flotilla_raft::{NodeId, Span};
+use flotilla_app::settings::network_change;
+use flotilla_raft::NodeId;
 use flotilla_simulator::scenario::{Links, Verb};
-use flotilla_simulator::sim::{NetworkConfig, SpanRange};
+use flotilla_simulator::sim::NetworkConfig;
 use yew::prelude::*;
 
 use super::menu_text::MenuText;
 use crate::ui::texts::cluster::StageText;
-use crate::ui::views::network::difference;
+use crate::ui::views::network::texts::NetworkTexts;
 use crate::ui::widgets::dialog::Dialog;
 use crate::ui::widgets::form::{FilledForm, FormField, FormValue, field, form, rows};
 use crate::ui::widgets::text::Lang;
 
-fn fields<'a>(
-    network: &'a mut NetworkConfig,
-    [low, high]: &'a mut [Span; 2],
-    lang: Lang,
-) -> Vec<FormField<'a>> {
+pub(crate) fn fields(network: &mut NetworkConfig, lang: Lang) -> Vec<FormField<'_>> {
     vec![
         field(
+            "latency",
+            NetworkTexts::new(lang).latency(),
+            FormValue::Range(&mut network.latency, 0.0),
+        ),
+        field(
             "loss",
-            MenuText::Loss.get(lang),
+            NetworkTexts::new(lang).loss(),
             FormValue::percent(&mut network.loss),
         ),
         field(
@@ -30,69 +32,44 @@ fn fields<'a>(
             FormValue::percent(&mut network.duplicate),
         ),
         field(
-            "low",
-            MenuText::LatencyFrom.get(lang),
-            FormValue::millis(low, 0.0),
-        ),
-        field(
-            "high",
-            MenuText::LatencyTo.get(lang),
-            FormValue::millis(high, 0.0),
-        ),
-        field(
             "reorder",
             MenuText::Reorder.get(lang),
             FormValue::Switch(&mut network.reorder),
-        )
-        .hint(MenuText::ReorderHint.get(lang)),
+        ),
     ]
 }
 
 /// Every change takes effect at once.
-pub fn conditions(
+pub(crate) fn link_dialog(
     network: NetworkConfig,
-    link: Option<(NodeId, NodeId)>,
+    (one, other): (NodeId, NodeId),
     on_act: &Callback<Act>,
     on_close: Callback<()>,
     lang: Lang,
 ) -> Html {
     let on_act = on_act.clone();
-    let ends = [network.latency.low(), network.latency.high()];
     let on_event = Callback::from(move |form: FilledForm| {
         let form = form.submitted();
         let mut typed = network;
-        let mut typed_ends = ends;
-        if !form.read(fields(&mut typed, &mut typed_ends, lang)) {
+        if !form.read(fields(&mut typed, lang)) {
             return;
         }
 
-        // An end of the latency that passes the other takes it along.
-        let [low, high] = typed_ends;
-        let moved = if low == ends[0] { high } else { low };
-        typed.latency = SpanRange::new(low, high).unwrap_or(SpanRange::exactly(moved));
         form.reset();
-
         if typed != network {
-            let change = difference(network, typed);
-            on_act.emit(Act::Do(match link {
-                None => Verb::Network(change),
-                Some((one, other)) => Verb::Link {
-                    links: Links::Between(one.into(), other.into()),
-                    change: Some(change),
-                },
+            on_act.emit(Act::Do(Verb::Link {
+                links: Links::Between(one.into(), other.into()),
+                change: Some(network_change(network, typed)),
             }));
         }
     });
 
-    let hint = match link {
-        None => MenuText::ConditionsHint.get(lang).to_owned(),
-        Some((one, other)) => format!("{one} ↔ {other}"),
-    };
-    let rows = rows(&fields(&mut { network }, &mut { ends }, lang), lang);
+    let rows = rows(&fields(&mut { network }, lang), lang);
     html! {
         <Dialog title={StageText::Conditions.get(lang)} class="form-dialog" {on_close}>
-            <p class="hint">{ hint }</p>
+            <p class="hint">{ format!("{one} ↔ {other}") }</p>
             { form("", on_event, rows, lang) }
+            <small>{ NetworkTexts::new(lang).loss_of_clients() }</small>
         </Dialog>
     }
 }

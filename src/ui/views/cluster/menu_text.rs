@@ -28,14 +28,9 @@ catalogue! {
         CutLink: "Cut a link";
         IsCut: "The link is already cut.";
         IsWhole: "The link is not cut.";
-        ConditionsHint: "Applies to new messages on every link. To change a single link, open Details → Links.";
         LinkConditions: "Latency and loss…";
-        Loss: "Loss";
         Duplication: "Duplication";
-        LatencyFrom: "Shortest latency";
-        LatencyTo: "Longest latency";
-        Reorder: "Reorder";
-        ReorderHint: "Messages on one link may overtake each other.";
+        Reorder: "Messages can overtake each other";
         Drop: "Drop";
         Hold: "Hold";
         Release: "Release";

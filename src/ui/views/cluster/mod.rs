@@ -1,7 +1,6 @@
 //! The region *Cluster*: the picture from `stage`, with a menu over it. This module decides what a press on the
 //! picture does.
 
-pub(crate) mod activity;
 pub(crate) mod conditions;
 mod grouping;
 pub(crate) mod menu_text;

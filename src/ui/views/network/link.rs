@@ -1,6 +1,7 @@
 //! The form that shows and changes the conditions of one link.
 
 use flotilla_app::session::act::Act;
+use flotilla_app::settings::network_change;
 use flotilla_raft::NodeId;
 use flotilla_simulator::scenario::{Links, NodeSelector, Verb};
 use flotilla_simulator::sim::{NetworkChange, NetworkConfig};
@@ -85,6 +86,7 @@ pub(crate) fn LinkForm(
                 { if cut { texts.heal_it() } else { texts.cut_it() } }
             </button>
             { rows(&fields(&mut { shown }, &mut { *both }, texts), texts.lang()) }
+            <small>{ texts.loss_of_clients() }</small>
             <div class="buttons">
                 <button type="submit">{ texts.set() }</button>
                 <button type="button" disabled={overrides.is_none() && !*both} onclick={set.reform(move |event: MouseEvent| {
@@ -105,7 +107,7 @@ pub(crate) fn LinkForm(
         if form.is_submitted && is_valid {
             // Unchanged conditions keep following the network. The other direction also gets the earlier changes.
             let earlier = if is_both { overrides } else { None };
-            let change = difference(shown, typed).over(earlier.unwrap_or_default());
+            let change = network_change(shown, typed).over(earlier.unwrap_or_default());
             form.reset();
             if change != NetworkChange::default() {
                 set.emit(Some(change));
@@ -113,14 +115,4 @@ pub(crate) fn LinkForm(
         }
     });
     form("link-form", on_event, content, texts.lang())
-}
-
-/// The change that names only the conditions that differ.
-pub(crate) fn difference(from: NetworkConfig, to: NetworkConfig) -> NetworkChange {
-    NetworkChange {
-        latency: (from.latency != to.latency).then_some(to.latency),
-        loss: (from.loss != to.loss).then_some(to.loss),
-        duplicate: (from.duplicate != to.duplicate).then_some(to.duplicate),
-        reorder: (from.reorder != to.reorder).then_some(to.reorder),
-    }
 }

@@ -18,7 +18,6 @@ use flotilla_simulator::scenario::{Links, Verb};
 use flotilla_simulator::sim::{NetworkChange, NetworkConfig};
 use flotilla_timeline::BranchId;
 use link::LinkForm;
-pub(crate) use link::difference;
 use messages::{ListedMessage, UnderWay, between_nodes};
 use texts::NetworkTexts;
 use yew::prelude::*;

@@ -65,6 +65,11 @@ impl FilledForm {
         true
     }
 
+    /// Writes the typed value into the field, or returns the reason why it is wrong.
+    pub(crate) fn check(&self, field: FormField) -> Result<(), String> {
+        self.take(field).map_err(|(_, message)| message)
+    }
+
     /// Discards the typed text, so that the fields follow their values again.
     pub(crate) fn reset(&self) {
         self.element.reset();

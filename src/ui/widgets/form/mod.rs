@@ -106,6 +106,10 @@ pub(crate) fn field<'a>(
 }
 
 impl FormField<'_> {
+    pub(crate) const fn name(&self) -> &'static str {
+        self.name
+    }
+
     /// Adds a tooltip.
     pub(crate) const fn hint(mut self, hint: &'static str) -> Self {
         self.hint = Some(hint);

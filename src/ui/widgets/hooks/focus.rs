@@ -73,15 +73,20 @@ fn focus_first(ids: &[&str], scrolls: bool) {
 
 /// Focuses an element that the next rendering adds. On a slow machine, Yew spreads a rendering over several tasks.
 pub(crate) fn focus_new(id: String) {
+    focus_first_new(vec![id]);
+}
+
+/// Like [`focus_new`], for the first of these elements that is visible.
+pub(crate) fn focus_first_new(ids: Vec<String>) {
     const TASKS_MAX: usize = 20;
     spawn_local(async move {
         for _ in 0..TASKS_MAX {
             TimeoutFuture::new(0).await;
 
             // The element may exist in a tab that is still hidden.
-            focus(&[&id]);
+            focus(&Vec::from_iter(ids.iter().map(String::as_str)));
             let focused = dom::document().and_then(|document| document.active_element());
-            if focused.is_some_and(|focused| focused.id() == id) {
+            if focused.is_some_and(|focused| ids.contains(&focused.id())) {
                 return;
             }
         }

@@ -7,9 +7,9 @@ use flotilla_simulator::scenario::{Panel, Verb};
 use flotilla_text::i18n::list_with_and;
 use yew::prelude::*;
 
-use super::{ActionTexts, CUT};
+use super::{ActionTexts, CUT, HEAL};
 use crate::ui::views::cluster::Grouping;
-use crate::ui::widgets::hooks::focus_new;
+use crate::ui::widgets::hooks::focus_first_new;
 use crate::ui::workbench::Workbench;
 
 /// The id of the button that makes the cut.
@@ -76,7 +76,7 @@ impl Workbench {
     }
 }
 
-/// Returns the focus to *Cut the network* when the choice ends.
+/// Returns the focus to *Cut the network* when the choice ends, or to *Heal* if that has taken its place.
 pub(crate) fn focus_cut_button() {
-    focus_new(CUT.to_owned());
+    focus_first_new(vec![CUT.to_owned(), HEAL.to_owned()]);
 }

@@ -4,14 +4,16 @@ use flotilla_app::screen::Sheet;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::{NODES_MAX, NodeView, RoleView, WHOLE_LETTERS, shortened};
-use flotilla_simulator::scenario::Verb;
-use flotilla_simulator::sim::{Activity, ReadFrom, ReadMode};
+use flotilla_app::settings::SettingsSubject;
+use flotilla_simulator::scenario::{ClientStep, Verb};
+use flotilla_simulator::sim::{Activity, ReadFrom};
 use yew::Callback;
 
 use super::ActionsProps;
 use crate::ui::texts::PageTexts;
 use crate::ui::texts::cluster::StageText;
 use crate::ui::views::cluster::menu_text::MenuText;
+use crate::ui::views::operations::client_texts::ClientTexts;
 use crate::ui::views::operations::form::OperationKind;
 use crate::ui::views::operations::texts::OperationsTexts;
 use crate::ui::views::stage::texts::SceneTexts;
@@ -21,25 +23,27 @@ use crate::ui::workbench::transport::texts::TransportTexts;
 
 impl ActionsProps {
     pub(crate) fn write_items(&self) -> Vec<Item> {
-        let key = shortened(&self.operation.key(), WHOLE_LETTERS);
-        let delete = OperationsTexts::new(self.menus.lang).delete_key(&key);
         let mut items = self.for_each_server(OperationKind::Write, self.texts().write_row());
-        items.push(Item::new(delete, self.operation.send(OperationKind::Delete, None)).beginning());
+        items.push(self.delete_item().beginning());
         items
     }
 
+    fn delete_item(&self) -> Item {
+        let key = shortened(&self.operation.key(), WHOLE_LETTERS);
+        let delete = OperationsTexts::new(self.menus.lang).delete_key(&key);
+        Item::new(delete, self.operation.send(OperationKind::Delete, None))
+    }
+
+    /// A task has no side panel, so it chooses the target of reads here.
     pub(crate) fn read_items(&self) -> Vec<Item> {
         let words = OperationsTexts::new(self.menus.lang);
         let sources = [
             (ReadFrom::Leader, words.read_leader()),
             (ReadFrom::Followers, words.read_followers()),
         ];
-        let asks_leader = self.menus.session.run().config.raft.reads == ReadMode::ReadIndex;
-        let hint = (asks_leader && !self.is_card).then(|| words.follower_reads());
 
         let mut items = Vec::from(sources.map(|(source, name)| {
-            let hint = hint.filter(|_| source == ReadFrom::Followers);
-            let item = self.menus.item(name, Verb::Reads(source)).with_hint(hint);
+            let item = self.menus.item(name, Verb::Reads(source));
             item.in_row(words.reads_from(), name, source == self.read_from)
         }));
         items.extend(self.for_each_server(OperationKind::Read, self.texts().read_row()));
@@ -91,9 +95,6 @@ impl ActionsProps {
             items.push(item.in_action_row(row.get(self.menus.lang), short_name(node)));
         }
 
-        if !self.is_card {
-            items.push(self.menus.restart_all().beginning());
-        }
         items
     }
 
@@ -106,46 +107,43 @@ impl ActionsProps {
         items.collect()
     }
 
-    /// An item that begins a load or a chaos as it was last set, and one that opens its form.
-    fn activity_items(&self, activity: Activity) -> [Item; 2] {
-        let texts = self.texts();
-        let (begin, set_up) = match activity {
-            Activity::Load => (texts.load(), texts.set_up_load()),
-            Activity::Chaos => (texts.chaos(), texts.set_up_chaos()),
-        };
-
+    /// Begins a load or random faults, as *Settings* has them.
+    fn activity_item(&self, name: &'static str, activity: Activity) -> Item {
         let session = self.menus.session.clone();
-        let on_act = self.menus.on_act.clone();
-        let last = self.arrangement.activity(activity).clone();
-        let on_begin = Callback::from(move |()| {
-            on_act.emit(Act::Do(last.verb(session.time().now)));
-        });
-
-        [
-            Item::new(begin, on_begin),
-            Item::new(
-                set_up,
-                self.arrangement.open(Some(Sheet::Activity(activity))),
-            ),
-        ]
+        let next = self.arrangement.activity(activity).clone();
+        let on_act = &self.menus.on_act;
+        Item::new(
+            name,
+            on_act.reform(move |()| Act::Do(next.verb(session.time().now))),
+        )
     }
 
     pub(crate) fn more_items(&self) -> Vec<Item> {
-        let lang = self.menus.lang;
+        let mut groups = vec![self.cluster_items(), self.client_items(), self.fault_items()];
+        if !self.has_arrows() {
+            groups.push(self.variant_items());
+        }
+        groups.push(vec![self.redo_item()]);
+
         let mut items = Vec::new();
         if self.has_one_row() {
             items.extend(self.server_items());
         }
+        for group in groups {
+            let mut group = group.into_iter();
+            items.extend(group.next().map(Item::beginning));
+            items.extend(group);
+        }
+        items
+    }
+
+    fn cluster_items(&self) -> Vec<Item> {
+        let mut items = Vec::new();
         if self.has_one_row()
             && let Some(leader) = self.menus.leader()
         {
-            items.push(
-                self.menus
-                    .item(self.texts().crash_leader(), Verb::Crash(leader.into())),
-            );
-        }
-        if self.folds_cut() {
-            items.push(Item::new(self.texts().cut(), self.on_cut()));
+            let crash = Verb::Crash(leader.into());
+            items.push(self.menus.item(self.texts().crash_leader(), crash));
         }
         if self.may.allows("add") {
             items.push(self.add_server_item());
@@ -153,24 +151,60 @@ impl ActionsProps {
         if !self.is_card {
             let shows = self.arrangement.shows_members.setter();
             items.push(Item::new(
-                MembersTexts::new(lang).open(),
+                MembersTexts::new(self.menus.lang).open(),
                 Callback::from(move |()| shows.set(true)),
             ));
+            items.push(self.menus.restart_all());
+        }
+        items
+    }
+
+    fn client_items(&self) -> Vec<Item> {
+        let mut items = Vec::new();
+        if self.may.allows("load") {
+            items.push(self.activity_item(self.texts().load(), Activity::Load));
+        }
+        if !self.is_card {
+            items.push(self.delete_item());
+        }
+        items.extend(self.lose_reply_item());
+        items
+    }
+
+    /// Before the first request, it is about the client that will send it.
+    fn lose_reply_item(&self) -> Option<Item> {
+        let chosen = self.clients.as_ref()?.iter().find(|client| client.is_chosen);
+        let session = &self.menus.session;
+        let beside = match chosen {
+            Some(client) => client.beside,
+            None => session.timeline(|timeline| timeline.run().world().first_client_place())?,
+        };
+
+        let is_set = chosen.is_some_and(|client| client.loses_reply);
+        let reason = is_set.then(|| ClientTexts::new(self.menus.lang).will_lose_reply());
+        let lose = ClientStep::lose_reply(beside);
+        Some(self.menus.item(self.texts().lose_reply(), lose).barred(reason))
+    }
+
+    fn fault_items(&self) -> Vec<Item> {
+        let texts = self.texts();
+        let mut items = Vec::new();
+        if self.folds_cut() {
+            items.push(Item::new(texts.cut(), self.on_cut()));
+        }
+        if self.may.allows("chaos") {
+            items.push(self.activity_item(texts.chaos(), Activity::Chaos));
         }
 
-        for (verb, activity) in [("load", Activity::Load), ("chaos", Activity::Chaos)] {
-            if self.may.allows(verb) {
-                items.extend(self.activity_items(activity));
-            }
-        }
+        let link = |name, subject| Item::new(name, self.arrangement.on_settings.reform(move |()| subject));
         if self.may.allows("network") {
-            let on_pick = self.arrangement.open(Some(Sheet::Conditions(None)));
-            items.push(Item::new(self.texts().conditions(), on_pick));
+            items.push(link(texts.conditions(), SettingsSubject::Network));
         }
-        items.push(self.redo_item());
-
-        if !self.has_arrows() {
-            items.extend(self.variant_items());
+        // A task has no other way to its settings.
+        let has_other_settings = ["load", "chaos", "manual_timeouts"].iter().any(|verb| self.may.allows(verb));
+        if self.is_card && has_other_settings {
+            let on_open = self.arrangement.open(Some(Sheet::Settings));
+            items.push(Item::new(texts.settings(), on_open));
         }
         items
     }
@@ -189,15 +223,19 @@ impl ActionsProps {
     /// The actions of the row's buttons, for each server.
     fn variant_items(&self) -> Vec<Item> {
         let mut items = Vec::new();
+        if !self.is_card {
+            items.extend(self.for_each_server(OperationKind::Write, self.texts().write_row()));
+            items.extend(self.for_each_server(OperationKind::Read, self.texts().read_row()));
+            items.extend(self.isolate_items());
+            items.extend(self.crash_items());
+            return items;
+        }
+
         if self.may.allows("put") || self.may.allows("request") {
             items.extend(self.write_items());
         }
         if self.may.allows("get") {
             items.extend(self.read_items());
-        }
-        if !self.is_card {
-            items.extend(self.isolate_items());
-            items.extend(self.crash_items());
         }
         items
     }

@@ -31,8 +31,9 @@ use crate::ui::widgets::menu::Item;
 use crate::ui::widgets::popover::{Dropdown, menu_panel};
 use crate::ui::widgets::text::Lang;
 
-/// The ids of two buttons that take the focus when the focused button disappears.
+/// The ids of the buttons that take the focus when the focused button disappears.
 const CUT: &str = "cut";
+const HEAL: &str = "heal";
 const MORE: &str = "more";
 /// The id of the button to whose form a link in the header skips.
 pub(crate) const WRITE: &str = "write";
@@ -113,9 +114,9 @@ impl ActionsProps {
         self.is_lab && self.arrangement.window.is_phone
     }
 
-    /// *Heal* takes the place of *Cut*.
+    /// In the lab, *Heal* takes the place of *Cut*.
     fn folds_cut(&self) -> bool {
-        self.has_one_row() && !self.menus.cuts.is_empty()
+        self.is_lab && !self.menus.cuts.is_empty()
     }
 
     fn on_cut<E: 'static>(&self) -> Callback<E> {
@@ -175,26 +176,49 @@ impl ActionsProps {
         ])
     }
 
-    /// Appears with the second client.
+    /// Appears with the second client. The lab keeps its room from the start, so that it moves no other control.
     fn client_choice(&self) -> Html {
-        let Some(clients) = self.clients.as_ref().filter(|clients| clients.len() > 1) else {
+        let clients = self.clients.as_deref().unwrap_or_default();
+        let is_needed = clients.len() > 1;
+        if !is_needed && !self.is_lab {
             return Html::default();
-        };
+        }
 
         let texts = ClientTexts::new(self.menus.lang);
-        let button = |client: &ClientView| {
-            let beside = client.beside;
-            html! {
+        let is_single = self.arrangement.window.is_narrow;
+        let buttons = if !is_needed {
+            Html::default()
+        } else if is_single {
+            self.client_switch(clients)
+        } else {
+            clients.iter().map(|client| html! {
                 <button type="button" aria-pressed={client.is_chosen.to_string()} aria-label={texts.send_as(client)} title={texts.send_as(client)}
-                    onclick={self.menus.on_act.reform(move |_| Act::ChooseClient(beside))}>{ client.letter.to_string() }</button>
-            }
+                    onclick={self.on_choose(client)}>{ client.letter.to_string() }</button>
+            }).collect()
         };
+
+        let class = classes!("client-choice", is_single.then_some("is-single"), (!is_needed).then_some("is-unused"));
         html! {
-            <span class="client-choice" role="group" aria-label={texts.choice()}>
-                <span aria-hidden="true">{ texts.as_client() }</span>
-                { for clients.iter().map(button) }
+            <span {class} role="group" aria-label={texts.choice()}>
+                if !is_single { <span class="if-wide" aria-hidden="true">{ texts.as_client() }</span> }
+                { buttons }
             </span>
         }
+    }
+
+    /// One button that shows the chosen client, and goes on to the next.
+    fn client_switch(&self, clients: &[ClientView]) -> Html {
+        let place = clients.iter().position(|client| client.is_chosen).unwrap_or(0);
+        let next = &clients[(place + 1) % clients.len()];
+
+        let letter = clients[place].letter.to_string();
+        let name = self.texts().switch_client(&letter, &next.letter.to_string());
+        html! { <button type="button" aria-label={name.clone()} title={name} onclick={self.on_choose(next)}>{ letter }</button> }
+    }
+
+    fn on_choose(&self, client: &ClientView) -> Callback<MouseEvent> {
+        let beside = client.beside;
+        self.menus.on_act.reform(move |_| Act::ChooseClient(beside))
     }
 
     fn crash_button(&self) -> Html {
@@ -214,11 +238,23 @@ impl ActionsProps {
     }
 
     fn network_buttons(&self) -> Html {
+        if self.is_lab {
+            return self.cut_or_heal();
+        }
         html! {
             <>
-                if self.may.allows("partition") && !self.folds_cut() { { self.cut_button() } }
+                if self.may.allows("partition") { { self.cut_button() } }
                 if self.may.allows("heal") && !self.menus.cuts.is_empty() { { self.ending_button(StageText::Heal, Verb::Heal(None)) } }
             </>
+        }
+    }
+
+    /// Both buttons lie in one place, which is as wide as the wider one.
+    fn cut_or_heal(&self) -> Html {
+        html! {
+            <span class={classes!("cut-or-heal", self.folds_cut().then_some("is-cut"))}>
+                { self.cut_button() }{ self.ending_button(StageText::Heal, Verb::Heal(None)) }
+            </span>
         }
     }
 
@@ -236,12 +272,12 @@ impl ActionsProps {
 
     /// Renders a button that ends a cut, a load or a chaos, and then disappears.
     fn ending_button(&self, name: StageText, verb: Verb) -> Html {
-        let class = matches!(verb, Verb::Heal(_)).then_some("heal");
+        let id = matches!(verb, Verb::Heal(_)).then_some(HEAL);
         let onclick = self.menus.on_act.reform(move |_| {
             focus(&[MORE, CLUSTER]);
             Act::Do(verb.clone())
         });
-        html! { <button type="button" {class} {onclick}>{ name.get(self.menus.lang) }</button> }
+        html! { <button type="button" {id} class={id} {onclick}>{ name.get(self.menus.lang) }</button> }
     }
 }
 

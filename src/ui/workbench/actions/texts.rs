@@ -30,10 +30,13 @@ catalogue! {
         cut_short: "Cut";
         more: "More";
         load: "Write continuously";
-        set_up_load: "Set up the clients…";
+        set_up_load: "Settings of the load…";
         chaos: "Random faults";
-        set_up_chaos: "Set up the faults…";
-        conditions: "Slow or lossy network…";
+        conditions: "Loss and latency…";
+        settings: "Settings…";
+        lose_reply: "Lose the client's next reply";
+        /// On the one button that stands for the choice of a client.
+        switch_client(now: &str, next: &str): "Client {now} sends. Switch to client {next}";
         where_to_cut: "Where do you want to cut the network?";
         move_across: "Choose or drag a server to move it to the other side.";
         needs_two_sides: "Choose a server to move it to the other side.";

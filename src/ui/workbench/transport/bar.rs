@@ -1,6 +1,5 @@
 //! The bar at the foot of the page: Play, the steps, the ribbon and the clock.
 
-use std::cell::Cell;
 use std::rc::Rc;
 
 use flotilla_app::by_address::ByAddress;
@@ -8,7 +7,6 @@ use flotilla_app::details::WHY;
 use flotilla_app::session::act::{Act, jump};
 use flotilla_raft::Time;
 use flotilla_simulator::explain::why::Rounded;
-use flotilla_simulator::scenario::Verb;
 use flotilla_text::i18n::labelled;
 use flotilla_timeline::Episode;
 use gloo_timers::callback::Timeout;
@@ -19,9 +17,7 @@ use super::ribbon::use_ribbon;
 use super::speed::{pace, speed};
 use super::texts::TransportTexts;
 use super::until::until_list;
-use crate::ui::views::cluster::menu_text::MenuText;
 use crate::ui::widgets::button::button;
-use crate::ui::widgets::checkbox::checkbox;
 use crate::ui::widgets::hooks::Loaded;
 use crate::ui::widgets::icon::{self, icon};
 use crate::ui::widgets::popover::{Dropdown, close_around};
@@ -69,11 +65,6 @@ fn TransportBar(TransportBarProps { bench }: &TransportBarProps) -> Html {
         )
     };
 
-    // The switch must not vanish under the hand that turns it off.
-    let keeps_switch = use_memo(bench.run.id, |_| Cell::new(false));
-    keeps_switch.set(keeps_switch.get() || bench.needs_timeouts_switch());
-    let has_switch = keeps_switch.get() && !is_phone;
-
     let play_class = classes!("primary", "play", bench.run.needs_time.then_some("is-due"));
     let shown = bench.clone();
     html! {
@@ -94,7 +85,6 @@ fn TransportBar(TransportBarProps { bench }: &TransportBarProps) -> Html {
                     <small><span class="if-wide">{ labelled(texts.speed(), "", texts.lang()) }</span>{ pace(&bench.run, texts) }{ icon(icon::DOWN) }</small>
                 </Dropdown>
             }
-            if bench.has_tools() && !is_phone { <div class="transport-end">if has_switch { { bench.timeouts_switch() } }</div> }
         </section>
     }
 }
@@ -157,7 +147,6 @@ impl Workbench {
         html! {
             <div class="clock-panel stack" role="dialog" aria-label={texts.time()}>
                 { speed(&self.run, &self.on_act, texts) }
-                if is_phone || self.has_tools() { { self.timeouts_switch() } }
                 <div class="steps row-flush">
                     { self.step(true, texts.start(), "Home", icon::END, Act::Seek(Time::ZERO)) }
                     { self.event_steps(is_phone || self.has_step(), !self.has_single_steps()) }
@@ -231,24 +220,6 @@ impl Workbench {
 
     fn has_step(&self) -> bool {
         self.app.state().has_step()
-    }
-
-    /// `true` where the user is likely to choose who times out. The clock's panel always has the switch.
-    fn needs_timeouts_switch(&self) -> bool {
-        self.run.has_manual_timeouts
-            || self.is_experiment
-            || self.is_lab() && self.app.state().has_figure_2()
-    }
-
-    fn timeouts_switch(&self) -> Html {
-        let on_switch = self
-            .on_act
-            .reform(|is_on| Act::Do(Verb::ManualTimeouts(is_on)));
-        html! {
-            if self.session.allows(&Verb::ManualTimeouts(true)) && !self.run.is_watched {
-                { checkbox(MenuText::ManualTimeouts.get(self.lang), self.run.has_manual_timeouts, &on_switch) }
-            }
-        }
     }
 
     fn step(&self, back: bool, name: &str, key: &str, path: &'static str, act: Act) -> Html {

@@ -22,6 +22,8 @@ pub(crate) struct RemarkLineProps {
     /// `true` if the user can go back to another run.
     pub(crate) has_last: bool,
     pub(crate) can_redo: bool,
+    /// Stands in the line while there is no remark.
+    pub(crate) otherwise: Html,
 }
 
 #[component]
@@ -35,6 +37,8 @@ pub(crate) fn RemarkLine(props: &RemarkLineProps) -> Html {
         <p role="status" class="said">
             if let Some(remark) = &remark {
                 { remark_text(remark, props.playing, texts) }{ offers(remark, props, &on_act, texts) }
+            } else {
+                { props.otherwise.clone() }
             }
         </p>
     }
@@ -47,11 +51,11 @@ fn use_until_expired(remark: Option<ByAddress<Remark>>) -> Option<ByAddress<Rema
     let remark = if *expired == remark { None } else { remark };
 
     use_effect_with(remark.clone(), move |remark| {
-        // These remarks stay until the run plays.
+        // These remarks stay until the next act.
         let passing = remark.clone().filter(|remark| {
             !matches!(
                 **remark,
-                Remark::LeftAlone | Remark::WaitsForPlay | Remark::StillPaused
+                Remark::LeftAlone | Remark::WaitsForPlay | Remark::StillPaused | Remark::ClientIsProxy
             )
         });
         let interval = passing.map(|remark| {

@@ -1,6 +1,7 @@
 //! The texts of the transport bar and of the remarks under the headline.
 
 use flotilla_app::session::view::{Remark, UndoTarget};
+use flotilla_app::settings::StartingPoint;
 use flotilla_simulator::explain::why::Rounded;
 use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::sim::kv::Operation;
@@ -8,6 +9,7 @@ use flotilla_text::i18n::{Text, catalogue, list, text};
 
 use crate::ui::views::cluster::menu_text::item;
 use crate::ui::widgets::text::count_text;
+use crate::ui::workbench::settings::SettingsTexts;
 
 catalogue! {
     pub(crate) TransportTexts {
@@ -169,6 +171,8 @@ impl TransportTexts {
             Remark::Discarded(act) => self.discarded(&act.text(self.lang())),
             Remark::NewRun => self.new_run().to_owned(),
             Remark::NewRunOfEquals => self.new_run_of_equals().to_owned(),
+            Remark::ClientIsProxy => SettingsTexts::new(self.lang()).about(StartingPoint::Three).to_owned(),
+            Remark::Impossible(obstacle) => obstacle.say(self.lang()),
             Remark::LastRun => self.is_last_run().to_owned(),
         }
     }

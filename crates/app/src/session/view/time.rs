@@ -5,6 +5,7 @@ use std::rc::Rc;
 use flotilla_raft::Time;
 use flotilla_simulator::explain::wording::EventLine;
 use flotilla_simulator::scenario::Verb;
+use flotilla_simulator::sim::obstacle::Obstacle;
 use flotilla_timeline::BranchId;
 
 use crate::by_address::ByAddress;
@@ -125,6 +126,10 @@ pub enum Remark {
     NewRun,
     /// A new run has begun without the previous run's settings for single clients or servers.
     NewRunOfEquals,
+    /// A new run has begun in which the clients retry by themselves, and read from followers.
+    ClientIsProxy,
+    /// A key has asked for an action that is impossible now.
+    Impossible(Obstacle),
     /// The previous run is shown again.
     LastRun,
 }
