@@ -29,6 +29,7 @@ const OF_THE_PAGE: &[&str] = &[
     "clients.css",
     "places.css",
     "details.css",
+    "settings.css",
     "why.css",
     "decision.css",
     "story.css",

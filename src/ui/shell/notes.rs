@@ -4,6 +4,7 @@ use flotilla_app::Msg;
 use flotilla_app::job::{Job, JobKind};
 use flotilla_app::note::{Arrival, CUT_LINK_CHARS, Note, NoteKind};
 use flotilla_app::screen::{Place, Screen};
+use flotilla_app::session::view::shortened;
 use flotilla_simulator::scenario::{Error, LIVE_TITLE};
 use flotilla_text::i18n::{list_with_and, paragraph};
 use gloo_timers::callback::Interval;
@@ -169,7 +170,7 @@ fn content(note: &Note, app: &AppHandle, texts: RunTexts) -> Html {
         Note::Figure(figure) => figure_note(figure, lang),
         Note::FileTooLarge => say(&texts.too_large()),
         Note::UnknownSlide => say(texts.unknown_slide()),
-        Note::UnknownParts(ids) => say(&texts.unknown_parts(&list_with_and(ids.iter(), lang))),
+        Note::UnknownParts(ids) => say(&unknown_parts(ids, texts)),
         Note::UnknownQuestion => say(texts.unknown_question()),
         Note::Unreadable => say(texts.unreadable()),
         Note::Unfetched(why) => say(&paragraph([texts.unfetched(), why], lang)),
@@ -220,6 +221,20 @@ fn content(note: &Note, app: &AppHandle, texts: RunTexts) -> Html {
         Note::AsksForSubmissions => say(texts.asks_for_submissions()),
         Note::AsksForRun => say(texts.asks_for_run()),
         Note::AsksForLesson => say(texts.asks_for_lesson()),
+    }
+}
+
+/// A link can come from anybody, so the note quotes only a few short pieces of it.
+fn unknown_parts(ids: &[String], texts: RunTexts) -> String {
+    const NAMED_MAX: usize = 3;
+    const LETTERS_MAX: usize = 30;
+
+    let named = ids.iter().take(NAMED_MAX);
+    let named = list_with_and(named.map(|id| shortened(id, LETTERS_MAX)), texts.lang());
+    if ids.len() > NAMED_MAX {
+        texts.many_unknown_parts(ids.len(), &named)
+    } else {
+        texts.unknown_parts(&named)
     }
 }
 

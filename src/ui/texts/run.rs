@@ -64,6 +64,9 @@ catalogue! {
         unknown_slide: "The lecture has no slide with this address. “Sections” leads to all its parts.";
         /// `ids` is a list such as "log and rule.1".
         unknown_parts(ids: &str): "The link names slides that this site lacks: {ids}. They are left out.";
+        many_unknown_parts(count: usize, ids: &str):
+            "The link names {count} slide that this site lacks, such as {ids}. It is left out."
+            | "The link names {count} slides that this site lacks, such as {ids}. They are left out." for count;
         unknown_question: "No question has this address. Here is your next one.";
         unreadable: "The file could not be read.";
         problems(count: usize):

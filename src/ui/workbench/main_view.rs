@@ -136,13 +136,17 @@ impl Workbench {
         });
         let texts = ActionTexts::new(self.lang);
         html! {
-            <p class="load-offer row">
+            <>
                 if !self.run.under_load {
-                    { button("primary", texts.load(), on_begin) }
-                    <span class="sub">{ MetricsTexts::new(self.lang).no_load() }</span>
+                    <p class="load-offer row">
+                        { button("primary", texts.load(), on_begin) }
+                        <span class="sub">{ MetricsTexts::new(self.lang).no_load() }</span>
+                    </p>
                 }
-                if self.has_settings() { <SettingsLink subject={SettingsSubject::Activities} label={texts.set_up_load()} /> }
-            </p>
+                if self.has_settings() && !self.arrangement.window.is_phone {
+                    <SettingsLink subject={SettingsSubject::Activities} label={texts.set_up_load()} />
+                }
+            </>
         }
     }
 

@@ -188,13 +188,13 @@ pub enum Act {
     Discard(BranchId),
     /// Simulated seconds per second, or [`AUTOMATIC`](crate::session::AUTOMATIC).
     Speed(f64),
-    /// Starts a fresh cluster in which all servers are alike, and all clients too.
+    /// Starts a fresh cluster, and takes over nothing from the shown run.
     NewRun {
-        /// Settings for single clients and servers are ignored.
         config: Box<Config>,
         seed: u64,
     },
-    /// Starts a new run with these settings. *Undo* leads to the run before a series of such starts.
+    /// Starts a new run with these settings, in which all servers are alike, and all clients too. *Undo* leads to the
+    /// run before a series of such starts.
     StartWith(Box<ClusterSettings>),
     /// Shows a scenario from its start.
     Open(Rc<Scenario>),

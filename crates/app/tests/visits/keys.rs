@@ -92,7 +92,7 @@ fn all_keys() -> impl Iterator<Item = &'static str> {
     KEYS.iter().flat_map(|row| row.keys).map(|(name, _)| *name)
 }
 
-fn key(name: &str) -> KeyPress {
+pub fn key(name: &str) -> KeyPress {
     KeyPress {
         key: name.rsplit('+').next().unwrap().to_owned(),
         has_control: name.contains("Ctrl+"),
@@ -108,7 +108,7 @@ fn held(name: &str) -> KeyPress {
     }
 }
 
-fn press(tab: &mut Tab, key: &KeyPress) {
+pub fn press(tab: &mut Tab, key: &KeyPress) {
     if let KeyMeaning::Send(msg) = tab.app.interpret(key) {
         tab.send(*msg);
     }

@@ -35,6 +35,7 @@ mod released;
 mod rest;
 mod rules;
 mod saved_diagrams;
+mod settings;
 mod slides;
 mod story;
 mod views;

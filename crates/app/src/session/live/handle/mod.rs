@@ -32,7 +32,6 @@ use flotilla_simulator::explain::narration::{Narration, RunStory};
 use flotilla_simulator::explain::state::{Subject, Why};
 use flotilla_simulator::scenario::lesson::PictureParts;
 use flotilla_simulator::scenario::{LIVE_TITLE, Report, Run, Scenario, Verb};
-use flotilla_simulator::sim::Config;
 use flotilla_simulator::sim::obstacle::Obstacle;
 use flotilla_timeline::share::AUTOMATIC;
 use flotilla_timeline::share::{Lecture, Presentation, SharedRun};
@@ -59,6 +58,7 @@ use crate::session::view::{
     VariableColumn, View,
 };
 use crate::session::{RunId, RunView};
+use crate::settings::StartingPoint;
 
 /// A handle to a run. Clones share one session.
 #[derive(Clone)]
@@ -170,9 +170,17 @@ impl Session {
         shown.remark = None;
     }
 
-    /// The settings of the run to which [`Act::LastRun`] leads.
-    pub(crate) fn other_config(&self) -> Option<Rc<Config>> {
-        Some(self.state.borrow().other.as_ref()?.config.clone())
+    /// `true` if [`Act::LastRun`] leads to a run with the address of this starting point, or with `None` of none.
+    pub(crate) fn has_other_run_from(&self, point: Option<StartingPoint>) -> bool {
+        let state = self.state.borrow();
+        state
+            .other
+            .as_ref()
+            .is_some_and(|other| other.starting_point == point)
+    }
+
+    pub(crate) fn say(&self, remark: Remark) {
+        self.touch().shown.say(remark);
     }
 
     pub fn selected(&self) -> Option<Selection> {

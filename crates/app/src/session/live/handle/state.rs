@@ -27,6 +27,7 @@ use crate::session::live::parts::presenting::Turn;
 use crate::session::live::playhead::JUMP_MILLIS;
 use crate::session::recorded::{RecordedRun, file_names};
 use crate::session::view::{Remark, UndoTarget};
+use crate::settings::{ClusterSettings, StartingPoint, is_setting, prepared_settings};
 
 pub(crate) struct SessionState {
     /// The place's controls for each run that it opens. A card brings its own.
@@ -243,7 +244,11 @@ impl SessionState {
                 }
             }
 
-            Act::NewRun { config, seed } => self.start_new_run(*config, seed),
+            Act::NewRun { config, seed } => {
+                self.put(self.open_run(Run::live(*config, seed)), false);
+                self.shown.play();
+            }
+            Act::StartWith(settings) => self.start_with(*settings),
             Act::Open(script) => self.put(
                 self.open_run(Run::new(Arc::new((*script).clone()), script.seed)),
                 false,
@@ -257,6 +262,14 @@ impl SessionState {
     }
 
     fn take_action(&mut self, gesture: Verb) -> Result<(), Obstacle> {
+        // At the very start, a prepared setting would come after the user's, and overrule it.
+        if is_setting(&gesture) {
+            let run = self.shown.run();
+            for _ in run.steps_taken()..prepared_settings(run.script()) {
+                self.shown.playhead.take_event();
+            }
+        }
+
         if self.shown.take_action(gesture)?
             && let Some(other) = &mut self.other
         {
@@ -486,13 +499,24 @@ impl SessionState {
 
     /// Shows another run. The user can go back to the replaced one: see [`OtherRun::after`].
     pub(crate) fn put(&mut self, new: OpenRun, keeps_bare: bool) {
+        self.put_and_keep(new, |replaced, older| {
+            OtherRun::after(replaced, older, keeps_bare)
+        });
+    }
+
+    /// `keep` chooses the previous run from the replaced one and the one before it.
+    fn put_and_keep(
+        &mut self,
+        new: OpenRun,
+        keep: impl FnOnce(OpenRun, Option<OtherRun>) -> Option<OtherRun>,
+    ) {
         let mut old = self.replace(new);
         if !self.controls.allows_changes() {
             return;
         }
 
         old.history.forget_undone();
-        self.other = OtherRun::after(old, self.other.take(), keeps_bare);
+        self.other = keep(old, self.other.take());
         if self.other.is_some() && self.shown.remark.is_none() {
             self.shown.say(Remark::NewRun);
         }
@@ -514,14 +538,21 @@ impl SessionState {
         Ok(())
     }
 
-    fn start_new_run(&mut self, mut config: Config, seed: u64) {
-        let clients = std::mem::take(&mut config.distances);
-        let servers = std::mem::take(&mut config.start);
-        self.put(self.open_run(Run::live(config, seed)), false);
+    fn start_with(&mut self, mut settings: ClusterSettings) {
+        let clients = std::mem::take(&mut settings.config.distances);
+        let servers = std::mem::take(&mut settings.config.start);
+        let point = StartingPoint::of(&settings);
+
+        let seed = settings.seed;
+        let mut run = Run::new(Arc::new(settings.script()), seed);
+        run.extend();
+        self.put_and_keep(self.open_run(run), OtherRun::after_settings);
         self.shown.play();
 
         if !clients.is_empty() || !servers.is_empty() {
             self.shown.say(Remark::NewRunOfEquals);
+        } else if point == Some(StartingPoint::Three) {
+            self.shown.say(Remark::ClientIsProxy);
         }
     }
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use flotilla_raft::{NodeId, Span};
 use flotilla_simulator::scenario::{self, InFlight, Verb};
-use flotilla_simulator::sim::World;
+use flotilla_simulator::sim::{Config, World};
 use flotilla_timeline::{EventFilter, MarkKind, SearchTarget};
 
 use super::*;
@@ -13,6 +13,7 @@ use crate::session::act::{Act, CardRun};
 use crate::session::live::playhead::log::LINES_MAX;
 use crate::session::live::playhead::watch;
 use crate::session::view::{LoggedEvent, Remark};
+use crate::settings::ClusterSettings;
 
 /// Loses many messages and makes more lines than the log keeps in tests.
 const BUSY: &str = r#"
@@ -362,8 +363,9 @@ goal = { roles = { S2 = "down" } }
 fn new_run_reports_dropped_individual_settings() {
     let session = Session::new(CLOCK);
     open(&session, OWN);
-    let config = Box::new((*session.run().config).clone());
-    session.act(Act::NewRun { config, seed: 2 }).unwrap();
+    let config = (*session.run().config).clone();
+    let settings = Box::new(ClusterSettings::new(config, 2));
+    session.act(Act::StartWith(settings)).unwrap();
     assert_eq!(remark(&session), Remark::NewRunOfEquals);
     let text = scenario::write(&session.script());
     let written = scenario::parse(&text).unwrap().config;

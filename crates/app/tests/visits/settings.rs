@@ -1,0 +1,219 @@
+//! The panel *Settings*: steps and new runs, *Undo*, *Start again*, and the starting points.
+
+use std::rc::Rc;
+
+use flotilla_app::Msg;
+use flotilla_app::details::SETTINGS;
+use flotilla_app::screen::Sheet;
+use flotilla_app::session::act::{Act, change_settings};
+use flotilla_app::session::view::{Remark, UndoTarget};
+use flotilla_app::settings::{ClusterSettings, SettingsSubject, StartingPoint};
+use flotilla_raft::{Span, Time};
+use flotilla_simulator::scenario::Verb;
+use flotilla_simulator::sim::{ENDLESS, LoadConfig, Probability, ReadFrom};
+
+use crate::browser::{Tab, own_steps};
+use crate::controls::world;
+use crate::keys::{key, press};
+
+/// Changes the settings as a row of the panel does.
+fn set(tab: &mut Tab, change: impl FnOnce(&mut ClusterSettings)) {
+    let now = tab.app.settings();
+    let mut wanted = now.clone();
+    change(&mut wanted);
+    for act in change_settings(&now, wanted) {
+        tab.act(act);
+    }
+}
+
+fn set_all_steps(tab: &mut Tab) {
+    set(tab, |it| {
+        it.by_step.network.loss = Probability::from_percent(10)
+    });
+    set(tab, |it| it.by_step.has_auto_retry = true);
+    set(tab, |it| it.by_step.read_from = ReadFrom::Followers);
+    set(tab, |it| it.by_step.has_manual_timeouts = true);
+}
+
+/// Asks the cluster itself, and not the panel.
+fn has_all_steps(tab: &Tab) -> bool {
+    let run = tab.app.session().run();
+    run.network.loss == Probability::from_percent(10)
+        && run.has_auto_retry
+        && run.read_from == ReadFrom::Followers
+        && run.has_manual_timeouts
+}
+
+fn remark(tab: &Tab) -> Option<Remark> {
+    tab.app.session().time().remark.as_deref().cloned()
+}
+
+#[test]
+fn setting_that_is_a_step_keeps_the_run() {
+    let mut tab = Tab::new();
+    tab.run_for(500);
+    let run = tab.app.session().run_id();
+    let before = tab.app.settings();
+
+    set_all_steps(&mut tab);
+    assert!(has_all_steps(&tab));
+    assert_eq!(own_steps(tab.app.session()).len(), 4);
+
+    for _ in 0..4 {
+        tab.act(Act::Undo);
+    }
+    assert_eq!(tab.app.settings(), before);
+    assert_eq!(tab.app.session().run_id(), run);
+}
+
+#[test]
+fn new_run_takes_the_steps_over_as_prepared_ones() {
+    let mut tab = Tab::new();
+    tab.run_for(500);
+    set_all_steps(&mut tab);
+    set(&mut tab, |it| it.config.raft.pre_vote = true);
+    tab.run_for(100);
+
+    assert_eq!(tab.app.session().time().undo, Some(UndoTarget::Run));
+    for _ in 0..2 {
+        assert!(has_all_steps(&tab));
+        assert!(tab.app.session().run().config.raft.pre_vote);
+        assert_eq!(own_steps(tab.app.session()), []);
+        tab.reload();
+    }
+}
+
+#[test]
+fn undo_returns_to_the_run_before_several_changes() {
+    for has_acted in [false, true] {
+        let mut tab = Tab::new();
+        tab.run_for(500);
+        if has_acted {
+            tab.crash(1);
+        }
+        let own = world(&tab).digest();
+
+        set(&mut tab, |it| *it = it.clone().with_servers(7));
+        tab.run_for(100);
+        set(&mut tab, |it| it.by_step.has_auto_retry = true);
+        set(&mut tab, |it| {
+            it.config.raft.heartbeat = Span::from_millis(20)
+        });
+        set(&mut tab, |it| it.seed = 9);
+        let changed = tab.app.settings();
+
+        tab.act(Act::Undo);
+        assert_eq!(world(&tab).digest(), own, "{has_acted}");
+        tab.act(Act::Redo);
+        assert_eq!(tab.app.settings(), changed);
+    }
+}
+
+#[test]
+fn action_between_two_changes_makes_its_run_the_one_to_return_to() {
+    let mut tab = Tab::new();
+    tab.make_run(7);
+    set(&mut tab, |it| it.seed = 8);
+    tab.crash(2);
+    set(&mut tab, |it| it.seed = 9);
+
+    tab.act(Act::Undo);
+    assert_eq!(tab.seed(), 8);
+}
+
+#[test]
+fn start_again_keeps_the_settings_and_drops_the_rest() {
+    let mut tab = Tab::new();
+    tab.make_run(7);
+    set_all_steps(&mut tab);
+    let before = tab.app.settings();
+
+    // Random faults change the network for a while. That is no setting.
+    tab.act(Act::Do(Verb::Load(LoadConfig::until(ENDLESS))));
+    tab.act(Act::Do(Verb::Chaos {
+        until: ENDLESS,
+        seed: None,
+    }));
+    let is_disturbed = (0..600).any(|_| {
+        tab.run_for(100);
+        world(&tab).network() != before.by_step.network
+    });
+    assert!(is_disturbed);
+
+    tab.send(Msg::StartAgain);
+    tab.run_for(100);
+    let run = tab.app.session().run();
+    assert_eq!(tab.app.settings(), before);
+    assert!(has_all_steps(&tab) && !run.under_load && !run.in_chaos);
+    assert_eq!((tab.seed(), own_steps(tab.app.session())), (7, Vec::new()));
+}
+
+#[test]
+fn setting_at_the_very_start_overrules_the_prepared_one() {
+    let mut tab = Tab::open(&Rc::default(), "lab/three");
+    assert_eq!(tab.app.session().time().now, Time::ZERO);
+    assert!(tab.app.settings().by_step.has_auto_retry);
+
+    set(&mut tab, |it| it.by_step.has_auto_retry = false);
+    tab.run_for(100);
+    let run = tab.app.session().run();
+    assert_eq!(
+        (run.has_auto_retry, run.read_from),
+        (false, ReadFrom::Followers)
+    );
+}
+
+#[test]
+fn each_starting_point_has_its_address() {
+    let mut tab = Tab::new();
+    for (point, address) in [
+        (StartingPoint::Three, "lab/three"),
+        (StartingPoint::FigureTwo, "lab/figure-2"),
+        (StartingPoint::Defaults, ""),
+    ] {
+        tab.act(Act::StartWith(Box::new(point.settings())));
+        assert_eq!(tab.address(), address);
+
+        let visitor = Tab::open(&Rc::default(), address);
+        assert_eq!(StartingPoint::of(&visitor.app.settings()), Some(point));
+        assert_eq!(visitor.app.session().time().undo, None);
+    }
+}
+
+#[test]
+fn three_servers_introduce_their_client_and_survive_a_reload() {
+    let mut tab = Tab::open(&Rc::default(), "lab/three");
+    assert_eq!(remark(&tab), Some(Remark::ClientIsProxy));
+    tab.run_for(500);
+    tab.crash(1);
+    let own = world(&tab).digest();
+
+    tab.reload();
+    assert_eq!((tab.address(), world(&tab).digest()), ("lab/three", own));
+    assert_eq!(own_steps(tab.app.session()).len(), 1);
+}
+
+#[test]
+fn task_opens_its_settings_in_a_dialog() {
+    let mut tab = Tab::new();
+    tab.send(Msg::OpenSettings(Some(SettingsSubject::Network)));
+    assert_eq!(tab.app.details().shown_tab(None), Some(SETTINGS));
+    assert_eq!(tab.app.sheet(), None);
+
+    tab.visit("lesson/set-it-again/apply-it-twice");
+    tab.send(Msg::OpenSettings(Some(SettingsSubject::Network)));
+    assert_eq!(tab.app.sheet(), Some(Sheet::Settings));
+}
+
+#[test]
+fn key_for_an_impossible_action_gets_only_a_remark() {
+    for name in ["c", "r"] {
+        let mut tab = Tab::new();
+        press(&mut tab, &key(name));
+        assert!(
+            matches!(remark(&tab), Some(Remark::Impossible(_))),
+            "{name}"
+        );
+        assert_eq!(tab.app.failure(), None);
+    }
+}
