@@ -7,8 +7,8 @@ import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import { isInSight, misfits } from "./layout.mjs";
 import {
-  between, button, clock, drawn, dropFiles, fromHeader, fromMenu, fromMore, goes, goTo, hasFocus, link, newRun, node, openCard,
-  openStores, openTab, pick, reads, region, seek, stand, stateOf, tab, words,
+  between, button, clock, drawn, dropFiles, enter, fromHeader, fromMenu, fromMore, goes, goTo, hasFocus, link, newRun, node, openCard,
+  openSettings, openStores, openTab, pick, reads, region, seek, stand, stateOf, tab, words,
   writeButton,
 } from "./user.mjs";
 
@@ -98,9 +98,8 @@ const VIEWS = {
   },
   partition: (page) => button(page, words.partition).click(),
   members: opens("Change the members…"),
-  load: opens(words.setUpLoad),
-  chaos: opens(words.setUpChaos),
-  "loss and latency": opens(words.setUpNetwork),
+  load: (page) => openSettings(page, "Load"),
+  "loss and latency": (page) => openSettings(page, "Network"),
   "a node's menu": async (page) => {
     await node(page, "S2").focus();
     await page.keyboard.press("Shift+F10");
@@ -112,10 +111,7 @@ const VIEWS = {
   "more actions": pops((page) => button(page, words.more)),
   "the clock's menu": pops(clock),
   "the properties": pops((page) => button(page, /Safe/)),
-  "a new run": async (page) => {
-    await fromHeader(page, words.newRun);
-    await page.getByRole("dialog").waitFor();
-  },
+  "the settings of clients": (page) => openSettings(page, "Clients"),
   keys: help(words.keys),
   legend: help(words.legend),
   glossary: help(words.glossary),
@@ -183,7 +179,7 @@ async function visit(page, check) {
     });
     await goTo(page, words.lab);
     await tab(page, words.cluster).click();
-    for (const close of await button(page, "Close the details").all()) await close.click();
+    for (const close of await button(page, /^Close the (details|settings)$/).all()) await close.click();
     await stand(page, MOMENT_US, RUN);
   }
 }
@@ -223,7 +219,7 @@ walk("every view is accessible, and fits common windows", async (page) => {
     clock(page),
     page.getByRole("slider", { name: words.playhead }),
   ];
-  const mattersOnWide = [words.crashLeader, words.partition, words.details, words.step].map((name) => button(page, name));
+  const mattersOnWide = [words.crashLeader, words.settings, words.details, words.step].map((name) => button(page, name));
   const found = [];
   await stand(page, MOMENT_US, RUN);
   await page.evaluate(AXE);
@@ -316,30 +312,14 @@ walk("terms are explained and the focus returns", async (page) => {
   await button(states, "Close").press("Enter");
   await hasFocus(button(states, "x"));
   await page.keyboard.press("Escape");
-
-  // The settings open at the first wrong field.
-  await fromHeader(page, words.newRun);
-  const [group, field] = ["summary", "details input[inputmode]"].map((part) => dialog(page).locator(part).first());
-  await group.click();
-  await field.fill("-1");
-  await group.click();
-  await button(page, words.start).click();
-  await hasFocus(field);
 });
 
 walk("fields and tabs show the current state", async (page) => {
   // No message is in flight, so a press on the stage finds the link.
   await stand(page, 1_020_000, 'title = "T"');
   await fromMore(page, words.setUpNetwork);
-  const [low, high] = [2, 3].map((place) => dialog(page).getByRole("spinbutton").nth(place));
-  // Typing the old value again makes browsers send no `change` event.
-  await low.press("End");
-  await low.press("Backspace");
-  await low.press("0");
-  await high.fill("5");
-  await high.press("Tab");
-  await eventually(async () => assert.equal(await low.inputValue(), "5"));
-  await page.keyboard.press("Escape");
+  await enter(page.getByRole("spinbutton", { name: "Latency: from" }), 5);
+  await button(page, "Change a single link…").click();
 
   const network = await openTab(page, words.networkPanel);
   const cell = (name) => button(network, new RegExp(`^${name}: .*latency 5–50 ms`));

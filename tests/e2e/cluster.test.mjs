@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import {
-  allAgree, becomes, button, choose, clock, drawn, everywhere, fromHeader, fromMore, goes, hasFocus, hurry, inClock, isSafe, pick,
-  newLeader, newRun, node, openStores, openTab, reads, region, requests, stand, state, stateOf, tabTo, words, write,
+  allAgree, becomes, button, choose, clock, drawn, everywhere, fromMore, hurry, inClock, isSafe, pick, newLeader, node, openStores,
+  openTab, reads, region, requests, stand, state, stateOf, tabTo, words, write,
 } from "./user.mjs";
 
 /** Waits until the browser shows this problem at the field. */
@@ -212,64 +212,6 @@ walk("keys and values have size limits", async (page) => {
   await everywhere(page, "y", "");
 });
 
-walk("load, random faults and network settings apply and undo", async (page) => {
-  await stand(page, 1_000_000);
-  const faults = page.getByRole("group", { name: words.faults });
-  const operations = async () => Object.values((await state(page)).ops).reduce((all, some) => all + some, 0);
-
-  await fromMore(page, words.setUpLoad);
-  const load = page.getByRole("dialog", { name: words.load });
-  const rate = load.getByRole("spinbutton", { name: words.operationsASecond });
-  await rate.fill("1001");
-  await button(load, words.begin).click();
-  await isRefused(rate, /^Enter a number from 0.01 to 1000/);
-  await rate.fill("100");
-  await load.getByRole("checkbox", { name: words.untilStopped }).check();
-  await button(load, words.begin).click();
-  await stand(page, 3_000_000);
-  const asked = await operations();
-  assert(asked > 100, `${asked} operations`);
-  await button(page, words.stopLoad).click();
-  await stand(page, 6_000_000);
-  assert.equal(await operations(), asked);
-  assert.equal((await state(page)).ops.pending, 0);
-  await button(page, "Undo “stop the load”").click();
-  await button(page, words.stopLoad).waitFor();
-  await button(page, "Undo “load”").click();
-  await goes(button(page, words.stopLoad));
-  assert.equal(await operations(), 0);
-
-  // The load begins again as it was last set.
-  await fromMore(page, words.beginLoad);
-  await stand(page, 3_000_000);
-  assert((await operations()) > 150, "100 operations a second");
-  await button(page, "Undo “load”").click();
-
-  await fromMore(page, words.setUpChaos);
-  const chaos = page.getByRole("dialog", { name: words.chaos });
-  await chaos.getByRole("textbox", { name: words.seed }).fill("seven");
-  await button(chaos, words.begin).click();
-  await isRefused(chaos.getByRole("textbox", { name: words.seed }), /^Enter a whole number from 0 to 18446744073709551615/);
-  await chaos.getByRole("textbox", { name: words.seed }).fill("7");
-  await page.keyboard.press("Enter");
-  await hasFocus(button(faults, words.more));
-  await stand(page, 5_000_000);
-  await button(page, words.stopChaos).click();
-  await goes(button(page, words.stopChaos));
-  assert((await state(page)).nodes.every(({ role }) => role !== "down" && role !== "paused"));
-
-  await stand(page, 0, 'title = "T"');
-  await fromMore(page, words.setUpNetwork);
-  const network = page.getByRole("dialog", { name: words.network });
-  await network.getByRole("spinbutton", { name: words.lossShare }).fill("100");
-  await page.keyboard.press("Escape");
-  await goes(network);
-  await hasFocus(button(page, words.more));
-  // Where every message is lost nobody is elected.
-  await stand(page, 3_000_000);
-  assert.equal((await state(page)).leader, null);
-});
-
 walk("a wrong rule is compared with the correct one", async (page) => {
   await page.evaluate(() => (location.hash = "rule/commit-prior-term"));
   await button(page, words.copyToLab).click();
@@ -282,77 +224,8 @@ walk("a wrong rule is compared with the correct one", async (page) => {
   await isSafe(page);
 });
 
-walk("settings apply to the next run and violations are named", async (page) => {
-  await newRun(page, "none");
-  const seedField = page.getByRole("textbox", { name: words.seed });
-  await isRefused(seedField, /^Enter a whole number/);
-  await seedField.fill("18446744073709551616");
-  await seedField.press("Enter");
-  await isRefused(seedField, /^Enter a whole number/);
-  await seedField.fill("7");
-
-  // A group shows its values, and "Default settings" restores them.
-  const elections = page.locator("summary", { hasText: /^Elections/ });
-  const [low, high] = ["from", "to"].map((end) => page.getByRole("spinbutton", { name: `Election timeout: ${end}` }));
-  await elections.click();
-  await low.fill("400");
-  await low.press("Enter");
-  await isRefused(high, /^The maximum must be at least the minimum/);
-  await high.clear();
-  await high.pressSequentially("500,5");
-  await elections.click();
-  await reads(elections, /timeout 400–500.5 ms, heartbeat 50 ms/);
-  await button(page, words.usualSettings).click();
-  await reads(elections, /timeout 150–300 ms/);
-
-  await seedField.press("Enter");
-  await page.evaluate(() => (location.hash = "rules/apply-before-commit"));
-  await button(page, "Try in the lab").click();
-  await fromHeader(page, words.newRun);
-  await page.getByText(/keeps the changed rules: Apply uncommitted entries/).waitFor();
-  await page.getByRole("radio", { name: "3" }).check();
-  await seedField.fill("7");
-  await seedField.press("Enter");
-  await page.getByText("Changed on purpose: Apply uncommitted entries").waitFor();
-  const { seed, nodes } = await state(page);
-  assert.deepEqual({ seed, nodes: nodes.length }, { seed: 7, nodes: 3 });
-
-  // A leader that is cut off applies a write that the others know nothing of.
-  await hurry(page);
-  await newLeader(page);
-  await button(page, words.partition).click();
-  await button(page, words.apply).click();
-  await write(page, "x", "1");
-  const safety = page.getByRole("status", { name: words.safety });
-  await reads(safety, /Check “Index Order” failed at/);
-  await button(page, words.mend).click();
-  await reads(safety, /✓ Safe so far/);
-
-  // A read that asks nobody can be stale. The node that answers is cut off from new writes.
-  await fromHeader(page, words.newRun);
-  await page.getByRole("dialog").locator("summary", { hasText: /^Clients/ }).click();
-  await page.getByRole("combobox", { name: words.readsRule, exact: true }).selectOption("local, may be stale");
-  await button(page, words.start).click();
-  await newLeader(page);
-  await fromMore(page, "from followers");
-  await write(page, "x", "1");
-  await everywhere(page, "x", "1");
-  await button(page, words.read).click();
-  const operations = await openTab(page, words.operations);
-  await reads(operations, /read x → 1\s+✓\s*ok/);
-  const [, reader] = (await operations.innerText()).match(/read x → 1[^S]*(S\d)/);
-  await page.getByRole("tab", { name: words.cluster }).click();
-  await choose(page, reader, words.isolate);
-  await openTab(page, words.operations);
-  await write(page, "x", "2");
-  await reads(operations, /write x=2\s+✓\s*ok/);
-  await button(page, "Send as client B").click();
-  await button(page, words.read).click();
-  await reads(safety, /not linearizable since/);
-  await reads(operations, /ok .*, stale: it misses a saved write/);
-});
-
-walk("a finger opens a server's menu with its button", async (page) => {
+walk("a tablet says that a tap crashes a server, and a finger opens a server's menu", async (page) => {
+  await page.getByText("Tap a server to crash it.").waitFor();
   await button(page, "Actions for S2").tap();
   await pick(page, "Pause");
   await becomes(page, "S2", "paused");

@@ -91,7 +91,7 @@ walk("a scenario is opened, edited, checked and saved", async (page) => {
   await seek(page, 3_000_000);
   await isMoment(page, end);
 
-  // The set-up of a new run has no clients of their own.
+  // A new run has no clients with settings of their own.
   await dropFiles(page, ["client.toml", CLIENT]);
   await opened(page, "A client far away");
   await newRun(page);
@@ -141,6 +141,7 @@ walk("a trace opens and events are exported", async (page) => {
   assert.equal(lines.name, "a-leader-crashes-seed9.jsonl");
   const told = `${lines.content}`.trimEnd().split("\n").map((line) => JSON.parse(line));
   assert(told.length >= events - 1, `${told.length} lines of ${events} events`);
+  assert.match(`${(await download(page, words.exportLog, press)).content}`, /^\d.* #\d+.*: S\d /m);
   assert.match(`${(await download(page, words.exportShiViz, press)).content}`, /S1/);
 
   // A long export tells how far it is, goes on in a hidden tab, and can be stopped.

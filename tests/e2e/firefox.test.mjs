@@ -118,11 +118,11 @@ test("a write survives a leader crash in Firefox", { timeout: TEST_TIMEOUT_MS },
 });
 
 test("inputs, canvas, downloads and clipboard work in Firefox", { timeout: TEST_TIMEOUT_MS }, async () => {
-  await press(words.runMenu);
-  await press(words.newRun);
+  await press(words.settings);
   await (await field("3")).click();
   await fill(words.seed, "7");
-  await press(words.start);
+  await page.keyboard.press("Enter");
+  await press(words.closeSettings);
   await eventually(async () => {
     const { seed, nodes } = await state();
     assert.deepEqual({ seed, nodes: nodes.length }, { seed: 7, nodes: 3 });
@@ -143,8 +143,8 @@ test("inputs, canvas, downloads and clipboard work in Firefox", { timeout: TEST_
   const loss = await field(/^Loss/);
   await loss.focus();
   await page.keyboard.press("ArrowUp");
-  assert.equal(await loss.evaluate((field) => field.value), "1");
-  await page.keyboard.press("Escape");
+  await eventually(async () => assert.equal(await loss.evaluate((field) => field.value), "1"));
+  await press(words.closeSettings);
 
   // A press on the canvas is where it is drawn.
   await page.evaluate(() => window.flotilla.run_until(2_000_000));

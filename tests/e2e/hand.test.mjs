@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import {
-  becomes, button, choose, counts, everywhere, fromHeader, isMoment, isSafe, loaded, moment, node, openTab, reads, region, said, stand,
+  becomes, button, choose, counts, everywhere, isMoment, isSafe, loaded, moment, node, openSettings, openTab, reads, region, said, stand,
   state, stateOf, step, words, write,
 } from "./user.mjs";
 
@@ -195,11 +195,12 @@ walk("Step plays one hop at a time, and goes back to the same stops", async (pag
 
 walk("Figure 8 by hand", async (page) => {
   const timeOut = (id) => button(page, `Time out: ${id}`).click();
-  await fromHeader(page, words.newRun);
+  await openSettings(page, "Elections");
   await button(page, "Figure 2 only").click();
   await page.waitForURL(/#lab\/figure-2$/);
   await elected(page);
   await page.getByRole("checkbox", { name: "Timeouts by hand" }).click();
+  await button(page, words.closeSettings).click();
   // (a) S1 replicates an entry to S2 alone.
   await timeOut("S1");
   await stepUntil(page, /S1 wins term 2/);

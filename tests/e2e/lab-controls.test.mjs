@@ -68,15 +68,13 @@ walk("each time of an inspected entry has one line", async (page) => {
   assert.equal(Math.max(...lines), 1);
 }, LAPTOP);
 
-walk("with nine servers, a phone keeps the form above the player", async (page) => {
+walk("with nine servers, a phone keeps the results above the form, and the form above the player", async (page) => {
   await stand(page, 410_000, `title = "Nine"\nnodes = 9`);
+  await page.locator("#write").tap();
   await eventually(async () => {
-    const [form, player] = await Promise.all([".act", ".transport"].map((part) => page.locator(part).boundingBox()));
+    const parts = [".requests", ".act", ".transport"];
+    const [results, form, player] = await Promise.all(parts.map((part) => page.locator(part).boundingBox()));
+    assert(results.y + results.height <= form.y + 1);
     assert(form.y + form.height <= player.y + 1);
   });
 }, touch(390, 664));
-
-walk("a tablet says that a tap crashes a server", async (page) => {
-  await stand(page, 410_000);
-  await eventually(async () => assert(await page.getByText("Tap a server to crash it.").isVisible()));
-}, touch(820, 1_100));

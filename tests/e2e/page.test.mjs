@@ -20,7 +20,8 @@ put = { key = "x", value = "1" }`;
 
 const CLOCK = /^Simulated time/;
 const TABS = ["Story", "Why", "Server",  "Links"];
-const SETTINGS = ["Seed", "Random seed", "Start", "Default settings"];
+const CUTS = [/^Cut off /, "Three groups", "One link only…"];
+const SETTINGS = ["Seed", "Random seed", "Start again", "Defaults", "3 servers, with retries", "Figure 2 only"];
 
 /** Each row has the presses that lead somewhere, and the controls that are shown there. Only the less common
  * settings need a third press. */
@@ -33,24 +34,26 @@ const ANYWHERE = [
     "Open a file…", "Save as a scenario", "Edit the scenario", "Save a picture…", "Export the events…", "Dark", "Español",
   ]],
   [["More"], ["Add a server", "Write continuously", "Random faults", "Change the members…", "Redo"]],
-  [["More", "Set up the clients…"], ["Operations per second"]],
-  [["More", "Set up the faults…"], ["Start"]],
-  [["More", "Slow or lossy network…"], [/^Loss/]],
+  [["More", words.setUpNetwork], [/^Loss/]],
   [[CLOCK], ["Speed", "Automatic", "To the start", "To the end", "One event forward", "One event back", "a leader is elected"]],
   [[CLOCK, "a message is sent…"], ["RequestVote"]],
   [[/^S4$/], ["Inspect", "Crash: S4", "More: S4"]],
   [[/^S4$/, "More: S4"], ["Time out now", "Take a snapshot", "Clock at half speed", "Remove from the cluster"]],
-  [[CLOCK], ["Timeouts by hand"]],
-  [["More"], ["Delete the key “x”", "from followers"]],
+  [["More"], ["Delete the key “x”", "Lose the client's next reply", "Restart all"]],
+  [["More", "Cut the network"], CUTS],
   [[/^S4$/, "More: S4"], ["Write here", "Read here", "Isolate"]],
   [["Menu", "Help"], ["Keys", "Legend", "Glossary"]],
-  [["Menu", "New run…"], SETTINGS],
-  [["Menu", "New run…", /^Elections/], [/^PreVote/]],
+  [["Menu"], [words.startAgain]],
 ];
-const CUTS = [/^Cut off /, "Three groups", "One link only…"];
+const settings = (...way) => [
+  [[...way, "Settings"], SETTINGS],
+  [[...way, "Settings", /^Elections/], ["Timeouts by hand", /^PreVote/]],
+  [[...way, "Settings", /^Clients ./], ["Retry automatically"]],
+  [[...way, "Settings", /^Load and random faults/], ["Operations per second", "Random faults"]],
+];
 const VIEWS = ["Cluster", "Messages", "Clients", "Metrics"];
-const ON_A_DESKTOP = [[[], [...VIEWS, "Indices", "Legend", words.crashLeader]], [["Cut the network"], CUTS], [["Details"], TABS]];
-const ON_A_PHONE = [[["Cluster"], VIEWS], [["More"], [words.crashLeader]], [["More", "Cut the network"], CUTS], [["Menu", "Details"], TABS]];
+const ON_A_DESKTOP = [[[], [...VIEWS, "Indices", "Legend", words.crashLeader]], [["Details"], TABS], ...settings()];
+const ON_A_PHONE = [[["Cluster"], VIEWS], [["More"], [words.crashLeader]], [["Menu", "Details"], TABS], ...settings("Menu")];
 
 const ROLES = ["button", "menuitem", "menuitemradio", "tab", "slider", "textbox", "searchbox", "spinbutton", "checkbox"];
 
@@ -67,7 +70,7 @@ async function reachAll(page, rows) {
     for (const name of presses) await control(page, name).click();
     for (const name of shown) await control(page, name).waitFor();
     await page.keyboard.press("Escape");
-    for (const close of await button(page, "Close the details").all()) await close.click();
+    for (const close of await button(page, /^Close the (details|settings)$/).all()) await close.click();
     // A press on a row that is still drawn as selected would deselect it.
     await counts(page.getByRole("button", { name: /^S4$/, pressed: true }), 0);
   }

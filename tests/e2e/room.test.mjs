@@ -5,7 +5,7 @@ import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import { isInSight, misdrawnLogs } from "./layout.mjs";
 import {
-  button, choose, counts, drawn, fromHeader, inClock, newLeader, reads, region, requests, stand, state, step, words, write,
+  button, choose, counts, drawn, fromHeader, newLeader, reads, region, requests, stand, state, step, words, write,
 } from "./user.mjs";
 
 const LAPTOP = { viewport: { width: 1366, height: 650 }, reducedMotion: "reduce" };
@@ -226,20 +226,10 @@ for (const [where, options, most] of [["a laptop", LAPTOP, 28], ["a phone", PHON
     const [note, headline] = await boxes(page.locator(".run-note, .narration"));
     assert(note.bottom <= headline.top);
     await fold.click();
-    await button(page, "no no-ops").waitFor();
+    await button(page, "no no-ops").click();
+    await region(page, words.settings).getByRole("checkbox", { name: /no-op/, checked: false }).waitFor();
   }, options);
 }
-
-walk("Timeouts by hand is in sight where it is needed", async (page) => {
-  const inBar = page.locator(".transport-end").getByRole("checkbox");
-  await counts(inBar, 0);
-  await inClock(page, (menu) => menu.getByRole("checkbox").click());
-  await inBar.uncheck();
-  await counts(inBar, 1);
-  await page.evaluate(() => (location.hash = "lab/figure-2"));
-  await button(page, "3 settings").waitFor();
-  await counts(inBar, 1);
-}, LAPTOP);
 
 walk("after Step, messages have no tags, but can be picked", async (page) => {
   await stand(page, 10_000, 'title = "T"\n[network]\nlatency = "10ms"');

@@ -17,8 +17,8 @@ export const words = {
   teach: "Teach",
   // The header.
   seed: "Seed",
-  newRun: "New run…",
-  start: "Start",
+  settings: "Settings",
+  closeSettings: "Close the settings",
   details: "Details",
   runMenu: "Menu",
   present: "Present",
@@ -34,17 +34,12 @@ export const words = {
   more: "More",
   heal: "Heal",
   addServer: "Add a server",
-  load: "Client load",
   beginLoad: "Write continuously",
-  setUpLoad: "Set up the clients…",
   stopLoad: /^End: load/,
   chaos: "Random faults",
-  setUpChaos: "Set up the faults…",
   stopChaos: "End: random faults",
-  network: "Loss and latency",
-  setUpNetwork: "Slow or lossy network…",
+  setUpNetwork: "Loss and latency…",
   setUpLink: "Latency and loss…",
-  begin: "Start",
   // Operations.
   operations: "Operations",
   key: "Key",
@@ -118,8 +113,8 @@ export const words = {
   operationsASecond: "Operations per second",
   untilStopped: "Until it is stopped",
   lossShare: "Loss",
-  usualSettings: "Default settings",
-  readsRule: "Reads",
+  usualSettings: "Defaults",
+  readsRule: "A server answers reads",
   mend: "Run again with Raft's rules",
   set: "Set",
   asNetwork: "Use the network's settings",
@@ -191,6 +186,7 @@ export const words = {
   saveLecture: "Save the lecture",
   linkLecture: "Copy a link to the lecture",
   exports: "Export",
+  exportLog: "Export the event log (text)",
   exportEvents: "Export events (JSON lines)",
   exportShiViz: "Export for ShiViz",
   savePicture: "Save a picture…",
@@ -431,11 +427,31 @@ export async function write(page, key, value) {
   await writeButton(page).click();
 }
 
-/** Starts a new run, with this seed or the same. */
+/** Opens the settings, unfolds the section with this title if one is named, and gives the panel. */
+export async function openSettings(page, section = undefined) {
+  const panel = region(page, words.settings);
+  await page.getByRole("banner").getByRole("button", { name: words.runMenu }).waitFor();
+  if (!(await panel.count())) await fromHeader(page, words.settings);
+  await panel.waitFor();
+  if (section !== undefined) {
+    const title = button(panel.getByRole("heading"), new RegExp(`^${section}`));
+    if ((await title.getAttribute("aria-expanded")) === "false") await title.click();
+  }
+  return panel;
+}
+
+/** Types into a field, and confirms it. */
+export async function enter(field, text) {
+  await field.fill(`${text}`);
+  await field.press("Enter");
+}
+
+/** Starts a new run, with another seed or the same. */
 export async function newRun(page, seed = undefined) {
-  await fromHeader(page, words.newRun);
-  if (seed !== undefined) await page.getByRole("textbox", { name: words.seed }).fill(`${seed}`);
-  await button(page, words.start).click();
+  if (seed === undefined) return fromMenu(page, words.startAgain);
+  const panel = await openSettings(page);
+  await enter(panel.getByRole("textbox", { name: words.seed }), seed);
+  await button(page, words.closeSettings).click();
 }
 
 /** Chooses from the menu that is open. */
