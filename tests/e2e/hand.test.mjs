@@ -110,7 +110,7 @@ walk("a write waits for the next leader, and a follower refuses one", async (pag
   await button(page, words.crashLeader).click();
   await button(page, words.write).click();
   await wait(page, 100);
-  await chips(page, "x=1 refused by S1", "x=2 seeks the leader");
+  await chips(page, "x=1 refused by S1", "x=2 waits for a leader");
   await wait(page, 1000);
   await button(page, words.read).click();
   await wait(page, 100);
