@@ -203,7 +203,7 @@ walk("in every language, a partition moves no control of the row, and a reload l
     await page.getByRole("menuitemradio", { name: language }).click();
     await eventually(async () => assert.equal(await page.locator("#write").innerText() === words.write, language === "English"));
 
-    for (const [width, height] of [[390, 664], [820, 1_180], [1_024, 768], [1_366, 650]]) {
+    for (const [width, height] of [[360, 740], [390, 664], [820, 1_180], [1_024, 768], [1_366, 650]]) {
       await page.setViewportSize({ width, height });
       await page.evaluate(() => [window.flotilla.load('title = "T"'), window.flotilla.pause(), window.flotilla.run_until(410_000)]);
       await page.locator("#cut").waitFor();

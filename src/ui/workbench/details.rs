@@ -112,6 +112,8 @@ impl DetailsControls {
 pub(crate) struct DetailsProps {
     pub(crate) controls: DetailsControls,
     pub(crate) tabs: Vec<Tab>,
+    /// Stands in the row of the tabs.
+    pub(crate) beside_tabs: Html,
 }
 
 #[component]
@@ -160,6 +162,7 @@ pub(crate) fn Details(props: &DetailsProps) -> Html {
         <div ref={node} id={PANEL} class="details tile column-fills" tabindex="-1">
             <Tabs label={texts.details()} tabs={props.tabs.clone()} chosen={props.controls.tab.clone().unwrap_or_default()}
                 on_choose={&props.controls.on_tab} />
+            { props.beside_tabs.clone() }
             <button type="button" class="quiet icon-button details-close" aria-label={close}
                 title={close} {onclick}>{ "✕" }</button>
             <div class="details-edge" role="separator" tabindex="0" aria-orientation="vertical"

@@ -199,7 +199,7 @@ impl Workbench {
                     { self.phone_hint() }
                     if is_ready { { self.side() } } else { <div class="side" /> }
                 </div>
-                if has_details && is_ready { <Details controls={details.clone()} tabs={self.tabs(tool)} /> }
+                if has_details && is_ready { <Details controls={details.clone()} tabs={self.tabs(tool)} beside_tabs={self.start_again_button()} /> }
                 if *self.arrangement.shows_members { { self.members_dialog() } }
                 if let Some(run) = self.run.recorded.clone() {
                     <RecordedBar {run} />

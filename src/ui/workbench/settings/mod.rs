@@ -35,6 +35,16 @@ impl Workbench {
         self.has_tools() && !self.run.is_watched
     }
 
+    /// It stands beside the panel's title.
+    pub(super) fn start_again_button(&self) -> Html {
+        let name = SettingsTexts::new(self.lang).start_again();
+        html! {
+            if self.arrangement.details.shows_settings() && self.has_settings() && self.tools.has_own_run() {
+                { button("start-again", name, self.app.on(|_| Msg::StartAgain)) }
+            }
+        }
+    }
+
     pub(crate) fn settings(&self) -> Html {
         let state = self.app.state();
         let activities = [
@@ -71,13 +81,9 @@ struct SettingsProps {
 /// A component, so that a playing run does not render it in each frame.
 #[component]
 fn Settings(props: &SettingsProps) -> Html {
-    let texts = props.texts();
     html! {
         <div class="settings">
-            if props.may_start {
-                { button("start-again", texts.start_again(), props.app.on(|_| Msg::StartAgain)) }
-                { props.start() }
-            }
+            if props.may_start { { props.start() } }
             { for SettingsSubject::ALL.map(|subject| props.section(subject)) }
         </div>
     }

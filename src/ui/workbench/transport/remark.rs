@@ -109,6 +109,7 @@ fn offers(
             offer(texts.redo_nothing(), Act::Redo, on_act)
         }
         Remark::NewRun | Remark::NewRunOfEquals => offer(texts.last_run(), Act::LastRun, on_act),
+        Remark::ClientIsProxy if props.has_last => offer(texts.last_run(), Act::LastRun, on_act),
         _ => Html::default(),
     }
 }
