@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import {
-  becomes, button, choose, counts, everywhere, fromHeader, isMoment, isSafe, loaded, moment, node, openStores, openTab, reads, region, said, stand,
-  state, stateOf, step, tab, words, write,
+  becomes, button, choose, counts, everywhere, isMoment, isSafe, loaded, moment, node, openSettings, openStores, openTab, reads, region,
+  said, stand, state, stateOf, step, tab, words, write,
 } from "./user.mjs";
 
 const headline = (page) => page.locator(".narration");
@@ -123,7 +123,7 @@ walk("a write waits for the next leader, and a follower refuses one", async (pag
   await button(page, words.crashLeader).click();
   await button(page, words.write).click();
   await wait(page, 100);
-  await chips(page, "x=1 refused by S1", "x=2 seeks the leader");
+  await chips(page, "x=1 refused by S1", "x=2 waits for a leader");
   await wait(page, 1000);
   await button(page, words.read).click();
   await wait(page, 100);
@@ -208,11 +208,12 @@ walk("Step plays one hop at a time, and goes back to the same stops", async (pag
 
 walk("Figure 8 by hand", async (page) => {
   const timeOut = (id) => button(page, `Time out: ${id}`).click();
-  await fromHeader(page, words.newRun);
+  await openSettings(page, "Elections");
   await button(page, "Figure 2 only").click();
   await page.waitForURL(/#lab\/figure-2$/);
   await elected(page);
   await page.getByRole("checkbox", { name: "Timeouts by hand" }).click();
+  await button(page, words.closeSettings).click();
   // (a) S1 replicates an entry to S2 alone.
   await timeOut("S1");
   await stepUntil(page, /S1 wins term 2/);

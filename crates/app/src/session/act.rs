@@ -14,6 +14,7 @@ use flotilla_timeline::{BranchId, EventFilter, MarkKinds, Moment, SearchTarget};
 
 use super::recorded::RecordedRun;
 use super::{DecisionAct, TimerAct, WhyAct};
+use crate::settings::ClusterSettings;
 
 /// The run that a lesson's card shows.
 #[derive(Clone, PartialEq, Debug)]
@@ -188,12 +189,14 @@ pub enum Act {
     Discard(BranchId),
     /// Simulated seconds per second, or [`AUTOMATIC`](crate::session::AUTOMATIC).
     Speed(f64),
-    /// Starts a fresh cluster in which all servers are alike, and all clients too.
+    /// Starts a fresh cluster, and takes over nothing from the shown run.
     NewRun {
-        /// Settings for single clients and servers are ignored.
         config: Box<Config>,
         seed: u64,
     },
+    /// Starts a new run with these settings, in which all servers are alike, and all clients too. *Undo* leads to the
+    /// run before a series of such starts.
+    StartWith(Box<ClusterSettings>),
     /// Shows a scenario from its start.
     Open(Rc<Scenario>),
     /// Shows a trace at its first violation or warning, or else at its end.
@@ -217,6 +220,15 @@ pub enum Act {
     Lecture(LectureAct),
     /// Swaps this run with the previous one, which resumes where the user left it.
     LastRun,
+}
+
+/// The acts that give the cluster other settings: steps if they suffice, and otherwise a new run.
+pub fn change_settings(now: &ClusterSettings, wanted: ClusterSettings) -> Vec<Act> {
+    if wanted.config != now.config || wanted.seed != now.seed {
+        return vec![Act::StartWith(Box::new(wanted))];
+    }
+    let verbs = now.by_step.steps_to(wanted.by_step);
+    verbs.into_iter().map(Act::Do).collect()
 }
 
 /// Goes to the previous or next event that matters to the cluster, whatever is selected.
