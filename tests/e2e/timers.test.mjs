@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { eventually } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import { isInSight, misfits } from "./layout.mjs";
-import { button, counts, drawn, newLeader, reads, stand, state, stateOf, tab, words } from "./user.mjs";
+import { button, counts, drawn, newLeader, reads, stand, stateOf, tab, words } from "./user.mjs";
 
 const LAPTOP = { viewport: { width: 1366, height: 650 }, reducedMotion: "reduce" };
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true, reducedMotion: "reduce" };
@@ -25,7 +25,9 @@ walk("a dragged timer splits the vote, and a typed one wins", async (page) => {
   await tab(page, words.timers).and(page.locator("[aria-selected=true]")).waitFor();
   await counts(page.locator(".timer-handle"), 4);
   const [, winner] = /^(S\d) would win/.exec(await forecast(page).innerText());
-  const { id } = (await state(page)).nodes.find(({ id, role }) => role === "follower" && id !== winner);
+  // Not every timer has a band, because the latencies decide who gets the other votes. The longest one here has.
+  const lengths = await page.locator(".timer-handle").evaluateAll((all) => all.map((one) => [Number(one.ariaValueNow), one.id.slice(-2)]));
+  const [, id] = lengths.sort(([one], [other]) => other - one)[0];
 
   const from = await middle(handle(page, id));
   await page.mouse.move(from.x, from.y);

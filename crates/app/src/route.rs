@@ -15,6 +15,8 @@ pub enum Route {
     Lab,
     /// The lab with the settings of a starting point.
     Start(StartingPoint),
+    /// The lab with two timers that end together.
+    Race,
     /// The run of the link, or else the lab's, beside the change with this name. Without a name, the user chooses one.
     WhatIf {
         change: String,
@@ -121,11 +123,12 @@ pub struct RepairChoice {
     pub has_shortcut: bool,
 }
 
-const FIXED: [(Route, &str); 16] = [
+const FIXED: [(Route, &str); 17] = [
     (Route::Lab, ""),
     (Route::Lab, "lab"),
     (Route::Start(StartingPoint::Three), "lab/three"),
     (Route::Start(StartingPoint::FigureTwo), "lab/figure-2"),
+    (Route::Race, "lab/race"),
     (Route::Contents, "learn"),
     (Route::AllLessons, "lessons"),
     (Route::Challenges, "challenges"),

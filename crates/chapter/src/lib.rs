@@ -63,6 +63,8 @@ pub struct QuestionBlock<'a> {
 pub enum LinkTarget<'a> {
     Lesson(&'a str),
     BeTheServer(&'a str),
+    /// A scenario of `examples` that the page opens as `lab/NAME`.
+    Lab(&'a str),
     /// The name of its file.
     Chapter(&'a str),
 }
@@ -302,8 +304,9 @@ fn course_link(link: &str) -> Option<(&str, LinkTarget<'_>)> {
     let (words, file) = link_parts(link)?;
     let target = match file
         .strip_suffix(".toml")
-        .and_then(|path| path.split_once('/'))
+        .and_then(|path| path.rsplit_once('/'))
     {
+        Some(("../examples/scenarios", name)) => LinkTarget::Lab(name),
         Some(("lessons", id)) => LinkTarget::Lesson(id),
         Some(("figures", id)) => LinkTarget::BeTheServer(id),
         Some(_) => return None,

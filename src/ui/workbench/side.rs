@@ -58,6 +58,7 @@ impl Workbench {
                         .timers(self.is_lab() || self.is_experiment || is_presented),
                     session: self.session.clone(),
                     on_act: self.on_act.clone(),
+                    has_settings: self.has_settings(),
                 }),
                 BesideTab::Variables => BesideContent::Variables(self.session.all_variables()),
             });

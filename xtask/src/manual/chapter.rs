@@ -117,6 +117,7 @@ fn address_of(target: &LinkTarget<'_>, edition: &Edition) -> Result<String> {
     Ok(match target {
         LinkTarget::Lesson(id) => edition.address_in_app(&format!("lesson/{id}")),
         LinkTarget::BeTheServer(id) => edition.address_in_app(&format!("be-the-server/{id}")),
+        LinkTarget::Lab(name) => edition.address_in_app(&format!("lab/{name}")),
         LinkTarget::Chapter(file) => {
             chapter_address(file).with_context(|| format!("{file} is no chapter"))?
         }
@@ -132,7 +133,7 @@ fn practice_links(links: &[(&str, LinkTarget<'_>)], edition: &Edition) -> Result
         // A lesson's own file provides the translations of its title.
         let context = match target {
             LinkTarget::Lesson(id) => Some(*id),
-            LinkTarget::BeTheServer(_) | LinkTarget::Chapter(_) => None,
+            LinkTarget::BeTheServer(_) | LinkTarget::Lab(_) | LinkTarget::Chapter(_) => None,
         };
         html += &format!(
             "<a href=\"{}\">{}</a>",

@@ -11,6 +11,7 @@ use crate::effect::PageEffect;
 use crate::exam::set_scene;
 use crate::learn::{CardMsg, LearnMsg};
 use crate::note::Note;
+use crate::race;
 use crate::route::{Layer, Route};
 use crate::screen::{Place, Screen, Sheet};
 use crate::session::Session;
@@ -194,6 +195,7 @@ impl App {
                 self.return_to_lab(is_return);
                 self.switch_start(Some(point), is_return);
             }
+            Route::Race => self.go_to_link(&race::prepared_link(), is_return),
             Route::WhatIf { change, link } => self.open_what_if(&change, link),
             Route::Link(link) => self.go_to_link(&link, is_return),
 

@@ -4,12 +4,14 @@
 //! this for every length of one timeout. Nothing here guesses: latencies, losses, disks and changed rules all count.
 
 mod lengths;
+mod prepared;
 mod strip;
 mod trial;
 mod verdict;
 
 use flotilla_raft::{NodeId, NodeSet, Time};
 pub use lengths::{TimerLengths, longest_timeout};
+pub(crate) use prepared::prepared_link;
 pub use strip::{RaceStrip, StripSegment};
 pub use verdict::RaceLine;
 

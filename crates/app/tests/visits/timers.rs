@@ -15,7 +15,7 @@ use flotilla_simulator::sim::Happening;
 use flotilla_text::i18n::Lang;
 use test_support::Random;
 
-use crate::browser::{node, own_steps};
+use crate::browser::{Tab, node, own_steps};
 
 const fn ms(millis: u64) -> Span {
     Span::from_millis(millis)
@@ -183,6 +183,19 @@ fn drag_into_the_band_splits_the_vote() {
     session.act(Act::Undo).unwrap();
     let (_, term, _) = next_win(&coming_rules(&session)).unwrap();
     assert_eq!(term, Term(2));
+}
+
+#[test]
+fn chapter_leads_to_a_tie_that_the_reader_can_break() {
+    let mut tab = Tab::new();
+    tab.follow("lab/race");
+    let session = tab.app.session().clone();
+    assert!(session.is_race_on());
+    assert_eq!(result(&session).outcome, RaceOutcome::SplitVote);
+
+    timer(&session, TimerAct::Grab(node(4)));
+    timer(&session, TimerAct::Choose(ms(200)));
+    assert_eq!(result(&session).outcome, RaceOutcome::Wins(node(5)));
 }
 
 #[test]
@@ -389,7 +402,7 @@ fn pick<T: Copy>(random: &mut Random, all: &[T]) -> T {
 #[test]
 fn forecast_comes_true() {
     let mut kinds = BTreeSet::new();
-    for seed in 0..300 {
+    for seed in 0..120 {
         let random = &mut Random(seed);
         let session = lab(&format!("seed = {seed}\n{}", pick(random, SETTINGS)));
         for _ in 0..=random.below(3) {

@@ -230,6 +230,9 @@ fn links_to_lessons_have_their_titles() {
             );
             continue;
         }
+        if inside.ends_with("](../examples/scenarios/race") {
+            continue;
+        }
         let (title, id) = inside.split_once("](lessons/").expect(link);
         let scenario = crate::course::lesson(id);
         let lesson = scenario.lesson.as_ref().expect("a lesson");

@@ -11,6 +11,7 @@ use bar::TimerBar;
 use flotilla_app::session::Session;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::view::{BesideNeeds, TimerRow, TimerState, TimersView};
+use flotilla_app::settings::SettingsSubject;
 use flotilla_raft::{NodeId, Span, Time};
 use flotilla_simulator::scenario::Verb;
 use flotilla_text::i18n::{Lang, between_sentences};
@@ -20,6 +21,7 @@ use yew::prelude::*;
 
 use super::beside::{BesideCells, BesideColumn, BesideLine, BesideTab};
 use crate::ui::widgets::button::button;
+use crate::ui::widgets::settings_link::SettingsLink;
 use crate::ui::widgets::text::Decimal;
 
 /// The width of the column of votes, and the margins of a track together, in pixels.
@@ -56,6 +58,8 @@ pub(crate) struct Timers {
     pub view: TimersView,
     pub session: Session,
     pub on_act: Callback<Act>,
+    /// `true` if the screen has the panel *Settings*.
+    pub has_settings: bool,
 }
 
 impl Timers {
@@ -69,7 +73,7 @@ impl Timers {
                 whole: 340.0,
                 most: 500.0,
             },
-            line: self.line(texts),
+            line: Some(self.line(texts)),
             cells: Box::new(move |width| timers.cells(width, texts)),
         }
     }
@@ -164,30 +168,36 @@ impl Timers {
     }
 
     /// The forecast, or else an invitation to drag.
-    fn line(&self, texts: TimersTexts) -> Option<BesideLine> {
+    fn line(&self, texts: TimersTexts) -> BesideLine {
         let view = &self.view;
         let lang = texts.lang();
+        let settings = html! {
+            if self.has_settings && view.grip.is_none() {
+                <SettingsLink subject={SettingsSubject::Elections} label={texts.timeouts(view.timeouts)} />
+            }
+        };
         let Some(result) = &view.result else {
-            let words = html! { <p class="race-line is-hint">{ texts.hint() }</p> };
-            return (view.can_grab && self.has_bars()).then_some(BesideLine {
-                words,
+            let hint = (view.can_grab && self.has_bars()).then(|| texts.hint());
+            return BesideLine {
+                words: html! { <p class="race-line is-hint"><span>{ hint }</span>{ settings }</p> },
                 is_urgent: false,
-            });
+            };
         };
 
         let conclusion = view.grip.as_ref().and_then(|grip| grip.conclusion.as_ref());
         let reason = conclusion.or(result.reason.as_ref());
         let words = html! {
-            <p class="race-line" role="status">
-                <span>
+            <p class="race-line">
+                <span role="status">
                     <b>{ result.verdict.say(lang) }</b>
                     if let Some(reason) = reason { { between_sentences(lang) }{ reason.say(lang) } }
                 </span>
+                { settings }
             </p>
         };
-        Some(BesideLine {
+        BesideLine {
             words,
             is_urgent: view.grip.is_some(),
-        })
+        }
     }
 }

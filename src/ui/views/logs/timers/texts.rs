@@ -1,6 +1,7 @@
 //! The texts of the tab *Timers*.
 
 use flotilla_raft::NodeId;
+use flotilla_simulator::sim::SpanRange;
 use flotilla_text::i18n::catalogue;
 
 catalogue! {
@@ -13,6 +14,8 @@ catalogue! {
         /// Under "would vote for". At most 8 letters.
         itself: "itself";
         hint: "Drag the end of a bar, and see who would win.";
+        /// A link to the settings. `range` is "150–300 ms".
+        timeouts(range: SpanRange): "Timeouts: {range}";
 
         /// In the place of a timer, here and below. Keep these short.
         leads: "the leader has no timer";
