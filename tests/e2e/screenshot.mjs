@@ -163,6 +163,29 @@ async function lab(page) {
   await photograph(page, "lab");
 }
 
+/** The pointer holds a timer in the band of a split vote. */
+async function timers(page) {
+  await stand(page, 400_000);
+  await write(page, "x", "1");
+  await stand(page, 1_000_000);
+  await button(page, words.crashLeader).click();
+  await stand(page, 1_040_000);
+  for (const handle of await page.locator(".timer-handle").all()) {
+    await handle.click();
+    await page.locator(".timer-strip").waitFor();
+    const [band] = await page.locator(".timer-strip .is-split").all();
+    if (!band) continue;
+
+    const { x, y, width, height } = await handle.boundingBox();
+    await page.mouse.move(x + width / 2, y + height / 2);
+    await page.mouse.down();
+    await page.mouse.move((await band.boundingBox()).x + 2, y + height / 2);
+    await sleep(SETTLED_MS);
+    return writeFile(file("timers.png"), withFewerColours(await page.screenshot()));
+  }
+  throw new Error("no timer has a band");
+}
+
 async function metrics(page) {
   await stand(page, 400_000);
   await tab(page, words.metrics).click();
@@ -229,7 +252,9 @@ async function presentation(page) {
   await photograph(page, "presentation");
 }
 
-const PICTURES = { film, lesson, challenge, exam, partition, lab, metrics, spacetime, whatIf, presentation, rules, yourRaft, grading };
+const PICTURES = {
+  film, lesson, challenge, exam, partition, lab, timers, metrics, spacetime, whatIf, presentation, rules, yourRaft, grading,
+};
 
 const asked = process.argv.slice(2);
 for (const name of asked.length > 0 ? asked : Object.keys(PICTURES)) {

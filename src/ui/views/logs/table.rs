@@ -443,9 +443,10 @@ impl FoldedTable<'_> {
 
     fn headings(&self) -> Html {
         let notes = self.notes().map(|(heading, _)| heading.clone());
+        let has_no_logs = self.columns().is_empty() && !self.cells.headings.is_empty();
         html! {
             <tr class="log-indices">
-                <th scope="col" class="log-corner">{ self.texts.index() }</th>
+                <th scope="col" class="log-corner"><span class={classes!(has_no_logs.then_some("visually-hidden"))}>{ self.texts.index() }</span></th>
                 <>{ for self.columns().iter().map(|column| self.heading(column)) }</>
                 <td />
                 <>{ for notes.map(|heading| html! { <th scope="col" class="log-note">{ heading }</th> }) }</>

@@ -12,7 +12,7 @@ use crate::ui::widgets::text::Decimal;
 
 /// The width of a letter and of a label's padding, in pixels.
 const LETTER: f64 = 6.6;
-const PADDING: f64 = 8.0;
+const PADDING: f64 = 4.0;
 
 /// A segment on the track.
 struct PlacedSegment {
@@ -42,9 +42,10 @@ pub(super) fn strip(view: &TimersView, scale: &Scale, texts: TimersTexts) -> Opt
         let mut room = (segment.right - segment.left) * scale.width;
         // A band is too narrow for its name, so the next segment lends it some room.
         let [_, own_name] = &segment.labels;
-        let lent = unnamed_band
-            .take()
-            .and_then(|band| fitting(band, room - width(own_name) - 2.0 * LETTER));
+        let lent = unnamed_band.take().and_then(|band| {
+            let room = room - 2.0 * LETTER;
+            fitting(band, room - width(own_name)).or(fitting(band, room))
+        });
         room -= lent.map_or(0.0, |lent| width(lent) + 2.0 * LETTER);
         let label = fitting(segment, room);
         if label.is_none() && segment.outcome == RaceOutcome::SplitVote {
