@@ -33,7 +33,7 @@ walk("a first visit shows the lab and a dismissible invitation", async (page) =>
   await node(page, leader).click();
   await becomes(page, leader, "down");
   await page.reload();
-  // The note about the restored run has the invitation's place.
+  // The line about the restored run goes first, and then the invitation.
   await button(page, "Dismiss").click();
   await button(page, words.dismiss).click();
   await goes(invitation);
