@@ -18,7 +18,7 @@ catalogue! {
         hint: "A row sends to a column. Click or tap a cell to cut or change that link. A number counts the messages in flight.";
         latency: "Latency";
         loss: "Loss";
-        loss_of_clients: "A client's connection survives any loss below 100 %, because it sends again, as TCP does. A link that loses everything counts as cut for it.";
+        loss_of_clients: "Below 100 %, the connection of a client beside a server survives the loss: it sends again, as TCP does. A link that loses everything counts as cut for it.";
         takes(range: &str): "latency {range} ms";
         loses(percent: Decimal): "loss {percent} %";
         both: "Both directions";

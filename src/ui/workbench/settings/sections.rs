@@ -154,7 +154,7 @@ impl SettingsProps {
         Some(html! {
             <div>
                 <>{ for rows }</>
-                { hint(NetworkTexts::new(lang).loss_of_clients()) }
+                if self.session.has_lab_clients() { { hint(NetworkTexts::new(lang).loss_of_clients()) } }
                 if self.app.state().has_tools() { { button("link", self.texts().one_link(), to_links) } }
             </div>
         })
