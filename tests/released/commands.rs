@@ -13,7 +13,7 @@ fn flotilla(arguments: &[&str]) -> (Option<i32>, Vec<Value>) {
         .output()
         .expect("the program starts");
     let text = String::from_utf8(output.stdout).expect("it prints text");
-    let objects = if arguments.contains(&"--json") {
+    let objects = if arguments.contains(&"--json") || arguments.contains(&"--events") {
         let object = |line| serde_json::from_str(line).expect("each line is JSON");
         text.lines().map(object).collect()
     } else {
@@ -47,7 +47,17 @@ fn commands_print_the_same_facts() {
         let name = format!("`flotilla {}`", arguments.join(" "));
         let (exit, printed) = flotilla(&arguments);
         assert_eq!(Value::from(exit), command["exit"], "{name}");
-        assert_facts(&printed.into(), &command["prints"], &name);
+
+        let Some(events) = command["among"].as_array() else {
+            assert_facts(&printed.into(), &command["prints"], &name);
+            continue;
+        };
+        for facts in events {
+            let event = printed
+                .iter()
+                .find(|event| event["at_us"] == facts["at_us"]);
+            assert_facts(event.unwrap_or(&Value::Null), facts, &name);
+        }
     }
 }
 

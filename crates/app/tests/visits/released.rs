@@ -2,11 +2,13 @@
 
 use std::rc::Rc;
 
+use flotilla_app::in_effect::InEffect;
 use flotilla_app::learn::{CardMsg, CardStatus, ChallengeResult, Choice, LearnMsg, PathPart};
+use flotilla_app::note::Note;
 use flotilla_app::rules::RulesMsg;
 use flotilla_app::screen::Place;
 use flotilla_app::session::act::Act;
-use flotilla_app::slides::SlideMsg;
+use flotilla_app::slides::{Slide, SlideMsg};
 use flotilla_app::storage::Preference;
 use flotilla_app::what_if::{ComparedSide, WhatIfMsg};
 use flotilla_app::{Msg, ScriptCall};
@@ -15,7 +17,7 @@ use flotilla_raft::{Payload, Term, Time};
 use flotilla_rules::RuleVerdict;
 use flotilla_simulator::scenario;
 use flotilla_simulator::scenario::lesson::{RuleSwitch, Task};
-use flotilla_simulator::sim::kv::Operation;
+use flotilla_simulator::sim::kv::{Operation, Response};
 use flotilla_simulator::sim::{OperationRecord, Outcome, Server};
 use flotilla_text::i18n::Lang;
 use flotilla_text::util::joined::joined;
@@ -77,6 +79,36 @@ fn shown(tab: &Tab, key: &str) -> Option<Value> {
         "state" => serde_json::from_str(&session.report()).unwrap(),
         "logs" => world().servers().iter().map(log).collect(),
         "operations" => world().operations().iter().map(operation).collect(),
+        "clients" => {
+            let view = session.view();
+            let clients = view.clients.iter();
+            clients
+                .map(|client| (client.letter.to_string(), client.beside.to_string()))
+                .collect()
+        }
+        "far" => InEffect::all(&world())
+            .into_iter()
+            .filter_map(|mark| match mark {
+                InEffect::Far {
+                    server, latency, ..
+                } => Some((server.to_string(), latency.low().0 / 1_000)),
+                _ => None,
+            })
+            .collect(),
+        "parts" => Slide::parts_of(&app.slides()?.slides)
+            .iter()
+            .map(|part| format!("{}:{}", part.chapter, part.id))
+            .collect(),
+        "unknown_parts" => {
+            let Note::UnknownParts(ids) = app.note()? else {
+                return None;
+            };
+            json!(ids)
+        }
+        "slide" => {
+            let slide = app.slides()?.shown()?;
+            json!(format!("{}/{}", slide.part.chapter, slide.name))
+        }
         "student" => json!(app.grading().watched.verdict.as_ref()?.work.student),
         "presentation" => json!(session.presentation().title),
         "view" => json!(session.presentation().panel),
@@ -110,6 +142,7 @@ fn shown(tab: &Tab, key: &str) -> Option<Value> {
             .collect(),
         "theme" => json!(app.preference(Preference::Theme)),
         "indices" => json!(app.preference(Preference::Indices)),
+        "true_time" => json!(app.preference(Preference::TrueTime)),
         "due" => app.learn().due().collect(),
         "exam" => exam(tab)?,
         "verdict" => json!(app.rules().judged()?.judgement.verdict.name()),
@@ -186,8 +219,13 @@ fn operation(record: &OperationRecord) -> Value {
         Outcome::Failed(_) => "failed",
         Outcome::Unknown => "unknown",
     };
+    let read = match &record.outcome {
+        Outcome::Ok(Response::Value(value)) => value.as_deref(),
+        _ => None,
+    };
     json!({
         "outcome": outcome,
+        "read": read,
         "answered_by": record.answered_by.map(|id| id.to_string()),
         "at_us": record.ended.map(|time| time.0),
     })
