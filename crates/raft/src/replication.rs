@@ -133,7 +133,9 @@ impl<C: Clone> State<C> {
         }
         let progress = &leader.progress[peer.index()];
         if progress.outgoing_snapshot().is_some() && self.peers(leader).contains(peer) {
-            self.renew_snapshot(leader, peer, out);
+            if !self.hears(leader, peer) {
+                self.renew_snapshot(leader, peer, out);
+            }
             return self.send_chunk(leader, peer);
         }
         if self.needs_snapshot(leader, peer) {

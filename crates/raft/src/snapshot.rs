@@ -211,18 +211,25 @@ impl<C: Clone> State<C> {
         }
     }
 
-    /// A follower that has been away should not begin with an obsolete snapshot. One that replies
-    /// keeps its snapshot, because newer ones could restart a slow transfer for ever.
-    pub(super) fn renew_snapshot(&self, leader: &mut Leader, peer: NodeId, out: &mut Output<C>) {
+    /// A follower that has been away, or has lost its chunks, should not begin with an obsolete
+    /// snapshot. Any other keeps its snapshot, because newer ones could restart a slow transfer for
+    /// ever. Returns `true` if the leader has switched to its newest one.
+    pub(super) fn renew_snapshot(
+        &self,
+        leader: &mut Leader,
+        peer: NodeId,
+        out: &mut Output<C>,
+    ) -> bool {
         if let Some(snapshot) = self.snapshots.latest()
-            && !self.hears(leader, peer)
             && leader.progress[peer.index()].replace_snapshot(snapshot)
         {
             out.rules.push(Rule::SendSnapshot {
                 to: peer,
                 last_index: snapshot.last_index,
             });
+            return true;
         }
+        false
     }
 
     /// "Leaders always send chunks in order" (Figure 13), each after the answer to the last one.
@@ -246,7 +253,12 @@ impl<C: Clone> State<C> {
     ) -> LeaderFlow {
         match result {
             InstallResult::Received { bytes } => {
-                if leader.progress[from.index()].snapshot_received(last_index, bytes) {
+                let progress = &mut leader.progress[from.index()];
+                let is_news = progress.snapshot_received(last_index, bytes);
+                let has_lost_chunks = progress
+                    .snapshot()
+                    .is_some_and(|(last, acked, _)| last == last_index && acked == 0);
+                if is_news || (has_lost_chunks && self.renew_snapshot(leader, from, out)) {
                     self.send_chunk(leader, from);
                 }
             }

@@ -399,8 +399,8 @@ fn replication_resumes_after_snapshot() {
     assert_eq!((progress.snapshot(), progress.match_index().0), (None, 5));
 }
 
-#[test]
-fn transfer_finishes_despite_newer_snapshot() {
+/// Like [`sending`], but the leader has since taken a snapshot up to index 6.
+fn sending_obsolete() -> Server {
     let mut leader = sending();
     let result = AppendResult::Matched {
         match_index: LogIndex(6),
@@ -410,6 +410,26 @@ fn transfer_finishes_despite_newer_snapshot() {
     leader.syncs();
     assert_eq!(leader.log(), (6, vec![]));
     leader.says();
+    leader
+}
+
+#[test]
+fn follower_that_lost_its_chunks_gets_newest_snapshot() {
+    let mut leader = sending_obsolete();
+    answer(&mut leader, 5, received(2));
+    leader.says();
+
+    for sent in [vec![(0, false)], vec![]] {
+        answer(&mut leader, 5, received(0));
+        assert_eq!(pieces(&mut leader), sent);
+    }
+    let progress = leader.node.progress(s(2)).expect("it leads");
+    assert_eq!(progress.snapshot().map(|(last, ..)| last.0), Some(6));
+}
+
+#[test]
+fn transfer_finishes_despite_newer_snapshot() {
+    let mut leader = sending_obsolete();
     answer(&mut leader, 5, received(2));
     assert_eq!(pieces(&mut leader), [(2, false)]);
     // The entries after the snapshot are compacted by now, so the next snapshot follows at once.
