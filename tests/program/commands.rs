@@ -1332,6 +1332,38 @@ fn merged_parts_equal_whole_measurement() {
         .refused(&["crash.toml: raft.pre_vote is varied twice; give all its values at once: `--vary raft.pre_vote=…,…`"]);
 }
 
+#[test]
+fn unfinished_wait_is_a_lower_bound() {
+    let figure = include_str!("../../examples/figure-16.toml");
+    let folder = Folder::new().with("16.toml", figure);
+    let arguments = "--json --seeds 1..3 --vary raft.election_timeout=150ms,150ms..200ms 16.toml";
+    let results = folder.command("measure", arguments.split(' ')).out;
+    let [tied, random] = [0, 1].map(|line| {
+        let object: Value = serde_json::from_str(results.lines().nth(line).unwrap()).unwrap();
+        object["quantities"][0].clone()
+    });
+    assert_eq!(tied["p50"], 10_000_000);
+    assert_eq!(tied["unfinished"]["runs"], 3);
+    assert_eq!(tied["unfinished"]["lower_bounds"][0], "p50");
+    assert_eq!(random["unfinished"]["runs"], 0);
+
+    let folder = folder.with("results.json", results);
+    let table = folder
+        .command("merge", ["results.json", "--html", "report.html"])
+        .out;
+    for text in [table, folder.text("report.html")] {
+        assert!(text.contains("≥ 10 s"), "{text}");
+        assert!(
+            text.contains("without leader: 3 of 3 runs with raft.election_timeout=150ms"),
+            "{text}"
+        );
+        assert!(
+            !text.contains("runs with raft.election_timeout=150ms..200ms"),
+            "{text}"
+        );
+    }
+}
+
 /// An earlier version measured the two parts in `tests/data/results`, and merged them into the table beside them.
 #[test]
 fn reads_results_by_quantity_name() {
@@ -1340,6 +1372,9 @@ fn reads_results_by_quantity_name() {
     let merged = folder.command("merge", ["--csv", "parts.json"]);
     let table = include_str!("../data/results/merged.csv");
     assert_eq!((merged.status, &*merged.out), (Some(OK), table));
+    let json = folder.command("merge", ["--json", "parts.json"]).out;
+    let json: Value = serde_json::from_str(&json).expect("an object");
+    assert_eq!(json["quantities"][0].get("unfinished"), Some(&Value::Null));
 
     let unknown = parts.replace("\"unfinished\"", "\"restarts\"");
     let folder = folder.with("unknown.json", unknown);

@@ -3,7 +3,7 @@
 use std::fmt::{self, Write};
 
 use super::measurement::{Measured, Measurement};
-use super::table::{numbers, tables, value_text};
+use super::table::{LOWER_BOUND, numbers, tables, unfinished_runs, value_text};
 use crate::xml::Escaped;
 
 /// Size of the area that a plot's curves fill, in SVG units.
@@ -155,8 +155,18 @@ fn plot(
         write!(rows, "<td>{}", numbers(curve).join("<td>"))?;
     }
 
-    writeln!(
+    write!(
         out,
-        "</svg><table><tr><th><th>values<th>p50<th>p90<th>p99<th>max<th>seed{rows}</table></section>"
-    )
+        "</svg><table><tr><th><th>values<th>p50<th>p90<th>p99<th>max<th>seed{rows}</table>"
+    )?;
+
+    let unfinished: String = curves
+        .iter()
+        .filter_map(|(measurement, curve)| unfinished_runs(measurement, curve))
+        .map(|line| format!("<br>{}", Escaped(&line)))
+        .collect();
+    if !unfinished.is_empty() {
+        write!(out, "<p>{LOWER_BOUND}{unfinished}</p>")?;
+    }
+    writeln!(out, "</section>")
 }

@@ -12,7 +12,9 @@ use super::measurement::{Measured, Measurement};
 
 /// The columns p50, p90 and p99, in thousandths.
 const QUANTILES: [u64; 3] = [500, 900, 990];
-/// The fields of a [`QuantityRow`], in the order of `--csv`.
+const MAXIMUM: u64 = 1_000;
+pub const LOWER_BOUND: &str = "≥ marks a lower bound, because some runs ended during the wait:";
+/// The fields of a [`QuantityRow`] that `--csv` prints, in its order.
 const COLUMNS: [&str; 12] = [
     "file", "settings", "quantity", "unit", "runs", "values", "p50", "p90", "p99", "max", "seed",
     "link",
@@ -57,6 +59,7 @@ pub fn text(
         let titles = ["", "", "values", "p50", "p90", "p99", "max", "seed"];
         let mut rows = vec![titles.map(str::to_owned).to_vec()];
         let mut has_difference = false;
+        let mut unfinished = Vec::new();
         for (place, reference) in first.measured().enumerate() {
             for (variant, measurement) in measurements.iter().enumerate() {
                 let Some(measured) = measurement.measured().nth(place) else {
@@ -74,6 +77,7 @@ pub fn text(
                     row.push(measurement.link(site, seed));
                 }
                 rows.push(row);
+                unfinished.extend(unfinished_runs(measurement, &measured));
             }
         }
 
@@ -84,20 +88,46 @@ pub fn text(
                 "* differs significantly from the first combination of settings (p < 0.001)"
             )?;
         }
+        if !unfinished.is_empty() {
+            writeln!(out, "{LOWER_BOUND}\n  {}", unfinished.join("\n  "))?;
+        }
         writeln!(out)?;
     }
     Ok(())
+}
+
+/// Counts the runs that ended during this wait; `None` if none did.
+pub fn unfinished_runs(measurement: &Measurement, measured: &Measured<'_>) -> Option<String> {
+    let count = measured
+        .values
+        .unfinished_runs()
+        .filter(|&count| count > 0)?;
+    let name = measured.name;
+    let runs = measurement.experiment.runs;
+    let settings = measurement.settings();
+    let with = if settings.is_empty() { "" } else { " with " };
+    Some(format!("{name}: {count} of {runs} runs{with}{settings}"))
 }
 
 /// The cells of a row: the number of values, the quantiles, the maximum and its seed.
 pub fn numbers(measured: &Measured<'_>) -> Vec<String> {
     let Measured { unit, values, .. } = measured;
     let or_none = |value: Option<String>| value.unwrap_or_else(|| "–".to_owned());
-    let text = |value: Option<u64>| or_none(value.map(|value| value_text(value, *unit)));
+    let text = |value: Option<u64>, thousandths| {
+        let mark = if values.is_lower_bound(thousandths) {
+            "≥ "
+        } else {
+            ""
+        };
+        or_none(value.map(|value| format!("{mark}{}", value_text(value, *unit))))
+    };
     let (largest, seed) = values.largest().unzip();
     let mut numbers = vec![values.count().to_string()];
-    numbers.extend(QUANTILES.map(|thousandths| text(values.quantile(thousandths))));
-    numbers.extend([text(largest), or_none(seed.map(|seed| seed.to_string()))]);
+    numbers.extend(QUANTILES.map(|thousandths| text(values.quantile(thousandths), thousandths)));
+    numbers.extend([
+        text(largest, MAXIMUM),
+        or_none(seed.map(|seed| seed.to_string())),
+    ]);
     numbers
 }
 
@@ -137,6 +167,14 @@ struct QuantityRow {
     max: Option<Number>,
     seed: Option<u64>,
     link: Option<String>,
+    unfinished: Option<UnfinishedWaits>,
+}
+
+#[derive(Serialize)]
+struct UnfinishedWaits {
+    runs: u64,
+    /// The names of the fields whose values are only lower bounds.
+    lower_bounds: Vec<&'static str>,
 }
 
 #[derive(Serialize)]
@@ -157,6 +195,12 @@ impl QuantityRow {
             QUANTILES.map(|thousandths| Some(number(values.quantile(thousandths)?)));
         let (largest, seed) = values.largest().unzip();
 
+        let fields = ["p50", "p90", "p99", "max"].into_iter();
+        let lower_bounds = fields
+            .zip(QUANTILES.into_iter().chain([MAXIMUM]))
+            .filter_map(|(field, thousandths)| values.is_lower_bound(thousandths).then_some(field))
+            .collect();
+
         Self {
             file: measurement.file.clone(),
             settings: measurement.settings(),
@@ -170,6 +214,9 @@ impl QuantityRow {
             max: largest.map(number),
             seed,
             link: seed.and_then(|seed| Some(measurement.link(site?, seed))),
+            unfinished: values
+                .unfinished_runs()
+                .map(|runs| UnfinishedWaits { runs, lower_bounds }),
         }
     }
 }

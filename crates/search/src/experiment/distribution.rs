@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 /// Digits that [`rounded`] keeps.
 const DIGITS: u32 = 3;
 
-#[derive(Clone, PartialEq, Eq, Default, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Distribution {
     /// For each rounded value, the number of its occurrences and the smallest seed that gave it.
     values: BTreeMap<u64, (u64, u64)>,
@@ -17,6 +17,21 @@ pub struct Distribution {
     runs: u64,
     /// The sum over all runs of the squared number of values.
     squares: u64,
+    /// For each rounded value, how many of its occurrences are waits that the end of their run cut short. `None` if some
+    /// values come from a saved result that does not tell.
+    unfinished: Option<BTreeMap<u64, u64>>,
+}
+
+impl Default for Distribution {
+    fn default() -> Self {
+        Self {
+            values: BTreeMap::new(),
+            largest: None,
+            runs: 0,
+            squares: 0,
+            unfinished: Some(BTreeMap::new()),
+        }
+    }
 }
 
 /// Replaces all but the first [`DIGITS`] digits by zeros.
@@ -39,6 +54,17 @@ impl Distribution {
         let count = values.len() as u64;
         self.runs += count.min(1);
         self.squares += count * count;
+    }
+
+    /// Notes that a value which was added is only the length of a wait so far.
+    pub(super) fn mark_unfinished(&mut self, value: u64) {
+        self.put_unfinished(rounded(value), 1);
+    }
+
+    fn put_unfinished(&mut self, value: u64, count: u64) {
+        if let Some(unfinished) = &mut self.unfinished {
+            *unfinished.entry(value).or_default() += count;
+        }
     }
 
     fn put(&mut self, value: u64, count: u64, seed: u64) {
@@ -64,6 +90,14 @@ impl Distribution {
         }
         self.runs += other.runs;
         self.squares += other.squares;
+
+        let Some(unfinished) = &other.unfinished else {
+            self.unfinished = None;
+            return;
+        };
+        for (&value, &count) in unfinished {
+            self.put_unfinished(value, count);
+        }
     }
 
     pub fn count(&self) -> u64 {
@@ -77,7 +111,7 @@ impl Distribution {
 
     /// The smallest rounded value that at least `thousandths` of all values do not exceed.
     pub fn quantile(&self, thousandths: u64) -> Option<u64> {
-        let rank = (self.count() * thousandths).div_ceil(1_000).max(1);
+        let rank = self.rank(thousandths);
         let mut below = 0;
         let mut values = self.values.iter();
         let (&value, _) = values.find(|(_, (count, _))| {
@@ -85,6 +119,31 @@ impl Distribution {
             below >= rank
         })?;
         Some(value)
+    }
+
+    fn rank(&self, thousandths: u64) -> u64 {
+        (self.count() * thousandths).div_ceil(1_000).max(1)
+    }
+
+    /// The number of runs that ended during a wait; `None` if a saved result does not tell.
+    #[doc(hidden)]
+    pub fn unfinished_runs(&self) -> Option<u64> {
+        Some(self.unfinished.as_ref()?.values().sum())
+    }
+
+    /// `true` if this quantile could be higher, had the unfinished waits gone on. The maximum is the quantile 1,000.
+    #[doc(hidden)]
+    pub fn is_lower_bound(&self, thousandths: u64) -> bool {
+        let (Some(unfinished), Some(value)) = (&self.unfinished, self.quantile(thousandths)) else {
+            return false;
+        };
+        let all: u64 = self
+            .values
+            .range(..=value)
+            .map(|(_, (count, _))| count)
+            .sum();
+        let cut_short: u64 = unfinished.range(..=value).map(|(_, count)| count).sum();
+        all < self.rank(thousandths).saturating_add(cut_short)
     }
 
     /// Each rounded value, the share (0 to 1) of all values that do not exceed it, and the smallest seed that gave it.
@@ -164,6 +223,19 @@ mod tests {
             whole.largest().map(|(value, _)| value),
             values.last().copied()
         );
+    }
+
+    #[test]
+    fn only_quantiles_that_a_longer_wait_would_raise_are_lower_bounds() {
+        let lower_bounds = |values: &[u64], unfinished| {
+            let mut all = Distribution::default();
+            all.add(values, 1);
+            all.mark_unfinished(unfinished);
+            [500, 750, 1_000].map(|thousandths| all.is_lower_bound(thousandths))
+        };
+        assert_eq!(lower_bounds(&[1, 2, 3, 4], 4), [false, false, true]);
+        assert_eq!(lower_bounds(&[1, 2, 3, 4], 1), [true, true, true]);
+        assert_eq!(lower_bounds(&[1, 2, 2, 4], 1), [false, true, true]);
     }
 
     #[test]

@@ -44,13 +44,29 @@ struct StretchMeter {
     lengths: Vec<u64>,
 }
 
+/// The values that one run gives for a quantity or a stretch.
+#[derive(Default)]
+pub(super) struct RunValues {
+    pub all: Vec<u64>,
+    /// The value among them whose wait had not ended when the run did.
+    pub unfinished: Option<u64>,
+}
+
+impl RunValues {
+    /// A wait that still lasts counts with its length so far. Otherwise, a cluster that never recovers would look good.
+    fn cut_short(&mut self, since: Option<Time>, now: Time) {
+        self.unfinished = since.map(|since| now.since(since).0);
+        self.all.extend(self.unfinished);
+    }
+}
+
 pub(super) struct RunMeter {
     leader: Absence,
     commits: Absence,
     bytes: u64,
     stretches: Vec<StretchMeter>,
     /// The values of each [`Quantity`].
-    values: [Vec<u64>; QUANTITIES.len()],
+    values: [RunValues; QUANTITIES.len()],
 }
 
 impl RunMeter {
@@ -71,7 +87,7 @@ impl RunMeter {
     }
 
     fn add(&mut self, quantity: Quantity, values: impl IntoIterator<Item = u64>) {
-        self.values[quantity as usize].extend(values);
+        self.values[quantity as usize].all.extend(values);
     }
 
     /// Measures the last event of the run.
@@ -115,22 +131,17 @@ impl RunMeter {
     }
 
     /// Returns the values of each [`Quantity`], and then of each stretch.
-    pub(super) fn end(mut self, run: &Run) -> impl Iterator<Item = Vec<u64>> {
+    pub(super) fn end(mut self, run: &Run) -> impl Iterator<Item = RunValues> {
         let world = run.world();
+        let now = world.now();
         let tallies = run.tallies();
         let total = |total| tallies.total(world, total);
         let entries = total(Total::Committed).max(1);
         let servers = world.servers().iter();
         let terms = servers.map(|server| server.hard_state().current_term.0);
 
-        // An absence or stretch that still lasts counts with its length so far. Otherwise, a cluster that never
-        // recovers would look good.
-        let so_far = |since: Option<Time>| since.map(|since| world.now().since(since).0);
-        for stretch in &mut self.stretches {
-            stretch.lengths.extend(so_far(stretch.since));
-        }
-        self.add(Quantity::WithoutLeader, so_far(self.leader.since));
-        self.add(Quantity::WithoutCommits, so_far(self.commits.since));
+        self.values[Quantity::WithoutLeader as usize].cut_short(self.leader.since, now);
+        self.values[Quantity::WithoutCommits as usize].cut_short(self.commits.since, now);
 
         self.add(Quantity::Elections, [total(Total::Elections)]);
         self.add(Quantity::Terms, [terms.max().unwrap_or_default()]);
@@ -140,7 +151,14 @@ impl RunMeter {
         self.add(Quantity::Unfinished, [total(Total::Waiting)]);
         self.add(Quantity::Unknown, [total(Total::Unknown)]);
 
-        let stretches = self.stretches.into_iter().map(|stretch| stretch.lengths);
+        let stretches = self.stretches.into_iter().map(move |stretch| {
+            let mut values = RunValues {
+                all: stretch.lengths,
+                unfinished: None,
+            };
+            values.cut_short(stretch.since, now);
+            values
+        });
         self.values.into_iter().chain(stretches)
     }
 }

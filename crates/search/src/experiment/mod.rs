@@ -107,7 +107,10 @@ impl Experiment {
         }
         run.rest_until(until);
         for (measured, values) in self.measured.iter_mut().zip(meter.end(&run)) {
-            measured.add(&values, seed);
+            measured.add(&values.all, seed);
+            if let Some(value) = values.unfinished {
+                measured.mark_unfinished(value);
+            }
         }
         self.runs += 1;
         if !run.is_ok() {

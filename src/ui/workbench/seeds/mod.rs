@@ -28,6 +28,7 @@ use crate::ui::widgets::{dom, fetch};
 
 /// The columns p50, p90 and p99, in thousandths.
 const QUANTILES: [u64; 3] = [500, 900, 990];
+const MAXIMUM: u64 = 1_000;
 
 pub(crate) struct Repetition {
     scenario: Scenario,
@@ -174,8 +175,11 @@ fn SeedsTable(SeedsTableProps { of }: &SeedsTableProps) -> Html {
             if let Some(experiment) = experiment {
                 <table>
                     <tr><td />{ for ["p50", "p90", "p99", texts.maximum()].map(|name| html! { <th>{ name }</th> }) }<td /></tr>
-                    { for names.zip(&experiment.measured).map(|((name, unit), values)| row(name, unit, values, &on_seed, texts)) }
+                    { for names.clone().zip(&experiment.measured).map(|((name, unit), values)| row(name, unit, values, &on_seed, texts)) }
                 </table>
+                for ((name, _), values) in names.zip(&experiment.measured) {
+                    if let Some(count @ 1..) = values.unfinished_runs() { <p class="hint">{ texts.unfinished(name, count) }</p> }
+                }
             }
         </>
     }
@@ -188,8 +192,16 @@ fn row(
     on_seed: &Callback<u64>,
     texts: SeedsTexts,
 ) -> Html {
+    let text = |value, thousandths| {
+        let mark = if values.is_lower_bound(thousandths) {
+            "≥ "
+        } else {
+            ""
+        };
+        format!("{mark}{}", value_text(value, unit))
+    };
     let quantiles = QUANTILES.map(|thousandths| match values.quantile(thousandths) {
-        Some(value) => value_text(value, unit),
+        Some(value) => text(value, thousandths),
         None => "–".to_owned(),
     });
     let most = values.largest();
@@ -201,7 +213,7 @@ fn row(
             <td>
                 if let Some((value, seed)) = most {
                     <button type="button" class="quiet" title={texts.watch(seed)}
-                        onclick={on_seed.reform(move |_: MouseEvent| seed)}>{ value_text(value, unit) }</button>
+                        onclick={on_seed.reform(move |_: MouseEvent| seed)}>{ text(value, MAXIMUM) }</button>
                 } else {
                     { "–" }
                 }

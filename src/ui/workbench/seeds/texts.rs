@@ -12,6 +12,10 @@ catalogue! {
         runs: "Runs";
         failed: "The runs could not start. Reload the page, and try again.";
         maximum: "maximum";
+        /// `name` is that of a row of the table.
+        unfinished(name: &str, count: u64):
+            "{count} run ended during the wait in the row “{name}”, so ≥ marks a lower bound."
+            | "{count} runs ended during the wait in the row “{name}”, so ≥ marks a lower bound." for count;
         watch(seed: u64): "Watch seed {seed}";
     }
 }
