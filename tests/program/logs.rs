@@ -32,6 +32,16 @@ fn answers(logs: &[&str], input: &str) -> Value {
 }
 
 #[test]
+fn verdict_says_that_it_does_not_check_a_named_leader() {
+    let json = answers(&["A (leader of term 2): 1 2", "B: 1 2 2", "C: 1"], "");
+    let reason = json["reason"].as_str().expect("it is a text");
+    assert!(
+        reason.ends_with("does not check “leader of term 2”."),
+        "{reason}"
+    );
+}
+
+#[test]
 fn json_has_three_answers() {
     let json = answers(&["1 2 4", "1 2", ""], "");
     assert_eq!(json["possible"], true);

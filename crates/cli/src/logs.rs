@@ -147,7 +147,7 @@ fn as_json(reading: &QualifiedReading, answers: &Answers, repair: Option<&Repair
         "notes": Vec::from_iter(notes.iter().map(|note| note.say(LANG))),
         "warning": premise.as_ref().map(|premise| premise.say(LANG)),
         "possible": answers.possibility.verdict(),
-        "reason": answers.possibility.say(LANG),
+        "reason": answers.say_possibility(premise.as_ref(), LANG),
         "electable": answers.electable(),
         "entries": Vec::from_iter(entries),
     });
@@ -219,9 +219,13 @@ fn repair_as_text(logs: &Logs, repair: &Repair) -> String {
     format!("{}\n{}", repair.summary, joined(lines, "\n"))
 }
 
-fn answers_as_text(logs: &Logs, answers: &Answers) -> String {
+fn answers_as_text(reading: &QualifiedReading, answers: &Answers) -> String {
+    let logs = &reading.logs;
     let mut lines = vec![logs.say_cluster(LANG)];
-    lines.push(format!("\n{}", answers.possibility.say(LANG)));
+    lines.push(format!(
+        "\n{}",
+        answers.say_possibility(reading.premise.as_ref(), LANG)
+    ));
     if let Possibility::Possible(history) = &answers.possibility {
         lines.extend(history.iter().map(|term| format!("  {}", term.say(LANG))));
     }
@@ -346,7 +350,7 @@ pub fn answer(arguments: &LogsArguments) -> io::Result<u8> {
     let text = if arguments.json {
         as_json(&reading, &answers, repair.as_ref()).to_string()
     } else {
-        let mut parts = vec![answers_as_text(logs, &answers)];
+        let mut parts = vec![answers_as_text(&reading, &answers)];
         parts.extend(repair.map(|repair| repair_as_text(logs, &repair)));
         format!(
             "{}\n\n{}",

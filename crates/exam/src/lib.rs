@@ -23,7 +23,7 @@ pub use flotilla_logs::{
 pub use flotilla_logs::{OfferedReading, QualifiedReading, ReadingError, ReadingPremise};
 use flotilla_raft::NodeSet;
 pub use flotilla_simulator::scenario::StartFlaw;
-use flotilla_text::i18n::{Lang, list_with_and, say};
+use flotilla_text::i18n::{Lang, list_with_and, paragraph, say};
 
 pub const FIGURE_7: &str = "\
 leader: 1 1 1 4 4 5 5 6 6 6
@@ -76,6 +76,16 @@ impl Answers {
     pub fn electable(&self) -> NodeSet {
         let won = self.elections.iter().filter(|election| election.wins);
         won.map(|election| election.candidate).collect()
+    }
+
+    /// The verdict on whether the logs can occur, with the remarks that it may contradict.
+    #[doc(hidden)]
+    pub fn say_possibility(&self, premise: Option<&ReadingPremise>, lang: Lang) -> String {
+        let mut sentences = vec![self.possibility.say(lang)];
+        if self.possibility.verdict() == Some(true) {
+            sentences.extend(premise.and_then(|premise| premise.say_unchecked_roles(lang)));
+        }
+        paragraph(sentences, lang)
     }
 
     pub fn say_electable(&self, lang: Lang) -> String {

@@ -19,6 +19,7 @@ mod pieces;
 mod prefix;
 mod premise;
 mod problem;
+mod ranges;
 mod rivals;
 mod roles;
 mod row;
@@ -161,9 +162,9 @@ fn finish(table: &mut TypedTable) -> Result<(), Unreadable> {
 }
 
 /// Reads each line on its own, after the columns of a table are arranged.
-fn read_rows(text: &str, notes: &mut Vec<ReadingNote>) -> Result<Vec<TypedRow>, Unreadable> {
+fn read_rows(text: &str, notes: &mut Vec<ReadingNote>) -> Result<Vec<TypedRow>, ReadingError> {
     if text.len() > MAX_TEXT_BYTES {
-        return Err(LogsProblem::TooLong.into());
+        return Err(Unreadable::from(LogsProblem::TooLong).into());
     }
     let mut lines = plain_lines(text);
     if lines.len() <= MAX_LINES {
@@ -173,9 +174,10 @@ fn read_rows(text: &str, notes: &mut Vec<ReadingNote>) -> Result<Vec<TypedRow>, 
     }
     // Each column of a wide table may have become a line.
     if lines.len() > MAX_LINES {
-        return Err(LogsProblem::TooLong.into());
+        return Err(Unreadable::from(LogsProblem::TooLong).into());
     }
 
+    ranges::check(&lines)?;
     Ok(RowStyle::of(&lines).read(&lines))
 }
 

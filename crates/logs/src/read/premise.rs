@@ -15,6 +15,8 @@ catalogue! {
         whole_cluster: "The answers take the shown logs for the whole cluster.";
         /// `quotes` is a list of quoted pieces of the typed text.
         ignored(quotes: &str): "They ignore this text, and may be wrong if it matters: {quotes}.";
+        /// Follows the verdict that the logs can occur.
+        unchecked(quotes: &str): "This verdict does not check {quotes}.";
         lines_are_servers(names: &str): "Each line is read as the log of one server: {names}.";
         indented(server: &str, above: u64, first: u64):
             "The log of {server} begins under index {above}, but is read from index {first}.";
@@ -57,6 +59,14 @@ impl ReadingPremise {
             indented,
             first_index: table.first_index,
         })
+    }
+
+    /// Limits the verdict that the logs can occur. Its history may contradict a remark such as "leader of term 2".
+    pub fn say_unchecked_roles(&self, lang: Lang) -> Option<String> {
+        let mut remarks = self.left_out.clone();
+        remarks.retain(|piece| words::has_role(piece));
+        (!remarks.is_empty())
+            .then(|| PremiseTexts::new(lang).unchecked(&quoted_list(&remarks, lang)))
     }
 
     pub fn say(&self, lang: Lang) -> String {

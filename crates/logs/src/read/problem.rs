@@ -88,7 +88,9 @@ impl ReadingError {
         let has_example = match self.added.as_deref() {
             Some(added) => matches!(
                 added,
-                AddedProblem::TwoStarts(..) | AddedProblem::LastIndexTooHigh
+                AddedProblem::TwoStarts(..)
+                    | AddedProblem::LastIndexTooHigh
+                    | AddedProblem::Range(_)
             ),
             None => matches!(problem, LogsProblem::Empty | LogsProblem::BadLastEntry),
         };
@@ -167,6 +169,7 @@ catalogue! {
             "The entries of {one} seem to begin at index {first}, and those of {other} at index {second}. Type every log from the same index. To see who can win, the end of each log is enough: “S1: last term 3, last index 25”.";
         LastIndexTooHigh:
             "A last index is above the limit of {limit}. Subtract the same number from each last index; the same servers can win. For example, type “S1: last term 7, last index 25” for index 3000025.", limit = MAX_LAST_INDEX;
+        Range(range: String): "“{range}” seems to be a range of servers. List them instead, as in “S1, S2, S3: down” or “S1, S2, S3: 1 1 2”.";
         LoneIndex: "This line seems to belong to a single entry, but Flotilla needs each whole log on one line.";
     }
 }

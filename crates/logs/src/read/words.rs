@@ -68,6 +68,16 @@ pub(super) fn is_joiner(word: &str) -> bool {
     is_one_of(word, words) && word != "E" && !word.contains(char::is_numeric)
 }
 
+/// The word between the ends of a range, as in "S1 to S3".
+pub(super) fn joins_range(word: &str) -> bool {
+    let words = "to through thru till until a al hasta ao até 到 至";
+    is_one_of(word, words) && word.chars().all(char::is_alphabetic)
+}
+
+pub(super) fn is_part_of_range(word: &str) -> bool {
+    joins_range(word) || is_one_of(word, "all from de del desde do 从")
+}
+
 pub(super) fn is_server(text: &str) -> bool {
     is_one_of(
         text,

@@ -122,3 +122,40 @@ fn refusal_ends_with_an_example_that_can_be_read() {
         );
     }
 }
+
+#[test]
+fn unread_range_is_refused_with_a_request_for_a_list() {
+    let logs = "S1: 1\nS2: 1\nS3: 1\nS4: 1\nS5: 1\n";
+    for line in [
+        "S3-5: down",
+        "S3 - 5 are down",
+        "Down: S3..S5",
+        "S1~S3 宕机",
+        "S1到S3都宕机了",
+        "S1 to S3 are down",
+        "Servers 3 through 5 are down",
+        "De S1 a S3 están caídos",
+        "S6~S8: 1 1",
+    ] {
+        let refusal = Reading::with_doubts(&format!("{logs}{line}")).expect_err(line);
+        assert!(
+            refusal.say(English).contains("List them"),
+            "{line}: {refusal:?}"
+        );
+    }
+
+    for text in [
+        "S1 - 2 down\nS2 - 1",
+        "S1 (down): 1-1 1-2\nS2: 1-1",
+        "r1-1: 1\nr1-2: down",
+        "S1: 1\nS2: 1\nS3: 1\nThe link from S1 to S3 is down",
+    ] {
+        let refusal = Reading::with_doubts(text)
+            .err()
+            .map(|error| error.say(English));
+        assert!(
+            !refusal.is_some_and(|words| words.contains("List them")),
+            "{text}"
+        );
+    }
+}

@@ -2,7 +2,7 @@
 
 use flotilla_app::exam::{AnsweredLogs, ExamMsg};
 use flotilla_app::{Msg, ReachMsg};
-use flotilla_exam::{Claim, Election, Fate, FateGroup, Possibility};
+use flotilla_exam::{Claim, Election, Fate, FateGroup, Possibility, ReadingPremise};
 use yew::prelude::*;
 
 use super::ExamView;
@@ -12,7 +12,11 @@ use crate::ui::widgets::arrows::move_focus;
 use crate::ui::widgets::button::button;
 
 impl ExamView<'_> {
-    pub(super) fn answers(&self, answered: &AnsweredLogs) -> Html {
+    pub(super) fn answers(
+        &self,
+        answered: &AnsweredLogs,
+        premise: Option<&ReadingPremise>,
+    ) -> Html {
         let texts = self.texts;
         let answers = &answered.answers;
         let is_impossible = answers.possibility.verdict() == Some(false);
@@ -20,7 +24,7 @@ impl ExamView<'_> {
             <>
                 <section class={classes!("stack", is_impossible.then_some("is-impossible"))} aria-label={texts.can_occur()}>
                     <p class="exam-aside">{ self.named(&answered.logs.say_cluster(texts.lang())) }</p>
-                    { self.possibility(answered) }
+                    { self.possibility(answered, premise) }
                     if let Possibility::Possible(history) = &answers.possibility && !history.is_empty() {
                         <details>
                             <summary>{ texts.history() }</summary>
@@ -42,10 +46,14 @@ impl ExamView<'_> {
         }
     }
 
-    pub(super) fn possibility(&self, answered: &AnsweredLogs) -> Html {
+    pub(super) fn possibility(
+        &self,
+        answered: &AnsweredLogs,
+        premise: Option<&ReadingPremise>,
+    ) -> Html {
         html! {
             <p>
-                <span class="exam-verdict" role="status">{ self.named(&answered.answers.possibility.say(self.texts.lang())) }</span>{ " " }
+                <span class="exam-verdict" role="status">{ self.named(&answered.answers.say_possibility(premise, self.texts.lang())) }</span>{ " " }
                 if answered.answers.possibility.verdict() == Some(true) { { self.show_me(self.texts.show_how(), Claim::Occurs) } }
             </p>
         }

@@ -215,7 +215,7 @@ impl ExamView<'_> {
                 <p class="exam-verdict"><span {class}>{ verdict }</span></p>
                 <ul>{ for mistakes.iter().map(|mistake| self.mistake_item(mistake)) }</ul>
                 if !self.is_homework() {
-                    if mistakes.is_empty() && exercise.id.kind == Kind::Possible { { self.possibility(&attempt.answered) } }
+                    if mistakes.is_empty() && exercise.id.kind == Kind::Possible { { self.possibility(&attempt.answered, None) } }
                     { for delivery }
                     <div class="buttons">
                         { button("primary", texts.next(), self.to_next()) }

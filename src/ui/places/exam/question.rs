@@ -24,7 +24,7 @@ impl ExamView<'_> {
         let answers = html! {
             <>
                 { self.premise(question) }
-                if let Some(answered) = &answered { { self.answers(answered) } }
+                if let Some(answered) = &answered { { self.answers(answered, question.premise.as_ref()) } }
             </>
         };
         [self.field(question), board, answers]
