@@ -88,7 +88,12 @@ walk("a student finds the line that caused a violation", async (page) => {
   await page.keyboard.press("Escape");
 
   // Only a passed test makes the badge green.
-  await dropFiles(page, ["quiet.log", [...elected, state(0.5, 0, "Leader", ["x=1"])].join("\n")]);
+  await page.evaluate(() => (location.hash = "your-raft"));
+  await page.getByRole("heading", { name: "Drop or paste your log here" }).evaluate((heading, log) => {
+    const clipboardData = new window.DataTransfer();
+    clipboardData.setData("text/plain", log);
+    heading.dispatchEvent(new window.ClipboardEvent("paste", { clipboardData, bubbles: true }));
+  }, [...elected, state(0.5, 0, "Leader", ["x=1"])].join("\n"));
   await button(page, /^No violation found/).waitFor();
   assert.equal(await page.locator(".safety.good").count(), 0);
   await reads(findings(page), /ends with server 0 as the leader of term 1\. Entry 1 is stored, but/);

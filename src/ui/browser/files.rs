@@ -8,7 +8,7 @@ use flotilla_course::grading::{Decoders, is_clutter};
 use js_sys::{Array, Function, JsString, Promise, Reflect, Uint8Array};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{Blob, DataTransfer, File, FileList, HtmlElement};
+use web_sys::{Blob, DataTransfer, Event, File, FileList, HtmlElement};
 
 use super::AppHandle;
 use crate::ui::widgets::dom;
@@ -73,6 +73,11 @@ pub(crate) fn open_chosen(list: Option<FileList>, app: &AppHandle) {
     if !files.is_empty() {
         app.send(Msg::OpenFiles(files));
     }
+}
+
+pub(crate) fn pasted_text(event: &Event) -> Option<String> {
+    let data = Reflect::get(event, &"clipboardData".into()).ok()?;
+    data.dyn_ref::<DataTransfer>()?.get_data("text").ok()
 }
 
 pub(crate) fn open_dropped(data: &DataTransfer, app: &AppHandle) {

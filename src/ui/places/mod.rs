@@ -40,7 +40,9 @@ pub(crate) fn screen(bench: &Rc<Workbench>) -> Html {
         Screen::Demonstration => rules::demonstration(bench).unwrap_or_default(),
         Screen::Question | Screen::Exercise => exam::screen(bench),
         Screen::Proof => html! { <>{ exam::proof_bar(bench) }{ bench.main(None) }</> },
-        Screen::YourRaft => html! { <your_raft::LogEntrance report={app.state().log_name()} /> },
+        Screen::YourRaft => {
+            html! { <your_raft::LogEntrance app={app.clone()} report={app.state().log_name()} /> }
+        }
         Screen::Teach => teach::overview(app),
         Screen::Prepare => bench.main(Some(teach::prepare_tab(bench))),
         Screen::Present => teach::presentation(bench),

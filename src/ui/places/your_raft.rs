@@ -1,18 +1,21 @@
 //! The first screen of *Your Raft*: where to drop a log, an example, and how to get a log.
 
+use flotilla_app::Msg;
 use flotilla_app::by_address::ByAddress;
+use flotilla_app::host::UserFile;
 use flotilla_app::learn::Cover;
 use flotilla_app::route::Route;
 use flotilla_text::i18n::{catalogue, labelled};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::ui::browser::files::choose_files;
+use crate::ui::browser::AppHandle;
+use crate::ui::browser::files::{choose_files, pasted_text};
 use crate::ui::views::stage::{StillPicture, StillSubject, use_cover};
 use crate::ui::widgets::button::{button, link};
 use crate::ui::widgets::choice::choice;
 use crate::ui::widgets::fetch;
-use crate::ui::widgets::hooks::CLUSTER;
+use crate::ui::widgets::hooks::{CLUSTER, use_document_event};
 use crate::ui::widgets::manual::{self, ManualTopic};
 use crate::ui::widgets::text::use_lang;
 use crate::ui::workbench::recorded::RecordedTexts;
@@ -71,6 +74,7 @@ fn ExampleReport() -> Html {
 
 #[derive(Properties, PartialEq)]
 pub(super) struct LogEntranceProps {
+    pub(super) app: AppHandle,
     /// The files whose report is still there.
     pub(super) report: Option<String>,
 }
@@ -84,6 +88,10 @@ pub(super) fn LogEntrance(props: &LogEntranceProps) -> Html {
         let manual = manual.clone();
         spawn_local(async move { manual.set(fetch::text(MANUAL).await) });
     });
+    let paste = use_callback(props.app.clone(), |event: Event, app| {
+        open_pasted(&event, app)
+    });
+    use_document_event("paste", paste);
 
     let code = match &*manual {
         Ok(text) => code_block(text, LANGUAGES[*language].0),
@@ -133,6 +141,17 @@ pub(super) fn LogEntrance(props: &LogEntranceProps) -> Html {
                 { manual::link(ManualTopic::OwnRaft, texts.lang()) }
             </section>
         </main>
+    }
+}
+
+/// A dialog above the screen keeps what is pasted into its fields.
+fn open_pasted(event: &Event, app: &AppHandle) {
+    if app.state().sheet().is_none()
+        && let Some(text) = pasted_text(event)
+        && !text.trim().is_empty()
+    {
+        let file = UserFile::of_bytes("pasted.log".to_owned(), text.into());
+        app.send(Msg::OpenFiles(vec![file]));
     }
 }
 

@@ -145,7 +145,7 @@ pub(super) struct Tester {
     has_marks: bool,
     /// `true` if a runner has reported its success after the last event.
     ends_in_success: bool,
-    /// `true` if pytest has stopped early. Its tally leaves out the test that was running.
+    /// `true` if pytest or unittest has stopped early. No tally counts the test that was running.
     is_interrupted: bool,
     /// `true` between unittest's count of its tests and its verdict.
     awaits_verdict: bool,

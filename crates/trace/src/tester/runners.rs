@@ -375,6 +375,10 @@ impl Tester {
             if let Some(section) = self.sections.last_mut() {
                 section.is_repeat = self.tests[self.subject].has_events;
             }
+        } else if line == "KeyboardInterrupt" {
+            // The program ends without a verdict, so a later "OK" is that of another program.
+            self.is_interrupted = true;
+            self.begin_unnamed(false);
         } else if line.starts_with("Ran ") && line.contains(" test") {
             self.awaits_verdict = true;
         } else if std::mem::take(&mut self.awaits_verdict) && line == "OK" {

@@ -83,7 +83,7 @@ catalogue! {
         entrance: "Check your own Raft";
         promise:
             "Open the log that your program prints, or drop it on the page. Flotilla shows the line where a safety property is violated, and the line that caused it. The file stays on your computer.";
-        drop_log: "Drop your log here";
+        drop_log: "Drop or paste your log here";
         open: "Choose a log…";
         back_to_report(files: &str): "Back to the report on {files}";
         get_log: "Any other Raft: print a log";

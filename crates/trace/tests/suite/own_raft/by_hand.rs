@@ -124,6 +124,7 @@ fn run_has_passed_only_if_its_runner_says_so() {
         "@@Ran 2 tests in 1.0s\n\nOK",
         "@@=== 2 passed, 1 warning in 1.0s ===",
         "@OK (1 test)",
+        "KeyboardInterrupt\n@Ran 1 test in 1.0s\nOK",
         "t.py::test_a @PASSED\nt.py::test_b @!!! KeyboardInterrupt !!!\n1 passed in 1.0s",
         "t.py @.@s\n1 passed, 1 skipped in 1.0s",
     ];
@@ -132,6 +133,7 @@ fn run_has_passed_only_if_its_runner_says_so() {
         "=== RUN   TestA\n@--- FAIL: TestA (1.00s)",
         "=== RUN   TestA\n@--- SKIP: TestA (1.00s)\nPASS",
         "@OK",
+        "@KeyboardInterrupt\n@Ran 1 test in 1.0s\nOK",
         "t.py .@!!! KeyboardInterrupt !!!\n1 passed in 1.0s",
         "t.py::test_a PASSED\nt.py::test_b @1 passed in 1.0s",
         "t.py::test_a @XFAIL\n1 passed, 1 xfailed in 1.0s",

@@ -18,18 +18,17 @@ use flotilla_course::draft::{HomeworkOrigin, MatchingHomework};
 use flotilla_course::grading::{FileRemark, doubt_about_dates, has_work};
 use flotilla_simulator::scenario::RecountNote;
 use flotilla_text::i18n::list;
-use js_sys::Reflect;
 pub(in crate::ui::places) use notes::notes_beside_run;
 use table::GradeTable;
 pub(crate) use table::row_id;
 pub(crate) use texts::GradingTexts;
 pub(crate) use verdict::{BACK, verdict_note};
 use wasm_bindgen::JsCast;
-use web_sys::{DataTransfer, HtmlElement, HtmlInputElement, HtmlTextAreaElement};
+use web_sys::{HtmlElement, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use crate::ui::browser::AppHandle;
-use crate::ui::browser::files::{choose_files, open_chosen};
+use crate::ui::browser::files::{choose_files, open_chosen, pasted_text};
 use crate::ui::texts::RunTexts;
 use crate::ui::widgets::button::{button, named_button};
 use crate::ui::widgets::hooks::{CLUSTER, focus};
@@ -92,11 +91,6 @@ pub(in crate::ui::places) fn screen(app: &AppHandle) -> Html {
             if let Some(grades) = &grading.grades { { remarks(grades, texts) }{ markbook::footer(app) } }
         </main>
     }
-}
-
-fn pasted_text(event: &Event) -> Option<String> {
-    let data = Reflect::get(event, &"clipboardData".into()).ok()?;
-    data.dyn_ref::<DataTransfer>()?.get_data("text").ok()
 }
 
 impl GradingView<'_> {
