@@ -161,7 +161,11 @@ walk("a saved diagram holds the whole run, or says which part", async (page) => 
     await (view === words.history ? openTab(page, view) : tab(page, view).click());
     const inSight = written((await save(page, part, { ...SVG, extent: 1 }))[0]);
     assert(inSight.includes(11) && !inSight.includes(0), `${part}: ${inSight}`);
+    // In true time, the words would have no room.
+    const trueTime = page.getByRole("checkbox", { name: "True time" });
+    await trueTime.check();
     const [whole] = await save(page, part, { ...SVG, extent: 0 });
+    await trueTime.uncheck();
     assert.deepEqual(written(whole).sort((one, other) => one - other), [...Array(12).keys()], part);
   }
 

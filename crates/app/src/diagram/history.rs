@@ -14,7 +14,7 @@ use flotilla_timeline::Timeline;
 
 use super::axis::{AxisKey, EventAxis, Room, Track};
 use super::banners::{Banner, steps_within};
-use super::lettering::{Emphasis, Lettering};
+use super::lettering::{Emphasis, Lettering, shortened};
 use super::order::{EvidenceArrow, HistoryEvidence, RANKS, call_key, reply_key, unseen_commit};
 use super::rows::bar_rows;
 use crate::session::view::RequestFlaw;
@@ -152,7 +152,7 @@ impl HistoryLayout {
                 number: record.number,
                 row: 0,
                 x: 0.0..f64::MAX,
-                command: command_with_result(record, lang),
+                command: shortened(&command_with_result(record, lang)),
                 outcome,
                 point: None,
             });

@@ -2,7 +2,7 @@
 
 use flotilla_text::i18n::is_wide;
 
-/// A longer command is cut in *Messages*.
+/// A longer command is cut.
 const COMMAND_LETTERS: usize = 40;
 
 /// Decides the colour of a label. Where two labels collide in true time, the later variant wins.

@@ -10,11 +10,11 @@ use flotilla_simulator::explain::facts::EntryStanding;
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::kv::{Operation, Response};
 use flotilla_simulator::sim::{OperationFailure, OperationRecord, Outcome, World};
-use flotilla_text::i18n::Lang;
+use flotilla_text::i18n::{Lang, say};
 
 use super::axis::AxisKey;
-use super::history::{OutcomeTexts, PADDING};
-use super::lettering::Lettering;
+use super::history::{OutcomeTexts, PADDING, command_with_result};
+use super::lettering::{Lettering, shortened};
 
 /// A longer history gets no order.
 const OPERATIONS_MAX: usize = 30;
@@ -96,6 +96,28 @@ impl HistoryEvidence {
             Self::Disproved(disproof) => disproof.precedences(),
             Self::None | Self::Order(_) | Self::MissedWrite { .. } | Self::Misfit(_) => &[],
         }
+    }
+
+    /// The sentences under the verdict: the steps that order two values, or the writes from which framed reads have their values.
+    pub fn explanations(&self, world: &World, lang: Lang) -> Vec<String> {
+        let mut sentences = Vec::from_iter(self.precedences().iter().map(|step| step.say(lang)));
+        if let Self::Disproved(disproof) = self
+            && let Disproof::Conflict(records) = &**disproof
+        {
+            for read in records {
+                let source = only_source(read, world).filter(|write| !self.blames(write.number));
+                sentences.extend(source.map(|write| {
+                    say!(
+                        lang,
+                        /// Each placeholder is an operation, such as "read x → 2" or "write x=2".
+                        "“{read}” has its value from “{write}”.",
+                        read = shortened(&command_with_result(read, lang)),
+                        write = shortened(&command_with_result(write, lang))
+                    )
+                }));
+            }
+        }
+        sentences
     }
 
     pub fn arrows(&self, lang: Lang) -> Vec<EvidenceArrow> {
@@ -304,6 +326,26 @@ fn search<'a>(
         }
     }
     None
+}
+
+/// The write of the value that a read has found; `None` unless exactly one can have written it.
+fn only_source<'w>(read: &OperationRecord, world: &'w World) -> Option<&'w OperationRecord> {
+    let Outcome::Ok(Response::Value(Some(found))) = &read.outcome else {
+        return None;
+    };
+    let key = read.operation.key();
+    let mut start = world.starting_writes();
+    if start.any(|write| write.key == *key && write.value == *found) {
+        return None;
+    }
+
+    let records = world.operations().iter();
+    let earlier = records.take_while(|record| Some(record.asked) <= read.ended);
+    let mut writes = earlier.filter(|record| {
+        let writes_it = matches!(&record.operation, Operation::Put { value, .. } | Operation::Cas { value, .. } if value == found);
+        writes_it && record.operation.key() == key && !matches!(record.outcome, Outcome::Failed(_))
+    });
+    writes.next().filter(|_| writes.next().is_none())
 }
 
 /// For a stale read, the write that began last among those that were saved before it.

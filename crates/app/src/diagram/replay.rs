@@ -22,6 +22,8 @@ const SPARE: f64 = 300.0;
 const BEHIND_MAX: f64 = 3_000.0;
 /// After a jump, a replay goes back until it has so many marks, because that usually fills a window at the first attempt.
 const MARKS_WANTED: usize = 6;
+/// A saved picture blocks the page, so its replay has only about so many ticks.
+const PICTURE_TICKS_MAX: usize = 20_000;
 
 struct SpacedSequence {
     sequence: Sequence,
@@ -169,7 +171,8 @@ impl WindowReplay {
         self.next.is_some()
     }
 
-    /// Replays the run up to `until` for a saved picture. The axis begins at the start of the run, or has more than `rows` rows.
+    /// Replays the run up to `until` for a saved picture. The axis begins at the start of the run, unless it has more than
+    /// `rows` rows, or an earlier beginning takes too much work.
     pub fn in_rows(
         &self,
         branch: &Branch,
@@ -180,19 +183,29 @@ impl WindowReplay {
         let mut begin = until;
         let mut steps_back = 1;
         loop {
+            let reached = begin;
             for _ in 0..steps_back {
                 begin = SpaceTime::before_news(branch, begin);
             }
-            let events = SpaceTime::from(branch, begin).skipping_routine();
-            let mut sequence = Sequence::new(events, &self.names, self.lang);
-            sequence.work(branch, until, usize::MAX);
+            let mut sequence = self.sequence_from(begin, branch);
+            let is_too_long = !sequence.work(branch, until, PICTURE_TICKS_MAX);
+            if is_too_long {
+                begin = affordable_begin(branch, begin, until).min(reached);
+                sequence = self.sequence_from(begin, branch);
+                sequence.work(branch, until, usize::MAX);
+            }
 
             let axis = lay_out_in_rows(&sequence, branch, Some(row_width));
-            if begin == Time::ZERO || axis.width() > rows as f64 * row_width {
+            if is_too_long || begin == Time::ZERO || axis.width() > rows as f64 * row_width {
                 return (sequence, axis);
             }
             steps_back *= 2;
         }
+    }
+
+    fn sequence_from(&self, begin: Time, branch: &Branch) -> Sequence {
+        let events = SpaceTime::from(branch, begin).skipping_routine();
+        Sequence::new(events, &self.names, self.lang)
     }
 
     /// Begins a new replay if the anchor has jumped away from the present one.
@@ -210,15 +223,22 @@ impl WindowReplay {
     }
 
     fn begin_at(&mut self, from: Time, aim: Time, branch: &Branch) {
-        let events = SpaceTime::from(branch, from).skipping_routine();
         let next = SpacedSequence {
-            sequence: Sequence::new(events, &self.names, self.lang),
+            sequence: self.sequence_from(from, branch),
             axis: Rc::new(EventAxis::starting_at(from)),
             reached: None,
             placed: None,
         };
         self.next = Some((next, aim));
     }
+}
+
+/// Halves the stretch from `begin` to `until` while it has too many ticks for a picture.
+fn affordable_begin(branch: &Branch, mut begin: Time, until: Time) -> Time {
+    while begin < until && SpaceTime::at_least(branch, begin, until) > PICTURE_TICKS_MAX as u64 {
+        begin = Time(until.0 - until.since(begin).0 / 2);
+    }
+    begin
 }
 
 fn first_begin(branch: &Branch, at: Time) -> Time {

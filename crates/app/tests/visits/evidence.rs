@@ -56,6 +56,40 @@ fn one_of_two_witnesses_is_framed_and_no_framed_reply_is_green() {
 }
 
 #[test]
+fn write_behind_a_framed_read_is_named() {
+    let timeline = played(
+        r#"title = "T"
+        until = "700ms"
+        raft = { reads = "local" }
+        network = { latency = "2ms" }
+        client = [{ name = "slow", latency = { S1 = "100ms", S5 = "100ms" } }, { name = "b", latency = { S1 = "20ms" } }]
+        step = [
+          { at = "10ms", timeout = "S1" },
+          { at = "11ms", manual_timeouts = true },
+          { at = "60ms", put = { key = "x", value = "4", client = "b", node = "S1" } },
+          { at = "150ms", cas = { key = "x", expect = "4", value = "2", client = "slow", node = "S1" } },
+          { at = "305ms", isolate = "S5" },
+          { at = "306ms", put = { key = "x", value = "0", client = "b", node = "S1" } },
+          { at = "400ms", get = { key = "x", client = "slow", node = "S5" } },
+        ]"#,
+    );
+    let run = timeline.run();
+    assert_eq!(
+        HistoryEvidence::of(run).explanations(run.world(), Lang::English),
+        ["“read x → 2” has its value from “write x=2 if it is 4”."]
+    );
+}
+
+#[test]
+fn long_value_is_cut() {
+    let value = "v".repeat(300);
+    let (_, layout) = laid_out(&format!(
+        "title = 'T'\nstep = [{{ at = '1s', put = {{ key = 'x', value = '{value}' }} }}]"
+    ));
+    assert!(layout.axis.width() < 600.0, "{}", layout.axis.width());
+}
+
+#[test]
 fn framed_operations_get_the_first_rows() {
     let (evidence, layout) = laid_out(OPPOSITE_ORDERS);
     assert_eq!(

@@ -61,3 +61,25 @@ fn picture_ends_at_the_playhead_in_a_quiet_stretch() {
     let (_, axis) = WindowReplay::default().in_rows(timeline.branch(), at_millis(20_000), ROW, 10);
     assert_eq!(axis.time(f64::MAX), at_millis(20_000));
 }
+
+#[test]
+fn long_search_of_many_clients_is_replayed_only_at_its_end() {
+    let timeline = played(
+        r#"title = "T"
+        until = "200s"
+        step = [
+          { crash = "all" },
+          { at = "1ms", every = "1ms", times = 40, request = { put = "x", value = "1", beside = "S1" } },
+        ]"#,
+    );
+    let branch = timeline.branch();
+    let (sequence, _) = WindowReplay::default().in_rows(branch, at_millis(200_000), ROW, 10);
+    let is_long = branch.end().tick > 30_000;
+    assert_eq!(
+        sequence.events.begin() > Time::ZERO,
+        is_long,
+        "{}",
+        branch.end().tick
+    );
+    assert!(is_long, "{}", branch.end().tick);
+}

@@ -10,7 +10,6 @@ use flotilla_simulator::explain::why::Rounded;
 use flotilla_timeline::Timeline;
 
 use super::{Chart, DURATIONS, LABEL_FONT, NAMES, Viewport};
-use crate::ui::widgets::axis::Window;
 use crate::ui::widgets::pen::{Anchor, Pen};
 use crate::ui::widgets::picture::{DiagramExtent, LastRows};
 use crate::ui::widgets::point::Point;
@@ -59,8 +58,9 @@ pub(super) fn draw(
         return None;
     }
 
+    // Whatever the screen shows, time is folded: only then does each event have room for its words.
     view.size.0 = NAMES + ROW_WIDTH;
-    view.spaced = view.spaced.as_ref().map(|_| AxisWindow {
+    view.spaced = Some(AxisWindow {
         width: ROW_WIDTH,
         wanted: Some(view.playhead_key()),
         ..AxisWindow::default()
@@ -69,11 +69,7 @@ pub(super) fn draw(
     view.size.1 = chart.height_in_score(&view, timeline);
 
     let score = DiagramScore { view, pen };
-    let from = if score.view.spaced.is_some() {
-        chart.draw_score(&score, timeline)
-    } else {
-        score.in_true_time(chart, timeline)
-    };
+    let from = chart.draw_score(&score, timeline);
     (from > Time::ZERO).then(|| LastRows {
         rows_max: score.rows_max(),
         from,
@@ -150,24 +146,6 @@ impl DiagramScore<'_> {
         }
     }
 
-    /// A row holds as much time as the screen.
-    fn in_true_time(&self, chart: &mut dyn Chart, timeline: &Timeline) -> Time {
-        let span = self.view.window.span;
-        let count = (self.view.now / span).ceil().max(1.0) as u64;
-        let first = count.saturating_sub(self.rows_max() as u64);
-
-        for (index, row) in (first..count).enumerate() {
-            let mut view = self.view.clone();
-            view.window = Window {
-                from: row as f64 * span,
-                span,
-            };
-            while chart.lay_out(&mut view, timeline) {}
-            self.draw_row(index, &view, &|view| chart.draw(view, timeline, self.pen));
-        }
-        Time((first as f64 * span) as u64)
-    }
-
     fn window_on(&self, axis: &Rc<EventAxis>, part: &Range<f64>) -> Viewport {
         let width = part.end - part.start;
         Viewport {
@@ -185,17 +163,15 @@ impl DiagramScore<'_> {
     fn draw_row(&self, index: usize, row: &Viewport, draw: &dyn Fn(&Viewport)) {
         let pen = self.pen;
         let top = Point::new(0.0, index as f64 * (HEADING + row.size.1));
-        if row.spaced.is_some() {
-            let [from, until] = [row.left(), row.size.0].map(|x| row.time(x).rounded_in(row.lang));
-            let at = top.moved(0.0, HEADING - 10.0);
-            pen.write_at(
-                Anchor::Start,
-                &format!("{from} – {until}"),
-                at,
-                LABEL_FONT,
-                &pen.theme.muted,
-            );
-        }
+        let [from, until] = [row.left(), row.size.0].map(|x| row.time(x).rounded_in(row.lang));
+        let at = top.moved(0.0, HEADING - 10.0);
+        pen.write_at(
+            Anchor::Start,
+            &format!("{from} – {until}"),
+            at,
+            LABEL_FONT,
+            &pen.theme.muted,
+        );
         pen.transformed(top.moved(0.0, HEADING), 0.0, &|| draw(row));
     }
 }

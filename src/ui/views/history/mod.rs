@@ -120,7 +120,7 @@ impl HistoryControls {
             <div class={classes!("history-verdict", misfit(run).map(|_| "broken-history"), holds.then_some("good"))}>
                 <p role="status">
                     <span data-term="linearizable">{ verdict }</span>{ " " }{ stale.clone() }
-                    for step in self.evidence.precedences() { <span class="precedence">{ step.say(texts.lang()) }</span> }
+                    for sentence in self.evidence.explanations(run.world(), texts.lang()) { <span class="precedence">{ sentence }</span> }
                 </p>
                 if stale.is_some() {
                     <span class="stale-steps row" role="group" aria-label={texts.stale_reads()}>

@@ -268,9 +268,10 @@ impl Chart for Diagram {
             .map(|row| f64::from(row) * ROW_WIDTH)
             .take_while(|&start| start < axis.width());
         let rows = Vec::from_iter(starts.map(|start| start..start + ROW_WIDTH));
-        score.on_axis(&Rc::new(axis), &rows, &|row| {
+        let from = score.on_axis(&Rc::new(axis), &rows, &|row| {
             self.paint(Some(&sequence), row, timeline, score.pen)
-        })
+        });
+        from.max(sequence.events.begin())
     }
 
     fn gap(&self, view: &Viewport, timeline: &Timeline) -> Option<&'static str> {
@@ -304,6 +305,9 @@ impl Chart for Diagram {
                     LineEnd::UnderWay => texts.under_way(line.sent),
                 };
                 paragraph([text, times], view.lang)
+            }
+            None if view.spaced.is_some() && self.replay.sequence().is_none() => {
+                texts.preparing().to_owned()
             }
             None if self.store.is_dense(view) => texts.dense().to_owned(),
             None if let Some(gap) = self.gap(view, timeline) => gap.to_owned(),

@@ -15,6 +15,7 @@ catalogue! {
         hint: "Click or tap an event. Drag to move.";
         no_append_entries: "So far, the recording has no AppendEntries that Flotilla can read, so none is drawn.";
         nothing: "Nothing has happened yet. Press Play, and messages appear as lines between the lanes.";
+        preparing: "The diagram is being prepared…";
         dense:
             "There are too many messages to draw each one. Darker areas have more messages, and red marks losses. Zoom in to see them.";
         /// `event` holds whole sentences.
