@@ -49,12 +49,14 @@ jobs:
           - { os: ubuntu-latest, system: linux-x86_64, container: "buildpack-deps:jammy" }
           - { os: ubuntu-24.04-arm, system: linux-arm64, container: "buildpack-deps:jammy" }
           - { os: macos-latest, system: macos-arm64 }
-          - { os: macos-15-intel, system: macos-x86_64 }
+          - { os: macos-latest, system: macos-x86_64, target: x86_64-apple-darwin }
           - { os: windows-latest, system: windows-x86_64 }
     runs-on: ${{ matrix.os }}
     container: ${{ matrix.container }}
     env:
       NAME: flotilla-${{ github.ref_name }}-${{ matrix.system }}
+      # Empty unless the program is for another processor than the runner's.
+      OTHER_TARGET: ${{ matrix.target }}
       CARGO_PROFILE_RELEASE_STRIP: debuginfo
       # A clean Windows lacks the runtime of Visual C++.
       CARGO_TARGET_X86_64_PC_WINDOWS_MSVC_RUSTFLAGS: -Ctarget-feature=+crt-static
@@ -66,7 +68,9 @@ jobs:
           curl --fail --silent --show-error https://sh.rustup.rs | sh -s -- -y --default-toolchain none
           echo "$HOME/.cargo/bin" >> "$GITHUB_PATH"
       - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --profile minimal
-      - run: cargo build --release --locked --package flotilla --features unstable-languages
+      - if: matrix.target
+        run: rustup target add "$OTHER_TARGET"
+      - run: cargo build --release --locked --package flotilla --features unstable-languages ${OTHER_TARGET:+--target "$OTHER_TARGET"}
       - name: Pack the program
         run: |
           mkdir "$NAME" archive
@@ -76,10 +80,10 @@ jobs:
             cp target/release/flotilla.exe "$NAME"
             7z a "archive/$NAME.zip" "$NAME"
           else
-            cp target/release/flotilla "$NAME"
+            cp "target/$OTHER_TARGET/release/flotilla" "$NAME"
             tar czf "archive/$NAME.tar.gz" "$NAME"
           fi
-          "$NAME/flotilla" --version
+          [ -n "$OTHER_TARGET" ] || "$NAME/flotilla" --version
       - uses: actions/upload-artifact@v6
         with:
           name: ${{ matrix.system }}

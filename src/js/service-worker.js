@@ -126,6 +126,18 @@ async function storedPage(request) {
   return (await storedIn(PAGES)) ?? withoutRedirect(await storedIn(cacheOf((await offlineCopy()).version)));
 }
 
+/** A browser shows nothing of a page until it has these files, so the page could not offer the stored version itself. */
+async function withBlockingFiles(answer) {
+  const names = (await answer.clone().text()).matchAll(/"([./]*(?:start-\w+\.js|flotilla-\w+\.css))"/g);
+  const loads = Array.from(names, async ([, name]) => {
+    const response = await file(new Request(new URL(name, answer.url)));
+    if (!response.ok) throw new Error(`${name} has not arrived`);
+    await response.blob();
+  });
+  await Promise.all(loads);
+  return answer;
+}
+
 /** Prefers the page from the network, if it comes in time, so that updates appear. `?stored` asks for the copy. */
 async function page(request) {
   // The site must work with a network even if the browser's storage is damaged.
@@ -134,7 +146,7 @@ async function page(request) {
   if (new URL(request.url).searchParams.has("stored")) return stored;
   // The browser may have an old one, because the host allowed it.
   const newest = new Request(request, { cache: "no-cache" });
-  const fresh = fetch(newest).then((answer) => (answer.status < 500 ? answer : stored), () => stored);
+  const fresh = fetch(newest).then((answer) => (answer.status < 500 ? withBlockingFiles(answer) : stored)).catch(() => stored);
   const late = new Promise((resolve) => setTimeout(resolve, PATIENCE_MS, stored));
   return Promise.race([fresh, late]);
 }

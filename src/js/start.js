@@ -1,8 +1,8 @@
 // Starts the program, in index.html and in the chapter. The page forbids inline scripts, so this is a file.
 // Old browsers must be able to parse it, or they could not say that they are too old: use neither `?.` nor `??`.
 
-/** The first versions with popovers, the newest feature that the page needs. Every menu is a popover. */
-const BROWSERS = "Chrome 114, Edge 114, Firefox 125, Safari 17";
+/** The first versions with popovers, which every menu is, and with a text alternative in `content`, which many signs have. */
+const BROWSERS = "Chrome 114, Edge 114, Firefox 128, Safari 17.4";
 
 /** After this time without the program, the page offers a stored version. */
 const PATIENCE_MS = 4000;

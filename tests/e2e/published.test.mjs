@@ -324,6 +324,12 @@ for (const [fault, body] of [["is missing", undefined], ["hangs", HANGS]]) {
     await next.getByRole("link", { name: "Open the version that this browser has stored" }).click();
     await next.getByText(WORKS_OFFLINE).waitFor();
     assert.equal(next.url(), `${site.url}#teach`);
+
+    // Without its start script, a page can offer nothing, so the stored one opens by itself.
+    alter(site, "", (text) => text.replace(/start-\w+\.js/, "start-two.js"));
+    alter(site, "start-two.js", () => body);
+    await next.reload({ waitUntil: "commit" });
+    await next.getByText(WORKS_OFFLINE).waitFor();
     await context.close();
     site.close();
   });
@@ -431,7 +437,7 @@ test("an old browser is told which versions work", OPTIONS, async () => {
     const context = await browser.newContext({ locale });
     await context.addInitScript(() => delete HTMLElement.prototype.popover);
     const page = await open(context, site.url);
-    await page.getByRole("status").filter({ hasText: message }).getByText("Firefox 125").waitFor();
+    await page.getByRole("status").filter({ hasText: message }).getByText("Firefox 128").waitFor();
     await context.close();
   }
   site.close();
