@@ -7,7 +7,7 @@ use std::fmt::Write;
 use std::path::Path;
 use std::{env, fs};
 
-use flotilla_chapter::ListedSection;
+use flotilla_chapter::{Block, ListedSection};
 use flotilla_locales::key;
 use serde::Deserialize;
 
@@ -190,7 +190,7 @@ fn lesson(id: &str, file_name: &str, about: &str) -> Result<String, Box<dyn Erro
     ))
 }
 
-fn listed_chapter(chapter: &flotilla_chapter::Chapter<'_>) -> Result<String, String> {
+fn listed_chapter(chapter: &flotilla_chapter::Chapter<'_>) -> Result<String, Box<dyn Error>> {
     let flotilla_chapter::Chapter { name, title, .. } = chapter;
     let about = |key| {
         chapter
@@ -212,12 +212,35 @@ fn listed_chapter(chapter: &flotilla_chapter::Chapter<'_>) -> Result<String, Str
         );
     }
     Ok(format!(
-        "CourseChapter {{ name: {name:?}, title: text!({title:?}), summary: text!({:?}), minutes: {}, lecture_minutes: {}, cover: {:?}, sections: &[{sections}] }},\n",
+        "CourseChapter {{ name: {name:?}, title: text!({title:?}), summary: text!({:?}), minutes: {}, slides: {}, cover: {:?}, sections: &[{sections}] }},\n",
         about("summary")?,
         about("minutes")?,
-        about("lecture-minutes")?,
+        slide_count(chapter)?,
         about("cover")?
     ))
+}
+
+fn slide_count(chapter: &flotilla_chapter::Chapter<'_>) -> Result<usize, Box<dyn Error>> {
+    let captions = |id: &str| -> Result<usize, Box<dyn Error>> {
+        let text = read(&format!("figures/{id}.toml"))?;
+        let file: LessonFile =
+            toml::from_str(&text).map_err(|error| format!("figure {id}: {error}"))?;
+        Ok(file.lesson.card.len())
+    };
+
+    let mut count = 0;
+    for block in &chapter.blocks {
+        count += match block {
+            Block::Slide(_) => 1,
+            // A question and its answer.
+            Block::Ask(id) if chapter.question(id).is_some() => 2,
+            Block::Ask(id) => captions(id)?,
+            Block::Figure(diagram) if diagram.caption.is_some() => 1,
+            Block::Figure(figure) => captions(figure.id)?,
+            _ => 0,
+        };
+    }
+    Ok(count)
 }
 
 /// Each Markdown file of the course is a chapter.

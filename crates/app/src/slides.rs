@@ -25,11 +25,16 @@ use crate::route::Route;
 use crate::screen::Screen;
 use crate::session::Session;
 use crate::session::act::Act;
+use crate::slide_choice::HOUR_SKIPS;
 pub use crate::slide_choice::{HOUR_TITLE, LecturePart, SlideChoice};
 use crate::stepper::{CaptionMove, CaptionPhase, Stepper};
 
 /// An estimate of the time that a lecturer speaks between two presses.
 const MINUTES_PER_SLIDE: f64 = 0.63;
+
+pub fn lecture_minutes(slides: usize) -> usize {
+    (slides as f64 * MINUTES_PER_SLIDE).round() as usize
+}
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum SlideMsg {
@@ -196,6 +201,10 @@ impl SlideShow {
         let known = Slide::parts_of(&self.available);
         let mut parts = choice.parts(&known);
         self.choose(&parts);
+        if self.choice == Some(SlideChoice::Hour) {
+            self.slides
+                .retain(|slide| !HOUR_SKIPS.contains(&slide.name.as_str()));
+        }
         if self.slides.is_empty() {
             cx.show(Screen::SlideChooser);
         }
@@ -248,7 +257,7 @@ impl SlideShow {
     }
 
     pub fn minutes(&self) -> usize {
-        (self.slides.len() as f64 * MINUTES_PER_SLIDE).round() as usize
+        lecture_minutes(self.slides.len())
     }
 
     pub fn shown(&self) -> Option<&Slide> {

@@ -116,7 +116,7 @@ impl<'a> Chapter<'a> {
         Ok(Self {
             name,
             title: title.strip_prefix("# ").ok_or_else(|| wrong(title))?,
-            about: Annotations::parse(about, &["summary", "minutes", "lecture-minutes", "cover"])
+            about: Annotations::parse(about, &["summary", "minutes", "cover"])
                 .ok_or_else(|| wrong(title))?,
             introduction,
             blocks: blocks

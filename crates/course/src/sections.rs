@@ -10,8 +10,8 @@ pub struct CourseChapter {
     pub title: Text,
     pub summary: Text,
     pub minutes: u32,
-    /// An estimate for its slides.
-    pub lecture_minutes: u32,
+    /// The length of its lecture, which *Teach* tells before it has fetched the chapter.
+    pub slides: usize,
     /// The name of the figure's moment that *Learn* shows for it.
     pub cover: &'static str,
     pub sections: &'static [ChapterSection],

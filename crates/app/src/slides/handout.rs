@@ -8,6 +8,10 @@ use flotilla_text::i18n::Lang;
 
 use super::Slide;
 
+/// These runs show what Raft allows, which no rule says: an old leader goes on but cannot commit, and an entry on a
+/// majority is overwritten.
+const PRINTED_WITHOUT_FAILURE: [&str; 2] = ["two-leaders", "overwritten"];
+
 #[derive(Default)]
 pub struct Handout<'s> {
     pub rows: Vec<HandoutRow<'s>>,
@@ -40,6 +44,9 @@ impl<'s> Handout<'s> {
         for part in slides.chunk_by(|one, next| one.part == next.part) {
             // A slide with a rule stands between the sides of its run, and takes the place of the second one.
             if part.iter().all(|slide| shows_rafts_side(slide)) {
+                handout
+                    .rows
+                    .extend(part.last().and_then(|last| allowed_end(last)));
                 continue;
             }
 
@@ -88,6 +95,22 @@ impl<'s> Handout<'s> {
 
         is_lettered(captions[place.index].text.get(Lang::English)).then_some(RowKind::Plain)
     }
+}
+
+fn allowed_end(slide: &Slide) -> Option<HandoutRow<'_>> {
+    let (file, _) = slide.caption.as_ref()?;
+    let has_switch = file.runs.sides().len() > 1;
+    PRINTED_WITHOUT_FAILURE
+        .contains(&file.id())
+        .then(|| HandoutRow {
+            kind: if has_switch {
+                RowKind::Remedy
+            } else {
+                RowKind::Plain
+            },
+            lead_up: Vec::new(),
+            slide,
+        })
 }
 
 fn asks(slide: &Slide) -> bool {

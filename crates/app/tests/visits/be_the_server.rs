@@ -9,7 +9,7 @@ use flotilla_app::chapter::FigureHarm;
 use flotilla_app::learn::{CardMsg, Choice, LearnMsg, PathPart};
 use flotilla_course::{CHAPTERS, QUESTION_SETS, ServerQuestion};
 use flotilla_decision::{ComparedValue, Decision, Dilemma, QuizAnswer};
-use flotilla_raft::{AppendResult, Body, LogIndex, Term};
+use flotilla_raft::{AppendResult, Body, LogIndex, Payload, Term};
 use flotilla_simulator::scenario::lesson::RuleSwitch;
 use flotilla_simulator::scenario::{FigureScript, StartFlaw};
 use flotilla_text::i18n::Lang;
@@ -90,6 +90,9 @@ fn yes_or_no_shortcuts(decision: &Decision) -> Vec<(&'static str, bool)> {
     let server = &decision.before;
     let log = server.log();
     let message = decision.message().unwrap();
+    let has_commands = log
+        .iter_from(log.first_index())
+        .any(|(_, entry)| matches!(entry.payload, Payload::Command(_)));
     let mut shortcuts = vec![
         ("always yes", true),
         ("a higher term wins", message.term > server.current_term()),
@@ -113,6 +116,7 @@ fn yes_or_no_shortcuts(decision: &Decision) -> Vec<(&'static str, bool)> {
             last_log_term,
             ..
         } => shortcuts.extend([
+            ("refuse if the entries show commands", !has_commands),
             ("the longer log wins", last_log_index > log.last_index()),
             ("the shorter log loses", last_log_index >= log.last_index()),
             (

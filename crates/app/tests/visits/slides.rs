@@ -12,7 +12,7 @@ use flotilla_app::session::WhyAct;
 use flotilla_app::session::act::{Act, LectureAct};
 use flotilla_app::slides::{Slide, SlideMsg, SlideShow};
 use flotilla_app::stepper::CaptionPhase;
-use flotilla_course::{CHAPTERS, FIGURES, Figure, OutlineContent, ServerQuestion};
+use flotilla_course::{CHAPTERS, CourseChapter, FIGURES, Figure, OutlineContent, ServerQuestion};
 use flotilla_simulator::scenario::lesson::RuleSwitch;
 use flotilla_timeline::share::Lecture;
 
@@ -47,7 +47,7 @@ fn page_down(tab: &mut Tab) {
 
 #[test]
 fn remote_reaches_every_text_diagram_and_caption_once() {
-    for name in CHAPTERS.iter().map(|chapter| chapter.name) {
+    for CourseChapter { name, slides, .. } in CHAPTERS {
         let text = project_file(&format!("course/{name}.md"));
         let diagrams = text.lines().filter(|line| {
             line.starts_with("> ")
@@ -58,7 +58,7 @@ fn remote_reaches_every_text_diagram_and_caption_once() {
             + diagrams.count();
         let figures = FIGURES
             .iter()
-            .filter(|figure| figure.chapter == name)
+            .filter(|figure| figure.chapter == *name)
             .map(|figure| figure.id);
         let asked = ServerQuestion::all()
             .map(|question| question.id)
@@ -68,6 +68,7 @@ fn remote_reaches_every_text_diagram_and_caption_once() {
                 .matches("caption = ")
                 .count();
         }
+        assert_eq!(*slides, count);
 
         let mut tab = Tab::open(&Rc::default(), &format!("teach/{name}/unknown"));
         let mut seen = BTreeSet::new();
@@ -247,6 +248,22 @@ fn handout_has_its_own_address_and_leads_to_the_slides() {
 }
 
 #[test]
+fn handout_shows_what_raft_allows() {
+    let tab = Tab::open(&Rc::default(), "teach/raft-in-one-hour/handout");
+    let rows = show(&tab).handout().rows;
+    let printed = Vec::from_iter(rows.iter().map(|row| row.slide.name.as_str()));
+    for sequence in [
+        ["partition", "two-leaders/majority", "rule/4"],
+        ["overwritten/lost", "rule/7", "overwritten/overwritten"],
+    ] {
+        assert!(
+            printed.windows(3).any(|rows| rows == sequence),
+            "{printed:?}"
+        );
+    }
+}
+
+#[test]
 fn lectures_have_short_texts_and_ask_the_class() {
     for chapter in CHAPTERS {
         let tab = Tab::open(&Rc::default(), &format!("teach/{}", chapter.name));
@@ -291,6 +308,8 @@ fn hour_has_its_title_its_topics_and_an_address_for_each_slide() {
     );
     assert_eq!(names(&tab).last(), Some(&"summary"));
     for run in [
+        "question.seven-servers",
+        "roles",
         "candidate",
         "commit",
         "repaired",

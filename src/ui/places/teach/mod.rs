@@ -17,7 +17,7 @@ mod slides;
 use flotilla_app::Msg;
 use flotilla_app::learn::{Cover, LearnMsg};
 use flotilla_app::route::Route;
-use flotilla_app::slides::{HOUR_TITLE, SlideChoice};
+use flotilla_app::slides::{HOUR_TITLE, SlideChoice, lecture_minutes};
 use flotilla_course::draft::{ItemField, ReadyWorksheet};
 use flotilla_course::{CHAPTERS, FigureMoment};
 use flotilla_text::i18n::catalogue;
@@ -53,7 +53,7 @@ catalogue! {
         present_tour: "Present “Raft in five minutes”";
         present_chapter(title: &str): "Present “{title}”";
         hour_is: "The core of both lectures: elections, replication, repair, Figure 8, clients and joint consensus.";
-        lecture_is(number: usize, minutes: u32): "Lecture {number}, about {minutes} minutes. It has slides, live runs and questions for the class.";
+        lecture_is(number: usize, minutes: usize): "Lecture {number}, about {minutes} minutes. It has slides, live runs and questions for the class.";
         prepare: "Prepare a lecture";
         prepare_is: "Choose the moments at which a run pauses, and write a caption for each. A lecture joins several runs, and you step through it with a remote.";
         go_on: "Continue preparing";
@@ -124,7 +124,7 @@ pub(super) fn overview(app: &AppHandle) -> Html {
         texts.hour_is(),
     );
     let chapters = (1..).zip(CHAPTERS).map(|(number, chapter)| {
-        let about = texts.lecture_is(number, chapter.lecture_minutes);
+        let about = texts.lecture_is(number, lecture_minutes(chapter.slides));
         lecture(
             SlideChoice::Chapter(chapter.name),
             chapter.cover,

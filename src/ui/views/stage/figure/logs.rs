@@ -125,7 +125,7 @@ fn unseen_logs(pen: &Pen, unseen: NodeSet, rafts: &Rafts<'_>, lang: Lang) {
                 Anchor::Start,
                 &words,
                 at,
-                Font::Plain(13.0),
+                Font::Plain(11.0),
                 &pen.theme.muted,
             );
         }
