@@ -258,6 +258,7 @@ fn long_pause_passes_quickly_once_a_leader_is_in_reach() {
             .map(|(_, end)| end.since(world.now()).0)
     };
     while rest(&tab) < Some(1_500_000) {
+        assert!(world(&tab).now().0 < 60_000_000, "no long pause begins");
         tab.run_for(50);
     }
     tab.act(Act::Do(Verb::Heal(None)));
