@@ -76,7 +76,7 @@ fn write_behind_a_framed_read_is_named() {
     let run = timeline.run();
     assert_eq!(
         HistoryEvidence::of(run).explanations(run.world(), Lang::English),
-        ["“read x → 2” has its value from “write x=2 if it is 4”."]
+        ["“read x → 2” has its value from “x=2 if it is 4”."]
     );
 }
 
