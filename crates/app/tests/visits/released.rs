@@ -53,6 +53,13 @@ fn open(visit: &Value) -> Tab {
     if let Some(name) = visit["file"].as_str() {
         tab.drop_file(name, &project_file(&format!("tests/released/files/{name}")));
     }
+
+    // A comparison goes to its moment once it has its outcomes.
+    if tab.app.what_if().is_some() {
+        for _ in 0..50 {
+            tab.send(Msg::Tick(0.016));
+        }
+    }
     tab
 }
 
