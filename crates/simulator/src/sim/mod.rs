@@ -31,6 +31,7 @@ mod recording;
 mod replay;
 mod requests;
 mod retries;
+mod sender;
 mod server;
 mod servers;
 mod service;
@@ -74,5 +75,7 @@ pub use recording::{
 #[doc(hidden)]
 pub use requests::{REQUEST_CLIENTS, REQUESTS_MAX, RequestState};
 pub use retries::first_copy;
+#[doc(hidden)]
+pub use sender::Sender;
 pub use server::{ArmedTimer, Server};
 pub use world::{StartingWrite, World, is_starting_entry};
