@@ -63,7 +63,7 @@ walk("a difference by chance is not red, but a lost write is", async (page) => {
   await reads(red, /x=2 is saved and then lost/);
 }, LAPTOP);
 
-walk("the clients' boat has no tick for a stale read", async (page) => {
+walk("the stage's client has no tick for a stale read", async (page) => {
   await askAbout(page, "old-leader-read", 1_600_000);
   await button(page, "With ReadIndex").press("Enter");
   await announced(page, /returns the stale value 1/);

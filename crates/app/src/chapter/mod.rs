@@ -394,7 +394,7 @@ impl FigurePlay {
         let caption = self.caption();
         let run = self.file.runs.run_at(self.place.side, moment, caption.at);
         let mut look = self.look();
-        // The boat knows only the newest reply, and would put a green tick beside the harm.
+        // The stage's client knows only the newest reply, and would put a green tick beside the harm.
         if self
             .harm_of_caption()
             .is_some_and(FigureHarm::shows_replies)

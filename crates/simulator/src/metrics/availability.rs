@@ -2,7 +2,7 @@
 
 use flotilla_raft::{NodeId, NodeSet, RuleChange, Term};
 
-use crate::sim::{Probability, Server, World};
+use crate::sim::{Server, World};
 
 /// Tells if a running leader can reach a quorum of its configuration. The nodes of the quorum must run, have no higher
 /// term and working disks, and exchange messages with the leader.
@@ -42,9 +42,5 @@ fn can_store(server: &Server, term: Term) -> bool {
 }
 
 fn are_linked(world: &World, one: NodeId, other: NodeId) -> bool {
-    can_deliver(world, one, other) && can_deliver(world, other, one)
-}
-
-fn can_deliver(world: &World, from: NodeId, to: NodeId) -> bool {
-    world.carries(from, to) && world.link(from, to).loss.numerator() < Probability::ONE
+    world.delivers(one, other) && world.delivers(other, one)
 }

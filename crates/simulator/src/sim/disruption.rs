@@ -71,7 +71,7 @@ impl World {
                 for (slot, id) in on_link {
                     self.lose_flight(slot, id, LossCause::Cut);
                 }
-                self.cut_connections(from, to);
+                self.cut_connections();
             }
             (false, true) => self.emit(Happening::LinkHealed(from, to)),
             _ => {}
@@ -81,6 +81,7 @@ impl World {
     pub(super) fn change_network(&mut self, network: NetworkConfig) {
         self.network.config = network;
         self.emit(Happening::Network(network.into()));
+        self.cut_connections();
     }
 
     pub(super) fn change_link(&mut self, from: NodeId, to: NodeId, change: Option<NetworkChange>) {
@@ -92,6 +93,7 @@ impl World {
             to,
             conditions,
         });
+        self.cut_connections();
     }
 
     pub(super) fn drop_messages(&mut self, filter: MessageFilter) {

@@ -77,6 +77,20 @@ impl Leg {
         }
     }
 
+    /// `true` for a reply which says that the attempt had no effect, and that the client should ask elsewhere.
+    pub(super) const fn is_refusal(&self) -> bool {
+        matches!(
+            self.load,
+            LegLoad::Answer {
+                answer: OperationAnswer::ConnectionRefused
+                    | OperationAnswer::Refused(
+                        Refusal::NotLeader { .. } | Refusal::HandsOver { .. }
+                    ),
+                ..
+            }
+        )
+    }
+
     /// `true` for the reply to an operation that was executed.
     #[doc(hidden)]
     pub const fn has_result(&self) -> bool {
@@ -97,6 +111,8 @@ pub(super) struct LegHeader {
     pub(super) session: Option<Time>,
     /// The server has recognised a retry, and repeats its reply.
     pub(super) is_repeated: bool,
+    /// Its client has taken the attempt back from a closed connection.
+    pub(super) is_withdrawn: bool,
 }
 
 /// The legs under way.
@@ -132,6 +148,13 @@ impl Legs {
 
     pub(super) fn header(&self, id: u64) -> Option<LegHeader> {
         Some(self.legs[self.place(id)?].1)
+    }
+
+    /// Marks the attempts of an operation that have not reached their server.
+    pub(super) fn withdraw(&mut self, operation: u64) {
+        for (leg, header) in &mut self.legs {
+            header.is_withdrawn |= leg.operation == operation && leg.load == LegLoad::Request;
+        }
     }
 
     pub(super) fn contains(&self, id: u64) -> bool {

@@ -61,7 +61,7 @@ pub use host::Host;
 #[doc(hidden)]
 pub use lab_clients::{
     CONNECT_TIMEOUT, ClientAction, ClientEvent, ClientFinding, ClientLetter, LabClient,
-    RequestTrail, SearchWait, longest_pause,
+    RequestTrail, SearchStatus, SearchWait, longest_pause,
 };
 pub use legs::{Leg, LegEnd, LegLoad, OperationAnswer};
 pub use network::Flight;

@@ -135,9 +135,10 @@ impl World {
 
     /// `true` while a client expects a reply. A stuck write and a search in vain do not count, because they may last for ever.
     pub fn expects_reply(&self) -> bool {
-        let stuck = self
-            .open_requests()
-            .filter(|&number| self.is_stuck(number) || self.searches_in_vain(number));
+        let stuck = self.open_requests().filter(|&number| {
+            self.is_stuck(number) && !self.has_reply_under_way(number)
+                || self.searches_in_vain(number)
+        });
         self.tally().pending > stuck.count() as u64
     }
 

@@ -5,7 +5,8 @@ use std::sync::Arc;
 use flotilla_raft::NodeId;
 use flotilla_text::i18n::{Lang, say};
 
-use super::{ClientLetter, REQUEST_CLIENTS, World};
+use super::kv::ClientId;
+use super::{Client, ClientLetter, REQUEST_CLIENTS, World};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Sender {
@@ -80,13 +81,32 @@ impl World {
         }
 
         let record = self.operation(operation)?;
-        let name = self.client(record.client)?.name();
+        let client = self.client(record.client)?;
+        let name = client.name();
         Some(match record.direct {
-            _ if name.starts_with(REQUEST_CLIENTS) => Sender::Lesson {
+            _ if is_for_requests(client) => Sender::Lesson {
                 uses_proxy: record.direct.is_none() && record.operation.is_read(),
             },
             Some(server) => Sender::Direct(name.clone(), server),
             None => Sender::Proxy(name.clone()),
         })
     }
+
+    /// [`Sender::name`] for a client that [`Self::sender_of`] has returned.
+    pub fn sender_name(&self, id: ClientId) -> Option<String> {
+        match self.client(id)? {
+            client if is_for_requests(client) => Some(self.letter_of_session(id)?.to_string()),
+            client => Some(client.name().to_string()),
+        }
+    }
+
+    /// `true` once the run has an operation that is not [by hand](Sender::is_by_hand).
+    pub fn has_scripted_sender(&self) -> bool {
+        let mut clients = (0..).map_while(|id| self.client(ClientId(id)));
+        clients.any(|client| client.has_asked() && !is_for_requests(client))
+    }
+}
+
+fn is_for_requests(client: &Client) -> bool {
+    client.name().starts_with(REQUEST_CLIENTS)
 }

@@ -249,7 +249,7 @@ impl World {
         self.operation_step(operation, step);
         LegHeader {
             session: self.clients.session(client),
-            is_repeated: false,
+            ..LegHeader::default()
         }
     }
 
@@ -365,8 +365,8 @@ impl World {
         is_duplicate: bool,
     ) {
         let header = LegHeader {
-            session: None,
             is_repeated: is_duplicate && result.is_ok(),
+            ..LegHeader::default()
         };
         let leg = self.reply_leg(
             node,
@@ -411,6 +411,7 @@ impl World {
 
         self.ended_legs.push(leg.clone());
         match (leg.to, leg.load.clone()) {
+            (LegEnd::Node(node), _) if self.would_overtake(&leg, header, node) => {}
             (LegEnd::Node(node), _) => self.node_hears(&leg, header.session, node),
             (LegEnd::Proxy, LegLoad::Request) => self.proxy_accepts(leg.operation),
             (LegEnd::Proxy, LegLoad::Answer { answer, by }) => {

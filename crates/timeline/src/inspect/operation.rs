@@ -10,10 +10,9 @@ use super::value::{Field, FieldGroup, FieldValue, GroupName};
 
 pub(super) fn groups(world: &World, witness: &Witness, number: u64) -> Option<Vec<FieldGroup>> {
     let record = world.operation(number)?;
-    let client = world.client(record.client);
     let request = vec![
         Field::new("number", record.number),
-        Field::new("client", client.map(|client| client.name().to_string())),
+        Field::new("client", world.sender(number)?.name()),
         Field::new("clientId", record.client.0),
         Field::new("sequence", record.sequence),
         Field::new("operation", record.operation.to_string()),

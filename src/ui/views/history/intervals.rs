@@ -9,7 +9,6 @@ use flotilla_app::session::RunId;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::selection::Selection;
 use flotilla_raft::Time;
-use flotilla_simulator::explain::wording::client_label;
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::{OperationRecord, OutcomeCounts, World};
 use flotilla_text::i18n::{Lang, list};
@@ -352,8 +351,8 @@ fn describe_operation(
     evidence: &HistoryEvidence,
     texts: HistoryTexts,
 ) -> String {
-    let client = run.world().client(record.client);
-    let client = &client_label(client.map_or("?", |client| client.name()), texts.lang());
+    let sender = run.world().sender(record.number);
+    let client = &sender.map_or("?".to_owned(), |sender| sender.label(texts.lang()));
 
     let mut outcome = vec![outcome(record, run, texts.lang()).text];
     if let Some(index) = evidence

@@ -10,7 +10,7 @@ use flotilla_app::diagram::rows::client_rows;
 use flotilla_raft::Time;
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::kv::ClientId;
-use flotilla_simulator::sim::{ClientLetter, OperationRecord, REQUEST_CLIENTS, World};
+use flotilla_simulator::sim::{OperationRecord, World};
 
 use super::arrow::draw_arrow;
 use super::bar::{BarPainter, FONT, LETTER};
@@ -348,24 +348,15 @@ fn shade_linearizable_part(pen: &Pen, view: &Viewport, until: Time, bottom: f64)
     }
 }
 
-fn lane_name(client: &str) -> Option<&str> {
-    if client.starts_with(REQUEST_CLIENTS) {
-        ClientLetter::in_name(client)
-    } else {
-        Some(client)
-    }
-}
-
 /// Draws each client's name, and a line under its lane. Requests without `beside` need neither.
 fn draw_lanes(pen: &Pen, view: &Viewport, content: &HistoryContent, world: &World) {
     let theme = pen.theme;
     for (row, client) in content.rows(world).into_iter().enumerate() {
         let y = content.y(view, row);
-        if let Some(client) = client.and_then(|client| world.client(client))
-            && let Some(name) = lane_name(client.name())
+        if let Some(name) = client.and_then(|client| world.sender_name(client))
             && is_in_view(view, y)
         {
-            let name = cut(name, ((NAMES - 8.0) / LETTER) as usize);
+            let name = cut(&name, ((NAMES - 8.0) / LETTER) as usize);
             pen.write_at(Anchor::Start, &name, Point::new(0.0, y), FONT, &theme.ink);
             let below = Point::new(0.0, (y + content.pitch() / 2.0).round() - 1.0);
             pen.block(below, (view.size.0, 1.0), &theme.hairline);

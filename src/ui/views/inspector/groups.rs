@@ -2,7 +2,6 @@
 
 use flotilla_raft::NodeId;
 use flotilla_simulator::explain::why::Rounded;
-use flotilla_simulator::explain::wording::client_label;
 use flotilla_timeline::inspect::{
     Field, FieldChange, FieldGroup, FieldValue, GroupName, Milestones,
 };
@@ -53,12 +52,7 @@ impl ValueRenderer {
             (None, "askedDirectly") => self.texts().sent_to().to_owned(),
             (None, name) => name.to_owned(),
         };
-        let value = match (field.name, &field.value) {
-            ("client", FieldValue::Text(client)) => {
-                self.value(&FieldValue::Text(client_label(client, self.lang)))
-            }
-            (_, value) => self.value(value),
-        };
+        let value = self.value(&field.value);
         html! { <div class="row"><dt data-term={term_of(field.name)}>{ name }</dt><dd>{ value }</dd></div> }
     }
 

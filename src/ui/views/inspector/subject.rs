@@ -6,7 +6,7 @@ use flotilla_raft::Payload;
 use flotilla_simulator::explain::answer::Reasoning;
 use flotilla_simulator::explain::why::{Rounded, Say};
 use flotilla_simulator::explain::wording::Reason;
-use flotilla_simulator::sim::REQUEST_CLIENTS;
+use flotilla_simulator::sim::Sender;
 use flotilla_text::i18n::say;
 use flotilla_timeline::inspect::{MessageFate, RpcMessage};
 use yew::prelude::*;
@@ -55,18 +55,14 @@ impl ValueRenderer {
         let title = self.session.timeline(|timeline| {
             let world = timeline.run().world();
             let record = world.operation(number)?;
-            let client = world.client(record.client)?.name();
-            if client.starts_with(REQUEST_CLIENTS) {
-                return Some(say!(
-                    self.lang,
-                    "Your request: {what}",
-                    what = record.operation.text(self.lang)
-                ));
-            }
-            Some(format!(
-                "{client}: {}",
-                record.operation.text(self.texts().lang())
-            ))
+            let what = record.operation.text(self.lang);
+            Some(match world.sender(number)? {
+                Sender::Lesson { .. } => say!(self.lang, "Your request: {what}", what),
+                Sender::Beside(_, letter) => {
+                    say!(self.lang, "Client {letter}: {what}", letter, what)
+                }
+                Sender::Proxy(client) | Sender::Direct(client, _) => format!("{client}: {what}"),
+            })
         });
         title.unwrap_or_else(|| self.texts().operation().to_owned())
     }

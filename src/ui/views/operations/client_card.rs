@@ -4,17 +4,16 @@ use flotilla_app::session::Session;
 use flotilla_app::session::act::Act;
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::ClientView;
+use flotilla_app::settings::SettingsSubject;
 use flotilla_raft::NodeId;
 use flotilla_simulator::scenario::{ClientStep, Verb};
-use flotilla_simulator::sim::ReadFrom;
 use yew::prelude::*;
 
 use super::client_texts::ClientTexts;
 use super::requests::RequestChips;
-use super::texts::OperationsTexts;
-use crate::ui::widgets::checkbox::checkbox;
 use crate::ui::widgets::hooks::{FrameRequest, use_act, use_frames};
 use crate::ui::widgets::popover::close_around;
+use crate::ui::widgets::settings_link::SettingsLink;
 use crate::ui::widgets::text::{Lang, use_lang};
 
 #[derive(Properties, PartialEq)]
@@ -65,27 +64,18 @@ pub(crate) fn ClientCard(props: &ClientCardProps) -> Html {
             <h2>{ texts.name(client) }</h2>
             <p class="client-belief">{ texts.belief(client) }</p>
             if own.is_empty() { <p>{ texts.no_requests() }</p> } else { { chips.list(&own) } }
-            { controls(client, session, &on_act, lang) }
+            { controls(client, &on_act, lang) }
             <small>{ texts.library() }</small>
         </div>
     }
 }
 
-fn controls(client: &ClientView, session: &Session, on_act: &Callback<Act>, lang: Lang) -> Html {
+fn controls(client: &ClientView, on_act: &Callback<Act>, lang: Lang) -> Html {
     let texts = ClientTexts::new(lang);
-    let run = session.run();
     let beside = client.beside;
     let on_lose = on_act.reform(move |event: MouseEvent| {
         close_around(&event);
         Act::Do(ClientStep::lose_reply(beside))
-    });
-    let on_retries = on_act.reform(|is_on| Act::Do(Verb::AutoRetry(is_on)));
-    let on_reads = on_act.reform(|is_on| {
-        Act::Do(Verb::Reads(if is_on {
-            ReadFrom::Followers
-        } else {
-            ReadFrom::Leader
-        }))
     });
 
     html! {
@@ -93,11 +83,7 @@ fn controls(client: &ClientView, session: &Session, on_act: &Callback<Act>, lang
             <button type="button" disabled={client.loses_reply} onclick={on_lose}>
                 { if client.loses_reply { texts.will_lose_reply() } else { texts.lose_reply() } }
             </button>
-            <fieldset>
-                <legend>{ texts.for_all() }</legend>
-                { checkbox(OperationsTexts::new(lang).auto_retry(), run.has_auto_retry, &on_retries) }
-                { checkbox(texts.follower_reads(), run.read_from == ReadFrom::Followers, &on_reads) }
-            </fieldset>
+            <SettingsLink subject={SettingsSubject::Clients} label={texts.settings()} />
         </>
     }
 }

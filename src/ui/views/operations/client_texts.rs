@@ -10,6 +10,8 @@ catalogue! {
     pub(crate) ClientTexts {
         /// Under a client: the server that it takes for the leader, or "?". Keep it short.
         believes(server: &str): "leader: {server}";
+        /// In the same place, while the client knows no leader: the server that has its request. Keep it short.
+        asks(server: &str): "asks {server}";
         /// Between the buttons "Write" and "Read", and the letters of the clients. Keep it short.
         as_client: "as client";
         choice: "The client that writes and reads";
@@ -17,8 +19,7 @@ catalogue! {
         lose_reply: "Lose the next reply";
         will_lose_reply: "The next reply will be lost";
         no_requests: "It has sent no request yet.";
-        for_all: "For all clients";
-        follower_reads: "Read from followers";
+        settings: "Settings of the clients…";
         library: "In a real system, a client's library or a proxy finds the leader and retries.";
     }
 }
@@ -49,6 +50,15 @@ impl ClientTexts {
             None => say!(lang, "It does not know the leader."),
         };
         let reason = match client.belief {
+            _ if let Some((server, leader)) = client.blocked_hint => say!(
+                lang,
+                "{server} names {leader}, but this client cannot connect to {leader}.",
+                server,
+                leader
+            ),
+            None if let Some(server) = client.asks => {
+                say!(lang, "It has sent its request to {server}.", server)
+            }
             Some(finding) => self.finding(finding),
             None => say!(
                 lang,
@@ -96,7 +106,8 @@ impl ClientTexts {
         match reply {
             ClientReply::Saved => OperationsTexts::new(lang).saved().to_owned(),
             ClientReply::AlreadySaved => OperationsTexts::new(lang).already_saved().to_owned(),
-            ClientReply::Value => say!(lang, "the value"),
+            ClientReply::Value(label) => label.to_string(),
+            ClientReply::NoValue => say!(lang, "no value"),
             ClientReply::Mismatch => say!(lang, "another value"),
             ClientReply::Hint(server) => say!(lang, "ask {server}", server),
             ClientReply::NoHint => say!(lang, "no leader known"),

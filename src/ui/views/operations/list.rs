@@ -3,7 +3,6 @@
 use flotilla_app::by_address::ByAddress;
 use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::{OperationView, RequestFlaw};
-use flotilla_simulator::explain::wording::client_label;
 use flotilla_simulator::sim::Outcome;
 use flotilla_simulator::sim::kv::Response;
 use flotilla_text::i18n::list;
@@ -101,7 +100,7 @@ fn row(
     let onclick = props
         .on_select
         .reform(move |_| Some(Selection::Operation(number)));
-    let client = client_label(&operation.client, texts.lang());
+    let client = operation.sender.label(texts.lang());
     let tabindex = if tab_stop == Some(number) { "0" } else { "-1" };
     html! {
         <tr key={number} class={classes!(is_selected.then_some("selected"), props.framed.contains(&number).then_some("is-framed"))} {onclick}>

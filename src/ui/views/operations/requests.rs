@@ -9,7 +9,7 @@ use flotilla_app::session::view::{
 use flotilla_raft::NodeId;
 use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::sim::kv::{Operation, Response};
-use flotilla_simulator::sim::{OperationFailure, Outcome, RequestState};
+use flotilla_simulator::sim::{OperationFailure, Outcome, RequestState, SearchStatus};
 use flotilla_text::i18n::{Lang, labelled};
 use yew::prelude::*;
 
@@ -188,6 +188,7 @@ impl RequestChips {
             (Outcome::Ok(_), _) => "is-done",
             (Outcome::Failed(_), _) => "is-refused",
             (Outcome::Unknown, _) | (_, Some(RequestState::Unknown)) => "is-unknown",
+            (Outcome::Pending, _) if request.is_unanswered => "is-unknown",
             (Outcome::Pending, _) => "is-open",
         };
         let letter = request.sender.letter();
@@ -234,6 +235,12 @@ fn status(request: &RequestView, texts: OperationsTexts) -> String {
 }
 
 fn outcome_text(request: &RequestView, texts: OperationsTexts) -> String {
+    match request.search {
+        Some(SearchStatus::NoLeader) => return texts.waits_for_leader().to_owned(),
+        Some(SearchStatus::OutOfReach(_)) => return texts.out_of_reach().to_owned(),
+        None => {}
+    }
+
     let record = &request.record;
     let server = match record.answered_by.or(record.asked_of) {
         _ if let Some(server) = request.connecting => return texts.tries_server(server),
@@ -247,6 +254,7 @@ fn outcome_text(request: &RequestView, texts: OperationsTexts) -> String {
         Outcome::Pending if request.state == Some(RequestState::Unknown) => {
             texts.outcome_unknown().to_owned()
         }
+        Outcome::Pending if request.is_unanswered => texts.no_reply_from(server),
         Outcome::Pending if request.is_travelling => texts.tries_server(server),
         Outcome::Pending => texts.waits_for(server),
         Outcome::Ok(Response::Value(Some(value))) if !value.is_empty() => {

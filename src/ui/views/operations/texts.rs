@@ -40,6 +40,7 @@ catalogue! {
         waits_for_leader: "waits for a leader";
         waits_for(server: NodeId): "waits for {server}";
         seeks_leader: "seeks the leader";
+        out_of_reach: "leader out of reach";
         tries_server(server: NodeId): "tries {server}";
         saved: "✓ saved";
         /// The server has recognised a retry.

@@ -14,13 +14,13 @@ use super::motion::{MotionOrigin, Mover};
 use super::sizes::LETTER_WIDTH;
 use super::stands::Stand;
 use crate::ui::views::operations::client_texts::ClientTexts;
-use crate::ui::widgets::pen::Font;
+use crate::ui::widgets::pen::{Font, Pen};
 use crate::ui::widgets::point::Point;
 
 impl Frame<'_> {
     pub fn placed_clients(&self, brush: Brush) {
         for (client, stand) in self.scene.placed_clients().iter().zip(&self.layout.stands) {
-            laptop(brush, client, stand);
+            lettered_laptop(brush, client, stand);
             self.belief(brush, client, stand);
         }
     }
@@ -35,9 +35,12 @@ impl Frame<'_> {
             return self.reply(brush, middle, reply);
         }
 
-        let leader = client
-            .leader()
-            .map_or("?".to_owned(), |leader| leader.to_string());
+        let texts = ClientTexts::new(self.lang);
+        let (long, short) = match (client.leader(), client.asks) {
+            (Some(leader), _) => (texts.believes(&leader.to_string()), leader.to_string()),
+            (None, Some(asked)) => (texts.asks(&asked.to_string()), format!("{asked}?")),
+            (None, None) => (texts.believes("?"), "?".to_owned()),
+        };
         let font = Font::Plain(sizes.text);
         if stand.is_narrow {
             brush.star(
@@ -46,18 +49,13 @@ impl Frame<'_> {
                 false,
             );
             pen.write(
-                &leader,
+                &short,
                 middle.moved(0.5 * sizes.text, 0.0),
                 font,
                 &pen.theme.ink,
             );
         } else {
-            pen.write(
-                &ClientTexts::new(self.lang).believes(&leader),
-                middle,
-                font,
-                &pen.theme.ink,
-            );
+            pen.write(&long, middle, font, &pen.theme.ink);
         }
     }
 
@@ -65,7 +63,7 @@ impl Frame<'_> {
         let theme = brush.pen.theme;
         let colour = match reply {
             ClientReply::Saved | ClientReply::AlreadySaved => &theme.good,
-            ClientReply::Hint(_) | ClientReply::Value => &theme.accent,
+            ClientReply::Hint(_) | ClientReply::Value(_) | ClientReply::NoValue => &theme.accent,
             ClientReply::NoHint | ClientReply::Mismatch => &theme.muted,
             ClientReply::SteppedDown(_) | ClientReply::Down | ClientReply::SessionExpired => {
                 &theme.bad
@@ -96,7 +94,10 @@ impl Frame<'_> {
         else {
             return;
         };
-        let Some(way) = self.way_from(request.sender, server) else {
+        let Some(way) = self
+            .way_from(request.sender, server)
+            .filter(|_| self.has_stand(request.sender))
+        else {
             return;
         };
 
@@ -115,6 +116,10 @@ impl Frame<'_> {
                 &pen.theme.bad,
             );
         }
+    }
+
+    pub fn has_stand(&self, sender: RequestSender) -> bool {
+        matches!(sender, RequestSender::Client(beside, _) if self.layout.position_beside(beside).is_some())
     }
 
     /// `true` if a river separates the sender from the server.
@@ -168,8 +173,17 @@ impl Frame<'_> {
     }
 }
 
+/// The body of every sender. It is 2.6 `unit`s wide.
+pub(super) fn laptop(pen: &Pen, screen: Point, unit: f64, fill: &str, outline: &str) {
+    pen.rounded(screen, (2.1 * unit, 1.5 * unit), 0.25 * unit)
+        .fill(fill)
+        .stroke(outline, 1.5);
+    pen.shape(screen, unit, [(-1.3, 1.0), (1.3, 1.0)])
+        .stroke(outline, 2.0);
+}
+
 /// The form's client is filled, as its button is.
-fn laptop(Brush { pen, sizes }: Brush, client: &ClientView, stand: &Stand) {
+fn lettered_laptop(Brush { pen, sizes }: Brush, client: &ClientView, stand: &Stand) {
     let theme = pen.theme;
     let text = sizes.text;
     let screen = stand.middle.moved(0.0, -0.8 * text);
@@ -179,11 +193,7 @@ fn laptop(Brush { pen, sizes }: Brush, client: &ClientView, stand: &Stand) {
         (&theme.panel, &theme.ink)
     };
 
-    pen.rounded(screen, (2.1 * text, 1.5 * text), 0.25 * text)
-        .fill(fill)
-        .stroke(&theme.ink, 1.5);
-    pen.shape(screen, text, [(-1.3, 1.0), (1.3, 1.0)])
-        .stroke(&theme.ink, 2.0);
+    laptop(pen, screen, text, fill, &theme.ink);
     pen.write(&client.letter.to_string(), screen, Font::Bold(text), ink);
     if client.loses_reply {
         let corner = screen.moved(1.05 * text, -0.6 * text);

@@ -16,6 +16,8 @@ pub(super) const FRAME_GAP: f64 = 4.0;
 const PARTS: u32 = 20;
 /// A whole command must be able to travel this part of its way, or it would seem to stand still.
 const TRAVEL_MIN: f64 = 0.25;
+/// The distances from its way that a client's message tries, in heights of the text.
+const ASIDES: [f64; 9] = [0.0, 1.2, -1.2, 2.4, -2.4, 3.6, -3.6, 4.8, -4.8];
 
 #[derive(Clone, Copy)]
 pub(super) struct FlightMark<'a> {
@@ -74,7 +76,9 @@ impl<'a> Frame<'a> {
 
         let mut marks = Vec::from_iter(self.arrived_mark());
         for (flight, progress) in flights {
-            let mark = self.small_mark(flight, self.travelled(flight, progress));
+            let mark = self
+                .client_mark(flight, progress)
+                .unwrap_or_else(|| self.small_mark(flight, self.travelled(flight, progress)));
             if !self.scene.is_playing {
                 marks.push(self.apart_from(&marks, mark));
             } else if let Some(other) = marks
@@ -116,6 +120,47 @@ impl<'a> Frame<'a> {
         })
     }
 
+    /// A request or reply of one of the lab's clients travels only where it covers no server, client or words. If its way
+    /// has no such stretch, it travels beside the way.
+    pub fn client_mark(&self, flight: &'a FlightView, progress: f64) -> Option<FlightMark<'a>> {
+        let (sender, _) = self.client_ends(flight)?;
+        if !self.has_stand(sender) {
+            return None;
+        }
+
+        let mark = self.mark(flight, progress, self.layout.sizes);
+        let way = self.way_of(flight);
+        let place = |part, aside| way.at(part).along(way.direction(part), 0.0, aside);
+        let (aside, first, last) = ASIDES.into_iter().find_map(|aside| {
+            let aside = aside * mark.sizes.text;
+            let is_clear = |&part: &f64| self.is_clear(place(part, aside), mark.size);
+            let parts = Vec::from_iter(parts().map(|part| Some(part).filter(is_clear)));
+            let longest = parts
+                .split(Option::is_none)
+                .max_by_key(|stretch| stretch.len())?;
+            Some((aside, (*longest.first()?)?, (*longest.last()?)?))
+        })?;
+
+        let progress = first + (last - first) * progress;
+        Some(FlightMark {
+            progress,
+            middle: place(progress, aside),
+            ..mark
+        })
+    }
+
+    fn is_clear(&self, middle: Point, size: (f64, f64)) -> bool {
+        let layout = self.layout;
+        (size.0 / 2.0..layout.size.0 - size.0 / 2.0).contains(&middle.x)
+            && (size.1 / 2.0..layout.size.1 - size.1 / 2.0).contains(&middle.y)
+            && layout
+                .stands
+                .iter()
+                .all(|stand| stand.overlap(middle, size) == 0.0)
+            && self.is_off_discs(middle, size, 0.0)
+            && !self.covers_words(middle, size)
+    }
+
     fn mark(&self, flight: &'a FlightView, progress: f64, sizes: Sizes) -> FlightMark<'a> {
         FlightMark {
             flight,
@@ -123,6 +168,7 @@ impl<'a> Frame<'a> {
             middle: self.spot(flight, progress),
             size: match flight.client_reply() {
                 Some(reply) => self.reply_size(reply),
+                None if self.waits_at_client(flight) => self.client_tag_size(flight),
                 None => sizes.content_size(&flight.content),
             },
             sizes,

@@ -39,7 +39,10 @@ impl<'a> Frame<'a> {
 
         for (_, origin, progress) in self.motions.iter() {
             if let MotionOrigin::Request(request) = origin {
-                brush.content(self.spot(request, progress), &request.content, request.term);
+                let middle = self
+                    .client_mark(request, progress)
+                    .map_or_else(|| self.spot(request, progress), |mark| mark.middle);
+                brush.content(middle, &request.content, request.term);
             } else if let MotionOrigin::Flight(flight, end) = origin {
                 brush.broken(
                     self.spot(flight, *end),
@@ -72,7 +75,7 @@ impl<'a> Frame<'a> {
         pen.faint(0.5, &|| {
             for mark in marks {
                 self.lit(brush, StageThing::Flight(mark.flight), &|| {
-                    self.wake(brush, mark.flight, mark.progress)
+                    self.wake(brush, mark)
                 });
             }
         });
@@ -104,6 +107,9 @@ impl<'a> Frame<'a> {
     fn draw_mark(&self, brush: Brush, mark: &FlightMark) {
         let pen = brush.pen;
         let flight = mark.flight;
+        if self.waits_at_client(flight) {
+            return self.client_tag(brush, flight, mark.middle);
+        }
         if mark.has_arrived {
             // The line leads back to the sender.
             pen.curve(self.link(flight.from, flight.to).0)
@@ -153,12 +159,20 @@ impl<'a> Frame<'a> {
     }
 
     /// Draws a wedge behind a flight, so that a still picture shows its direction.
-    fn wake(&self, brush: Brush, flight: &FlightView, progress: f64) {
+    fn wake(&self, brush: Brush, mark: &FlightMark) {
+        let FlightMark {
+            flight,
+            progress,
+            middle: head,
+            ..
+        } = *mark;
         let unit = brush.sizes.unit;
         let way = self.way_of(flight);
         let tail = progress - 56.0 * unit / way.at(0.0).distance(way.at(1.0)).max(1.0);
-        let tail = self.spot(flight, tail.max(0.0));
-        let head = self.spot(flight, progress);
+        let on_way = self.spot(flight, progress);
+        let tail = self
+            .spot(flight, tail.max(0.0))
+            .moved(head.x - on_way.x, head.y - on_way.y);
 
         let side = |side: f64| head.along(tail.direction(head), 0.0, side * 4.0 * unit);
         let colour = match flight.content {

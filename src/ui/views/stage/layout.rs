@@ -65,7 +65,7 @@ impl Layout {
         } else if scene.is_lab || scene.client.as_ref().is_some_and(|client| !client.has_seat) {
             ClientLook::Sign
         } else {
-            ClientLook::Boat
+            ClientLook::TwoLines
         };
         Self::largest(scene.servers.len(), client, size)
             .parted(groups, mouths)
@@ -252,7 +252,7 @@ impl Layout {
         box_distance(point, self.label(self.seats[of]), self.sizes.label())
     }
 
-    /// The proxy is a point above the boat, or behind the sign. All of the client's ways begin there.
+    /// The proxy is a point above the two lines, or behind the sign. All of the client's ways begin there.
     pub fn proxy(&self) -> Point {
         if self.sizes.client == ClientLook::Sign {
             return self.client;
@@ -451,7 +451,7 @@ mod tests {
     #[test]
     fn nothing_overlaps_at_any_size() {
         for stage in STAGES {
-            let looks = [ClientLook::Hidden, ClientLook::Sign, ClientLook::Boat];
+            let looks = [ClientLook::Hidden, ClientLook::Sign, ClientLook::TwoLines];
             for (count, client) in
                 (1..=FEW_SERVERS).flat_map(|count| looks.map(|look| (count, look)))
             {
@@ -460,20 +460,25 @@ mod tests {
                 assert!(layout.sizes.has_commands(), "{count} on {stage:?}");
             }
         }
-        assert!(!Layout::largest(64, ClientLook::Boat, STAGES[3]).is_crowded());
+        assert!(!Layout::largest(64, ClientLook::TwoLines, STAGES[3]).is_crowded());
     }
 
     #[test]
     fn servers_have_labels_on_a_laptop_and_a_phone() {
         for (count, stage) in [(5, STAGES[5]), (9, STAGES[5]), (5, STAGES[1])] {
             assert!(
-                Layout::largest(count, ClientLook::Boat, stage)
+                Layout::largest(count, ClientLook::TwoLines, stage)
                     .sizes
                     .has_labels,
                 "{count} on {stage:?}"
             );
         }
-        assert!(Layout::largest(5, ClientLook::Boat, STAGES[5]).sizes.unit > 0.89);
+        assert!(
+            Layout::largest(5, ClientLook::TwoLines, STAGES[5])
+                .sizes
+                .unit
+                > 0.89
+        );
         // The ring of a phone of 390 × 664 is lowest while there are two leaders.
         assert!(
             Layout::largest(5, ClientLook::Sign, (374.0, 191.0))
@@ -496,7 +501,8 @@ mod tests {
                 width: 24.0,
             };
             let mouths = Vec::from_iter((1..groups.len()).map(mouth));
-            let layout = Layout::largest(count, ClientLook::Boat, stage).parted(&groups, &mouths);
+            let layout =
+                Layout::largest(count, ClientLook::TwoLines, stage).parted(&groups, &mouths);
             let case = format!("{groups:?} on {stage:?}");
             assert_eq!(layout.rivers.courses.len(), mouths.len(), "{case}");
             for (course, mouth) in layout.rivers.courses.iter().zip(&mouths) {

@@ -134,7 +134,7 @@ impl Frame<'_> {
     }
 
     /// `true` if a button here covers a server's label, or the star or the votes above it.
-    fn covers_words(&self, place: Point, size: (f64, f64)) -> bool {
+    pub fn covers_words(&self, place: Point, size: (f64, f64)) -> bool {
         let sizes = self.layout.sizes;
         self.scene
             .servers

@@ -163,6 +163,7 @@ pub(crate) fn StageCanvas(props: &StageCanvasProps) -> Html {
         }
     };
 
+    let is_right = |middle: Point| size.is_some_and(|(width, _)| middle.x > width / 2.0);
     let class = classes!(
         "stage-sheet",
         overlay.is_pointing.then_some("is-pointing"),
@@ -180,7 +181,7 @@ pub(crate) fn StageCanvas(props: &StageCanvasProps) -> Html {
             </div>
             <div>{ for overlay.messages.iter().map(|message| message.view(&props.on_press, lang)) }</div>
             <div>
-                { for overlay.placed.iter().map(|(client, middle, width, height)| client_button(client, place(*middle, *width, *height), props, lang)) }
+                { for overlay.placed.iter().map(|(client, middle, width, height)| client_button(client, place(*middle, *width, *height), is_right(*middle), props, lang)) }
             </div>
             if let Some((middle, width, height, text)) = &overlay.client {
                 <div class="stage-client" role="img" aria-label={text.clone()} data-term="proxy" style={place(*middle, *width, *height)} />
@@ -278,7 +279,13 @@ fn button(button: &ServerButton, is_stop: bool, props: &StageCanvasProps, lang: 
     }
 }
 
-fn client_button(client: &ClientView, style: String, props: &StageCanvasProps, lang: Lang) -> Html {
+fn client_button(
+    client: &ClientView,
+    style: String,
+    is_right: bool,
+    props: &StageCanvasProps,
+    lang: Lang,
+) -> Html {
     let texts = ClientTexts::new(lang);
     let beside = client.beside;
     let Some(card) = &props.client_card else {
@@ -292,7 +299,7 @@ fn client_button(client: &ClientView, style: String, props: &StageCanvasProps, l
         Press::Client(beside)
     });
     html! {
-        <div key={beside.index()} class="stage-stand" {style} {onclick} onpointermove={|event: PointerEvent| event.stop_propagation()}>
+        <div key={beside.index()} class={classes!("stage-stand", is_right.then_some("is-right"))} {style} {onclick} onpointermove={|event: PointerEvent| event.stop_propagation()}>
             <Dropdown id={format!("client-{}", client.letter)} label={texts.name(client)} panel={card.reform(move |()| beside)}>{ "" }</Dropdown>
         </div>
     }

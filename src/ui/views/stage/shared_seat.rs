@@ -1,21 +1,26 @@
-//! Draws the clients that reach every server, below the ring: as a small sign in the lab, and elsewhere as a boat.
+//! Draws the clients that reach every server, below the ring: a laptop with one line in the lab, and elsewhere with two.
 
 use flotilla_app::session::view::SceneClient;
 use flotilla_simulator::sim::Outcome;
 
+use super::clients::laptop;
 use super::frame::Frame;
 use super::marks::Brush;
 use super::sizes::ClientLook;
 use super::spotlight::StageThing;
 use super::texts::client_lines;
-use crate::ui::widgets::pen::{Font, Pen};
+use crate::ui::widgets::pen::{Anchor, Font, Pen};
+use crate::ui::widgets::point::Point;
+
+/// A laptop and the gap after it are so many of its units wide.
+const BODY: f64 = 3.3;
 
 impl Frame<'_> {
     pub fn shared_seat(&self, brush: Brush) {
         let seated = self.scene.client.as_ref().filter(|client| client.has_seat);
         match (seated, brush.sizes.client) {
             (Some(client), ClientLook::Sign) => self.client_sign(brush, client),
-            (Some(client), ClientLook::Boat) => self.boat(brush, client),
+            (Some(client), ClientLook::TwoLines) => self.client_in_full(brush, client),
             (None, _) | (_, ClientLook::Hidden) => {}
         }
     }
@@ -33,9 +38,8 @@ impl Frame<'_> {
     /// The sign says only what the list of requests does not.
     fn client_sign(&self, Brush { pen, sizes }: Brush, client: &SceneClient) {
         let scene = self.scene;
-        let middle = self.layout.client;
-        let (narrow, height) = sizes.pill();
-        let room = 2.0 * middle.x.min(self.layout.size.0 - middle.x) - height - 4.0;
+        let unit = 0.65 * sizes.text;
+        let room = self.room_for_words(unit);
         let font = Font::Plain(sizes.text);
         let has_news = client.placed.is_some()
             || scene.groups.len() > 1
@@ -55,19 +59,22 @@ impl Frame<'_> {
 
         let (text, width) = shortened(pen, text, font, room);
         let verdict = self.verdict(pen, client);
-        pen.rounded(middle, (narrow.max(width + height), height), 5.0)
-            .fill(&pen.theme.panel)
-            .stroke(verdict.unwrap_or(&pen.theme.idle), 1.0);
-        pen.write(&text, middle, font, verdict.unwrap_or(&pen.theme.muted));
+        let start = self.body(pen, unit, width, verdict);
+        pen.write_at(
+            Anchor::Start,
+            &text,
+            start,
+            font,
+            verdict.unwrap_or(&pen.theme.muted),
+        );
     }
 
-    /// The boat grows with its text. Of the ways to say it, it takes the first that fits the stage.
-    fn boat(&self, brush: Brush, client: &SceneClient) {
+    /// Of the ways to say it, it takes the first that fits the stage.
+    fn client_in_full(&self, brush: Brush, client: &SceneClient) {
         let Brush { pen, sizes } = brush;
-        let middle = self.layout.client;
         let theme = pen.theme;
-        let (narrow, height) = sizes.pill();
-        let room = 2.0 * middle.x.min(self.layout.size.0 - middle.x) - 0.7 * height - 4.0;
+        let (_, height) = sizes.pill();
+        let room = self.room_for_words(sizes.text);
 
         let fonts = [Font::Bold(sizes.text + 1.0), Font::Plain(sizes.text)];
         let mut wordings = client_lines(client, self.scene, self.lang);
@@ -85,33 +92,47 @@ impl Frame<'_> {
             shortened(pen, state, fonts[1], room),
         ];
 
-        let width = narrow.max(lines[0].1.max(lines[1].1) + 0.7 * height);
-        // The clients sit in a boat, because they reach both banks. It stays opaque when it recedes.
-        let deck = width / 2.0 + 0.1 * height;
-        let keel = width / 2.0 - 0.25 * height;
-        let half = height / 2.0;
-        let pill = pen
-            .shape(
-                middle,
-                1.0,
-                [(-deck, -half), (deck, -half), (keel, half), (-keel, half)],
-            )
-            .close()
-            .fill(&theme.panel);
-
         let verdict = self.verdict(pen, client);
         let colours = [&*theme.ink, verdict.unwrap_or(&theme.muted)];
         self.lit(brush, StageThing::Client, &|| {
-            pill.stroke(verdict.unwrap_or(&theme.idle), 1.25);
+            let start = self.body(pen, sizes.text, lines[0].1.max(lines[1].1), verdict);
             for (line, down) in [-0.19, 0.2].into_iter().enumerate() {
-                pen.write(
+                let at = start.moved(0.0, down * height);
+                pen.write_at(
+                    Anchor::Start,
                     &lines[line].0,
-                    middle.moved(0.0, down * height),
+                    at,
                     fonts[line],
                     colours[line],
                 );
             }
         });
+    }
+
+    fn room_for_words(&self, unit: f64) -> f64 {
+        let middle = self.layout.client;
+        2.0 * middle.x.min(self.layout.size.0 - middle.x) - BODY * unit - 8.0
+    }
+
+    /// Draws the laptop on the left of words of this width, and returns the point at which they begin.
+    fn body(&self, pen: &Pen, unit: f64, words: f64, verdict: Option<&str>) -> Point {
+        let theme = pen.theme;
+        let middle = self.layout.client;
+        let width = BODY * unit + words;
+        // Requests slide out from behind it.
+        pen.rounded(middle, (width, 2.3 * unit), 0.0)
+            .fill(&theme.panel);
+
+        let left = middle.moved(-width / 2.0, 0.0);
+        let screen = left.moved(1.3 * unit, -0.1 * unit);
+        laptop(
+            pen,
+            screen,
+            unit,
+            &theme.panel,
+            verdict.unwrap_or(&theme.ink),
+        );
+        left.moved(BODY * unit, 0.0)
     }
 }
 

@@ -24,7 +24,7 @@ pub(crate) enum ClientLook {
     Hidden,
     /// One line at the edge. The lab lists its requests beside the stage.
     Sign,
-    Boat,
+    TwoLines,
 }
 
 /// The text that chips have room for.
@@ -69,7 +69,7 @@ impl Sizes {
             chip: (24.0 * unit, 18.0 * unit),
             chip_text: ChipText::Nothing,
             has_labels: false,
-            client: ClientLook::Boat,
+            client: ClientLook::TwoLines,
         }
     }
 
@@ -201,7 +201,7 @@ impl Sizes {
         match self.client {
             ClientLook::Hidden => (0.0, 0.0),
             ClientLook::Sign => (4.5 * self.text, 1.5 * self.text),
-            ClientLook::Boat => (9.0 * self.text, 3.4 * self.text),
+            ClientLook::TwoLines => (9.0 * self.text, 3.4 * self.text),
         }
     }
 }

@@ -47,7 +47,7 @@ impl Stand {
     }
 
     /// The distance by which it would have to move to leave a box.
-    fn overlap(&self, middle: Point, (width, height): (f64, f64)) -> f64 {
+    pub fn overlap(&self, middle: Point, (width, height): (f64, f64)) -> f64 {
         let across = self.size.0.midpoint(width) - (self.middle.x - middle.x).abs();
         let down = self.size.1.midpoint(height) - (self.middle.y - middle.y).abs();
         across.min(down).max(0.0)

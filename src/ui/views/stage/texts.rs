@@ -4,9 +4,8 @@ use flotilla_app::session::view::{
     NewestOperation, Quorums, RoleView, Scene, SceneClient, SceneServer,
 };
 use flotilla_raft::{NodeId, Term, Time};
-use flotilla_simulator::explain::wording::client_label;
 use flotilla_simulator::sim::kv::{Operation, Response};
-use flotilla_simulator::sim::{Outcome, REQUEST_CLIENTS};
+use flotilla_simulator::sim::{Outcome, Sender};
 use flotilla_text::i18n::{Lang, catalogue, labelled, list, paragraph};
 
 use crate::ui::views::operations::texts::OperationsTexts;
@@ -235,8 +234,14 @@ pub(super) fn client_lines(client: &SceneClient, scene: &Scene, lang: Lang) -> V
 
     // Beside clients in the network, the seat must say how it differs from them.
     let proxy = [texts.proxy().to_owned(), texts.reaches_all().to_owned()];
-    if client.ends_with_request() || client.clients == 0 {
-        return vec![proxy];
+    match client.newest.as_ref().map(|newest| &newest.sender) {
+        Some(Sender::Lesson { .. }) => {
+            return vec![[texts.client().to_owned(), texts.reaches_all().to_owned()]];
+        }
+        Some(Sender::Beside(..)) => return vec![proxy],
+        None if client.clients == 0 => return vec![proxy],
+        Some(Sender::Direct(..)) => return wordings,
+        Some(Sender::Proxy(_)) | None => {}
     }
 
     let across_river = (scene.groups.len() > 1).then(|| proxy.join(" · "));
@@ -268,10 +273,10 @@ fn operation_lines(client: &SceneClient, scene: &Scene, lang: Lang) -> Vec<[Stri
         }];
     };
 
-    let name = match client.clients {
-        1 => texts.client().to_owned(),
-        _ if newest.client.starts_with(REQUEST_CLIENTS) => client_label(&newest.client, lang),
-        _ => texts.named_client(&newest.client),
+    let name = match newest.sender.name() {
+        _ if client.clients == 1 => texts.client().to_owned(),
+        Some(name) => texts.named_client(&name),
+        None => newest.sender.label(lang),
     };
     let mut wordings = Vec::new();
     if let Some(wait) = &newest.wait {

@@ -41,6 +41,43 @@ impl Frame<'_> {
         }
     }
 
+    /// `true` for a request that one of the lab's clients has just sent, while time stands.
+    pub fn waits_at_client(&self, flight: &FlightView) -> bool {
+        !self.scene.is_playing
+            && flight.from == LegEnd::Client
+            && flight.progress(self.scene.now) == 0.0
+            && self
+                .client_ends(flight)
+                .is_some_and(|(sender, _)| self.has_stand(sender))
+    }
+
+    pub fn client_tag_size(&self, request: &FlightView) -> (f64, f64) {
+        let sizes = self.layout.sizes;
+        let (width, height) = sizes.content_size(&request.content);
+        (width.max(TAG.0) + 8.0, height + sizes.text + 10.0)
+    }
+
+    pub fn client_tag(&self, brush: Brush, request: &FlightView, middle: Point) {
+        let Brush { pen, sizes } = brush;
+        let size = self.client_tag_size(request);
+        tag_frame(pen, middle, size, &pen.theme.ink);
+        brush.content(
+            middle.moved(0.0, -sizes.text / 2.0 - 1.0),
+            &request.content,
+            request.term,
+        );
+
+        if let LegEnd::Node(to) = request.to {
+            let below = middle.moved(0.0, (size.1 - sizes.text) / 2.0 - 2.0);
+            pen.write(
+                &format!("→{to}"),
+                below,
+                Font::Bold(sizes.text),
+                &pen.theme.ink,
+            );
+        }
+    }
+
     fn tag(&self, pen: &Pen, flight: &FlightView, is_lost: bool) {
         let LegEnd::Node(to) = flight.to else {
             return;

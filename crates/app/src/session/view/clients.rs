@@ -1,9 +1,11 @@
 //! The lab's clients, and the requests that the user has sent.
 
 use flotilla_raft::NodeId;
-use flotilla_simulator::sim::{ClientFinding, ClientLetter, OperationRecord, RequestState};
+use flotilla_simulator::sim::{
+    ClientFinding, ClientLetter, OperationRecord, RequestState, SearchStatus,
+};
 
-use super::RequestFlaw;
+use super::{Label, RequestFlaw};
 
 /// The stage and the form show so many clients. The list of requests has the others.
 pub const CLIENTS_MAX: usize = 3;
@@ -14,14 +16,21 @@ pub struct ClientView {
     pub letter: ClientLetter,
     /// The reason why it takes some server for the leader, or none.
     pub belief: Option<ClientFinding>,
+    /// The server at which its newest request waits, unless it searches in vain.
+    pub asks: Option<NodeId>,
+    /// A server that keeps naming a leader which the client cannot reach, and that leader.
+    pub blocked_hint: Option<(NodeId, NodeId)>,
     /// The form sends from this client.
     pub is_chosen: bool,
     pub loses_reply: bool,
 }
 
 impl ClientView {
+    /// A hint that has led nowhere before does not count.
     pub fn leader(&self) -> Option<NodeId> {
-        self.belief?.leader()
+        self.belief?
+            .leader()
+            .filter(|_| self.blocked_hint.is_none())
     }
 }
 
@@ -57,6 +66,10 @@ pub struct RequestView {
     pub connecting: Option<NodeId>,
     /// It has not reached its server yet, or a refusal is on its way back.
     pub is_travelling: bool,
+    /// While this is set, the single attempts are not worth a status.
+    pub search: Option<SearchStatus>,
+    /// It can get no reply without a retry.
+    pub is_unanswered: bool,
     /// `true` for a write that is worth a retry.
     pub is_stuck: bool,
     /// The network has lost its last attempt, or the reply. Its client cannot know that.
@@ -67,11 +80,13 @@ pub struct RequestView {
 }
 
 /// What a server tells one of the lab's clients.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Debug)]
 pub enum ClientReply {
     Saved,
     AlreadySaved,
-    Value,
+    /// The key with its value.
+    Value(Label),
+    NoValue,
     Mismatch,
     Hint(NodeId),
     NoHint,

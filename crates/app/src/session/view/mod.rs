@@ -248,7 +248,7 @@ pub struct StateView {
 #[derive(Clone, PartialEq, Debug)]
 pub struct OperationView {
     pub record: OperationRecord,
-    pub client: Arc<str>,
+    pub sender: flotilla_simulator::sim::Sender,
     /// The reason why it is pending, if that is known.
     pub waiting: Option<Rc<OperationWait>>,
     pub flaw: Option<RequestFlaw>,

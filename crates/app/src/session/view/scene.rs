@@ -300,14 +300,15 @@ impl SceneClient {
 
     /// `true` if the newest operation is a request of the user.
     pub fn ends_with_request(&self) -> bool {
-        let pair = self.newest.as_ref().zip(self.requests.last());
-        pair.is_some_and(|(newest, request)| newest.record.number == request.record.number)
+        self.newest
+            .as_ref()
+            .is_some_and(|newest| newest.sender.is_by_hand())
     }
 }
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct NewestOperation {
-    pub client: Rc<str>,
+    pub sender: flotilla_simulator::sim::Sender,
     pub record: flotilla_simulator::sim::OperationRecord,
     pub flaw: Option<super::RequestFlaw>,
     /// The reason for waiting, once the operation is late or has been tried twice.

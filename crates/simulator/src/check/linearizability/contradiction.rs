@@ -9,7 +9,7 @@ use flotilla_text::i18n::{Lang, list, say};
 use super::Disproof;
 use super::effect::StoredValue;
 use crate::sim::kv::Operation;
-use crate::sim::{OperationRecord, REQUEST_CLIENTS};
+use crate::sim::{OperationRecord, Sender};
 
 /// Largest number of possible values in a text.
 pub(super) const POSSIBLE_MAX: usize = 4;
@@ -18,7 +18,7 @@ pub(super) const POSSIBLE_MAX: usize = 4;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Contradiction {
     operation: Operation,
-    client: String,
+    pub(super) sender: Sender,
     began: Time,
     ended: Time,
     /// The value that the operation found, and those that it could have found; `None` if it was refused, and its effect
@@ -35,7 +35,7 @@ impl Contradiction {
     ) -> Self {
         Self {
             operation: record.operation.clone(),
-            client: client.escape_debug().to_string(),
+            sender: Sender::Proxy(client.into()),
             began: record.began.unwrap_or_default(),
             ended: record.ended.unwrap_or_default(),
             read,
@@ -52,13 +52,14 @@ impl Contradiction {
     pub fn say(&self, lang: Lang) -> String {
         let Self {
             operation,
-            client,
+            sender,
             began,
             ended,
             read,
             ..
         } = self;
         let operation = operation.text(lang).escape_debug().to_string();
+        let client = sender.label(lang).escape_debug().to_string();
         let Some((found, possible)) = read else {
             return say!(
                 lang,
@@ -81,7 +82,7 @@ impl Contradiction {
         }
         let possible = list(names, lang);
 
-        if client.starts_with(REQUEST_CLIENTS) {
+        if sender.is_by_hand() {
             return say!(
                 lang,
                 "Your “{operation}” found {found}, but the writes that were saved or still open allow only {possible}.",

@@ -173,6 +173,7 @@ impl ClientHistory {
                 let client = world.client(operation.client);
                 let name = client.map_or("?", |client| client.name());
                 self.answered(operation, name, world.events());
+                self.name_sender(number, world);
                 self.disprove(operation, world);
                 // The client sends its next operation at once.
                 if let Some(next) = client.and_then(|client| record(client.current()?)) {
@@ -180,6 +181,16 @@ impl ClientHistory {
                 }
             }
             _ => {}
+        }
+    }
+
+    /// [`Self::answered`] knows only the name of a session, which may mean nothing to a reader.
+    fn name_sender(&mut self, number: u64, world: &World) {
+        if let Linearizability::Broken(misfit) = &mut self.linearizability
+            && misfit.operation == number
+            && let Some(sender) = world.sender(number)
+        {
+            misfit.detail.sender = sender;
         }
     }
 

@@ -1,4 +1,7 @@
 //! One client, as a value that has no access to the world. Presses, replies and its alarm go in; [`ClientEffect`]s come out.
+//!
+//! Its writes keep their order, unless the outcome of an earlier one is unknown. A write follows the earlier ones to their
+//! server. A refusal closes the connection, so the writes behind the refused one leave again together with it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -46,6 +49,10 @@ struct ClientRequest {
     since: Time,
     /// An earlier attempt may take effect, so the request must keep its session. A read can be a log entry, too.
     is_retry: bool,
+    /// The position of the last attempt among all that the client has sent.
+    departure: u64,
+    /// The client still reckons with a refusal of the last attempt.
+    may_be_refused: bool,
 }
 
 impl ClientRequest {
@@ -55,6 +62,16 @@ impl ClientRequest {
 
     fn is_unsent(&self) -> bool {
         self.state == RequestState::WaitsForLeader
+    }
+
+    /// `true` for a write that later ones must not overtake.
+    const fn keeps_place(&self) -> bool {
+        !self.is_read() && !self.is_retry
+    }
+
+    /// `true` if its last attempt went over the same connection as that of the other, and later.
+    fn is_behind(&self, other: &Self) -> bool {
+        self.asked == other.asked && self.departure > other.departure
     }
 }
 
@@ -68,6 +85,10 @@ pub struct LabClient {
     open: BTreeMap<u64, ClientRequest>,
     /// The number of automatic retries since the last saved write.
     auto_retries: u32,
+    /// The number of attempts so far.
+    departures: u64,
+    /// The highest number of a write that has left.
+    newest_write: u64,
     pub(super) effects: Vec<ClientEffect>,
 }
 
@@ -80,6 +101,8 @@ impl LabClient {
             searches: [ServerSearch::new(beside), ServerSearch::new(beside)],
             open: BTreeMap::new(),
             auto_retries: 0,
+            departures: 0,
+            newest_write: 0,
             effects: Vec::new(),
         }
     }
@@ -168,7 +191,8 @@ impl LabClient {
         context: &ClientContext,
     ) {
         let now = context.now;
-        if joins.is_none() && self.search(sought).wait.is_none() {
+        let follows = !is_read && self.server_ahead_of(number, context).is_some();
+        if !follows && joins.is_none() && self.search(sought).wait.is_none() {
             self.choose_first_server(number, sought, context);
         }
 
@@ -180,6 +204,8 @@ impl LabClient {
             asked: self.beside,
             since: now,
             is_retry: false,
+            departure: 0,
+            may_be_refused: false,
         };
         self.open.insert(number, request);
 
@@ -229,12 +255,65 @@ impl LabClient {
             self.effects.push(ClientEffect::Retries(number));
         }
 
+        let follows = !request.is_read() && self.server_ahead_of(number, context).is_some();
         let search = &mut self.searches[request.sought as usize];
-        if search.wait.is_none() && request.unheard == Some(search.server) {
+        if !follows && search.wait.is_none() && request.unheard == Some(search.server) {
             search.begin_round(context);
             self.learn(number, ClientFinding::Silent(request.asked));
         }
         self.enqueue(number, context.now);
+    }
+}
+
+/// The order of the writes.
+impl LabClient {
+    /// The server at which an earlier write may still be refused. After the timeout, its outcome counts as unknown.
+    fn server_ahead_of(&self, number: u64, context: &ClientContext) -> Option<NodeId> {
+        let mut earlier = self.open.range(..number).map(|(_, request)| request);
+        let ahead = earlier.rfind(|request| {
+            request.keeps_place()
+                && request.may_be_refused
+                && matches!(request.state, RequestState::Sent(at) if context.now < at + context.timeout)
+        })?;
+        Some(ahead.asked)
+    }
+
+    /// `true` if a write has followed an earlier one over its connection, and that one `is_refused`.
+    pub(super) fn follows_refused(&self, number: u64, is_refused: impl Fn(u64) -> bool) -> bool {
+        let Some(write) = self.open.get(&number).filter(|request| !request.is_read()) else {
+            return false;
+        };
+        self.open.range(..number).any(|(&earlier, request)| {
+            request.keeps_place()
+                && write.is_behind(request)
+                && (request.is_unsent() || is_refused(earlier))
+        })
+    }
+
+    /// Call this before the waiting writes leave. Returns the writes that it takes back from a closed connection.
+    pub(super) fn keep_order(&mut self, context: &ClientContext) -> Vec<u64> {
+        let mut taken = Vec::from_iter(self.open_requests());
+        taken.retain(|number| {
+            self.open[number].state != RequestState::Unknown
+                && self.follows_refused(*number, |_| false)
+        });
+        for &number in &taken {
+            self.enqueue(number, context.now);
+        }
+
+        let mut unsent = self.search(Sought::Leader).unsent.iter();
+        if let Some(&newest) = unsent.rfind(|number| !self.open[*number].is_read())
+            && let Some(server) = self.server_ahead_of(newest, context)
+        {
+            self.searches[Sought::Leader as usize].server = server;
+        }
+        taken
+    }
+
+    fn expect_no_refusal(&mut self, of: impl Fn(&ClientRequest) -> bool) {
+        for request in self.open.values_mut().filter(|request| of(request)) {
+            request.may_be_refused = false;
+        }
     }
 }
 
@@ -255,8 +334,16 @@ impl LabClient {
         let leaving = std::mem::take(&mut search.unsent);
 
         for &number in &leaving {
+            self.departures += 1;
+            let departure = self.departures;
+            if !self.open[&number].is_read() {
+                self.newest_write = self.newest_write.max(number);
+            }
+
             let request = self.request_mut(number);
             request.state = RequestState::Sent(now);
+            request.departure = departure;
+            request.may_be_refused = true;
             request.unheard = Some(server);
             request.asked = server;
             request.since = now;
@@ -311,10 +398,16 @@ impl LabClient {
                 }
                 self.abandoned(number, ClientFinding::Crashed(by), context.now);
             }
-            OperationAnswer::SessionExpired(_) if !request.is_retry => {
-                self.enqueue(number, context.now)
+            OperationAnswer::SessionExpired(_)
+                if !request.is_retry && (request.is_read() || number == self.newest_write) =>
+            {
+                self.enqueue(number, context.now);
+                let search = &mut self.searches[request.sought as usize];
+                if search.is_at(by) {
+                    search.pause(context);
+                }
             }
-            // A new session would not recognise the earlier attempt.
+            // A new session would not recognise the earlier attempt, or a later write may already have taken effect.
             OperationAnswer::SessionExpired(_) | OperationAnswer::Unknown => self.give_up(number),
         }
     }
@@ -338,8 +431,12 @@ impl LabClient {
         context: &ClientContext,
         go_on: impl FnOnce(&mut ServerSearch) -> ClientFinding,
     ) {
+        // Replies keep their order, so the server has accepted the attempts ahead of this one.
+        let refused = self.open[&number];
+        self.expect_no_refusal(|ahead| refused.is_behind(ahead));
+
         self.enqueue(number, context.now);
-        let search = &mut self.searches[self.open[&number].sought as usize];
+        let search = &mut self.searches[refused.sought as usize];
         if search.is_at(by) {
             let finding = go_on(search);
             self.learn(number, finding);
@@ -425,6 +522,7 @@ impl LabClient {
             match ended.zip(search.unsent.first().copied()) {
                 Some(((SearchWait::Connecting(server), _), number)) => {
                     search.pass_over(context);
+                    self.expect_no_refusal(|request| request.asked == server);
                     self.learn(number, ClientFinding::Unreachable(server));
                 }
                 Some(((SearchWait::Pausing, _), _)) => search.end_pause(context),

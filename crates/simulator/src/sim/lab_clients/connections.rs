@@ -1,13 +1,14 @@
 //! The connections between the lab's clients and the servers. They use the links of the client's neighbour.
 //!
-//! Like TCP, a connection resends and keeps the order. So only a cut, a crash or `lose_reply` loses a message.
+//! Like TCP, a connection resends and keeps the order. So only a cut, a crash or `lose_reply` loses a message. A link
+//! that loses everything counts as cut.
 
 use flotilla_raft::{NodeId, Span, Time};
 
 use super::ClientEvent;
 use crate::sim::legs::LegHeader;
 use crate::sim::queue::Trigger;
-use crate::sim::{Leg, LegEnd, LossCause, SpanRange, World};
+use crate::sim::{Leg, LegEnd, LossCause, Server, SpanRange, World};
 
 impl World {
     /// The link on which a leg of a lab's client travels. Its ends are equal between the client and its neighbour.
@@ -20,6 +21,7 @@ impl World {
         Some((place(leg.from), place(leg.to)))
     }
 
+    /// Only a leg between a client and its own server can be instant.
     pub(in crate::sim) fn send_on_connection(
         &mut self,
         leg: Leg,
@@ -27,14 +29,14 @@ impl World {
         is_instant: bool,
     ) {
         let (from, to) = self.link_of(&leg).expect("a lab's client is at one end");
-        let latency = if is_instant {
-            Span::ZERO
-        } else if from == to {
-            self.lab_clients.latencies.span(self.proxy.config.latency)
+        let (least, latency) = if from != to {
+            let range = self.network.conditions(from, to).latency;
+            (range.low(), self.lab_clients.latencies.span(range))
+        } else if is_instant {
+            (Span::ZERO, Span::ZERO)
         } else {
-            self.lab_clients
-                .latencies
-                .span(self.network.conditions(from, to).latency)
+            let range = self.proxy.config.latency;
+            (Span::ZERO, self.lab_clients.latencies.span(range))
         };
 
         let ahead = self
@@ -43,7 +45,7 @@ impl World {
             .rfind(|other| other.to == leg.to && self.link_of(other) == Some((from, to)));
         let arrives = match ahead {
             // Messages that leave together arrive together, so no election comes between them.
-            Some(ahead) if ahead.sent == self.now => ahead.arrives,
+            Some(ahead) if ahead.sent == self.now => ahead.arrives.max(self.now + least),
             Some(ahead) => ahead.arrives.max(self.now + latency),
             None => self.now + latency,
         };
@@ -51,7 +53,7 @@ impl World {
         let (id, _) = self
             .legs
             .send(leg, header, SpanRange::exactly(arrives.since(self.now)));
-        if from == to || self.carries(from, to) {
+        if from == to || self.delivers(from, to) {
             self.schedule(arrives, Trigger::Leg(id));
         } else if let Some((leg, _)) = self.legs.take(id) {
             self.note_lost(leg, LossCause::Cut);
@@ -59,8 +61,6 @@ impl World {
     }
 
     /// The time at which a new request can follow those on the connection to this server; `None` if that is idle.
-    ///
-    /// A server closes the connection with a refusal. So a later request cannot overtake the refused one there.
     pub(super) fn time_to_follow(&self, beside: NodeId, server: NodeId) -> Option<Time> {
         let flying = self
             .legs
@@ -75,6 +75,27 @@ impl World {
         times.max()
     }
 
+    /// `true` if the server would accept a write although it has refused the one ahead of it. That refusal has closed the
+    /// connection, so the server does not read this write. Its client sends it again behind the refused one.
+    pub(in crate::sim) fn would_overtake(
+        &self,
+        leg: &Leg,
+        header: LegHeader,
+        server: NodeId,
+    ) -> bool {
+        let Some(client) = self.lab_client_of(leg.operation) else {
+            return false;
+        };
+        let is_refused = |number| {
+            self.legs().any(|reply| {
+                reply.operation == number && reply.is_refusal() && self.is_of_last_attempt(reply)
+            })
+        };
+
+        takes_writes(&self.servers[server])
+            && (header.is_withdrawn || client.follows_refused(leg.operation, is_refused))
+    }
+
     pub(in crate::sim) fn reply_due(&mut self, beside: NodeId, leg: Leg, header: LegHeader) {
         let is_result = leg.has_result() && self.is_awaited(&leg);
         if is_result && std::mem::take(&mut self.lab_clients.at(beside).loses_reply) {
@@ -84,12 +105,13 @@ impl World {
         self.ended_legs.push(leg);
     }
 
-    /// A link has just been cut. A request that waits at a paused server has already passed it.
-    pub(in crate::sim) fn cut_connections(&mut self, from: NodeId, to: NodeId) {
+    /// Call this when a link may have ceased to deliver. A request that waits at a paused server has already passed it.
+    pub(in crate::sim) fn cut_connections(&mut self) {
+        let is_cut = |(from, to)| from != to && !self.delivers(from, to);
         let on_link = self
             .legs
             .iter()
-            .filter(|leg| leg.arrives > self.now && self.link_of(leg) == Some((from, to)));
+            .filter(|leg| leg.arrives > self.now && self.link_of(leg).is_some_and(is_cut));
         for id in Vec::from_iter(on_link.map(|leg| leg.id)) {
             if let Some((leg, _)) = self.legs.take(id) {
                 self.note_lost(leg, LossCause::Cut);
@@ -103,4 +125,8 @@ impl World {
         }
         self.lab_clients.events.push(ClientEvent::Lost(leg, cause));
     }
+}
+
+fn takes_writes(server: &Server) -> bool {
+    server.is_leader() && server.node().is_some_and(|node| node.transfer().is_none())
 }

@@ -174,9 +174,17 @@ impl World {
             .is_some_and(|record| record.tries == leg.attempt)
     }
 
-    /// Sends all requests that are due. The `instant` one has no latency, so it arrives while time stands.
+    /// Sends all requests that are due. The `instant` one reaches the client's own server while time stands.
     fn let_client_send(&mut self, beside: NodeId, instant: Option<u64>) {
         self.carry_out_client_effects(beside);
+
+        let context = self.client_context();
+        let client = &mut self.lab_clients.at(beside).client;
+        if client.due_server(Sought::Leader, self.now).is_some() {
+            for number in client.keep_order(&context) {
+                self.legs.withdraw(number);
+            }
+        }
 
         for sought in Sought::ALL {
             let Some(server) = self

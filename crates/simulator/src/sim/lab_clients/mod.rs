@@ -20,7 +20,7 @@ use search::SHORT_PAUSES;
 pub use search::{SearchWait, longest_pause};
 
 use super::kv::ClientId;
-use super::{EventId, Leg, LossCause, Server, Stream, World};
+use super::{EventId, Leg, LegLoad, LossCause, Outcome, RequestState, Server, Stream, World};
 
 /// Something that happens to a client, and for which the released `Happening` has no variant.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -39,6 +39,15 @@ pub enum ClientEvent {
     Lost(Leg, LossCause),
     /// The client beside this server will not get its next result.
     WillLoseReply(NodeId),
+}
+
+/// The reason why a search cannot succeed at present.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum SearchStatus {
+    /// No server leads, or the leader is paused.
+    NoLeader,
+    /// The client cannot connect to this leader.
+    OutOfReach(NodeId),
 }
 
 /// The way of one request, as an observer saw it.
@@ -170,6 +179,13 @@ impl World {
         }
     }
 
+    /// The client whose first session this is.
+    pub(super) fn letter_of_session(&self, session: ClientId) -> Option<ClientLetter> {
+        let mut placed = self.lab_clients.placed.iter();
+        let owner = placed.find(|placed| placed.first_session == Some(session))?;
+        Some(owner.client.letter)
+    }
+
     /// What the last event did to the lab's clients, beyond its happenings.
     pub fn client_events(&self) -> &[ClientEvent] {
         &self.lab_clients.events
@@ -197,7 +213,70 @@ impl World {
             .legs()
             .filter(|leg| leg.operation == operation && leg.arrives > self.now);
         self.trail(operation).is_some()
-            && legs.any(|leg| !leg.has_result() && self.is_of_last_attempt(leg))
+            && legs.any(|leg| {
+                (leg.load == LegLoad::Request || leg.is_refusal()) && self.is_of_last_attempt(leg)
+            })
+    }
+
+    /// `true` while the reply for which one of the lab's clients waits is on its way.
+    pub(super) fn has_reply_under_way(&self, operation: u64) -> bool {
+        let mut legs = self.legs().filter(|leg| leg.operation == operation);
+        self.trail(operation).is_some()
+            && legs.any(|leg| leg.load != LegLoad::Request && self.is_awaited(leg))
+    }
+
+    /// `true` for an open write that can get no reply, and that its client does not retry by itself.
+    pub fn is_unanswered(&self, operation: u64) -> bool {
+        let is_over = self.request_state(operation) == Some(RequestState::Unknown)
+            || self.lost_leg_of(operation).is_some();
+        is_over
+            && self.trail(operation).is_some()
+            && self.is_open_write(operation)
+            && !self.has_auto_retry()
+            && !self.has_reply_under_way(operation)
+    }
+
+    /// `None` unless an open request has met a setback, and its client still tries one server after the other in vain.
+    pub fn search_status(&self, operation: u64) -> Option<SearchStatus> {
+        let trail = self.trail(operation)?;
+        let is_searching = match self.request_state(operation)? {
+            RequestState::WaitsForLeader => true,
+            RequestState::Sent(_) => {
+                !self.is_open_write(operation) || self.is_travelling(operation)
+            }
+            RequestState::Unknown => false,
+        };
+        if !is_searching || trail.findings.is_empty() {
+            return None;
+        }
+
+        match self.leader().filter(|&id| !self.servers[id].is_paused()) {
+            None => Some(SearchStatus::NoLeader),
+            Some(leader) if self.connects(trail.beside, leader) => None,
+            Some(leader) => Some(SearchStatus::OutOfReach(leader)),
+        }
+    }
+
+    /// The last write of the same client and key that was pressed later, but saved while this write was open.
+    pub fn overtaken_by(&self, operation: u64) -> Option<u64> {
+        let beside = self.trail(operation)?.beside;
+        let write = self.operation(operation)?;
+        let later = self.requests().filter(|&number| {
+            number > operation
+                && self
+                    .trail(number)
+                    .is_some_and(|trail| trail.beside == beside)
+        });
+        let saved = later
+            .filter_map(|number| self.operation(number))
+            .filter(|other| {
+                !other.operation.is_read()
+                    && other.operation.key() == write.operation.key()
+                    && matches!(other.outcome, Outcome::Ok(_))
+                    && write.ended.is_none_or(|ended| other.ended < Some(ended))
+            });
+        let last = saved.map(|other| other.number).max();
+        last.filter(|_| !write.operation.is_read())
     }
 
     /// `true` if the last event was the arrival of a leg of such a request.
@@ -222,7 +301,7 @@ impl World {
 
     /// `true` if a client beside the one server can connect to the machine of the other.
     pub fn connects(&self, beside: NodeId, server: NodeId) -> bool {
-        beside == server || self.carries(beside, server) && self.carries(server, beside)
+        beside == server || self.delivers(beside, server) && self.delivers(server, beside)
     }
 
     /// `true` if a client beside this server can connect to some running leader.

@@ -161,7 +161,7 @@ impl ServerSearch {
         }
     }
 
-    fn pause(&mut self, context: &ClientContext) {
+    pub(super) fn pause(&mut self, context: &ClientContext) {
         self.wait = Some((
             SearchWait::Pausing,
             context.now + context.pause(self.pauses),

@@ -7,7 +7,7 @@ use crate::recent_vec::RecentVec;
 use crate::sim::action::{Activity, NetworkChange};
 use crate::sim::chaos::Chaos;
 use crate::sim::client::{Client, OperationRecord, OutcomeCounts};
-use crate::sim::config::{Config, DiskConfig, NetworkConfig, ProxyConfig};
+use crate::sim::config::{Config, DiskConfig, NetworkConfig, Probability, ProxyConfig};
 use crate::sim::digest::Digest;
 use crate::sim::event::{EventId, Happening};
 use crate::sim::kv::ClientId;
@@ -116,6 +116,12 @@ impl World {
     /// `false` if the link from one node to the other is cut.
     pub fn carries(&self, from: NodeId, to: NodeId) -> bool {
         self.network.carries(from, to)
+    }
+
+    /// `false` if the link is cut, or loses every message.
+    #[doc(hidden)]
+    pub fn delivers(&self, from: NodeId, to: NodeId) -> bool {
+        self.carries(from, to) && self.link(from, to).loss.numerator() < Probability::ONE
     }
 
     /// Returns the groups of the current partition, if there is one.
