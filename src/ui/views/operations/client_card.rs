@@ -6,7 +6,7 @@ use flotilla_app::session::selection::Selection;
 use flotilla_app::session::view::ClientView;
 use flotilla_app::settings::SettingsSubject;
 use flotilla_raft::NodeId;
-use flotilla_simulator::scenario::{ClientStep, Verb};
+use flotilla_simulator::scenario::AddedStep;
 use yew::prelude::*;
 
 use super::client_texts::ClientTexts;
@@ -75,7 +75,12 @@ fn controls(client: &ClientView, on_act: &Callback<Act>, lang: Lang) -> Html {
     let beside = client.beside;
     let on_lose = on_act.reform(move |event: MouseEvent| {
         close_around(&event);
-        Act::Do(ClientStep::lose_reply(beside))
+        Act::Do(
+            AddedStep::LoseReply {
+                beside: beside.into(),
+            }
+            .into(),
+        )
     });
 
     html! {
