@@ -33,7 +33,7 @@ use why::AnswerOrigin;
 use crate::be_the_server::QuestionRound;
 use crate::composer::{Composer, ComposerMsg};
 use crate::context::Context;
-use crate::details::{DetailsState, WHY};
+use crate::details::{DetailsState, SETTINGS, WHY};
 use crate::editor::Editor;
 use crate::effect::{FocusTarget, PageEffect, Timer};
 use crate::exam::Exam;
@@ -47,7 +47,9 @@ use crate::route::{Layer, Route};
 use crate::rules::{RulesMsg, RulesState};
 use crate::screen::{Place, RunTools, Screen, Sheet, Turning};
 use crate::session::act::Act;
+use crate::session::view::Remark;
 use crate::session::{Session, WhyAct};
+use crate::settings::{ClusterSettings, SettingsSubject};
 use crate::slides::SlideShow;
 use crate::sources::Sources;
 use crate::storage::{PANICKED, Preference, Storage};
@@ -281,6 +283,13 @@ impl App {
             }
 
             Msg::Act(act) => self.act(act),
+            Msg::Try(verb) => {
+                self.act(Act::Do(verb));
+                if let Some(obstacle) = self.failure.take() {
+                    self.session().say(Remark::Impossible(obstacle));
+                }
+            }
+            Msg::StartAgain => self.act(Act::StartWith(Box::new(self.settings()))),
             Msg::Select(selection) => self.session().select(selection),
             Msg::PauseForSelection => self.pause_for(PauseReason::Selection),
             Msg::AskWhy(button, act) => self.ask_why(button, act),
@@ -372,6 +381,7 @@ impl App {
             Msg::ShowDetails(is_open) => self.change_details(|details| details.is_open = is_open),
             Msg::ChooseTab(tab) => self.change_details(|details| details.tab = tab.to_owned()),
             Msg::OpenTab(tab) => self.open_tab(tab),
+            Msg::OpenSettings(subject) => self.open_settings(subject),
             Msg::Note(note) => self.cx.note = note,
             Msg::DismissArrival => self.dismiss_arrival(),
             Msg::DismissFailure => self.failure = None,
@@ -426,7 +436,7 @@ impl App {
         }
         // A drag of the playhead is many acts, and changes no step.
         self.acts += u32::from(!matches!(act, Act::Seek(_)));
-        if matches!(act, Act::LastRun | Act::NewRun { .. }) {
+        if matches!(act, Act::LastRun | Act::NewRun { .. } | Act::StartWith(_)) {
             self.cx.note = None;
         }
 
@@ -532,6 +542,15 @@ impl App {
             .push(PageEffect::Focus(FocusTarget::Tab(tab)));
     }
 
+    fn open_settings(&mut self, subject: Option<SettingsSubject>) {
+        self.change_details(|details| details.subject = subject);
+        if self.has_tools() {
+            self.change_details(|details| details.open_at(SETTINGS));
+        } else {
+            self.cx.sheet = Some(Sheet::Settings);
+        }
+    }
+
     fn remember(&mut self) {
         self.lab_memory.write(&self.lab, &mut self.cx);
         self.talk.remember(&mut self.cx);
@@ -588,6 +607,12 @@ impl App {
     /// The shown run, or else the lab's.
     pub fn session(&self) -> &Session {
         self.shown_session().unwrap_or(&self.lab.session)
+    }
+
+    /// The settings of [`Self::session`] at its playhead.
+    pub fn settings(&self) -> ClusterSettings {
+        self.session()
+            .timeline(|timeline| ClusterSettings::of(timeline.run()))
     }
 
     pub const fn lab_session(&self) -> &Session {
@@ -703,7 +728,7 @@ fn leave_panic(storage: &Storage, is_return: bool) -> bool {
         return false;
     }
     let key = match Route::parse(&address) {
-        Route::Lab | Route::FigureTwo => Some(LAB),
+        Route::Lab | Route::Start(_) => Some(LAB),
         Route::Prepare | Route::Present => Some(TEACH),
         _ => [LAB, TEACH]
             .into_iter()
