@@ -197,9 +197,8 @@ impl Operands {
                 needed: Office::Leader,
                 ..
             }
-            | Self::LeaderAppend { .. }
-            | Self::Accepted { .. }
-            | Self::Copies { .. } => Principle::COMMIT,
+            | Self::LeaderAppend { .. } => Principle::APPEND,
+            Self::Accepted { .. } | Self::Copies { .. } => Principle::COMMIT,
             Self::HasOffice { .. }
             | Self::Yield { .. }
             | Self::VoteIsFree { .. }

@@ -49,6 +49,7 @@ catalogue! {
         NoPrevious(server: NodeId): "{server} needs no previous entry.";
         Commit(server: NodeId, formula: String): "{server} compares leaderCommit with commitIndex: {formula}.";
         VotedFor(server: NodeId, candidate: NodeId): "{server} has already voted for {candidate}.";
+        VotedForItself(server: NodeId): "{server} has already voted for itself.";
         LastTerms(server: NodeId, formula: String): "{server} compares the last terms: {formula}.";
         Lengths(server: NodeId, formula: String): "{server} compares the lengths: {formula}.";
         NextIndex(server: NodeId, follower: NodeId, old: LogIndex, new: LogIndex): "{server} sets the nextIndex of {follower}: {old} → {new}.";
@@ -268,6 +269,7 @@ fn rafts_comparison(server: NodeId, check: &RuleCheck) -> Option<MarkComparison>
             commit,
             ..
         } => Commit(server, compared(leader_commit, commit)),
+        Operands::VoteIsFree { vote, .. } if vote == Some(server) => VotedForItself(server),
         Operands::VoteIsFree { vote, .. } => VotedFor(server, vote?),
         Operands::UpToDate { candidate, own } if candidate.0 != own.0 => {
             LastTerms(server, compared(own.0, candidate.0))

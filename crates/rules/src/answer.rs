@@ -20,7 +20,7 @@ pub fn answer_with_rules(run: &Run, target: impl Into<WhyTarget>) -> Reasoning {
     let target = target.into();
     let is_harm = matches!(
         target,
-        WhyTarget::Headline(Violation | WrongResult(_) | LostWrite(_))
+        WhyTarget::Headline(Violation | WrongResult(..) | LostWrite(_))
     );
     let mut answer = run.answer(target);
     let Some(policy) = blamed(&answer).filter(|_| is_harm) else {

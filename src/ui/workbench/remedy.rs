@@ -18,6 +18,7 @@ catalogue! {
         resume(server: NodeId): "Resume {server}";
         mend_disk(server: NodeId): "Mend the disk of {server}";
         heal: "Heal the network";
+        retry: "Retry";
         write_as(letter: ClientLetter): "Write as client {letter}";
     }
 }
@@ -32,6 +33,7 @@ impl Workbench {
             Remedy::Resume(id) => texts.resume(id),
             Remedy::MendDisk(id) => texts.mend_disk(id),
             Remedy::Heal => texts.heal().to_owned(),
+            Remedy::Retry(_) => texts.retry().to_owned(),
             Remedy::WriteAs(_, letter) => texts.write_as(letter),
         })
     }

@@ -52,6 +52,16 @@ impl WeighedOutcomes {
         !always_recurs && !contrast.gravity.is_about_safety()
     }
 
+    /// `true` if the runs differ in their leaders or terms, and other timing makes each of these differences vanish.
+    pub fn leadership_differs_by_chance(&self) -> bool {
+        let contrasts = self.shown.contrasts.iter();
+        let mut of_leadership = contrasts
+            .filter(|contrast| contrast.gravity == Gravity::Leadership)
+            .peekable();
+        of_leadership.peek().is_some()
+            && of_leadership.all(|contrast| self.depends_on_timing(contrast))
+    }
+
     /// The run that is worse, unless that is chance. Two durations prove nothing until their timing is checked.
     pub fn blamed(&self, contrast: &Contrast) -> Option<ComparedSide> {
         let is_unproven = contrast.gravity == Gravity::Standstill

@@ -6,6 +6,7 @@ use flotilla_app::session::act::Act;
 use flotilla_app::session::view::Remark;
 use flotilla_app::session::{Remedy, Session};
 use flotilla_raft::{NodeSet, Span};
+use flotilla_simulator::explain::facts::blocked_hint;
 use flotilla_simulator::explain::narration::Situation;
 use flotilla_simulator::scenario::{Verb, parse};
 use flotilla_simulator::sim::kv::{ClientId, Operation};
@@ -273,7 +274,7 @@ fn stuck_cluster_says_why_and_its_remedy_works() {
 
         session.act(remedy.act()).unwrap();
         watch(&session, 40);
-        assert!(headline(&session).ends_with("agree."), "{fault}");
+        assert!(headline(&session).contains(" leads. "), "{fault}");
     }
 }
 
@@ -347,7 +348,7 @@ fn situations_come_true_after_random_faults() {
             _ = session.act(Act::Do(verb(server)));
             skip(&session, 600);
 
-            let Some(situation) = Situation::of(&world(&session)) else {
+            let Some(situation) = Situation::of_world(&world(&session)) else {
                 continue;
             };
             counts[usize::from(situation.is_hopeless())] += 1;
@@ -416,4 +417,182 @@ fn headline_tells_all_links_of_a_server_that_moves() {
     let far = InEffect::far(node(2), &world(&session)).unwrap();
     session.act(Act::Do(far.ending())).unwrap();
     assert!(headline(&session).starts_with("The links between S2 and S1, S3, S4 and S5"));
+}
+
+#[test]
+fn endless_elections_get_their_cause_once_and_slow_down() {
+    let cases = [
+        ("network = { loss = 0.7 }", "too many messages are lost."),
+        ("network = { loss = 1.0 }", "too many messages are lost."),
+        (
+            "network = { latency = '130ms..180ms' }",
+            "votes take longer than most timeouts.",
+        ),
+    ];
+    for (fault, cause) in cases {
+        let session = lab();
+        step(&session, fault);
+        step(&session, "crash = 'leader'");
+        assert_rests_on(&session, cause);
+        assert_eq!(session.view().remedy, None);
+    }
+}
+
+#[test]
+fn follower_that_hears_nobody_is_named_and_healing_helps() {
+    let session = lab();
+    step(
+        &session,
+        "cut = { from = ['S2', 'S3', 'S4', 'S5'], to = 'S1' }",
+    );
+    assert_rests_on(&session, "S1 hears nobody, and keeps deposing the leaders.");
+
+    session.act(session.view().remedy.unwrap().act()).unwrap();
+    watch(&session, 40);
+    assert!(headline(&session).ends_with("All 5 logs agree."));
+}
+
+/// The headline comes within a minute, and stays while the terms rise slowly.
+fn assert_rests_on(session: &Session, cause: &str) {
+    let shots = watch(session, 60);
+    assert!(shots.last().unwrap().words.ends_with(cause), "{cause}");
+    shot(&shots, cause);
+
+    let term = highest_term(session);
+    assert_eq!(watch(session, 30).len(), 1, "{cause}");
+    assert!(highest_term(session) <= term + 8, "{cause}");
+
+    let (_, answer) = session.answer(&session.view().narration).unwrap();
+    assert!(
+        !answer.causes.is_empty() && !answer.is_incomplete,
+        "{answer:?}"
+    );
+}
+
+#[test]
+fn saved_write_and_lasting_leader_are_news_among_endless_elections() {
+    let session = lab();
+    step(
+        &session,
+        "cut = { from = ['S2', 'S3', 'S4', 'S5'], to = 'S1' }",
+    );
+    watch(&session, 60);
+    write(&session, "x");
+    let shots = watch(&session, 60);
+    assert!(
+        shots
+            .iter()
+            .any(|shot| shot.words.contains("x=1 is on a majority"))
+    );
+    assert!(shots.iter().all(|shot| !shot.words.contains("times out")));
+
+    let session = lab();
+    step(&session, "network = { latency = '110ms..150ms' }");
+    step(&session, "crash = 'leader'");
+    let shots = watch(&session, 200);
+    let place = |words| shots.iter().position(|shot| shot.words.contains(words));
+    assert!(place("Election follows election").is_some());
+    assert_eq!(
+        place(" wins term"),
+        place("Election follows election").map(|place| place + 1)
+    );
+}
+
+#[test]
+fn resting_headline_names_the_gravest_fault() {
+    let cases: [(&[&str], _); 7] = [
+        (
+            &["cut = { from = 'S1', to = 'S3' }"],
+            "S1 hears it, but cannot answer.",
+        ),
+        (
+            &["link = { from = 'S1', to = 'S3', loss = 1.0 }"],
+            "S1 hears it, but cannot answer.",
+        ),
+        (&["isolate = 'S1'"], "S1 is cut off from it."),
+        (
+            &["node = { id = 'S1', disk_hangs = true }"],
+            "The disk of S1 hangs.",
+        ),
+        (&["pause = ['S1', 'S2']"], "S1 and S2 are paused."),
+        (
+            &["cut = { from = 'S1', to = 'S3' }", "pause = 'S2'"],
+            "S2 is paused.",
+        ),
+        (&["pause = 'S1'", "crash = 'S2'"], "S2 is down."),
+    ];
+    for (faults, words) in cases {
+        let session = lab();
+        for fault in faults {
+            step(&session, fault);
+        }
+        watch(&session, 20);
+        assert_eq!(headline(&session), format!("S3 leads. {words}"));
+
+        let (_, answer) = session.answer(&session.view().narration).unwrap();
+        assert_eq!(answer.causes.len(), 1, "{words} {answer:?}");
+    }
+}
+
+#[test]
+fn writes_without_a_reply_end_with_a_retry_each() {
+    let session = lab();
+    write(&session, "w");
+    skip(&session, 100);
+    step(&session, "partition = [['S3', 'S4'], ['S1', 'S2', 'S5']]");
+    assert!(headline(&session).ends_with("A new client, B, stands beside S1."));
+    watch(&session, 3);
+    write(&session, "x");
+    write(&session, "y");
+    watch(&session, 25);
+    step(&session, "heal = true");
+
+    for key in ["x", "y"] {
+        let shots = watch(&session, 30);
+        assert!(shots.iter().all(|shot| !shot.words.ends_with("agree.")));
+        assert!(headline(&session).ends_with(&format!("Client A never heard back about {key}=1.")));
+        let (_, answer) = session.answer(&session.view().narration).unwrap();
+        assert!(!answer.is_incomplete, "{answer:?}");
+        session.act(session.view().remedy.unwrap().act()).unwrap();
+    }
+    watch(&session, 25);
+    assert!(headline(&session).ends_with("All 5 logs agree."));
+}
+
+#[test]
+fn election_is_told_before_the_clients_redirect() {
+    let session = lab();
+    write(&session, "w");
+    skip(&session, 100);
+    step(&session, "crash = 'leader'");
+    write(&session, "x");
+
+    let shots = watch(&session, 25);
+    let win = shots
+        .iter()
+        .position(|shot| shot.words.contains(" wins term"))
+        .unwrap();
+    let (during, after) = shots[1..].split_at(win);
+    assert!(during.iter().all(|shot| !shot.words.contains("lient")));
+    assert!(shots[win].seconds > 2.3);
+    assert!(
+        after
+            .iter()
+            .filter(|shot| shot.words.contains("client A"))
+            .count()
+            <= 1
+    );
+}
+
+#[test]
+fn client_behind_a_cut_keeps_the_hint_that_lasts() {
+    let session = opened(&project_file("tests/data/why/blocked-hint.toml"));
+    skip(&session, 2_500);
+    for _ in 0..60 {
+        skip(&session, 50);
+        assert_eq!(
+            blocked_hint(&world(&session), node(1)),
+            Some((node(2), node(3)))
+        );
+    }
 }

@@ -10,6 +10,8 @@ use flotilla_app::what_if::{
 };
 use flotilla_raft::Time;
 use flotilla_simulator::scenario::Verb;
+use flotilla_simulator::sim::ReadMode;
+use flotilla_simulator::sim::kv::Operation;
 use flotilla_simulator::sim::obstacle::Obstacle;
 use flotilla_timeline::share::{decode, encode};
 
@@ -299,4 +301,39 @@ fn a_continued_run_goes_on_from_its_end() {
     ask(&mut tab, RunChange::PreVote(true));
     tab.send(Msg::WhatIf(WhatIfMsg::Continue(ComparedSide::Changed)));
     assert_eq!(tab.app.session().moment().at, Time(2_400_000));
+}
+
+#[test]
+fn other_leaders_are_called_chance_only_if_the_change_does_not_cause_them() {
+    let by_chance = |tab: &Tab| {
+        changed(tab)
+            .outcomes
+            .as_ref()
+            .unwrap()
+            .leadership_differs_by_chance()
+    };
+
+    let mut tab = disturbed_lab();
+    ask(&mut tab, RunChange::PreVote(true));
+    assert!(!by_chance(&tab));
+
+    // A local read sends no messages, so all later messages draw other latencies.
+    let mut waits = (0..40).map(|count| 100 + 10 * count);
+    assert!(waits.any(|wait| {
+        let mut tab = lab_after([Verb::Request {
+            operation: Operation::Get { key: "x".into() },
+            node: None,
+        }]);
+        for verb in [
+            Verb::Isolate(node(3).into()),
+            Verb::Heal(None),
+            Verb::Crash(node(1).into()),
+        ] {
+            tab.run_for(wait);
+            tab.act(Act::Do(verb));
+        }
+        tab.run_for(1_000);
+        ask(&mut tab, RunChange::Reads(ReadMode::Local));
+        by_chance(&tab)
+    }));
 }

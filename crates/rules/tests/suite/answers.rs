@@ -27,7 +27,7 @@ fn each_unsafe_demonstration_gets_its_reason_and_its_fork() {
             .rfind(|row| {
                 matches!(
                     row.question,
-                    Some(Violation | WrongResult(_) | LostWrite(_))
+                    Some(Violation | WrongResult(..) | LostWrite(_))
                 )
             })
             .unwrap();

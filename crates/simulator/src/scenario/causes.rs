@@ -20,7 +20,9 @@ impl Cause {
         };
 
         let verb = self.with_names(&step.verb);
-        if let Some(server) = self.crashed_leader(&verb) {
+        if let Some(deed) = &self.deed {
+            deed.say(true, lang)
+        } else if let Some(server) = self.crashed_leader(&verb) {
             say!(lang, "You crashed {server}, the leader.", server)
         } else if is_setting(&verb) && !matches!(self.note, CauseNote::DiskHangs(_)) {
             say!(lang, "Your action: {event}", event = self.note.say(lang))
@@ -31,6 +33,10 @@ impl Cause {
 
     /// Calls no step the reader's own.
     pub fn say_impersonally(&self, scenario: &Scenario, lang: Lang) -> String {
+        if let Some(deed) = &self.deed {
+            return deed.say(false, lang);
+        }
+
         let event = self.note.say(lang);
         if let Some(step) = self.step().and_then(|index| scenario.steps.get(index)) {
             let verb = self.with_names(&step.verb);

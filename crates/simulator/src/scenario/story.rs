@@ -13,7 +13,10 @@ impl StoryRow {
         let words = match self.content {
             RowContent::Action(index) => {
                 let step = scenario.steps.get(index);
-                step.map_or_else(String::new, |step| action(step, lang))
+                step.map_or_else(String::new, |step| match &self.deed {
+                    Some(deed) => deed.say(step.is_by_user(), lang),
+                    None => action(step, lang),
+                })
             }
             RowContent::Sentence(ref sentence) => sentence.say(lang),
             RowContent::Load { operations, until } => {

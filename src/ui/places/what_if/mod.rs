@@ -11,7 +11,9 @@ use choice::{CHOSEN, ChangeChoice, ask};
 use flotilla_app::Msg;
 use flotilla_app::session::Session;
 use flotilla_app::session::act::Act;
-use flotilla_app::what_if::{ChangedRun, ComparedSide, LASTING, Survey, WhatIfMsg, saved_writes};
+use flotilla_app::what_if::{
+    ChangedRun, ComparedSide, LASTING, Survey, WeighedOutcomes, WhatIfMsg, saved_writes,
+};
 use flotilla_raft::Time;
 use flotilla_simulator::explain::why::Rounded;
 use flotilla_text::i18n::{labelled, paragraph};
@@ -180,6 +182,11 @@ fn side(
     compared: Option<(ComparedSide, &Survey)>,
 ) -> TwinSide {
     let texts = WhatIfTexts::new(bench.lang);
+    let state = bench.app.state();
+    let outcomes = state
+        .what_if()
+        .and_then(|what_if| what_if.changed.as_ref()?.outcomes.as_ref());
+    let is_chance = outcomes.is_some_and(WeighedOutcomes::leadership_differs_by_chance);
     let bench = Rc::new(bench.of_side(session));
     let beside_name = html! {
         if let Some((side, _)) = compared {
@@ -190,7 +197,10 @@ fn side(
 
     let foot = html! {
         <div class="twin-foot">
-            if let Some((ComparedSide::Changed, survey)) = compared { { surprises(&bench, survey, texts) } }
+            if let Some((ComparedSide::Changed, survey)) = compared {
+                { surprises(&bench, survey, texts) }
+                if is_chance { <p class="sub">{ texts.leaders_by_chance() }</p> }
+            }
             { bench.ribbon() }
             if let Some((side, survey)) = compared { { figures(&bench, side, survey, texts) } }
         </div>

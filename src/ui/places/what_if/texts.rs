@@ -59,6 +59,7 @@ catalogue! {
         log_differs(time: &str, server: NodeId): "From {time} on, the log of {server} differs.";
         no_difference(time: &str, span: Span): "From the first action to {time}, no term, leader or log differs for {span} or more.";
         one_seed: "One seed is only an example: another may end differently.";
+        leaders_by_chance: "The leaders and terms differ only by timing, not because of this change.";
         surprises: "Actions that fare differently";
         action(action: &str, time: &str): "“{action}” at {time}";
         impossible(reason: &str): "It is impossible here. {reason}";

@@ -4,7 +4,7 @@ use flotilla_raft::NodeSet;
 
 use super::WhyQuestion;
 use crate::explain::observed::{Initiator, Occasion};
-use crate::explain::wording::CauseNote;
+use crate::explain::wording::{CauseNote, ClientDeed};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Cause {
@@ -13,6 +13,8 @@ pub struct Cause {
     pub note: CauseNote,
     /// The servers that its action struck. A step can strike several, and the note names only one.
     pub servers: NodeSet,
+    /// Present if its action was at one of the lab's clients.
+    pub deed: Option<ClientDeed>,
 }
 
 impl Cause {
@@ -21,6 +23,7 @@ impl Cause {
             occasion,
             servers: note.server().into_iter().collect(),
             note,
+            deed: None,
         }
     }
 

@@ -6,10 +6,12 @@ use super::hindrances;
 use super::reasoner::Reasoner;
 use super::silence::{self, ended_reign};
 use super::{damage, elections, lab_clients, logs};
-use crate::explain::facts::{EntryStanding, Hindrances, Passage, overlapping_write, reach};
+use crate::explain::facts::{
+    EntryStanding, Hindrances, Passage, has_lost_result, overlapping_write, reach,
+};
 use crate::explain::narration::short_form;
 use crate::explain::observed::{Career, Circumstance, Period};
-use crate::explain::wording::{CauseNote, Clause, InWords, Principle, Reason};
+use crate::explain::wording::{Capital, CauseNote, Clause, InWords, Principle, Reason, TheClient};
 use crate::sim::{
     Happening, OperationFailure, OperationRecord, OperationStep, Outcome, ReadMode, RequestState,
     Server, World,
@@ -67,6 +69,10 @@ pub(super) fn unserved(why: &mut Reasoner<'_>, id: NodeId, operation: u64) -> Op
     let period = Period::new(record.asked, record.ended.unwrap_or(world.now()));
     why.rest_on_request(operation);
 
+    // Whatever has happened to the server since, it had replied.
+    if has_lost_result(record, world) {
+        return lab_clients::loss(why, operation);
+    }
     // The transfer may have ended while its refusal was on the way.
     for happening in world.happenings() {
         if let Happening::Operation {
@@ -85,6 +91,9 @@ pub(super) fn unserved(why: &mut Reasoner<'_>, id: NodeId, operation: u64) -> Op
         || left_office(why, id, record, period)
         || was_stopped(why, id, operation, period)
     {
+        if record.ended.is_none() {
+            elections::no_successor(why, id);
+        }
         return Some(Principle::FIND_LEADER);
     }
 
@@ -102,7 +111,7 @@ pub(super) fn unserved(why: &mut Reasoner<'_>, id: NodeId, operation: u64) -> Op
         if !reigns.any(|reign| reign.covers(period.end)) {
             return Some(not_leader(why, id, record, period));
         }
-        why.say(Reason::NoReply(id, operation));
+        why.say(no_reply(id, operation, world));
         return hindrances::name_lack_of_quorum(why, id, confirmed, period).then(|| {
             if record.operation.is_read() {
                 rule_of_waiting_read(why, id, period.end)
@@ -115,7 +124,7 @@ pub(super) fn unserved(why: &mut Reasoner<'_>, id: NodeId, operation: u64) -> Op
         return Some(transferring(why, id, successor));
     }
     if server.is_leader() {
-        why.say(Reason::NoReply(id, operation));
+        why.say(no_reply(id, operation, world));
         let awaited = match server.request_wait(|request| World::operation_of(request) == operation)
         {
             Some(RequestWait::Commit { index }) => Some(index),
@@ -125,6 +134,10 @@ pub(super) fn unserved(why: &mut Reasoner<'_>, id: NodeId, operation: u64) -> Op
         return logs::no_commit(why, id, awaited);
     }
     Some(not_leader(why, id, record, period))
+}
+
+fn no_reply(server: NodeId, operation: u64, world: &World) -> Reason {
+    Reason::NoReply(Capital(TheClient::of(operation, world)), server, operation)
 }
 
 /// The rule by which a leader had to hear from a majority before it served a read.
@@ -184,7 +197,7 @@ fn left_office(
 
     // The reign in which it took the request is forgotten.
     if entry.is_some_and(|entry| entry.term < reign.term) {
-        why.say(Reason::NoReply(id, record.number));
+        why.say(no_reply(id, record.number, why.world));
         why.admit_gap();
         return true;
     }
@@ -335,19 +348,25 @@ fn overwritten(why: &mut Reasoner<'_>, operation: u64) -> Option<Principle> {
 
 pub(super) fn retry(why: &mut Reasoner<'_>, operation: u64) -> Option<Principle> {
     let is_saved = matches!(why.world.operation(operation)?.outcome, Outcome::Ok(_));
-    if !is_saved {
-        why.say(Reason::SessionGone(operation));
-    }
+    let client = TheClient::of(operation, why.world);
+    let rule = if is_saved {
+        Principle::SESSION
+    } else {
+        Principle::EXPIRY
+    };
     why.rest_on_request(operation);
-    if why
-        .world
-        .trail(operation)
-        .is_some_and(|trail| trail.was_already_saved)
+    if !is_saved {
+        why.say(Reason::SessionGone(client, operation));
+        idle_session(why, operation);
+        lab_clients::loss(why, operation);
+    } else if let Some(letter) = client.0
+        && why.world.trail(operation)?.was_already_saved
     {
-        why.say(Reason::RecognisedRetry(
-            why.world.operation(operation)?.answered_by?,
-            operation,
-        ));
+        let server = why.world.operation(operation)?.answered_by?;
+        why.say(Reason::RecognisedRetry(letter, server, operation));
+        if idle_session(why, operation).is_some() {
+            why.say(Reason::ExpiresByEntry);
+        }
         if let Some(principle) = lab_clients::loss(why, operation) {
             return Some(principle);
         }
@@ -375,7 +394,24 @@ pub(super) fn retry(why: &mut Reasoner<'_>, operation: u64) -> Option<Principle>
     {
         why.silently(|why| ended_reign(why, reign, None));
     }
-    Some(Principle::SESSION)
+    Some(rule)
+}
+
+/// Says how long a session had been idle before the last attempt. `None` unless that is longer than its timeout.
+fn idle_session(why: &mut Reasoner<'_>, operation: u64) -> Option<()> {
+    let witness = why.run.witness;
+    let tried = witness.operation_history(operation).tried?;
+    let entries = witness.entries_of(operation).flatten();
+    let earlier =
+        entries.filter(|entry| entry.at < tried && witness.is_committed(entry.index, entry.term));
+    let last_use = earlier.map(|entry| entry.at).max();
+
+    let idle = tried.since(last_use.unwrap_or(why.world.operation(operation)?.asked));
+    let timeout = why.world.config().clients.session_timeout;
+    (idle > timeout).then(|| {
+        why.say(Reason::SessionWasIdle(InWords(idle), timeout, operation));
+        why.setting(CauseNote::SessionTimeout(timeout));
+    })
 }
 
 /// The causes of an operation's state. It has reasons where the truth differs from what its client knows.
@@ -388,8 +424,16 @@ pub(super) fn state_of(why: &mut Reasoner<'_>, operation: u64) -> Option<Princip
     let record = world.operation(operation)?;
     let is_searching = world.request_state(operation) == Some(RequestState::WaitsForLeader)
         || world.is_travelling(operation);
-    if world.lost_leg_of(operation).is_some() {
+    let has_expired = why
+        .run
+        .witness
+        .operation_history(operation)
+        .session_expired
+        .is_some();
+    if world.lost_leg_of(operation).is_some() || has_lost_result(record, world) && !is_searching {
         lab_clients::loss(why, operation)
+    } else if has_expired && record.outcome == Outcome::Unknown && !record.operation.is_read() {
+        retry(why, operation)
     } else if trail.was_already_saved
         && !record.operation.is_read()
         && matches!(record.outcome, Outcome::Ok(_))

@@ -395,7 +395,9 @@ fn stale_state(
         let wipe = why.backlog(server).wipe();
         if wipe.is_none_or(|wipe| wipe.had < (entry.term, entry.index)) {
             let period = Period::new(entry.at, commit.at);
-            lag::kept_from(why, entry.node, server.into(), period);
+            if !silence::was_removed(why, server, entry.node, commit.at) {
+                lag::kept_from(why, entry.node, server.into(), period);
+            }
         }
     } else if replier.commit_index < entry.index {
         why.say(Reason::UnawareOfCommit(server, name, read.number));
@@ -421,6 +423,7 @@ fn unaware(
             why.say(Reason::ForgotCommitIndex(server));
             why.rest_on_crash(server, forgotten.crash);
         }
+        _ if silence::was_removed(why, server, commit.leader, end) => {}
         _ => {
             let period = Period::new(commit.at, reign.map_or(end, |reign| reign.won.at));
             hindrances::name(why, Passage::one_way(commit.leader, server, period));
@@ -510,7 +513,7 @@ fn name_assumption(
             }
             Principle::DISKS
         }
-        (BrokenAssumption::ChangedRule, _) => {
+        (BrokenAssumption::ChangedRule(_), _) => {
             why.say(Reason::RulesChanged);
             if !why.blame_changed_rules() {
                 why.setting(CauseNote::ChangedRules(why.world.config().raft.policy));

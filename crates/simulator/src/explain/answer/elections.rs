@@ -8,8 +8,8 @@ use super::{damage, lag, logs};
 use super::{hindrances, members};
 use crate::explain::facts::{
     ElectionStanding, Hindrances, Impasse, Leaders, Passage, RefusalGround, Shortfall, best_team,
-    fastest_quorum, is_stranded, missed_voters, punctual_voters, reach, running_servers, team,
-    unimpeded,
+    fastest_quorum, hopeless_wait, is_stranded, missed_voters, punctual_voters, reach,
+    running_servers, team, unimpeded,
 };
 use crate::explain::observed::majority::{log_end, newest_configuration};
 use crate::explain::observed::{
@@ -173,6 +173,16 @@ fn late_votes(why: &mut Reasoner<'_>, candidate: &Server) -> bool {
     let poll = Passage::poll(candidate.id(), voters.nodes(), why.now())
         .within(candidate.raft().election_timeout.high());
     let is_named = hindrances::name_wait(why, Hindrances::on(why.run, poll), voters);
+    if is_named
+        && !why.has_said(|reason| matches!(reason, Reason::TooLate(..)))
+        && let Some((wait, timeout)) = hopeless_wait(candidate, why.world)
+    {
+        why.say(Reason::TooLate(
+            candidate.id(),
+            InWords(wait),
+            InWords(timeout),
+        ));
+    }
     if matches!(shortfall, Shortfall::OwnDisk | Shortfall::Disks) {
         why.say(Reason::VotesWaitForDisk);
     }
@@ -190,6 +200,17 @@ pub(super) fn no_majority(why: &mut Reasoner<'_>) -> Option<Principle> {
         }
     }
     Some(Principle::MAJORITY)
+}
+
+/// Says what keeps the others from replacing a paused leader, if anything does.
+pub(super) fn no_successor(why: &mut Reasoner<'_>, leader: NodeId) {
+    if why
+        .world
+        .server(leader)
+        .is_some_and(|server| server.is_leader() && server.is_paused())
+    {
+        no_majority(why);
+    }
 }
 
 /// Names each group of voters, and those that have stopped. One server cannot stand for all: behind its cut links, it
@@ -709,6 +730,7 @@ pub(super) fn state_of(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> 
         match server.node().map(|node| node.role()) {
             Some(Role::Leader(_)) if is_stranded(world, server) => logs::no_commit(why, id, None),
             Some(Role::Leader(_)) => {
+                no_successor(why, id);
                 let reign = why.career(id)?.reign.as_ref()?;
                 rise_of(why, reign);
                 if let Some(rise) = &reign.rise {

@@ -4,15 +4,17 @@ use std::mem::discriminant;
 
 use flotilla_raft::{NodeId, Time};
 
+use super::elections;
 use super::reasoner::Reasoner;
 use crate::explain::observed::Circumstance;
 use crate::explain::period::Period;
-use crate::explain::wording::{Principle, Reason, Several};
-use crate::sim::{CONNECT_TIMEOUT, ClientFinding, LossCause};
+use crate::explain::wording::{CauseNote, Principle, Reason, Several, TheClient};
+use crate::sim::{CONNECT_TIMEOUT, ClientFinding, LossCause, Probability};
 
 /// Sums up a search, with one sentence for each kind of setback. `None` if the request needed no search.
 pub(super) fn search(why: &mut Reasoner<'_>, request: u64) -> Option<Principle> {
     let trail = why.world.trail(request)?;
+    let client = TheClient::of(request, why.world).0?;
     let mut reasons = Vec::new();
     for &(finding, at) in &trail.findings {
         let server = finding.server();
@@ -20,18 +22,20 @@ pub(super) fn search(why: &mut Reasoner<'_>, request: u64) -> Option<Principle> 
         let reason = match finding {
             ClientFinding::Down(_) | ClientFinding::Crashed(_) => {
                 why.rest_on_last(Circumstance::Down(server), at);
-                Reason::FoundDown(named, request)
+                Reason::FoundDown(client, named, request)
             }
             ClientFinding::Unreachable(_) => {
                 rest_on_cuts(why, trail.beside, server, Time(at.0 - CONNECT_TIMEOUT.0));
-                Reason::FoundCutOff(named, request)
+                Reason::FoundCutOff(client, named, request)
             }
             ClientFinding::Silent(_) => {
                 rest_on_present(why, Circumstance::Paused(server), at);
-                Reason::FoundSilent(named, request)
+                why.silently(|why| elections::no_successor(why, server));
+                Reason::FoundSilent(client, named, request)
             }
-            ClientFinding::NoHint(_) | ClientFinding::UselessHint { .. } => {
-                Reason::FoundNoHint(named, request)
+            ClientFinding::NoHint(_) => Reason::FoundNoHint(named, request),
+            ClientFinding::UselessHint { by, leader } => {
+                Reason::FoundUselessHint(client, by, leader, request)
             }
             ClientFinding::Hint { by, leader } => Reason::WasPointed(by, leader, request),
             ClientFinding::Served(_) | ClientFinding::SteppedDown(_) => continue,
@@ -56,9 +60,9 @@ fn add(reason: Reason, server: NodeId, reasons: &mut Vec<Reason>) {
         .find(|earlier| discriminant(*earlier) == kind)
     {
         Some(
-            Reason::FoundDown(servers, _)
-            | Reason::FoundCutOff(servers, _)
-            | Reason::FoundSilent(servers, _)
+            Reason::FoundDown(_, servers, _)
+            | Reason::FoundCutOff(_, servers, _)
+            | Reason::FoundSilent(_, servers, _)
             | Reason::FoundNoHint(servers, _),
         ) => {
             servers.0.insert(server);
@@ -75,11 +79,12 @@ pub(super) fn loss(why: &mut Reasoner<'_>, request: u64) -> Option<Principle> {
     let trail = why.world.trail(request)?;
     let (leg, cause, at) = trail.lost.as_ref()?;
     let server = leg.server()?;
+    let client = TheClient::of(request, why.world).0?;
 
     why.say(if leg.has_result() {
-        Reason::ResultWasLost(server, request)
+        Reason::ResultWasLost(client, server, request)
     } else {
-        Reason::LegWasCut(server, request)
+        Reason::LegWasCut(client, server, request)
     });
     why.rest_on_request(request);
     if *cause == LossCause::Cut {
@@ -100,6 +105,15 @@ fn rest_on_cuts(why: &mut Reasoner<'_>, one: NodeId, other: NodeId, at: Time) {
     for (from, to) in [(one, other), (other, one)] {
         for cut in Circumstance::cuts(from, to) {
             rest_on_present(why, cut, at);
+        }
+
+        // For a client, a link that loses everything is as good as cut.
+        let lossy = Circumstance::LossyLink(from, to);
+        let loses_all = why.spells.last(lossy, at).is_some_and(|spell| {
+            matches!(spell.note, CauseNote::LossyLink(.., loss) | CauseNote::LossyNetwork(loss) if loss.0.numerator() == Probability::ONE)
+        });
+        if loses_all {
+            rest_on_present(why, lossy, at);
         }
     }
 }

@@ -72,6 +72,17 @@ pub(super) fn behind(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
     let term = why.world.server(id)?.log().last_term();
     lack(why, id, Default::default(), term);
     why.relies_on(received(id, why.world)?.from, id, why.world.now());
+
+    // The server had to come back, even if another fault gets the blame for its lag.
+    let spells = why.spells;
+    if let Some(missed) = why.backlog(id).missed
+        && let Some(crash) = spells.last(Circumstance::Down(id), why.world.now())
+        && let Some(restart) = crash
+            .ended
+            .filter(|restart| restart.event > missed.occasion.event)
+    {
+        why.moment(restart, CauseNote::Restarted(id));
+    }
     Some(Principle::REPAIR)
 }
 

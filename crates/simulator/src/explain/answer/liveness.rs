@@ -22,7 +22,7 @@ pub(super) fn end_of_trial(run: Observers<'_>) -> Option<Reason> {
     reasons.retain(|reason| {
         !matches!(
             reason,
-            Reason::OutcomeUnknown | Reason::AllTimedOut(_) | Reason::NoForecast(_)
+            Reason::OutcomeUnknown(_) | Reason::AllTimedOut(_) | Reason::NoForecast(_)
         )
     });
     if let Subject::Entry { node, index } = subject {

@@ -1,6 +1,6 @@
 //! Answers the questions about entries and commits.
 
-use flotilla_raft::{LogIndex, NodeId, NodeSet, RequestWait, Rule, Term, Time};
+use flotilla_raft::{LogIndex, NodeId, NodeSet, RequestWait, Rule, Span, Term, Time};
 
 use super::hindrances;
 use super::reasoner::Reasoner;
@@ -19,7 +19,7 @@ use crate::explain::observed::{
     Removal, RemovedBy, rules_of,
 };
 use crate::explain::wording::{CauseNote, Clause, InWords, Principle, Reason, Several, Share};
-use crate::sim::{Happening, MessageHead, MessageSummary, Server, World};
+use crate::sim::{Happening, MessageHead, MessageSummary, Server, SpanRange, World};
 
 /// The last message that the server has got in the world's last event.
 pub(super) fn received(server: NodeId, world: &World) -> Option<MessageHead> {
@@ -97,7 +97,7 @@ pub(super) fn append(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
     }
 
     origin(why, leader, leader.log().last_index());
-    Some(Principle::COMMIT)
+    Some(Principle::APPEND)
 }
 
 pub(super) fn store(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
@@ -130,6 +130,7 @@ pub(super) fn commit(why: &mut Reasoner<'_>, id: NodeId, index: LogIndex) -> Opt
 
     if let Some(since) = origin(why, leader, index) {
         waited_for(why, id, index, copies, why.since(since));
+        account_for_commit(why, leader, world.now().since(since));
     }
 
     if inherited.is_some() {
@@ -154,6 +155,39 @@ pub(super) fn commit(why: &mut Reasoner<'_>, id: NodeId, index: LogIndex) -> Opt
         return Some(Principle::OWN_TERM);
     }
     Some(Principle::COMMIT)
+}
+
+/// Divides the time of a commit among the way to the deciding follower, its disk and the way back. Says nothing if the
+/// commit has waited for more, or if these are the ordinary links and a disk that takes no time.
+fn account_for_commit(why: &mut Reasoner<'_>, leader: &Server, duration: Span) -> Option<()> {
+    let world = why.world;
+    let follower = world.server(received(leader.id(), world)?.from)?;
+    let there = world.link(leader.id(), follower.id()).latency;
+    let back = world.link(follower.id(), leader.id()).latency;
+    let sync = world.disk_of(follower).sync;
+
+    let usual = world.config().network.latency;
+    let is_ordinary = there == usual && back == usual && sync.high() == Span::ZERO;
+    let waits_for_own_disk =
+        leader.raft().write_before_send && world.disk_of(leader).sync.high() > Span::ZERO;
+    let total = |end: fn(SpanRange) -> Span| end(there) + end(sync) + end(back);
+    let is_explained =
+        why.has_said(|reason| reason.is_fault() || matches!(reason, Reason::CommitTook(_)));
+
+    if (total(SpanRange::low)..=total(SpanRange::high)).contains(&duration)
+        && !is_ordinary
+        && !waits_for_own_disk
+        && !is_explained
+    {
+        why.say(Reason::CommitAccount(
+            InWords(duration),
+            follower.id(),
+            there,
+            sync,
+            back,
+        ));
+    }
+    Some(())
 }
 
 /// A commit that removes a server also ends the leader's record of it. That server counts only if its reply had arrived.
@@ -284,7 +318,12 @@ pub(super) fn learn(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
     }
 
     let question = Some(WhyQuestion::Commit(commit.leader, commit.index));
-    if let Some(row) = why.story.rows().rfind(|row| row.question == question) {
+    if let Some(row) = why
+        .narration
+        .story
+        .rows()
+        .rfind(|row| row.question == question)
+    {
         let occasion = Occasion {
             event: row.event,
             at: row.at,
@@ -497,7 +536,17 @@ pub(super) fn unreached(
 ) -> Option<Principle> {
     let passage = Passage::one_way(leader, server, why.now());
     let barriers = Hindrances::on(why.run, passage).barriers();
-    barriers.name(why).then_some(Principle::COMMIT)
+    barriers.name(why).then_some(Principle::FAULTS)
+}
+
+pub(super) fn unheard(why: &mut Reasoner<'_>, leader: NodeId, server: NodeId) -> Option<Principle> {
+    // A link that loses everything is a cause only with its losses, which the last heartbeats have had.
+    let heartbeat = why.world.server(leader)?.raft().heartbeat;
+    let lately = why.since(Time(why.world.now().0.saturating_sub(2 * heartbeat.0)));
+    let barriers =
+        Hindrances::on(why.run, Passage::poll(leader, server.into(), why.now())).barriers();
+    (barriers.name(why) || hindrances::name(why, Passage::poll(leader, server.into(), lately)))
+        .then_some(Principle::FAULTS)
 }
 
 pub(super) fn overwrite(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {

@@ -5,7 +5,7 @@ use flotilla_raft::{LogIndex, MembershipChange, NodeId, NodeSet, Term, Time};
 use super::logs;
 use super::reasoner::Reasoner;
 use super::{elections, hindrances, silence};
-use crate::explain::facts::{ChangeStanding, Hindrances, Passage, changed_servers};
+use crate::explain::facts::{ChangeStanding, Hindrances, Passage, changed_servers, lack_nothing};
 use crate::explain::observed::Circumstance;
 use crate::explain::observed::majority::configuration_at;
 use crate::explain::wording::{Principle, Reason, Several};
@@ -103,7 +103,12 @@ pub(super) fn waits(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
         ChangeStanding::Done { .. } | ChangeStanding::LostWithLeader(_) => return None,
     };
 
-    why.say(Reason::LearnsFirst(Several(learners)));
+    let last = leader.log().last_index();
+    why.say(if lack_nothing(learners, leader, last, why.world) {
+        Reason::ChangeWaitsForReply(Several(learners), last)
+    } else {
+        Reason::LearnsFirst(Several(learners))
+    });
     let now = why.world.now();
     let mut since = now;
     for learner in learners.iter().map(Circumstance::Membership) {

@@ -19,6 +19,7 @@ mod logs;
 mod members;
 mod reasoner;
 mod silence;
+mod turmoil;
 
 pub use cause::Cause;
 pub(crate) use description::Description;
@@ -138,6 +139,7 @@ fn trace_event(why: &mut Reasoner<'_>, question: &WhyQuestion) -> Option<Princip
     match *question {
         WhyQuestion::NoLeader => elections::no_leader(why),
         WhyQuestion::NoMajority => elections::no_majority(why),
+        WhyQuestion::Turmoil => turmoil::explain(why),
         WhyQuestion::Election(server) => elections::election(why, server),
         WhyQuestion::LateElection(server) => elections::late_election(why, server),
         WhyQuestion::CannotWin(server) => elections::cannot_win(why, server),
@@ -163,6 +165,7 @@ fn trace_event(why: &mut Reasoner<'_>, question: &WhyQuestion) -> Option<Princip
         }
         WhyQuestion::Unnoticed(index) => logs::unnoticed(why, index),
         WhyQuestion::Unreached(leader, server) => logs::unreached(why, leader, server),
+        WhyQuestion::Unheard(leader, server) => logs::unheard(why, leader, server),
         WhyQuestion::Overwrite(server) => logs::overwrite(why, server),
         WhyQuestion::LostInCrash(server, index, _) => logs::lost_in_crash(why, server, index),
         WhyQuestion::Behind(server) => lag::behind(why, server),
@@ -171,8 +174,8 @@ fn trace_event(why: &mut Reasoner<'_>, question: &WhyQuestion) -> Option<Princip
         WhyQuestion::Read(server, operation) => clients::read(why, server, operation),
         WhyQuestion::Unserved(server, operation) => clients::unserved(why, server, operation),
         WhyQuestion::Retry(operation) => clients::retry(why, operation),
-        WhyQuestion::Search(operation) => lab_clients::search(why, operation),
-        WhyQuestion::NoReply(operation) => lab_clients::loss(why, operation),
+        WhyQuestion::Search(_, operation) => lab_clients::search(why, operation),
+        WhyQuestion::NoReply(_, operation) => lab_clients::loss(why, operation),
         WhyQuestion::Members(leader) => members::change(why, leader),
         WhyQuestion::ChangeWaits(leader) => members::waits(why, leader),
         WhyQuestion::ChangeDropped(leader) => members::dropped(why, leader),
@@ -184,7 +187,7 @@ fn trace_event(why: &mut Reasoner<'_>, question: &WhyQuestion) -> Option<Princip
         WhyQuestion::Restart(server) => damage::restart(why, server),
         WhyQuestion::RandomFault => damage::random_fault(why),
         WhyQuestion::Violation => damage::violation(why),
-        WhyQuestion::WrongResult(operation) => damage::wrong_result(why, operation),
+        WhyQuestion::WrongResult(_, operation) => damage::wrong_result(why, operation),
         WhyQuestion::LostWrite(operation) => damage::lost_write(why, operation),
     }
 }

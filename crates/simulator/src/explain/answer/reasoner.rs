@@ -5,12 +5,14 @@ use flotilla_raft::{NodeId, NodeSet, Rule, Time};
 use super::{Cause, Reasoning};
 use crate::check::Property;
 use crate::explain::facts::FailedTerms;
-use crate::explain::narration::{Narration, RunStory};
+use crate::explain::narration::Narration;
 use crate::explain::observed::{
     Backlog, Career, Circumstance, Initiator, Leadership, Observers, Occasion, Period, Spell,
     Spells,
 };
-use crate::explain::wording::{CauseNote, Clause, InWords, LinkDirection, Principle, Reason};
+use crate::explain::wording::{
+    CauseNote, Clause, ClientDeed, InWords, LinkDirection, Principle, Reason,
+};
 use crate::sim::{Happening, Server, World};
 
 /// A chain shows every action, fault and setting. What the servers made of them fills the list up to this length.
@@ -22,7 +24,7 @@ pub(super) struct Reasoner<'a> {
     pub leadership: &'a Leadership,
     pub spells: &'a Spells,
     pub failed_terms: FailedTerms,
-    pub story: &'a RunStory,
+    pub narration: &'a Narration,
     /// `true` if an earlier event brings its own causes.
     follows_chain: bool,
     found: Reasoning,
@@ -47,7 +49,7 @@ impl<'a> Reasoner<'a> {
             leadership: &run.chronicle.leadership,
             spells: &run.chronicle.spells,
             failed_terms: narration.failed_terms(),
-            story: &narration.story,
+            narration,
             follows_chain: false,
             found: Reasoning::default(),
             contacts: Vec::new(),
@@ -81,6 +83,10 @@ impl<'a> Reasoner<'a> {
 
     pub const fn has_reasons(&self) -> bool {
         !self.found.reasons.is_empty()
+    }
+
+    pub fn has_said(&self, is_such: impl Fn(&Reason) -> bool) -> bool {
+        self.found.reasons.iter().any(is_such)
     }
 
     pub fn say_each(&mut self, reasons: Vec<Reason>) {
@@ -286,7 +292,7 @@ impl<'a> Reasoner<'a> {
         }
     }
 
-    /// Adds the action that began a cause's random faults, and the other servers that a step such as "crash all" struck.
+    /// Adds the action that began a cause's random faults, its client, and the other servers that "crash all" struck.
     fn complete_causes(&mut self) {
         for place in 0..self.found.causes.len() {
             let Some(occasion) = self.found.causes[place].occasion else {
@@ -297,6 +303,11 @@ impl<'a> Reasoner<'a> {
             }
 
             let cause = &mut self.found.causes[place];
+            cause.deed = match cause.note {
+                CauseNote::Request(number) => ClientDeed::of_request(number, self.world),
+                CauseNote::LosesReply(client) => Some(ClientDeed::LosesReply(client)),
+                _ => None,
+            };
             for server in self.world.servers().iter().map(Server::id) {
                 let stops = [Circumstance::Down(server), Circumstance::Paused(server)];
                 let spells = stops.into_iter().flat_map(|stop| self.spells.of(stop));

@@ -5,7 +5,7 @@ use flotilla_raft::{LogIndex, NodeId, NodeSet, Span};
 use crate::check::keepers;
 use crate::explain::observed::dry_run::{in_reach, reaches};
 use crate::explain::observed::majority::configuration_at;
-use crate::explain::observed::{Count, is_slow};
+use crate::explain::observed::{Count, is_slow, is_slow_link};
 use crate::explain::wording::LinkDirection;
 use crate::sim::{Flight, Happening, MessageSummary, Probability, Server, SpanRange, World};
 
@@ -55,7 +55,7 @@ impl Impediment {
             .iter()
             .map(|link| link.latency)
             .max_by_key(|latency| latency.high())?;
-        if is_slow(latency, world) {
+        if is_slow_link(latency, world) {
             return Some(Self::SlowLink(
                 latency,
                 direction(links.map(|link| link.latency == latency)),
@@ -110,6 +110,29 @@ pub(crate) fn unimpeded(asker: NodeId, world: &World) -> NodeSet {
 /// The servers whose votes can reach a candidate before it times out again, if it is lucky.
 pub(super) fn timely_voters(candidate: &Server, world: &World) -> NodeSet {
     voters_within(longest_timeout(candidate), SpanRange::low, candidate, world)
+}
+
+/// The shortest wait for a vote that a candidate lacks, and its longest timeout, if that wait is longer.
+pub(crate) fn hopeless_wait(candidate: &Server, world: &World) -> Option<(Span, Span)> {
+    let late = team(candidate, world)
+        .intersection(world.configuration_of(candidate).electorate())
+        .difference(timely_voters(candidate, world));
+    let voters = late.iter().filter_map(|id| world.server(id));
+    let wait = voters
+        .map(|voter| time_for_vote(world, candidate, voter, SpanRange::low))
+        .min()?;
+    let timeout = candidate.raft().election_timeout.high();
+    (wait > timeout && !candidate.disk_hangs()).then_some((wait, timeout))
+}
+
+/// `true` if each of these servers has the leader's log up to `index`, whether or not the leader knows that.
+pub(crate) fn lack_nothing(
+    servers: NodeSet,
+    leader: &Server,
+    index: LogIndex,
+    world: &World,
+) -> bool {
+    servers.difference(holders(leader, index, world)).is_empty()
 }
 
 /// The servers whose votes do so even with the longest delays and the shortest timeout.

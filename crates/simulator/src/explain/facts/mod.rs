@@ -13,16 +13,16 @@ pub(crate) use change::{ChangeStanding, OpenChanges, changed_servers};
 pub(crate) use election::{ElectionStanding, FailedTerms, RefusalGround, Shortfall};
 pub(crate) use hindrances::{Hindrance, Hindrances, Passage, is_alike, mean_round_trip, suspects};
 pub(crate) use impediment::{
-    Impediment, confirmers, fastest_quorum, holders, holds_back, is_removed, missed_voters,
-    overtaken_entry, punctual_voters, reach, running_servers, team, time_for_vote, unimpeded,
-    with_held_replies,
+    Impediment, confirmers, fastest_quorum, holders, holds_back, hopeless_wait, is_removed,
+    lack_nothing, missed_voters, overtaken_entry, punctual_voters, reach, running_servers, team,
+    time_for_vote, unimpeded, with_held_replies,
 };
 pub(crate) use leaders::{
     Impasse, Leaders, best_team, can_go_on, current_leader, hears_majority_within, is_deaf,
     is_followed, is_stranded, removed_but_running, running_leader,
 };
-pub use request::{ClientKnowledge, EntryStanding, RequestStanding};
+pub use request::{ClientKnowledge, EntryStanding, RequestStanding, blocked_hint};
 pub(crate) use request::{
-    OPERATIONS_MAX, had_not_applied, is_committed, is_overwritten_copy, missed_write,
-    overlapping_write, unapplied_write,
+    OPERATIONS_MAX, had_not_applied, has_lost_result, is_committed, is_overwritten_copy,
+    missed_write, overlapping_write, overtaking_write, unapplied_write,
 };

@@ -7,7 +7,10 @@ use flotilla_raft::{LogIndex, NodeId, Term};
 
 use crate::explain::observed::{Observers, OperationEntry, Removal, Witness};
 use crate::sim::kv::{Operation, Response};
-use crate::sim::{OperationFailure, OperationRecord, Outcome, RequestState, Server, World};
+use crate::sim::{
+    ClientFinding, OperationFailure, OperationRecord, Outcome, RequestState, SearchStatus, Server,
+    World,
+};
 
 /// A search among the operations reads at most this many.
 pub(crate) const OPERATIONS_MAX: usize = 64;
@@ -250,6 +253,41 @@ pub(crate) fn overlapping_write<'a>(
     overlapping.min_by_key(|write| !is_saved(write))
 }
 
+/// A later press for the same key, which was saved while this write was open, and whose entry comes first in the log.
+pub(crate) fn overtaking_write<'a>(
+    write: &OperationRecord,
+    run: Observers<'a>,
+) -> Option<&'a OperationRecord> {
+    let Observers { world, witness, .. } = run;
+    let committed = |number| {
+        let entries = witness.entries_of(number).flatten();
+        entries
+            .filter(|entry| witness.is_committed(entry.index, entry.term))
+            .map(|entry| entry.index)
+    };
+    if !world.config().raft.policy.is_correct() || !run.monitor.is_safe() {
+        return None;
+    }
+
+    let index = committed(write.number).min()?;
+    world
+        .requests()
+        .filter(|&later| later > write.number)
+        .filter(|&later| committed(later).max().is_some_and(|last| last < index))
+        .filter_map(|later| world.operation(later))
+        .filter(|later| is_saved(later) && later.operation.key() == write.operation.key())
+        .max_by_key(|later| committed(later.number).max())
+}
+
+/// `true` if a server has replied to the last attempt of an open request, and the network has lost that result.
+pub(crate) fn has_lost_result(record: &OperationRecord, world: &World) -> bool {
+    let lost = world
+        .trail(record.number)
+        .and_then(|trail| trail.lost.as_ref());
+    record.outcome == Outcome::Pending
+        && lost.is_some_and(|(leg, ..)| leg.has_result() && leg.attempt == record.tries)
+}
+
 /// `true` if a server has just overwritten its copy of an entry, among these indices.
 pub(crate) fn is_overwritten_copy(
     entry: OperationEntry,
@@ -264,4 +302,32 @@ pub(crate) fn is_overwritten_copy(
     (is_first || entry.term == last_term)
         && deleted.contains(&entry.index)
         && !server.log().covers(entry.index, entry.term)
+}
+
+/// A server whose hint the client beside `beside` has followed in vain, and the leader that it named. `None` unless a
+/// request still searches, and that leader is still in office and out of reach.
+pub fn blocked_hint(world: &World, beside: NodeId) -> Option<(NodeId, NodeId)> {
+    world
+        .client_beside(beside)?
+        .open_requests()
+        .find_map(|request| {
+            let Some(SearchStatus::OutOfReach(out_of_reach)) = world.search_status(request) else {
+                return None;
+            };
+
+            let mut findings = world
+                .trail(request)?
+                .findings
+                .iter()
+                .map(|&(finding, _)| finding);
+            let has_tried = findings
+                .clone()
+                .any(|finding| finding == ClientFinding::Unreachable(out_of_reach));
+            findings.find_map(|finding| match finding {
+                ClientFinding::Hint { by, leader } | ClientFinding::UselessHint { by, leader } => {
+                    (has_tried && leader == out_of_reach).then_some((by, leader))
+                }
+                _ => None,
+            })
+        })
 }

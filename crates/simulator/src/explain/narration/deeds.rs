@@ -30,6 +30,9 @@ fn decision(server: &Server, rule: &Rule) -> Option<Sentence> {
             VoteRefusal::StaleTerm { current, .. } => {
                 AddedLine::RefusesTerm(id.into(), to, current)
             }
+            VoteRefusal::AlreadyVoted { for_node } if for_node == id => {
+                AddedLine::RefusesRival(id.into(), to)
+            }
             VoteRefusal::AlreadyVoted { for_node } => {
                 AddedLine::RefusesSecondVote(id.into(), to, for_node)
             }

@@ -8,8 +8,9 @@ use crate::explain::facts::marks::committed_term;
 use crate::explain::facts::{OPERATIONS_MAX, is_overwritten_copy, running_servers};
 use crate::explain::observed::majority::configuration_of_commit;
 use crate::explain::observed::{Count, Observers, OperationEntry, RemovedBy, Witness};
+use crate::explain::wording::short_form;
 pub(super) use crate::explain::wording::shortened;
-use crate::explain::wording::{AddedLine, EntryName, Line, ServerGroup, on_one_line};
+use crate::explain::wording::{AddedLine, EntryName, Line, ServerGroup, TheClient};
 use crate::sim::kv::{Operation, SharedCommand};
 use crate::sim::{
     Happening, LossCause, MessageHead, MessageSummary, Server, World, is_starting_entry,
@@ -166,10 +167,13 @@ fn removed_own(
             _ => record.asked_of,
         };
         let line = match last_asked {
-            Some(other) if other != node => Line::RemovedAndSentAgain(node, command, other),
+            // That line cannot call one of the lab's clients by its letter.
+            Some(other) if other != node && TheClient::of(record.number, world).0.is_none() => {
+                Line::RemovedAndSentAgain(node, command, other)
+            }
             _ => {
                 let place = place(&record.operation, index, term, world);
-                Line::RemovedWrite(node, EntryName { command, place })
+                Line::RemovedWrite(node, EntryName::new(&record.operation, place))
             }
         };
         return Some((line, term));
@@ -200,9 +204,8 @@ fn removed_copies(
         // A retry may be saved, so the line has to say which entry it means.
         let place = place(&record.operation, entry.index, entry.term, world);
         if place.is_some() {
-            let command = short_form(&record.operation);
             return Some((
-                Line::RemovedWrite(follower.id(), EntryName { command, place }),
+                Line::RemovedWrite(follower.id(), EntryName::new(&record.operation, place)),
                 entry.term,
             ));
         }
@@ -391,23 +394,11 @@ fn entry_name(
     operation: &Operation,
     world: &World,
 ) -> EntryName {
-    let command = if is_starting_entry(index, entry) {
-        format!("#{index}")
-    } else {
-        short_form(operation)
-    };
-    let place = place(operation, index, entry.term, world);
-    EntryName { command, place }
-}
-
-/// The name that the table of logs shows in every language, such as `x=1`.
-pub(crate) fn short_form(operation: &Operation) -> String {
-    on_one_line(&match operation {
-        Operation::Put { key, value } => format!("{}={}", shortened(key), shortened(value)),
-        Operation::Cas { key, value, .. } => format!("{}→{}", shortened(key), shortened(value)),
-        Operation::Delete { key } => format!("−{}", shortened(key)),
-        Operation::Get { key } => format!("{}?", shortened(key)),
-    })
+    let mut name = EntryName::new(operation, place(operation, index, entry.term, world));
+    if is_starting_entry(index, entry) {
+        name.command = format!("#{index}");
+    }
+    name
 }
 
 /// The newest command in the voter's log that the candidate lacks. Its request for the vote named this last entry.

@@ -6,7 +6,7 @@ use flotilla_text::util::joined::joined;
 
 use super::entries::shortened;
 use super::{Sentence, short_form};
-use crate::explain::wording::{AddedLine, Line, client_name, on_one_line};
+use crate::explain::wording::{AddedLine, Capital, Line, TheClient, client_name, on_one_line};
 use crate::sim::kv::{Operation, Response};
 use crate::sim::{
     Happening, OperationFailure, OperationRecord, OperationStep, Outcome, Server, World,
@@ -55,7 +55,8 @@ pub(super) fn of_happening(happening: &Happening, world: &World) -> Option<Sente
             ) =>
         {
             let key = on_one_line(record.operation.key());
-            Some(AddedLine::Mismatches(operation_text(record), key, number).into())
+            let client = Capital(TheClient::of(number, world));
+            Some(AddedLine::Mismatches(client, operation_text(record), key, number).into())
         }
         _ => line_of(happening, world).map(Sentence::Line),
     }

@@ -3,7 +3,7 @@
 use super::happenings::{of_operation, operation_text};
 use super::{Sentence, short_form};
 use crate::explain::observed::{ClientNews, client_news};
-use crate::explain::wording::{AddedLine, Line};
+use crate::explain::wording::{AddedLine, Line, TheClient};
 use crate::sim::{AddedEvent, ClientFinding, EventId, OperationRecord, OperationStep, World};
 
 /// The sentences for what no happening of the last event tells.
@@ -47,11 +47,17 @@ fn of_news(request: u64, news: ClientNews, world: &World) -> Option<AddedLine> {
         ClientFinding::Unreachable(server) => AddedLine::CannotConnect(client, server, request),
         ClientFinding::Silent(server) => AddedLine::LeavesSilent(client, server, request),
         ClientFinding::Hint { by, leader } => AddedLine::GetsHint(client, by, leader, request),
-        ClientFinding::NoHint(server) | ClientFinding::UselessHint { by: server, .. } => {
-            AddedLine::GetsNoHint(client, server, request)
+        ClientFinding::NoHint(server) => AddedLine::GetsNoHint(client, server, request),
+        ClientFinding::UselessHint { by, leader } => {
+            AddedLine::GetsUselessHint(client, by, leader, request)
         }
         ClientFinding::Crashed(server) | ClientFinding::SteppedDown(server) => {
-            AddedLine::Abandoned(short_form(&record.operation), server, request)
+            AddedLine::Abandoned(
+                TheClient(Some(client)),
+                short_form(&record.operation),
+                server,
+                request,
+            )
         }
         ClientFinding::Served(_) => return None,
     })
@@ -81,16 +87,5 @@ pub(super) fn of_step(
             Line::SessionExpired(write).into()
         }
         _ => return None,
-    })
-}
-
-/// The sentence for a saved write, if one of these clients has sent it.
-pub(super) fn saved(record: &OperationRecord, world: &World) -> Option<AddedLine> {
-    let trail = world.trail(record.number)?;
-    let write = short_form(&record.operation);
-    Some(if trail.was_already_saved {
-        AddedLine::AlreadySaved(record.answered_by?, write, record.number)
-    } else {
-        AddedLine::SavedFor(world.letter_beside(trail.beside), write, record.number)
     })
 }

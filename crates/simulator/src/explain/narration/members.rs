@@ -3,6 +3,7 @@
 use flotilla_raft::{Configuration, LogIndex, NodeId, NodeSet, Rule};
 
 use super::{Sentence, names, translated};
+use crate::explain::facts::lack_nothing;
 use crate::explain::facts::{ChangeStanding, current_leader, team};
 use crate::explain::observed::majority::configuration_at;
 use crate::explain::observed::{Count, Observers, Witness};
@@ -99,9 +100,14 @@ pub(super) fn stuck_at(leader: &Server, run: Observers<'_>) -> Option<AddedLine>
     match ChangeStanding::at(leader, run.world, run.witness)? {
         ChangeStanding::UnderWay { possible, .. } => (!possible.is_quorum())
             .then(|| AddedLine::ChangeStuck(leader.id(), Share(possible), Needed(possible))),
-        ChangeStanding::Waiting { absent, .. } => {
-            (!absent.is_empty()).then(|| AddedLine::ChangeAwaits(Several(absent), leader.id()))
-        }
+        ChangeStanding::Waiting { absent, .. } if absent.is_empty() => None,
+        ChangeStanding::Waiting { absent, .. } => Some(
+            if lack_nothing(absent, leader, leader.log().last_index(), run.world) {
+                AddedLine::ChangeAwaitsReply(Several(absent), leader.id())
+            } else {
+                AddedLine::ChangeAwaits(Several(absent), leader.id())
+            },
+        ),
         ChangeStanding::Done { .. }
         | ChangeStanding::GivenUp(_)
         | ChangeStanding::LostWithLeader(_) => None,

@@ -7,10 +7,14 @@ use super::repairs::Repairs;
 use super::repetitions::changes_connectivity;
 use super::{Sentence, happenings, members, servers, short_form};
 use crate::explain::facts::{
-    ClientKnowledge, ElectionStanding, FailedTerms, OpenChanges, current_leader, team,
+    ClientKnowledge, ElectionStanding, FailedTerms, OpenChanges, current_leader, overtaking_write,
+    team,
 };
 use crate::explain::observed::{Count, Observers};
-use crate::explain::wording::{AddedLine, Line, Several, Share, on_one_line};
+use crate::explain::wording::{
+    AddedLine, Capital, Line, Several, Share, TheClient, on_one_line, shortened,
+};
+use crate::sim::kv::Operation;
 use crate::sim::{Happening, OperationRecord, OperationStep, RequestState, World};
 
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
@@ -93,9 +97,9 @@ impl MilestoneWatch {
                 } if world.request_state(number) == Some(RequestState::Unknown)
                     && let Some(record) = world.operation(number) =>
                 {
-                    told.push(
-                        AddedLine::Abandoned(short_form(&record.operation), node, number).into(),
-                    );
+                    let client = TheClient::of(number, world);
+                    let write = short_form(&record.operation);
+                    told.push(AddedLine::Abandoned(client, write, node, number).into());
                 }
                 _ => {}
             }
@@ -182,20 +186,28 @@ fn step_down(node: NodeId, run: Observers<'_>) -> Sentence {
 fn reply(record: &OperationRecord, run: Observers<'_>) -> Option<Sentence> {
     let what = happenings::operation_text(record);
     let is_read = record.operation.is_read();
+    let client = TheClient::of(record.number, run.world);
     let deed = match ClientKnowledge::of(record, run) {
         ClientKnowledge::Mismatch(_) | ClientKnowledge::Stale(_) if !is_read => {
-            AddedLine::Mismatches(what, on_one_line(record.operation.key()), record.number)
+            AddedLine::Mismatches(
+                Capital(client),
+                what,
+                on_one_line(record.operation.key()),
+                record.number,
+            )
         }
         ClientKnowledge::Value(_) | ClientKnowledge::Mismatch(_) | ClientKnowledge::Stale(_) => {
             let line = happenings::of_operation(record, OperationStep::Ok, run.world)?;
-            return Some(line.without_client_name().into());
+            return Some(Sentence::Line(match client.0 {
+                Some(_) => line,
+                None => line.without_client_name(),
+            }));
         }
-        ClientKnowledge::Saved | ClientKnowledge::SavedButLost => {
-            super::lab_clients::saved(record, run.world)
-                .unwrap_or_else(|| AddedLine::Saved(short_form(&record.operation), record.number))
-        }
+        ClientKnowledge::Saved | ClientKnowledge::SavedButLost => saved(record, run)?,
         ClientKnowledge::Refused => AddedLine::Fails(what, record.number),
-        ClientKnowledge::NoReplyInTime if is_read => AddedLine::GetsNoReply(what, record.number),
+        ClientKnowledge::NoReplyInTime if is_read => {
+            AddedLine::GetsNoReply(Capital(client), what, record.number)
+        }
         // A write ends like this only if its session has expired, which has a line of its own.
         ClientKnowledge::NoReplyInTime => return None,
         ClientKnowledge::Nothing
@@ -203,4 +215,34 @@ fn reply(record: &OperationRecord, run: Observers<'_>) -> Option<Sentence> {
         | ClientKnowledge::ServerGaveUp(_) => return None,
     };
     Some(deed.into())
+}
+
+/// The sentence for a write that has succeeded.
+fn saved(record: &OperationRecord, run: Observers<'_>) -> Option<AddedLine> {
+    let number = record.number;
+    let write = short_form(&record.operation);
+    if let Some(later) = overtaking_write(record, run) {
+        return Some(AddedLine::SavedLate(
+            short_form(&later.operation),
+            write,
+            number,
+        ));
+    }
+    if run
+        .world
+        .trail(number)
+        .is_some_and(|trail| trail.was_already_saved)
+    {
+        return Some(AddedLine::AlreadySaved(record.answered_by?, write, number));
+    }
+
+    let client = Capital(TheClient::of(number, run.world));
+    let quoted = |text: &str| shortened(&on_one_line(&text));
+    Some(match &record.operation {
+        Operation::Delete { key } => AddedLine::Deleted(client, quoted(key), write, number),
+        Operation::Cas { key, value, .. } => {
+            AddedLine::Swapped(client, quoted(key), quoted(value), write, number)
+        }
+        Operation::Put { .. } | Operation::Get { .. } => AddedLine::Saved(client, write, number),
+    })
 }

@@ -18,13 +18,14 @@ mod sentence;
 mod servers;
 mod situation;
 mod story;
+mod turmoil;
 mod violations;
 
 use std::sync::Arc;
 
 pub use deeds::DeedReporter;
 use entries::lacked_write;
-pub(crate) use entries::{short_form, write_at};
+pub(crate) use entries::write_at;
 use flotilla_raft::{LogIndex, NodeSet, Term, Time};
 use flotilla_text::i18n::{Lang, Translated, list, paragraph};
 use hop_deeds::HopDeeds;
@@ -36,13 +37,16 @@ use sentence::Weight;
 pub use situation::Situation;
 pub(crate) use story::RowTexts;
 pub use story::{RowContent, RunStory, Sequel, StoryRow};
+use turmoil::TurmoilWatch;
+pub use turmoil::lasting_reign;
 pub use violations::BrokenAssumption;
 use violations::ToldDamage;
 
-use crate::explain::facts::FailedTerms;
+use crate::explain::facts::{FailedTerms, current_leader, is_followed};
 use crate::explain::observed::Observers;
 use crate::explain::observed::hops::Hops;
-use crate::explain::wording::{AddedLine, Damage, Line, Say, Topic, typeset};
+pub(crate) use crate::explain::wording::short_form;
+use crate::explain::wording::{AddedLine, Damage, InWords, Line, Say, Topic, Turmoil, typeset};
 use crate::sim::World;
 
 /// The latest line of a run's narration.
@@ -65,7 +69,7 @@ pub struct Narration {
     /// The latest headline that had a question.
     #[doc(hidden)]
     pub last_question: Option<HeadlineQuestion>,
-    /// At a stop of *Step*, a second sentence about the same hop.
+    /// A second sentence: about the same hop at a stop of *Step*, or about the client that a cut adds.
     #[doc(hidden)]
     pub addition: Option<Arc<Sentence>>,
     /// Empty for a recorded run, which has its own report.
@@ -77,7 +81,10 @@ pub struct Narration {
     deeds: HopDeeds,
     selector: HeadlineSelector,
     milestones: MilestoneWatch,
+    turmoil: TurmoilWatch,
     damage: ToldDamage,
+    /// The number of the lab's clients at the headline's event. A cut adds its clients only after that.
+    clients_before: usize,
     /// The last event that was an action.
     acted: u64,
     /// The last event whose row in the story tells all that its action did.
@@ -131,7 +138,9 @@ impl Default for Narration {
             deeds: HopDeeds::default(),
             selector: HeadlineSelector::default(),
             milestones: MilestoneWatch::default(),
+            turmoil: TurmoilWatch::default(),
             damage: ToldDamage::default(),
+            clients_before: 0,
             acted: 0,
             told_by_row: 0,
         }
@@ -158,6 +167,20 @@ impl Narration {
         narration
     }
 
+    /// The same narration, which also introduces the last client that the cut of its headline has added.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_new_client(mut self, world: &World) -> Self {
+        if matches!(self.sentence.topic(), Some(Topic::Partition | Topic::Cut))
+            && let Some(client) = world.lab_clients().skip(self.clients_before).last()
+        {
+            self.addition = Some(Arc::new(
+                AddedLine::NewClient(client.letter, client.beside).into(),
+            ));
+        }
+        self
+    }
+
     /// The words of the sentence and of its addition.
     #[doc(hidden)]
     pub fn say(&self, lang: Lang) -> String {
@@ -170,6 +193,17 @@ impl Narration {
     #[doc(hidden)]
     pub fn is_lost(&self, operation: u64) -> bool {
         self.damage.lost_writes.contains(&operation)
+    }
+
+    /// The cause for which election follows election, from its headline until an action or a lasting leader.
+    #[doc(hidden)]
+    pub const fn turmoil(&self) -> Option<&Turmoil> {
+        self.turmoil.told.as_ref()
+    }
+
+    /// The time of the first of these elections.
+    pub(crate) const fn turmoil_since(&self) -> Time {
+        self.turmoil.since
     }
 
     pub(crate) const fn failed_terms(&self) -> FailedTerms {
@@ -197,7 +231,12 @@ impl Narration {
 
         // Most events have no sentence, and they decide what a run costs.
         let usual = self.selector.select(run, &self.sentence, self.at);
-        let milestones = self.milestones.of_event(run);
+        let mut milestones = self.milestones.of_event(run);
+        if let Some(cause) = self.turmoil.observe(run, self.acted == run.world.events()) {
+            milestones.push(AddedLine::Unsettled(InWords(cause)).into());
+        } else if self.turmoil.told.is_none() {
+            self.story.end_turmoil();
+        }
         if usual.is_some() || !milestones.is_empty() || violations::may_have_damage(run) {
             let told = self.sentences_of_event(usual, milestones, run);
             self.tell_weightiest(told, run, hops);
@@ -225,7 +264,11 @@ impl Narration {
             .max_by_key(|told| told.sentence.weight());
         let hop_has_headline = self.event > hops.began();
         match headline {
-            Some(told) if !self.outweighs(&told, run.world) => self.tell(told, run),
+            Some(told)
+                if !self.outweighs(&told, run.world) && !interrupts_election(&told, run.world) =>
+            {
+                self.tell(told, run)
+            }
             _ if hop_has_headline => {}
             Some(told) => self.deeds = HopDeeds::of(told),
             None => self.deeds.observe(run, hops.began()),
@@ -358,6 +401,7 @@ impl Narration {
             Some(joined) => Utterance::now(joined, told.term, run),
             None => told,
         });
+        self.clients_before = run.world.lab_clients().count();
         // The answer about a restart is the same in every run.
         if let Some(question) = &self.question
             && !matches!(question, WhyQuestion::Restart(_))
@@ -378,6 +422,13 @@ impl Narration {
         self.at = utterance.at;
         self.term = utterance.term;
     }
+}
+
+/// Until a leader has a majority, the headline tells the election. A client's setbacks then only enter the story.
+fn interrupts_election(told: &Utterance, world: &World) -> bool {
+    told.sentence.is_setback()
+        && !current_leader(world)
+            .is_some_and(|leader| !leader.is_paused() && is_followed(leader, world))
 }
 
 fn translated(value: impl Say + Send + Sync + 'static) -> Translated {

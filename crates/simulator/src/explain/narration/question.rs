@@ -5,13 +5,14 @@ use flotilla_text::i18n::catalogue;
 
 use super::Sentence;
 use crate::explain::observed::Observers;
-use crate::explain::wording::{AddedLine, Damage, Line};
+use crate::explain::wording::{AddedLine, Damage, Line, TheClient};
 use crate::sim::{EventId, Happening, LossCause, World};
 
 catalogue! {
     pub enum WhyQuestion {
         NoLeader: "Why was there no leader?";
         NoMajority: "Why could nothing be decided?";
+        Turmoil: "Why did election follow election?";
         Election(server: NodeId): "Why did {server} ask for votes?";
         LateElection(server: NodeId): "Why did {server} ask for votes in vain?";
         CannotWin(server: NodeId): "Why could {server} not win?";
@@ -31,6 +32,7 @@ catalogue! {
         NoCommit(leader: NodeId): "Why did {leader} have to wait?";
         Unnoticed(index: LogIndex): "Why did no server know that entry {index} was committed?";
         Unreached(_leader: NodeId, server: NodeId): "Why did the entry not reach {server}?";
+        Unheard(leader: NodeId, server: NodeId): "Why could {leader} not count on {server}?";
         Overwrite(server: NodeId): "Why did {server} overwrite entries?";
         Behind(server: NodeId): "Why did {server} have to catch up?";
         Snapshot(server: NodeId): "Why did {server} get a snapshot?";
@@ -38,8 +40,8 @@ catalogue! {
         Read(server: NodeId, _operation: u64): "Why could {server} serve the read?";
         Unserved(server: NodeId, _operation: u64): "Why did {server} not serve the request?";
         Retry(_operation: u64): "Why did the retry end like this?";
-        Search(_operation: u64): "Why did the client have to search?";
-        NoReply(_operation: u64): "Why did the client get no reply?";
+        Search(client: TheClient, _operation: u64): "Why did {client} have to search?";
+        NoReply(client: TheClient, _operation: u64): "Why did {client} get no reply?";
         Members(_leader: NodeId): "Why did the members change in this way?";
         ChangeWaits(_leader: NodeId): "Why did the membership change not finish?";
         ChangeDropped(leader: NodeId): "Why did {leader} not finish the membership change?";
@@ -51,7 +53,7 @@ catalogue! {
         Restart(server: NodeId): "Why must {server} rebuild its store?";
         RandomFault: "Why did this happen without an action?";
         Violation: "Why did this go wrong?";
-        WrongResult(_operation: u64): "Why did the client get a wrong result?";
+        WrongResult(client: TheClient, _operation: u64): "Why did {client} get a wrong result?";
         LostWrite(_operation: u64): "Why was a saved write lost?";
     }
 }
@@ -69,7 +71,9 @@ impl WhyQuestion {
                 Damage::Found(_) => Self::Violation,
                 Damage::WrongResult(_, number)
                 | Damage::StaleValue(.., number)
-                | Damage::StaleNothing(.., number) => Self::WrongResult(number),
+                | Damage::StaleNothing(.., number) => {
+                    Self::WrongResult(TheClient::of(number, world), number)
+                }
                 Damage::LostWrite(_, number) => Self::LostWrite(number),
             }),
         }
@@ -183,6 +187,7 @@ impl WhyQuestion {
             DisksDelayVotes(server, _)
             | OwnDiskDelaysVotes(server, _)
             | LinksDelayVotes(server, _) => Self::LateElection(server),
+            Unsettled(_) => Self::Turmoil,
             AsksInVain(server, _) => Self::CannotWin(server),
             Votes(voters, candidate, _) => Self::Vote(actor_among(voters.0, world)?, candidate),
             RefusesTerm(voters, candidate, _)
@@ -192,6 +197,7 @@ impl WhyQuestion {
             | Loses(candidate, _, voters)
             | LosesToLeader(candidate, _, voters)
             | RefusesSecondVote(voters, candidate, _)
+            | RefusesRival(voters, candidate)
             | RefusesLog(voters, candidate)
             | Refuses(voters, candidate) => Self::Refusal(actor_among(voters.0, world)?, candidate),
             // A leader of an earlier term may be left in a minority.
@@ -212,6 +218,7 @@ impl WhyQuestion {
             RejectsConflict(servers, ..) | RejectsWrite(servers, ..) => {
                 Self::Rejection(actor_among(servers.0, world)?)
             }
+            AppendsRetry(leader, _) => Self::Append(leader),
             CommitsAlone(_) | CommitsInherited(..) | ChangeCommitted(..) => last_commit(world)?,
             Declares(leader, index) => Self::Declaration(leader, index),
             FollowersLearn(servers, ..) | Believes(servers, _) => {
@@ -223,8 +230,10 @@ impl WhyQuestion {
             Overtaken(ref read, ..) => Self::about_line(&read.0, run)?,
             CannotAsk(server, _) => Self::Unserved(server, operation(world)?),
             Fails(_, request) => Self::Unserved(world.operation(request)?.direct?, request),
-            GetsNoReply(_, request) if world.trail(request).is_some() => Self::Search(request),
-            GetsNoReply(_, request) => {
+            GetsNoReply(client, _, request) if client.0.0.is_some() => {
+                Self::Search(client.0, request)
+            }
+            GetsNoReply(.., request) => {
                 let record = world.operation(request)?;
                 Self::Unserved(record.asked_of.or(record.direct)?, request)
             }
@@ -233,17 +242,22 @@ impl WhyQuestion {
             | LeavesSilent(.., request)
             | GetsHint(.., request)
             | GetsNoHint(.., request)
-            | SearchesInVain(_, request) => Self::Search(request),
-            ResultLost(.., request) | CutLoses(.., request) => Self::NoReply(request),
+            | GetsUselessHint(.., request)
+            | SearchesInVain(_, request) => Self::Search(TheClient::of(request, world), request),
+            ResultLost(.., request) | CutLoses(.., request) => {
+                Self::NoReply(TheClient::of(request, world), request)
+            }
             AlreadySaved(.., request) => Self::Retry(request),
-            Abandoned(_, server, request) => Self::Unserved(server, request),
+            Abandoned(.., server, request) => Self::Unserved(server, request),
 
             ChangesDropped(leader, ..) => Self::ChangeDropped(leader),
             ChangeSuperseded(leader, term, index, servers) => {
                 Self::ChangeSuperseded(leader, index, term, servers.0)
             }
             PromotesAbsent(..) | Joins(_) => Self::Members(world.leader()?),
-            ChangeStuck(leader, ..) | ChangeAwaits(_, leader) => Self::ChangeWaits(leader),
+            ChangeStuck(leader, ..) | ChangeAwaits(_, leader) | ChangeAwaitsReply(_, leader) => {
+                Self::ChangeWaits(leader)
+            }
 
             CrashedUnsent(server, ..) => Self::Unsent(server),
             CrashedUnwritten(server, index) => Self::LostInCrash(server, index, 1),
@@ -256,7 +270,7 @@ impl WhyQuestion {
             // These repeat an action, or continue the sentence before them.
             Wiped(_) | TimeoutChosen(..) | VotesStayAway(..) | RegainsMajority(..)
             | Repaired(..) | Outrun(..) | HearsLeaderAgain(..) | HasVotes(..) | Saved(..)
-            | Mismatches(..) => {
+            | Deleted(..) | Swapped(..) | SavedLate(..) | NewClient(..) | Mismatches(..) => {
                 return None;
             }
             // Only the stories of changed rules tell these, beside a twin run that shows the reason.
@@ -280,7 +294,6 @@ impl WhyQuestion {
             | SkipsExpired(..)
             | WillLoseReply(_)
             | Retries(..)
-            | SavedFor(..)
             | ServesRead(..)
             | Confirmed(..) => return None,
         })

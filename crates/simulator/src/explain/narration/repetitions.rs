@@ -44,7 +44,9 @@ impl AlreadyShown {
                 _ = self.stuck.insert(leader)
             }
             Sentence::Added(
-                AddedLine::ChangeStuck(leader, ..) | AddedLine::ChangeAwaits(_, leader),
+                AddedLine::ChangeStuck(leader, ..)
+                | AddedLine::ChangeAwaits(_, leader)
+                | AddedLine::ChangeAwaitsReply(_, leader),
             ) => _ = self.stranded.insert(leader),
             Sentence::Added(_) | Sentence::Violation(..) | Sentence::Erasure(..) => {}
         }

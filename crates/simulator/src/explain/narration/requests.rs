@@ -11,6 +11,7 @@ use crate::explain::facts::{EntryStanding, holders, holds_back, is_deaf, overlap
 use crate::explain::observed::dry_run::in_reach;
 use crate::explain::observed::{Count, Observers, OperationEntry, Witness};
 use crate::explain::wording::{AddedLine, InWords, Line, Several, on_one_line};
+use crate::sim::kv::Operation;
 use crate::sim::{
     Happening, LossCause, MessageHead, MessageSummary, OperationRecord, OperationStep, Outcome,
     ReadMode, RequestState, Server, World,
@@ -57,7 +58,7 @@ pub(super) fn of_event(world: &World, witness: &Witness) -> Option<Sentence> {
 fn of_step(record: &OperationRecord, step: OperationStep, world: &World) -> Option<Line> {
     let what = short_form(&record.operation);
     let state = world.request_state(record.number);
-    let is_read = record.operation.is_read();
+    let is_put = matches!(record.operation, Operation::Put { .. });
 
     Some(match step {
         OperationStep::Asked(_) | OperationStep::Retried
@@ -83,7 +84,7 @@ fn of_step(record: &OperationRecord, step: OperationStep, world: &World) -> Opti
         }
         OperationStep::SessionExpired(_) if state.is_none() => Line::SessionExpired(what),
         OperationStep::Ok
-            if !is_read && record.tries > 1 && world.config().raft.policy.is_correct() =>
+            if is_put && record.tries > 1 && world.config().raft.policy.is_correct() =>
         {
             Line::SavedOnce(what)
         }

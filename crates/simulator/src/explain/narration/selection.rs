@@ -88,7 +88,7 @@ impl HeadlineSelector {
     /// `true` for the end of a request that only repeats the headline about its commit, its refusal or its wait.
     pub(super) fn repeats_headline(&self, sentence: &Sentence, run: Observers<'_>) -> bool {
         match *sentence {
-            Sentence::Added(AddedLine::Saved(_, request) | AddedLine::SavedFor(.., request)) => {
+            Sentence::Added(AddedLine::Saved(.., request)) => {
                 let mut entries = run.witness.entries_of(request).flatten();
                 entries
                     .next()
@@ -244,6 +244,9 @@ impl HeadlineSelector {
                     {
                         AddedLine::HoldsBack(id, write).into()
                     }
+                    Line::Appends(id, write) if has_appended_retry(id, world) => {
+                        AddedLine::AppendsRetry(id, write).into()
+                    }
                     line => line.into(),
                 };
                 return Some((sentence, term));
@@ -311,6 +314,14 @@ const fn is_never_told(happening: &Happening) -> bool {
             | Happening::Applied { .. }
             | Happening::Rule(_, Rule::MatchAdvanced { .. })
     )
+}
+
+/// Under a changed rule, a retry may take effect again.
+fn has_appended_retry(leader: NodeId, world: &World) -> bool {
+    world.config().raft.policy.is_correct()
+        && world
+            .server(leader)
+            .is_some_and(|leader| leader.retry_of(leader.log().last_index()).is_some())
 }
 
 /// `true` if the server does not have the entry that was committed at `index`.

@@ -53,6 +53,7 @@ impl Sentence {
             Self::Added(
                 AddedLine::FollowersLearn(_, entry, _) | AddedLine::CommitsAlone(entry),
             ) => Some((&entry.command, EntryFate::Committed)),
+            Self::Added(AddedLine::AppendsRetry(_, write)) => Some((write, EntryFate::Stored)),
             Self::Added(_) | Self::Violation(..) | Self::Erasure(..) => None,
         }
     }
@@ -95,6 +96,7 @@ impl Sentence {
                 line,
                 AddedLine::AsksInVain(..)
                     | AddedLine::Deaf(_)
+                    | AddedLine::Unsettled(_)
                     | AddedLine::CatchUpTogether(..)
                     | AddedLine::ChangeCommitted(..)
                     | AddedLine::ChangeStuck(..)
@@ -125,16 +127,46 @@ impl Sentence {
     pub const fn request(&self) -> Option<u64> {
         match *self {
             Self::Added(
-                AddedLine::Saved(_, request)
-                | AddedLine::SavedFor(.., request)
+                AddedLine::Saved(.., request)
+                | AddedLine::Deleted(.., request)
+                | AddedLine::Swapped(.., request)
+                | AddedLine::SavedLate(.., request)
                 | AddedLine::AlreadySaved(.., request)
                 | AddedLine::Abandoned(.., request)
                 | AddedLine::Fails(_, request)
-                | AddedLine::GetsNoReply(_, request)
+                | AddedLine::GetsNoReply(.., request)
                 | AddedLine::Mismatches(.., request),
             ) => Some(request),
             _ => None,
         }
+    }
+
+    /// The write whose success the sentence tells.
+    pub(super) fn saved_write(&self) -> Option<&str> {
+        match self {
+            Self::Added(
+                AddedLine::Saved(.., write, _)
+                | AddedLine::Deleted(.., write, _)
+                | AddedLine::Swapped(.., write, _)
+                | AddedLine::SavedLate(.., write, _),
+            )
+            | Self::Line(Line::SavedOnce(write)) => Some(write),
+            _ => None,
+        }
+    }
+
+    /// `true` for a server that has failed one of the lab's clients.
+    pub(super) const fn is_setback(&self) -> bool {
+        matches!(
+            self,
+            Self::Added(
+                AddedLine::FindsDown(..)
+                    | AddedLine::CannotConnect(..)
+                    | AddedLine::LeavesSilent(..)
+                    | AddedLine::GetsNoHint(..)
+                    | AddedLine::GetsUselessHint(..)
+            )
+        )
     }
 
     /// `true` for a detail that would hide the headline about its cause.
@@ -166,6 +198,8 @@ impl Sentence {
                 | Line::LosesMajority(_)
                 | Line::GetsValue(..)
                 | Line::GetsNoValue(..)
+                | Line::Reads(..)
+                | Line::ReadsNothing(..)
                 | Line::SavedOnce(_)
                 | Line::SessionExpired(_)
                 | Line::CannotStore(..)
@@ -209,7 +243,12 @@ impl Sentence {
             )
             | (
                 Self::Violation(_, Damage::StaleValue(..) | Damage::StaleNothing(..)),
-                Self::Line(Line::GetsValue(..) | Line::GetsNoValue(..)),
+                Self::Line(
+                    Line::GetsValue(..)
+                    | Line::GetsNoValue(..)
+                    | Line::Reads(..)
+                    | Line::ReadsNothing(..),
+                ),
             ) => true,
             _ => self == other,
         }
@@ -272,6 +311,7 @@ impl Sentence {
                 | AddedLine::Votes(own, ..)
                 | AddedLine::RefusesTerm(own, ..)
                 | AddedLine::RefusesSecondVote(own, ..)
+                | AddedLine::RefusesRival(own, _)
                 | AddedLine::RefusesLog(own, _)
                 | AddedLine::Refuses(own, _)
                 | AddedLine::HasLog(own, _)

@@ -3,12 +3,16 @@
 use flotilla_raft::{NodeId, NodeSet};
 use flotilla_text::i18n::catalogue;
 
-use super::WhyQuestion;
-use crate::explain::facts::{Impasse, current_leader, is_stranded, running_servers, team};
+use super::{Narration, WhyQuestion, short_form};
+use crate::explain::facts::{
+    Impasse, Impediment, current_leader, is_stranded, running_servers, team,
+};
 use crate::explain::observed::Count;
 use crate::explain::observed::majority::log_end;
-use crate::explain::wording::{Several, Share};
-use crate::sim::{Server, World};
+use crate::explain::wording::{
+    Capital, InWords, LinkDirection, Several, Share, TheClient, Turmoil,
+};
+use crate::sim::{ClientLetter, Probability, RequestState, Server, World};
 
 catalogue! {
     /// A headline for a cluster in which only heartbeats or failing elections remain. Keep it short.
@@ -19,7 +23,22 @@ catalogue! {
         SomeAgree(leader: NodeId, servers: Several): "{leader} leads. The logs of {servers} agree.";
         OldLeaders(leader: NodeId, others: Several):
             "{leader} leads. The old leader {others} cannot commit." | "{leader} leads. The old leaders {others} cannot commit." for others;
+        /// `client` is "Client A" or "The client". `write` is a key and its value, such as "x=1".
+        Unanswered(leader: NodeId, client: Capital, write: String, _request: u64): "{leader} leads. {client} never heard back about {write}.";
+        Unreached(leader: NodeId, client: ClientLetter, _request: u64): "{leader} leads, but client {client} cannot reach it.";
+        Down(leader: NodeId, servers: Several): "{leader} leads. {servers} is down." | "{leader} leads. {servers} are down." for servers;
+        Paused(leader: NodeId, servers: Several): "{leader} leads. {servers} is paused." | "{leader} leads. {servers} are paused." for servers;
+        CutOff(leader: NodeId, servers: Several):
+            "{leader} leads. {servers} is cut off from it." | "{leader} leads. {servers} are cut off from it." for servers;
+        Deaf(leader: NodeId, servers: Several):
+            "{leader} leads. {servers} does not hear it." | "{leader} leads. {servers} do not hear it." for servers;
+        Mute(leader: NodeId, servers: Several):
+            "{leader} leads. {servers} hears it, but cannot answer." | "{leader} leads. {servers} hear it, but cannot answer." for servers;
+        Hung(leader: NodeId, servers: Several):
+            "{leader} leads. The disk of {servers} hangs." | "{leader} leads. The disks of {servers} hang." for servers;
 
+        /// A whole sentence.
+        Unsettled(sentence: InWords<Turmoil>): "{sentence}";
         /// `share` is "2 of 5 servers", here and below.
         Stranded(leader: NodeId, share: Share): "{leader} cannot commit: it can count on only {share}.";
         NoVoterRuns: "No voter is running, so nobody can win.";
@@ -34,7 +53,15 @@ catalogue! {
 
 impl Situation {
     /// `None` while an election or an entry is still under way. It assumes Log Matching.
-    pub fn of(world: &World) -> Option<Self> {
+    pub fn of(world: &World, narration: &Narration) -> Option<Self> {
+        match narration.turmoil() {
+            Some(turmoil) => Some(Self::Unsettled(InWords(turmoil.clone()))),
+            None => Self::of_world(world),
+        }
+    }
+
+    /// The same for a reader who is to see each election.
+    pub fn of_world(world: &World) -> Option<Self> {
         let Some(leader) = current_leader(world).filter(|leader| !leader.is_paused()) else {
             return Impasse::of(world).map(Self::of_impasse);
         };
@@ -49,13 +76,21 @@ impl Situation {
         }
     }
 
-    /// The leader that can commit. Without one, the cluster is hopeless until somebody acts on it.
+    /// The leader that can commit. Without one, the cluster needs somebody to act on it, or much luck.
     pub const fn leader(&self) -> Option<NodeId> {
         match *self {
             Self::LeadsAlone(leader)
             | Self::AllAgree(leader, _)
             | Self::SomeAgree(leader, _)
-            | Self::OldLeaders(leader, _) => Some(leader),
+            | Self::OldLeaders(leader, _)
+            | Self::Unanswered(leader, ..)
+            | Self::Unreached(leader, ..)
+            | Self::Down(leader, _)
+            | Self::Paused(leader, _)
+            | Self::CutOff(leader, _)
+            | Self::Deaf(leader, _)
+            | Self::Mute(leader, _)
+            | Self::Hung(leader, _) => Some(leader),
             _ => None,
         }
     }
@@ -64,9 +99,28 @@ impl Situation {
         self.leader().is_none()
     }
 
-    /// For a working leader, the question is about the event of its win.
+    /// The question about a win or a turmoil belongs to its row of the story. The others belong to the present.
     pub fn question(&self, world: &World) -> Option<WhyQuestion> {
         Some(match (self, self.leader()) {
+            (Self::Unsettled(_), _) => WhyQuestion::Turmoil,
+            (&Self::Unanswered(.., request), _) if world.lost_leg_of(request).is_some() => {
+                WhyQuestion::NoReply(TheClient::of(request, world), request)
+            }
+            (&Self::Unanswered(.., request), _) => {
+                WhyQuestion::Unserved(world.operation(request)?.asked_of?, request)
+            }
+            (&Self::Unreached(.., request), _) => {
+                WhyQuestion::Search(TheClient::of(request, world), request)
+            }
+            (
+                &(Self::Down(leader, servers)
+                | Self::Paused(leader, servers)
+                | Self::CutOff(leader, servers)
+                | Self::Deaf(leader, servers)
+                | Self::Mute(leader, servers)
+                | Self::Hung(leader, servers)),
+                _,
+            ) => WhyQuestion::Unheard(leader, servers.0.iter().next()?),
             (_, Some(id)) => WhyQuestion::Win(id, world.server(id)?.hard_state().current_term),
             (&Self::Stranded(leader, _), _) => WhyQuestion::NoCommit(leader),
             _ if world.leader().is_none() => WhyQuestion::NoLeader,
@@ -91,11 +145,61 @@ impl Situation {
         let id = leader.id();
         let others = running_servers(world).filter(|server| is_stranded(world, server));
         let others = NodeSet::from_iter(others.map(Server::id));
+        if !others.is_empty() {
+            return Some(Self::OldLeaders(id, Several(others)));
+        }
+        if let Some(trouble) =
+            Self::of_clients(id, world).or_else(|| Self::of_members(leader, world))
+        {
+            return Some(trouble);
+        }
+
         Some(match members.len() {
-            _ if !others.is_empty() => Self::OldLeaders(id, Several(others)),
             1 => Self::LeadsAlone(id),
             count @ 3.. if count == world.servers().len() => Self::AllAgree(id, count),
             _ => Self::SomeAgree(id, Several(members)),
+        })
+    }
+
+    /// The oldest request that gets nowhere. Retries in this order keep the order of the writes.
+    fn of_clients(leader: NodeId, world: &World) -> Option<Self> {
+        world.open_requests().find_map(|request| {
+            let client = TheClient::of(request, world);
+            let is_abandoned =
+                client.0.is_none() && world.request_state(request) == Some(RequestState::Unknown);
+            if world.is_unanswered(request) || is_abandoned {
+                let write = short_form(&world.operation(request)?.operation);
+                return Some(Self::Unanswered(leader, Capital(client), write, request));
+            }
+            let letter = client.0.filter(|_| world.searches_in_vain(request))?;
+            Some(Self::Unreached(leader, letter, request))
+        })
+    }
+
+    /// The gravest fault that keeps members from working with their leader, and all members that it strikes.
+    fn of_members(leader: &Server, world: &World) -> Option<Self> {
+        use LinkDirection::{Both, Incoming, Outgoing};
+        let id = leader.id();
+        let members = world.configuration_of(leader).members();
+        let fault = |member| match Impediment::of(member, id, world)? {
+            Impediment::LossyLink(loss, direction) if loss.numerator() == Probability::ONE => {
+                Some(Impediment::CutOff(direction))
+            }
+            other => Some(other),
+        };
+
+        let by_gravity: [(Impediment, fn(NodeId, Several) -> Self); 6] = [
+            (Impediment::Down, Self::Down),
+            (Impediment::Paused, Self::Paused),
+            (Impediment::CutOff(Both), Self::CutOff),
+            (Impediment::CutOff(Outgoing), Self::Deaf),
+            (Impediment::CutOff(Incoming), Self::Mute),
+            (Impediment::DiskHangs, Self::Hung),
+        ];
+        by_gravity.into_iter().find_map(|(kind, situation)| {
+            let struck = members.iter().filter(|&member| fault(member) == Some(kind));
+            let struck = NodeSet::from_iter(struck);
+            (!struck.is_empty()).then(|| situation(id, Several(struck)))
         })
     }
 

@@ -8,7 +8,7 @@ use flotilla_raft::{NodeId, Span, Time};
 use flotilla_text::i18n::{Lang, catalogue};
 
 use super::{Sentence, Utterance, WhyQuestion};
-use crate::explain::wording::{AddedLine, EntryFate, Line, Rounded};
+use crate::explain::wording::{AddedLine, ClientDeed, EntryFate, Line, Rounded};
 use crate::sim::{Happening, OperationStep, World};
 
 /// Beyond this number, new rows push out the oldest.
@@ -28,6 +28,8 @@ pub struct RunStory {
     keeps_all: bool,
     /// The number of the row that counts the load's operations. An action or a new leader ends it.
     load: Option<u64>,
+    /// The number of the row that says why election follows election, while that goes on.
+    turmoil: Option<u64>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -39,6 +41,8 @@ pub struct StoryRow {
     pub content: RowContent,
     pub question: Option<WhyQuestion>,
     pub sequel: Option<Sequel>,
+    /// Present if the row's step acts at one of the lab's clients.
+    pub deed: Option<ClientDeed>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -108,7 +112,13 @@ impl RunStory {
         if last_step != Some(step) {
             self.load = None;
             self.push(RowContent::Action(step), None, world.events(), world.now());
+            self.row_mut(self.rows.len() - 1).deed = ClientDeed::of_event(world);
         }
+    }
+
+    /// Elections get rows of their own again.
+    pub(super) const fn end_turmoil(&mut self) {
+        self.turmoil = None;
     }
 
     /// The row of an action takes over the question of the sentence that only repeats it.
@@ -164,7 +174,7 @@ impl RunStory {
         self.remove_append_of(sentence);
 
         let is_told = match election_stage(sentence) {
-            Some(stage) => self.fold_election(stage, sentence, *at),
+            Some(stage) => self.fold_into_turmoil(*at) || self.fold_election(stage, sentence, *at),
             None if is_told_once(sentence) => self
                 .recent()
                 .any(|(_, row)| row.sentence() == Some(sentence)),
@@ -182,6 +192,22 @@ impl RunStory {
             utterance.event,
             *at,
         );
+        if utterance.question == Some(WhyQuestion::Turmoil) {
+            self.turmoil = Some(self.newest);
+        }
+    }
+
+    /// The row with the cause of a turmoil stands for all further timeouts and defeats.
+    fn fold_into_turmoil(&mut self, at: Time) -> bool {
+        let row = self.turmoil.and_then(|number| {
+            self.rows
+                .binary_search_by_key(&number, |row| row.number)
+                .ok()
+        });
+        if let Some(index) = row {
+            self.row_mut(index).sequel = Some(Sequel::Timeouts(at));
+        }
+        row.is_some()
     }
 
     /// A step can crash several servers, and only the count after the last one holds. `is_named` is `true` if the step's
@@ -217,7 +243,7 @@ impl RunStory {
 
     /// The commit of a write takes the place of the row that tells its append.
     fn remove_append_of(&mut self, sentence: &Sentence) {
-        let Some(write) = committed_write(sentence).or(saved_write(sentence)) else {
+        let Some(write) = committed_write(sentence).or(sentence.saved_write()) else {
             return;
         };
 
@@ -242,7 +268,7 @@ impl RunStory {
             };
 
             let is_commit =
-                committed_write(sentence).is_some_and(|write| saved_write(reply) == Some(write));
+                committed_write(sentence).is_some_and(|write| reply.saved_write() == Some(write));
             let is_refusal = matches!(reply, Sentence::Added(AddedLine::Fails(..)))
                 && matches!(row.question, Some(WhyQuestion::Unserved(_, refused)) if refused == request);
             if (is_commit || is_refusal) && row.sequel.is_none() {
@@ -427,6 +453,7 @@ impl RunStory {
             content,
             question,
             sequel: None,
+            deed: None,
         }));
     }
 }
@@ -525,12 +552,4 @@ fn committed_write(sentence: &Sentence) -> Option<&str> {
     let (command, fate) = sentence.entry()?;
     let is_followers = matches!(sentence, Sentence::Added(AddedLine::FollowersLearn(..)));
     (fate == EntryFate::Committed && !is_followers).then_some(command)
-}
-
-fn saved_write(sentence: &Sentence) -> Option<&str> {
-    match sentence {
-        Sentence::Added(AddedLine::Saved(write, _) | AddedLine::SavedFor(_, write, _))
-        | Sentence::Line(Line::SavedOnce(write)) => Some(write),
-        _ => None,
-    }
 }

@@ -19,7 +19,7 @@ mod witness;
 mod wrong_rules;
 
 pub(crate) use backlog::{Backlog, EmptyDisk, MissedCommit};
-pub(crate) use chronicle::{Chronicle, Intent, Replier, is_slow};
+pub(crate) use chronicle::{Chronicle, Intent, Replier, is_slow, is_slow_link};
 pub(crate) use client_news::{ClientNews, client_news};
 use flotilla_raft::NodeId;
 pub use forecast::VoteForecast;

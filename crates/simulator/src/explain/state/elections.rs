@@ -7,6 +7,7 @@ use flotilla_raft::{
     Configuration, HardState, LogIndex, Node, NodeId, NodeSet, Role, Rule, Span, Term, Time,
     VoteRefusal,
 };
+pub(crate) use leader::ElectionTimes;
 pub use leader::LeaderWhy;
 pub(super) use leader::leader_why;
 pub use vote::VoteWhy;

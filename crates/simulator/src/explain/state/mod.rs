@@ -13,6 +13,7 @@ mod relevant;
 mod unrest;
 mod waits;
 
+pub(crate) use elections::ElectionTimes;
 pub use elections::{
     ChangeWait, Contender, FollowerFacts, FollowerTimer, LeaderFacts, LeaderWhy, NodeWhy,
     UnnoticedChange, VoteWhy,
@@ -26,6 +27,7 @@ pub use operations::{
 };
 pub use outlook::Outlook;
 pub use unrest::Unrest;
+pub(crate) use unrest::{details_of, turmoil};
 
 use crate::explain::observed::{Observers, Witness};
 pub use crate::explain::wording::Lapse;

@@ -4,11 +4,14 @@ use flotilla_raft::{NodeId, NodeSet, Span, Time};
 
 use crate::explain::facts::{current_leader, running_leader, time_for_vote};
 use crate::explain::observed::dry_run::{in_reach, is_running};
-use crate::explain::observed::{Witness, lately};
+use crate::explain::observed::{Observers, Witness, lately};
+use crate::explain::wording::{Several, Turmoil};
 use crate::sim::{Probability, Server, SpanRange, World};
 
 /// One server keeps deposing leaders, or elections keep failing, from this number on.
 const REPEATED: u32 = 3;
+/// A link is lossy enough to spoil elections if it loses one in so many messages.
+const GRAVE_LOSS: u64 = 5;
 
 /// Something that keeps a cluster from settling.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -46,6 +49,96 @@ pub enum Unrest {
         heartbeat: Span,
         timeout: Span,
     },
+}
+
+/// The cause for which election follows election; `None` if it looks like bad luck. While a majority `has_leader`, slow or
+/// split votes are not the trouble.
+pub(crate) fn turmoil(run: Observers<'_>, has_leader: bool) -> Option<Turmoil> {
+    let Observers { world, witness, .. } = run;
+    let deposals = witness.deposals().filter(|deposals| deposals.leaders > 1);
+    let deposer = deposals.and_then(|deposals| {
+        let server = world.server(deposals.by)?;
+        (is_running(server) && world.now().since(deposals.last) <= lately(server))
+            .then_some(server.id())
+    });
+    let hears_nobody = |id| {
+        voters(world)
+            .iter()
+            .all(|other| other == id || !world.delivers(other, id))
+    };
+
+    if let Some(server) = deposer.filter(|&id| hears_nobody(id)) {
+        Some(Turmoil::HearsNobody(server))
+    } else if has_grave_losses(world) {
+        Some(Turmoil::Losses)
+    } else if !has_leader && is_out_of_time(world, witness) {
+        Some(match slow_parts(world).first() {
+            Some(&Unrest::SlowLinks { server, others, .. }) => {
+                Turmoil::FarApart(server, Several(others))
+            }
+            _ if are_all_usually_late(world) => Turmoil::UsuallyLate,
+            _ => Turmoil::SometimesLate,
+        })
+    } else if rare_heartbeats(world, voters(world)).is_some() {
+        Some(Turmoil::RareHeartbeats)
+    } else if let Some(server) = deposer {
+        Some(Turmoil::Deposer(server))
+    } else {
+        (!has_leader && has_alike_timeouts(world)).then_some(Turmoil::AlikeTimeouts)
+    }
+}
+
+/// The servers and settings behind a turmoil, with their numbers.
+pub(crate) fn details_of(turmoil: &Turmoil, run: Observers<'_>) -> Vec<Unrest> {
+    let world = run.world;
+    match *turmoil {
+        Turmoil::HearsNobody(server) | Turmoil::Deposer(server) => {
+            Vec::from_iter(run.witness.deposals().map(|deposals| {
+                Unrest::Deposes {
+                    server,
+                    leaders: deposals.leaders,
+                    since: deposals.since,
+                    has_pre_vote: world
+                        .server(server)
+                        .is_some_and(|server| server.raft().pre_vote),
+                }
+            }))
+        }
+        Turmoil::FarApart(..) | Turmoil::UsuallyLate | Turmoil::SometimesLate => slow_parts(world),
+        Turmoil::RareHeartbeats => Vec::from_iter(rare_heartbeats(world, voters(world))),
+        Turmoil::Losses | Turmoil::AlikeTimeouts => Vec::new(),
+    }
+}
+
+/// `true` if lossy links stand between each running voter and a majority.
+fn has_grave_losses(world: &World) -> bool {
+    let is_lossy =
+        |from, to| world.link(from, to).loss.numerator() >= Probability::ONE / GRAVE_LOSS;
+    let mut running = servers(world, voters(world)).filter(|server| is_running(server));
+    running.all(|server| {
+        let id = server.id();
+        let others = in_reach(world, id).iter();
+        let reliable =
+            others.filter(|&other| other == id || !is_lossy(id, other) && !is_lossy(other, id));
+        !world.configuration_of(server).is_quorum(reliable.collect())
+    })
+}
+
+/// `true` if the timeouts of the running voters differ by less than the time of a message.
+fn has_alike_timeouts(world: &World) -> bool {
+    let running = servers(world, voters(world)).filter(|server| is_running(server));
+    let timeouts = running.map(|server| server.raft().election_timeout);
+    let shortest = timeouts.clone().map(SpanRange::low).min();
+    let longest = timeouts.map(SpanRange::high).max();
+    longest <= shortest.map(|shortest| shortest + world.network().latency.high())
+}
+
+/// `true` if elections have lately taken longer than a timeout. The network and the disks may have become faster since.
+pub(super) fn is_out_of_time(world: &World, witness: &Witness) -> bool {
+    let late = witness.late_elections();
+    let were_late = late.is_some_and(|late| late.by_disks + late.by_network > late.in_time);
+    were_late && can_all_be_late(world)
+        || is_restless(world, witness) && are_all_usually_late(world)
 }
 
 /// Explains why a running server that does not lead follows no leader for long.
@@ -151,12 +244,12 @@ fn is_some_voter_in_time(
 }
 
 /// `true` if every candidate can time out before the votes of a majority arrive.
-pub(super) fn can_all_be_late(world: &World) -> bool {
+fn can_all_be_late(world: &World) -> bool {
     do_delays_matter(world) && !is_some_voter_in_time(world, SpanRange::high, SpanRange::low)
 }
 
 /// `true` if every candidate does so with average delays and timeouts.
-pub(super) fn are_all_usually_late(world: &World) -> bool {
+fn are_all_usually_late(world: &World) -> bool {
     do_delays_matter(world) && !is_some_voter_in_time(world, middle, middle)
 }
 

@@ -3,7 +3,7 @@
 use flotilla_raft::{LogIndex, MembershipChange, MessageKind, NodeId, Span, Term};
 use flotilla_text::i18n::{Translated, catalogue};
 
-use super::{EntryName, InWords, Line, Needed, Several, Share};
+use super::{Capital, EntryName, InWords, Line, Needed, Several, Share, TheClient, Turmoil};
 use crate::check::{Contradiction, Detail};
 use crate::sim::ClientLetter;
 
@@ -21,6 +21,7 @@ catalogue! {
             "{server} starts an election for term {term}. But its requests wait for its own disk, so the votes cannot arrive in time.";
         CampaignsBehind(server: NodeId, term: Term, ahead: Several):
             "{server} starts an election for term {term}. But its log is behind that of {ahead}, and the other votes within reach are too few.";
+        Unsettled(sentence: InWords<Turmoil>): "{sentence}";
         HearsLeaderAgain(server: NodeId, leader: NodeId): "{server} has heard from the leader {leader} meanwhile, and starts no election.";
         /// `writes` is a list such as "x=1, x=2".
         LacksDisksAndReplies(leader: NodeId, writes: Translated, hung: Several, absent: Several):
@@ -59,6 +60,8 @@ catalogue! {
             | "{servers} get the missing entries: their logs now match the leader's up to index {index}." for servers;
         /// `write` is a key and its value, such as "x=1".
         HoldsBack(leader: NodeId, write: String): "{leader} has appended {write}, but sends it only when its own disk has stored it.";
+        /// `write` is a key and its value, such as "x=1".
+        AppendsRetry(leader: NodeId, write: String): "{leader} appends the retry of {write}. Its log has that request already, so the retry will change nothing.";
         /// `read` is a whole sentence with the result of a read.
         Overtaken(read: InWords<Box<Line>>, write: String, _read: u64):
             "{read} The read began before {write} was saved, so it may miss that write.";
@@ -93,6 +96,7 @@ catalogue! {
         ChangeStuck(leader: NodeId, team: Share, needed: Needed):
             "{leader} cannot commit the membership change: it can count on only {team}, and needs {needed}.";
         ChangeAwaits(learners: Several, _leader: NodeId): "The membership change waits for {learners} to catch up.";
+        ChangeAwaitsReply(learners: Several, _leader: NodeId): "The membership change waits for a reply from {learners}.";
         PromotesAbsent(leader: NodeId, servers: Several):
             "{leader} makes {servers} a voter, because it lacked no entry. But {servers} cannot reply now."
             | "{leader} makes {servers} voters, because they lacked no entry. But {servers} cannot reply now." for servers;
@@ -114,6 +118,9 @@ catalogue! {
         RefusesSecondVote(servers: Several, candidate: NodeId, first: NodeId):
             "{servers} refuses to vote for {candidate}, because it has voted for {first}."
             | "{servers} refuse to vote for {candidate}, because they have voted for {first}." for servers;
+        RefusesRival(servers: Several, candidate: NodeId):
+            "{servers} refuses to vote for {candidate}, because it has voted for itself."
+            | "{servers} refuse to vote for {candidate}, because each has voted for itself." for servers;
         RefusesLog(servers: Several, candidate: NodeId):
             "{servers} compares the logs, and refuses to vote for {candidate}."
             | "{servers} compare the logs, and refuse to vote for {candidate}." for servers;
@@ -167,13 +174,18 @@ catalogue! {
             "{leader} confirms a read with commitIndex {index}, while its log ends at index {last}.";
         /// `what` is an operation, such as "write x=1".
         Confirmed(client: String, what: Translated): "Client {client} learns that “{what}” has succeeded.";
-        /// `write` is a key and its value, such as "x=1".
-        Saved(write: String, _request: u64): "The client hears that {write} is saved.";
-        Abandoned(write: String, server: NodeId, _request: u64):
-            "{server} will not confirm {write}, so the client does not know whether it takes effect.";
+        /// `client` is "Client A" or "The client", here and below. `write` is a key and its value, such as "x=1".
+        Saved(client: Capital, write: String, _request: u64): "{client} hears that {write} is saved.";
+        Deleted(client: Capital, key: String, _write: String, _request: u64): "{client} hears that {key} is deleted.";
+        Swapped(client: Capital, key: String, value: String, _write: String, _request: u64): "{client} hears that {key} is now {value}.";
+        /// `write` and `later` are keys with their values, such as "x=1".
+        SavedLate(later: String, write: String, _request: u64):
+            "{write} takes effect after {later}. It was still open when {later} was sent, so either order is allowed.";
+        Abandoned(client: TheClient, write: String, server: NodeId, _request: u64):
+            "{server} will not confirm {write}, so {client} does not know whether it takes effect.";
         Fails(what: Translated, _request: u64): "The client hears that “{what}” has failed.";
-        GetsNoReply(what: Translated, _request: u64): "The client has got no reply to “{what}”, and gives up.";
-        Mismatches(what: Translated, key: String, _request: u64): "The client hears that “{what}” has failed: {key} is not as expected.";
+        GetsNoReply(client: Capital, what: Translated, _request: u64): "{client} has got no reply to “{what}”, and gives up.";
+        Mismatches(client: Capital, what: Translated, key: String, _request: u64): "{client} hears that “{what}” has failed: {key} is not as expected.";
 
         TimeoutChosen(server: NodeId, duration: Span): "This election timeout of {server} now lasts {duration}.";
 
@@ -182,13 +194,15 @@ catalogue! {
         CannotConnect(client: ClientLetter, server: NodeId, _request: u64): "Client {client} cannot connect to {server}, and looks for another server.";
         LeavesSilent(client: ClientLetter, server: NodeId, _request: u64): "Client {client} has no reply from {server}, and looks for another server.";
         GetsHint(client: ClientLetter, server: NodeId, leader: NodeId, _request: u64): "{server} points client {client} to {leader}.";
-        GetsNoHint(client: ClientLetter, server: NodeId, _request: u64): "{server} cannot point client {client} to a new leader, so the client pauses.";
+        GetsNoHint(client: ClientLetter, server: NodeId, _request: u64): "{server} knows no leader, so client {client} pauses.";
+        GetsUselessHint(client: ClientLetter, server: NodeId, leader: NodeId, _request: u64):
+            "{server} names {leader}, but client {client} has just tried {leader} in vain, and pauses.";
         SearchesInVain(client: ClientLetter, _request: u64): "Client {client} reaches no running leader. It keeps trying, with longer pauses.";
         WillLoseReply(client: ClientLetter): "The network will lose the next result on its way to client {client}.";
         ResultLost(client: ClientLetter, what: Translated, _request: u64): "The reply to “{what}” is lost, so client {client} still waits.";
-        CutLoses(client: ClientLetter, server: NodeId, _request: u64): "A message between client {client} and {server} is lost at the cut.";
+        CutLoses(client: ClientLetter, server: NodeId, _request: u64): "A message between client {client} and {server} is lost: that link lets nothing through.";
         Retries(client: ClientLetter, write: String, _request: u64): "Client {client} retries {write}.";
-        SavedFor(client: ClientLetter, write: String, _request: u64): "Client {client} hears that {write} is saved.";
+        NewClient(client: ClientLetter, server: NodeId): "A new client, {client}, stands beside {server}.";
         AlreadySaved(server: NodeId, write: String, _request: u64): "{server} recognises the retry of {write}, and replies that it is already saved.";
     }
 }

@@ -4,7 +4,7 @@ use flotilla_raft::{LogIndex, NodeId, Policy, Span, Term};
 use flotilla_text::i18n::{Translated, catalogue};
 
 use super::{InWords, Several};
-use crate::sim::{ClockRate, Probability, SpanRange};
+use crate::sim::{ClientLetter, ClockRate, Probability, SpanRange};
 
 catalogue! {
     /// The fact that a cause stands for. The words of a step replace it.
@@ -45,7 +45,7 @@ catalogue! {
         SteppedDown(server: NodeId): "{server} stepped down.";
         Committed(leader: NodeId, index: LogIndex): "{leader} committed entry {index}.";
         CommittedWithout(leader: NodeId, index: LogIndex, server: NodeId): "{leader} committed entry {index} without {server}.";
-        LosesReply(server: NodeId): "The next result for the client beside {server} was to be lost.";
+        LosesReply(client: ClientLetter): "The next result for client {client} was to be lost.";
         Compacted(server: NodeId, index: LogIndex): "{server} replaced the entries up to index {index} with a snapshot.";
         /// `deed` is a whole sentence, such as "S1 applies entry 1 of term 1."
         LeftRaft(deed: Translated): "Here the run first differs from Raft: {deed}";
@@ -59,6 +59,7 @@ catalogue! {
         NoNoOp: "New leaders append no no-op.";
         ShortTimeouts: "The election timeouts are short.";
         FixedTimeouts: "The election timeouts are not random.";
+        SessionTimeout(timeout: Span): "Sessions expire after {timeout}.";
         SnapshotAfter(count: u64): "Servers take a snapshot after each entry." | "Servers take a snapshot after {count} entries." for count;
         ChangedRules(rules: Policy): "A rule is changed: {rules}.";
         StartingLogs: "The scenario sets the logs at the start.";

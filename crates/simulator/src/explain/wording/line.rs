@@ -5,7 +5,8 @@ use std::fmt::Display;
 use flotilla_raft::{LogIndex, NodeId, Term};
 use flotilla_text::i18n::{Lang, Placeholder, Translated, catalogue, say};
 
-use super::ServerGroup;
+use super::{ServerGroup, on_one_line, short_form};
+use crate::sim::kv::Operation;
 
 catalogue! {
     /// A line of the narration. `to_string()` says it in English.
@@ -191,10 +192,20 @@ catalogue! {
 pub struct EntryName {
     pub(crate) command: String,
     /// The index and term, if another entry has the same command.
-    pub(crate) place: Option<(LogIndex, Term)>,
+    place: Option<(LogIndex, Term)>,
+    /// A compare-and-set keeps its condition. Its short form would read as if the commit had set the value.
+    attempt: Option<Operation>,
 }
 
 impl EntryName {
+    pub(crate) fn new(operation: &Operation, place: Option<(LogIndex, Term)>) -> Self {
+        Self {
+            command: short_form(operation),
+            place,
+            attempt: matches!(operation, Operation::Cas { .. }).then(|| operation.clone()),
+        }
+    }
+
     /// The command, and the index and term if the sentence gives them.
     #[doc(hidden)]
     pub fn parts(&self) -> (&str, Option<(LogIndex, Term)>) {
@@ -204,7 +215,14 @@ impl EntryName {
 
 impl Placeholder for EntryName {
     fn in_lang(&self, lang: Lang) -> impl Display {
-        let command = &self.command;
+        let command = match &self.attempt {
+            Some(attempt) => say!(
+                lang,
+                "“{operation}”",
+                operation = on_one_line(&attempt.text(lang))
+            ),
+            None => self.command.clone(),
+        };
         match self.place {
             Some((index, term)) => say!(
                 lang,
@@ -213,7 +231,7 @@ impl Placeholder for EntryName {
                 index,
                 term
             ),
-            None => command.clone(),
+            None => command,
         }
     }
 }

@@ -3,6 +3,7 @@
 mod added_line;
 mod causes;
 mod clause;
+mod client_deed;
 mod disproof;
 mod event_log;
 mod happenings;
@@ -18,6 +19,7 @@ mod reasons;
 mod refusals;
 mod rules;
 pub(super) mod traits;
+mod turmoil;
 mod typeset;
 
 use std::fmt;
@@ -25,6 +27,7 @@ use std::fmt;
 pub use added_line::{AddedLine, Damage};
 pub use causes::CauseNote;
 pub use clause::{Clause, ClauseGroup};
+pub use client_deed::ClientDeed;
 pub use disproof::command_with_result;
 pub use event_log::{EventLine, event_line};
 use flotilla_raft::{Configuration, NodeSet};
@@ -37,13 +40,14 @@ pub use lapse::Lapse;
 pub use line::{EntryFate, EntryName, Line, Topic};
 pub use numbers::ServerGroup;
 pub use operations::{client_label, leg_arrives, leg_departs, leg_words, on_one_line};
-pub(crate) use operations::{client_name, shortened};
+pub(crate) use operations::{client_name, short_form, shortened};
 pub use placeholders::{
-    Addressee, InWords, LinkDirection, Needed, OnLinks, Several, Share, Voters,
+    Addressee, Capital, InWords, LinkDirection, Needed, OnLinks, Several, Share, TheClient, Voters,
 };
 pub use principle::Principle;
 pub use reasons::Reason;
 pub(crate) use traits::{Rounded, Say};
+pub use turmoil::Turmoil;
 pub use typeset::typeset;
 
 use crate::check::count::{Count, QuorumSize};

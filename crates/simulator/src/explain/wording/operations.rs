@@ -1,7 +1,6 @@
 //! The sentences for the operations of clients.
 
 use std::fmt::Display;
-use std::sync::Arc;
 
 use flotilla_raft::{NodeId, Refusal, Span};
 use flotilla_text::i18n::{Lang, say};
@@ -10,7 +9,7 @@ use super::{Rounded, Say};
 use crate::sim::kv::{Operation, Response};
 use crate::sim::{
     ClientLetter, Leg, LegEnd, LegLoad, OperationAnswer, OperationFailure, OperationRecord,
-    OperationStep, Outcome, REQUEST_CLIENTS, World,
+    OperationStep, Outcome, REQUEST_CLIENTS, Sender, World,
 };
 
 impl Operation {
@@ -54,17 +53,18 @@ pub fn client_label(name: &str, lang: Lang) -> String {
     }
 }
 
-/// The name that follows the word "client": a letter for one of the lab's clients.
+/// The name that follows the word "client". The client of a lesson has only the name of its session.
 pub(crate) fn client_name(record: &OperationRecord, world: &World) -> Option<String> {
-    let name = world.client(record.client)?.name();
-    Some(on_one_line(&ClientLetter::in_name(name).unwrap_or(name)))
+    let name = world.sender(record.number)?.name();
+    let session = world.client(record.client)?.name();
+    Some(on_one_line(&name.as_deref().unwrap_or(session)))
 }
 
 /// A step of an operation, with the data for its sentence.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct OperationLine {
     step: OperationStep,
-    client: Arc<str>,
+    sender: Sender,
     operation: Operation,
     answered_by: Option<NodeId>,
     waited: Span,
@@ -76,7 +76,7 @@ impl OperationLine {
         let record = world.operation(number)?;
         Some(Self {
             step,
-            client: world.client(record.client)?.name().clone(),
+            sender: world.sender(number)?,
             operation: record.operation.clone(),
             answered_by: record.answered_by,
             waited: record.waited().unwrap_or_default(),
@@ -94,19 +94,17 @@ impl OperationLine {
 
 impl Say for OperationLine {
     fn say(&self, lang: Lang) -> String {
-        let is_yours = self.client.starts_with(REQUEST_CLIENTS);
-        let client = client_label(&self.client, lang);
+        let name = self.sender.name().map(|name| on_one_line(&name));
+        let client = on_one_line(&self.sender.label(lang));
         let what = on_one_line(&self.operation.text(lang));
-        let letter = ClientLetter::in_name(&self.client);
         match self.step {
-            OperationStep::Asked(_) if let Some(client) = letter => {
+            OperationStep::Asked(_) if let Some(client) = &name => {
                 say!(lang, "Client {client} sends “{what}”.", client, what)
             }
-            OperationStep::Retried if let Some(client) = letter => {
+            OperationStep::Retried if let Some(client) = &name => {
                 say!(lang, "Client {client} retries “{what}”.", client, what)
             }
-            OperationStep::Asked(_) if is_yours => say!(lang, "Your client sends “{what}”.", what),
-            OperationStep::Asked(_) => say!(lang, "Client {client} sends “{what}”.", client, what),
+            OperationStep::Asked(_) => say!(lang, "Your client sends “{what}”.", what),
             OperationStep::Tried {
                 node: server,
                 attempt: 1,
@@ -128,8 +126,7 @@ impl Say for OperationLine {
                 server,
                 attempt
             ),
-            OperationStep::Retried if is_yours => say!(lang, "Your client retries “{what}”.", what),
-            OperationStep::Retried => say!(lang, "Client {client} retries “{what}”.", client, what),
+            OperationStep::Retried => say!(lang, "Your client retries “{what}”.", what),
             OperationStep::NodeDown(server) => say!(
                 lang,
                 "“{what}” from {client} is lost, because {server} is down.",
@@ -271,6 +268,7 @@ pub fn leg_arrives(leg: &Leg, world: &World) -> Option<String> {
 /// Says that an operation or its answer leaves, or `arrives` at, a client, the proxy or a node.
 pub fn leg_words(leg: &Leg, world: &World, arrives: bool, lang: Lang) -> Option<String> {
     let record = world.operation(leg.operation)?;
+    let sender = world.sender(leg.operation)?;
     let client = client_name(record, world)?;
     let operation = on_one_line(&record.operation.text(lang));
     let what = if leg.from == LegEnd::Client || leg.to == LegEnd::Client {
@@ -280,7 +278,7 @@ pub fn leg_words(leg: &Leg, world: &World, arrives: bool, lang: Lang) -> Option<
     };
 
     let name_of = |end: LegEnd| match end {
-        LegEnd::Client if client.starts_with(REQUEST_CLIENTS) => say!(lang, "Your client"),
+        LegEnd::Client if matches!(sender, Sender::Lesson { .. }) => say!(lang, "Your client"),
         LegEnd::Client => say!(lang, "Client {client}", client),
         LegEnd::Proxy => say!(
             lang,
@@ -347,6 +345,16 @@ pub fn on_one_line(text: &impl Display) -> String {
         }
     }
     line
+}
+
+/// The name that the table of logs shows in every language, such as `x=1`.
+pub(crate) fn short_form(operation: &Operation) -> String {
+    on_one_line(&match operation {
+        Operation::Put { key, value } => format!("{}={}", shortened(key), shortened(value)),
+        Operation::Cas { key, value, .. } => format!("{}→{}", shortened(key), shortened(value)),
+        Operation::Delete { key } => format!("−{}", shortened(key)),
+        Operation::Get { key } => format!("{}?", shortened(key)),
+    })
 }
 
 /// Keeps a long key or value from filling the headline.

@@ -9,7 +9,7 @@ use super::rules::say_rule;
 use super::{Lapse, Line, Reason, Rounded, Say, ServerGroup, names, percent, quorum, share};
 use crate::check::count::Count;
 use crate::check::{Contradiction, Detail};
-use crate::sim::Probability;
+use crate::sim::{ClientLetter, Probability, Sender, World};
 
 /// A longer list of servers is written with ranges.
 const NAMED_MAX: usize = 5;
@@ -52,6 +52,49 @@ impl Placeholder for Addressee {
                 lang,
                 /// Stands for a name such as "S1" at the beginning of a sentence.
                 "The server"
+            ),
+        }
+    }
+}
+
+/// The sender of an operation within a sentence: `client A` for one of the lab's clients, or else `the client`.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub struct TheClient(pub Option<ClientLetter>);
+
+impl TheClient {
+    pub(crate) fn of(operation: u64, world: &World) -> Self {
+        Self(match world.sender(operation) {
+            Some(Sender::Beside(_, letter)) => Some(letter),
+            Some(Sender::Proxy(_) | Sender::Direct(..) | Sender::Lesson { .. }) | None => None,
+        })
+    }
+}
+
+impl Placeholder for TheClient {
+    fn in_lang(&self, lang: Lang) -> impl Display {
+        match self.0 {
+            Some(letter) => say!(lang, "client {letter}", letter),
+            None => say!(
+                lang,
+                /// Stands for "client A" within a sentence.
+                "the client"
+            ),
+        }
+    }
+}
+
+/// The same at the beginning of a sentence.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Capital(pub TheClient);
+
+impl Placeholder for Capital {
+    fn in_lang(&self, lang: Lang) -> impl Display {
+        match self.0.0 {
+            Some(letter) => say!(lang, "Client {letter}", letter),
+            None => say!(
+                lang,
+                /// Stands for "Client A" at the beginning of a sentence.
+                "The client"
             ),
         }
     }

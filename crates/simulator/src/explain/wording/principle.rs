@@ -41,6 +41,12 @@ principles! {
         text!("With CheckQuorum, a leader steps down if no majority replies within an election timeout (dissertation §6.2).");
     TRANSFER, "elections" / "transfer", text!("Can I choose which server is the leader?"),
         text!("In a leadership transfer, the leader stops taking writes, and tells its successor to start an election (dissertation §3.10).");
+    TIMING, "elections" / "choose-timeout", text!("How long should the election timeout be?"),
+        text!("Raft keeps a steady leader only if messages take much less time than an election timeout (§5.6).");
+    RANDOM_TIMEOUTS, "elections" / "random-timeouts", text!("Why are election timeouts random?"),
+        text!("Each election timeout has a random length, so that usually one server asks for votes before the others (§5.2).");
+    APPEND, "logs" / "when-committed", text!("When is a write committed, and when does the client get its reply?"),
+        text!("Only the leader takes a write. It appends the write to its log, and sends the entry to its followers (§5.3).");
     COMMIT, "logs" / "when-committed", text!("When is a write committed, and when does the client get its reply?"),
         text!("A leader commits an entry of its term when a majority has stored it (§5.3).");
     LEARN, "logs" / "followers-learn", text!("How do followers learn that an entry is committed?"),
@@ -65,6 +71,8 @@ principles! {
         text!("A client that gets a refusal or no reply has to try another server (§8).");
     SESSION, "clients" / "exactly-once", text!("How does Raft keep a retried command from being executed twice?"),
         text!("The servers remember each client's last request, so that a retry takes effect only once (§8).");
+    EXPIRY, "clients" / "exactly-once", text!("How does Raft keep a retried command from being executed twice?"),
+        text!("The servers forget a session that stays idle for too long. They refuse its retries, which could otherwise take effect twice (dissertation §6.3).");
     CONFIGURATION, "members" / "configuration-takes-effect", text!("When does a new configuration take effect?"),
         text!("A configuration is an entry of the log. A majority of its own voters must store it before the next change begins (§6).");
     JOINT, "members" / "joint-consensus", text!("Why does changing several members at once need joint consensus?"),
@@ -94,6 +102,7 @@ impl Principle {
             Self::READ,
             Self::LEASE,
             Self::SESSION,
+            Self::EXPIRY,
             Self::PRE_VOTE,
             Self::COMPACTION,
             Self::REMOVED_LEADER,

@@ -8,10 +8,12 @@ use std::sync::Arc;
 use flotilla_raft::{LogIndex, MembershipChange, NodeId, NodeSet, Policy, Rule, Span, Term, Time};
 use flotilla_text::i18n::{Lang, Translated, catalogue, paragraph};
 
-use super::{Addressee, InWords, Lapse, Needed, OnLinks, Several, Share, Source, Voters};
+use super::{
+    Addressee, Capital, InWords, Lapse, Needed, OnLinks, Several, Share, Source, TheClient, Voters,
+};
 use crate::check::Disproof;
 use crate::explain::period::Period;
-use crate::sim::{ClockRate, Happening, MessageHead, Probability, SpanRange};
+use crate::sim::{ClientLetter, ClockRate, Happening, MessageHead, Probability, SpanRange};
 
 catalogue! {
     pub enum Reason {
@@ -93,6 +95,8 @@ catalogue! {
         Copies(leader: NodeId, index: LogIndex, copies: Share):
             "{leader} counted entry {index} on {copies} ({holders}), and needed {needed}.", holders = Several(copies.0.nodes()), needed = Needed(copies.0);
         CommitTook(duration: InWords<Span>): "The commit took {duration}.";
+        CommitAccount(duration: InWords<Span>, follower: NodeId, there: SpanRange, sync: SpanRange, back: SpanRange):
+            "The commit took {duration}: {there} to {follower}, {sync} on its disk, and {back} back.";
         /// `write` is a key and its value, such as "x=1", here and below.
         NeededOwnEntry(write: String, index: LogIndex, leader: NodeId, own: LogIndex):
             "{write} is entry {index}, from an earlier term. So {leader} could commit it only together with entry {own}, from its own term.";
@@ -131,9 +135,13 @@ catalogue! {
         CrashedBeforeReply(server: NodeId, _operation: u64): "{server} crashed before it could reply (§8).";
         NotLeader(server: NodeId): "Only a leader appends entries, and {server} was not the leader.";
         NoLeaderToAsk(server: NodeId): "A follower serves a read only after the leader has told it what is committed. {server} had no leader that told it.";
-        NoReply(server: NodeId, _operation: u64): "The client had got no result from {server}.";
+        /// `client` is "Client A" or "The client".
+        NoReply(client: Capital, server: NodeId, _operation: u64): "{client} had got no result from {server}.";
         AwaitedLeader(leader: NodeId, term: Term, time: InWords<Time>): "The request had to wait until {leader} won term {term}, at {time}.";
-        SessionGone(_operation: u64): "The servers had forgotten the client's session, so they could not tell a retry from a new write.";
+        /// `client` is "client A" or "the client".
+        SessionGone(client: TheClient, _operation: u64): "The servers had forgotten the session of {client}, so they could not tell a retry from a new write.";
+        SessionWasIdle(idle: InWords<Span>, timeout: Span, _operation: u64): "That session had been idle for {idle}, and its timeout is {timeout}.";
+        ExpiresByEntry: "But the servers learn the time only from entries, so a session expires only when a later entry carries the time.";
 
         UsedAtOnce(leader: NodeId, index: LogIndex): "{leader} appended the new configuration as entry {index}. A server uses it at once, without waiting for the commit.";
         Joint(old: Several, new: Several): "The servers cannot all switch at the same moment. So each decision needs a majority of {old}, and also one of {new}.";
@@ -246,6 +254,9 @@ catalogue! {
         LateElections(time: InWords<Time>, count: u32):
             "Since {time}, one attempt at an election has timed out before the replies arrived."
             | "Since {time}, {count} attempts at an election have timed out before the replies arrived." for count;
+        LossesSpoilElections: "A follower that misses the heartbeats starts an election, and a vote counts only if both the request and the reply get through (§5.2).";
+        TimeoutsAlike(timeout: SpanRange, latency: SpanRange):
+            "The election timeout is {timeout}, and a message takes {latency}. So several servers can time out before the first request for votes reaches them (§5.2).";
         NobodyMay:
             "No server is going to start an election. Each server is down, is paused, is not a voter, or has no election timer running (§6).";
         LeaderUnseen: "The trace shows no leader of the latest term, and it does not show what the servers are waiting for (§5.2).";
@@ -307,6 +318,9 @@ catalogue! {
         ChangeWaitsForLearners(learners: Several, index: LogIndex):
             "A membership change has to wait until {learners} has caught up to entry {index}. No voter is added before then (dissertation §4.2.1)."
             | "A membership change has to wait until {learners} have caught up to entry {index}. No voter is added before then (dissertation §4.2.1)." for learners;
+        ChangeWaitsForReply(learners: Several, _index: LogIndex):
+            "{learners} lacks no entry, but the leader adds a voter only after a recent reply from it (dissertation §4.2.1)."
+            | "{learners} lack no entry, but the leader adds a voter only after a recent reply from it (dissertation §4.2.1)." for learners;
         QueuedChanges(count: usize):
             "Another change is queued behind the current one." | "Another {count} changes are queued behind the current one." for count;
         MayAbandonChange:
@@ -362,6 +376,11 @@ catalogue! {
         AlreadyVoted(voters: Voters, candidate: NodeId):
             "{voters} has already voted for {candidate}, and a server votes only once in a term (§5.2)."
             | "{voters} have already voted for {candidate}, and a server votes only once in a term (§5.2)." for voters;
+        WillBeInTerm(voters: Voters, current: Term, term: Term):
+            "By then, {voters} will be in term {current}, so a request for term {term} comes too late (§5.1).";
+        WillHaveVotedForItself(voter: NodeId): "By then, {voter} will have voted for itself, and a server votes only once in a term (§5.2).";
+        WillHaveVoted(voters: Voters, candidate: NodeId):
+            "By then, {voters} will have voted for {candidate}, and a server votes only once in a term (§5.2).";
         EqualLog(voters: Voters, index: LogIndex, term: Term):
             "{voters} demands a log that is more up to date than its own, but both logs end with entry {index} from term {term} (§5.4.1)."
             | "{voters} demand a log that is more up to date than their own, but all these logs end with entry {index} from term {term} (§5.4.1)." for voters;
@@ -499,24 +518,27 @@ catalogue! {
 
         // The lab's clients.
         KnowsOnlyReplies(_operation: u64): "Nobody tells a client who the leader is, until it asks (§8).";
-        FoundDown(servers: Several, _operation: u64): "The client found {servers} down.";
-        FoundCutOff(servers: Several, _operation: u64): "A cut kept the client from {servers}.";
-        FoundSilent(servers: Several, _operation: u64): "The client had waited in vain for {servers}.";
-        FoundNoHint(servers: Several, _operation: u64):
-            "From {servers}, the client got no hint, or one that it had just tried.";
+        /// `client` is a letter, here and below.
+        FoundDown(client: ClientLetter, servers: Several, _operation: u64): "Client {client} found {servers} down.";
+        FoundCutOff(client: ClientLetter, servers: Several, _operation: u64): "No message got through between client {client} and {servers}.";
+        FoundSilent(client: ClientLetter, servers: Several, _operation: u64): "Client {client} had waited in vain for {servers}.";
+        FoundNoHint(servers: Several, _operation: u64): "{servers} knew no leader." | "{servers} knew no leader." for servers;
+        FoundUselessHint(client: ClientLetter, server: NodeId, leader: NodeId, _operation: u64):
+            "{server} named {leader}, which client {client} had just tried in vain.";
         WasPointed(server: NodeId, leader: NodeId, _operation: u64): "{server} refused the request, and named {leader}.";
-        ResultWasLost(server: NodeId, _operation: u64):
-            "{server} executed the request, but the network lost its reply. The client cannot tell that from a lost request (§8).";
-        LegWasCut(server: NodeId, _operation: u64): "A message between the client and {server} was lost at a cut.";
-        RecognisedRetry(server: NodeId, _operation: u64): "The client's session showed {server} that it had already applied this write.";
-        ReplyMayBeLost: "The reply is on its way, but the network will lose the next result for this client.";
-        Searches: "The client is looking for a server that takes this request.";
-        GaveUpRead: "The client got no result in time, and has given up this read.";
+        ResultWasLost(client: ClientLetter, server: NodeId, _operation: u64):
+            "{server} executed the request, but the network lost its reply. Client {client} cannot tell that from a lost request (§8).";
+        LegWasCut(client: ClientLetter, server: NodeId, _operation: u64): "A message between client {client} and {server} was lost on a link that let nothing through.";
+        RecognisedRetry(client: ClientLetter, server: NodeId, _operation: u64): "The session of client {client} showed {server} that it had already applied this write.";
+        ReplyMayBeLost(client: ClientLetter): "The reply is on its way, but the network will lose the next result for client {client}.";
+        Searches(client: ClientLetter): "Client {client} is looking for a server that takes this request.";
+        GaveUpRead(client: ClientLetter): "Client {client} got no result in time, and has given up this read.";
 
         // Clients' operations.
         Completed(count: u32):
             "The operation completed in one attempt (§8)." | "The operation completed in {count} attempts (§8)." for count;
-        RepliedAfter(server: NodeId, duration: InWords<Span>): "The client got the reply from {server} after {duration} (§8).";
+        /// `client` is "Client A" or "The client", here and below. Within a sentence, it has a small letter.
+        RepliedAfter(client: Capital, server: NodeId, duration: InWords<Span>): "{client} got the reply from {server} after {duration} (§8).";
         IsStale: "This is a stale read: it misses a write that was saved before the read began.";
         IsStaleFailure: "This result is stale: it misses a write that was saved before the operation began.";
         OtherValue: "The operation failed, because the key did not have the expected value (§8).";
@@ -529,7 +551,7 @@ catalogue! {
         RequestToServer(server: NodeId, time: InWords<Time>): "The request is on its way to {server}, and will arrive at {time} (§8).";
         ReplyToProxy(server: NodeId, time: InWords<Time>):
             "The reply is on its way from {server} to the proxy, and will arrive at {time} (§8).";
-        ReplyToClient(time: InWords<Time>): "The reply is on its way to the client, and will arrive at {time} (§8).";
+        ReplyToClient(client: TheClient, time: InWords<Time>): "The reply is on its way to {client}, and will arrive at {time} (§8).";
         AtPaused(server: NodeId): "The operation is waiting at {server}, which is paused (§8).";
         AtServer(server: NodeId): "The operation is waiting at {server}.";
         AtEntry(server: NodeId, index: LogIndex): "The operation is waiting at {server} for entry {index}.";
@@ -555,6 +577,7 @@ catalogue! {
         NamedTried(server: NodeId, leader: NodeId):
             "{server} named {leader} as the leader, but the proxy has just tried {leader} without success.";
         ProxyTriesNext(server: NodeId, time: InWords<Time>): "The proxy will try {server} next, at {time}.";
+        ClientTriesNext(client: Capital, server: NodeId, time: InWords<Time>): "{client} will try {server} next, at {time}.";
         ProxyRetries(time: InWords<Time>): "The proxy will retry at {time}.";
         /// The sender is the client or the proxy.
         WaitsUntil(time: InWords<Time>): "The sender will wait for a reply until {time}.";
@@ -579,18 +602,18 @@ catalogue! {
         MustApply(index: LogIndex, applied: LogIndex):
             "This server must apply the log up to entry {index} before it serves the read, and its lastApplied is only {applied} (dissertation §6.4).";
 
-        OutcomeUnknown: "The client does not know the outcome of this operation.";
+        OutcomeUnknown(client: Capital): "{client} does not know the outcome of this operation.";
         AllTimedOut(count: u32): "The only attempt timed out." | "Each of the {count} attempts timed out." for count;
         SomeTimedOut(timeouts: u32, count: u32):
             "Of {count} attempt, {timeouts} timed out." | "Of {count} attempts, {timeouts} timed out." for count;
         WasDownForIt(server: NodeId): "The operation failed, because it was sent to {server}, which was down.";
         WaitsForLeader: "The request waits until a leader can accept it. Waiting requests then go there in their order (§8).";
-        RequestAbandoned(server: NodeId):
-            "Without a result from {server}, the client cannot know whether the write takes effect. Even with a retry, it takes effect at most once (§8).";
+        RequestAbandoned(client: TheClient, server: NodeId):
+            "Without a result from {server}, {client} cannot know whether the write takes effect. Even with a retry, it takes effect at most once (§8).";
         Deposed(server: NodeId): "{server} accepted the request as the leader, but stepped down before it could reply (§8).";
         Withdrawn(server: NodeId, time: InWords<Time>, index: LogIndex):
             "{server} accepted the request as the leader and appended entry {index}. At {time} it deleted that entry from its own log, which a leader must never do (§5.3).";
-        SessionExpired(server: NodeId): "{server} no longer knows the client's session.";
+        SessionExpired(client: TheClient, server: NodeId): "{server} no longer knows {client}'s session.";
         ProxyGaveUp(refusals: u32, count: u32):
             "The proxy gave up after {refusals} of {count} attempt had been rejected (§8)."
             | "The proxy gave up after {refusals} of {count} attempts had been rejected (§8)." for count;

@@ -35,6 +35,13 @@ impl Reason {
             VoteRefusal::AlreadyVoted { for_node } if servers == for_node.into() => {
                 Self::VotedForItself(for_node)
             }
+            VoteRefusal::AlreadyVoted { for_node } if servers.contains(for_node) => {
+                let others = Voters(servers.difference(for_node.into()));
+                return vec![
+                    Self::VotedForItself(for_node),
+                    Self::AlreadyVoted(others, for_node),
+                ];
+            }
             VoteRefusal::AlreadyVoted { for_node } => Self::AlreadyVoted(voters, for_node),
             VoteRefusal::LogNotUpToDate {
                 candidate,
@@ -58,5 +65,15 @@ impl Reason {
             VoteRefusal::NoVote => Self::VoterHasNoVote(voters),
         };
         vec![ground]
+    }
+
+    /// The ground of a refusal that is still to come. The voter may vote, or raise its term, only meanwhile.
+    pub(crate) fn in_future(self) -> Self {
+        match self {
+            Self::StaleTerm(voters, current, term) => Self::WillBeInTerm(voters, current, term),
+            Self::VotedForItself(voter) => Self::WillHaveVotedForItself(voter),
+            Self::AlreadyVoted(voters, candidate) => Self::WillHaveVoted(voters, candidate),
+            lasting => lasting,
+        }
     }
 }

@@ -101,14 +101,17 @@ fn a_win_outweighs_the_append_of_the_same_instant() {
 }
 
 #[test]
-fn elections_that_fail_alike_are_one_row() {
+fn elections_that_fail_alike_are_one_row_and_their_cause_another() {
     let rows = story("until = '4950ms'\nraft = { election_timeout = '200ms' }");
     assert_rows(
         &rows,
-        &["The vote in term 1 is split between S1, S2, S3, S4 and S5"],
+        &[
+            "The vote in term 1 is split between S1, S2, S3, S4 and S5",
+            "Election follows election: the timeouts are not random enough. More attempts at an election follow until 4.8",
+        ],
     );
     assert!(
-        rows[0].contains("More attempts fail in the same way until 4.8"),
+        rows[0].contains("More attempts fail in the same way until 0.6"),
         "{rows:?}"
     );
 }

@@ -21,7 +21,9 @@ mod reader;
 mod reading;
 mod reasons;
 mod runs;
+mod senders;
 mod story;
+mod turmoil;
 mod visit;
 
 use claims::Verdicts;
@@ -29,6 +31,9 @@ pub use questions::QUESTIONS;
 use visit::Visit;
 
 use crate::random_verbs::USUAL_VERBS;
+
+/// Only a lab at rest asks this, which `visits/rest.rs` of the page checks.
+const AT_REST: &str = "WhyQuestion::Unheard";
 
 /// The page never says these. They word values that only a program can make with the released types.
 const ONLY_IN_LIBRARY: [&str; 8] = [
@@ -79,6 +84,8 @@ fn every_kind_of_sentence_occurs_and_is_true() {
         headlines::DAMAGES,
         headlines::ASSUMPTIONS,
         added_lines::ADDED_LINES,
+        turmoil::TURMOILS,
+        senders::CLAIMS,
         story::CLAIMS,
         marks::CLAIMS,
         promises::CLAIMS,
@@ -88,6 +95,8 @@ fn every_kind_of_sentence_occurs_and_is_true() {
         causes::CAUSES,
     ];
     let mut kinds = kinds.concat();
-    kinds.retain(|kind| !ONLY_IN_LIBRARY.contains(kind) && !AFTER_THE_END.contains(kind));
+    kinds.retain(|kind| {
+        !ONLY_IN_LIBRARY.contains(kind) && !AFTER_THE_END.contains(kind) && *kind != AT_REST
+    });
     verdicts.assert_true(&kinds);
 }

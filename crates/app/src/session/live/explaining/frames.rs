@@ -220,14 +220,20 @@ impl OpenRun {
     fn tell(&mut self, news: ComingNews, on_screen: &mut ShownHeadline) {
         if let (Some(CatchUpStage::StepBack(step)), None) = (&news.catch_up, news.turning_point) {
             let rejection = on_screen.rejection.take();
-            on_screen.tell(headline::of_step_back(
+            if on_screen.tell(headline::of_step_back(
                 rejection.clone(),
                 step.clone(),
                 self,
-            ));
-            on_screen.rejection = rejection;
-            on_screen.reading = STEP_BACK_SECONDS;
+            )) {
+                on_screen.rejection = rejection;
+                on_screen.reading = STEP_BACK_SECONDS;
+            }
             return;
+        }
+
+        // The event may have ended a turmoil.
+        if on_screen.rest.is_unsettled() {
+            on_screen.rest.observe(self.run());
         }
 
         // A weightier event of the same hop keeps the headline.

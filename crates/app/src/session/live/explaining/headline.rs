@@ -20,6 +20,7 @@ pub(crate) fn of_moment(open: &mut OpenRun) -> Narration {
     let headline = of_last_events(open);
     match DistanceNews::of(&headline, open.run()) {
         Some(news) => reworded(headline, Translated::new(move |lang| news.say(lang))),
+        None if open.has_lab_clients() => headline.with_new_client(open.run().world()),
         None => headline,
     }
 }

@@ -1,5 +1,7 @@
 //! Chooses the one action that the headline offers.
 
+use flotilla_simulator::explain::narration::Situation;
+
 use crate::session::live::open_run::OpenRun;
 use crate::session::live::telling::remedy::Remedy;
 
@@ -15,6 +17,16 @@ impl OpenRun {
         };
 
         let world = self.run().world();
+        if let Situation::Unanswered(.., request) = stated.situation {
+            let place = world
+                .sender(request)?
+                .place()
+                .or(world.named_server_of(request));
+            if place.is_none_or(|place| world.connects(place, leader)) {
+                return Some(Remedy::Retry(request));
+            }
+        }
+
         let clients = self.client_views()?;
         let chosen = clients.iter().find(|client| client.is_chosen)?;
         let reaches = |beside| world.connects(beside, leader);

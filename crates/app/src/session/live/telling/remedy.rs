@@ -2,6 +2,7 @@
 
 use flotilla_raft::NodeId;
 use flotilla_simulator::explain::narration::Situation;
+use flotilla_simulator::explain::wording::{InWords, Turmoil};
 use flotilla_simulator::scenario::{Run, Verb};
 use flotilla_simulator::sim::{ClientLetter, NodeChange, Server};
 
@@ -14,6 +15,8 @@ pub enum Remedy {
     Resume(NodeId),
     MendDisk(NodeId),
     Heal,
+    /// The client of the request with this number never heard back.
+    Retry(u64),
     /// The form's client cannot reach the leader, but the client beside this server can.
     WriteAs(NodeId, ClientLetter),
 }
@@ -32,16 +35,25 @@ impl Remedy {
                 }),
             },
             Self::Heal => Verb::Heal(None),
+            Self::Retry(request) => Verb::Retry(request),
             Self::WriteAs(beside, _) => return Act::ChooseClient(beside),
         })
     }
 
     /// The action that ends an outage, or else the first of several that do.
-    pub(crate) fn of_outage(run: &Run) -> Option<Self> {
+    pub(crate) fn of_outage(situation: &Situation, run: &Run) -> Option<Self> {
         let world = run.world();
+        let heal = cuts(world).next().map(|_| Self::Heal);
+        match situation {
+            Situation::Unsettled(InWords(Turmoil::HearsNobody(_))) => return heal,
+            // The other causes are settings.
+            Situation::Unsettled(_) => return None,
+            _ if !situation.is_hopeless() => return None,
+            _ => {}
+        }
+
         let voters = world.configuration().electorate().iter();
         let of_voters = voters.filter_map(|id| Self::of_server(world.server(id)?));
-        let heal = cuts(world).next().map(|_| Self::Heal);
         let all = Vec::from_iter(of_voters.chain(heal));
 
         let alone = all.iter().find(|&&remedy| ends_outage(&[remedy], run));
@@ -68,5 +80,5 @@ fn ends_outage(remedies: &[Remedy], run: &Run) -> bool {
         Act::Do(verb) => trial.improvise(verb).is_ok(),
         _ => false,
     });
-    are_possible && !Situation::of(trial.world()).is_some_and(|after| after.is_hopeless())
+    are_possible && !Situation::of_world(trial.world()).is_some_and(|after| after.is_hopeless())
 }

@@ -1,8 +1,9 @@
 //! Watches the free lab come to rest. The headline then states the situation, and hopeless elections become rare.
 
-use flotilla_raft::{Span, Time};
+use flotilla_raft::{Span, Term, Time};
 use flotilla_simulator::explain::answer::WhyQuestion;
-use flotilla_simulator::explain::narration::{Narration, Situation};
+use flotilla_simulator::explain::narration::{Narration, Situation, lasting_reign};
+use flotilla_simulator::explain::wording::Topic;
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::World;
 
@@ -16,6 +17,8 @@ pub(crate) struct RestWatch {
     /// The situation after the event `seen`. Most frames have no event.
     situation: Option<Situation>,
     seen: Option<u64>,
+    /// The term of the last leader during a turmoil, and `true` if that leader will last.
+    reign: Option<(Term, bool)>,
     /// The election timeout towards which the last frame has played.
     timeout: Option<Time>,
     /// The wall seconds until that timeout may come.
@@ -25,18 +28,56 @@ pub(crate) struct RestWatch {
 impl RestWatch {
     pub(crate) fn observe(&mut self, run: &Run) {
         let event = run.world().events();
-        if self.seen.replace(event) != Some(event) {
-            self.situation = Situation::of(run.world());
+        if self.seen.replace(event) == Some(event) {
+            return;
         }
+
+        self.situation = if run.narration().turmoil().is_some() && self.has_lasting_leader(run) {
+            Situation::of_world(run.world())
+        } else {
+            Situation::of(run.world(), run.narration())
+        };
+    }
+
+    /// Plays a copy of the run, so that the one win that ends a turmoil gets its headline at once.
+    fn has_lasting_leader(&mut self, run: &Run) -> bool {
+        let world = run.world();
+        let Some(leader) = world.leader().and_then(|id| world.server(id)) else {
+            return false;
+        };
+
+        let term = leader.hard_state().current_term;
+        self.reign.take_if(|(known, _)| *known != term);
+        let (_, lasts) = self.reign.get_or_insert_with(|| {
+            let mut scout = run.clone();
+            scout.run_to(world.now() + lasting_reign(leader) + leader.raft().heartbeat * 2);
+            (term, scout.narration().turmoil().is_none())
+        });
+        *lasts
+    }
+
+    pub(crate) const fn is_unsettled(&self) -> bool {
+        matches!(self.situation, Some(Situation::Unsettled(_)))
     }
 
     pub(crate) const fn situation(&self) -> Option<&Situation> {
         self.situation.as_ref()
     }
 
-    /// `true` for the headline of an election that nobody can win.
+    /// `true` for the headline of an election that nobody can win. In a turmoil, only its cause, a violation and the course
+    /// of a request are news.
     pub(crate) fn is_repetition(&self, headline: &Narration) -> bool {
         use WhyQuestion::*;
+        if self.is_unsettled() {
+            let sentence = &headline.sentence;
+            let is_news = sentence.is_violation()
+                || sentence.entry().is_some()
+                || sentence.request().is_some()
+                || matches!(sentence.topic(), Some(Topic::Write | Topic::Read))
+                || matches!(headline.question, Some(Turmoil | Read(..) | Retry(_)));
+            return !is_news;
+        }
+
         self.is_hopeless()
             && matches!(
                 headline.question,

@@ -15,6 +15,8 @@ use crate::session::live::playhead::decision_cache::ScriptKey;
 const GLANCE_SECONDS: f64 = 0.5;
 const WORD_SECONDS: f64 = 0.125;
 const READING_SECONDS_MIN: f64 = 1.5;
+/// A win is short to read, but the picture has its votes and the new leader's first heartbeats.
+const WIN_SECONDS: f64 = 2.4;
 const READING_SECONDS_MAX: f64 = 3.5;
 /// After this wall time without news, a headline loses its mark, and gives way to the situation.
 const NEWS_SECONDS: f64 = 4.5;
@@ -89,7 +91,7 @@ impl ShownHeadline {
         self.told = news.event;
         if !self.rest.is_repetition(&news) {
             self.quiet = 0.0;
-        } else if self.quiet >= NEWS_SECONDS {
+        } else if self.quiet >= NEWS_SECONDS || self.rest.is_unsettled() {
             return false;
         }
         self.show(news);
@@ -111,11 +113,8 @@ impl ShownHeadline {
             }
             Some(situation) if is_due || self.stated.is_some() => {
                 self.show(of_situation(&situation, run));
-                let remedy = situation.is_hopeless().then(|| Remedy::of_outage(run));
-                self.stated = Some(StatedSituation {
-                    situation,
-                    remedy: remedy.flatten(),
-                });
+                let remedy = Remedy::of_outage(&situation, run);
+                self.stated = Some(StatedSituation { situation, remedy });
             }
             Some(_) => {}
             None => self.show(run.narration().clone()),
@@ -135,5 +134,10 @@ impl ShownHeadline {
 /// The English words count, so a run has the same pace in every language.
 fn reading_seconds(headline: &Narration) -> f64 {
     let words = headline.say(Lang::English).split_whitespace().count();
-    (GLANCE_SECONDS + WORD_SECONDS * words as f64).clamp(READING_SECONDS_MIN, READING_SECONDS_MAX)
+    let least = if headline.sentence.is_win() {
+        WIN_SECONDS
+    } else {
+        READING_SECONDS_MIN
+    };
+    (GLANCE_SECONDS + WORD_SECONDS * words as f64).clamp(least, READING_SECONDS_MAX)
 }

@@ -1,12 +1,13 @@
 //! The headline that states the situation of a lab at rest.
 
+use flotilla_simulator::explain::answer::WhyQuestion;
 use flotilla_simulator::explain::narration::{Narration, Situation};
 use flotilla_simulator::explain::wording::Line;
 use flotilla_simulator::scenario::Run;
 use flotilla_text::i18n::Translated;
 use std::sync::Arc;
 
-/// A working leader's situation leads to its win, if the story still has that.
+/// A situation that leads to a win or to the beginning of a turmoil does so only while the story has that.
 pub(crate) fn of_situation(situation: &Situation, run: &Run) -> Narration {
     let world = run.world();
     let stated = situation.clone();
@@ -16,10 +17,13 @@ pub(crate) fn of_situation(situation: &Situation, run: &Run) -> Narration {
     headline.event = world.events();
     headline.at = world.last_event();
 
-    if !situation.is_hopeless() {
+    if matches!(
+        headline.question,
+        Some(WhyQuestion::Win(..) | WhyQuestion::Turmoil)
+    ) {
         let mut rows = run.narration().story.rows().rev();
         match rows.find(|row| row.question == headline.question) {
-            Some(win) => (headline.event, headline.at) = (win.event, win.at),
+            Some(row) => (headline.event, headline.at) = (row.event, row.at),
             None => headline.question = None,
         }
     }

@@ -3,7 +3,9 @@
 use flotilla_raft::{NodeId, NodeSet, Span, VoteRefusal};
 
 use super::{Describe, Description};
-use crate::explain::facts::{Impasse, Leaders, Shortfall, removed_but_running, running_servers};
+use crate::explain::facts::{
+    Impasse, Leaders, Shortfall, hopeless_wait, removed_but_running, running_servers,
+};
 use crate::explain::observed::dry_run::in_reach;
 use crate::explain::observed::majority::newest_configuration;
 use crate::explain::observed::{Circumstance, Observers, VoteForecast};
@@ -27,7 +29,7 @@ impl Describe for Contender {
                 .map(|leader| Reason::HandedOver(leader, server)),
         );
 
-        grounds(&self.refused, to);
+        to.say_each(grounds(&self.refused));
         to.say_of(self.unanswered, Reason::NotReplied);
         if to.simulated().is_none() {
             to.say_of(self.unreachable, Reason::CannotReply);
@@ -56,15 +58,15 @@ impl Describe for VoteForecast {
             Reason::WillGetVotes(self.candidate, Share(self.votes))
         });
         if !self.votes.is_quorum() {
-            grounds(&self.refused, to);
+            to.say_each(grounds(&self.refused).map(Reason::in_future));
             to.say_of(self.silent, Reason::WillNotReply);
             to.say_impediments(self.candidate, self.silent);
         }
     }
 }
 
-/// Says each ground once, with all voters that have it.
-fn grounds(refused: &[(NodeId, VoteRefusal)], to: &mut Description<'_>) {
+/// Each ground once, with all voters that have it.
+fn grounds(refused: &[(NodeId, VoteRefusal)]) -> impl Iterator<Item = Reason> {
     let mut grounds: Vec<(VoteRefusal, NodeSet)> = Vec::new();
     for &(voter, why) in refused {
         match grounds.iter_mut().find(|(known, _)| *known == why) {
@@ -72,9 +74,9 @@ fn grounds(refused: &[(NodeId, VoteRefusal)], to: &mut Description<'_>) {
             None => grounds.push((why, voter.into())),
         }
     }
-    for (why, voters) in grounds {
-        to.say_each(Reason::grounds(voters, why));
-    }
+    grounds
+        .into_iter()
+        .flat_map(|(why, voters)| Reason::grounds(voters, why))
 }
 
 impl Describe for LeaderWhy {
@@ -146,6 +148,12 @@ fn impasse(impasse: Impasse, state: &LeaderWhy, world: &World, to: &mut Descript
         Impasse::TooSlow(closest) => {
             to.say(Reason::NoVotesInTime);
             to.say_impediments(closest, voters);
+            if let Some((wait, timeout)) = world
+                .server(closest)
+                .and_then(|server| hopeless_wait(server, world))
+            {
+                to.say(Reason::TooLate(closest, InWords(wait), InWords(timeout)));
+            }
             if let Some(Shortfall::OwnDisk | Shortfall::Disks) = world
                 .server(closest)
                 .and_then(|server| Shortfall::of(server, false, world))
@@ -205,7 +213,7 @@ fn election(state: &LeaderWhy, to: &mut Description<'_>) {
                 refused.retain(|(_, why)| {
                     !is_over && !matches!(why, VoteRefusal::AlreadyVoted { .. })
                 });
-                grounds(&refused, to);
+                to.say_each(grounds(&refused));
             }
             for contender in contenders {
                 silent_voters(contender, to);

@@ -11,7 +11,7 @@ use flotilla_raft::{NodeId, NodeSet};
 use crate::explain::facts::{Impediment, unimpeded};
 use crate::explain::observed::{Count, Observers};
 use crate::explain::state::{Explanation, Why};
-use crate::explain::wording::{InWords, LinkDirection, OnLinks, Reason, Several};
+use crate::explain::wording::{InWords, LinkDirection, OnLinks, Reason, Several, TheClient};
 use crate::sim::World;
 
 pub(crate) trait Describe {
@@ -21,13 +21,18 @@ pub(crate) trait Describe {
 pub(crate) struct Description<'a> {
     /// Knows some facts that the released types lack. A program that says such a type on its own has no run.
     run: Option<Observers<'a>>,
+    /// The sender, if the subject is an operation.
+    client: TheClient,
     reasons: Vec<Reason>,
 }
 
 impl<'a> Description<'a> {
     pub fn of(state: &(impl Describe + ?Sized), run: Option<Observers<'a>>) -> Vec<Reason> {
-        let reasons = Vec::new();
-        let mut description = Self { run, reasons };
+        let mut description = Self {
+            run,
+            client: TheClient::default(),
+            reasons: Vec::new(),
+        };
         state.describe(&mut description);
         description.reasons
     }

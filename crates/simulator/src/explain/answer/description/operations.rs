@@ -3,16 +3,22 @@
 use flotilla_raft::{NoLease, NodeId, Refusal, RequestWait, Time};
 
 use super::{Describe, Description};
-use crate::explain::facts::{ClientKnowledge, EntryStanding, RequestStanding, is_committed};
+use crate::explain::facts::{
+    ClientKnowledge, EntryStanding, RequestStanding, has_lost_result, is_committed,
+};
 use crate::explain::observed::dry_run::reaches;
 use crate::explain::observed::{Count, Removal, RemovedBy};
 use crate::explain::state::{NotTaken, OperationState, OperationWhy, TrueOutcome, UnknownReason};
-use crate::explain::wording::{InWords, Reason};
+use crate::explain::wording::{Capital, InWords, Reason, TheClient};
 use crate::sim::{DeclineReason, DeclinedHint, LegEnd, OperationFailure};
 
 impl Describe for OperationWhy {
     fn describe(&self, to: &mut Description<'_>) {
+        if let Some(world) = to.simulated() {
+            to.client = TheClient::of(self.number, world);
+        }
         situation(self, to);
+        to.say_each(earlier_commit(self, to));
         if self.stale {
             to.say(if self.reads {
                 Reason::IsStale
@@ -24,40 +30,48 @@ impl Describe for OperationWhy {
             self.transfer
                 .map(|(leader, successor)| Reason::RefusesDuringTransfer(leader, successor)),
         );
-        to.say_each(next_step(self));
+        to.say_each(next_step(self, to));
     }
 }
 
 fn situation(operation: &OperationWhy, to: &mut Description<'_>) {
-    let has_lab_client = to
-        .simulated()
-        .is_some_and(|world| world.trail(operation.number).is_some());
-    let has_lost_leg = to
-        .simulated()
-        .is_some_and(|world| world.lost_leg_of(operation.number).is_some());
+    let TheClient(letter) = to.client;
+    let has_lost_leg = to.simulated().is_some_and(|world| {
+        let record = world.operation(operation.number);
+        world.lost_leg_of(operation.number).is_some()
+            || matches!(operation.state, OperationState::Abandoned(_))
+                && record.is_some_and(|record| has_lost_result(record, world))
+    });
     let loses_reply = to.simulated().is_some_and(|world| {
         world
             .trail(operation.number)
             .is_some_and(|trail| world.loses_next_reply(trail.beside))
     });
     match operation.state {
-        OperationState::OnItsWay { answer: true, .. } if loses_reply => {
-            to.say(Reason::ReplyMayBeLost)
+        OperationState::OnItsWay { answer: true, .. }
+            if loses_reply && let Some(client) = letter =>
+        {
+            to.say(Reason::ReplyMayBeLost(client))
         }
         // Only a changed rule lets a server drop such a request without a word.
-        OperationState::NotTaken { .. } if has_lab_client => to.say(Reason::Waits),
+        OperationState::NotTaken { .. } if letter.is_some() => to.say(Reason::Waits),
         // The answer goes on to explain the loss.
         _ if has_lost_leg => to.say(Reason::Waits),
-        OperationState::WaitsForLeader if has_lab_client => to.say(Reason::Searches),
-        OperationState::Unknown(_) if has_lab_client && operation.reads => {
-            to.say(Reason::GaveUpRead)
+        OperationState::WaitsForLeader if let Some(client) = letter => {
+            to.say(Reason::Searches(client))
+        }
+        OperationState::Unknown(_)
+            if operation.reads
+                && let Some(client) = letter =>
+        {
+            to.say(Reason::GaveUpRead(client))
         }
         OperationState::Done { by, after, tries } => {
             if tries > 1 || by.zip(after).is_none() {
                 to.say(Reason::Completed(tries));
             }
             if let (Some(by), Some(after)) = (by, after) {
-                to.say(Reason::RepliedAfter(by, InWords(after)));
+                to.say(Reason::RepliedAfter(Capital(to.client), by, InWords(after)));
             }
         }
         OperationState::NotDone(ref failure) => to.say(match *failure {
@@ -87,7 +101,7 @@ fn situation(operation: &OperationWhy, to: &mut Description<'_>) {
             to: end,
             arrives,
             ..
-        } => to.say(on_its_way(from, end, InWords(arrives))),
+        } => to.say(on_its_way(from, end, to.client, InWords(arrives))),
         OperationState::AtPausedNode(server) => to.say(Reason::AtPaused(server)),
         OperationState::AtNode {
             node,
@@ -151,12 +165,38 @@ fn situation(operation: &OperationWhy, to: &mut Description<'_>) {
     }
 }
 
+/// A write that is on its way to a leader again may have been committed at an earlier attempt.
+fn earlier_commit(operation: &OperationWhy, to: &Description<'_>) -> Option<Reason> {
+    let seeks_leader = matches!(
+        operation.state,
+        OperationState::WaitsForLeader
+            | OperationState::NoLeaderKnown { .. }
+            | OperationState::OnItsWay { answer: false, .. }
+            | OperationState::AtPausedNode(_)
+            | OperationState::NotTaken { .. }
+            | OperationState::Disconnected { .. }
+            | OperationState::Refused { .. }
+    );
+    let witness = to.run?.witness;
+    let EntryStanding::Committed(entry) = EntryStanding::of(operation.number, witness) else {
+        return None;
+    };
+
+    // An entry of an expired session has no effect.
+    let has_expired = witness
+        .operation_history(operation.number)
+        .session_expired
+        .is_some();
+    (seeks_leader && !operation.reads && !has_expired)
+        .then_some(Reason::AttemptIsCommitted(entry.index, entry.term))
+}
+
 /// Says how the server left a write, and what became of its entry. The answer goes on to explain a deleted one.
 fn abandoned(number: u64, server: NodeId, to: &mut Description<'_>) {
     let Some(RequestStanding { entry, heard }) =
         to.run.and_then(|run| RequestStanding::of(number, run))
     else {
-        return to.say(Reason::RequestAbandoned(server));
+        return to.say(Reason::RequestAbandoned(to.client, server));
     };
 
     to.say(match entry {
@@ -168,7 +208,7 @@ fn abandoned(number: u64, server: NodeId, to: &mut Description<'_>) {
         }
         _ => Reason::Deposed(server),
     });
-    to.say(Reason::RequestAbandoned(server));
+    to.say(Reason::RequestAbandoned(to.client, server));
     match entry {
         EntryStanding::Open(entry) => to.say(Reason::AttemptIsOpen(entry.index, entry.term)),
         EntryStanding::Committed(entry) => {
@@ -216,12 +256,22 @@ fn unconfirmed(id: NodeId, wait: RequestWait, to: &mut Description<'_>) -> Optio
 }
 
 /// The next step of the client or the proxy, if it is known.
-fn next_step(operation: &OperationWhy) -> Option<Reason> {
+fn next_step(operation: &OperationWhy, to: &Description<'_>) -> Option<Reason> {
+    let sender = to
+        .simulated()
+        .and_then(|world| world.sender(operation.number));
+    let uses_proxy = sender.is_none_or(|sender| sender.uses_proxy());
     if let Some((server, at)) = operation.next {
-        return Some(Reason::ProxyTriesNext(server, InWords(at)));
+        return Some(if uses_proxy {
+            Reason::ProxyTriesNext(server, InWords(at))
+        } else {
+            Reason::ClientTriesNext(Capital(to.client), server, InWords(at))
+        });
     }
     match operation.state {
-        OperationState::AtNode { again, .. } => Some(Reason::ProxyRetries(InWords(again?))),
+        OperationState::AtNode { again, .. } if uses_proxy => {
+            Some(Reason::ProxyRetries(InWords(again?)))
+        }
         OperationState::NotTaken { until, .. } => Some(Reason::WaitsUntil(InWords(until?))),
 
         _ => None,
@@ -229,13 +279,13 @@ fn next_step(operation: &OperationWhy) -> Option<Reason> {
 }
 
 /// A request travels towards a server, and a reply away from it.
-const fn on_its_way(from: LegEnd, to: LegEnd, time: InWords<Time>) -> Reason {
+const fn on_its_way(from: LegEnd, to: LegEnd, client: TheClient, time: InWords<Time>) -> Reason {
     match (from, to) {
         (_, LegEnd::Node(server)) => Reason::RequestToServer(server, time),
         (LegEnd::Node(server), LegEnd::Proxy) => Reason::ReplyToProxy(server, time),
 
         (_, LegEnd::Proxy) => Reason::RequestToProxy(time),
-        (_, LegEnd::Client) => Reason::ReplyToClient(time),
+        (_, LegEnd::Client) => Reason::ReplyToClient(client, time),
     }
 }
 
@@ -299,7 +349,7 @@ impl Describe for NoLease {
 
 impl Describe for UnknownReason {
     fn describe(&self, to: &mut Description<'_>) {
-        to.say(Reason::OutcomeUnknown);
+        to.say(Reason::OutcomeUnknown(Capital(to.client)));
         match *self {
             Self::TimedOut {
                 timeouts,
@@ -319,7 +369,7 @@ impl Describe for UnknownReason {
             Self::Withdrawn { entry, at } => {
                 to.say(Reason::Withdrawn(entry.node, InWords(at), entry.index))
             }
-            Self::SessionExpired { node } => to.say(Reason::SessionExpired(node)),
+            Self::SessionExpired { node } => to.say(Reason::SessionExpired(to.client, node)),
             Self::Refused {
                 refusals,
                 tries,

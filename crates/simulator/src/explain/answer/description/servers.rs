@@ -4,6 +4,7 @@ use flotilla_raft::{Configuration, HardState, NodeId};
 
 use super::{Describe, Description};
 use crate::explain::facts::{ChangeStanding, Impediment, current_leader};
+use crate::explain::facts::{current_leader, lack_nothing};
 use crate::explain::observed::{AbortedChange, Outdated, RoleChange};
 use crate::explain::state::{
     ChangeWait, FollowerFacts, FollowerTimer, LeaderFacts, NodeWhy, UnnoticedChange, VoteWhy,
@@ -157,8 +158,16 @@ impl Describe for ChangeWait {
                 target,
                 missing,
             } => {
+                let have_all = to.simulated().is_some_and(|world| {
+                    current_leader(world)
+                        .is_some_and(|leader| lack_nothing(learners, leader, target, world))
+                });
                 to.say_of(learners, |learners| {
-                    Reason::ChangeWaitsForLearners(learners, target)
+                    if have_all {
+                        Reason::ChangeWaitsForReply(learners, target)
+                    } else {
+                        Reason::ChangeWaitsForLearners(learners, target)
+                    }
                 });
                 missing.describe(to);
             }

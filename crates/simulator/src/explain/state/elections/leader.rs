@@ -150,19 +150,15 @@ fn next_timeout(world: &World, eligible: &[Eligible<'_>]) -> Option<(NodeId, Tim
 
 /// Adds what has kept the cluster from settling to the explanation of the present election.
 fn with_causes(world: &World, witness: &Witness, now: LeaderWhy) -> LeaderWhy {
-    let late = witness.late_elections();
-    let were_late = late.is_some_and(|late| late.by_disks + late.by_network > late.in_time);
     let is_restless = unrest::is_restless(world, witness);
-    // The network and the disks may have become faster since.
-    let is_out_of_time = were_late && unrest::can_all_be_late(world)
-        || is_restless && unrest::are_all_usually_late(world);
+    let is_out_of_time = unrest::is_out_of_time(world, witness);
     let mut causes = if is_out_of_time {
         unrest::slow_parts(world)
     } else {
         unrest::of_deposer(world, witness)
     };
     if is_out_of_time && causes.is_empty() {
-        return out_of_time(world, late, now);
+        return out_of_time(world, witness.late_elections(), now);
     }
     if is_restless && causes.is_empty() {
         let voters = world.configuration().electorate();
@@ -176,11 +172,11 @@ fn with_causes(world: &World, witness: &Witness, now: LeaderWhy) -> LeaderWhy {
 }
 
 fn out_of_time(world: &World, late: Option<FailedElections>, now: LeaderWhy) -> LeaderWhy {
-    let electorate = world.configuration().electorate();
-    let voters = || electorate.iter().filter_map(|id| world.server(id));
-    let write = widest(voters().map(|server| world.disk_of(server).sync));
-    let timeout = widest(voters().map(|server| server.raft().election_timeout));
-
+    let ElectionTimes {
+        write,
+        latency,
+        timeout,
+    } = ElectionTimes::of(world);
     LeaderWhy::OutOfTime {
         late: late.unwrap_or(FailedElections {
             since: world.now(),
@@ -188,10 +184,31 @@ fn out_of_time(world: &World, late: Option<FailedElections>, now: LeaderWhy) -> 
             by_disks: 0,
             by_network: 0,
         }),
-        write: write.unwrap_or(world.config().disk.sync),
-        latency: latency(world),
-        timeout: timeout.unwrap_or(world.config().raft.election_timeout),
+        write,
+        latency,
+        timeout,
         now: Box::new(now),
+    }
+}
+
+/// The durations on which an election depends, each from the shortest among the voters to the longest.
+pub(crate) struct ElectionTimes {
+    pub write: SpanRange,
+    pub latency: SpanRange,
+    pub timeout: SpanRange,
+}
+
+impl ElectionTimes {
+    pub(crate) fn of(world: &World) -> Self {
+        let electorate = world.configuration().electorate();
+        let voters = || electorate.iter().filter_map(|id| world.server(id));
+        let write = widest(voters().map(|server| world.disk_of(server).sync));
+        let timeout = widest(voters().map(|server| server.raft().election_timeout));
+        Self {
+            write: write.unwrap_or(world.config().disk.sync),
+            latency: latency(world),
+            timeout: timeout.unwrap_or(world.config().raft.election_timeout),
+        }
     }
 }
 

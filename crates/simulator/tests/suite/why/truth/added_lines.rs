@@ -1,7 +1,8 @@
 //! The claims of the sentences that `Line` lacks.
 
-use flotilla_raft::{AppendResult, LogIndex, Node, Rule, VoteRefusal};
+use flotilla_raft::{AppendResult, LogIndex, Node, Payload, Rule, VoteRefusal};
 use flotilla_simulator::explain::wording::{AddedLine, Reason};
+use flotilla_simulator::sim::kv::Operation;
 use flotilla_simulator::sim::{
     Happening, MessageSummary, OperationFailure, OperationStep, Outcome, Server, World,
 };
@@ -13,8 +14,8 @@ use super::headlines::{
 };
 use super::history::{Truth, each, english, ever, now};
 use super::oracle::{is_majority, is_subset};
-use super::reasons::{end, has_campaigned, has_timely_majority, is_stuck_behind};
-use super::{headlines, lab_clients, reasons};
+use super::reasons::{end, has_campaigned, has_timely_majority, is_ok, is_stuck_behind};
+use super::{headlines, lab_clients, reasons, turmoil};
 
 claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
     AsksInVain(server, term) => [
@@ -31,6 +32,7 @@ claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
         !at.members(server).is_quorum(at.reach(server).difference(ahead.0)),
     ],
     HearsLeaderAgain(server, leader) => [known_leader(at, server) == Some(leader), ever!(at, Happening::Rule(id, Rule::StartPreVote { .. }) if id == server)],
+    Unsettled(cause) => [turmoil::has_troubled_terms(at), turmoil::cause(&cause.0, at).1.is_none()],
     LacksDisksAndReplies(leader, _, hung, absent) => [
         !can_commit(at, leader, at.team(leader)),
         each(hung.0, |id| at.server(id).disk_hangs()),
@@ -82,6 +84,11 @@ claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
         at.server(leader).raft().write_before_send,
         at.entries(&write).iter().any(|&(index, term)| at.keepers(index, term).is_empty()),
     ],
+    AppendsRetry(leader, write) => [at.has_rafts_rules(), at.server(leader).is_leader(), {
+        let log = at.server(leader).log();
+        let session = |index| match &log.get(index)?.payload { Payload::Command(command) => command.session, _ => None };
+        at.entries(&write).iter().any(|&(index, _)| index < log.last_index() && session(index).is_some() && session(index) == session(log.last_index()))
+    }],
     Overtaken(read, write, number) => [
         headlines::line(&read.0, at).1.is_none(),
         at.is_operation(&write, |record| matches!(record.outcome, Outcome::Ok(_))),
@@ -134,7 +141,11 @@ claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
         is_share(&team, at.team(leader).union(keepers_of_change(at, leader)), at.members(leader)),
         is_needed(at, &needed, at.members(leader)),
     ],
-    ChangeAwaits(learners, leader) => [each(learners.0, |learner| at.members(leader).learners().contains(learner) && !at.team(leader).contains(learner))],
+    ChangeAwaits(learners, leader) => [each(learners.0, |learner| at.members(leader).learners().contains(learner) && !at.team(leader).contains(learner)),
+        learners.0.iter().any(|learner| !at.server(learner).keeps(at.server(leader).log().last_index(), at.server(leader).log().last_term()))],
+    ChangeAwaitsReply(learners, leader) => [each(learners.0, |learner| {
+        !at.team(leader).contains(learner) && at.server(learner).log().last_index() >= at.server(leader).log().last_index()
+    })],
     Retires(server) => [has_stepped_down(at, server), !at.members(server).is_voter(server)],
     TransferFails(leader, successor) => [
         at.were(leader, |before| before.node().and_then(Node::transfer).is_some_and(|(to, _)| to == successor)),
@@ -150,6 +161,11 @@ claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
     RefusesSecondVote(voters, candidate, first) => [
         each(voters.0, |voter| has_refused(at, voter, candidate)),
         at.were(voters.0, |voter| voter.hard_state().voted_for == Some(first)),
+        !voters.0.contains(first),
+    ],
+    RefusesRival(voters, candidate) => [
+        each(voters.0, |voter| has_refused(at, voter, candidate)),
+        at.were(voters.0, |voter| voter.hard_state().voted_for == Some(voter.id())),
     ],
     RefusesLog(voters, candidate) | Refuses(voters, candidate) => [each(voters.0, |voter| has_refused(at, voter, candidate))],
     HasVotes(candidate, votes, needed) => [
@@ -222,8 +238,22 @@ claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
     SkipsExpired(server, skipped) => [now!(at, Happening::SessionExpired { node, index } if (node, index) == (server, skipped))],
     ServesRead(leader, index, last) => [at.server(leader).log().last_index() == last, index <= at.server(leader).commit_index()],
     Confirmed(_, what) => [at.is_operation(&english(&what), |record| matches!(record.outcome, Outcome::Ok(_)) && record.ended == Some(at.world.now()))],
-    Saved(write, request) => [at.is_operation(&write, |record| record.number == request && matches!(record.outcome, Outcome::Ok(_)))],
-    Abandoned(write, server, request) => [
+    Saved(_, write, request) => [at.is_operation(&write, |record| record.number == request && is_ok(at, request) && matches!(record.operation, Operation::Put { .. }))],
+    Deleted(_, key, _, request) => [is_ok(at, request), at.world.operation(request).unwrap().operation == (Operation::Delete { key: key.as_str().into() })],
+    Swapped(_, key, value, _, request) => [
+        is_ok(at, request),
+        matches!(&at.world.operation(request).unwrap().operation, Operation::Cas { key: own, value: new, .. } if **own == *key && **new == *value),
+    ],
+    SavedLate(later, write, request) => [
+        at.is_operation(&write, |record| record.number == request && is_ok(at, request)),
+        at.is_operation(&later, |other| {
+            let first_committed = |number| at.entries_of(number).into_iter().filter(|&(index, term)| at.is_committed(index, term)).min();
+            // A snapshot may have taken the place of an entry.
+            let is_earlier = first_committed(other.number).zip(first_committed(request)).is_none_or(|(other, own)| other < own);
+            other.number > request && is_ok(at, other.number) && is_earlier
+        }),
+    ],
+    Abandoned(_, write, server, request) => [
         at.is_operation(&write, |record| record.number == request && record.outcome == Outcome::Pending && record.asked_of == Some(server)),
         at.server(server).request_wait(|waiting| World::operation_of(waiting) == request).is_none(),
     ],
@@ -232,7 +262,8 @@ claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
     CannotConnect(client, server, request) => [lab_clients::is_of(at, client, request), lab_clients::was_cut_off(at, server, request)],
     LeavesSilent(client, server, request) => [lab_clients::is_of(at, client, request), lab_clients::has_asked(at, server, request)],
     GetsHint(client, server, leader, request) => [lab_clients::is_of(at, client, request), lab_clients::was_pointed(at, server, leader, request)],
-    GetsNoHint(client, server, request) => [lab_clients::is_of(at, client, request), lab_clients::was_refused(at, server, request)],
+    GetsNoHint(client, server, request) => [lab_clients::is_of(at, client, request), lab_clients::knew_no_leader(at, server, request)],
+    GetsUselessHint(client, server, leader, request) => [lab_clients::is_of(at, client, request), lab_clients::was_pointed(at, server, leader, request)],
     SearchesInVain(client, request) => [lab_clients::is_of(at, client, request), lab_clients::reaches_no_leader(at, request)],
     WillLoseReply(letter) => [at.world.lab_clients().any(|client| client.letter == letter && at.world.loses_next_reply(client.beside))],
     ResultLost(client, what, request) => [
@@ -249,14 +280,14 @@ claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
         lab_clients::is_of(at, client, request),
         now!(at, Happening::Operation { number, step: OperationStep::Retried } if number == request),
     ],
-    SavedFor(client, write, request) => [
-        lab_clients::is_of(at, client, request),
-        at.is_operation(&write, |record| record.number == request && matches!(record.outcome, Outcome::Ok(_))),
+    NewClient(client, server) => [
+        at.world.client_beside(server).is_some_and(|placed| placed.letter == client),
+        at.past().any(|world| world.client_beside(server).is_none() && world.events() + 1 >= at.run.narration().event),
     ],
     AlreadySaved(server, write, request) => [at.is_operation(&write, |record| record.number == request && record.tries > 1 && record.answered_by == Some(server))],
     Fails(what, request) => [at.is_operation(&english(&what), |record| record.number == request && matches!(record.outcome, Outcome::Failed(_)))],
-    GetsNoReply(what, request) => [at.is_operation(&english(&what), |record| record.number == request && record.outcome == Outcome::Unknown)],
-    Mismatches(what, key, request) => [at.is_operation(&english(&what), |record| {
+    GetsNoReply(_, what, request) => [at.is_operation(&english(&what), |record| record.number == request && record.outcome == Outcome::Unknown)],
+    Mismatches(_, what, key, request) => [at.is_operation(&english(&what), |record| {
         record.number == request && **record.operation.key() == key && matches!(record.outcome, Outcome::Failed(OperationFailure::Mismatch(_)))
     })],
 });

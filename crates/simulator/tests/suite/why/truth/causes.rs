@@ -56,7 +56,7 @@ claims_of!(CauseNote, CAUSES, fn note(at) {
     SteppedDown(server) => [now!(at, Happening::Rule(id, Rule::StepDown { .. }) if id == server)],
     Committed(leader, index) => [now!(at, Happening::Rule(id, Rule::LeaderCommit { new, .. }) if (id, new) == (leader, index))],
     CommittedWithout(leader, index, server) => [commits_without(at.world, leader, index, server)],
-    LosesReply(beside) => [at.world.loses_next_reply(beside)],
+    LosesReply(letter) => [at.world.lab_clients().any(|client| client.letter == letter && at.world.loses_next_reply(client.beside))],
     Compacted(server, last) => [now!(at, Happening::Rule(id, Rule::TakeSnapshot { index }) if (id, index) == (server, last))],
 
     PreVoteOn => [!at.those(|server| server.raft().pre_vote).is_empty()],
@@ -68,6 +68,7 @@ claims_of!(CauseNote, CAUSES, fn note(at) {
     NoNoOp => [!at.world.config().raft.no_op],
     ShortTimeouts => [at.world.config().raft.election_timeout.low() <= at.world.config().raft.heartbeat + at.world.config().network.latency.high()],
     FixedTimeouts => [at.world.config().raft.election_timeout.low() == at.world.config().raft.election_timeout.high()],
+    SessionTimeout(timeout) => [at.world.config().clients.session_timeout == timeout],
     SnapshotAfter(count) => [count > 0 && at.world.config().raft.snapshot_after == count],
     ChangedRules(rules) => [!rules.is_correct() && rules.changes().all(|change| at.has_change(change))],
     StartingLogs => [!at.world.config().start.is_empty()],

@@ -35,9 +35,9 @@ pub fn found_down(at: &Truth<'_>, server: NodeId, request: u64) -> bool {
     })
 }
 
-pub fn was_refused(at: &Truth<'_>, server: NodeId, request: u64) -> bool {
+pub fn knew_no_leader(at: &Truth<'_>, server: NodeId, request: u64) -> bool {
     has_heard(at, server, request, |answer| {
-        matches!(answer, OperationAnswer::Refused(_))
+        *answer == OperationAnswer::Refused(Refusal::NotLeader { leader: None })
     })
 }
 
@@ -54,7 +54,7 @@ pub fn was_cut_off(at: &Truth<'_>, server: NodeId, request: u64) -> bool {
     let beside = at.world.trail(request).unwrap().beside;
     at.worlds.iter().any(|(world, _)| {
         world.server(server).is_some()
-            && !(world.carries(beside, server) && world.carries(server, beside))
+            && !(world.delivers(beside, server) && world.delivers(server, beside))
     })
 }
 
@@ -80,5 +80,13 @@ pub fn reaches_no_leader(at: &Truth<'_>, request: u64) -> bool {
     let leaders = at.those(|server| server.is_leader() && !server.is_paused());
     leaders
         .iter()
-        .all(|leader| !at.world.carries(beside, leader) || !at.world.carries(leader, beside))
+        .all(|leader| !at.world.delivers(beside, leader) || !at.world.delivers(leader, beside))
+}
+
+/// `true` if the server has sent a result for the last attempt of the request.
+pub fn has_replied(at: &Truth<'_>, server: NodeId, request: u64) -> bool {
+    let attempt = at.world.operation(request).unwrap().tries;
+    let is_result =
+        |leg: &Leg| leg.has_result() && leg.attempt == attempt && leg.from == LegEnd::Node(server);
+    has_lost(at, request, is_result)
 }

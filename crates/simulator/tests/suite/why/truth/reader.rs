@@ -5,6 +5,7 @@ use flotilla_raft::Term;
 use flotilla_simulator::explain::answer::{Reasoning, WhyQuestion};
 use flotilla_simulator::explain::narration::{DeedReporter, Narration, Sentence};
 use flotilla_simulator::explain::state::Subject;
+use flotilla_simulator::explain::wording::{AddedLine, Reason};
 use flotilla_text::i18n::Lang;
 
 use super::claims::Verdicts;
@@ -13,7 +14,7 @@ use super::history::{History, Truth};
 use super::promises::Promises;
 use super::story::StoryReader;
 use super::visit::run_of;
-use super::{added_lines, causes, headlines, marks, questions, reasons};
+use super::{added_lines, causes, headlines, marks, questions, reasons, senders, turmoil};
 
 pub struct PageReader<'v> {
     history: History,
@@ -64,6 +65,16 @@ impl<'v> PageReader<'v> {
             judge_reasoning(&answer, &mut truth, self.verdicts);
 
             let said = answer.say(Lang::English);
+            let has_disproof = answer
+                .reasons
+                .iter()
+                .any(|reason| matches!(reason, Reason::Disproved(_)));
+            if let Subject::Operation(number) = subject
+                && !has_disproof
+            {
+                senders::check(&said, number, &truth, self.verdicts);
+            }
+
             let claim = "no microseconds, and no number of an operation";
             self.verdicts
                 .demand(run, claim, !has_idle_number(&said), || said.clone());
@@ -74,7 +85,14 @@ impl<'v> PageReader<'v> {
 }
 
 pub fn judge_sentence(sentence: &Sentence, truth: &Truth<'_>, verdicts: &mut Verdicts) {
+    if let Some(request) = sentence.request() {
+        senders::check(&sentence.to_string(), request, truth, verdicts);
+    }
     let mut add = |finding| verdicts.add(truth.run, finding, || sentence.to_string());
+
+    if let Sentence::Added(AddedLine::Unsettled(cause)) = sentence {
+        add(turmoil::cause(&cause.0, truth));
+    }
 
     if let Sentence::Violation(broken, _) | Sentence::Erasure(broken, _) = sentence {
         for assumption in broken {
@@ -102,6 +120,9 @@ fn judge_headline(
     if headline.event == truth.world.events() {
         truth.colour = headline.term;
         judge_sentence(&headline.sentence, truth, verdicts);
+        if let Some(operation) = headline.question.as_ref().and_then(senders::operation_of) {
+            senders::check(&headline.sentence.to_string(), operation, truth, verdicts);
+        }
         if let Some((asked, reasoning)) = session.answer(headline) {
             judge_answer(&asked.question, &reasoning, truth, verdicts);
         }
@@ -123,6 +144,10 @@ pub fn judge_answer(
     let said = || format!("{question} {reasoning:?}");
 
     verdicts.add(run, questions::question(question, truth), said);
+    if let Some(operation) = senders::operation_of(question) {
+        let words = format!("{question} {}", reasoning.say(Lang::English));
+        senders::check(&words, operation, truth, verdicts);
+    }
     let is_answered = !reasoning.reasons.is_empty()
         || reasoning.is_incomplete
         || matches!(question, WhyQuestion::Retry(_) | WhyQuestion::Restart(_))

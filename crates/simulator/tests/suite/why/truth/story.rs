@@ -214,10 +214,6 @@ fn split_term(at: &Truth<'_>) -> Option<Term> {
 }
 
 fn tells_split(row: &StoryRow, term: Term, at: &Truth<'_>) -> bool {
-    let Some(Sentence::Added(AddedLine::SplitVote(told, _))) = row.sentence() else {
-        return false;
-    };
-
     let has_begun = |world: &&World| {
         world
             .servers()
@@ -225,7 +221,14 @@ fn tells_split(row: &StoryRow, term: Term, at: &Truth<'_>) -> bool {
             .any(|server| server.hard_state().current_term >= term)
     };
     let began = at.past().take_while(has_begun).last().map(World::now);
-    *told == term || matches!(row.sequel, Some(Sequel::Failures(until)) if Some(until) >= began)
+    match (row.sentence(), &row.sequel) {
+        (Some(Sentence::Added(AddedLine::SplitVote(told, _))), _) if *told == term => true,
+        (Some(Sentence::Added(AddedLine::SplitVote(..))), &Some(Sequel::Failures(until)))
+        | (Some(Sentence::Added(AddedLine::Unsettled(_))), &Some(Sequel::Timeouts(until))) => {
+            Some(until) >= began
+        }
+        _ => false,
+    }
 }
 
 fn ended_requests<'a>(
@@ -245,21 +248,29 @@ fn tells_wrong_result(sentence: &Sentence, request: u64) -> bool {
 
 fn tells_outcome(sentence: &Sentence, record: &OperationRecord) -> bool {
     match (sentence, &record.outcome) {
-        (Sentence::Line(Line::GetsValue(..) | Line::GetsNoValue(..)), Outcome::Ok(_)) => {
-            record.operation.is_read()
-        }
+        (
+            Sentence::Line(
+                Line::GetsValue(..)
+                | Line::GetsNoValue(..)
+                | Line::Reads(..)
+                | Line::ReadsNothing(..),
+            ),
+            Outcome::Ok(_),
+        ) => record.operation.is_read(),
         (Sentence::Line(Line::SavedOnce(_)), Outcome::Ok(_)) => !record.operation.is_read(),
         (Sentence::Line(Line::SessionExpired(_)), Outcome::Unknown) => true,
         (
             Sentence::Added(
-                AddedLine::Saved(_, request)
-                | AddedLine::SavedFor(.., request)
+                AddedLine::Saved(.., request)
+                | AddedLine::Deleted(.., request)
+                | AddedLine::Swapped(.., request)
+                | AddedLine::SavedLate(.., request)
                 | AddedLine::AlreadySaved(.., request)
                 | AddedLine::Overtaken(.., request),
             ),
             Outcome::Ok(_),
         )
-        | (Sentence::Added(AddedLine::GetsNoReply(_, request)), Outcome::Unknown)
+        | (Sentence::Added(AddedLine::GetsNoReply(.., request)), Outcome::Unknown)
         | (
             Sentence::Added(AddedLine::Fails(_, request) | AddedLine::Mismatches(.., request)),
             Outcome::Failed(_),
