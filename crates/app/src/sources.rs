@@ -87,11 +87,15 @@ impl Sources {
             .find(|source| is_same(&source.scenario, script));
         match same.or_else(|| lesson(script, &self.kept)) {
             Some(source) => source.text.clone(),
-            None => format!(
-                "# A run of Flotilla: open it in the page, or run it with `flotilla run`.\n{}{}",
-                scenario::write(script),
-                if script.steps.is_empty() { EXAMPLE } else { "" }
-            ),
+            None => {
+                let mut script = script.clone();
+                script.state_client_places();
+                format!(
+                    "# A run of Flotilla: open it in the page, or run it with `flotilla run`.\n{}{}",
+                    scenario::write(&script),
+                    if script.steps.is_empty() { EXAMPLE } else { "" }
+                )
+            }
         }
     }
 

@@ -30,7 +30,13 @@ pub(super) async fn save(job: &Job, run: Run, until: Moment, format: EventsForma
 }
 
 /// `write` appends an event to the text.
-async fn replay(job: &Job, mut run: Run, until: Moment, mut text: String, mut write: impl FnMut(&World, &mut String)) {
+async fn replay(
+    job: &Job,
+    mut run: Run,
+    until: Moment,
+    mut text: String,
+    mut write: impl FnMut(&World, &mut String),
+) {
     let pieces = Array::new();
     while run.ticks() < until.tick {
         match run.advance(until.at) {

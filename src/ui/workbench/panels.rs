@@ -83,9 +83,11 @@ impl Workbench {
             EDITOR if self.tools.has_own_run() => {
                 Some(self.tool(EDITOR, EditorTexts::new(lang).scenario(), Self::editor))
             }
-            SETTINGS if self.has_settings() => {
-                Some(self.tool(SETTINGS, SettingsTexts::new(lang).title(), |bench| bench.settings()))
-            }
+            SETTINGS if self.has_settings() => Some(self.tool(
+                SETTINGS,
+                SettingsTexts::new(lang).title(),
+                |bench| bench.settings(),
+            )),
             EXPORT => Some(self.tool(EXPORT, RunTexts::new(lang).export(), Self::exports)),
             _ => None,
         }

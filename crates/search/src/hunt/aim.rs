@@ -148,7 +148,10 @@ impl Aim {
         let verb = match verb.kind() {
             StepKind::Released(verb) => verb,
             StepKind::Added(
-                AddedStep::Request { .. } | AddedStep::LoseReply { .. } | AddedStep::Timer { .. },
+                AddedStep::Request { .. }
+                | AddedStep::LoseReply { .. }
+                | AddedStep::PlaceClient { .. }
+                | AddedStep::Timer { .. },
             ) => return true,
         };
         match verb {

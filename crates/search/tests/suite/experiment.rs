@@ -4,7 +4,8 @@ use std::sync::Arc;
 
 use flotilla_raft::Rule;
 use flotilla_search::experiment::{Experiment, QUANTITIES, Quantity, for_any_seed};
-use flotilla_simulator::scenario::{Run, Scenario, Verb};
+use flotilla_simulator::scenario::{AddedStep, Run, Scenario, Verb};
+use flotilla_simulator::sim::kv::Operation;
 use flotilla_simulator::sim::{Config, Happening};
 use test_support::{FOREVER, at_millis, scenario, watch};
 
@@ -104,4 +105,40 @@ fn recorded_leader_actions_target_current_leader() {
     // Each cluster loses its leader, and every step can be done.
     let leaderless = &experiment.measured[Quantity::WithoutLeader as usize];
     assert_eq!((leaderless.count(), experiment.failed), (30, 0));
+}
+
+#[test]
+fn client_stays_beside_the_isolated_leader_with_any_seed() {
+    for wait in [0, 1_000] {
+        let mut run = Run::live(Config::fresh(), 5);
+        run.run_to(at_millis(2_000));
+        let leader = run.world().leader().expect("one leads");
+        run.improvise(Verb::Isolate(leader.into()))
+            .expect("it exists");
+        run.run_to(at_millis(2_000 + wait));
+        let write = AddedStep::Request {
+            beside: leader.into(),
+            operation: Operation::Put {
+                key: "x".into(),
+                value: "1".into(),
+            },
+        };
+        run.improvise(write.into()).expect("a client can write");
+
+        let general = Arc::new(for_any_seed(run.script()));
+        for seed in 1..=30 {
+            let mut again = Run::new(general.clone(), seed);
+            again.run_to(at_millis(5_000));
+            let world = again.world();
+            let asked = world
+                .operation(1)
+                .and_then(|write| write.asked_of)
+                .expect("it is sent");
+            assert!(
+                world.server(asked).is_some_and(|server| server.is_leader()),
+                "seed {seed}"
+            );
+            assert_eq!(world.tally().pending, 1, "seed {seed}");
+        }
+    }
 }

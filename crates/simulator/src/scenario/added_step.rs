@@ -28,6 +28,8 @@ pub enum AddedStep {
     },
     /// The network loses the next result on its way to the client beside a server. Refusals pass.
     LoseReply { beside: NodeSelector },
+    /// Places a client beside a server, unless one stands there. That is no event.
+    PlaceClient { beside: NodeSelector },
     /// Gives the running election timeout another length: on the server's clock, and from its last reset.
     Timer { node: NodeSelector, lasts: Span },
 }
@@ -35,14 +37,21 @@ pub enum AddedStep {
 impl AddedStep {
     pub const BESIDE: &str = "beside";
     pub const LOSE_REPLY: &str = "lose_reply";
+    pub const CLIENT_BESIDE: &str = "client_beside";
     pub const TIMER: &str = "timer";
-    pub const NAMES: [&str; 3] = [Self::BESIDE, Self::LOSE_REPLY, Self::TIMER];
+    pub const NAMES: [&str; 4] = [
+        Self::BESIDE,
+        Self::LOSE_REPLY,
+        Self::CLIENT_BESIDE,
+        Self::TIMER,
+    ];
 
     /// The key that marks the step in a file.
     pub(super) const fn name(&self) -> &'static str {
         match self {
             Self::Request { .. } => Self::BESIDE,
             Self::LoseReply { .. } => Self::LOSE_REPLY,
+            Self::PlaceClient { .. } => Self::CLIENT_BESIDE,
             Self::Timer { .. } => Self::TIMER,
         }
     }
@@ -51,6 +60,9 @@ impl AddedStep {
         match self {
             Self::Request { operation, .. } => operation.text(lang),
             Self::LoseReply { .. } => say!(lang, "lose the next reply"),
+            Self::PlaceClient { beside } => {
+                say!(lang, "place a client beside {server}", server = beside)
+            }
             Self::Timer { node, lasts } => say!(
                 lang,
                 "set the timeout of {server} to {duration}",
@@ -72,6 +84,7 @@ impl From<AddedStep> for Verb {
                 },
             ),
             AddedStep::LoseReply { beside } => (beside, Self::Drop(InFlight::default())),
+            AddedStep::PlaceClient { beside } => (beside, Self::Heal(None)),
             AddedStep::Timer { node, lasts } => (node, Self::Delay(InFlight::default(), lasts)),
         };
         Self::Ask {
@@ -96,6 +109,7 @@ impl Verb {
                 operation: operation.clone(),
             },
             Self::Drop(_) => AddedStep::LoseReply { beside: *leader },
+            Self::Heal(None) => AddedStep::PlaceClient { beside: *leader },
             Self::Delay(_, lasts) => AddedStep::Timer {
                 node: *leader,
                 lasts,
@@ -107,9 +121,21 @@ impl Verb {
     /// `true` for a step at one of the lab's clients.
     pub fn is_client_step(&self) -> bool {
         match self.kind() {
-            StepKind::Added(AddedStep::Request { .. } | AddedStep::LoseReply { .. }) => true,
+            StepKind::Added(
+                AddedStep::Request { .. }
+                | AddedStep::LoseReply { .. }
+                | AddedStep::PlaceClient { .. },
+            ) => true,
             StepKind::Added(AddedStep::Timer { .. }) | StepKind::Released(_) => false,
         }
+    }
+
+    /// `false` for a step that makes no event, and so belongs in no list of actions.
+    pub fn is_action(&self) -> bool {
+        !matches!(
+            self.kind(),
+            StepKind::Released(Self::Expect(_)) | StepKind::Added(AddedStep::PlaceClient { .. })
+        )
     }
 
     /// The read or write that the step sends, by whichever client.

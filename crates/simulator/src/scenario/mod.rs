@@ -10,6 +10,7 @@ mod first_violation;
 mod format;
 mod further_answers;
 pub mod lesson;
+mod placed_clients;
 mod recorded;
 mod recount;
 mod report;

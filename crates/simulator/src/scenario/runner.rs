@@ -19,7 +19,7 @@ use goal::Goal;
 use step_action::StepAction;
 
 use super::resolve::RoleHolders;
-use super::script::{LIVE_TITLE, Scenario, Step, Verb};
+use super::script::{Scenario, Step, Verb};
 use super::start_flaw::StartFlaw;
 use crate::check::Monitor;
 use crate::explain::narration::Narration;
@@ -279,6 +279,7 @@ impl Run {
                     self.chronicle.note_intent(intent, &self.world, initiator);
                 }
             }
+            StepAction::PlaceClient(beside) => return Ok(self.world.place_client(beside)?),
             StepAction::Client(beside, action) => self.world.act_at_client(beside, action)?,
             StepAction::Timer(node, lasts) => self.world.choose_timeout(node, lasts)?,
         }
@@ -370,13 +371,12 @@ impl Run {
     }
 
     fn carry_out(&mut self, decided: PendingAction) -> Advance {
-        let makes_sides = decided.action.makes_sides();
-        match self.act_for(Initiator::Step(self.next_step - 1), decided.action) {
+        let step = self.next_step - 1;
+        let is_event = self.scenario.steps[step].verb.is_action();
+        match self.act_for(Initiator::Step(step), decided.action) {
+            Ok(()) if !is_event => Advance::Script,
             Ok(()) => {
-                // A run that the lab has saved keeps its letters. Any other file names the clients that it needs.
-                if makes_sides
-                    && (decided.line == Step::NO_LINE || self.scenario.title == LIVE_TITLE)
-                {
+                if self.scenario.places_clients(&self.scenario.steps[step]) {
                     self.world.place_clients();
                 }
 

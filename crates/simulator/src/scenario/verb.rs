@@ -9,7 +9,7 @@ use flotilla_text::util::joined::joined;
 
 use super::StepKind;
 use super::resolve::{filter, fitting, links, one, runs, several};
-use super::script::{Expectation, InFlight, Links, NodeSelector, Selector};
+use super::script::{Expectation, InFlight, Links, NodeSelector, NodeWord, Selector};
 use crate::explain::wording::EventLine;
 use crate::sim::kv::{ClientId, Operation};
 use crate::sim::obstacle::Obstacle;
@@ -366,6 +366,17 @@ impl Verb {
                 duration = by
             ),
 
+            Self::Link {
+                links: Links::Between(nodes, Selector(others)),
+                change,
+            } if others[..] == [NodeWord::All] => match change {
+                Some(_) => say!(
+                    lang,
+                    "change the links of {servers}",
+                    servers = names(nodes)
+                ),
+                None => say!(lang, "reset the links of {servers}", servers = names(nodes)),
+            },
             Self::Link { links, change } => match change {
                 Some(_) => say!(lang, "change the conditions of {links}", links),
                 None => say!(lang, "reset the conditions of {links}", links),

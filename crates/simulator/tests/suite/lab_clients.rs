@@ -6,7 +6,7 @@ use flotilla_simulator::scenario::{AddedStep, Run, Verb, parse, verb_name, write
 use flotilla_simulator::sim::kv::{Operation, Response};
 use flotilla_simulator::sim::{
     ClientFinding, Config, OperationRecord, Outcome, ReadFrom, ReadMode, RequestState,
-    RequestTrail, World,
+    RequestTrail, SearchStatus, World,
 };
 
 /// A new lab with one saved write, x=0. Client A stands beside the first leader.
@@ -345,6 +345,53 @@ fn presses_during_a_search_keep_their_order() {
 }
 
 #[test]
+fn search_has_one_status_while_it_cannot_succeed() {
+    for mut lab in labs().take(10) {
+        let alone = lab.followers[0];
+        lab.act(Verb::Isolate(alone.into()));
+        let read = lab.request(alone, Operation::Get { key: "x".into() });
+        lab.wait(10);
+        for _ in 0..300 {
+            lab.wait(10);
+            assert_eq!(
+                lab.world().search_status(read),
+                Some(SearchStatus::OutOfReach(lab.first))
+            );
+        }
+
+        lab.act(Verb::Heal(None));
+        assert_eq!(lab.world().search_status(read), None);
+        lab.crash(lab.first);
+        assert_eq!(
+            lab.world().search_status(read),
+            Some(SearchStatus::NoLeader)
+        );
+    }
+}
+
+#[test]
+fn stranded_write_is_unanswered_by_the_time_its_client_expects_nothing() {
+    for mut lab in labs().take(20) {
+        lab.partition();
+        let stranded = lab.write(lab.first, "1");
+        lab.wait(2000);
+        assert!(!lab.world().is_unanswered(stranded));
+
+        lab.act(Verb::Heal(None));
+        while lab.world().server(lab.first).unwrap().is_leader() {
+            lab.run.advance(lab.world().now() + Span::from_secs(1));
+        }
+        assert!(lab.world().expects_reply() && !lab.world().is_travelling(stranded));
+        lab.wait(10);
+        assert!(!lab.world().expects_reply() && lab.world().is_unanswered(stranded));
+
+        let later = lab.write(lab.first, "2");
+        lab.await_result(later);
+        assert_eq!(lab.world().overtaken_by(stranded), Some(later));
+    }
+}
+
+#[test]
 fn stranded_client_backs_off_and_crosses_no_cut() {
     for mut lab in labs().take(20) {
         let alone = lab.followers[0];
@@ -394,6 +441,9 @@ fn saved_run_has_the_same_clients_and_events() {
 
     let mut script = lab.run.scenario().clone();
     script.until = lab.world().now();
+    script.state_client_places();
+    assert_eq!(script.state_client_places(), []);
+    script.title = "Another title".into();
     let mut again = Run::new(parse(&write(&script)).unwrap().into(), 1);
     again.run_to_end();
     assert_eq!(again.world().digest(), lab.world().digest());
@@ -411,6 +461,7 @@ fn wrong_place_is_an_error_with_its_line() {
             "either `beside` or `node`",
         ),
         (r#"lose_reply = "S9""#, "S9"),
+        (r#"client_beside = "S9""#, "S9"),
     ] {
         let errors = parse(&format!("title = \"t\"\n[[step]]\n{step}")).unwrap_err();
         assert_eq!(errors[0].line, 3);

@@ -3,6 +3,7 @@
 //! Each run must be safe and linearizable. If liveness is promised after the faults, clients must get a write saved. A
 //! run that fails is printed as a scenario. `FLOTILLA_SEEDS=1..100000` chooses other seeds.
 
+mod clients;
 mod generator;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -22,14 +23,15 @@ use test_support::{Random, watch};
 use crate::random_verbs::{pick, verb_of};
 
 const SEEDS: RangeInclusive<u64> = 1..=3_000;
+const CLIENT_SEEDS: RangeInclusive<u64> = 1..=1_500;
 /// The test begins no further run after this many have failed.
 const FAILURES_MAX: usize = 10;
 /// The time in which a client must get its write saved.
 const PATIENCE: Span = Span::from_secs(60);
 
-fn seeds() -> RangeInclusive<u64> {
+fn seeds(usual: RangeInclusive<u64>) -> RangeInclusive<u64> {
     let Ok(text) = std::env::var("FLOTILLA_SEEDS") else {
-        return SEEDS;
+        return usual;
     };
     let range = text
         .split_once("..")
@@ -41,7 +43,16 @@ fn seeds() -> RangeInclusive<u64> {
 
 #[test]
 fn raft_keeps_its_promises() {
-    let seeds = Mutex::new(seeds());
+    check_all(seeds(SEEDS), check);
+}
+
+#[test]
+fn clients_obey_the_network_and_keep_their_order() {
+    check_all(seeds(CLIENT_SEEDS), clients::check);
+}
+
+fn check_all(seeds: RangeInclusive<u64>, check: fn(u64)) {
+    let seeds = Mutex::new(seeds);
     let next_seed = || seeds.lock().unwrap().next();
     let failed = Mutex::new(BTreeSet::new());
     let work = || {

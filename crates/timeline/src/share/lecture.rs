@@ -55,7 +55,7 @@ impl Lecture {
         self.write_within(MAX_TICKS)
     }
 
-    /// The text of a file that names the tick of each stop. Neither writing nor reading it simulates anything.
+    /// The text of a file that names the tick of each stop. Reading it simulates nothing, and writing it only up to the last partition.
     pub fn write_with_ticks(&self) -> String {
         self.write_within(0)
     }
@@ -163,6 +163,7 @@ fn shared(run: RunScript, ticks: &mut u64) -> SharedRun {
 }
 
 fn script(run: &SharedRun, ticks: &mut u64) -> RunScript {
+    let run = &with_client_places(run);
     let mut branches = run.branches.clone();
     let mut counter = TickCounter {
         branches: &run.branches,
@@ -189,6 +190,22 @@ fn script(run: &SharedRun, ticks: &mut u64) -> RunScript {
         speed: Some(run.speed).filter(|&speed| speed != AUTOMATIC),
         stops,
     }
+}
+
+/// A file does not say which steps were the user's, and it may give the run another title. Each new step takes a tick.
+fn with_client_places(run: &SharedRun) -> SharedRun {
+    let mut run = run.clone();
+    let added = Vec::from_iter(run.branches.iter_mut().map(Scenario::state_client_places));
+    for stop in run
+        .presentation
+        .iter_mut()
+        .flat_map(|shown| &mut shown.stops)
+    {
+        let ticks = added.get(stop.branch.0 as usize).into_iter().flatten();
+        let earlier = ticks.filter(|&&tick| tick <= stop.at.tick).count();
+        stop.at.tick = stop.at.tick.saturating_add(earlier as u64);
+    }
+    run
 }
 
 /// Simulates the branches of a run from stop to stop.

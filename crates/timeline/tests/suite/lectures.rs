@@ -88,3 +88,41 @@ fn lecture_error_reports_its_line() {
     let errors = parse(LECTURE_FILE).expect_err("no single scenario");
     assert!(errors[0].message.starts_with("this is a lecture"));
 }
+
+#[test]
+fn title_changes_neither_the_clients_nor_the_stops_of_a_run() {
+    let text = "title = 'L'
+        [[run]]
+        title = 'A live run'
+        step = [
+          { at = '0ms', timeout = 'S3' },
+          { at = '1s', isolate = 'S3' },
+          { request = { put = 'x', value = '1', beside = 'S1' } },
+          { request = { put = 'x', value = '2', beside = 'S3' } },
+        ]
+        stop = [{ at = '1s', after_events = 2 }, { at = '2s' }]";
+    let at_stops = |lecture: &Lecture| {
+        let shared = &lecture.runs[0];
+        let mut run = Run::new(shared.branches[0].clone().into(), 1);
+        Vec::from_iter(shared.stops().iter().map(|stop| {
+            while run.ticks() < stop.at.tick {
+                run.advance(stop.at.at);
+            }
+            let places = run.world().lab_clients().map(|client| client.beside);
+            (Vec::from_iter(places), run.world().digest())
+        }))
+    };
+
+    let mut lecture = Lecture::parse(text).expect("a lecture");
+    let before = at_stops(&lecture);
+    lecture.runs[0]
+        .presentation
+        .as_mut()
+        .expect("it has stops")
+        .title = "The minority".into();
+    for text in [lecture.write(), lecture.write_with_ticks()] {
+        let read = Lecture::parse(&text).expect("a lecture");
+        assert_eq!(at_stops(&read), before, "{text}");
+        assert_eq!(read.write(), lecture.write());
+    }
+}

@@ -228,9 +228,7 @@ pub(super) fn faults(view: &MetricsView, branch: &Branch, width: f64, texts: Met
 
 /// The plots themselves show what the clients do.
 fn is_fault_or_repair(verb: &Verb) -> bool {
-    verb.operation().is_none()
-        && !matches!(
-            verb,
-            Verb::Retry(_) | Verb::AutoRetry(_) | Verb::Load(_) | Verb::Expect(_)
-        )
+    verb.is_action()
+        && verb.operation().is_none()
+        && !matches!(verb, Verb::Retry(_) | Verb::AutoRetry(_) | Verb::Load(_))
 }

@@ -106,7 +106,7 @@ impl ClientTexts {
         match reply {
             ClientReply::Saved => OperationsTexts::new(lang).saved().to_owned(),
             ClientReply::AlreadySaved => OperationsTexts::new(lang).already_saved().to_owned(),
-            ClientReply::Value(label) => label.to_string(),
+            ClientReply::Value(label) => label.text(),
             ClientReply::NoValue => say!(lang, "no value"),
             ClientReply::Mismatch => say!(lang, "another value"),
             ClientReply::Hint(server) => say!(lang, "ask {server}", server),

@@ -17,7 +17,8 @@ pub(crate) use event::use_document_event;
 pub(crate) use flotilla_app::session::FrameRequest;
 pub(crate) use focus::{
     ANSWER, CLUSTER, EDITOR_TEXT, EXERCISE_RESULT, RULE_VERDICT, RUN, draft_item, focus,
-    focus_first_new, focus_from, focus_in_place, focus_new, is_attended, use_kept_focus, why_button_id,
+    focus_first_new, focus_from, focus_in_place, focus_new, is_attended, use_kept_focus,
+    why_button_id,
 };
 pub(crate) use frames::{CLOCK, use_frames, use_frames_while, wake};
 pub(crate) use media::{is_touch_screen, media_query, use_media};

@@ -119,7 +119,11 @@ impl ActionsProps {
     }
 
     pub(crate) fn more_items(&self) -> Vec<Item> {
-        let mut groups = vec![self.cluster_items(), self.client_items(), self.fault_items()];
+        let mut groups = vec![
+            self.cluster_items(),
+            self.client_items(),
+            self.fault_items(),
+        ];
         if !self.has_arrows() {
             groups.push(self.variant_items());
         }
@@ -173,7 +177,11 @@ impl ActionsProps {
 
     /// Before the first request, it is about the client that will send it.
     fn lose_reply_item(&self) -> Option<Item> {
-        let chosen = self.clients.as_ref()?.iter().find(|client| client.is_chosen);
+        let chosen = self
+            .clients
+            .as_ref()?
+            .iter()
+            .find(|client| client.is_chosen);
         let session = &self.menus.session;
         let beside = match chosen {
             Some(client) => client.beside,
@@ -183,7 +191,11 @@ impl ActionsProps {
         let is_set = chosen.is_some_and(|client| client.loses_reply);
         let reason = is_set.then(|| ClientTexts::new(self.menus.lang).will_lose_reply());
         let lose = ClientStep::lose_reply(beside);
-        Some(self.menus.item(self.texts().lose_reply(), lose).barred(reason))
+        Some(
+            self.menus
+                .item(self.texts().lose_reply(), lose)
+                .barred(reason),
+        )
     }
 
     fn fault_items(&self) -> Vec<Item> {
@@ -196,12 +208,15 @@ impl ActionsProps {
             items.push(self.activity_item(texts.chaos(), Activity::Chaos));
         }
 
-        let link = |name, subject| Item::new(name, self.arrangement.on_settings.reform(move |()| subject));
+        let link =
+            |name, subject| Item::new(name, self.arrangement.on_settings.reform(move |()| subject));
         if self.may.allows("network") {
             items.push(link(texts.conditions(), SettingsSubject::Network));
         }
         // A task has no other way to its settings.
-        let has_other_settings = ["load", "chaos", "manual_timeouts"].iter().any(|verb| self.may.allows(verb));
+        let has_other_settings = ["load", "chaos", "manual_timeouts"]
+            .iter()
+            .any(|verb| self.may.allows(verb));
         if self.is_card && has_other_settings {
             let on_open = self.arrangement.open(Some(Sheet::Settings));
             items.push(Item::new(texts.settings(), on_open));

@@ -197,7 +197,11 @@ impl ActionsProps {
             }).collect()
         };
 
-        let class = classes!("client-choice", is_single.then_some("is-single"), (!is_needed).then_some("is-unused"));
+        let class = classes!(
+            "client-choice",
+            is_single.then_some("is-single"),
+            (!is_needed).then_some("is-unused")
+        );
         html! {
             <span {class} role="group" aria-label={texts.choice()}>
                 if !is_single { <span class="if-wide" aria-hidden="true">{ texts.as_client() }</span> }
@@ -208,11 +212,16 @@ impl ActionsProps {
 
     /// One button that shows the chosen client, and goes on to the next.
     fn client_switch(&self, clients: &[ClientView]) -> Html {
-        let place = clients.iter().position(|client| client.is_chosen).unwrap_or(0);
+        let place = clients
+            .iter()
+            .position(|client| client.is_chosen)
+            .unwrap_or(0);
         let next = &clients[(place + 1) % clients.len()];
 
         let letter = clients[place].letter.to_string();
-        let name = self.texts().switch_client(&letter, &next.letter.to_string());
+        let name = self
+            .texts()
+            .switch_client(&letter, &next.letter.to_string());
         html! { <button type="button" aria-label={name.clone()} title={name} onclick={self.on_choose(next)}>{ letter }</button> }
     }
 

@@ -15,8 +15,8 @@ use super::row::{hint, segments};
 use super::{SettingsProps, SettingsTexts};
 use crate::ui::views::cluster::conditions;
 use crate::ui::views::cluster::menu_text::MenuText;
-use crate::ui::views::operations::texts::OperationsTexts;
 use crate::ui::views::network::texts::NetworkTexts;
+use crate::ui::views::operations::texts::OperationsTexts;
 use crate::ui::widgets::button::button;
 use crate::ui::widgets::form::{FormValue, field};
 use crate::ui::widgets::number::{millis, percent};
@@ -70,7 +70,13 @@ impl SettingsProps {
         self.session.allows(&Verb::ManualTimeouts(true)).then(|| {
             let row = self.row(
                 &self.now,
-                move |now| field("by-hand", label, FormValue::Switch(&mut now.by_step.has_manual_timeouts)),
+                move |now| {
+                    field(
+                        "by-hand",
+                        label,
+                        FormValue::Switch(&mut now.by_step.has_manual_timeouts),
+                    )
+                },
                 &self.on_change(),
             );
             html! { <div>{ row }{ hint(self.texts().by_hand_hint()) }</div> }
@@ -82,7 +88,13 @@ impl SettingsProps {
         self.session.allows(&Verb::AutoRetry(true)).then(|| {
             let row = self.row(
                 &self.now,
-                move |now| field("auto-retry", label, FormValue::Switch(&mut now.by_step.has_auto_retry)),
+                move |now| {
+                    field(
+                        "auto-retry",
+                        label,
+                        FormValue::Switch(&mut now.by_step.has_auto_retry),
+                    )
+                },
                 &self.on_change(),
             );
             html! { <div>{ row }</div> }
@@ -115,7 +127,10 @@ impl SettingsProps {
     }
 
     fn network(&self) -> Option<Html> {
-        if !self.session.allows(&Verb::Network(NetworkChange::default())) {
+        if !self
+            .session
+            .allows(&Verb::Network(NetworkChange::default()))
+        {
             return None;
         }
 

@@ -64,7 +64,9 @@ impl SettingsProps {
 
         let row = self.row(
             &Some(self.now.seed),
-            move |seed| field("seed", texts.seed(), FormValue::Seed(seed, None)).hint(texts.seed_hint()),
+            move |seed| {
+                field("seed", texts.seed(), FormValue::Seed(seed, None)).hint(texts.seed_hint())
+            },
             &on_seed,
         );
         html! {

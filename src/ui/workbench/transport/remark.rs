@@ -55,7 +55,10 @@ fn use_until_expired(remark: Option<ByAddress<Remark>>) -> Option<ByAddress<Rema
         let passing = remark.clone().filter(|remark| {
             !matches!(
                 **remark,
-                Remark::LeftAlone | Remark::WaitsForPlay | Remark::StillPaused | Remark::ClientIsProxy
+                Remark::LeftAlone
+                    | Remark::WaitsForPlay
+                    | Remark::StillPaused
+                    | Remark::ClientIsProxy
             )
         });
         let interval = passing.map(|remark| {

@@ -171,7 +171,9 @@ impl TransportTexts {
             Remark::Discarded(act) => self.discarded(&act.text(self.lang())),
             Remark::NewRun => self.new_run().to_owned(),
             Remark::NewRunOfEquals => self.new_run_of_equals().to_owned(),
-            Remark::ClientIsProxy => SettingsTexts::new(self.lang()).about(StartingPoint::Three).to_owned(),
+            Remark::ClientIsProxy => SettingsTexts::new(self.lang())
+                .about(StartingPoint::Three)
+                .to_owned(),
             Remark::Impossible(obstacle) => obstacle.say(self.lang()),
             Remark::LastRun => self.is_last_run().to_owned(),
         }

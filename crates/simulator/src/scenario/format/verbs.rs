@@ -176,10 +176,14 @@ pub fn verb_name(verb: &Verb, clients: &[String]) -> &'static str {
 }
 
 /// The added steps that have a key of their own, which the released [`VerbKey`] lacks.
-pub(super) const ADDED: [(&str, Read); 2] = [
+pub(super) const ADDED: [(&str, Read); 3] = [
     (AddedStep::LOSE_REPLY, |reader, value, _| {
         let beside = reader.one(value)?;
         Some(AddedStep::LoseReply { beside }.into())
+    }),
+    (AddedStep::CLIENT_BESIDE, |reader, value, _| {
+        let beside = reader.one(value)?;
+        Some(AddedStep::PlaceClient { beside }.into())
     }),
     (AddedStep::TIMER, |reader, value, _| timer(reader, value)),
 ];
@@ -201,7 +205,9 @@ fn written_added_step(step: &AddedStep) -> (&'static str, String) {
             VerbKey::Request.name(),
             request_text(operation, step.name(), Some(beside)),
         ),
-        AddedStep::LoseReply { beside } => (step.name(), one(beside)),
+        AddedStep::LoseReply { beside } | AddedStep::PlaceClient { beside } => {
+            (step.name(), one(beside))
+        }
         AddedStep::Timer { node, lasts } => (
             step.name(),
             inline([("node", one(node)), ("lasts", duration(lasts))]),

@@ -12,6 +12,7 @@ pub(super) enum StepAction {
     Cluster(Action),
     /// At the client beside this server.
     Client(NodeId, ClientAction),
+    PlaceClient(NodeId),
     Timer(NodeId, Span),
 }
 
@@ -28,6 +29,9 @@ impl StepAction {
             StepKind::Added(AddedStep::LoseReply { beside }) => {
                 Self::Client(one(beside, world)?, ClientAction::LoseReply)
             }
+            StepKind::Added(AddedStep::PlaceClient { beside }) => {
+                Self::PlaceClient(one(beside, world)?)
+            }
             StepKind::Added(AddedStep::Timer { node, lasts }) => {
                 Self::Timer(one(node, world)?, lasts)
             }
@@ -39,14 +43,8 @@ impl StepAction {
         match self {
             Self::Cluster(action) => world.allows(action),
             Self::Client(beside, action) => world.allows_at_client(*beside, action),
+            Self::PlaceClient(beside) => world.allows_client(*beside),
             Self::Timer(node, lasts) => Ok(world.allows_timeout(*node, *lasts)?),
         }
-    }
-
-    pub(super) const fn makes_sides(&self) -> bool {
-        matches!(
-            self,
-            Self::Cluster(Action::Partition(_) | Action::Isolate(_))
-        )
     }
 }

@@ -30,11 +30,25 @@ impl World {
         beside: NodeId,
         action: &ClientAction,
     ) -> Result<(), Obstacle> {
+        self.allows_client(beside)?;
         match action {
-            _ if self.replay.is_some() => Err(Obstacle::Recorded),
-            ClientAction::Request(_) => self.must_take_request(Some(beside)),
-            ClientAction::LoseReply => self.must_exist(beside),
+            ClientAction::Request(_) => self.must_take_request(None),
+            ClientAction::LoseReply => Ok(()),
         }
+    }
+
+    pub(crate) fn allows_client(&self, beside: NodeId) -> Result<(), Obstacle> {
+        if self.replay.is_some() {
+            return Err(Obstacle::Recorded);
+        }
+        self.must_exist(beside)
+    }
+
+    /// That is no event, and changes no run.
+    pub(crate) fn place_client(&mut self, beside: NodeId) -> Result<(), Obstacle> {
+        self.allows_client(beside)?;
+        self.lab_clients.at(beside);
+        Ok(())
     }
 
     /// Takes the action as an event of its own.

@@ -109,6 +109,7 @@ const LAB_CLIENT_VERBS: &[&str] = &[
     "request = { get = 'x', beside = '<S1|$V>' }",
     "request = { <delete = 'x'|cas = 'x', expect = '', value = '#'>, beside = '<S1|$V>' }",
     "lose_reply = '<S1|$V>'",
+    "client_beside = '$A'",
     "retry = $R",
     "auto_retry = <true|true|false>",
 ];
@@ -182,7 +183,7 @@ fn config(random: &mut Random, has_late_attempts: bool) -> Config {
     scenario(&choose(random, &lines.join("\n"))).config.clone()
 }
 
-fn subset<'a>(random: &mut Random, all: &[&'a str], percent: u64) -> Vec<&'a str> {
+pub fn subset<'a>(random: &mut Random, all: &[&'a str], percent: u64) -> Vec<&'a str> {
     Vec::from_iter(all.iter().copied().filter(|_| random.below(100) < percent))
 }
 

@@ -2,7 +2,7 @@
 
 use flotilla_raft::NodeId;
 use flotilla_simulator::scenario::{AddedStep, NodeSelector, Run, StepKind, Verb};
-use flotilla_simulator::sim::World;
+use flotilla_simulator::sim::{RequestState, World};
 
 use crate::session::live::open_run::OpenRun;
 use crate::session::live::parts::client_choice::ClientChoice;
@@ -134,8 +134,19 @@ fn views(world: &World, chosen: Option<NodeId>) -> Vec<ClientView> {
         beside,
         letter: world.letter_beside(beside),
         belief: world.client_beside(beside).and_then(|client| client.belief),
+        asks: asked_server(beside, world),
+        blocked_hint: None,
         is_chosen: chosen == Some(beside),
         loses_reply: world.loses_next_reply(beside),
     });
     views.collect()
+}
+
+fn asked_server(beside: NodeId, world: &World) -> Option<NodeId> {
+    let newest = world.client_beside(beside)?.open_requests().last()?;
+    let is_sent = matches!(world.request_state(newest)?, RequestState::Sent(_));
+    if !is_sent || world.search_status(newest).is_some() {
+        return None;
+    }
+    world.operation(newest)?.asked_of
 }

@@ -10,7 +10,7 @@ use flotilla_simulator::explain::state::waiting;
 use flotilla_simulator::scenario::lesson::{PicturePart, PictureParts};
 use flotilla_simulator::scenario::{Run, Verb};
 use flotilla_simulator::sim::kv::ClientId;
-use flotilla_simulator::sim::{Action, Outcome, REQUEST_CLIENTS, Server, SpanRange, World};
+use flotilla_simulator::sim::{Action, Outcome, Server, SpanRange, World};
 
 use super::resting_flights::place_resting_flights;
 use super::suspects::suspects;
@@ -345,9 +345,7 @@ fn client(run: &Run, placed: Option<Vec<ClientView>>) -> SceneClient {
         .filter(|client| client.has_asked());
     let requests = requests::all(run, placed.is_some());
     let has_seat = placed.is_none()
-        || clients
-            .clone()
-            .any(|client| !client.name().starts_with(REQUEST_CLIENTS))
+        || world.has_scripted_sender()
         || requests
             .iter()
             .any(|request| request.sender == RequestSender::Anywhere);
@@ -378,7 +376,6 @@ fn newest_operation(run: &Run) -> Option<NewestOperation> {
         .ended
         .is_some_and(|ended| ended + REPLY_SHOWN < world.now());
     let record = retry.filter(|_| is_over).unwrap_or(last);
-    let client = world.client(record.client)?;
 
     let is_late = record.tries > 1 || record.asked + LATE < world.now();
     let wait = if is_late && record.outcome == Outcome::Pending {
@@ -388,7 +385,7 @@ fn newest_operation(run: &Run) -> Option<NewestOperation> {
     };
 
     Some(NewestOperation {
-        client: Rc::from(&**client.name()),
+        sender: world.sender(record.number)?,
         record: record.clone(),
         flaw: RequestFlaw::of(run, record.number),
         wait,

@@ -96,15 +96,14 @@ pub(crate) fn own_conditions(
 pub(crate) fn operations(run: &Run) -> impl Iterator<Item = OperationView> {
     let world = run.world();
     let newest = world.operations().iter().rev().take(OPERATIONS_MAX);
-    newest.map(move |record| {
+    newest.filter_map(move |record| {
         let is_pending = record.outcome == Outcome::Pending;
         let why = is_pending.then(|| waiting(world, run.witness(), record.number));
-        OperationView {
-            client: (world.client(record.client))
-                .map_or_else(|| "?".into(), |client| client.name().clone()),
+        Some(OperationView {
+            sender: world.sender(record.number)?,
             waiting: why.flatten().map(Rc::new),
             flaw: RequestFlaw::of(run, record.number),
             record: record.clone(),
-        }
+        })
     })
 }

@@ -193,7 +193,11 @@ fn client_reply(leg: &sim::Leg, world: &World) -> Option<ClientReply> {
             ClientReply::AlreadySaved
         }
         OperationAnswer::Response(Response::Done) => ClientReply::Saved,
-        OperationAnswer::Response(Response::Value(_)) => ClientReply::Value,
+        OperationAnswer::Response(Response::Value(Some(ref value))) if !value.is_empty() => {
+            let key = world.operation(leg.operation)?.operation.key();
+            ClientReply::Value(Label::new(&[key, "=", value]))
+        }
+        OperationAnswer::Response(Response::Value(_)) => ClientReply::NoValue,
         OperationAnswer::Response(Response::Mismatch(_)) => ClientReply::Mismatch,
         OperationAnswer::Refused(Refusal::NotLeader { leader }) => {
             leader.map_or(ClientReply::NoHint, ClientReply::Hint)

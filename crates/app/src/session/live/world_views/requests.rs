@@ -1,7 +1,7 @@
 //! Makes the views of the user's requests.
 
 use flotilla_simulator::scenario::Run;
-use flotilla_simulator::sim::{SearchWait, World};
+use flotilla_simulator::sim::{SearchWait, Sender, World};
 
 use crate::session::view::{RequestFlaw, RequestSender, RequestView};
 
@@ -22,10 +22,12 @@ fn request_view(run: &Run, number: u64, has_places: bool) -> Option<RequestView>
     let trail = world.trail(number);
     let client = world.lab_client_of(number);
 
-    let sender = match (client, world.named_server_of(number)) {
-        (Some(client), _) => RequestSender::Client(client.beside, client.letter),
-        (None, Some(server)) if has_places => RequestSender::AtServer(server),
-        (None, _) => RequestSender::Anywhere,
+    let sender = match (world.sender(number)?, world.named_server_of(number)) {
+        (Sender::Beside(server, letter), _) => RequestSender::Client(server, letter),
+        (_, Some(server)) if has_places => RequestSender::AtServer(server),
+        (Sender::Lesson { .. } | Sender::Proxy(_) | Sender::Direct(..), _) => {
+            RequestSender::Anywhere
+        }
     };
     let connecting = match client.and_then(|client| client.wait(number)) {
         Some((SearchWait::Connecting(server), _)) => Some(server),
@@ -39,6 +41,8 @@ fn request_view(run: &Run, number: u64, has_places: bool) -> Option<RequestView>
         state,
         connecting,
         is_travelling: world.is_travelling(number),
+        search: world.search_status(number),
+        is_unanswered: world.is_unanswered(number),
         is_stuck: world.is_stuck(number) && may_retry(sender, world),
         has_lost_leg: world.lost_leg_of(number).is_some(),
         was_already_saved: trail.is_some_and(|trail| trail.was_already_saved),
