@@ -181,14 +181,19 @@ impl RunChange {
         }
 
         // Expectations and lessons speak of the original.
-        script.steps.retain(is_action);
+        script.steps.retain(is_repeated);
         script.card_steps.clear();
         script.lesson = None;
         script
     }
 }
 
-pub(super) const fn is_action(step: &Step) -> bool {
+pub(super) fn is_action(step: &Step) -> bool {
+    step.verb.is_action()
+}
+
+/// A repetition keeps the places of the clients, and leaves out only the expectations.
+pub(super) const fn is_repeated(step: &Step) -> bool {
     !matches!(step.verb, Verb::Expect(_))
 }
 

@@ -11,7 +11,7 @@ use flotilla_simulator::scenario::{Advance, Run, Scenario};
 use flotilla_simulator::sim::Outcome;
 use flotilla_simulator::sim::kv::Operation;
 
-use super::change::is_action;
+use super::change::is_repeated;
 use crate::session::view::RequestFlaw;
 
 /// A read or a write of the script. Equal values in two runs are the same request.
@@ -137,7 +137,7 @@ pub(super) struct RepeatedRun {
 impl RepeatedRun {
     pub(super) fn new(script: &Scenario, from: Time) -> Self {
         let mut script = script.clone();
-        script.steps.retain(is_action);
+        script.steps.retain(is_repeated);
         let seed = script.seed;
         let mut run = Run::new(Arc::new(script), seed);
         run.extend();

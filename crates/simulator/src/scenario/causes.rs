@@ -139,7 +139,9 @@ fn usual_step(verb: &Verb, lang: Lang) -> Option<String> {
                 what
             ));
         }
-        StepKind::Added(AddedStep::LoseReply { .. } | AddedStep::Timer { .. }) => return None,
+        StepKind::Added(
+            AddedStep::LoseReply { .. } | AddedStep::PlaceClient { .. } | AddedStep::Timer { .. },
+        ) => return None,
     };
 
     let only = |selector: &Selector| selector.named().next().filter(|_| selector.0.len() == 1);
@@ -195,7 +197,9 @@ fn your_action(verb: &Verb, lang: Lang) -> Option<String> {
                 duration = lasts
             ));
         }
-        StepKind::Added(AddedStep::LoseReply { .. }) => return None,
+        StepKind::Added(AddedStep::LoseReply { .. } | AddedStep::PlaceClient { .. }) => {
+            return None;
+        }
     };
 
     Some(match verb {

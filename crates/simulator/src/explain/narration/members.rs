@@ -3,8 +3,7 @@
 use flotilla_raft::{Configuration, LogIndex, NodeId, NodeSet, Rule};
 
 use super::{Sentence, names, translated};
-use crate::explain::facts::lack_nothing;
-use crate::explain::facts::{ChangeStanding, current_leader, team};
+use crate::explain::facts::{ChangeStanding, current_leader, lack_nothing, team};
 use crate::explain::observed::majority::configuration_at;
 use crate::explain::observed::{Count, Observers, Witness};
 use crate::explain::wording::{AddedLine, InWords, Line, Needed, Several, Share};

@@ -39,8 +39,8 @@ pub use hosts::{HostEvent, by_host};
 pub use lapse::Lapse;
 pub use line::{EntryFate, EntryName, Line, Topic};
 pub use numbers::ServerGroup;
-pub use operations::{client_label, leg_arrives, leg_departs, leg_words, on_one_line};
 pub(crate) use operations::{client_name, short_form, shortened};
+pub use operations::{leg_arrives, leg_departs, leg_words, on_one_line};
 pub use placeholders::{
     Addressee, Capital, InWords, LinkDirection, Needed, OnLinks, Several, Share, TheClient, Voters,
 };

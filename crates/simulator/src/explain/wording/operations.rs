@@ -8,8 +8,8 @@ use flotilla_text::i18n::{Lang, say};
 use super::{Rounded, Say};
 use crate::sim::kv::{Operation, Response};
 use crate::sim::{
-    ClientLetter, Leg, LegEnd, LegLoad, OperationAnswer, OperationFailure, OperationRecord,
-    OperationStep, Outcome, REQUEST_CLIENTS, Sender, World,
+    Leg, LegEnd, LegLoad, OperationAnswer, OperationFailure, OperationRecord, OperationStep,
+    Outcome, Sender, World,
 };
 
 impl Operation {
@@ -35,21 +35,6 @@ impl Operation {
                 expect
             ),
         }
-    }
-}
-
-/// The name of a client for readers. The client of a request has a number, which means nothing to them.
-pub fn client_label(name: &str, lang: Lang) -> String {
-    if let Some(letter) = ClientLetter::in_name(name) {
-        say!(lang, "client {letter}", letter)
-    } else if name.starts_with(REQUEST_CLIENTS) {
-        say!(
-            lang,
-            /// The client of a request that the user has sent. It stands alone, or after "from", "of" or "by".
-            "your client"
-        )
-    } else {
-        on_one_line(&name)
     }
 }
 

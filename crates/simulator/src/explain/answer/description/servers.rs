@@ -3,8 +3,7 @@
 use flotilla_raft::{Configuration, HardState, NodeId};
 
 use super::{Describe, Description};
-use crate::explain::facts::{ChangeStanding, Impediment, current_leader};
-use crate::explain::facts::{current_leader, lack_nothing};
+use crate::explain::facts::{ChangeStanding, Impediment, current_leader, lack_nothing};
 use crate::explain::observed::{AbortedChange, Outdated, RoleChange};
 use crate::explain::state::{
     ChangeWait, FollowerFacts, FollowerTimer, LeaderFacts, NodeWhy, UnnoticedChange, VoteWhy,

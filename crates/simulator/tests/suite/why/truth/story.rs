@@ -3,7 +3,6 @@
 use flotilla_raft::{MessageKind, NodeId, Term};
 use flotilla_simulator::explain::narration::{RunStory, Sentence, Sequel, StoryRow};
 use flotilla_simulator::explain::wording::{AddedLine, Damage, Line};
-use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::sim::{
     EventId, Happening, OperationRecord, Outcome, RequestState, Server, World,
 };
@@ -144,9 +143,9 @@ impl StoryReader {
     }
 }
 
-/// A step that expects something makes no event, and has no row.
+/// A step that expects something, or places a client, makes no event, and has no row.
 fn has_action(rows: &[&StoryRow], step: usize, at: &Truth<'_>) -> bool {
-    let is_action = !matches!(at.run.scenario().steps[step].verb, Verb::Expect(_));
+    let is_action = at.run.scenario().steps[step].verb.is_action();
     rows.iter().filter(|row| row.step() == Some(step)).count() == usize::from(is_action)
 }
 
