@@ -384,10 +384,6 @@ fn stranded_write_is_unanswered_by_the_time_its_client_expects_nothing() {
         assert!(lab.world().expects_reply() && !lab.world().is_travelling(stranded));
         lab.wait(10);
         assert!(!lab.world().expects_reply() && lab.world().is_unanswered(stranded));
-
-        let later = lab.write(lab.first, "2");
-        lab.await_result(later);
-        assert_eq!(lab.world().overtaken_by(stranded), Some(later));
     }
 }
 

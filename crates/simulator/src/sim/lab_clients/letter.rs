@@ -15,14 +15,6 @@ impl ClientLetter {
     pub(super) fn session_name(self, count: usize) -> String {
         format!("{REQUEST_CLIENTS}{self}{count}")
     }
-
-    /// The letter in such a name.
-    pub fn in_name(name: &str) -> Option<&str> {
-        let rest = name.strip_prefix(REQUEST_CLIENTS)?;
-        let count = rest.trim_start_matches(|letter: char| letter.is_ascii_uppercase());
-        let letter = rest.strip_suffix(count)?;
-        (!letter.is_empty() && count.parse::<usize>().is_ok()).then_some(letter)
-    }
 }
 
 impl fmt::Display for ClientLetter {

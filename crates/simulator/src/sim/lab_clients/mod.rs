@@ -20,7 +20,7 @@ use search::SHORT_PAUSES;
 pub use search::{SearchWait, longest_pause};
 
 use super::kv::ClientId;
-use super::{EventId, Leg, LegLoad, LossCause, Outcome, RequestState, Server, Stream, World};
+use super::{EventId, Leg, LegLoad, LossCause, RequestState, Server, Stream, World};
 
 /// Something that happens to a client.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -245,28 +245,6 @@ impl World {
             Some(leader) if self.connects(trail.beside, leader) => None,
             Some(leader) => Some(SearchStatus::OutOfReach(leader)),
         }
-    }
-
-    /// The last write of the same client and key that was pressed later, but saved while this write was open.
-    pub fn overtaken_by(&self, operation: u64) -> Option<u64> {
-        let beside = self.trail(operation)?.beside;
-        let write = self.operation(operation)?;
-        let later = self.requests().filter(|&number| {
-            number > operation
-                && self
-                    .trail(number)
-                    .is_some_and(|trail| trail.beside == beside)
-        });
-        let saved = later
-            .filter_map(|number| self.operation(number))
-            .filter(|other| {
-                !other.operation.is_read()
-                    && other.operation.key() == write.operation.key()
-                    && matches!(other.outcome, Outcome::Ok(_))
-                    && write.ended.is_none_or(|ended| other.ended < Some(ended))
-            });
-        let last = saved.map(|other| other.number).max();
-        last.filter(|_| !write.operation.is_read())
     }
 
     /// `true` if the last event was the arrival of a leg of such a request.

@@ -1,6 +1,7 @@
 //! Decides from which of the lab's clients the form sends, and which clients the page shows.
 
 use flotilla_raft::NodeId;
+use flotilla_simulator::explain::facts::blocked_hint;
 use flotilla_simulator::scenario::{AddedStep, NodeSelector, Run, StepKind, Verb};
 use flotilla_simulator::sim::{RequestState, World};
 
@@ -135,7 +136,7 @@ fn views(world: &World, chosen: Option<NodeId>) -> Vec<ClientView> {
         letter: world.letter_beside(beside),
         belief: world.client_beside(beside).and_then(|client| client.belief),
         asks: asked_server(beside, world),
-        blocked_hint: None,
+        blocked_hint: blocked_hint(world, beside),
         is_chosen: chosen == Some(beside),
         loses_reply: world.loses_next_reply(beside),
     });
