@@ -28,7 +28,7 @@ walk("the story fits its panel, leads to its moments, and is copied", async (pag
   assert(await story(page).locator(".scroller").evaluate((list) => list.scrollHeight <= list.clientHeight));
   await button(story(page), "Copy as text").click();
   await page.getByText("The story is copied.").waitFor();
-  assert.match(await page.evaluate(() => navigator.clipboard.readText()), /0\.410 s {2}You wrote x=1\./);
+  assert.match(await page.evaluate(() => navigator.clipboard.readText()), /0\.410 s {2}You wrote x=1 as client A\./);
 
   // The list stands still while the user is in it, and then follows the playhead.
   const count = await rows(page).count();

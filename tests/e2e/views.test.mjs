@@ -86,7 +86,7 @@ walk("messages, servers, entries and operations are explained", async (page) => 
   await stand(page, 600_000);
   await button(page, "Close the details").click();
   await button(requests(page), /^x=1/).click();
-  await why.getByText(/^The client got the reply from S3 after /).waitFor();
+  await why.getByText(/^Client A got the reply from S3 after /).waitFor();
   await page.keyboard.press("Escape");
   await stand(page, 110_000, 'title = "T"\n[[step]]\nat = "100ms"\ncrash = ["S1", "S2", "S3"]');
   await button(page, words.whyNobody).click();

@@ -1068,7 +1068,7 @@ fn groups_voters_by_refusal_reason() {
     let why = run.why(Subject::Node(s(2))).expect("it is there");
     is_said_in_every_language(&why);
     let said = why.to_string();
-    let expected = " S1, S3, S4 and S5 have already voted for S1, and a server votes only once in a term (§5.2). ";
+    let expected = " S1 has already voted for itself, and a server votes only once in a term (§5.2). S3, S4 and S5 have already voted for S1, and a server votes only once in a term (§5.2). ";
     assert!(said.contains(expected), "{said}");
 }
 
