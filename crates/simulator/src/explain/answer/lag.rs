@@ -71,15 +71,19 @@ pub(super) fn rejection(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle>
 pub(super) fn behind(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
     let term = why.world.server(id)?.log().last_term();
     lack(why, id, Default::default(), term);
-    why.relies_on(received(id, why.world)?.from, id, why.world.now());
+    let leader = received(id, why.world)?.from;
+    why.relies_on(leader, id, why.world.now());
 
-    // The server had to come back, even if another fault gets the blame for its lag.
+    // A restart that opened the way is a cause, even if an earlier fault gets the blame for the lag.
     let spells = why.spells;
     if let Some(missed) = why.backlog(id).missed
         && let Some(crash) = spells.last(Circumstance::Down(id), why.world.now())
         && let Some(restart) = crash
             .ended
             .filter(|restart| restart.event > missed.occasion.event)
+        && Hindrances::on(why.run, Passage::one_way(leader, id, why.since(restart.at)))
+            .barriers()
+            .is_empty()
     {
         why.moment(restart, CauseNote::Restarted(id));
     }

@@ -11,7 +11,7 @@ use std::ops::Range;
 use flotilla_raft::{NodeId, NodeSet, Span, Time};
 
 use super::impediment::direction;
-use crate::explain::observed::{Circumstance, Observers, Period, Spell, is_slow};
+use crate::explain::observed::{Circumstance, Observers, Period, Spell, is_slow, is_slow_link};
 use crate::explain::wording::{CauseNote, LinkDirection};
 
 /// An absence is explained once faults cover all but this part of its period. A period without heartbeats, for
@@ -161,9 +161,10 @@ fn on_link(from: NodeId, to: NodeId) -> impl Iterator<Item = Circumstance> {
 /// `true` for a delay that is too short to disturb an election.
 fn is_slight(spell: &Spell, run: Observers<'_>) -> bool {
     match spell.note {
-        CauseNote::SlowNetwork(time)
-        | CauseNote::SlowLink(_, _, time)
-        | CauseNote::SlowDisk(_, time) => !is_slow(time, run.world),
+        CauseNote::SlowNetwork(time) | CauseNote::SlowLink(_, _, time) => {
+            !is_slow_link(time, run.world)
+        }
+        CauseNote::SlowDisk(_, time) => !is_slow(time, run.world),
         _ => false,
     }
 }

@@ -376,8 +376,8 @@ impl Chronicle {
             let has_timers = own.election_timeout.is_some() || own.heartbeat.is_some();
 
             let hangs = server.disk_hangs().then_some(CauseNote::DiskHangs(id));
-            let is_slower = sync.high() > world.config().disk.sync.high();
-            let slow = (is_slower || is_slow(sync, world)).then_some(CauseNote::SlowDisk(id, sync));
+            let slow = is_worth_noting(sync, world.config().disk.sync, world)
+                .then_some(CauseNote::SlowDisk(id, sync));
             let clock = (rate != ClockRate::TRUE).then_some(CauseNote::Clock(id, rate));
             let timers = has_timers.then_some(CauseNote::OwnTimers(id));
             for (circumstance, note) in [
@@ -404,10 +404,8 @@ impl Chronicle {
         let link = world.link(from, to);
         let own = world.own_conditions(from, to).unwrap_or_default();
 
-        // A link or a disk that is only slower than at the start can still explain how long a commit took.
-        let is_slower = link.latency.high() > world.config().network.latency.high();
         let slow = match own.latency {
-            _ if !is_slower && !is_slow_link(link.latency, world) => None,
+            _ if !is_worth_noting(link.latency, world.config().network.latency, world) => None,
             Some(latency) => Some(CauseNote::SlowLink(from, to, latency)),
             None => Some(CauseNote::SlowNetwork(link.latency)),
         };
@@ -475,11 +473,20 @@ pub(crate) fn is_slow(duration: SpanRange, world: &World) -> bool {
     duration.high() * SLOW_FACTOR >= world.config().raft.election_timeout.low()
 }
 
-/// The latency with which a run starts is no fault, as long as a vote fits into every timeout with it.
+/// The latency with which a run starts is no fault, as long as a vote fits into every server's timeout with it.
 pub(crate) fn is_slow_link(latency: SpanRange, world: &World) -> bool {
     let config = world.config();
     let vote = (latency.high() + config.disk.sync.high()) * 2;
-    let is_harmless =
-        latency == config.network.latency && vote < config.raft.election_timeout.low();
+    let fits = |server: &Server| {
+        vote < server
+            .clock_rate()
+            .true_span(server.raft().election_timeout.low())
+    };
+    let is_harmless = latency == config.network.latency && world.servers().iter().all(fits);
     is_slow(latency, world) && !is_harmless
+}
+
+/// A link or a disk that is only slower than at the start can still explain how long a commit took.
+fn is_worth_noting(duration: SpanRange, usual: SpanRange, world: &World) -> bool {
+    duration.high() > usual.high() || is_slow(duration, world)
 }

@@ -10,7 +10,7 @@ catalogue! {
     pub enum Turmoil {
         HearsNobody(server: NodeId): "{server} hears nobody, and keeps deposing the leaders.";
         Losses: "Election follows election: too many messages are lost.";
-        FarApart(server: NodeId, others: Several): "Election follows election: a round trip between {server} and {others} can outlast a timeout.";
+        FarApart(server: NodeId, others: Several): "Election follows election: a round trip from {server} to {others} can outlast a timeout.";
         UsuallyLate: "Election follows election: votes take longer than most timeouts.";
         SometimesLate: "Election follows election: votes can take longer than a timeout.";
         RareHeartbeats: "Election follows election: a timer can run out between two heartbeats.";

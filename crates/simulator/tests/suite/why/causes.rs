@@ -341,7 +341,7 @@ fn each_kind_of_question_has_an_experiment() {
         let is_asked = asked
             .iter()
             .any(|asked| asked.starts_with(&format!("{kind}(")));
-        !is_asked
+        !is_asked && kind != super::truth::AT_REST
     });
     assert_eq!(Vec::from_iter(missing), [] as [&&str; 0]);
 }

@@ -33,7 +33,7 @@ use visit::Visit;
 use crate::random_verbs::USUAL_VERBS;
 
 /// Only a lab at rest asks this, which `visits/rest.rs` of the page checks.
-const AT_REST: &str = "WhyQuestion::Unheard";
+pub const AT_REST: &str = "WhyQuestion::Unheard";
 
 /// The page never says these. They word values that only a program can make with the released types.
 const ONLY_IN_LIBRARY: [&str; 8] = [
