@@ -438,7 +438,7 @@ fn saved_run_has_the_same_clients_and_events() {
     let mut script = lab.run.scenario().clone();
     script.until = lab.world().now();
     script.state_client_places();
-    assert_eq!(script.state_client_places(), []);
+    assert!(script.state_client_places().is_empty());
     script.title = "Another title".into();
     let mut again = Run::new(parse(&write(&script)).unwrap().into(), 1);
     again.run_to_end();
