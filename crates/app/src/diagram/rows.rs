@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::kv::ClientId;
-use flotilla_simulator::sim::{OperationRecord, Outcome, REQUEST_CLIENTS, World};
+use flotilla_simulator::sim::{OperationRecord, Outcome, World};
 
 use super::axis::AxisKey;
 use super::history::is_unknown;
@@ -102,8 +102,6 @@ pub fn client_rows(evidence: &HistoryEvidence, world: &World) -> Vec<ClientId> {
 }
 
 fn named_sender(record: &OperationRecord, world: &World) -> Option<ClientId> {
-    let client = world.client(record.client)?;
-    let has_name =
-        !client.name().starts_with(REQUEST_CLIENTS) || world.trail(record.number).is_some();
-    world.sender_of(record.number).filter(|_| has_name)
+    world.sender(record.number)?.name()?;
+    world.sender_of(record.number)
 }

@@ -79,7 +79,7 @@ pub use recording::{
     RecordedCommand, Recording,
 };
 #[doc(hidden)]
-pub use requests::{REQUEST_CLIENTS, REQUESTS_MAX, RequestState};
+pub use requests::{REQUESTS_MAX, RequestState};
 pub use retries::first_copy;
 #[doc(hidden)]
 pub use sender::Sender;

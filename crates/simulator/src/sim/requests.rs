@@ -15,16 +15,13 @@ use super::event::OperationStep;
 use super::legs::{Leg, LegEnd, OperationAnswer};
 use super::obstacle::Obstacle;
 use super::queue::Trigger;
+use super::sender::REQUEST_CLIENTS;
 use super::world::World;
 use crate::sim::kv::{ClientId, Operation};
 
 /// The limit on open requests, and on the ended requests that a run remembers.
 #[doc(hidden)]
 pub const REQUESTS_MAX: usize = 40;
-
-/// The clients of requests have this name and a number. It means nothing to a reader.
-#[doc(hidden)]
-pub const REQUEST_CLIENTS: &str = "lab-";
 
 /// The wait after a refusal. A leader that transfers its leadership would only refuse again.
 const PAUSE: Span = Span::from_millis(20);

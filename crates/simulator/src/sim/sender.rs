@@ -6,7 +6,10 @@ use flotilla_raft::NodeId;
 use flotilla_text::i18n::{Lang, say};
 
 use super::kv::ClientId;
-use super::{Client, ClientLetter, REQUEST_CLIENTS, World};
+use super::{Client, ClientLetter, World};
+
+/// The sessions of requests have names that begin like this. They mean nothing to a reader.
+pub(super) const REQUEST_CLIENTS: &str = "lab-";
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Sender {

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::sim::REQUEST_CLIENTS;
+use crate::sim::sender::REQUEST_CLIENTS;
 
 const LETTERS: usize = 26;
 
