@@ -112,7 +112,7 @@ impl Chronicle {
         for event in world.added_events() {
             match *event {
                 AddedEvent::WillLoseReply(beside) => {
-                    let note = CauseNote::LosesReply(beside);
+                    let note = CauseNote::LosesReply(world.letter_beside(beside));
                     self.spells
                         .mark(Circumstance::LosesReply(beside), note, fault);
                 }
@@ -471,6 +471,19 @@ fn links(world: &World) -> impl Iterator<Item = (NodeId, NodeId)> {
 
 pub(crate) fn is_slow(duration: SpanRange, world: &World) -> bool {
     duration.high() * SLOW_FACTOR >= world.config().raft.election_timeout.low()
+}
+
+/// The latency with which a run starts is no fault, as long as a vote fits into every server's timeout with it.
+pub(crate) fn is_slow_link(latency: SpanRange, world: &World) -> bool {
+    let config = world.config();
+    let vote = (latency.high() + config.disk.sync.high()) * 2;
+    let fits = |server: &Server| {
+        vote < server
+            .clock_rate()
+            .true_span(server.raft().election_timeout.low())
+    };
+    let is_harmless = latency == config.network.latency && world.servers().iter().all(fits);
+    is_slow(latency, world) && !is_harmless
 }
 
 /// A link or a disk that is only slower than at the start can still explain how long a commit took.

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::sim::REQUEST_CLIENTS;
+use crate::sim::sender::REQUEST_CLIENTS;
 
 const LETTERS: usize = 26;
 
@@ -14,14 +14,6 @@ impl ClientLetter {
     /// The name under which the world knows a session of this client: `lab-A1`, `lab-A2`, …
     pub(super) fn session_name(self, count: usize) -> String {
         format!("{REQUEST_CLIENTS}{self}{count}")
-    }
-
-    /// The letter in such a name.
-    pub fn in_name(name: &str) -> Option<&str> {
-        let rest = name.strip_prefix(REQUEST_CLIENTS)?;
-        let count = rest.trim_start_matches(|letter: char| letter.is_ascii_uppercase());
-        let letter = rest.strip_suffix(count)?;
-        (!letter.is_empty() && count.parse::<usize>().is_ok()).then_some(letter)
     }
 }
 
