@@ -104,6 +104,33 @@ fn remembered_run_chooses_the_client_of_its_last_request() {
 }
 
 #[test]
+fn saved_run_keeps_its_letters_under_another_title() {
+    let mut tab = Tab::new();
+    tab.run_for(410);
+    tab.act(Act::Do(Verb::Isolate(node(3).into())));
+    tab.act(Act::ChooseClient(node(1)));
+    write(&mut tab, "1");
+    tab.run_for(100);
+    assert_eq!(clients(&tab), "A S3, B* S1");
+
+    tab.send(Msg::Save);
+    let text = String::from_utf8(tab.downloads[0].1.clone()).unwrap();
+    let mut other = Tab::new();
+    other.drop_file("run.toml", &text.replace("A live run", "The minority"));
+    other.run_for(510);
+    assert_eq!(clients(&other), "A S3, B* S1");
+}
+
+#[test]
+fn new_client_says_which_server_it_asks() {
+    let mut tab = Tab::new();
+    tab.run_for(410);
+    write(&mut tab, "1");
+    let client = tab.app.session().view().clients[0];
+    assert_eq!((client.leader(), client.asks), (None, Some(node(3))));
+}
+
+#[test]
 fn open_write_hides_no_later_result() {
     let mut tab = parted_lab();
     write(&mut tab, "3");
