@@ -108,5 +108,5 @@ pub(crate) fn is_race_on(open: &OpenRun) -> bool {
     if world.servers().iter().any(can_commit) {
         return open.wait().is_some() && open.may_tell_win();
     }
-    !Situation::of(world).is_some_and(|situation| situation.is_hopeless())
+    !Situation::of_world(world).is_some_and(|situation| situation.is_hopeless())
 }
