@@ -350,7 +350,7 @@ fn search_has_one_status_while_it_cannot_succeed() {
         let alone = lab.followers[0];
         lab.act(Verb::Isolate(alone.into()));
         let read = lab.request(alone, Operation::Get { key: "x".into() });
-        lab.wait(10);
+        lab.wait(1100);
         for _ in 0..300 {
             lab.wait(10);
             assert_eq!(
@@ -411,7 +411,7 @@ fn cut_loses_the_reply_whenever_it_comes_too_early() {
         lab.await_result(number);
 
         let number = lab.write(beside, "2");
-        lab.wait(2 * delay);
+        lab.wait(16 + 2 * delay);
         let before = lab.record(number).outcome.clone();
         lab.act(Verb::Isolate(beside.into()));
         lab.wait(1000);

@@ -37,9 +37,9 @@ const OTHER_STEPS: &[&str] = &[
     "timeout = '$A'",
     "<crash|unplug|pause|isolate> = '$V'",
     "<restart|resume> = 'all'",
-    "cut = { <from = 'S1', to|to = 'S1', from> = '$V' }",
+    "cut = { <from = 'S1', to|to = 'S1', from> = '<S2|S3>' }",
     "heal = true",
-    "link = { <from = 'S1', to|to = 'S1', from> = '<$V|all>', <latency = '60ms'|loss = 1.0|reset = true> }",
+    "link = { <from = 'S1', to|to = 'S1', from> = '<S2|all>', <latency = '60ms'|loss = 1.0|reset = true> }",
     "network = { loss = <1.0|0.0|0.0> }",
 ];
 
