@@ -77,6 +77,7 @@ impl Frame<'_> {
             server,
             centre,
             label: self.layout.label(centre),
+            bottom: self.layout.size.1,
             now: scene.now,
             motions: self.motions,
             hidden: scene.hidden,

@@ -22,6 +22,8 @@ pub(super) struct ServerBrush<'a> {
     pub centre: Point,
     /// The middle of the room for its label.
     pub label: Point,
+    /// The y of the stage's lower edge.
+    pub bottom: f64,
     /// Simulated time in µs.
     pub now: f64,
     pub motions: &'a Motions,
@@ -224,8 +226,9 @@ impl ServerBrush<'_> {
 
         // The gap has room for an outline around the disc.
         let x = self.centre.x + side * (self.radius() + 8.0 * sizes.unit.max(1.0));
-        // Lines after the third go downwards, because the button of the menu stands above.
+        // Lines after the third go downwards, because the button of the menu stands above. The edge pushes them up.
         let top = self.label.y - 0.65 * sizes.text * (lines.len() as f64 - 1.0).min(2.0);
+        let top = top.min(self.bottom - 1.3 * sizes.text * (lines.len() as f64 - 0.5));
         for (place, (text, font, colour)) in lines.iter().enumerate() {
             pen.write_at(
                 anchor,

@@ -188,6 +188,7 @@ fn sample_disc(pen: &Pen, at: Point, role: RoleView, term: Term) {
         server,
         centre: at,
         label: at,
+        bottom: f64::MAX,
         now: 3.0,
         motions,
         hidden: PictureParts::default(),
