@@ -33,6 +33,7 @@ mod recording;
 mod replay;
 mod requests;
 mod retries;
+mod sender;
 mod server;
 mod servers;
 mod service;
@@ -66,7 +67,7 @@ pub use host::Host;
 #[doc(hidden)]
 pub use lab_clients::{
     CONNECT_TIMEOUT, ClientAction, ClientEvent, ClientFinding, ClientLetter, LabClient,
-    RequestTrail, SearchWait, longest_pause,
+    RequestTrail, SearchStatus, SearchWait, longest_pause,
 };
 pub use legs::{Leg, LegEnd, LegLoad, OperationAnswer};
 pub use network::Flight;
@@ -78,7 +79,9 @@ pub use recording::{
     RecordedCommand, Recording,
 };
 #[doc(hidden)]
-pub use requests::{REQUEST_CLIENTS, REQUESTS_MAX, RequestState};
+pub use requests::{REQUESTS_MAX, RequestState};
 pub use retries::first_copy;
+#[doc(hidden)]
+pub use sender::Sender;
 pub use server::{ArmedTimer, Server};
 pub use world::{StartingWrite, World, is_starting_entry};

@@ -15,16 +15,13 @@ use super::event::OperationStep;
 use super::legs::{Leg, LegEnd, OperationAnswer};
 use super::obstacle::Obstacle;
 use super::queue::Trigger;
+use super::sender::REQUEST_CLIENTS;
 use super::world::World;
 use crate::sim::kv::{ClientId, Operation};
 
 /// The limit on open requests, and on the ended requests that a run remembers.
 #[doc(hidden)]
 pub const REQUESTS_MAX: usize = 40;
-
-/// The clients of requests have this name and a number. It means nothing to a reader.
-#[doc(hidden)]
-pub const REQUEST_CLIENTS: &str = "lab-";
 
 /// The wait after a refusal. A leader that transfers its leadership would only refuse again.
 const PAUSE: Span = Span::from_millis(20);
@@ -135,9 +132,10 @@ impl World {
 
     /// `true` while a client expects a reply. A stuck write and a search in vain do not count, because they may last for ever.
     pub fn expects_reply(&self) -> bool {
-        let stuck = self
-            .open_requests()
-            .filter(|&number| self.is_stuck(number) || self.searches_in_vain(number));
+        let stuck = self.open_requests().filter(|&number| {
+            self.is_stuck(number) && !self.has_reply_under_way(number)
+                || self.searches_in_vain(number)
+        });
         self.tally().pending > stuck.count() as u64
     }
 

@@ -30,11 +30,25 @@ impl World {
         beside: NodeId,
         action: &ClientAction,
     ) -> Result<(), Obstacle> {
+        self.allows_client(beside)?;
         match action {
-            _ if self.replay.is_some() => Err(Obstacle::Recorded),
-            ClientAction::Request(_) => self.must_take_request(Some(beside)),
-            ClientAction::LoseReply => self.must_exist(beside),
+            ClientAction::Request(_) => self.must_take_request(None),
+            ClientAction::LoseReply => Ok(()),
         }
+    }
+
+    pub(crate) fn allows_client(&self, beside: NodeId) -> Result<(), Obstacle> {
+        if self.replay.is_some() {
+            return Err(Obstacle::Recorded);
+        }
+        self.must_exist(beside)
+    }
+
+    /// That is no event, and changes no run.
+    pub(crate) fn place_client(&mut self, beside: NodeId) -> Result<(), Obstacle> {
+        self.allows_client(beside)?;
+        self.lab_clients.at(beside);
+        Ok(())
     }
 
     /// Takes the action as an event of its own.
@@ -173,9 +187,17 @@ impl World {
             .is_some_and(|record| record.tries == leg.attempt)
     }
 
-    /// Sends all requests that are due. The `instant` one has no latency, so it arrives while time stands.
+    /// Sends all requests that are due. The `instant` one reaches the client's own server while time stands.
     fn let_client_send(&mut self, beside: NodeId, instant: Option<u64>) {
         self.carry_out_client_effects(beside);
+
+        let context = self.client_context();
+        let client = &mut self.lab_clients.at(beside).client;
+        if client.due_server(Sought::Leader, self.now).is_some() {
+            for number in client.keep_order(&context) {
+                self.legs.withdraw(number);
+            }
+        }
 
         for sought in Sought::ALL {
             let Some(server) = self

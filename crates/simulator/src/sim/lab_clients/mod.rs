@@ -20,7 +20,7 @@ use search::SHORT_PAUSES;
 pub use search::{SearchWait, longest_pause};
 
 use super::kv::ClientId;
-use super::{EventId, Leg, LossCause, Server, Stream, World};
+use super::{EventId, Leg, LegLoad, LossCause, RequestState, Server, Stream, World};
 
 /// Something that happens to a client.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -37,6 +37,15 @@ pub enum ClientEvent {
     /// The cause is `Cut`, or `Dropped` for `lose_reply`. The leg is not among the ended ones. A reply that meets a cut
     /// link is lost in the event that sends it, and is not among the departed ones either.
     Lost(Leg, LossCause),
+}
+
+/// The reason why a search cannot succeed at present.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum SearchStatus {
+    /// No server leads, or the leader is paused.
+    NoLeader,
+    /// The client cannot connect to this leader.
+    OutOfReach(NodeId),
 }
 
 /// The way of one request, as an observer saw it.
@@ -165,6 +174,13 @@ impl World {
         }
     }
 
+    /// The client whose first session this is.
+    pub(super) fn letter_of_session(&self, session: ClientId) -> Option<ClientLetter> {
+        let mut placed = self.lab_clients.placed.iter();
+        let owner = placed.find(|placed| placed.first_session == Some(session))?;
+        Some(owner.client.letter)
+    }
+
     /// The legs that the network lost in the last event.
     pub fn lost_legs(&self) -> impl Iterator<Item = (&Leg, LossCause)> {
         self.client_events().filter_map(|event| match event {
@@ -187,7 +203,48 @@ impl World {
             .legs()
             .filter(|leg| leg.operation == operation && leg.arrives > self.now);
         self.trail(operation).is_some()
-            && legs.any(|leg| !leg.has_result() && self.is_of_last_attempt(leg))
+            && legs.any(|leg| {
+                (leg.load == LegLoad::Request || leg.is_refusal()) && self.is_of_last_attempt(leg)
+            })
+    }
+
+    /// `true` while the reply for which one of the lab's clients waits is on its way.
+    pub(super) fn has_reply_under_way(&self, operation: u64) -> bool {
+        let mut legs = self.legs().filter(|leg| leg.operation == operation);
+        self.trail(operation).is_some()
+            && legs.any(|leg| leg.load != LegLoad::Request && self.is_awaited(leg))
+    }
+
+    /// `true` for an open write that can get no reply, and that its client does not retry by itself.
+    pub fn is_unanswered(&self, operation: u64) -> bool {
+        let is_over = self.request_state(operation) == Some(RequestState::Unknown)
+            || self.lost_leg_of(operation).is_some();
+        is_over
+            && self.trail(operation).is_some()
+            && self.is_open_write(operation)
+            && !self.has_auto_retry()
+            && !self.has_reply_under_way(operation)
+    }
+
+    /// `None` unless an open request has met a setback, and its client still tries one server after the other in vain.
+    pub fn search_status(&self, operation: u64) -> Option<SearchStatus> {
+        let trail = self.trail(operation)?;
+        let is_searching = match self.request_state(operation)? {
+            RequestState::WaitsForLeader => true,
+            RequestState::Sent(_) => {
+                !self.is_open_write(operation) || self.is_travelling(operation)
+            }
+            RequestState::Unknown => false,
+        };
+        if !is_searching || trail.findings.is_empty() {
+            return None;
+        }
+
+        match self.leader().filter(|&id| !self.servers[id].is_paused()) {
+            None => Some(SearchStatus::NoLeader),
+            Some(leader) if self.connects(trail.beside, leader) => None,
+            Some(leader) => Some(SearchStatus::OutOfReach(leader)),
+        }
     }
 
     /// `true` if the last event was the arrival of a leg of such a request.
@@ -212,7 +269,7 @@ impl World {
 
     /// `true` if a client beside the one server can connect to the machine of the other.
     pub fn connects(&self, beside: NodeId, server: NodeId) -> bool {
-        beside == server || self.carries(beside, server) && self.carries(server, beside)
+        beside == server || self.delivers(beside, server) && self.delivers(server, beside)
     }
 
     /// `true` if a client beside this server can connect to some running leader.

@@ -24,9 +24,15 @@ use crate::session::live::open_run::OpenRun;
 use crate::session::live::parts::asking::WhyAct;
 use crate::session::live::parts::deciding::DecisionAct;
 use crate::session::live::parts::presenting::Turn;
+use crate::session::live::parts::timer_grip::Racing;
 use crate::session::live::playhead::JUMP_MILLIS;
+use crate::session::live::playhead::deadline::Deadline;
 use crate::session::recorded::{RecordedRun, file_names};
 use crate::session::view::{Remark, UndoTarget};
+use crate::settings::{ClusterSettings, StartingPoint, is_setting, prepared_settings};
+
+/// The share of a frame for the strip of a grabbed timer.
+const STRIP_MILLIS: f64 = 8.0;
 
 pub(crate) struct SessionState {
     /// The place's controls for each run that it opens. A card brings its own.
@@ -122,8 +128,8 @@ impl SessionState {
                 (Act::Why(WhyAct::Select(_)) | Act::WhyOfTwin(WhyAct::Select(_)), _) => {}
                 // At the stop, the message would be gone.
                 (Act::DoToMessage(..), StopSource::Hops) => self.shown.player.halt(),
-                // The user has pressed a button of the card that they see.
-                (Act::Decide(_), _) => self.shown.player.halt(),
+                // The user has pressed a button of the card that they see, or grabbed a timer that they see.
+                (Act::Decide(_) | Act::Timer(_), _) => self.shown.player.halt(),
                 // A second press must not skip the question.
                 (Act::Step, _) if self.shown.asks() => {
                     self.shown.finish_step();
@@ -133,6 +139,9 @@ impl SessionState {
             }
         }
 
+        if !matches!(act, Act::Timer(_)) {
+            self.shown.analyses.racing = Racing::default();
+        }
         self.end_excursion(&act);
         self.dispatch(act)
     }
@@ -194,6 +203,12 @@ impl SessionState {
                 }
             }
             Act::Decide(act) => self.shown.decide(act),
+            Act::Timer(act) => {
+                let step = self.shown.begin_timer_act(act);
+                let taken = step.map_or(Ok(()), |step| self.take_action(step));
+                self.shown.end_timer_act(act);
+                taken?
+            }
             Act::Play => self.play()?,
             Act::Halt => self.shown.player.halt(),
             Act::Speed(speed) => self.shown.player.pace.set_speed(speed),
@@ -243,7 +258,11 @@ impl SessionState {
                 }
             }
 
-            Act::NewRun { config, seed } => self.start_new_run(*config, seed),
+            Act::NewRun { config, seed } => {
+                self.put(self.open_run(Run::live(*config, seed)), false);
+                self.shown.play();
+            }
+            Act::StartWith(settings) => self.start_with(*settings),
             Act::Open(script) => self.put(
                 self.open_run(Run::new(Arc::new((*script).clone()), script.seed)),
                 false,
@@ -257,6 +276,14 @@ impl SessionState {
     }
 
     fn take_action(&mut self, gesture: Verb) -> Result<(), Obstacle> {
+        // At the very start, a prepared setting would come after the user's, and overrule it.
+        if is_setting(&gesture) {
+            let run = self.shown.run();
+            for _ in run.steps_taken()..prepared_settings(run.script()) {
+                self.shown.playhead.take_event();
+            }
+        }
+
         if self.shown.take_action(gesture)?
             && let Some(other) = &mut self.other
         {
@@ -427,6 +454,9 @@ impl SessionState {
             self.renders.clock_time = shown.playhead.drawn();
         }
 
+        let deadline = Deadline::after_ms(shown.playhead.clock, STRIP_MILLIS);
+        has_changed |= shown.analyses.racing.work(&deadline);
+
         has_changed
             | shown
                 .analyses
@@ -486,13 +516,24 @@ impl SessionState {
 
     /// Shows another run. The user can go back to the replaced one: see [`OtherRun::after`].
     pub(crate) fn put(&mut self, new: OpenRun, keeps_bare: bool) {
+        self.put_and_keep(new, |replaced, older| {
+            OtherRun::after(replaced, older, keeps_bare)
+        });
+    }
+
+    /// `keep` chooses the previous run from the replaced one and the one before it.
+    fn put_and_keep(
+        &mut self,
+        new: OpenRun,
+        keep: impl FnOnce(OpenRun, Option<OtherRun>) -> Option<OtherRun>,
+    ) {
         let mut old = self.replace(new);
         if !self.controls.allows_changes() {
             return;
         }
 
         old.history.forget_undone();
-        self.other = OtherRun::after(old, self.other.take(), keeps_bare);
+        self.other = keep(old, self.other.take());
         if self.other.is_some() && self.shown.remark.is_none() {
             self.shown.say(Remark::NewRun);
         }
@@ -514,14 +555,21 @@ impl SessionState {
         Ok(())
     }
 
-    fn start_new_run(&mut self, mut config: Config, seed: u64) {
-        let clients = std::mem::take(&mut config.distances);
-        let servers = std::mem::take(&mut config.start);
-        self.put(self.open_run(Run::live(config, seed)), false);
+    fn start_with(&mut self, mut settings: ClusterSettings) {
+        let clients = std::mem::take(&mut settings.config.distances);
+        let servers = std::mem::take(&mut settings.config.start);
+        let point = StartingPoint::of(&settings);
+
+        let seed = settings.seed;
+        let mut run = Run::new(Arc::new(settings.script()), seed);
+        run.extend();
+        self.put_and_keep(self.open_run(run), OtherRun::after_settings);
         self.shown.play();
 
         if !clients.is_empty() || !servers.is_empty() {
             self.shown.say(Remark::NewRunOfEquals);
+        } else if point == Some(StartingPoint::Three) {
+            self.shown.say(Remark::ClientIsProxy);
         }
     }
 
