@@ -237,7 +237,14 @@ fn slide_count(chapter: &flotilla_chapter::Chapter<'_>) -> Result<usize, Box<dyn
             Block::Ask(id) => captions(id)?,
             Block::Figure(diagram) if diagram.caption.is_some() => 1,
             Block::Figure(figure) => captions(figure.id)?,
-            _ => 0,
+            Block::Heading { .. }
+            | Block::Rule(_)
+            | Block::Paragraph(_)
+            | Block::List { .. }
+            | Block::Table(_)
+            | Block::Practice(_)
+            | Block::Question(_)
+            | Block::Onward(..) => 0,
         };
     }
     Ok(count)

@@ -4,8 +4,7 @@
 use std::io::{self, BufWriter, Write};
 use std::path::Path;
 
-use flotilla_simulator::explain::wording::event_line;
-use flotilla_simulator::export::Exporter;
+use flotilla_simulator::export::{Exporter, log_line};
 use flotilla_simulator::metrics::{Metrics, metrics_csv};
 use flotilla_simulator::scenario::{Advance, Run};
 use flotilla_text::i18n::Lang;
@@ -118,7 +117,7 @@ impl Record {
 
     fn event(&mut self, run: &Run) -> io::Result<()> {
         match &mut self.format {
-            RecordFormat::Words => return log_event(run, &mut self.file),
+            RecordFormat::Words => self.text += &log_line(run.world(), Lang::English),
             RecordFormat::Export(exporter) => exporter.event(run.world(), &mut self.text),
             RecordFormat::Trace(recorder) => recorder.record(run.world(), &mut self.text),
             RecordFormat::Metrics(Some(metrics)) => metrics.observe(run.world(), run.tallies()),
@@ -143,19 +142,4 @@ impl Record {
         self.text.clear();
         Ok(())
     }
-}
-
-fn log_event(run: &Run, log: &mut impl Write) -> io::Result<()> {
-    let world = run.world();
-    write!(log, "{} #{}", world.now(), world.events())?;
-    if world.cause().0 > 0 {
-        write!(log, " ←#{}", world.cause().0)?;
-    }
-    let happenings = world.happenings().iter();
-    let lines = happenings.filter_map(|happening| event_line(happening, world));
-    for (place, line) in lines.enumerate() {
-        let separator = if place == 0 { ": " } else { " " };
-        write!(log, "{separator}{}", line.text(Lang::English))?;
-    }
-    writeln!(log)
 }

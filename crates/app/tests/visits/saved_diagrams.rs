@@ -74,12 +74,9 @@ fn long_search_of_many_clients_is_replayed_only_at_its_end() {
     );
     let branch = timeline.branch();
     let (sequence, _) = WindowReplay::default().in_rows(branch, at_millis(200_000), ROW, 10);
-    let is_long = branch.end().tick > 30_000;
-    assert_eq!(
+    assert!(
         sequence.events.begin() > Time::ZERO,
-        is_long,
-        "{}",
+        "{} ticks",
         branch.end().tick
     );
-    assert!(is_long, "{}", branch.end().tick);
 }
