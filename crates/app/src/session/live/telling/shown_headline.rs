@@ -1,6 +1,7 @@
 //! Remembers the headline that is on the screen during one stretch of movement, and how long it has been there.
 
-use flotilla_simulator::explain::narration::{Narration, Situation};
+use flotilla_simulator::explain::narration::{Narration, Sentence, Situation};
+use flotilla_simulator::explain::wording::Line;
 use flotilla_simulator::scenario::Run;
 use flotilla_text::i18n::Lang;
 use flotilla_timeline::Moment;
@@ -17,6 +18,8 @@ const WORD_SECONDS: f64 = 0.125;
 const READING_SECONDS_MIN: f64 = 1.5;
 /// A win is short to read, but the picture has its votes and the new leader's first heartbeats.
 const WIN_SECONDS: f64 = 2.4;
+/// The user knows what they have just written, and waits for the leader.
+const OWN_WRITE_SECONDS: f64 = 0.7;
 const READING_SECONDS_MAX: f64 = 3.5;
 /// After this wall time without news, a headline loses its mark, and gives way to the situation.
 const NEWS_SECONDS: f64 = 4.5;
@@ -53,12 +56,16 @@ pub(crate) struct StatedSituation {
 
 impl ShownHeadline {
     pub(crate) fn new(position: (ScriptKey, Moment), headline: Narration) -> Self {
+        let reading = match *headline.sentence {
+            Sentence::Line(Line::Writes(..)) => OWN_WRITE_SECONDS,
+            _ => reading_seconds(&headline),
+        };
         Self {
             position,
             told: headline.event,
             age: 0.0,
             quiet: 0.0,
-            reading: reading_seconds(&headline),
+            reading,
             wait: 0.0,
             headline,
             look_ahead: None,
