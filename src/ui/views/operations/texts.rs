@@ -20,7 +20,6 @@ catalogue! {
         reads_from: "Reads" as "noun";
         read_leader: "from the leader";
         read_followers: "from followers";
-        follower_reads: "A follower checks with the leader first, so its reply is not stale. For a stale read, choose “What if… → With local reads”.";
         clients: "Clients";
         requests: "Your requests";
         /// The number of requests that have no outcome yet.
