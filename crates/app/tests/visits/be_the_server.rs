@@ -9,7 +9,7 @@ use flotilla_app::chapter::FigureHarm;
 use flotilla_app::learn::{CardMsg, Choice, LearnMsg, PathPart};
 use flotilla_course::{CHAPTERS, QUESTION_SETS, ServerQuestion};
 use flotilla_decision::{ComparedValue, Decision, Dilemma, QuizAnswer};
-use flotilla_raft::{AppendResult, Body, LogIndex, Payload, Term};
+use flotilla_raft::{AppendResult, Body, LogIndex, Term};
 use flotilla_simulator::scenario::lesson::RuleSwitch;
 use flotilla_simulator::scenario::{FigureScript, StartFlaw};
 use flotilla_text::i18n::Lang;
@@ -90,9 +90,6 @@ fn yes_or_no_shortcuts(decision: &Decision) -> Vec<(&'static str, bool)> {
     let server = &decision.before;
     let log = server.log();
     let message = decision.message().unwrap();
-    let has_commands = log
-        .iter_from(log.first_index())
-        .any(|(_, entry)| matches!(entry.payload, Payload::Command(_)));
     let mut shortcuts = vec![
         ("always yes", true),
         ("a higher term wins", message.term > server.current_term()),
@@ -116,7 +113,6 @@ fn yes_or_no_shortcuts(decision: &Decision) -> Vec<(&'static str, bool)> {
             last_log_term,
             ..
         } => shortcuts.extend([
-            ("refuse if the entries show commands", !has_commands),
             ("the longer log wins", last_log_index > log.last_index()),
             ("the shorter log loses", last_log_index >= log.last_index()),
             (
@@ -172,7 +168,8 @@ fn index_shortcuts(decision: &Decision) -> [(&'static str, LogIndex); 4] {
 }
 
 /// Each shortcut, with `true` if it gives the right answer.
-fn shortcuts(Dilemma { quiz, decision, .. }: &Dilemma) -> Vec<(&'static str, bool)> {
+fn shortcuts((figure, dilemma): &(FigureScript, Dilemma)) -> Vec<(&'static str, bool)> {
+    let Dilemma { quiz, decision, .. } = dilemma;
     let mut results = vec![
         ("always the first key", quiz.choices[0] == quiz.right),
         ("always the second key", quiz.choices[1] == quiz.right),
@@ -184,6 +181,20 @@ fn shortcuts(Dilemma { quiz, decision, .. }: &Dilemma) -> Vec<(&'static str, boo
             quiz.right,
             QuizAnswer::Refuse | QuizAnswer::Reject | QuizAnswer::DeleteNone
         );
+        // The entries of a starting state show only their terms.
+        let shows_commands = figure
+            .runs
+            .scenario(RuleSwitch::With)
+            .config
+            .start
+            .is_empty();
+        if matches!(quiz.right, QuizAnswer::Grant | QuizAnswer::Refuse) {
+            results.push((
+                "refuse if the entries show commands",
+                shows_commands == is_no,
+            ));
+        }
+
         let answers = yes_or_no_shortcuts(decision).into_iter();
         results.extend(answers.map(|(name, is_yes)| (name, is_yes != is_no)));
     }
@@ -195,7 +206,7 @@ fn no_shortcut_gets_more_than_two_thirds_of_a_set() {
     for set in &QUESTION_SETS {
         let mut scores = BTreeMap::new();
         for question in set.questions {
-            for (name, is_right) in shortcuts(&read(question).1) {
+            for (name, is_right) in shortcuts(&read(question)) {
                 *scores.entry(name).or_insert(0) += usize::from(is_right);
             }
         }
