@@ -44,9 +44,9 @@ impl<'s> Handout<'s> {
         for part in slides.chunk_by(|one, next| one.part == next.part) {
             // A slide with a rule stands between the sides of its run, and takes the place of the second one.
             if part.iter().all(|slide| shows_rafts_side(slide)) {
-                handout
-                    .rows
-                    .extend(part.last().and_then(|last| allowed_end(last)));
+                if let Some(row) = part.last().and_then(|last| allowed_end(last)) {
+                    handout.add_before_rule(row);
+                }
                 continue;
             }
 
@@ -73,6 +73,14 @@ impl<'s> Handout<'s> {
             }
         }
         handout
+    }
+
+    /// The two ends of a run stand together, because the picture of its rule may show another run.
+    fn add_before_rule(&mut self, row: HandoutRow<'s>) {
+        let follows_rule = row.kind == RowKind::Remedy;
+        let rule = self.rows.pop_if(|_| follows_rule);
+        self.rows.push(row);
+        self.rows.extend(rule);
     }
 
     /// `None` for a caption that gets no picture.

@@ -143,7 +143,8 @@ fn handout_pictures_figure_8_in_its_order() {
                 .chars()
                 .next()
         });
-        assert_eq!(String::from_iter(letters), "abcde", "{lecture}");
+        // (d) appears without Raft's rule, and then with it.
+        assert_eq!(String::from_iter(letters), "abcdde", "{lecture}");
     }
 }
 

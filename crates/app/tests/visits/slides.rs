@@ -254,7 +254,7 @@ fn handout_shows_what_raft_allows() {
     let printed = Vec::from_iter(rows.iter().map(|row| row.slide.name.as_str()));
     for sequence in [
         ["partition", "two-leaders/majority", "rule/4"],
-        ["overwritten/lost", "rule/7", "overwritten/overwritten"],
+        ["overwritten/lost", "overwritten/overwritten", "rule/7"],
     ] {
         assert!(
             printed.windows(3).any(|rows| rows == sequence),
