@@ -38,6 +38,7 @@ mod saved_diagrams;
 mod settings;
 mod slides;
 mod story;
+mod timers;
 mod views;
 mod watching;
 mod what_if;
