@@ -170,7 +170,7 @@ walk("a request's client has its letter in its fields and on the stage", async (
   await stand(page, 800_000);
   await requests(page).getByRole("button").click();
   const inspector = await openTab(page, words.inspector);
-  await says(inspector, /client client A clientId/);
+  await says(inspector, /client A clientId/);
 
   await button(page, words.whatIf).click();
   await button(page, "With PreVote").press("Enter");

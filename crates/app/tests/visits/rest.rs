@@ -426,7 +426,7 @@ fn endless_elections_get_their_cause_once_and_slow_down() {
         ("network = { loss = 1.0 }", "too many messages are lost."),
         (
             "network = { latency = '130ms..180ms' }",
-            "votes take longer than most timeouts.",
+            "votes often take longer than a timeout.",
         ),
     ];
     for (fault, cause) in cases {

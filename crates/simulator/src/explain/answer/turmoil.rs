@@ -42,7 +42,7 @@ pub(super) fn explain(why: &mut Reasoner<'_>) -> Option<Principle> {
             why.say(Reason::LossesSpoilElections);
             Principle::FAULTS
         }
-        Turmoil::FarApart(..) | Turmoil::UsuallyLate | Turmoil::SometimesLate => {
+        Turmoil::FarApart(..) | Turmoil::LateVotes => {
             if details.is_empty() && write.high() > Span::ZERO {
                 why.say(Reason::ElectionTakesWrites(write, latency, timeout));
             } else if details.is_empty() {

@@ -355,9 +355,10 @@ impl FailedTerms {
         }
 
         let standing = match ElectionStanding::of_term(term, run.world, run.witness)? {
-            ElectionStanding::Split(asking) => {
-                ElectionStanding::Split(with_former_rivals(asking, term, run))
-            }
+            ElectionStanding::Split(asking) => match outvoting_rival(asking, term, run) {
+                Some(rival) => ElectionStanding::Outvoted(rival),
+                None => ElectionStanding::Split(with_former_rivals(asking, term, run)),
+            },
             failed @ (ElectionStanding::Refused { .. } | ElectionStanding::Outvoted(_)) => failed,
             ElectionStanding::Open | ElectionStanding::Won | ElectionStanding::OutOfReach(_) => {
                 return None;
@@ -366,6 +367,14 @@ impl FailedTerms {
         self.0[term.0 as usize % TERMS_KEPT] = Some((term, standing));
         Some(standing)
     }
+}
+
+/// The candidate that was given enough votes in this term, and has moved on before they arrived.
+fn outvoting_rival(asking: NodeSet, term: Term, run: Observers<'_>) -> Option<NodeId> {
+    let mut ballots = run.chronicle.leadership.ballots(term).into_iter();
+    ballots
+        .find(|ballot| ballot.votes.is_quorum() && !asking.contains(ballot.candidate))
+        .map(|ballot| ballot.candidate)
 }
 
 /// Adds the voters within reach that have spent their votes of this term on themselves, and have moved on since.

@@ -132,7 +132,9 @@ pub(crate) fn lack_nothing(
     index: LogIndex,
     world: &World,
 ) -> bool {
-    servers.difference(holders(leader, index, world)).is_empty()
+    // A snapshot covers an index whatever its term was.
+    let term = leader.log().term_at(index).unwrap_or_default();
+    servers.difference(keepers(world, index, term)).is_empty()
 }
 
 /// The servers whose votes do so even with the longest delays and the shortest timeout.

@@ -76,8 +76,7 @@ pub(crate) fn turmoil(run: Observers<'_>, has_leader: bool) -> Option<Turmoil> {
             Some(&Unrest::SlowLinks { server, others, .. }) => {
                 Turmoil::FarApart(server, Several(others))
             }
-            _ if are_all_usually_late(world) => Turmoil::UsuallyLate,
-            _ => Turmoil::SometimesLate,
+            _ => Turmoil::LateVotes,
         })
     } else if rare_heartbeats(world, voters(world)).is_some() {
         Some(Turmoil::RareHeartbeats)
@@ -104,7 +103,7 @@ pub(crate) fn details_of(turmoil: &Turmoil, run: Observers<'_>) -> Vec<Unrest> {
                 }
             }))
         }
-        Turmoil::FarApart(..) | Turmoil::UsuallyLate | Turmoil::SometimesLate => slow_parts(world),
+        Turmoil::FarApart(..) | Turmoil::LateVotes => slow_parts(world),
         Turmoil::RareHeartbeats => Vec::from_iter(rare_heartbeats(world, voters(world))),
         Turmoil::Losses | Turmoil::AlikeTimeouts => Vec::new(),
     }

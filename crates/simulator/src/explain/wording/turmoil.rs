@@ -11,8 +11,7 @@ catalogue! {
         HearsNobody(server: NodeId): "{server} hears nobody, and keeps deposing the leaders.";
         Losses: "Election follows election: too many messages are lost.";
         FarApart(server: NodeId, others: Several): "Election follows election: a round trip from {server} to {others} can outlast a timeout.";
-        UsuallyLate: "Election follows election: votes take longer than most timeouts.";
-        SometimesLate: "Election follows election: votes can take longer than a timeout.";
+        LateVotes: "Election follows election: votes often take longer than a timeout.";
         RareHeartbeats: "Election follows election: a timer can run out between two heartbeats.";
         Deposer(server: NodeId): "{server} keeps timing out, and deposes one leader after another.";
         AlikeTimeouts: "Election follows election: the timeouts are not random enough.";

@@ -341,7 +341,7 @@ fn each_kind_of_question_has_an_experiment() {
         let is_asked = asked
             .iter()
             .any(|asked| asked.starts_with(&format!("{kind}(")));
-        !is_asked && kind != super::truth::AT_REST
+        !is_asked && !super::truth::ONLY_IN_FREE_LAB.contains(&kind)
     });
     assert_eq!(Vec::from_iter(missing), [] as [&&str; 0]);
 }

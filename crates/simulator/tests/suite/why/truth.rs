@@ -32,8 +32,8 @@ use visit::Visit;
 
 use crate::random_verbs::USUAL_VERBS;
 
-/// Only a lab at rest asks this, which `visits/rest.rs` of the page checks.
-pub const AT_REST: &str = "WhyQuestion::Unheard";
+/// Only the free lab says these, which `visits/rest.rs` of the page checks.
+pub const ONLY_IN_FREE_LAB: [&str; 2] = ["WhyQuestion::Unheard", "AddedLine::NewClient"];
 
 /// The page never says these. They word values that only a program can make with the released types.
 const ONLY_IN_LIBRARY: [&str; 8] = [
@@ -96,7 +96,9 @@ fn every_kind_of_sentence_occurs_and_is_true() {
     ];
     let mut kinds = kinds.concat();
     kinds.retain(|kind| {
-        !ONLY_IN_LIBRARY.contains(kind) && !AFTER_THE_END.contains(kind) && *kind != AT_REST
+        !ONLY_IN_LIBRARY.contains(kind)
+            && !AFTER_THE_END.contains(kind)
+            && !ONLY_IN_FREE_LAB.contains(kind)
     });
     verdicts.assert_true(&kinds);
 }

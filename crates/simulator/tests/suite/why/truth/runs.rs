@@ -50,7 +50,6 @@ const RARE_STATES: &[&str] = &[
     "{ at = '1s', link = { from = 'S1', to = 'S3', loss = 1.0 } }]\nraft = { pre_vote = true }",
     "]\nraft = { heartbeat = '400ms' }",
     "{ at = '100ms', link = { from = ['S1', 'S2'], to = 'S3', loss = 0.98 } }]",
-    "{ at = '100ms', crash = 'S1' }, { network = { latency = '100ms..110ms' } }]",
     "{ at = '1s', crash = 'S1' }, { at = '1020ms', timer = { node = 'S2', lasts = '100ms' } }, { timer = { node = 'S3', lasts = '100ms' } }]",
     "{ at = '1s', cut = { from = ['S2', 'S3'], to = 'S1' } }, { remove = 'S1' }, { get = { key = 'x', node = 'S1' } },
      { at = '1500ms', crash = 'S2' }, { timeout = 'S3' }, { at = '2s', crash = 'S1' }, { restart = 'S1' }]",

@@ -13,7 +13,7 @@ claims_of!(Turmoil, TURMOILS, fn cause(at) {
     FarApart(server, others) => [each(others.0, |other| {
         at.world.link(server, other).latency.high() + at.world.link(other, server).latency.high() >= at.server(server).raft().election_timeout.low()
     })],
-    UsuallyLate | SometimesLate => [at.all().iter().any(|id| at.all().iter().any(|voter| {
+    LateVotes => [at.all().iter().any(|id| at.all().iter().any(|voter| {
         let way = |from, to| at.world.disk_of(at.server(from)).sync.high() + at.world.link(from, to).latency.high();
         way(id, voter) + way(voter, id) >= at.server(id).clock_rate().true_span(at.server(id).raft().election_timeout.low())
     }))],
