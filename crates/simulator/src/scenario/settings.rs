@@ -1,5 +1,5 @@
 //! The settings of a cluster. Each is one entry of [`ALL_SETTINGS`], which the parser, the writer, the hunt and the page's
-//! set-up form all use.
+//! settings panel all use.
 
 use std::ops::RangeInclusive;
 
@@ -14,7 +14,7 @@ pub struct Setting {
     pub table: &'static str,
     pub key: &'static str,
     pub kind: SettingKind,
-    /// The group in the set-up form and the label; `None` if only files have the setting.
+    /// The section of the page's settings and the label. The page has its own labels for some others.
     pub form: Option<(SettingGroup, Text)>,
 }
 
@@ -42,7 +42,7 @@ pub enum SettingKind {
     Policy(fn(&mut Config) -> &mut Policy),
 }
 
-/// A section of the set-up form.
+/// A section of the settings panel.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum SettingGroup {
     Elections,
@@ -158,7 +158,7 @@ const fn file(table: &'static str, key: &'static str, kind: SettingKind) -> Sett
 }
 
 impl Setting {
-    /// Adds the setting to the set-up form.
+    /// Adds the setting to the settings panel.
     const fn form(self, group: SettingGroup, name: Text) -> Self {
         Self {
             form: Some((group, name)),

@@ -59,9 +59,9 @@ pub fn check(seed: u64) {
     }
 
     let until = run.world().now() + PATIENCE;
-    while run.world().open_requests().next().is_some() {
+    while !is_settled(run.world()) {
         if run.world().now() > until {
-            fail(&run, "a request stays open after the faults");
+            fail(&run, "a request or an entry stays open after the faults");
         }
         wait(&mut run, 100);
     }
@@ -69,6 +69,13 @@ pub fn check(seed: u64) {
     check_safety(&run);
     check_effects(&run);
     check_order(&run, &replay(&run));
+}
+
+/// `true` if no request is open, and a leader has applied its whole log.
+fn is_settled(world: &World) -> bool {
+    let leader = world.leader().and_then(|id| world.server(id));
+    world.open_requests().next().is_none()
+        && leader.is_some_and(|leader| leader.last_applied() == leader.log().last_index())
 }
 
 fn faulty_run(seed: u64) -> Run {
