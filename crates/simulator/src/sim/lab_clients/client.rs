@@ -53,6 +53,8 @@ struct ClientRequest {
     departure: u64,
     /// The client still reckons with a refusal of the last attempt.
     may_be_refused: bool,
+    /// Its session has expired, and it was sent again at once.
+    is_renewed: bool,
 }
 
 impl ClientRequest {
@@ -206,6 +208,7 @@ impl LabClient {
             is_retry: false,
             departure: 0,
             may_be_refused: false,
+            is_renewed: false,
         };
         self.open.insert(number, request);
 
@@ -401,11 +404,7 @@ impl LabClient {
             OperationAnswer::SessionExpired(_)
                 if !request.is_retry && (request.is_read() || number == self.newest_write) =>
             {
-                self.enqueue(number, context.now);
-                let search = &mut self.searches[request.sought as usize];
-                if search.is_at(by) {
-                    search.pause(context);
-                }
+                self.expired(number, by, context);
             }
             // A new session would not recognise the earlier attempt, or a later write may already have taken effect.
             OperationAnswer::SessionExpired(_) | OperationAnswer::Unknown => self.give_up(number),
@@ -440,6 +439,19 @@ impl LabClient {
         if search.is_at(by) {
             let finding = go_on(search);
             self.learn(number, finding);
+        }
+    }
+
+    /// The reply tells the state machine's time, which a pause would make obsolete. So the client tries a new session at
+    /// once, and backs off if that expires, too.
+    fn expired(&mut self, number: u64, by: NodeId, context: &ClientContext) {
+        let request = self.open[&number];
+        self.request_mut(number).is_renewed = !request.is_renewed;
+        self.enqueue(number, context.now);
+
+        let search = &mut self.searches[request.sought as usize];
+        if request.is_renewed && search.is_at(by) {
+            search.pause(context);
         }
     }
 
