@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use flotilla_app::host::Clock;
-use flotilla_app::race::{RaceOutcome, RaceResult, StripSegment};
+use flotilla_app::race::{RaceLine, RaceOutcome, RaceResult, StripSegment};
 use flotilla_app::session::act::Act;
 use flotilla_app::session::view::{RunningTimer, TimerState};
 use flotilla_app::session::{AskedQuestion, DecisionAct, Session, TimerAct, WhyAct};
@@ -367,6 +367,23 @@ fn impossible_timer_step_says_why() {
     }
 }
 
+#[test]
+fn forecast_says_where_it_cannot_know() {
+    let session = lab("raft.pre_vote = true");
+    assert!(step(&session, "crash = 'leader'"));
+    for _ in 0..2 {
+        assert!(step(&session, "crash = 'follower'"));
+    }
+    let verdict = result(&session).verdict.to_string();
+    assert!(verdict.starts_with("No election would end"), "{verdict}");
+
+    let session = lab("");
+    assert!(step(&session, "load = { clients = 100, rate = 5000 }"));
+    skip(&session, 50);
+    assert!(step(&session, "isolate = 'follower'"));
+    assert_eq!(result(&session).verdict, RaceLine::TooBusy);
+}
+
 const SETTINGS: &[&str] = &[
     "",
     "nodes = 3",
@@ -424,7 +441,10 @@ fn forecast_comes_true() {
         timer(&session, TimerAct::Release);
         kinds.insert(compare(&foreseen, &session, seed));
     }
-    assert_eq!(kinds.len(), 5, "{kinds:?}");
+    assert!(
+        kinds.is_superset(&["failure", "split", "stay", "win"].into()),
+        "{kinds:?}"
+    );
 }
 
 /// Checks the forecast against the run itself, and names its kind.

@@ -39,8 +39,8 @@ const LOG_WIDTH: RangeInclusive<f64> = 320.0..=450.0;
 const BESIDE_TABLE: f64 = 440.0;
 /// The names, five writes and the narrow gutter have this width before that column gets more than its least.
 const BEFORE_BESIDE: f64 = 510.0;
-/// Beside that column, the logs fold down to this width before the narrow gutter goes.
-const FOLDED_LOG: f64 = 200.0;
+/// Beside that column, the logs fold down to this width before the narrow gutter goes. It holds the longest command.
+const FOLDED_LOG: f64 = 250.0;
 /// A log of this length is rather unfolded than given more commands. The logs of Figure 7 have twelve entries.
 const UNFOLDED_MAX: usize = 14;
 
