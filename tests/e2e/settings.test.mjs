@@ -180,7 +180,8 @@ walk("three servers with retries serve their client through crashes, without Ret
   const [one, other] = await roles("follower");
   await click([one]);
   await read();
-  await ends(new RegExp(`during, from ${other}`));
+  // A client that finds its follower down asks the next server, which may be the leader.
+  await ends(new RegExp(`during, from (?!${one})S\\d`));
   await click([other]);
   await read();
   await pass(page, 1_000);
