@@ -39,8 +39,13 @@ pub(crate) struct TimerGrip {
 #[derive(Default)]
 pub(crate) struct Racing {
     pub(crate) grip: Option<TimerGrip>,
-    /// For this moment and draft.
-    pub(crate) result: Option<((Moment, Option<Span>), Rc<RaceResult>)>,
+    pub(crate) result: Option<KnownResult>,
+}
+
+pub(crate) struct KnownResult {
+    pub(crate) moment: Moment,
+    pub(crate) draft: Option<Span>,
+    pub(crate) result: Rc<RaceResult>,
 }
 
 impl Racing {

@@ -10,6 +10,7 @@ use flotilla_simulator::sim::{Server, World};
 
 use crate::race::{RaceResult, TimerLengths, longest_timeout};
 use crate::session::live::open_run::OpenRun;
+use crate::session::live::parts::timer_grip::KnownResult;
 use crate::session::view::{GripView, RunningTimer, TimerRow, TimerState, TimersView};
 
 /// `is_offered` is `false` on a screen that only shows the timers.
@@ -78,16 +79,22 @@ fn axis(rows: &[TimerRow], world: &World) -> Range<Time> {
 
 fn result(open: &mut OpenRun) -> Rc<RaceResult> {
     let grip = open.timer_grip();
-    let key = (open.timeline().moment(), grip.and_then(|grip| grip.draft));
-    if let Some((known, result)) = &open.analyses.racing.result
-        && *known == key
+    let moment = open.timeline().moment();
+    let draft = grip.and_then(|grip| grip.draft);
+    if let Some(known) = &open.analyses.racing.result
+        && known.moment == moment
+        && known.draft == draft
     {
-        return result.clone();
+        return known.result.clone();
     }
 
-    let drafted = grip.and_then(|grip| grip.strip.result_with(grip.draft?));
+    let drafted = grip.and_then(|grip| grip.strip.result_with(draft?));
     let result = Rc::new(drafted.unwrap_or_else(|| RaceResult::of(open.run().clone())));
-    open.analyses.racing.result = Some((key, result.clone()));
+    open.analyses.racing.result = Some(KnownResult {
+        moment,
+        draft,
+        result: result.clone(),
+    });
     result
 }
 
