@@ -96,7 +96,7 @@ const VIEWS = {
     await page.evaluate(() => (location.hash = "lesson/challenges/lose-a-write"));
     await button(page, /^S1 → S2/).waitFor();
   },
-  partition: (page) => button(page, words.partition).click(),
+  partition: (page) => fromMore(page, words.partition),
   members: opens("Change the members…"),
   load: (page) => openSettings(page, "Load"),
   "loss and latency": (page) => openSettings(page, "Network"),

@@ -351,7 +351,8 @@ export async function stand(page, at, scenario = undefined) {
 
 /** Presses Step, and waits for the end of the hop. */
 export async function step(page) {
-  await button(page, words.step).click();
+  // A row of the timers can offer Step, too.
+  await button(page, words.step).and(page.locator(".hop")).click();
   await drawn(page);
   await page.locator(".hop:not([aria-busy])").waitFor();
 }
