@@ -33,7 +33,7 @@ walk("PreVote keeps the leader that a returning server deposes", async (page) =>
 
   await button(changed, words.continueWith).click();
   await button(page.getByRole("group", { name: "In effect" }), "PreVote").click();
-  await region(page, "Without PreVote").waitFor();
+  assert(await region(page, words.settings).getByRole("checkbox", { name: /^PreVote/ }).isChecked());
 }, LAPTOP);
 
 walk("each side of What if… explains its own run", async (page) => {
