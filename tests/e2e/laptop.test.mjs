@@ -6,7 +6,7 @@ import { walk } from "./harness.mjs";
 import { isInSight } from "./layout.mjs";
 import {
   button, card, counts, everywhere, fromHeader, fromMenu, newLeader, newRun, node, openCard, reads, region,
-  requests, stand, state, stateOf, words, write,
+  requests, stand, state, stateOf, words,
 } from "./user.mjs";
 
 const LAPTOP = { viewport: { width: 1366, height: 650 } };

@@ -430,14 +430,14 @@ pub(super) fn state_of(why: &mut Reasoner<'_>, operation: u64) -> Option<Princip
         .operation_history(operation)
         .session_expired
         .is_some();
+    let is_told_by_its_retry = match record.outcome {
+        Outcome::Unknown => has_expired,
+        Outcome::Ok(_) => trail.was_already_saved,
+        _ => false,
+    };
     if world.lost_leg_of(operation).is_some() || has_lost_result(record, world) && !is_searching {
         lab_clients::loss(why, operation)
-    } else if has_expired && record.outcome == Outcome::Unknown && !record.operation.is_read() {
-        retry(why, operation)
-    } else if trail.was_already_saved
-        && !record.operation.is_read()
-        && matches!(record.outcome, Outcome::Ok(_))
-    {
+    } else if is_told_by_its_retry && !record.operation.is_read() {
         retry(why, operation)
     } else if is_searching || record.outcome == Outcome::Unknown {
         lab_clients::search(why, operation)

@@ -51,6 +51,9 @@ catalogue! {
     }
 }
 
+/// Makes the situation in which one fault has struck these servers.
+type OfStruck = fn(NodeId, Several) -> Situation;
+
 impl Situation {
     /// `None` while an election or an entry is still under way. It assumes Log Matching.
     pub fn of(world: &World, narration: &Narration) -> Option<Self> {
@@ -188,7 +191,7 @@ impl Situation {
             other => Some(other),
         };
 
-        let by_gravity: [(Impediment, fn(NodeId, Several) -> Self); 6] = [
+        let by_gravity: [(Impediment, OfStruck); 6] = [
             (Impediment::Down, Self::Down),
             (Impediment::Paused, Self::Paused),
             (Impediment::CutOff(Both), Self::CutOff),
