@@ -136,6 +136,8 @@ for (const locale of ["es", "zh"]) {
         for (const [width, height] of [[360, 640], [390, 844], [820, 1100], [1024, 700], [1366, 650], [2560, 1300]]) {
           await page.setViewportSize({ width, height });
           await drawn(page);
+          // Where a phone scrolls, the requests slide over the logs, and have their own room at the end.
+          await page.evaluate(() => window.scrollTo(0, document.documentElement.scrollHeight));
           await drawn(page);
           const found = [...(await page.evaluate(cutOrCovered)), ...(await page.evaluate(misdrawnLogs))];
           for (const problem of found) problems.add(`${nodes} servers at ${width} × ${height}: ${problem}`);
