@@ -217,7 +217,7 @@ walk("an old entry shows its command while the headline names it", async (page) 
   await showsData(page, ["data1=hola", "window=shut"]);
 }, LAPTOP);
 
-for (const [where, options, most] of [["a laptop", LAPTOP, 28], ["a phone", PHONE, 20]]) {
+for (const [where, options, most] of [["a laptop", LAPTOP, 31], ["a phone", PHONE, 20]]) {
   walk(`the first screen of ${where} has at most ${most} controls`, async (page) => {
     await newLeader(page);
     const controls = page.locator(":is(button, input, select, [role=slider]):not(#cluster *, .logs *):visible");

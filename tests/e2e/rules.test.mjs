@@ -41,7 +41,7 @@ for (const [device, options] of Object.entries({
     await isUsable(page);
 
     await press("Watch the run");
-    await hasFocus(button(page, "Step"));
+    await hasFocus(button(page, "Step").and(page.locator(".hop")));
     await page.keyboard.press("ArrowRight");
     await reads(caption(page, "With the changed rules"), /becomes leader of term 1/);
     await page.keyboard.press("End");

@@ -44,7 +44,7 @@ walk("a needed rule leads to its comparison, which is announced and keeps the fo
   await page.evaluate(() => window.flotilla.seek(440_000));
   await step(page);
   await announced(page, /^Your run: .*x=1/);
-  await hasFocus(button(page, words.step));
+  await hasFocus(button(page, words.step).and(page.locator(".hop")));
 
   await button(page, change).press("Enter");
   await hasFocus(region(page, "Repeat the same actions with one change"));

@@ -16,7 +16,7 @@ use crate::ui::widgets::theme::term_style;
 
 /// The width of the arrow, of the padding of a key's column, and of the end of a store, in pixels.
 const ARROW: f64 = 16.0;
-const PADDING: f64 = 12.0;
+const PADDING: f64 = 8.0;
 const END: f64 = 16.0;
 /// The width in which two short keys fit, and in which a store has room to spare.
 const LEAST: f64 = 130.0;
