@@ -65,7 +65,7 @@ walk("the switch shows the harm that a rule prevents", async (page) => {
   await reads(repair.locator(".harm-picture"), /Store of S2\s*x: 2.*Store of S3\s*x: 3/s);
   assert.deepEqual(await boxes(page), before);
   await button(repair, "Again").click();
-  await reads(headline(repair), /^The partition has ended/);
+  await reads(headline(repair), /^Before the partition ended/);
 
   // The second key is the repeat of a held one.
   await page.keyboard.down("ArrowRight");
@@ -75,7 +75,7 @@ walk("the switch shows the harm that a rule prevents", async (page) => {
   await page.keyboard.up("ArrowRight");
   await repair.locator(".try strong").click();
   await page.keyboard.press("ArrowLeft");
-  await reads(headline(repair), /^The partition has ended/);
+  await reads(headline(repair), /^Before the partition ended/);
   assert.deepEqual(await boxes(page), before);
 }, { ...LAPTOP, startsBlank: true });
 
