@@ -219,7 +219,7 @@ walk("every view is accessible, and fits common windows", async (page) => {
     clock(page),
     page.getByRole("slider", { name: words.playhead }),
   ];
-  const mattersOnWide = [words.crashLeader, words.settings, words.details, words.step].map((name) => button(page, name));
+  const mattersOnWide = [...[words.crashLeader, words.settings, words.details].map((name) => button(page, name)), page.locator(".hop")];
   const found = [];
   await stand(page, MOMENT_US, RUN);
   await page.evaluate(AXE);
