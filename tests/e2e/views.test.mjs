@@ -113,7 +113,9 @@ walk("the logs fold 10,000 entries and keep their difference in sight", async (p
   await counts(entry(4_999), 3);
   await button(logs, words.jumpToHead).click();
   await counts(entry(9_999), 3);
-  // Tab reaches the first name, and the arrows everything else.
+  // Tab reaches each timer, which needs the arrows for itself. It reaches the first name, and the arrows everything else.
+  await counts(logs.locator("[role=slider][tabindex='0']"), 3);
+  await logs.getByRole("tab", { name: words.store }).click();
   await counts(logs.locator("table [tabindex='0']"), 1);
   await button(logs, "S1").focus();
   for (const key of ["ArrowDown", "End", "ArrowLeft"]) await page.keyboard.press(key);
@@ -125,7 +127,9 @@ walk("the logs fold 10,000 entries and keep their difference in sight", async (p
 walk("nine logs show full writes and the leader's indices", async (page) => {
   await stand(page, 3_000_000, 'title = "T"\nnodes = 9\n[[step]]\nload = { clients = 4, rate = 100, keys = 9, writes = 1.0, until = "2s" }');
   const logs = region(page, words.logs);
-  await reads(logs.getByRole("row").filter({ has: button(page, / leader$/) }).locator(".entry").last(), /^\d+\s+k\d\s*=\d{3}$/);
+  const entries = logs.getByRole("row").filter({ has: button(page, / leader$/) }).locator(".entry");
+  // The latest writes are whole. Under a load, they need not be the last entries.
+  await entries.filter({ hasText: /k\d\s*=\d{3}/ }).nth(5).waitFor();
   const cut = await logs.locator(".entry *").evaluateAll((all) => all.filter((it) => it.scrollWidth > it.clientWidth).length);
   assert.equal(cut, 0);
   await button(logs, / leader$/).click();
