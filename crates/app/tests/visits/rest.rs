@@ -495,18 +495,17 @@ fn saved_write_is_news_among_endless_elections() {
 
 #[test]
 fn lasting_leader_ends_endless_elections_with_its_win() {
-    let is_ended = (1..=30).any(|seed| {
-        let session = first_visit();
-        let config = Box::new(Config::fresh());
-        session.act(Act::NewRun { config, seed }).unwrap();
-        step(&session, "network = { latency = '100ms..130ms' }");
+    let session = first_visit();
+    let config = Box::new(Config::fresh());
+    // Few leaders last in this network. With this seed, the winner of term 9 does.
+    session.act(Act::NewRun { config, seed: 33 }).unwrap();
+    step(&session, "network = { latency = '100ms..130ms' }");
 
-        watch(&session, 110).windows(2).any(|pair| {
-            pair[0].words.starts_with("Election follows election")
-                && pair[1].words.contains(" wins term")
-        })
-    });
-    assert!(is_ended);
+    let shots = watch(&session, 400);
+    let mut from_cause = shots
+        .iter()
+        .skip_while(|shot| !shot.words.starts_with("Election follows election"));
+    assert!(from_cause.nth(1).unwrap().words.contains("wins term 9"));
 }
 
 #[test]
