@@ -307,7 +307,7 @@ impl Session {
         self.shown().analyses.asking.excursion_start().is_some()
     }
 
-    /// The time to which [`WhyAct::Return`] leads.
+    /// The time to which `WhyAct::Return` leads.
     pub fn visit_start(&self) -> Option<Time> {
         let shown = &mut *self.shown_mut();
         shown.analyses.asking.home(&shown.playhead.timeline)
