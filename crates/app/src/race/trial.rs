@@ -27,7 +27,7 @@ pub(super) enum TrialEnd {
 pub(super) struct Trial {
     /// The leader at the start, while it still leads.
     pub leader: Option<NodeId>,
-    /// That leader, once a higher term has made it step down.
+    /// The leader at the start, after a higher term has made it step down.
     pub deposed: Option<NodeId>,
     /// In the order of their first timeouts.
     pub timed_out: Vec<NodeId>,

@@ -41,7 +41,7 @@ catalogue! {
 }
 
 impl Trial {
-    /// Under changed rules, votes may count differently, so only what has happened is told.
+    /// Changed rules may count votes differently. The result then tells only what happened in the copy.
     pub(super) fn result(&self, end: TrialEnd, has_rafts_rules: bool) -> RaceResult {
         let (outcome, verdict, reason) = match end {
             TrialEnd::Won(winner, term) => {

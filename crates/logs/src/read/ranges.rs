@@ -38,7 +38,7 @@ pub(super) fn check(lines: &[PlainLine]) -> Result<(), ReadingError> {
     Ok(())
 }
 
-/// `None` if the text says more than who is down, as "the link from S1 to S3 is down" does.
+/// `None` unless the text only names servers that are down. "The link from S1 to S3 is down" says more.
 fn range_in(text: &str, labels: &[&str]) -> Option<String> {
     let all = words::split(text);
     let is_plain = |word: &String| {

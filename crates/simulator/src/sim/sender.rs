@@ -1,4 +1,4 @@
-//! Who has sent an operation. That decides its way to the servers, the sender's name, and its place in a picture.
+//! The sender of an operation. Its kind decides its way to the servers, its name, and its place in a picture.
 
 use std::sync::Arc;
 

@@ -63,7 +63,7 @@ impl Situation {
         }
     }
 
-    /// The same for a reader who is to see each election.
+    /// The situation of the world alone, which never sums up endless elections.
     pub fn of_world(world: &World) -> Option<Self> {
         let Some(leader) = current_leader(world).filter(|leader| !leader.is_paused()) else {
             return Impasse::of(world).map(Self::of_impasse);

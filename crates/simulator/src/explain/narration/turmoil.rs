@@ -8,7 +8,7 @@ use crate::explain::state::turmoil;
 use crate::explain::wording::Turmoil;
 use crate::sim::{AddedEvent, Happening, Server, World};
 
-/// The cause is told when the timeout after so many terms without a lasting leader comes.
+/// After so many terms without a lasting leader, the next timeout tells the cause.
 const TROUBLED_TERMS: u32 = 3;
 /// A leader lasts if it stays in office for so many of the longest election timeouts.
 const LASTING_TIMEOUTS: u64 = 3;
