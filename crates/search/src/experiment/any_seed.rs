@@ -17,13 +17,18 @@ pub fn for_any_seed(scenario: &Scenario) -> Scenario {
     let mut run = Run::new(Arc::new(scenario.clone()), scenario.seed);
     run.extend();
 
+    // Steps at the very start only prepare the run, unless they choose its first leader.
+    let mut steps = scenario.steps.iter();
+    let first =
+        steps.position(|step| step.at > Time::ZERO || matches!(step.verb, Verb::Timeout(_)));
+
     let mut first_leader = None;
     let mut renamings = Vec::new();
     let mut keep_names = NodeSet::EMPTY;
     for (place, step) in scenario.steps.iter().enumerate() {
         run.run_to(Time(step.at.0.saturating_sub(1)));
         while run.steps_taken() < place && run.advance(step.at) != Advance::Idle {}
-        if place == 0 {
+        if Some(place) == first {
             first_leader = run.world().leader();
         }
         if step.is_by_user() {

@@ -226,7 +226,7 @@ mod tests {
     }
 
     #[test]
-    fn only_quantiles_that_a_longer_wait_would_raise_are_lower_bounds() {
+    fn unfinished_waits_make_high_quantiles_lower_bounds() {
         let lower_bounds = |values: &[u64], unfinished| {
             let mut all = Distribution::default();
             all.add(values, 1);

@@ -109,8 +109,12 @@ fn recorded_leader_actions_target_current_leader() {
 
 #[test]
 fn client_stays_beside_the_isolated_leader_with_any_seed() {
-    for wait in [0, 1_000] {
+    for (wait, is_prepared) in [(0, false), (1_000, false), (1_000, true)] {
         let mut run = Run::live(Config::fresh(), 5);
+        if is_prepared {
+            run.improvise(Verb::AutoRetry(false))
+                .expect("it is a setting");
+        }
         run.run_to(at_millis(2_000));
         let leader = run.world().leader().expect("one leads");
         run.improvise(Verb::Isolate(leader.into()))
