@@ -19,25 +19,83 @@ async function middle(part) {
 }
 
 const afterCrash = (nodes) => `title = "T"\nnodes = ${nodes}\nuntil = "60s"\nstep = [{ at = "1s", crash = "leader" }]`;
+const BEHIND = `title = "T"\nuntil = "60s"\nstep = [
+  { at = "500ms", crash = "S1" }, { put = { key = "x", value = "1" } }, { at = "1s", crash = "leader" }, { restart = "S1" }]`;
+/** At this moment the followers of S3 wait for the next heartbeat, in µs. */
+const QUIET = 1_000_000;
 
-walk("a dragged timer splits the vote, and a typed one wins", async (page) => {
+/** Drags a handle to the place that `aim` finds while the handle is held. */
+async function drag(page, held, aim) {
+  const from = await middle(held);
+  const screen = await page.context().newCDPSession(page);
+  const hasTouch = await page.evaluate(() => navigator.maxTouchPoints > 0);
+  const touch = (type, x) => screen.send("Input.dispatchTouchEvent", { type, touchPoints: x ? [{ x, y: from.y }] : [] });
+
+  await (hasTouch ? touch("touchStart", from.x) : page.mouse.move(from.x, from.y).then(() => page.mouse.down()));
+  await page.locator(".timer-bands").waitFor();
+  for (const x of [from.x + 40, await aim()]) {
+    await (hasTouch ? touch("touchMove", x) : page.mouse.move(x, from.y));
+    await drawn(page);
+  }
+  await fits(page);
+  await (hasTouch ? touch("touchEnd") : page.mouse.up());
+  await drawn(page);
+}
+
+/** The names of the servers whose timers run. The shortest timeout comes first. */
+async function byLength(page) {
+  const lengths = await page.locator(".timer-handle").evaluateAll((all) => all.map((one) => [Number(one.ariaValueNow), one.id.slice(-2)]));
+  return lengths.sort(([one], [other]) => one - other).map(([, id]) => id);
+}
+
+const toNow = (page) => async () => (await page.locator(".timer-strip").boundingBox()).x + 1;
+
+/** The experiments of the manual. The tab *Timers* must be open. */
+async function experiments(page) {
+  await stand(page, 0, 'title = "T"');
+  await counts(page.locator(".timer-handle"), 5);
+  const [shortest] = await byLength(page);
+  await stand(page, 500_000);
+  assert.equal(await newLeader(page), shortest);
+
+  // Not every timer has a band, because the latencies decide who gets the other votes. The longest one here has.
+  await stand(page, 1_020_000, afterCrash(5));
+  await counts(page.locator(".timer-handle"), 4);
+  await drag(page, handle(page, (await byLength(page)).at(-1)), async () => (await middle(page.locator(".timer-strip .is-split").first())).x + 4);
+  await reads(forecast(page), /^Nobody would win\. S\d and S\d would get 2 votes each/);
+  await stand(page, 2_500_000);
+  assert((await stateOf(page, await newLeader(page))).term > 2);
+
+  await stand(page, 1_020_000, afterCrash(3));
+  await counts(page.locator(".timer-handle"), 2);
+  await drag(page, page.locator(".timer-handle").first(), async () => (await middle(page.locator(".timer-handle").last())).x);
+  await reads(forecast(page), /^Nobody would win\. S\d and S\d would each vote for themselves/);
+  await stand(page, 2_500_000);
+  assert((await stateOf(page, await newLeader(page))).term > 2);
+
+  await stand(page, 1_020_000, BEHIND);
+  await drag(page, handle(page, "S1"), async () => {
+    await reads(forecast(page), /S1 cannot win at any length, because its log is behind/);
+    return toNow(page)();
+  });
+
+  for (const [preVote, leader] of [[false, "S1"], [true, "S3"]]) {
+    await stand(page, QUIET, `title = "T"\nuntil = "60s"\nraft.pre_vote = ${preVote}\nstep = [{ timeout = "S3" }]`);
+    await reads(forecast(page), /^S3 would stay the leader/);
+    await drag(page, handle(page, "S1"), toNow(page));
+    await stand(page, 1_500_000);
+    assert.equal(await newLeader(page), leader);
+  }
+}
+
+walk("the mouse and the keyboard decide the race", async (page) => {
   await stand(page, 1_020_000, afterCrash(5));
   await tab(page, words.timers).and(page.locator("[aria-selected=true]")).waitFor();
   await counts(page.locator(".timer-handle"), 4);
   const [, winner] = /^(S\d) would win/.exec(await forecast(page).innerText());
-  // Not every timer has a band, because the latencies decide who gets the other votes. The longest one here has.
-  const lengths = await page.locator(".timer-handle").evaluateAll((all) => all.map((one) => [Number(one.ariaValueNow), one.id.slice(-2)]));
-  const [, id] = lengths.sort(([one], [other]) => other - one)[0];
-
-  const from = await middle(handle(page, id));
-  await page.mouse.move(from.x, from.y);
-  await page.mouse.down();
-  await page.mouse.move((await middle(page.locator(".timer-strip .is-split").first())).x + 4, from.y, { steps: 2 });
-  await reads(forecast(page), /^Nobody would win\. S\d and S\d would get 2 votes each/);
-  await fits(page);
-  await page.mouse.up();
+  const id = (await byLength(page)).at(-1);
+  await drag(page, handle(page, id), toNow(page));
   await stand(page, 2_500_000);
-  assert((await stateOf(page, await newLeader(page))).term > 2);
   await tab(page, words.store).and(page.locator("[aria-selected=true]")).waitFor();
 
   await button(page, /^Undo/).click();
@@ -61,9 +119,12 @@ walk("a dragged timer splits the vote, and a typed one wins", async (page) => {
   await page.locator(".timer-handle").last().click();
   assert(await page.locator(".timer-handle").last().evaluate(isInSight));
   await fits(page);
+
+  await tab(page, words.timers).click();
+  await experiments(page);
 }, LAPTOP);
 
-walk("a finger makes two timers end together", async (page) => {
+walk("a finger decides the race", async (page) => {
   await stand(page, 1_020_000, afterCrash(3));
   await counts(page.locator(".timer-handle"), 0);
   const place = await tab(page, words.timers).boundingBox();
@@ -71,18 +132,7 @@ walk("a finger makes two timers end together", async (page) => {
   await counts(page.locator(".timer-handle"), 2);
   assert.deepEqual(await tab(page, words.timers).boundingBox(), place);
 
-  const from = await middle(page.locator(".timer-handle").first());
-  const to = await middle(page.locator(".timer-handle").last());
-  const screen = await page.context().newCDPSession(page);
-  for (const [type, x] of [["touchStart", from.x], ["touchMove", from.x + 40], ["touchMove", to.x], ["touchEnd"]]) {
-    await screen.send("Input.dispatchTouchEvent", { type, touchPoints: x ? [{ x, y: from.y }] : [] });
-    await drawn(page);
-  }
-  await reads(forecast(page), /^Nobody would win\. S\d and S\d would each vote for themselves/);
-  await fits(page);
-
-  await stand(page, 2_500_000);
-  assert((await stateOf(page, await newLeader(page))).term > 2);
+  await experiments(page);
   await tab(page, words.logs).tap();
   await page.locator(".logs .entry").first().waitFor();
 }, PHONE);

@@ -85,13 +85,11 @@ impl Trial {
     }
 
     fn verdict_of_failure(&self, reason: Option<&RaceLine>) -> (RaceOutcome, RaceLine) {
-        if let Some(leader) = self.leader {
-            return (RaceOutcome::Stays(leader), RaceLine::Stays(leader));
-        }
-
-        let outcome = match reason {
-            Some(RaceLine::Tie(..) | RaceLine::Split(..)) => RaceOutcome::SplitVote,
-            _ => RaceOutcome::NoWinner,
+        // A leader that is cut off keeps its role. But once a majority has voted in a later term, it can commit nothing.
+        let outcome = match (reason, self.leader) {
+            (Some(RaceLine::Tie(..) | RaceLine::Split(..)), _) => RaceOutcome::SplitVote,
+            (Some(RaceLine::VotesLate(_)), _) | (_, None) => RaceOutcome::NoWinner,
+            (_, Some(leader)) => return (RaceOutcome::Stays(leader), RaceLine::Stays(leader)),
         };
         let verdict = self
             .deposed

@@ -216,6 +216,21 @@ fn two_timers_that_end_together_elect_nobody() {
 }
 
 #[test]
+fn vote_splits_although_a_cut_off_leader_keeps_its_role() {
+    let session = lab("nodes = 3");
+    assert!(step(&session, "isolate = 'leader'"));
+    skip(&session, 20);
+    let [(_, first), (second, _)] = bars(&session)[..] else {
+        panic!("two servers follow");
+    };
+
+    timer(&session, TimerAct::Grab(second));
+    let end = first.fires;
+    timer(&session, TimerAct::Drag { end, reach: ms(0) });
+    assert_eq!(result(&session).verdict, RaceLine::NobodyWins);
+}
+
+#[test]
 fn server_that_is_behind_wins_at_no_length() {
     let session = lab("");
     let behind = bars(&session)[0].0;

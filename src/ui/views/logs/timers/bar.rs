@@ -8,7 +8,7 @@ use flotilla_raft::{NodeId, Span, Term, Time};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
-use super::Scale;
+use super::TrackScale;
 use super::texts::TimersTexts;
 use crate::ui::widgets::arrows::Arrow;
 use crate::ui::widgets::button::button;
@@ -29,7 +29,7 @@ pub(super) struct TimerBarProps {
     pub id: NodeId,
     pub term: Term,
     pub timer: RunningTimer,
-    pub scale: Scale,
+    pub scale: TrackScale,
     pub can_grab: bool,
     /// Present while the timer is grabbed, with the length that it will get.
     pub grip: Option<Option<Span>>,
@@ -107,6 +107,7 @@ pub(super) fn TimerBar(props: &TimerBarProps) -> Html {
             { props.children.clone() }
             if let Some((at, candidate)) = request && at <= props.end() {
                 <i class="timer-request" style={format!("left: {}", scale.percent(at))} title={texts.gets_request(candidate)} />
+                <span class="timer-asker" aria-hidden="true" style={format!("left: {}", scale.percent(at))}>{ texts.request_from(candidate) }</span>
             }
             if props.can_grab { { handle } }
             <span class={classes!("timer-words", (room < WORDS).then_some("is-before"))}>
@@ -199,7 +200,7 @@ impl HeldHandle {
 }
 
 /// The act for a handle whose middle is at `x` in the window.
-fn drag(x: f64, track: &Element, scale: &Scale) -> TimerAct {
+fn drag(x: f64, track: &Element, scale: &TrackScale) -> TimerAct {
     let place = track.get_bounding_client_rect();
     let time_of = |pixels: f64| Span((pixels / place.width() * scale.span().0 as f64) as u64);
     TimerAct::Drag {

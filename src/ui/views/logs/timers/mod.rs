@@ -32,13 +32,13 @@ const KEY_TRACK: f64 = 240.0;
 
 /// Turns true time into places along a track.
 #[derive(Clone, PartialEq)]
-struct Scale {
+struct TrackScale {
     axis: Range<Time>,
     /// In pixels at scale 1.
     width: f64,
 }
 
-impl Scale {
+impl TrackScale {
     fn span(&self) -> Span {
         self.axis.end.since(self.axis.start)
     }
@@ -80,7 +80,7 @@ impl Timers {
 
     fn cells(&self, width: f64, texts: TimersTexts) -> BesideCells {
         let view = &self.view;
-        let scale = Scale {
+        let scale = TrackScale {
             axis: view.axis.clone(),
             width: width - VOTES - MARGINS,
         };
@@ -123,7 +123,7 @@ impl Timers {
         rows.any(|row| matches!(row.state, TimerState::Runs(_)))
     }
 
-    fn track(&self, row: &TimerRow, scale: &Scale, texts: TimersTexts) -> Html {
+    fn track(&self, row: &TimerRow, scale: &TrackScale, texts: TimersTexts) -> Html {
         let view = &self.view;
         let id = row.id;
         let now = html! { if self.has_bars() { <NowLine session={self.session.clone()} scale={scale.clone()} /> } };
@@ -136,10 +136,12 @@ impl Timers {
                     let mut votes = result.votes.iter().copied();
                     votes.find(|vote| vote.voter == id && vote.candidate != id)
                 });
+                let grip = view.grip.as_ref().filter(|grip| grip.node == id);
+                let bands = grip.and_then(|_| strip::bands(view, scale, texts));
                 return html! {
                     <TimerBar {id} term={row.term} {timer} scale={scale.clone()} can_grab={view.can_grab} {vote}
-                        grip={view.grip.as_ref().filter(|grip| grip.node == id).map(|grip| grip.draft)}
-                        is_soon_reset={result.is_some_and(|result| result.soon_reset.contains(id))}>{ now }</TimerBar>
+                        grip={grip.map(|grip| grip.draft)}
+                        is_soon_reset={result.is_some_and(|result| result.soon_reset.contains(id))}>{ now }{ bands }</TimerBar>
                 };
             }
             TimerState::ByHand if self.session.allows(&Verb::Timeout(id.into())) => {

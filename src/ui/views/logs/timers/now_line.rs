@@ -4,14 +4,14 @@ use flotilla_app::session::Session;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use super::Scale;
+use super::TrackScale;
 use crate::ui::widgets::hooks::{FrameRequest, use_frames};
 use crate::ui::widgets::text::Decimal;
 
 #[derive(Properties, PartialEq, Clone)]
 pub(super) struct NowLineProps {
     pub session: Session,
-    pub scale: Scale,
+    pub scale: TrackScale,
     #[prop_or_default]
     pub label: &'static str,
 }

@@ -2,11 +2,11 @@
 
 use flotilla_app::race::{RaceOutcome, StripSegment, TimerLengths};
 use flotilla_app::session::view::{TimerState, TimersView};
-use flotilla_raft::{Span, Time};
+use flotilla_raft::{NodeId, Span, Time};
 use flotilla_text::i18n::width_in_letters;
 use yew::prelude::*;
 
-use super::Scale;
+use super::TrackScale;
 use super::texts::TimersTexts;
 use crate::ui::widgets::text::Decimal;
 
@@ -24,8 +24,31 @@ struct PlacedSegment {
     labels: [String; 2],
 }
 
-/// `None` unless a timer is grabbed, and its strip is ready.
-pub(super) fn strip(view: &TimersView, scale: &Scale, texts: TimersTexts) -> Option<Html> {
+impl PlacedSegment {
+    fn class(&self, grabbed: NodeId) -> &'static str {
+        match self.outcome {
+            RaceOutcome::Wins(winner) if winner == grabbed => "is-own-win",
+            RaceOutcome::Wins(_) | RaceOutcome::Stays(_) => "has-leader",
+            RaceOutcome::SplitVote => "is-split",
+            RaceOutcome::NoWinner | RaceOutcome::Unknown => "has-no-leader",
+        }
+    }
+
+    fn style(&self) -> String {
+        format!(
+            "left: {}%; right: {}%",
+            Decimal(100.0 * self.left),
+            Decimal(100.0 * (1.0 - self.right))
+        )
+    }
+}
+
+/// The grabbed server and its segments. `None` until its strip is ready.
+fn placed_segments(
+    view: &TimersView,
+    scale: &TrackScale,
+    texts: TimersTexts,
+) -> Option<(NodeId, Vec<PlacedSegment>)> {
     let grip = view.grip.as_ref()?;
     let row = view.rows.iter().find(|row| row.id == grip.node)?;
     let TimerState::Runs(timer) = row.state else {
@@ -34,7 +57,21 @@ pub(super) fn strip(view: &TimersView, scale: &Scale, texts: TimersTexts) -> Opt
 
     let segments = grip.strip.as_ref()?.iter();
     let placed = segments.map(|segment| place(segment, timer.lengths, scale, texts));
-    let placed = Vec::from_iter(placed);
+    Some((grip.node, placed.collect()))
+}
+
+/// The strip without words, behind the grabbed bar. It shows whose strip it is, and where the handle has to go.
+pub(super) fn bands(view: &TimersView, scale: &TrackScale, texts: TimersTexts) -> Option<Html> {
+    let (grabbed, placed) = placed_segments(view, scale, texts)?;
+    Some(html! {
+        <span class="timer-bands" aria-hidden="true">
+            for segment in &placed { <i class={segment.class(grabbed)} style={segment.style()} /> }
+        </span>
+    })
+}
+
+pub(super) fn strip(view: &TimersView, scale: &TrackScale, texts: TimersTexts) -> Option<Html> {
+    let (grabbed, placed) = placed_segments(view, scale, texts)?;
 
     let mut items = Vec::new();
     let mut unnamed_band = None;
@@ -52,27 +89,16 @@ pub(super) fn strip(view: &TimersView, scale: &Scale, texts: TimersTexts) -> Opt
             unnamed_band = Some(segment);
         }
 
-        let class = match segment.outcome {
-            RaceOutcome::Wins(winner) if winner == grip.node => "is-own-win",
-            RaceOutcome::Wins(_) | RaceOutcome::Stays(_) => "has-leader",
-            RaceOutcome::SplitVote => "is-split",
-            RaceOutcome::NoWinner | RaceOutcome::Unknown => "has-no-leader",
-        };
-        let style = format!(
-            "left: {}%; right: {}%",
-            Decimal(100.0 * segment.left),
-            Decimal(100.0 * (1.0 - segment.right))
-        );
         let [in_full, _] = &segment.labels;
         items.push(html! {
-            <li {class} {style} title={in_full.clone()}>
+            <li class={segment.class(grabbed)} style={segment.style()} title={in_full.clone()}>
                 <span class="visually-hidden">{ in_full }</span>
                 if let Some(lent) = lent { <b aria-hidden="true">{ "← " }{ lent }</b> }
                 if let Some(label) = label { <span aria-hidden="true">{ label }</span> }
             </li>
         });
     }
-    Some(html! { <ol class="timer-strip" aria-label={texts.strip(grip.node)}>{ for items }</ol> })
+    Some(html! { <ol class="timer-strip" aria-label={texts.strip(grabbed)}>{ for items }</ol> })
 }
 
 fn width(label: &str) -> f64 {
@@ -86,7 +112,7 @@ fn fitting(segment: &PlacedSegment, room: f64) -> Option<&String> {
 fn place(
     segment: &StripSegment,
     lengths: TimerLengths,
-    scale: &Scale,
+    scale: &TrackScale,
     texts: TimersTexts,
 ) -> PlacedSegment {
     let name = match segment.outcome {

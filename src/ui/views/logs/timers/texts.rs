@@ -38,6 +38,8 @@ catalogue! {
         step: "Step";
         /// After the sample of a mark. Keep it short.
         request: "RequestVote arrives";
+        /// Above the mark of a RequestVote. Keep it short.
+        request_from(candidate: NodeId): "from {candidate}";
         gets_request(candidate: NodeId): "The RequestVote of {candidate} would arrive here";
 
         strip(server: NodeId): "The outcome for each timeout of {server}";
