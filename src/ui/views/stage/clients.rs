@@ -10,7 +10,6 @@ use flotilla_text::i18n::width_in_letters;
 use super::frame::Frame;
 use super::layout::Curve;
 use super::marks::Brush;
-use super::motion::{MotionOrigin, Mover};
 use super::sizes::LETTER_WIDTH;
 use super::stands::Stand;
 use crate::ui::views::operations::client_texts::ClientTexts;
@@ -25,16 +24,9 @@ impl Frame<'_> {
         }
     }
 
-    /// A reply that has just arrived stays for a moment in the place of the belief.
     fn belief(&self, brush: Brush, client: &ClientView, stand: &Stand) {
         let Brush { pen, sizes } = brush;
         let middle = stand.middle.moved(0.0, 1.1 * sizes.text);
-        if let Some((&MotionOrigin::Reply(reply), _)) =
-            self.motions.get(Mover::Heard(client.beside))
-        {
-            return self.reply(brush, middle, reply);
-        }
-
         let texts = ClientTexts::new(self.lang);
         let (long, short) = match (client.leader(), client.asks) {
             (Some(leader), _) => (texts.believes(&leader.to_string()), leader.to_string()),

@@ -11,7 +11,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::Press;
-use super::player::{MOUSE_REACH, Player};
+use super::player::{MOUSE_REACH, StagePlayer};
 use super::target::HitTarget;
 use crate::ui::widgets::arrows::move_focus;
 use crate::ui::widgets::hooks::wake;
@@ -33,7 +33,7 @@ const CLICK_REACH: f64 = 40.0;
 #[derive(Clone)]
 pub(super) struct Gestures {
     pub root: NodeRef,
-    pub player: Rc<RefCell<Player>>,
+    pub player: Rc<RefCell<StagePlayer>>,
     pub held: Rc<RefCell<HeldPointer>>,
     pub can_drag: bool,
     pub on_press: Callback<Press>,

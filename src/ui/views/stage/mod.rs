@@ -50,7 +50,7 @@ use gestures::{Gestures, HeldPointer, server_of};
 pub(crate) use harm::harm_picture;
 pub(crate) use headline::{entry_chip, headline};
 use marks::Brush;
-use player::{MENU_BUTTON, Overlay, Player, PlayerInputs, ServerButton, StageTip};
+use player::{MENU_BUTTON, Overlay, PlayerInputs, ServerButton, StagePlayer, StageTip};
 use river::Mouth;
 pub(crate) use signs::legend;
 pub(crate) use sizes::Sizes;
@@ -137,7 +137,7 @@ pub(crate) fn StageCanvas(props: &StageCanvasProps) -> Html {
     });
     let gestures = Gestures {
         root: root.clone(),
-        player: use_mut_ref(Player::default),
+        player: use_mut_ref(StagePlayer::default),
         held: use_mut_ref(HeldPointer::default),
         can_drag: props.draft.is_some(),
         on_press: props.on_press.clone(),

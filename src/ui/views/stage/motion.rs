@@ -3,8 +3,7 @@
 //! picture after a jump, with reduced motion, and in a saved file.
 
 use flotilla_app::session::view::{
-    ClientReply, FlightContent, FlightView, Label, Quorums, RequestSender, RoleView, Scene,
-    SceneServer,
+    FlightContent, FlightView, Label, Quorums, RequestSender, RoleView, Scene, SceneServer,
 };
 use flotilla_raft::{NodeId, Term, Time};
 use flotilla_simulator::sim::LegEnd;
@@ -21,7 +20,6 @@ const CHANGE: f64 = 0.4;
 const SPREAD: f64 = 0.5;
 const BREAK: f64 = 0.8;
 const FALL: f64 = 1.0;
-const HEARD: f64 = 1.2;
 /// An instant request must arrive before its refusal is back.
 const PRESS: f64 = 0.25;
 
@@ -49,8 +47,6 @@ pub(super) enum Mover {
     Break(u64),
     /// The request with this number travels to its server. In the run, that takes no time.
     Request(u64),
-    /// The client beside this server shows the reply that it has just got.
-    Heard(NodeId),
 }
 
 /// The state from which a motion starts.
@@ -65,7 +61,6 @@ pub(super) enum MotionOrigin {
     /// A message, and the part of its way that it covered.
     Flight(FlightView, f64),
     Request(FlightView),
-    Reply(ClientReply),
 }
 
 struct Motion {
@@ -220,7 +215,6 @@ impl Motions {
     /// Starts a motion for each difference between two scenes.
     pub fn follow(&mut self, before: &Scene, scene: &Scene) {
         self.follow_requests(before, scene);
-        self.follow_replies(before, scene);
         for (old, server) in before.servers.iter().zip(&scene.servers) {
             if let Some(rest) = old.timer_rest(before.now)
                 && server
@@ -275,27 +269,6 @@ impl Motions {
                     MotionOrigin::Request(flight),
                     duration,
                 );
-            }
-        }
-    }
-
-    fn follow_replies(&mut self, before: &Scene, scene: &Scene) {
-        let present = scene
-            .flights
-            .iter()
-            .chain(scene.lost.iter().map(|lost| &lost.flight));
-        for flight in &before.flights {
-            if let Some(reply) = flight.client_reply()
-                && flight.progress(scene.now) >= 1.0
-                && present.clone().all(|other| other.id != flight.id)
-                && let Some((client, number)) =
-                    scene.client.as_ref().zip(flight.selection().operation())
-                && let Some(request) = client
-                    .request(number)
-                    .filter(|request| !request.has_lost_leg)
-                && let RequestSender::Client(beside, _) = request.sender
-            {
-                self.start(Mover::Heard(beside), MotionOrigin::Reply(reply), HEARD);
             }
         }
     }

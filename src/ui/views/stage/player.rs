@@ -81,7 +81,7 @@ pub(super) struct ServerButton {
 
 /// Points are in pixels of the page, from the stage's corner.
 #[derive(Default)]
-pub(super) struct Player {
+pub(super) struct StagePlayer {
     shown: Option<Shown>,
     motions: Motions,
     pub mouse: Option<Point>,
@@ -97,7 +97,7 @@ struct Shown {
     layout: Layout,
 }
 
-impl Player {
+impl StagePlayer {
     pub fn next_frame(&self) -> FrameRequest {
         self.motions.next_frame()
     }
