@@ -315,11 +315,15 @@ const fn is_setback(sentence: &Sentence) -> bool {
 }
 
 fn further_answers(reasoning: &Reasoning, run: &Run, asked: &mut Vec<u64>) -> String {
-    let answers = run.further_answers(reasoning, asked);
-    answers
-        .into_iter()
-        .map(|(question, reasoning)| answer(&question, &quote_rules(reasoning, run), run))
-        .collect()
+    let mut text = String::new();
+    for (cause, question, reasoning) in run.further_answers(reasoning, asked) {
+        if let Some(occasion) = cause.occasion {
+            let event = cause.say(run.script(), Lang::English);
+            text += &format!("  earlier, at {}: {event}\n", occasion.at.rounded());
+        }
+        text += &answer(&question, &quote_rules(reasoning, run), run);
+    }
+    text
 }
 
 fn answer(question: &WhyQuestion, reasoning: &Reasoning, run: &Run) -> String {

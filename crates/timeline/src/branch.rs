@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use flotilla_raft::{NodeId, NodeSet, Time};
+use flotilla_simulator::explain::wording::ClientDeed;
 use flotilla_simulator::metrics::Metrics;
 use flotilla_simulator::scenario::{MAX_DURATION, RoleHolders, Run, Scenario, Step, Target, Verb};
 use flotilla_simulator::sim::kv::ClientId;
@@ -31,12 +32,13 @@ pub struct TakenStep {
 }
 
 /// An action of a step that was possible.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 struct TakenAction {
     step: usize,
     tick: u64,
     struck: Option<NodeId>,
     roles: RoleHolders,
+    deed: Option<ClientDeed>,
 }
 
 /// One of the lab's clients that has sent a request.
@@ -268,6 +270,7 @@ impl Branch {
                 tick: run.ticks(),
                 struck: struck(run),
                 roles: run.roles_of_step(),
+                deed: ClientDeed::of_event(run.world()),
             });
         }
         self.lanes.record(run);
@@ -450,6 +453,14 @@ impl Branch {
             *servers = struck.iter().collect();
         }
         Some(verb)
+    }
+
+    /// The client and the request of a step that acted at one of the lab's clients.
+    #[doc(hidden)]
+    pub fn deed_of(&self, step: usize) -> Option<&ClientDeed> {
+        let first = self.actions.partition_point(|action| action.step < step);
+        let action = self.actions.get(first).filter(|action| action.step == step);
+        action?.deed.as_ref()
     }
 
     /// The changes of the nodes' roles, oldest first. At 65,536 changes, the older half is dropped.

@@ -41,7 +41,7 @@ pub(super) struct MessageMatcher {
 }
 
 #[derive(Clone, Copy)]
-pub(super) struct Sender<'t> {
+pub(super) struct SendingHost<'t> {
     pub(super) term: Term,
     pub(super) entries: &'t NodeLog,
 }
@@ -60,7 +60,7 @@ impl MessageMatcher {
         (line, at): (SourceLine, Time),
         seen: &PrintedMessage,
         ends: (NodeId, NodeId),
-        sender: Sender<'_>,
+        sender: SendingHost<'_>,
     ) -> Result<ObservedMessage, FileError> {
         let place = self.sent.len();
         let message = self.observe(line, seen, ends, place as u64 + 1, sender)?;
@@ -80,7 +80,7 @@ impl MessageMatcher {
         (line, at): (SourceLine, Time),
         seen: &PrintedMessage,
         ends: (NodeId, NodeId),
-        sender: Sender<'_>,
+        sender: SendingHost<'_>,
     ) -> Result<ObservedMessage, FileError> {
         let identical = self.known.get_mut(seen);
         let was_doubled = identical.as_ref().is_some_and(|same| same.has_arrived);
@@ -131,7 +131,7 @@ impl MessageMatcher {
         seen: &PrintedMessage,
         (from, to): (NodeId, NodeId),
         number: u64,
-        sender: Sender<'_>,
+        sender: SendingHost<'_>,
     ) -> Result<ObservedMessage, FileError> {
         let terms = carried(seen, sender.entries);
         self.carry(line, terms.len())?;

@@ -252,3 +252,20 @@ fn with_errors(text: &str, errors: &[Error], texts: RunTexts) -> Html {
         </>
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use flotilla_text::i18n::Lang;
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    use super::*;
+
+    #[test]
+    fn note_counts_many_unknown_slides_and_names_three() {
+        let ids = Vec::from_iter((0..3_000).map(|number| format!("q{number}")));
+        assert_eq!(
+            unknown_parts(&ids, RunTexts::new(Lang::English)),
+            "The link names 3000 slides that this site lacks, such as q0, q1 and q2. They are left out."
+        );
+    }
+}

@@ -23,9 +23,10 @@ impl Banner {
             return None;
         }
 
+        let deed = branch.deed_of(step.step);
         Some(Self {
             key: AxisKey::new(step.at, step.tick),
-            label: Lettering::plain(verb.text(lang)),
+            label: Lettering::plain(deed.map_or_else(|| verb.text(lang), |deed| deed.text(lang))),
         })
     }
 

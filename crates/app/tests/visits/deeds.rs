@@ -239,6 +239,26 @@ fn banners_name_servers_instead_of_roles() {
 }
 
 #[test]
+fn banners_name_the_client_and_its_write() {
+    let timeline = played(
+        r#"title = "T"
+        until = "600ms"
+        step = [
+          { timeout = "S1" },
+          { at = "100ms", lose_reply = "S1" },
+          { request = { put = "x", value = "1", beside = "S1" } },
+          { at = "400ms", retry = 1 },
+        ]"#,
+    );
+    let banners = banners(timeline.branch(), Time::ZERO..=FOREVER, &[], Lang::English);
+    let labels = Vec::from_iter(banners.iter().map(|banner| &banner.label.text[..]));
+    assert_eq!(
+        labels[1..],
+        ["lose the next reply to client A", "retry x=1 as client A"]
+    );
+}
+
+#[test]
 fn why_explains_the_clicked_label() {
     let Sequence { events, notes } = messages(EVENTFUL);
     let mut tab = Tab::new();

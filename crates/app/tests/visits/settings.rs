@@ -110,7 +110,7 @@ fn undo_returns_to_the_run_before_several_changes() {
 }
 
 #[test]
-fn action_between_two_changes_makes_its_run_the_one_to_return_to() {
+fn undo_of_a_setting_keeps_an_earlier_action() {
     let mut tab = Tab::new();
     tab.make_run(7);
     set(&mut tab, |it| it.seed = 8);

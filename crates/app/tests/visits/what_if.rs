@@ -8,11 +8,11 @@ use flotilla_app::session::{AskedQuestion, Session, WhyAct};
 use flotilla_app::what_if::{
     ChangedRun, ComparedSide, Differing, MetRole, RunChange, Surprise, WhatIfMsg,
 };
-use flotilla_raft::Time;
-use flotilla_simulator::scenario::Verb;
-use flotilla_simulator::sim::ReadMode;
+use flotilla_raft::{Span, Time};
+use flotilla_simulator::scenario::{AddedStep, Verb};
 use flotilla_simulator::sim::kv::Operation;
 use flotilla_simulator::sim::obstacle::Obstacle;
+use flotilla_simulator::sim::{ReadMode, TimerObstacle};
 use flotilla_timeline::share::{decode, encode};
 
 use crate::browser::{Tab, node, own_steps};
@@ -109,6 +109,25 @@ fn no_action_fares_differently_in_silence() {
             Surprise::OtherRole(leader, MetRole::Leader)
         ]
     );
+}
+
+#[test]
+fn impossible_timer_step_gives_its_exact_reason() {
+    let server = node(1);
+    let timer = AddedStep::Timer {
+        node: server.into(),
+        lasts: Span::from_millis(250),
+    };
+    let mut tab = lab_after([
+        Verb::ManualTimeouts(true),
+        Verb::ManualTimeouts(false),
+        timer.into(),
+    ]);
+    ask(&mut tab, RunChange::Without(1));
+
+    let surprises = changed(&tab).survey.surprises();
+    let by_hand = Surprise::ImpossibleTimer(TimerObstacle::ByHand(server));
+    assert_eq!(surprises[0].1, [by_hand]);
 }
 
 #[test]
@@ -304,7 +323,7 @@ fn a_continued_run_goes_on_from_its_end() {
 }
 
 #[test]
-fn other_leaders_are_called_chance_only_if_the_change_does_not_cause_them() {
+fn comparison_tells_chance_from_cause() {
     let by_chance = |tab: &Tab| {
         changed(tab)
             .outcomes

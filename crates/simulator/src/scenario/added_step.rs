@@ -18,7 +18,7 @@ pub enum StepKind<'v> {
     Added(AddedStep),
 }
 
-/// No task can name one of these, so none allows them.
+/// A task cannot name these steps, so it never allows them.
 #[derive(Clone, PartialEq, Debug)]
 pub enum AddedStep {
     /// The client beside a server sends an operation.

@@ -8,26 +8,26 @@ use crate::explain::answer::{Cause, Reasoning, WhyQuestion};
 const STEPS_MAX: usize = 3;
 
 impl Run {
-    /// The answers behind `reasoning` that name a further action, fault or setting. `asked` has the events that need no
-    /// answer any more.
+    /// The answers behind `reasoning` that name a further action, fault or setting, each after the cause and the question
+    /// that it is about. `asked` has the events that need no answer any more.
     #[doc(hidden)]
     pub fn further_answers(
         &self,
         reasoning: &Reasoning,
         asked: &mut Vec<u64>,
-    ) -> Vec<(WhyQuestion, Reasoning)> {
+    ) -> Vec<(Cause, WhyQuestion, Reasoning)> {
         let mut known = reasoning.causes.clone();
         let mut answers = Vec::new();
 
         for _ in 0..STEPS_MAX {
             let earlier = known.iter().filter(|cause| !cause.is_root());
-            let mut questions = Vec::from_iter(
-                earlier.filter_map(|cause| Some((cause.occasion?.event, cause.question()?))),
-            );
-            questions.sort_by_key(|&(event, _)| event);
+            let mut questions = Vec::from_iter(earlier.filter_map(|cause| {
+                Some((cause.occasion?.event, cause.clone(), cause.question()?))
+            }));
+            questions.sort_by_key(|&(event, ..)| event);
 
             let mut replay = Self::new(self.script().clone(), self.world().seed());
-            for (event, question) in questions {
+            for (event, cause, question) in questions {
                 if asked.contains(&event) {
                     continue;
                 }
@@ -42,7 +42,7 @@ impl Run {
                     .any(|cause| cause.is_root() && is_new(cause));
                 known.extend(answer.causes.clone());
                 if has_news {
-                    answers.push((question, answer));
+                    answers.push((cause, question, answer));
                 }
             }
         }

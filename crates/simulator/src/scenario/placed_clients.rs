@@ -7,8 +7,8 @@ use flotilla_raft::NodeId;
 
 use super::{AddedStep, Advance, LIVE_TITLE, Run, Scenario, Step, StepKind, Verb};
 
-/// Bounds the time that saving takes. An idle cluster needs minutes for so many ticks.
-const TICKS_MAX: u64 = 200_000;
+/// Bounds the time that saving takes. An idle cluster needs hours for so many ticks.
+const TICKS_MAX: u64 = 5_000_000;
 
 impl Scenario {
     /// `true` if the step gives each side of the network a client. Old files of the lab have only their title to say so.
@@ -41,7 +41,7 @@ impl Scenario {
     }
 
     /// In the order of the clients' letters.
-    fn placements(&self) -> Vec<Placement> {
+    fn placements(&self) -> Vec<NewClientPlace> {
         let Some(last) = self.steps.iter().rfind(|step| self.places_clients(step)) else {
             return Vec::new();
         };
@@ -53,7 +53,7 @@ impl Scenario {
         while run.ticks() < TICKS_MAX && run.advance(last.at) != Advance::Idle {
             for client in run.world().lab_clients().skip(known) {
                 known += 1;
-                placements.push(Placement {
+                placements.push(NewClientPlace {
                     step: run.steps_taken() - 1,
                     tick: run.ticks(),
                     beside: client.beside,
@@ -64,7 +64,7 @@ impl Scenario {
         placements
     }
 
-    fn states(&self, placement: &Placement) -> bool {
+    fn states(&self, placement: &NewClientPlace) -> bool {
         let later = self.steps[placement.step + 1..].iter();
         later
             .map(|step| step.verb.kind())
@@ -74,13 +74,13 @@ impl Scenario {
 }
 
 /// A step has placed a new client.
-struct Placement {
+struct NewClientPlace {
     step: usize,
     tick: u64,
     beside: NodeId,
 }
 
-impl Placement {
+impl NewClientPlace {
     fn step_at_client(&self) -> AddedStep {
         AddedStep::PlaceClient {
             beside: self.beside.into(),

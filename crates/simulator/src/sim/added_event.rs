@@ -15,12 +15,12 @@ pub enum AddedEvent {
 
 #[doc(hidden)]
 impl World {
-    /// What the last event did beyond its happenings.
+    /// The effects of the last event that are no happenings.
     pub fn added_events(&self) -> &[AddedEvent] {
         &self.added
     }
 
-    /// What the last event did to the lab's clients.
+    /// The effects of the last event on the lab's clients.
     pub fn client_events(&self) -> impl Iterator<Item = &ClientEvent> {
         self.added.iter().filter_map(|event| match event {
             AddedEvent::Client(event) => Some(event),

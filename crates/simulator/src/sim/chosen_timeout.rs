@@ -3,6 +3,7 @@
 use std::hash::Hash;
 
 use flotilla_raft::{NodeId, Span, Time};
+use flotilla_text::i18n::{Lang, say};
 
 use super::obstacle::Obstacle;
 use super::queue::Trigger;
@@ -35,21 +36,32 @@ impl From<TimerObstacle> for Obstacle {
 
 impl From<TimerObstacle> for ActionError {
     fn from(obstacle: TimerObstacle) -> Self {
-        let message = match obstacle {
-            TimerObstacle::OfServer(obstacle) => obstacle.to_string(),
-            TimerObstacle::ByHand(node) => {
-                format!("The election timer of {node} does not run, because timeouts are by hand.")
-            }
-            TimerObstacle::Passed {
+        Self(obstacle.say(Lang::English).into())
+    }
+}
+
+impl TimerObstacle {
+    pub fn say(&self, lang: Lang) -> String {
+        match *self {
+            Self::OfServer(ref obstacle) => obstacle.say(lang),
+            Self::ByHand(server) => say!(
+                lang,
+                "The election timer of {server} does not run, because timeouts are by hand.",
+                server
+            ),
+            Self::Passed {
                 node,
                 lasts,
                 has_run,
                 ..
-            } => format!(
-                "The election timer of {node} has already run for {has_run}, so its timeout cannot last {lasts}."
+            } => say!(
+                lang,
+                "The election timer of {server} has already run for {duration}, so its timeout cannot last {length}.",
+                server = node,
+                duration = has_run,
+                length = lasts
             ),
-        };
-        Self(message.into())
+        }
     }
 }
 
@@ -68,7 +80,9 @@ impl World {
         timer.ok_or(TimerObstacle::ByHand(node))
     }
 
-    pub(crate) fn allows_timeout(&self, node: NodeId, lasts: Span) -> Result<(), TimerObstacle> {
+    /// # Errors
+    /// If the timer does not run, or has already run for longer.
+    pub fn allows_timeout(&self, node: NodeId, lasts: Span) -> Result<(), TimerObstacle> {
         let timer = self.running_timeout(node)?;
         let has_run = timer.has_run(&self.servers[node], self.now);
         if lasts >= has_run {

@@ -370,7 +370,7 @@ fn search_has_one_status_while_it_cannot_succeed() {
 }
 
 #[test]
-fn stranded_write_is_unanswered_by_the_time_its_client_expects_nothing() {
+fn stranded_write_ends_up_unanswered() {
     for mut lab in labs().take(20) {
         lab.partition();
         let stranded = lab.write(lab.first, "1");

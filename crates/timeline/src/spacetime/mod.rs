@@ -21,7 +21,7 @@ use super::branch::Branch;
 use super::moment::Moment;
 
 /// Sees the replay, and all points and lines so far.
-type RunObserver<'a> = dyn FnMut(&Run, &[DiagramPoint], &[DiagramLine]) + 'a;
+type ReplayObserver<'a> = dyn FnMut(&Run, &[DiagramPoint], &[DiagramLine]) + 'a;
 
 /// The symbol of a point, in ascending importance. If several apply, the point gets the most
 /// important.
@@ -204,7 +204,7 @@ impl SpaceTime {
         branch: &Branch,
         until: Time,
         max_ticks: usize,
-        observe: &mut RunObserver,
+        observe: &mut ReplayObserver,
     ) -> bool {
         let end = branch.end();
         let until = until.min(end.at);

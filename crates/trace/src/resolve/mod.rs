@@ -18,7 +18,7 @@ use super::gaps::{self, MissingData};
 use super::incarnations::{self, Incarnation};
 use super::initial_state::{self, NodeIds};
 use super::losses::{self, LostLines};
-use super::messages::{MessageMatcher, Sender};
+use super::messages::{MessageMatcher, SendingHost};
 use super::names::NodeNames;
 use super::repair::Doubt;
 use super::sources::{self, UnvouchedLine};
@@ -426,8 +426,8 @@ impl Resolver {
 }
 
 impl NodeTrack {
-    const fn sender(&self) -> Sender<'_> {
-        Sender {
+    const fn sender(&self) -> SendingHost<'_> {
+        SendingHost {
             term: self.hard_state.current_term,
             entries: &self.entries,
         }

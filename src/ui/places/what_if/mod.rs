@@ -157,7 +157,7 @@ fn resume(bench: &Workbench, end: Time) -> Callback<MouseEvent> {
     })
 }
 
-fn surprises(bench: &Workbench, survey: &Survey, texts: WhatIfTexts) -> Html {
+fn surprises(bench: &Workbench, survey: &Survey, original: &Session, texts: WhatIfTexts) -> Html {
     let all = survey.surprises();
     html! {
         if !all.is_empty() {
@@ -165,7 +165,7 @@ fn surprises(bench: &Workbench, survey: &Survey, texts: WhatIfTexts) -> Html {
                 for (step, surprises) in all {
                     <li>
                         <span class="warning" aria-hidden="true">{ "⚠ " }</span>
-                        { button("link", &texts.step(step), go_to(bench, step.at)) }
+                        { button("link", &texts.step(step, original), go_to(bench, step.at)) }
                         { labelled("", &paragraph(surprises.iter().map(|surprise| texts.surprise(surprise)), bench.lang), bench.lang) }
                     </li>
                 }
@@ -197,8 +197,8 @@ fn side(
 
     let foot = html! {
         <div class="twin-foot">
-            if let Some((ComparedSide::Changed, survey)) = compared {
-                { surprises(&bench, survey, texts) }
+            if let Some((ComparedSide::Changed, survey)) = compared && let Some(what_if) = state.what_if() {
+                { surprises(&bench, survey, &what_if.original, texts) }
                 if is_chance { <p class="sub">{ texts.leaders_by_chance() }</p> }
             }
             { bench.ribbon() }

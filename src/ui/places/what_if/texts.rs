@@ -8,6 +8,7 @@ use flotilla_simulator::explain::why::Rounded;
 use flotilla_simulator::scenario::Step;
 use flotilla_simulator::sim::{ReadMode, SpanRange};
 use flotilla_text::i18n::catalogue;
+use flotilla_timeline::Branch;
 
 use crate::ui::views::branches::name_of;
 use crate::ui::views::branches::texts::BranchesTexts;
@@ -100,7 +101,10 @@ impl WhatIfTexts {
             RunChange::RaftsRules => self.rafts_rules().to_owned(),
             RunChange::Without(position) => original.timeline(|timeline| {
                 let step = &timeline.branch().script().steps[position];
-                self.without_action(&step.verb.text(lang), &step.at.rounded_in(lang))
+                self.without_action(
+                    &self.action_name(step, timeline.branch()),
+                    &step.at.rounded_in(lang),
+                )
             }),
             RunChange::Branch(position) => self.branch(&self.branch_name(position, original)),
         }
@@ -119,16 +123,25 @@ impl WhatIfTexts {
         }
     }
 
-    pub(super) fn step(self, step: &Step) -> String {
-        self.action(
-            &step.verb.text(self.lang()),
-            &step.at.rounded_in(self.lang()),
-        )
+    pub(super) fn step(self, step: &Step, original: &Session) -> String {
+        let name = original.timeline(|timeline| self.action_name(step, timeline.branch()));
+        self.action(&name, &step.at.rounded_in(self.lang()))
+    }
+
+    /// An action at a client has the name that the `original` run gives it.
+    fn action_name(self, step: &Step, original: &Branch) -> String {
+        let mut steps = original.script().steps.iter();
+        let position = steps.position(|own| own.at == step.at && own.verb == step.verb);
+        match position.and_then(|position| original.deed_of(position)) {
+            Some(deed) => deed.text(self.lang()),
+            None => step.verb.text(self.lang()),
+        }
     }
 
     pub(super) fn surprise(self, surprise: &Surprise) -> String {
         match *surprise {
             Surprise::Impossible(ref obstacle) => self.impossible(&obstacle.say(self.lang())),
+            Surprise::ImpossibleTimer(ref obstacle) => self.impossible(&obstacle.say(self.lang())),
             Surprise::Possible => self.possible().to_owned(),
             Surprise::OtherRole(server, MetRole::Leader) => self.leads_here(server),
             Surprise::OtherRole(server, MetRole::NotLeader) => self.follows_here(server),

@@ -39,7 +39,7 @@ impl SettingsProps {
 }
 
 #[derive(Properties, PartialEq)]
-struct RowProps {
+struct SettingRowProps {
     run: RunId,
     /// Returns the reason why the typed text is invalid.
     on_confirm: Callback<FilledForm, Result<(), String>>,
@@ -47,7 +47,7 @@ struct RowProps {
 }
 
 #[component]
-fn Row(props: &RowProps) -> Html {
+fn Row(props: &SettingRowProps) -> Html {
     let lang = use_lang();
     let node = use_node_ref();
     let problem = use_state_eq(|| None::<String>);

@@ -210,6 +210,9 @@ fn left_office(
         why.say(Reason::CrashedBeforeReply(id, record.number));
         why.rest_on_crash(id, left);
     } else {
+        if let Some(entry) = entry {
+            why.say(Reason::HadAppended(id, entry.index));
+        }
         ended_reign(why, reign, Some(id));
         silence::ground_of_step_down(why, reign);
     }
@@ -256,14 +259,17 @@ fn was_stopped(why: &mut Reasoner<'_>, id: NodeId, operation: u64, period: Perio
     };
 
     let on_arrival = Period::instant(period.start);
-    why.say(if crash.held_in(on_arrival) {
-        match why.end_of(crash) {
+    if crash.held_in(on_arrival) {
+        why.say(match why.end_of(crash) {
             Some(end) => Reason::DownUntil(id.into(), InWords(end), on_arrival),
             None => Reason::Down(id.into(), on_arrival),
-        }
+        });
     } else {
-        Reason::CrashedBeforeReply(id, operation)
-    });
+        // A pause may have kept the request unread until the crash.
+        let just_before = Period::instant(Time(crash.began.at.0.saturating_sub(1)));
+        hindrances::name(why, Passage::one_way(id, id, just_before));
+        why.say(Reason::CrashedBeforeReply(id, operation));
+    }
     why.rest_on(crash);
     true
 }
@@ -439,6 +445,15 @@ pub(super) fn state_of(why: &mut Reasoner<'_>, operation: u64) -> Option<Princip
         lab_clients::loss(why, operation)
     } else if is_told_by_its_retry && !record.operation.is_read() {
         retry(why, operation)
+    } else if has_expired && is_searching {
+        let timeout = world.config().clients.session_timeout;
+        why.say(Reason::SessionGone(
+            TheClient::of(operation, world),
+            operation,
+        ));
+        why.rest_on_request(operation);
+        why.setting(CauseNote::SessionTimeout(timeout));
+        Some(Principle::EXPIRY)
     } else if is_searching || record.outcome == Outcome::Unknown {
         lab_clients::search(why, operation)
     } else {

@@ -279,7 +279,13 @@ pub(super) fn too_few(
     }
 
     let missing = Passage::poll(server, missed_voters(count), why.now());
-    Hindrances::on(why.run, missing).barriers().name(why);
+    let barriers = Hindrances::on(why.run, missing).barriers();
+    let crashed_behind_cut = barriers.down_behind_cuts(world);
+    barriers.name(why);
+    // Such a crash is no cause, but without a word about it, healing would seem to help.
+    if !crashed_behind_cut.is_empty() {
+        why.say(Reason::DownToo(Several(crashed_behind_cut)));
+    }
 
     // A membership change has a part if the team would do among the first voters.
     let first = world.config().nodes;

@@ -88,13 +88,17 @@ pub(super) fn name_wait(why: &mut Reasoner<'_>, delays: Hindrances<'_>, quorum: 
     let mut passage = delays.passage;
     passage.receivers = quorum.of().electorate();
     let actions = Vec::from_iter(delays.blamed.iter().map(|delay| delay.spell.began.action()));
+    let awaited = delays.receivers();
     if !delays.name(why) {
         return false;
     }
 
-    let delayed = suspects(why.run, passage)
-        .into_iter()
-        .filter(|suspect| actions.contains(&suspect.spell.began.action()));
+    // Loss strikes by chance, so another voter behind a lossy link could still have been in time.
+    let delayed = suspects(why.run, passage).into_iter().filter(|suspect| {
+        let is_loss = matches!(suspect.spell.circumstance, Circumstance::LossyLink(..));
+        actions.contains(&suspect.spell.began.action())
+            && (!is_loss || awaited.contains(suspect.receiver))
+    });
     passage.receivers = passage
         .receivers
         .difference(delayed.map(|suspect| suspect.receiver).collect());

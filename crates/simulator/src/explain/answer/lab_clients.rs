@@ -46,7 +46,10 @@ pub(super) fn search(why: &mut Reasoner<'_>, request: u64) -> Option<Principle> 
         return None;
     }
 
-    why.say(Reason::KnowsOnlyReplies(request));
+    // A client that is only cut off may well know the leader.
+    if !matches!(reasons[..], [Reason::FoundCutOff(..)]) {
+        why.say(Reason::KnowsOnlyReplies(request));
+    }
     why.say_each(reasons);
     why.rest_on_request(request);
     Some(Principle::FIND_LEADER)

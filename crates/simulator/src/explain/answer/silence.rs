@@ -144,7 +144,22 @@ fn missed_leaders(why: &mut Reasoner<'_>, candidacy: &Candidacy) -> bool {
 }
 
 fn missed_leader(why: &mut Reasoner<'_>, server: NodeId, reign: &Reign, period: Period) -> bool {
-    has_left(why, server, reign, period) || missed_heartbeats(why, server, reign.leader, period)
+    if !has_left(why, server, reign, period) {
+        return missed_heartbeats(why, server, reign.leader, period);
+    }
+
+    // The timer may have run for most of its time while the leader still sent heartbeats.
+    let middle = Time(period.start.0.midpoint(period.end.0));
+    if let Some((left, _)) = reign.end
+        && server != reign.leader
+        && middle < left.at
+    {
+        let in_office = Passage::one_way(reign.leader, server, Period::new(period.start, left.at));
+        Hindrances::on(why.run, in_office)
+            .only(|spell| matches!(spell.circumstance, Circumstance::LossyLink(..)))
+            .name(why);
+    }
+    true
 }
 
 /// Says why the last leader did not prevent an election that was won. Failed elections belong to the candidacy's row.

@@ -13,6 +13,7 @@ use flotilla_raft::{NodeId, NodeSet, Span, Time};
 use super::impediment::direction;
 use crate::explain::observed::{Circumstance, Observers, Period, Spell, is_slow, is_slow_link};
 use crate::explain::wording::{CauseNote, LinkDirection};
+use crate::sim::World;
 
 /// An absence is explained once faults cover all but this part of its period. A period without heartbeats, for
 /// example, begins with the usual gap between two of them.
@@ -392,6 +393,15 @@ impl<'a> Hindrances<'a> {
                 spells.any(|other| is_alike(other, spell))
             }),
         )
+    }
+
+    /// The receivers that are down now, although a cut has the blame for their silence.
+    pub fn down_behind_cuts(&self, world: &World) -> NodeSet {
+        let is_cut = |one: &&Hindrance<'_>| matches!(one.spell.circumstance, Circumstance::Cut(..));
+        let cut_off = self.blamed.iter().filter(is_cut).map(|one| one.receiver);
+        cut_off
+            .filter(|&id| world.server(id).is_some_and(|server| !server.is_up()))
+            .collect()
     }
 
     pub const fn is_empty(&self) -> bool {

@@ -178,6 +178,9 @@ impl RunStory {
             None if is_told_once(sentence) => self
                 .recent()
                 .any(|(_, row)| row.sentence() == Some(sentence)),
+            None if matches!(utterance.question, Some(WhyQuestion::StepDown(_))) => {
+                self.fold_idle_reign()
+            }
             None => self.fold_reply(sentence) || self.tells_wait(utterance),
         };
         if is_told {
@@ -208,6 +211,16 @@ impl RunStory {
             self.row_mut(index).sequel = Some(Sequel::Timeouts(at));
         }
         row.is_some()
+    }
+
+    /// It also stands for a leader that falls with nothing to tell since its win.
+    fn fold_idle_reign(&mut self) -> bool {
+        let is_idle = self.turmoil.is_some()
+            && self.trailing(|row| row.sentence().is_some_and(Sentence::is_win)) > 0;
+        if is_idle {
+            self.remove_last(1);
+        }
+        is_idle
     }
 
     /// A step can crash several servers, and only the count after the last one holds. `is_named` is `true` if the step's

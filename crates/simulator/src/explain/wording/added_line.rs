@@ -194,7 +194,7 @@ catalogue! {
         CannotConnect(client: ClientLetter, server: NodeId, _request: u64): "Client {client} cannot connect to {server}, and looks for another server.";
         LeavesSilent(client: ClientLetter, server: NodeId, _request: u64): "Client {client} has no reply from {server}, and looks for another server.";
         GetsHint(client: ClientLetter, server: NodeId, leader: NodeId, _request: u64): "{server} points client {client} to {leader}.";
-        GetsNoHint(client: ClientLetter, server: NodeId, _request: u64): "{server} knows no leader, so client {client} pauses.";
+        GetsNoHint(client: ClientLetter, server: NodeId, _request: u64): "{server} knew no leader, so client {client} pauses.";
         GetsUselessHint(client: ClientLetter, server: NodeId, leader: NodeId, _request: u64):
             "{server} names {leader}, but client {client} has just tried {leader} in vain, and pauses.";
         SearchesInVain(client: ClientLetter, _request: u64): "Client {client} reaches no running leader. It keeps trying, with longer pauses.";
@@ -203,7 +203,7 @@ catalogue! {
         CutLoses(client: ClientLetter, server: NodeId, _request: u64): "A message between client {client} and {server} is lost: that link lets nothing through.";
         Retries(client: ClientLetter, write: String, _request: u64): "Client {client} retries {write}.";
         NewClient(client: ClientLetter, server: NodeId): "A new client, {client}, stands beside {server}.";
-        AlreadySaved(server: NodeId, write: String, _request: u64): "{server} recognises the retry of {write}, and replies that it is already saved.";
+        AlreadySaved(server: NodeId, write: String, _request: u64): "{server} recognises the retry of {write}, and replies that it has already taken effect.";
     }
 }
 

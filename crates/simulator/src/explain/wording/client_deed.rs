@@ -15,7 +15,7 @@ pub enum ClientDeed {
 
 impl ClientDeed {
     /// The world's last event must be an action.
-    pub(crate) fn of_event(world: &World) -> Option<Self> {
+    pub fn of_event(world: &World) -> Option<Self> {
         if let [AddedEvent::WillLoseReply(beside)] = *world.added_events() {
             return Some(Self::LosesReply(world.letter_beside(beside)));
         }
@@ -38,6 +38,23 @@ impl ClientDeed {
             client,
             world.operation(number)?.operation.clone(),
         ))
+    }
+
+    /// The words for a list of actions, like those of a verb.
+    pub fn text(&self, lang: Lang) -> String {
+        match self {
+            Self::Sends(client, operation) => {
+                let what = on_one_line(&operation.text(lang));
+                say!(lang, "{what} as client {client}", what, client)
+            }
+            Self::Retries(client, write) => {
+                let write = short_form(write);
+                say!(lang, "retry {write} as client {client}", write, client)
+            }
+            Self::LosesReply(client) => {
+                say!(lang, "lose the next reply to client {client}", client)
+            }
+        }
     }
 
     pub(crate) fn say(&self, is_by_user: bool, lang: Lang) -> String {

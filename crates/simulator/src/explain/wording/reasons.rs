@@ -18,6 +18,7 @@ use crate::sim::{ClientLetter, ClockRate, Happening, MessageHead, Probability, S
 catalogue! {
     pub enum Reason {
         Down(servers: Several, _period: Period): "{servers} was down." | "{servers} were down." for servers;
+        DownToo(servers: Several): "{servers} was down, too." | "{servers} were down, too." for servers;
         Paused(servers: Several, _period: Period): "{servers} was paused." | "{servers} were paused." for servers;
         DownUntil(servers: Several, time: InWords<Time>, _period: Period):
             "{servers} was down until it restarted at {time}." | "{servers} were down until they restarted at {time}." for servers;
@@ -49,7 +50,7 @@ catalogue! {
         /// "That" is the count in the sentence before.
         HadConfirmed(servers: Several, index: LogIndex, _leader: NodeId): "That includes {servers}, which had already confirmed entry {index}.";
         /// The sentences after this one tell the faults of that earlier time.
-        Outage(server: NodeId, until: InWords<Time>): "Until {until}, too few servers had been able to answer {server}.";
+        Outage(server: NodeId, until: InWords<Time>): "Until {until}, {server} had not been able to work with enough servers.";
 
         TimerRan(server: NodeId, duration: InWords<Span>): "{server} timed out: its election timer had run for {duration}.";
         SinceHeartbeat(server: NodeId, duration: InWords<Span>, leader: NodeId):
@@ -126,13 +127,14 @@ catalogue! {
         AllReadLocally: "With local reads, each server replies from its own state, so two servers can disagree.";
         Disproved(sentence: InWords<Arc<Disproof>>): "{sentence}";
         ReadInLog(server: NodeId): "{server} put the read into its log, and replied when it had applied that entry.";
-        ConfirmedRead(server: NodeId): "A majority had confirmed the leader after the read arrived, and {server} had applied all that this leader had committed by then.";
+        ConfirmedRead(server: NodeId): "A majority had confirmed the leader after the read arrived, and {server} had applied all that this leader had committed before the read.";
         LeaseRead(server: NodeId): "With leases, the leader trusts for a while that nobody has replaced it. {server} had applied all that this leader had committed.";
         Overlapped(write: String, _read: u64): "The read overlapped the write {write}: neither had ended before the other began. So both the old value and the new one would be right.";
         MissedWrite(server: NodeId, write: String, _read: u64): "{server} did not have {write}.";
         StillLed(server: NodeId, term: Term, _read: u64): "{server} still took itself for the leader of term {term}.";
         UnawareOfCommit(server: NodeId, write: String, _read: u64): "{server} stored {write}, but did not know that it was committed.";
         CrashedBeforeReply(server: NodeId, _operation: u64): "{server} crashed before it could reply (§8).";
+        HadAppended(server: NodeId, index: LogIndex): "{server} had accepted the request, and appended it as entry {index}.";
         NotLeader(server: NodeId): "Only a leader appends entries, and {server} was not the leader.";
         NoLeaderToAsk(server: NodeId): "A follower serves a read only after the leader has told it what is committed. {server} had no leader that told it.";
         /// `client` is "Client A" or "The client".
@@ -202,8 +204,7 @@ catalogue! {
         /// "It" is the candidate.
         OwnVoteWaits: "It counts its own vote once its disk has finished writing that vote.";
         CannotReply(servers: Several): "No reply can come from {servers}.";
-        NotReplied(servers: Several):
-            "{servers} has not replied yet." | "{servers} have not replied yet." for servers;
+        NotReplied(servers: Several): "No reply has arrived from {servers}.";
         CandidateTimer(server: NodeId, time: InWords<Time>): "The election timer of {server} is set to run out at {time}.";
 
         NoLeader: "There is no leader.";
@@ -682,6 +683,7 @@ impl Reason {
         matches!(
             self,
             Self::Down(..)
+                | Self::DownToo(_)
                 | Self::DownUntil(..)
                 | Self::PausedUntil(..)
                 | Self::Ended(..)

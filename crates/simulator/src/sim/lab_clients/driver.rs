@@ -44,7 +44,7 @@ impl World {
         self.must_exist(beside)
     }
 
-    /// That is no event, and changes no run.
+    /// Placing a client is no event, and changes no run.
     pub(crate) fn place_client(&mut self, beside: NodeId) -> Result<(), Obstacle> {
         self.allows_client(beside)?;
         self.lab_clients.at(beside);

@@ -253,7 +253,7 @@ fn flaw(experiment: &CauseExperiment, actions: &[TimedVerb], seed: u64) -> Optio
     let further = BTreeSet::from_iter(
         further
             .iter()
-            .flat_map(|(_, answer)| &answer.causes)
+            .flat_map(|(.., answer)| &answer.causes)
             .filter_map(|cause| cause.step()),
     );
     let mut flaws = Vec::new();

@@ -101,7 +101,7 @@ fn a_win_outweighs_the_append_of_the_same_instant() {
 }
 
 #[test]
-fn elections_that_fail_alike_are_one_row_and_their_cause_another() {
+fn failed_elections_and_their_cause_take_two_rows() {
     let rows = story("until = '4950ms'\nraft = { election_timeout = '200ms' }");
     assert_rows(
         &rows,
@@ -114,6 +114,17 @@ fn elections_that_fail_alike_are_one_row_and_their_cause_another() {
         rows[0].contains("More attempts fail in the same way until 0.6"),
         "{rows:?}"
     );
+}
+
+#[test]
+fn leaders_that_keep_falling_get_no_rows_after_the_cause() {
+    let rows = story(
+        "until = '8s'\nstep = [{ timeout = 'S2' }, { at = '500ms', cut = { from = 'all', to = 'S3' } }]",
+    );
+    let from_cause = rows
+        .iter()
+        .skip_while(|row| !row.contains("keeps deposing"));
+    assert!((1..=2).contains(&from_cause.count()), "{rows:#?}");
 }
 
 #[test]

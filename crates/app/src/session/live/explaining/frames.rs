@@ -17,7 +17,7 @@ use flotilla_timeline::share::AUTOMATIC;
 
 use super::headline;
 use crate::session::live::telling::look_ahead;
-/// What gives way if events come faster than anybody can read.
+/// The choice between the pace and the headlines, if events come faster than anybody can read.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Rhythm {
     TimeWaits,
@@ -27,7 +27,7 @@ enum Rhythm {
     Given,
 }
 
-/// What is on the screen.
+/// The headline on the screen.
 impl OpenRun {
     pub(crate) fn headline(&mut self) -> Narration {
         let Some(mut shown) = self.remembered_headline().cloned() else {

@@ -1,4 +1,4 @@
-//! Where a run comes from.
+//! The source of a run: a file, a link, a trace, a proof or a figure.
 
 use crate::session::RunId;
 use crate::session::act::CardRun;

@@ -165,7 +165,7 @@ fn situation(operation: &OperationWhy, to: &mut Description<'_>) {
     }
 }
 
-/// A write that is on its way to a leader again may have been committed at an earlier attempt.
+/// A write that is on its way to a leader again, or whose message is lost, may have been committed at an earlier attempt.
 fn earlier_commit(operation: &OperationWhy, to: &Description<'_>) -> Option<Reason> {
     let seeks_leader = matches!(
         operation.state,
@@ -177,6 +177,9 @@ fn earlier_commit(operation: &OperationWhy, to: &Description<'_>) -> Option<Reas
             | OperationState::Disconnected { .. }
             | OperationState::Refused { .. }
     );
+    let has_lost_leg = to
+        .simulated()
+        .is_some_and(|world| world.lost_leg_of(operation.number).is_some());
     let witness = to.run?.witness;
     let EntryStanding::Committed(entry) = EntryStanding::of(operation.number, witness) else {
         return None;
@@ -187,7 +190,7 @@ fn earlier_commit(operation: &OperationWhy, to: &Description<'_>) -> Option<Reas
         .operation_history(operation.number)
         .session_expired
         .is_some();
-    (seeks_leader && !operation.reads && !has_expired)
+    ((seeks_leader || has_lost_leg) && !operation.reads && !has_expired)
         .then_some(Reason::AttemptIsCommitted(entry.index, entry.term))
 }
 

@@ -30,6 +30,7 @@ macro_rules! stepped {
 
 claims_of!(Reason, REASONS, fn reason(at) {
     Down(servers, period) => [each(servers.0, |id| held_for(at, period, id, |server| !server.is_up()))],
+    DownToo(servers) => [each(servers.0, |id| at.is_down(id))],
     Paused(servers, period) => [each(servers.0, |id| held_for(at, period, id, Server::is_paused))],
     DownUntil(servers, time, period) => [each(servers.0, |id| {
         held_for(at, period, id, |server| !server.is_up()) && happened_at(at, time.0, |happening| *happening == Happening::Restarted(id))
@@ -195,6 +196,7 @@ claims_of!(Reason, REASONS, fn reason(at) {
     CrashedBeforeReply(server, number) => [!lab_clients::has_replied(at, server, number), !is_ok(at, number) && at.happenings().any(|(time, happening)| {
         *happening == Happening::Crashed(server) && time >= at.world.operation(number).unwrap().asked
     })],
+    HadAppended(server, entry) => [ever!(at, Happening::Rule(id, Rule::LeaderAppend { index }) if id == server && index == entry)],
     NotLeader(server) | NoLeaderToAsk(server) => [at.were(server, |server| !server.is_leader())],
     NoReply(.., number) => [!is_ok(at, number)],
     AwaitedLeader(leader, term, time) => [happened_at(at, time.0, |happening| *happening == Happening::Rule(leader, Rule::BecomeLeader { term }))],

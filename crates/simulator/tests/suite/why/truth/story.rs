@@ -1,6 +1,7 @@
 //! Compares the story with the world's events: no action and no milestone goes unsaid, and every row is true.
 
 use flotilla_raft::{MessageKind, NodeId, Term};
+use flotilla_simulator::explain::answer::WhyQuestion;
 use flotilla_simulator::explain::narration::{RunStory, Sentence, Sequel, StoryRow};
 use flotilla_simulator::explain::wording::{AddedLine, Damage, Line};
 use flotilla_simulator::sim::{
@@ -83,7 +84,15 @@ impl StoryReader {
                 demand(WIN, told.iter().any(|told| winner(told) == Some(id)));
             }
             if led && server.is_up() && !server.is_leader() {
-                demand(STEP_DOWN, told.iter().any(|told| retiree(told) == Some(id)));
+                // The row with the cause of a turmoil stands for a whole reign, or for no part of it.
+                let asks = |question| {
+                    rows.iter()
+                        .any(|row| row.question.as_ref() == Some(&question))
+                };
+                let term = before.server(id).unwrap().hard_state().current_term;
+                let is_folded = asks(WhyQuestion::Turmoil) && !asks(WhyQuestion::Win(id, term));
+                let is_told = told.iter().any(|told| retiree(told) == Some(id));
+                demand(STEP_DOWN, is_told || is_folded);
             }
         }
         if let Some(term) = split_term(at) {
