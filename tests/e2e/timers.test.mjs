@@ -20,7 +20,7 @@ async function middle(part) {
 
 const afterCrash = (nodes) => `title = "T"\nnodes = ${nodes}\nuntil = "60s"\nstep = [{ at = "1s", crash = "leader" }]`;
 const BEHIND = `title = "T"\nuntil = "60s"\nstep = [
-  { at = "500ms", crash = "S1" }, { put = { key = "x", value = "1" } }, { at = "1s", crash = "leader" }, { restart = "S1" }]`;
+  { at = "500ms", crash = "S1" }, { request = { put = "x", value = "1", node = "leader" } }, { at = "1s", crash = "leader" }, { at = "1020ms", restart = "S1" }]`;
 /** At this moment the followers of S3 wait for the next heartbeat, in µs. */
 const QUIET = 1_000_000;
 
@@ -73,7 +73,7 @@ async function experiments(page) {
   await stand(page, 2_500_000);
   assert((await stateOf(page, await newLeader(page))).term > 2);
 
-  await stand(page, 1_020_000, BEHIND);
+  await stand(page, 1_030_000, BEHIND);
   await drag(page, handle(page, "S1"), async () => {
     await reads(forecast(page), /S1 cannot win at any length, because its log is behind/);
     return toNow(page)();

@@ -26,7 +26,17 @@ pub(super) struct TurmoilWatch {
 
 impl TurmoilWatch {
     /// Returns the cause if the world's last event is the one at which to tell it.
+    #[inline]
     pub(super) fn observe(&mut self, run: Observers<'_>, is_action: bool) -> Option<Turmoil> {
+        // Nearly all events come in calm times, and must cost nothing here.
+        let first = run.world.happenings().first();
+        if self.terms == 0 && !is_action && !matches!(first, Some(Happening::ElectionTimeout(_))) {
+            return None;
+        }
+        self.follow(run, is_action)
+    }
+
+    fn follow(&mut self, run: Observers<'_>, is_action: bool) -> Option<Turmoil> {
         let world = run.world;
         match world.happenings().first() {
             // A request changes nothing for the elections. Any other action may.

@@ -17,9 +17,10 @@ pub(super) struct NowLineProps {
 }
 
 impl NowLineProps {
-    /// A transform needs no layout.
+    /// A transform needs no layout. It moves by whole pixels, so most frames of a slow run leave it alone.
     fn transform(&self) -> String {
-        let share = self.scale.share(self.session.clock());
+        let width = self.scale.width.max(1.0);
+        let share = (self.scale.share(self.session.clock()) * width).round() / width;
         format!("translateX({}%)", Decimal(100.0 * share))
     }
 }
