@@ -118,16 +118,15 @@ impl Verb {
         })
     }
 
-    /// `true` for a step at one of the lab's clients.
-    pub fn is_client_step(&self) -> bool {
-        match self.kind() {
-            StepKind::Added(
-                AddedStep::Request { .. }
-                | AddedStep::LoseReply { .. }
-                | AddedStep::PlaceClient { .. },
-            ) => true,
-            StepKind::Added(AddedStep::Timer { .. }) | StepKind::Released(_) => false,
-        }
+    /// `true` for a step at one of the lab's clients. It is released as `const`, so it cannot call [`Self::kind`].
+    pub const fn is_client_step(&self) -> bool {
+        let Self::Ask { change, .. } = self else {
+            return false;
+        };
+        matches!(
+            **change,
+            Self::Request { node: None, .. } | Self::Drop(_) | Self::Heal(None)
+        )
     }
 
     /// `false` for a step that makes no event, and so belongs in no list of actions.
