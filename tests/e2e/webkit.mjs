@@ -57,7 +57,7 @@ export async function launchWebKit() {
   const evaluate = (script, ...args) => post("/execute/sync", { script: `return (${script})(...arguments)`, args });
   const control = async (name) => {
     const element = await evaluate(findControl, name.source ?? `^${name}$`, CONTROLS);
-    assert(element, `there is no ${name}`);
+    if (!element) assert.fail(`there is no ${name} in: ${await evaluate(() => document.body?.innerText)}`);
     return `/element/${element[ELEMENT]}`;
   };
   return {
