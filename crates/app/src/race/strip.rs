@@ -52,10 +52,6 @@ impl RaceStrip {
         Some(RaceResult::of(copy))
     }
 
-    pub const fn has_begun(&self) -> bool {
-        !self.segments.is_empty()
-    }
-
     /// `None` until every length has its outcome.
     pub fn segments(&self) -> Option<&[StripSegment]> {
         let last = self.segments.last()?;

@@ -31,9 +31,8 @@ use crate::session::recorded::{RecordedRun, file_names};
 use crate::session::view::{Remark, UndoTarget};
 use crate::settings::{ClusterSettings, StartingPoint, is_setting, prepared_settings};
 
-/// The share of a frame for the strip of a grabbed timer. The first frame also has to draw the grip.
-const STRIP_MILLIS: f64 = 10.0;
-const FIRST_STRIP_MILLIS: f64 = 1.0;
+/// The share of a frame for the strip of a grabbed timer.
+const STRIP_MILLIS: f64 = 8.0;
 
 pub(crate) struct SessionState {
     /// The place's controls for each run that it opens. A card brings its own.
@@ -455,13 +454,7 @@ impl SessionState {
             self.renders.clock_time = shown.playhead.drawn();
         }
 
-        let grip = shown.analyses.racing.grip.as_ref();
-        let millis = if grip.is_some_and(|grip| grip.strip.has_begun()) {
-            STRIP_MILLIS
-        } else {
-            FIRST_STRIP_MILLIS
-        };
-        let deadline = Deadline::after_ms(shown.playhead.clock, millis);
+        let deadline = Deadline::after_ms(shown.playhead.clock, STRIP_MILLIS);
         has_changed |= shown.analyses.racing.work(&deadline);
 
         has_changed
