@@ -3,6 +3,7 @@
 use std::pin::Pin;
 use std::rc::Rc;
 
+use flotilla_course::draft::FrozenWorksheet;
 use flotilla_course::grading::Decoders;
 
 pub type LocalFuture<T> = Pin<Box<dyn Future<Output = T>>>;
@@ -46,6 +47,8 @@ pub trait PageHost {
     fn load_all_translations(&self) -> LocalFuture<()> {
         Box::pin(async {})
     }
+    /// Fetches its text from the site. The error names the file and the reason.
+    fn frozen_worksheet(&self, worksheet: FrozenWorksheet) -> LocalFuture<Result<String, String>>;
     fn decoders(&self) -> Decoders;
     /// Undoes raw deflate. Gives up beyond `most` bytes.
     fn inflate(&self, packed: &[u8], most: usize) -> LocalFuture<Option<Vec<u8>>>;

@@ -1,14 +1,15 @@
 //! Lends the browser's clock, storage and decoders to the app.
 
 use flotilla_app::host::{Clock, LocalFuture, PageHost, StorageArea};
+use flotilla_course::draft::FrozenWorksheet;
 use flotilla_course::grading::Decoders;
 use gloo_timers::future::TimeoutFuture;
 use js_sys::Date;
 use web_sys::Storage;
 
 use super::{files, safari};
-use crate::ui::widgets::dom;
 use crate::ui::widgets::hooks::CLOCK;
+use crate::ui::widgets::{dom, fetch};
 
 /// The time between two pauses of long work. A hidden tab gets only one timer a second.
 const VISIBLE_MILLIS: f64 = 30.0;
@@ -76,6 +77,10 @@ impl PageHost for BrowserHost {
 
     fn load_all_translations(&self) -> LocalFuture<()> {
         Box::pin(super::language::load_course_in_all_languages())
+    }
+
+    fn frozen_worksheet(&self, worksheet: FrozenWorksheet) -> LocalFuture<Result<String, String>> {
+        Box::pin(async move { fetch::text(&format!("frozen/{}", worksheet.file_name())).await })
     }
 
     fn decoders(&self) -> Decoders {

@@ -243,7 +243,10 @@ impl Grading {
             GradingMsg::Graded(outcome) => {
                 cx.jobs.end(JobKind::GradeClass);
                 self.grades = outcome.grades.map(Rc::new);
-                self.matching = outcome.matching;
+                match outcome.matching {
+                    Ok(matching) => self.matching = matching,
+                    Err(why) => cx.note = Some(Note::Unfetched(why)),
+                }
                 if let Some(grades) = self.grades.clone() {
                     self.turn_to_marks_of(&grades.assignment.lesson.id);
                     self.marking.update(MarkingMsg::Refresh, &grades, cx);

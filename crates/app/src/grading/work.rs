@@ -4,7 +4,7 @@ use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 use std::sync::Arc;
 
-use flotilla_course::draft::{HomeworkDraft, MatchingHomework, ReadyWorksheet};
+use flotilla_course::draft::{FrozenWorksheet, HomeworkDraft, MatchingHomework, ReadyWorksheet};
 use flotilla_course::grading::{
     ClassAnswers, GradeExport, GradedSubmission, Inbox, MAX_BYTES, Points, Problem, Roll,
     Submission, check_assignment,
@@ -84,7 +84,8 @@ impl Grades {
 pub struct ClassOutcome {
     /// `None` without an assignment.
     pub(super) grades: Option<Grades>,
-    pub(super) matching: Vec<MatchingHomework>,
+    /// An error if an earlier worksheet could not be fetched. Without it, the best match may be another one.
+    pub(super) matching: Result<Vec<MatchingHomework>, String>,
 }
 
 pub(super) struct ClassJob {
@@ -142,7 +143,10 @@ impl ClassJob {
         }
     }
 
-    async fn find_homework(&self, submissions: &[Submission]) -> Vec<MatchingHomework> {
+    async fn find_homework(
+        &self,
+        submissions: &[Submission],
+    ) -> Result<Vec<MatchingHomework>, String> {
         let mut copies = Vec::new();
         for submission in submissions {
             // A class has few different copies, so equal ones share their memory.
@@ -158,7 +162,14 @@ impl ClassJob {
         if copies.iter().any(is_worksheet) {
             self.host.load_all_translations().await;
         }
-        MatchingHomework::all(&copies, &self.drafts)
+
+        let mut frozen = Vec::new();
+        for worksheet in FrozenWorksheet::all() {
+            if copies.iter().any(|copy| copy.id == worksheet.id) {
+                frozen.push((worksheet, self.host.frozen_worksheet(worksheet).await?));
+            }
+        }
+        Ok(MatchingHomework::all(&copies, &self.drafts, &frozen))
     }
 
     async fn read_inputs(&self) -> Inbox {

@@ -15,6 +15,7 @@ use flotilla_app::screen::Place;
 use flotilla_app::session::Session;
 use flotilla_app::session::act::Act;
 use flotilla_app::{App, Msg, MsgOutcome, ScriptCall};
+use flotilla_course::draft::FrozenWorksheet;
 use flotilla_course::grading::Decoders;
 use flotilla_raft::{NodeId, Time};
 use flotilla_simulator::scenario::{Step, Verb};
@@ -46,6 +47,7 @@ pub struct Browser {
     /// In ms since 1970. It advances with each look at it.
     pub date: Cell<u64>,
     pub is_embedded: bool,
+    pub lacks_frozen_worksheets: Cell<bool>,
 }
 
 struct TabHost {
@@ -114,6 +116,16 @@ impl PageHost for TabHost {
 
     fn pause(&self) -> LocalFuture<()> {
         Box::pin(async {})
+    }
+
+    fn frozen_worksheet(&self, worksheet: FrozenWorksheet) -> LocalFuture<Result<String, String>> {
+        let name = worksheet.file_name();
+        let text = if self.browser.lacks_frozen_worksheets.get() {
+            Err(format!("{name}: HTTP 404"))
+        } else {
+            Ok(project_file(&format!("crates/course/frozen/{name}")))
+        };
+        Box::pin(async { text })
     }
 
     fn decoders(&self) -> Decoders {

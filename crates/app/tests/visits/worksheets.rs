@@ -6,6 +6,7 @@ use flotilla_app::Msg;
 use flotilla_app::composer::{ComposerMsg, HomeworkUse};
 use flotilla_app::grading::{Grades, GradingMsg};
 use flotilla_app::learn::{CardMsg, Choice, HandIn, LearnMsg, NotesMsg};
+use flotilla_app::note::Note;
 use flotilla_app::session::act::Act;
 use flotilla_course::draft::{Forecast, HomeworkOrigin, ItemField, ReadyWorksheet};
 use flotilla_course::grading::GradedSubmission;
@@ -17,7 +18,7 @@ use flotilla_simulator::sim::{Server, World};
 use flotilla_text::i18n::Lang;
 use flotilla_timeline::share::{decode, encode_file};
 
-use crate::browser::{Tab, node, project_file};
+use crate::browser::{Browser, Tab, node, project_file};
 use crate::homework::press;
 
 /// The most presses of *Step* that one sentence may ask for.
@@ -353,6 +354,28 @@ fn second_edition_is_graded_without_a_warning() {
             assert_eq!(grade_by_offer(&mut lecturer).notes[0].text, "Because.");
         }
     }
+}
+
+#[test]
+fn grading_says_that_it_cannot_fetch_an_earlier_edition() {
+    let mut student = Tab::new();
+    let sheet = project_file("crates/course/frozen/worksheet-elections-2.en.toml");
+    student.drop_file("sheet.toml", &sheet);
+    answer(&mut student, "Because.");
+    let link = hand_in(&mut student, "Ana");
+
+    let browser = Rc::new(Browser::default());
+    browser.lacks_frozen_worksheets.set(true);
+    let mut lecturer = Tab::open(&browser, "teach/grade");
+    lecturer.send(Msg::Grading(GradingMsg::Paste(link.clone())));
+    let why = "worksheet-elections-2.en.toml: HTTP 404".to_owned();
+    assert_eq!(lecturer.app.note(), Some(&Note::Unfetched(why)));
+    assert_eq!(offers(&lecturer), []);
+
+    browser.lacks_frozen_worksheets.set(false);
+    lecturer.send(Msg::Grading(GradingMsg::Paste(link)));
+    assert_eq!(offers(&lecturer), [HomeworkOrigin::EarlierWorksheet]);
+    assert_eq!(lecturer.app.note(), None);
 }
 
 #[test]

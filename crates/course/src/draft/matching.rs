@@ -8,8 +8,7 @@ use flotilla_simulator::scenario::lesson::Lesson;
 use flotilla_simulator::scenario::{Scenario, parse};
 use flotilla_text::i18n::Lang;
 
-use super::worksheets::frozen_files;
-use super::{HomeworkDraft, ReadyWorksheet};
+use super::{FrozenWorksheet, HomeworkDraft, ReadyWorksheet};
 use crate::grading::card_texts;
 
 #[doc(hidden)]
@@ -30,11 +29,16 @@ pub struct MatchingHomework {
 }
 
 impl MatchingHomework {
-    /// `copies` has the lesson of each submission. The homework with the most submissions comes first.
-    pub fn all(copies: &[Arc<Lesson>], own: &[HomeworkDraft]) -> Vec<Self> {
+    /// `copies` has the lesson of each submission, and `frozen` the text of each earlier edition with one of their ids.
+    /// The homework with the most submissions comes first.
+    pub fn all(
+        copies: &[Arc<Lesson>],
+        own: &[HomeworkDraft],
+        frozen: &[(FrozenWorksheet, String)],
+    ) -> Vec<Self> {
         let mut all = Vec::new();
         for id in BTreeSet::from_iter(copies.iter().map(|copy| &copy.id)) {
-            let mut versions = Self::versions(id, own);
+            let mut versions = Self::versions(id, own, frozen);
             for copy in copies.iter().filter(|copy| copy.id == *id) {
                 let fewest = versions
                     .iter()
@@ -54,7 +58,11 @@ impl MatchingHomework {
         all
     }
 
-    fn versions(id: &str, drafts: &[HomeworkDraft]) -> Vec<Self> {
+    fn versions(
+        id: &str,
+        drafts: &[HomeworkDraft],
+        frozen: &[(FrozenWorksheet, String)],
+    ) -> Vec<Self> {
         let drafts = drafts.iter().filter(|draft| draft.id == id);
         let mut files =
             Vec::from_iter(drafts.map(|draft| (HomeworkOrigin::Lecturer, draft.write())));
@@ -62,9 +70,8 @@ impl MatchingHomework {
             let drafts = Lang::ALL.into_iter().flat_map(|lang| worksheet.draft(lang));
             files.extend(drafts.map(|draft| (HomeworkOrigin::Worksheet, draft.write())));
         }
-        files.extend(
-            frozen_files(id).map(|file| (HomeworkOrigin::EarlierWorksheet, file.to_owned())),
-        );
+        let earlier = frozen.iter().filter(|(worksheet, _)| worksheet.id == id);
+        files.extend(earlier.map(|(_, file)| (HomeworkOrigin::EarlierWorksheet, file.clone())));
 
         let mut versions: Vec<Self> = Vec::new();
         for (origin, file) in files {

@@ -19,7 +19,7 @@ pub(crate) use item::verb_list;
 pub use item::{DraftItem, ItemField, ItemKind};
 pub use matching::{HomeworkOrigin, MatchingHomework};
 pub use rubric::{Rubric, RubricAnswer};
-pub use worksheets::ReadyWorksheet;
+pub use worksheets::{FrozenWorksheet, ReadyWorksheet};
 
 use super::{check, students_copy};
 

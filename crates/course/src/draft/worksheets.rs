@@ -5,29 +5,6 @@ use flotilla_text::i18n::{Lang, Text, text};
 
 use super::HomeworkDraft;
 
-/// The id of an earlier edition, and the lecturer's file in each language in which it was handed out.
-macro_rules! edition {
-    ($id:literal) => {
-        (
-            $id,
-            [
-                include_str!(concat!("../../frozen/", $id, ".en.toml")),
-                include_str!(concat!("../../frozen/", $id, ".es.toml")),
-                include_str!(concat!("../../frozen/", $id, ".pt.toml")),
-                include_str!(concat!("../../frozen/", $id, ".zh.toml")),
-            ],
-        )
-    };
-}
-
-/// Work on earlier editions is still graded, so their files never change.
-const FROZEN: [(&str, [&str; 4]); 4] = [
-    edition!("worksheet-elections"),
-    edition!("worksheet-partitions"),
-    edition!("worksheet-elections-2"),
-    edition!("worksheet-partitions-2"),
-];
-
 #[doc(hidden)]
 #[derive(Clone, Copy)]
 pub struct ReadyWorksheet {
@@ -56,7 +33,7 @@ impl ReadyWorksheet {
 
     /// `true` if the site has a worksheet with this id, so that anybody can read its model answers.
     pub fn is_public(id: &str) -> bool {
-        Self::with_id(id).is_some() || frozen_files(id).next().is_some()
+        Self::with_id(id).is_some() || FrozenWorksheet::IDS.contains(&id)
     }
 
     pub fn draft(&self, lang: Lang) -> Result<HomeworkDraft, String> {
@@ -67,7 +44,30 @@ impl ReadyWorksheet {
     }
 }
 
-pub(super) fn frozen_files(id: &str) -> impl Iterator<Item = &'static str> {
-    let editions = FROZEN.into_iter().filter(move |(other, _)| *other == id);
-    editions.flat_map(|(_, files)| files)
+/// A file in the folder `frozen`: an earlier edition in one language. Work on it is still graded, so it never changes.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct FrozenWorksheet {
+    pub id: &'static str,
+    language: &'static str,
+}
+
+impl FrozenWorksheet {
+    const IDS: [&str; 4] = [
+        "worksheet-elections",
+        "worksheet-partitions",
+        "worksheet-elections-2",
+        "worksheet-partitions-2",
+    ];
+    /// The languages in which these editions were handed out.
+    const LANGUAGES: [&str; 4] = ["en", "es", "pt", "zh"];
+
+    pub fn all() -> impl Iterator<Item = Self> {
+        let files = |id| Self::LANGUAGES.map(|language| Self { id, language });
+        Self::IDS.into_iter().flat_map(files)
+    }
+
+    pub fn file_name(self) -> String {
+        format!("{}.{}.toml", self.id, self.language)
+    }
 }
