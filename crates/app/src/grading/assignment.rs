@@ -17,6 +17,13 @@ pub struct Assignment {
     pub experiments: Vec<HomeworkTask>,
 }
 
+/// An item, by its position among the items of its kind.
+#[derive(Clone, Copy)]
+pub enum ItemPosition {
+    Task(usize),
+    Experiment(usize),
+}
+
 pub struct HomeworkTask {
     pub id: String,
     /// The position of its card in the lesson.
@@ -124,5 +131,18 @@ impl Assignment {
             tasks,
             experiments,
         }))
+    }
+
+    /// The tasks and the experiments, in the order of the homework.
+    pub fn items(&self) -> Vec<(&HomeworkTask, ItemPosition)> {
+        let tasks = self.tasks.iter().zip((0..).map(ItemPosition::Task));
+        let experiments = self
+            .experiments
+            .iter()
+            .zip((0..).map(ItemPosition::Experiment));
+
+        let mut items = Vec::from_iter(tasks.chain(experiments));
+        items.sort_by_key(|(item, _)| item.place);
+        items
     }
 }

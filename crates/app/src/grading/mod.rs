@@ -12,7 +12,7 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-pub use assignment::{Assignment, HomeworkTask};
+pub use assignment::{Assignment, HomeworkTask, ItemPosition};
 use flotilla_course::draft::MatchingHomework;
 use flotilla_course::grading::{GradedSubmission, ListChoices, Points, fragments, scaled_points};
 use flotilla_simulator::scenario::{self, MAX_FILE_BYTES, Scenario, Step};

@@ -2,6 +2,7 @@
 //! the work in.
 
 use flotilla_app::Msg;
+use flotilla_app::grading::ItemPosition;
 use flotilla_app::learn::{CardMsg, HandIn, Learn, LearnMsg, LessonState, Student, WorkSummary};
 use flotilla_course::{Answered, Graded, LabNotes};
 use flotilla_simulator::scenario::lesson::Task;
@@ -133,6 +134,16 @@ pub(in crate::ui::places) fn name_form(
     }
 }
 
+/// The number of kept moments, and whether there is an answer.
+fn notes_in_brief(notes: &LabNotes, texts: LessonTexts) -> (Option<String>, Html) {
+    let experiment_texts = ExperimentTexts::new(texts.lang());
+    let result = match notes.text.trim() {
+        "" => html! { <span class="outcome untried">{ texts.not_answered() }</span> },
+        _ => html! { <span class="outcome">{ experiment_texts.answered() }</span> },
+    };
+    (Some(experiment_texts.kept(notes.moments.len())), result)
+}
+
 /// Each item with its result, and a way back to it.
 fn work_list(app: &AppHandle, summary: &WorkSummary, texts: LessonTexts) -> Html {
     let lang = texts.lang();
@@ -141,35 +152,32 @@ fn work_list(app: &AppHandle, summary: &WorkSummary, texts: LessonTexts) -> Html
         Err(problem) => return html! { <p class="problem">{ problem.say(lang) }</p> },
     };
 
-    let mut rows = Vec::new();
-    for (task, graded) in summary.assignment.tasks.iter().zip(graded) {
-        let goal = task.goal(lang).map(|goal| texts.goal(&goal));
-        rows.push((task, goal, outcome(graded, lang)));
-    }
-    for (experiment, notes) in summary.assignment.experiments.iter().zip(&summary.notes) {
-        let experiment_texts = ExperimentTexts::new(lang);
-        let result = match notes.text.trim() {
-            "" => html! { <span class="outcome untried">{ texts.not_answered() }</span> },
-            _ => html! { <span class="outcome">{ experiment_texts.answered() }</span> },
-        };
-        let kept = experiment_texts.kept(notes.moments.len());
-        rows.push((experiment, Some(kept), result));
-    }
-    rows.sort_by_key(|(item, ..)| item.place);
-
-    let rows = rows.into_iter().map(|(item, detail, result)| {
-        let place = item.place;
-        let name = format!("{}. {}", place + 1, item.ask(lang));
-        html! {
-            <li>
-                <div>
-                    { button("link", &name, press(app, move || LearnMsg::GoTo(place))) }
-                    if let Some(detail) = detail { <p class="hint">{ detail }</p> }
-                </div>
-                { result }
-            </li>
-        }
-    });
+    let rows = summary
+        .assignment
+        .items()
+        .into_iter()
+        .filter_map(|(item, position)| {
+            let (detail, result) = match position {
+                ItemPosition::Task(task) => {
+                    let goal = item.goal(lang).map(|goal| texts.goal(&goal));
+                    (goal, outcome(graded.get(task)?, lang))
+                }
+                ItemPosition::Experiment(experiment) => {
+                    notes_in_brief(summary.notes.get(experiment)?, texts)
+                }
+            };
+            let place = item.place;
+            let name = format!("{}. {}", place + 1, item.ask(lang));
+            Some(html! {
+                <li>
+                    <div>
+                        { button("link", &name, press(app, move || LearnMsg::GoTo(place))) }
+                        if let Some(detail) = detail { <p class="hint">{ detail }</p> }
+                    </div>
+                    { result }
+                </li>
+            })
+        });
 
     let solved = graded.iter().filter(|task| task.is_met()).count();
     html! {

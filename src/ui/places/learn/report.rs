@@ -1,6 +1,6 @@
 //! A student's homework as a page to print: each item with its question, pictures and answer.
 
-use flotilla_app::grading::HomeworkTask;
+use flotilla_app::grading::{HomeworkTask, ItemPosition};
 use flotilla_app::learn::{CardMsg, LearnMsg, WorkSummary};
 use flotilla_text::i18n::Lang;
 use yew::prelude::*;
@@ -22,6 +22,10 @@ pub(in crate::ui::places) fn report(app: &AppHandle) -> Html {
     let Some(summary) = &learn.homework.summary else {
         return Html::default();
     };
+    let items = summary.assignment.items().into_iter();
+    let items = items
+        .filter_map(|(item, position)| Some((item, work_on(item, position, summary, app, lang)?)));
+
     html! {
         <main key="report" class="place work-report" id={CLUSTER} tabindex="-1">
             <div class="row-wraps apart" onsubmit={|_| printing::open_dialog()}>
@@ -30,7 +34,7 @@ pub(in crate::ui::places) fn report(app: &AppHandle) -> Html {
             </div>
             <header><h2>{ summary.assignment.lesson.title.get(lang) }</h2><p>{ &learn.homework.last_name }</p></header>
             if let Err(problem) = &summary.graded { <p class="problem">{ problem.say(lang) }</p> }
-            for (item, work) in items(app, summary, lang) {
+            for (item, work) in items {
                 <section>
                     <h3>{ item.place + 1 }{ ". " }{ item.ask(lang) }</h3>
                     <p class="hint">{ item.introduction(lang) }</p>
@@ -42,37 +46,32 @@ pub(in crate::ui::places) fn report(app: &AppHandle) -> Html {
     }
 }
 
-/// Each item with the student's work on it, in the order of the homework.
-fn items<'a>(
+/// `None` for a task that could not be graded.
+fn work_on(
+    item: &HomeworkTask,
+    position: ItemPosition,
+    summary: &WorkSummary,
     app: &AppHandle,
-    summary: &'a WorkSummary,
     lang: Lang,
-) -> Vec<(&'a HomeworkTask, Html)> {
-    let assignment = &summary.assignment;
-    let mut items = Vec::new();
-
-    for (task, graded) in assignment.tasks.iter().zip(summary.graded.iter().flatten()) {
-        let chosen = task.chosen(summary.reply(&task.id), lang);
-        items.push((
-            task,
-            html! { <p class="written">{ for chosen }{ " " }{ outcome(graded, lang) }</p> },
-        ));
-    }
-
-    for (experiment, notes) in assignment.experiments.iter().zip(&summary.notes) {
-        let work = html! {
-            <>
-                <div class="figures stack">
-                    for (place, moment) in notes.moments.iter().enumerate() {
-                        <MomentFigure app={app.clone()} number={place + 1} moment={moment.clone()} size={FigureSize::Wide} />
-                    }
-                </div>
-                { written_answer(notes, lang) }
-            </>
-        };
-        items.push((experiment, work));
-    }
-
-    items.sort_by_key(|(item, _)| item.place);
-    items
+) -> Option<Html> {
+    Some(match position {
+        ItemPosition::Task(task) => {
+            let graded = summary.graded.as_ref().ok()?.get(task)?;
+            let chosen = item.chosen(summary.reply(&item.id), lang);
+            html! { <p class="written">{ for chosen }{ " " }{ outcome(graded, lang) }</p> }
+        }
+        ItemPosition::Experiment(experiment) => {
+            let notes = summary.notes.get(experiment)?;
+            html! {
+                <>
+                    <div class="figures stack">
+                        for (place, moment) in notes.moments.iter().enumerate() {
+                            <MomentFigure app={app.clone()} number={place + 1} moment={moment.clone()} size={FigureSize::Wide} />
+                        }
+                    </div>
+                    { written_answer(notes, lang) }
+                </>
+            }
+        }
+    })
 }

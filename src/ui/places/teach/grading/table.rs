@@ -3,7 +3,7 @@
 
 use flotilla_app::Msg;
 use flotilla_app::by_address::ByAddress;
-use flotilla_app::grading::{Grades, GradingMsg, HomeworkTask, PointScheme};
+use flotilla_app::grading::{Grades, GradingMsg, HomeworkTask, ItemPosition, PointScheme};
 use flotilla_course::grading::{GradedSubmission, MarkedExperiment, Points, Problem};
 use flotilla_text::i18n::paragraph;
 use yew::prelude::*;
@@ -28,17 +28,10 @@ pub(crate) fn row_id(place: usize) -> String {
     format!("graded-{place}")
 }
 
-/// An item, by its position among the items of its kind.
-#[derive(Clone, Copy)]
-enum ItemColumn {
-    Task(usize),
-    Experiment(usize),
-}
-
 #[component]
 pub(super) fn GradeTable(props: &GradeTableProps) -> Html {
     let texts = GradingTexts::new(use_lang());
-    let columns = props.columns();
+    let columns = props.grades.assignment.items();
     let has_points = props.scheme.export(&props.grades, "").has_points();
     let rows = props.grades.rows.iter().enumerate();
     let rows =
@@ -61,18 +54,6 @@ pub(super) fn GradeTable(props: &GradeTableProps) -> Html {
 }
 
 impl GradeTableProps {
-    /// In the order of the homework.
-    fn columns(&self) -> Vec<(&HomeworkTask, ItemColumn)> {
-        let assignment = &self.grades.assignment;
-        let tasks = assignment.tasks.iter().zip((0..).map(ItemColumn::Task));
-        let experiments = assignment.experiments.iter();
-        let experiments = experiments.zip((0..).map(ItemColumn::Experiment));
-
-        let mut columns = Vec::from_iter(tasks.chain(experiments));
-        columns.sort_by_key(|(item, _)| item.place);
-        columns
-    }
-
     fn marked(&self, item: &HomeworkTask) -> Option<&MarkedExperiment> {
         self.scheme
             .marked
@@ -80,11 +61,11 @@ impl GradeTableProps {
             .find(|marked| marked.card == item.id)
     }
 
-    fn heading(&self, item: &HomeworkTask, column: ItemColumn, texts: GradingTexts) -> Html {
+    fn heading(&self, item: &HomeworkTask, column: ItemPosition, texts: GradingTexts) -> Html {
         let ask = item.ask(texts.lang());
         let result = match column {
-            ItemColumn::Task(task) => self.share_right(task, texts),
-            ItemColumn::Experiment(_) => self.mean_mark(item, texts),
+            ItemPosition::Task(task) => self.share_right(task, texts),
+            ItemPosition::Experiment(_) => self.mean_mark(item, texts),
         };
         html! {
             <th scope="col" class="item" title={ask.clone()}>
@@ -119,13 +100,13 @@ impl GradeTableProps {
         &self,
         place: usize,
         row: &GradedSubmission,
-        columns: &[(&HomeworkTask, ItemColumn)],
+        columns: &[(&HomeworkTask, ItemPosition)],
         texts: GradingTexts,
     ) -> Html {
         let export = self.scheme.export(&self.grades, "");
         let cells = columns.iter().map(|&(_, column)| match column {
-            ItemColumn::Task(task) => self.task_cell(place, task, texts),
-            ItemColumn::Experiment(experiment) => self.answer_cell(place, experiment, texts),
+            ItemPosition::Task(task) => self.task_cell(place, task, texts),
+            ItemPosition::Experiment(experiment) => self.answer_cell(place, experiment, texts),
         });
         let is_graded = row.has_results();
         let submission = &row.submission;
