@@ -86,6 +86,8 @@ pub struct OutcomeCounts {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Client {
     name: Arc<str>,
+    /// `true` once a `request` has used its session. Its name then means nothing to a reader.
+    pub(super) is_for_requests: bool,
     operations: u64,
     current: Option<u64>,
     queue: VecDeque<u64>,
@@ -141,6 +143,7 @@ impl Clients {
         let position = position.unwrap_or_else(|| {
             self.clients.push(Client {
                 name: name.into(),
+                is_for_requests: false,
                 operations: 0,
                 current: None,
                 queue: VecDeque::new(),
@@ -151,6 +154,10 @@ impl Clients {
             self.clients.len() - 1
         });
         ClientId(position as u32)
+    }
+
+    pub(super) fn use_for_requests(&mut self, id: ClientId) {
+        self.clients[id.0 as usize].is_for_requests = true;
     }
 
     /// The time when the client opened its present session, if it has one.

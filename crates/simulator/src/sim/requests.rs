@@ -15,7 +15,6 @@ use super::event::OperationStep;
 use super::legs::{Leg, LegEnd, OperationAnswer};
 use super::obstacle::Obstacle;
 use super::queue::Trigger;
-use super::sender::REQUEST_CLIENTS;
 use super::world::World;
 use crate::sim::kv::{ClientId, Operation};
 
@@ -166,6 +165,7 @@ impl World {
         operation: Operation,
         node: Option<NodeId>,
     ) -> u64 {
+        self.clients.use_for_requests(client);
         let (number, _) = self.record_operation(client, operation, node);
         self.clients.record_mut(number).began = Some(self.now);
         self.requests.open.insert(number);
@@ -210,7 +210,7 @@ impl World {
         let mut count = 0;
         loop {
             count += 1;
-            let id = self.clients.named(&format!("{REQUEST_CLIENTS}{count}"));
+            let id = self.clients.named(&format!("lab-{count}"));
             let is_busy = self
                 .client(id)
                 .is_some_and(|client| client.current().is_some());

@@ -6,10 +6,7 @@ use flotilla_raft::NodeId;
 use flotilla_text::i18n::{Lang, say};
 
 use super::kv::ClientId;
-use super::{Client, ClientLetter, World};
-
-/// The sessions of requests have names that begin like this. They mean nothing to a reader.
-pub(super) const REQUEST_CLIENTS: &str = "lab-";
+use super::{ClientLetter, World};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Sender {
@@ -87,7 +84,7 @@ impl World {
         let client = self.client(record.client)?;
         let name = client.name();
         Some(match record.direct {
-            _ if is_for_requests(client) => Sender::Lesson {
+            _ if client.is_for_requests => Sender::Lesson {
                 uses_proxy: record.direct.is_none() && record.operation.is_read(),
             },
             Some(server) => Sender::Direct(name.clone(), server),
@@ -98,7 +95,7 @@ impl World {
     /// [`Sender::name`] for a client that [`Self::sender_of`] has returned.
     pub fn sender_name(&self, id: ClientId) -> Option<String> {
         match self.client(id)? {
-            client if is_for_requests(client) => Some(self.letter_of_session(id)?.to_string()),
+            client if client.is_for_requests => Some(self.letter_of_session(id)?.to_string()),
             client => Some(client.name().to_string()),
         }
     }
@@ -106,10 +103,6 @@ impl World {
     /// `true` once the run has an operation that is not [by hand](Sender::is_by_hand).
     pub fn has_scripted_sender(&self) -> bool {
         let mut clients = (0..).map_while(|id| self.client(ClientId(id)));
-        clients.any(|client| client.has_asked() && !is_for_requests(client))
+        clients.any(|client| client.has_asked() && !client.is_for_requests)
     }
-}
-
-fn is_for_requests(client: &Client) -> bool {
-    client.name().starts_with(REQUEST_CLIENTS)
 }

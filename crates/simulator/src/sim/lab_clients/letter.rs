@@ -2,8 +2,6 @@
 
 use std::fmt;
 
-use crate::sim::sender::REQUEST_CLIENTS;
-
 const LETTERS: usize = 26;
 
 /// A for a run's first client, B for its second, and AA after Z.
@@ -13,7 +11,7 @@ pub struct ClientLetter(pub(super) usize);
 impl ClientLetter {
     /// The name under which the world knows a session of this client: `lab-A1`, `lab-A2`, …
     pub(super) fn session_name(self, count: usize) -> String {
-        format!("{REQUEST_CLIENTS}{self}{count}")
+        format!("lab-{self}{count}")
     }
 }
 
