@@ -64,14 +64,14 @@ async function experiments(page) {
   await stand(page, 1_020_000, afterCrash(5));
   await counts(page.locator(".timer-handle"), 4);
   const nearBand = async () => (await middle(page.locator(".timer-strip .is-split").first())).x + 4;
-  await drag(page, handle(page, (await byLength(page)).at(-1)), nearBand, /^Nobody would win\. S\d and S\d would get 2 votes each/);
+  await drag(page, handle(page, (await byLength(page)).at(-1)), nearBand, /^Nobody would win term \d+\. S\d and S\d would get 2 votes each/);
   await stand(page, 2_500_000);
   assert((await stateOf(page, await newLeader(page))).term > 2);
 
   await stand(page, 1_020_000, afterCrash(3));
   await counts(page.locator(".timer-handle"), 2);
   const otherEnd = async () => (await middle(page.locator(".timer-handle").last())).x;
-  await drag(page, page.locator(".timer-handle").first(), otherEnd, /^Nobody would win\. S\d and S\d would each vote for themselves/);
+  await drag(page, page.locator(".timer-handle").first(), otherEnd, /^Nobody would win term \d+\. S\d and S\d would each vote for themselves/);
   await stand(page, 2_500_000);
   assert((await stateOf(page, await newLeader(page))).term > 2);
 

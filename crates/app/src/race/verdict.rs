@@ -10,11 +10,11 @@ use super::{RaceOutcome, RaceResult, RaceVote};
 catalogue! {
     /// A verdict and its reason share one line under the timers. Keep them short.
     pub enum RaceLine {
-        Wins(server: NodeId): "{server} would win.";
-        Deposes(server: NodeId, leader: NodeId): "{server} would depose {leader}, and win.";
+        Wins(server: NodeId, term: Term): "{server} would win term {term}.";
+        Deposes(server: NodeId, leader: NodeId, term: Term): "{server} would depose {leader}, and win term {term}.";
         Stays(leader: NodeId): "{leader} would stay the leader.";
-        NobodyWins: "Nobody would win.";
-        DeposedInVain(leader: NodeId): "{leader} would step down, and nobody would win.";
+        NobodyWins(term: Term): "Nobody would win term {term}.";
+        DeposedInVain(leader: NodeId, term: Term): "{leader} would step down, and nobody would win term {term}.";
         NoEnd(duration: Span): "No election would end within {duration}.";
         TooBusy: "Too much is going on for a forecast.";
 
@@ -46,15 +46,15 @@ impl Trial {
         let (outcome, verdict, reason) = match end {
             TrialEnd::Won(winner, term) => {
                 let verdict = match self.deposed {
-                    Some(leader) if leader != winner => RaceLine::Deposes(winner, leader),
-                    _ => RaceLine::Wins(winner),
+                    Some(leader) if leader != winner => RaceLine::Deposes(winner, leader, term),
+                    _ => RaceLine::Wins(winner, term),
                 };
                 let reason = self.reason_for_win(winner, term);
                 (RaceOutcome::Wins(winner), verdict, reason)
             }
             TrialEnd::Failed(term) => {
                 let reason = self.reason_for_failure(term).filter(|_| has_rafts_rules);
-                let (outcome, verdict) = self.verdict_of_failure(reason.as_ref());
+                let (outcome, verdict) = self.verdict_of_failure(term, reason.as_ref());
                 (outcome, verdict, reason)
             }
             TrialEnd::Quiet(leader) => {
@@ -84,16 +84,17 @@ impl Trial {
         }
     }
 
-    fn verdict_of_failure(&self, reason: Option<&RaceLine>) -> (RaceOutcome, RaceLine) {
+    fn verdict_of_failure(&self, term: Term, reason: Option<&RaceLine>) -> (RaceOutcome, RaceLine) {
         // A leader that is cut off keeps its role. But once a majority has voted in a later term, it can commit nothing.
         let outcome = match (reason, self.leader) {
             (Some(RaceLine::Tie(..) | RaceLine::Split(..)), _) => RaceOutcome::SplitVote,
             (Some(RaceLine::VotesLate(_)), _) | (_, None) => RaceOutcome::NoWinner,
             (_, Some(leader)) => return (RaceOutcome::Stays(leader), RaceLine::Stays(leader)),
         };
-        let verdict = self
-            .deposed
-            .map_or(RaceLine::NobodyWins, RaceLine::DeposedInVain);
+        let verdict = match self.deposed {
+            Some(leader) => RaceLine::DeposedInVain(leader, term),
+            None => RaceLine::NobodyWins(term),
+        };
         (outcome, verdict)
     }
 

@@ -209,7 +209,7 @@ fn two_timers_that_end_together_elect_nobody() {
     timer(&session, TimerAct::Drag { end, reach: ms(0) });
 
     let words = forecast(&session);
-    assert!(words.starts_with("Nobody would win."), "{words}");
+    assert!(words.starts_with("Nobody would win term 2."), "{words}");
     assert!(words.contains("each vote for themselves"), "{words}");
     let votes = &result(&session).votes;
     assert!(votes.len() == 2 && votes.iter().all(|vote| vote.voter == vote.candidate));
@@ -227,7 +227,7 @@ fn vote_splits_although_a_cut_off_leader_keeps_its_role() {
     timer(&session, TimerAct::Grab(second));
     let end = first.fires;
     timer(&session, TimerAct::Drag { end, reach: ms(0) });
-    assert_eq!(result(&session).verdict, RaceLine::NobodyWins);
+    assert_eq!(result(&session).verdict, RaceLine::NobodyWins(Term(2)));
 }
 
 #[test]
