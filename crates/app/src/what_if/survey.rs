@@ -210,8 +210,7 @@ impl SurveyedRun {
     }
 
     fn has_taken_all(&self) -> bool {
-        let run = &self.repeated.run;
-        run.steps_taken() == run.script().steps.len()
+        !self.repeated.run.has_later_steps()
     }
 
     /// Takes one event, or one whole step.

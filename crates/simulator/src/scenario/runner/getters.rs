@@ -129,6 +129,12 @@ impl Run {
         self.next_step
     }
 
+    /// `true` if the script has a step that the run has not taken.
+    #[doc(hidden)]
+    pub fn has_later_steps(&self) -> bool {
+        self.next_step < self.script().steps.len()
+    }
+
     /// `true` if the last step has remaining actions.
     pub fn is_within_step(&self) -> bool {
         !self.decided.is_empty()

@@ -204,6 +204,12 @@ impl World {
         self.chaos.is_some()
     }
 
+    /// `true` if events come too often for a person to follow each.
+    #[doc(hidden)]
+    pub fn is_hectic(&self) -> bool {
+        self.under_load() || self.in_chaos()
+    }
+
     /// Returns the end of an activity that is under way, or [`ENDLESS`](crate::sim::ENDLESS) if it
     /// runs until it is stopped.
     pub fn end_of(&self, activity: Activity) -> Option<Time> {

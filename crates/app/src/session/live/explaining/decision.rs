@@ -41,8 +41,8 @@ impl OpenRun {
 
     pub(crate) fn is_too_fast(&self) -> bool {
         let speed = self.player.pace.speed();
-        let is_hectic = speed != AUTOMATIC && speed > SPEED_MAX || self.run().world().under_load();
-        self.timeline().is_under_way() || self.player.state() == PlayState::Playing && is_hectic
+        let is_rushed = speed != AUTOMATIC && speed > SPEED_MAX || self.run().world().under_load();
+        self.timeline().is_under_way() || self.player.state() == PlayState::Playing && is_rushed
     }
 
     /// The decisions before an event and, while time stands, those soon after it.

@@ -13,7 +13,6 @@ use crate::session::live::playhead::decision_cache::ScriptKey;
 use crate::session::live::telling::catching_up::{
     CatchUpStage, REJECTION_SECONDS, STEP_BACK_SECONDS,
 };
-use crate::session::live::telling::look_ahead;
 use crate::session::live::telling::look_ahead::{ComingNews, LookAhead};
 use crate::session::live::telling::rest::RestWatch;
 use crate::session::live::telling::shown_headline::{ShownHeadline, StatedSituation};
@@ -139,7 +138,7 @@ impl OpenRun {
         self.controls.places_clients
             && self.is_lab()
             && !self.player.is_stepping()
-            && !look_ahead::is_hectic(self.run())
+            && !self.run().world().is_hectic()
             && !self.run().script().has_homework()
     }
 
@@ -151,7 +150,7 @@ impl OpenRun {
 
         if !is_automatic || !self.is_free() || has_twin {
             Rhythm::Given
-        } else if look_ahead::is_hectic(self.run()) {
+        } else if self.run().world().is_hectic() {
             Rhythm::HeadlineWaits
         } else {
             Rhythm::TimeWaits

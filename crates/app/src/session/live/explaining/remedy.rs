@@ -9,7 +9,7 @@ impl OpenRun {
     /// Before the script's last step, an action would start a branch, so none is offered.
     pub(crate) fn remedy(&self) -> Option<Remedy> {
         let stated = self.stated_situation()?;
-        if self.run().steps_taken() < self.run().script().steps.len() {
+        if self.run().has_later_steps() {
             return None;
         }
         let Some(leader) = stated.situation.leader() else {

@@ -23,8 +23,8 @@ impl IdleWatch {
         let world = run.world();
         let headline = run.narration().event;
         let has_news = std::mem::replace(&mut self.headline, headline) != headline;
-        let is_busy = world.expects_reply() || world.under_load() || world.in_chaos();
-        let has_plans = open.player.cue().is_some() || run.steps_taken() < run.script().steps.len();
+        let is_busy = world.expects_reply() || world.is_hectic();
+        let has_plans = open.player.cue().is_some() || run.has_later_steps();
         let is_shown = open.presenting.is_shown() || open.origin.recorded.is_some();
         if (has_news || is_busy) && !open.is_hopeless() || has_plans || is_shown || self.is_scripted
         {

@@ -129,7 +129,7 @@ impl Session {
     pub(crate) fn copy_from(&self, other: &Self) {
         let copy = other.shown().copy(self.state.borrow().controls.clone());
         let run = copy.run();
-        let has_script = other.is_card() && run.steps_taken() < run.script().steps.len();
+        let has_script = other.is_card() && run.has_later_steps();
         let mut state = self.touch();
         state.put(copy, true);
         state.shown.say(if has_script {

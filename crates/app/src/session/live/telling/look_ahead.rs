@@ -91,7 +91,7 @@ impl LookAhead {
 
         let kinds = || {
             let kinds = decision.into_iter().flat_map(Decision::turning_points);
-            kinds.filter(|&kind| waits.allows(kind, run) && !is_hectic(run))
+            kinds.filter(|&kind| waits.allows(kind, run) && !run.world().is_hectic())
         };
         let turning_point = kinds()
             .chain(is_violation.then_some(TurningPoint::Violation))
@@ -112,11 +112,6 @@ impl LookAhead {
             catch_up,
         })
     }
-}
-
-/// `true` if events come too often for time to wait for the reader.
-pub(crate) fn is_hectic(run: &Run) -> bool {
-    run.world().under_load() || run.world().in_chaos()
 }
 
 /// `true` if another sentence comes in the same instant, or one of the same kind with the same wave of messages. So followers

@@ -95,7 +95,7 @@ impl RestWatch {
         // A later step of the script may end the outage, and nobody wants to wait longer for it.
         // Nor does anybody want to wait for a reply that a turmoil still allows.
         let may_be_served = self.is_unsettled() && run.world().expects_reply();
-        if self.is_hopeless() && !may_be_served && run.steps_taken() == run.script().steps.len() {
+        if self.is_hopeless() && !may_be_served && !run.has_later_steps() {
             self.timeout = next_timeout(run.world());
         }
         match self.timeout.map(|at| at.0 as f64) {

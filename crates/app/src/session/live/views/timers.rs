@@ -105,7 +105,7 @@ pub(crate) fn is_race_on(open: &OpenRun) -> bool {
     if open.timer_grip().is_some() {
         return true;
     }
-    if world.under_load() || world.in_chaos() {
+    if world.is_hectic() {
         return false;
     }
 

@@ -23,7 +23,7 @@ pub(crate) fn all(world: &World) -> Vec<FlightView> {
 
 /// Returns `true` if a server leads, no client waits, and only routine messages travel.
 pub(crate) fn are_routine(world: &World) -> bool {
-    let is_busy = world.under_load() || world.in_chaos() || world.expects_reply();
+    let is_busy = world.is_hectic() || world.expects_reply();
     let mut flights = world.flights().map(|flight| of_message(flight, world));
     !is_busy
         && (world.leader().is_some() || world.has_manual_timeouts())
