@@ -206,7 +206,7 @@ impl<'a> Search<'a> {
         let all = logs.all();
         let runs = all.iter().flat_map(|log| log.chunk_by(Term::eq));
         let mut terms: Vec<Term> = runs.map(|run| run[0]).collect();
-        terms.sort_by_key(|&term| term);
+        terms.sort();
         terms.dedup();
 
         let mut shared = Vec::with_capacity(all.len());
@@ -406,7 +406,7 @@ impl<'a> Search<'a> {
     fn history(&self, entryless_terms: &[EntrylessTerm]) -> History {
         let mut terms = self.terms.clone();
         terms.extend(entryless_terms.iter().map(|entryless| entryless.term));
-        terms.sort_by_key(|&term| term);
+        terms.sort();
 
         let mut non_empty = self.non_empty_at_end();
         let mut history = History::new();

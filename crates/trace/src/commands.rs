@@ -150,7 +150,7 @@ fn words(text: &str) -> Vec<&str> {
         .split(|c| !is_in_word(c))
         .filter(|word| !word.is_empty());
     let mut words: Vec<&str> = words.collect();
-    words.sort_by_key(|&word| word);
+    words.sort();
     words
 }
 

@@ -192,7 +192,7 @@ impl MessageMatcher {
             .iter()
             .filter_map(|sent| Some(sent.arrives?.since(sent.at)))
             .collect();
-        latencies.sort_by_key(|&latency| latency);
+        latencies.sort();
         let median = latencies.get(latencies.len() / 2);
         median.map_or(DEFAULT_LATENCY, |&latency| latency.max(Span(1)))
     }

@@ -142,7 +142,7 @@ impl Problems {
             errors.push((file, error));
         }
 
-        errors.sort_by_key(FileError::clone);
+        errors.sort();
         errors.truncate(MAX_ERRORS);
         errors
     }

@@ -186,7 +186,7 @@ async fn answer(entry: &Entry, ask: fn(&Entry, &Function, &Function)) -> Option<
 fn tidy(mut files: Vec<UserFile>) -> Vec<UserFile> {
     files.retain(|file| !is_clutter(&file.path));
     if files.iter().any(|file| file.path.contains('/')) {
-        files.sort_by_key(|file| file.path.clone());
+        files.sort_by(|one, other| one.path.cmp(&other.path));
     }
     files
 }

@@ -46,7 +46,7 @@ pub(super) fn entries(path: &str, bytes: &[u8]) -> Option<Vec<ArchiveEntry>> {
             checksum: header.crc32(),
         });
     }
-    entries.sort_by_key(|entry| entry.path.clone());
+    entries.sort_by(|one, other| one.path.cmp(&other.path));
     Some(entries)
 }
 

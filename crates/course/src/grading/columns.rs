@@ -183,7 +183,7 @@ fn content(rows: &[&ListRow], place: usize) -> Option<Column> {
             2 * count > rows.len()
         })?;
 
-    cells.sort_by_key(|cell| *cell);
+    cells.sort();
     cells.dedup();
     let most_differ = 2 * cells.len() > kinds.len();
     Some(if most_differ { usual } else { Column::Other })

@@ -50,7 +50,7 @@ fn name_words(name: &str, decoders: Decoders) -> Vec<String> {
             .replace("oe", "o")
             .replace("ue", "u");
     }
-    words.sort_by_key(String::clone);
+    words.sort();
     words
 }
 

@@ -152,7 +152,7 @@ impl Request {
             kept.to_vec(),
             logs.log(self.leader).to_vec(),
         ];
-        choices.sort_by_key(Vec::clone);
+        choices.sort();
         choices.dedup();
         choices
     }

@@ -56,7 +56,7 @@ impl SpaceTime {
                 received.push((at, index));
             }
         }
-        received.sort_by_key(|&pair| pair);
+        received.sort();
         received
     }
 

@@ -221,7 +221,7 @@ impl Chart for Intervals {
 
     fn listed(&self, view: &Viewport, timeline: &Timeline) -> Vec<String> {
         let mut numbers = Vec::from_iter(self.places().iter().map(|place| place.number));
-        numbers.sort_unstable();
+        numbers.sort();
         let latest = &numbers[numbers.len().saturating_sub(LISTED_MAX)..];
 
         let run = timeline.run();

@@ -1,7 +1,5 @@
 //! Says the faults that stood in the way of a passage, and adds their actions to the causes.
 
-use std::cmp::Reverse;
-
 use flotilla_raft::{NodeId, NodeSet, Time};
 
 use super::reasoner::Reasoner;
@@ -74,10 +72,10 @@ pub(super) fn last_outage<'a>(
         .filter_map(|spell| spell.ended);
     let mut ends = Vec::from_iter(ends.map(|ended| ended.at));
     ends.retain(|&end| period.start < end && end <= period.end);
-    ends.sort_by_key(|&end| Reverse(end));
+    ends.sort();
     ends.dedup();
 
-    ends.into_iter().find_map(|end| {
+    ends.into_iter().rev().find_map(|end| {
         poll.period = Period::instant(Time(end.0 - 1));
         Some((end, against_quorum(why, poll, quorum)?))
     })

@@ -246,7 +246,7 @@ fn outlines(world: &World, committed: EntryId, entry: EntryId) -> Option<(Logs, 
         }
     }
     indices.retain(|&index| index > LogIndex::ZERO);
-    indices.sort_by_key(|&index| index);
+    indices.sort();
     indices.dedup();
     let outlines = logs.map(|log| {
         indices

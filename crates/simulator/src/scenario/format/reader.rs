@@ -101,7 +101,7 @@ impl<'t> FileReader<'t> {
         if self.errors.is_empty() {
             return Ok(());
         }
-        self.errors.sort_by_key(Error::clone);
+        self.errors.sort();
         Err(self.errors)
     }
 

@@ -37,7 +37,7 @@ pub(in crate::probe) fn longest_phase(run: FailedRun<'_, '_>) -> Option<Time> {
     let changes = elections.chain(challenges.map(|campaign| (campaign.at.time, PATIENCE)));
     // The end of each phase, and the time that such a phase may take in a correct Raft.
     let mut ends = Vec::from_iter(changes.filter(|(at, _)| *at > start));
-    ends.sort_by_key(|(at, usual)| (at.0, usual.0));
+    ends.sort();
 
     let starts = [start].into_iter().chain(ends.iter().map(|(end, _)| *end));
     let phases = starts

@@ -43,7 +43,7 @@ fn removing_terms(run: FailedRun<'_, '_>, index: i64) -> Vec<Term> {
         .iter()
         .filter(|(_, first)| run.own(*first) <= index);
     let mut removers = Vec::from_iter(removals.map(|(term, _)| *term));
-    removers.sort_by_key(|term| term.0);
+    removers.sort();
     removers.dedup();
     removers
 }
