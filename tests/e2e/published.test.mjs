@@ -14,7 +14,7 @@ import { promisify } from "node:util";
 import { eventually, PATIENCE_MS } from "./eventually.mjs";
 import { walk } from "./harness.mjs";
 import { DIST, HANGS, launch, limitFrames, ROOT, serveSite, SHORT_VISITS, slowLine } from "./site.mjs";
-import { button, card, dropFiles, loaded, openCard, openTab, stand, words } from "./user.mjs";
+import { button, card, dropFiles, handIn, loaded, openCard, openTab, stand, words } from "./user.mjs";
 
 const OPTIONS = { timeout: 120_000 };
 const LESSON = "first-election";
@@ -91,6 +91,25 @@ test("the site works offline after one visit", OPTIONS, async () => {
   await page.evaluate(() => Promise.all(Array.from(document.images, (image) => image.decode())));
   await page.locator('#figure-opening [data-node="1"]').click();
   await page.getByRole("button", { name: "Pausar" }).waitFor();
+  await context.close();
+});
+
+test("work on an earlier worksheet is graded offline", OPTIONS, async () => {
+  const { site, context, page } = await visit();
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  const sheet = readFileSync(path.join(ROOT, "crates/course/frozen/worksheet-elections-2.en.toml"), "utf8");
+  await dropFiles(page, ["sheet.toml", sheet]);
+  await page.getByRole("complementary", { name: "Experiment" }).getByRole("textbox").fill("Its timer ran out first.");
+  const { link } = await handIn(page, "Ana");
+
+  site.close();
+  // The first page would grade with the worksheet that it has open.
+  const lecturer = await open(context, `${site.url}#teach/grade`);
+  await button(lecturer, "Choose files…").waitFor();
+  await dropFiles(lecturer, ["links.txt", link]);
+  await lecturer.getByText("earlier edition").waitFor();
+  await button(lecturer, "Grade with it").click();
+  await button(lecturer, "Read the written answers").waitFor();
   await context.close();
 });
 
