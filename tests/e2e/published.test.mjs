@@ -78,6 +78,7 @@ walk("the one style sheet has the rules of all its sources", async (page) => {
 test("the site works offline after one visit", OPTIONS, async () => {
   const { site, context, page } = await visit();
   site.close();
+  await gradeEarlierWorksheet(context, site.url);
   await openCard(page, "split-vote/what-ends-a-tie");
   await page.reload();
   await button(page, words.showMe).click();
@@ -94,24 +95,24 @@ test("the site works offline after one visit", OPTIONS, async () => {
   await context.close();
 });
 
-test("work on an earlier worksheet is graded offline", OPTIONS, async () => {
-  const { site, context, page } = await visit();
+async function gradeEarlierWorksheet(context, url) {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  const student = await open(context, url);
+  await loaded(student);
   const sheet = readFileSync(path.join(ROOT, "crates/course/frozen/worksheet-elections-2.en.toml"), "utf8");
-  await dropFiles(page, ["sheet.toml", sheet]);
-  await page.getByRole("complementary", { name: "Experiment" }).getByRole("textbox").fill("Its timer ran out first.");
-  const { link } = await handIn(page, "Ana");
+  await dropFiles(student, ["sheet.toml", sheet]);
+  await student.getByRole("complementary", { name: "Experiment" }).getByRole("textbox").fill("Its timer ran out first.");
+  const { link } = await handIn(student, "Ana");
+  await student.close();
 
-  site.close();
-  // The first page would grade with the worksheet that it has open.
-  const lecturer = await open(context, `${site.url}#teach/grade`);
+  const lecturer = await open(context, `${url}#teach/grade`);
   await button(lecturer, "Choose files…").waitFor();
   await dropFiles(lecturer, ["links.txt", link]);
   await lecturer.getByText("earlier edition").waitFor();
   await button(lecturer, "Grade with it").click();
   await button(lecturer, "Read the written answers").waitFor();
-  await context.close();
-});
+  await lecturer.close();
+}
 
 for (const file of readdirSync(path.join(ROOT, "course")).filter((name) => name.endsWith(".md"))) {
   const name = path.basename(file, ".md");
