@@ -243,10 +243,11 @@ impl Grading {
             GradingMsg::Graded(outcome) => {
                 cx.jobs.end(JobKind::GradeClass);
                 self.grades = outcome.grades.map(Rc::new);
-                match outcome.matching {
-                    Ok(matching) => self.matching = matching,
-                    Err(why) => cx.note = Some(Note::Unfetched(why)),
-                }
+                cx.note.take_if(|note| matches!(note, Note::Unfetched(_)));
+                self.matching = outcome.matching.unwrap_or_else(|why| {
+                    cx.note = Some(Note::Unfetched(why));
+                    Vec::new()
+                });
                 if let Some(grades) = self.grades.clone() {
                     self.turn_to_marks_of(&grades.assignment.lesson.id);
                     self.marking.update(MarkingMsg::Refresh, &grades, cx);
