@@ -6,7 +6,8 @@ use flotilla_simulator::scenario::lesson::AllowedVerbs;
 use flotilla_simulator::scenario::{NodeSelector, Run, Verb};
 use flotilla_simulator::sim::kv::Operation;
 use flotilla_simulator::sim::obstacle::Obstacle;
-use flotilla_simulator::sim::{Config, REQUESTS_MAX, RequestState};
+use flotilla_simulator::sim::{Config, REQUESTS_MAX, RequestState, Sender};
+use test_support::{at_millis, scenario};
 
 struct Lab(Run);
 
@@ -185,4 +186,16 @@ fn dropped_heartbeat_loses_no_entries() {
     assert!(dropped(&mut lab).starts_with("The heartbeat from S3 is lost."));
     lab.act(put("1", None));
     assert!(dropped(&mut lab).starts_with("The AppendEntries for S1 is lost."));
+}
+
+#[test]
+fn scripted_client_may_have_a_name_like_those_of_requests() {
+    let text = "title = 'T'\nstep = [{ get = { key = 'x', client = 'lab-east' } }, { request = { get = 'x' } }]";
+    let mut run = Run::new(scenario(text), 1);
+    run.run_to(at_millis(10));
+
+    let senders = [1, 2].map(|operation| run.world().sender(operation));
+    let scripted = Sender::Proxy("lab-east".into());
+    let by_hand = Sender::Lesson { uses_proxy: true };
+    assert_eq!(senders, [Some(scripted), Some(by_hand)]);
 }

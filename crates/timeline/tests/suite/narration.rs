@@ -469,12 +469,3 @@ fn requests_name_no_client() {
     assert!(told.iter().all(|line| !line.contains("lab-")), "{told:#?}");
     assert_eq!(told.last().unwrap(), "The client reads x from S1: 1.");
 }
-
-#[test]
-fn scripted_client_keeps_a_name_that_resembles_those_of_requests() {
-    let told = lines(
-        "title = 'T'\nuntil = '1s'\nstep = [{ at = '10ms', timeout = 'S1' }, \
-         { at = '200ms', get = { key = 'x', client = 'lab-east' } }]",
-    );
-    assert!(told.last().unwrap().contains("lab-east"), "{told:#?}");
-}
