@@ -21,7 +21,7 @@
 //! | `narration` | chooses the sentences of an event, its headline, and the rows of the story |
 //! | `answer` | says why something happened, and finds its causes |
 //!
-//! A reason about a harm names a `Passage`: the messages that had to get through, and the period in which they had to.
+//! A reason about a harm names a `MessageRoute`: the messages that had to get through, and the period in which they had to.
 //! The `Chronicle` knows when each fault held. The causes are the actions that began the faults which stood in the way.
 
 pub mod check;

@@ -2,15 +2,15 @@
 
 use flotilla_raft::{NodeId, NodeSet, Refusal, RequestWait, Time};
 
-use super::hindrances;
+use super::blame;
 use super::reasoner::Reasoner;
 use super::silence::{self, ended_reign};
 use super::{damage, elections, lab_clients, logs};
 use crate::explain::facts::{
-    EntryStanding, Hindrances, Passage, has_lost_result, overlapping_write, reach,
+    BlamedFaults, EntryStanding, MessageRoute, has_lost_result, overlapping_write, reach,
 };
 use crate::explain::narration::short_form;
-use crate::explain::observed::{Career, Circumstance, Period};
+use crate::explain::observed::{Career, FaultKind, Period};
 use crate::explain::wording::{Capital, CauseNote, Clause, InWords, Principle, Reason, TheClient};
 use crate::sim::{
     Happening, OperationFailure, OperationRecord, OperationStep, Outcome, ReadMode, RequestState,
@@ -112,7 +112,7 @@ pub(super) fn unserved(why: &mut Reasoner<'_>, id: NodeId, operation: u64) -> Op
             return Some(not_leader(why, id, record, period));
         }
         why.say(no_reply(id, operation, world));
-        return hindrances::name_lack_of_quorum(why, id, confirmed, period).then(|| {
+        return blame::name_lack_of_quorum(why, id, confirmed, period).then(|| {
             if record.operation.is_read() {
                 rule_of_waiting_read(why, id, period.end)
             } else {
@@ -160,13 +160,13 @@ pub(super) fn handed_over_lease(why: &mut Reasoner<'_>, leader: NodeId, at: Time
     why.world.config().raft.reads == ReadMode::Lease
         && rival.candidacy.told_by == Some(leader)
         && told <= at
-        && why.rest_on_last(Circumstance::Transfer, told).is_some()
+        && why.rest_on_last(FaultKind::Transfer, told).is_some()
 }
 
 fn transferring(why: &mut Reasoner<'_>, id: NodeId, successor: NodeId) -> Principle {
     why.say(Reason::Transferring(id, successor));
-    why.rest_on_last(Circumstance::Transfer, why.world.now());
-    hindrances::name(why, Passage::round_trip(id, successor, why.now()));
+    why.rest_on_last(FaultKind::Transfer, why.world.now());
+    blame::name(why, MessageRoute::round_trip(id, successor, why.now()));
     Principle::TRANSFER
 }
 
@@ -203,9 +203,9 @@ fn left_office(
     }
 
     if why
-        .spells
-        .of(Circumstance::Down(id))
-        .any(|spell| spell.began == left)
+        .faults
+        .of(FaultKind::Down(id))
+        .any(|fault| fault.began == left)
     {
         why.say(Reason::CrashedBeforeReply(id, record.number));
         why.rest_on_crash(id, left);
@@ -224,7 +224,7 @@ fn left_office(
         }
         // A read needs no disk of the leader.
         let confirmed = entry.map_or(id.into(), |entry| reign.confirmers(entry.index));
-        hindrances::name_lack_of_quorum(why, id, confirmed, Period::new(since, left.at));
+        blame::name_lack_of_quorum(why, id, confirmed, Period::new(since, left.at));
     }
     true
 }
@@ -245,15 +245,15 @@ fn was_down_on_arrival(why: &mut Reasoner<'_>, id: NodeId, operation: u64) -> bo
 
 /// Says that the server was down, which loses a request, or that it is paused. A pause that has ended only delayed it.
 fn was_stopped(why: &mut Reasoner<'_>, id: NodeId, operation: u64, period: Period) -> bool {
-    let spells = why.spells;
-    let crashes = spells.of(Circumstance::Down(id));
+    let faults = why.faults;
+    let crashes = faults.of(FaultKind::Down(id));
     let first = crashes
         .filter(|crash| crash.held_in(period) || period.contains(crash.began.at))
         .last();
     let Some(crash) = first else {
-        let own = Hindrances::on(
+        let own = BlamedFaults::on(
             why.run,
-            Passage::one_way(id, id, Period::instant(period.end)),
+            MessageRoute::one_way(id, id, Period::instant(period.end)),
         );
         return own.name(why);
     };
@@ -267,7 +267,7 @@ fn was_stopped(why: &mut Reasoner<'_>, id: NodeId, operation: u64, period: Perio
     } else {
         // A pause may have kept the request unread until the crash.
         let just_before = Period::instant(Time(crash.began.at.0.saturating_sub(1)));
-        hindrances::name(why, Passage::one_way(id, id, just_before));
+        blame::name(why, MessageRoute::one_way(id, id, just_before));
         why.say(Reason::CrashedBeforeReply(id, operation));
     }
     why.rest_on(crash);
@@ -307,9 +307,9 @@ fn not_leader(
     if is_for_followers
         && asking.end < period.end
         && let Some(reign) = why.leadership.latest_reign_at(period.start)
-        && !hindrances::name(why, Passage::inquiry(id, reign.leader, asking))
+        && !blame::name(why, MessageRoute::inquiry(id, reign.leader, asking))
     {
-        hindrances::name_lack_of_quorum(why, reign.leader, reign.leader.into(), asking);
+        blame::name_lack_of_quorum(why, reign.leader, reign.leader.into(), asking);
     }
     let latest = why.leadership.latest_reign_at(period.end);
     match latest {
@@ -317,10 +317,10 @@ fn not_leader(
         Some(reign) if knows_none && silence::was_removed(why, id, reign.leader, period.end) => {}
         Some(reign) if silence::has_left(why, id, reign, silence) => {}
         Some(reign) if is_for_followers => {
-            hindrances::name(why, Passage::inquiry(id, reign.leader, silence));
+            blame::name(why, MessageRoute::inquiry(id, reign.leader, silence));
         }
         Some(reign)
-            if knows_none && hindrances::name(why, Passage::one_way(reign.leader, id, silence)) => {
+            if knows_none && blame::name(why, MessageRoute::one_way(reign.leader, id, silence)) => {
         }
         Some(reign) => why.moment(reign.won, CauseNote::Won(reign.leader, reign.term)),
         None => why.say(Reason::NoLeaderYet),
@@ -385,10 +385,10 @@ pub(super) fn retry(why: &mut Reasoner<'_>, operation: u64) -> Option<Principle>
         why.say(Reason::Transferring(leader, to));
         let record = why.world.operation(operation)?;
         let end = record.ended.unwrap_or(why.world.now());
-        why.rest_on_last(Circumstance::Transfer, end);
-        hindrances::name(
+        why.rest_on_last(FaultKind::Transfer, end);
+        blame::name(
             why,
-            Passage::round_trip(leader, to, Period::new(record.asked, end)),
+            MessageRoute::round_trip(leader, to, Period::new(record.asked, end)),
         );
         // A refused attempt leaves nothing that a session could recognise.
         if is_saved && why.run.witness.entries_of(operation).count() == 1 {
@@ -518,7 +518,7 @@ fn state_at_server(why: &mut Reasoner<'_>, operation: u64) -> Option<Principle> 
                 && reign.rival.is_some() =>
         {
             let trip = logs::trip(why, entry.at);
-            hindrances::name_lack_of_quorum(why, entry.node, reign.confirmers(entry.index), trip);
+            blame::name_lack_of_quorum(why, entry.node, reign.confirmers(entry.index), trip);
             why.silently(|why| unserved(why, entry.node, operation))
                 .or(Some(Principle::COMMIT))
         }

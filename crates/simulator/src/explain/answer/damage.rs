@@ -3,16 +3,16 @@
 use flotilla_raft::{LogIndex, NodeId, NodeSet, Rule, Term};
 
 use super::reasoner::Reasoner;
+use super::{blame, liveness};
 use super::{clients, elections, lag, logs, silence};
-use super::{hindrances, liveness};
 use crate::check::{Disproof, Linearizability, Property};
 use crate::explain::facts::{
-    ClientKnowledge, Passage, had_not_applied, missed_write, unapplied_write,
+    ClientKnowledge, MessageRoute, had_not_applied, missed_write, unapplied_write,
 };
 use crate::explain::narration::{BrokenAssumption, short_form};
 use crate::explain::observed::majority::newest_configuration;
 use crate::explain::observed::{
-    Ballot, Circumstance, Commit, Count, EmptyDisk, OperationEntry, Period, Reign, Replier,
+    Ballot, Commit, Count, EmptyDisk, FaultKind, OperationEntry, Period, Reign, Replier,
 };
 use crate::explain::wording::{CauseNote, InWords, Principle, Reason, Several};
 use crate::sim::{ClockRate, Happening, OperationRecord, ReadMode, Server};
@@ -37,7 +37,7 @@ impl Harm {
 
 pub(super) fn unsent(why: &mut Reasoner<'_>, server: NodeId) -> Option<Principle> {
     why.say(Reason::CrashedAtOnce(server));
-    why.rest_on_last(Circumstance::Down(server), why.world.now());
+    why.rest_on_last(FaultKind::Down(server), why.world.now());
     Some(Principle::FAULTS)
 }
 
@@ -49,7 +49,7 @@ pub(super) fn empty(why: &mut Reasoner<'_>, server: NodeId) -> Option<Principle>
 }
 
 pub(super) fn restart(why: &mut Reasoner<'_>, server: NodeId) -> Option<Principle> {
-    why.rest_on_last(Circumstance::Down(server), why.world.now())?;
+    why.rest_on_last(FaultKind::Down(server), why.world.now())?;
     Some(Principle::REPLAY)
 }
 
@@ -57,8 +57,8 @@ pub(super) fn restart(why: &mut Reasoner<'_>, server: NodeId) -> Option<Principl
 pub(super) fn rest_on_wipe(why: &mut Reasoner<'_>, server: NodeId, wipe: EmptyDisk) {
     why.moment(wipe.occasion, CauseNote::Wiped(server));
 
-    let spells = why.spells;
-    let mut crashes = spells.of(Circumstance::Down(server));
+    let faults = why.faults;
+    let mut crashes = faults.of(FaultKind::Down(server));
     if let Some(crash) = crashes.find(|crash| crash.began.event < wipe.occasion.event) {
         why.rest_on(crash);
     }
@@ -66,7 +66,7 @@ pub(super) fn rest_on_wipe(why: &mut Reasoner<'_>, server: NodeId, wipe: EmptyDi
 
 pub(super) fn random_fault(why: &mut Reasoner<'_>) -> Option<Principle> {
     why.say(Reason::RandomFaults);
-    why.rest_on_last(Circumstance::RandomFaults, why.world.now());
+    why.rest_on_last(FaultKind::RandomFaults, why.world.now());
     Some(Principle::FAULTS)
 }
 
@@ -171,7 +171,7 @@ pub(super) fn double_votes(why: &mut Reasoner<'_>, term: Term, voters: NodeSet) 
         why.blame_changed_rules();
 
         // A crash between the two votes may have taken the first from its memory.
-        if let Some(crash) = why.spells.last(Circumstance::Down(voter), why.world.now())
+        if let Some(crash) = why.faults.last(FaultKind::Down(voter), why.world.now())
             && crash.began.at >= began
         {
             why.rest_on(crash);
@@ -426,7 +426,7 @@ fn unaware(
         _ if silence::was_removed(why, server, commit.leader, end) => {}
         _ => {
             let period = Period::new(commit.at, reign.map_or(end, |reign| reign.won.at));
-            hindrances::name(why, Passage::one_way(commit.leader, server, period));
+            blame::name(why, MessageRoute::one_way(commit.leader, server, period));
         }
     }
 

@@ -4,16 +4,16 @@ use flotilla_raft::{LogIndex, NodeId, NodeSet, Role, Rule, Term, Time, VoteRefus
 
 use super::reasoner::Reasoner;
 use super::silence::{self, candidacy, earlier_candidacy, ended_reign, vacancy};
+use super::{blame, members};
 use super::{damage, lag, logs};
-use super::{hindrances, members};
 use crate::explain::facts::{
-    ElectionStanding, Hindrances, Impasse, Leaders, Passage, RefusalGround, Shortfall, best_team,
-    fastest_quorum, hopeless_wait, is_stranded, missed_voters, punctual_voters, reach,
-    running_servers, team, unimpeded,
+    BlamedFaults, ElectionStanding, Leaders, MessageRoute, MissingVotesCause, NoWinnerCause,
+    RefusalGround, best_team, fastest_quorum, hopeless_wait, is_stranded, missed_voters,
+    punctual_voters, reach, running_servers, team, without_faults,
 };
 use crate::explain::observed::majority::{log_end, newest_configuration};
 use crate::explain::observed::{
-    Ballot, Circumstance, Count, Period, Reign, ReignEnd, Rise, is_slow, rules_of,
+    Ballot, Count, FaultKind, Period, Reign, ReignEnd, Rise, is_slow, rules_of,
 };
 use crate::explain::state::has_guarantees;
 use crate::explain::wording::{CauseNote, Clause, InWords, Principle, Reason, Several, Share};
@@ -31,10 +31,10 @@ pub(super) fn no_leader(why: &mut Reasoner<'_>) -> Option<Principle> {
         None => why.say(Reason::NoLeaderYet),
     }
     if world.has_manual_timeouts() {
-        why.rest_on_last(Circumstance::ManualTimeouts, world.now());
+        why.rest_on_last(FaultKind::ManualTimeouts, world.now());
     }
 
-    if let Leaders::NobodyCan(Impasse::Outdated { connected, ahead }) = Leaders::of(world) {
+    if let Leaders::NobodyCan(NoWinnerCause::Outdated { connected, ahead }) = Leaders::of(world) {
         return deadlock(why, connected, ahead);
     }
     if let Some(principle) = no_majority(why) {
@@ -65,9 +65,9 @@ pub(super) fn no_leader(why: &mut Reasoner<'_>) -> Option<Principle> {
                 .difference(sure.nodes())
                 .union(server.id().into());
             let timeout = server.raft().election_timeout.high();
-            hindrances::name(
+            blame::name(
                 why,
-                Passage::poll(server.id(), slow, why.now()).within(timeout),
+                MessageRoute::poll(server.id(), slow, why.now()).within(timeout),
             );
         }
 
@@ -78,9 +78,9 @@ pub(super) fn no_leader(why: &mut Reasoner<'_>) -> Option<Principle> {
                 .iter()
                 .filter(|ballot| candidates.contains(ballot.candidate));
             let voted = rivals.flat_map(|ballot| ballot.arrived.iter());
-            let poll =
-                Passage::poll(server.id(), team.others(), why.now()).answered_by(voted.collect());
-            Hindrances::on(why.run, poll).barriers().name(why);
+            let poll = MessageRoute::poll(server.id(), team.others(), why.now())
+                .answered_by(voted.collect());
+            BlamedFaults::on(why.run, poll).barriers().name(why);
         }
     }
     Some(Principle::TIMEOUT)
@@ -95,19 +95,18 @@ fn earlier_setbacks(why: &mut Reasoner<'_>, reign: &Reign, server: NodeId, team:
 
     let period = why.since(left.at);
     let votes = team.with_nodes(NodeSet::EMPTY);
-    let outage_end =
-        |&id: &NodeId| hindrances::last_outage(why, id, votes, period).map(|(end, _)| end);
+    let outage_end = |&id: &NodeId| blame::last_outage(why, id, votes, period).map(|(end, _)| end);
     if let Some(least_hindered) = team.nodes().iter().min_by_key(outage_end) {
-        hindrances::name_last_outage(why, least_hindered, votes, period);
+        blame::name_last_outage(why, least_hindered, votes, period);
     }
 
     let voters = team.nodes();
     if voters
         .iter()
-        .all(|id| !team.with_nodes(unimpeded(id, why.world)).is_quorum())
+        .all(|id| !team.with_nodes(without_faults(id, why.world)).is_quorum())
     {
-        Hindrances::on(why.run, Passage::poll(server, voters, period))
-            .only(|spell| matches!(spell.circumstance, Circumstance::LossyLink(..)))
+        BlamedFaults::on(why.run, MessageRoute::poll(server, voters, period))
+            .only(|fault| matches!(fault.kind, FaultKind::LossyLink(..)))
             .name(why);
     }
 
@@ -153,7 +152,7 @@ fn deadlock(why: &mut Reasoner<'_>, connected: NodeSet, ahead: NodeSet) -> Optio
         .electorate()
         .difference(connected);
     for id in ahead.iter() {
-        hindrances::name(why, Passage::poll(id, others, why.now()));
+        blame::name(why, MessageRoute::poll(id, others, why.now()));
         others.remove(id);
     }
     Some(Principle::UP_TO_DATE)
@@ -162,17 +161,19 @@ fn deadlock(why: &mut Reasoner<'_>, connected: NodeSet, ahead: NodeSet) -> Optio
 /// Names the disks and links that keep a candidate's votes from arriving in time. Returns `false` if they can arrive.
 fn late_votes(why: &mut Reasoner<'_>, candidate: &Server) -> bool {
     let Some(
-        shortfall
-        @ (Shortfall::Log(_) | Shortfall::OwnDisk | Shortfall::Disks | Shortfall::Latency),
-    ) = Shortfall::of(candidate, false, why.world)
+        cause @ (MissingVotesCause::Log(_)
+        | MissingVotesCause::OwnDisk
+        | MissingVotesCause::Disks
+        | MissingVotesCause::Latency),
+    ) = MissingVotesCause::of(candidate, false, why.world)
     else {
         return false;
     };
 
     let voters = reach(candidate, why.world);
-    let poll = Passage::poll(candidate.id(), voters.nodes(), why.now())
+    let poll = MessageRoute::poll(candidate.id(), voters.nodes(), why.now())
         .within(candidate.raft().election_timeout.high());
-    let is_named = hindrances::name_wait(why, Hindrances::on(why.run, poll), voters);
+    let is_named = blame::name_wait(why, BlamedFaults::on(why.run, poll), voters);
     if is_named
         && !why.has_said(|reason| matches!(reason, Reason::TooLate(..)))
         && let Some((wait, timeout)) = hopeless_wait(candidate, why.world)
@@ -183,7 +184,7 @@ fn late_votes(why: &mut Reasoner<'_>, candidate: &Server) -> bool {
             InWords(timeout),
         ));
     }
-    if matches!(shortfall, Shortfall::OwnDisk | Shortfall::Disks) {
+    if matches!(cause, MissingVotesCause::OwnDisk | MissingVotesCause::Disks) {
         why.say(Reason::VotesWaitForDisk);
     }
     is_named
@@ -196,7 +197,7 @@ pub(super) fn no_majority(why: &mut Reasoner<'_>) -> Option<Principle> {
         Some((server, team)) => too_few_anywhere(why, server.id(), team),
         None => {
             let voters = newest_configuration(why.world).electorate();
-            hindrances::name(why, Passage::at_servers(voters, why.now()));
+            blame::name(why, MessageRoute::at_servers(voters, why.now()));
         }
     }
     Some(Principle::MAJORITY)
@@ -246,10 +247,11 @@ fn too_few_anywhere(why: &mut Reasoner<'_>, server: NodeId, best: Count) {
     }
 
     for first in groups.iter().filter_map(|group| group.iter().next()) {
-        let cuts = Hindrances::on(why.run, Passage::poll(first, members, why.now())).barriers();
+        let cuts =
+            BlamedFaults::on(why.run, MessageRoute::poll(first, members, why.now())).barriers();
         why.silently(|why| cuts.name(why));
     }
-    Hindrances::on(why.run, Passage::at_servers(voters, why.now()))
+    BlamedFaults::on(why.run, MessageRoute::at_servers(voters, why.now()))
         .barriers()
         .name(why);
 }
@@ -278,8 +280,8 @@ pub(super) fn too_few(
         why.say(Reason::HadConfirmed(Several(gone), index, server));
     }
 
-    let missing = Passage::poll(server, missed_voters(count), why.now());
-    let barriers = Hindrances::on(why.run, missing).barriers();
+    let missing = MessageRoute::poll(server, missed_voters(count), why.now());
+    let barriers = BlamedFaults::on(why.run, missing).barriers();
     let crashed_behind_cut = barriers.down_behind_cuts(world);
     barriers.name(why);
     // Such a crash is no cause, but without a word about it, healing would seem to help.
@@ -293,7 +295,7 @@ pub(super) fn too_few(
         let voters = count.of().voters();
         let changed = first.union(voters).difference(first.intersection(voters));
         for id in changed.iter() {
-            why.rest_on_last(Circumstance::Membership(id), world.now());
+            why.rest_on_last(FaultKind::Membership(id), world.now());
         }
         members::promoted_unheard(why, server, count.others().difference(first));
     }
@@ -321,10 +323,10 @@ pub(super) fn election(why: &mut Reasoner<'_>, server: NodeId) -> Option<Princip
         return Some(Principle::TRANSFER);
     }
 
-    // In an impasse, all elections fail for the same reason. Otherwise a failed election brings only its rows.
+    // Where nobody can win, all elections fail for the same reason. Otherwise a failed election brings only its rows.
     if matches!(
         Leaders::of(why.world),
-        Leaders::NobodyCan(Impasse::TooSlow(_))
+        Leaders::NobodyCan(NoWinnerCause::TooSlow(_))
     ) {
         late_votes(why, why.world.server(server)?);
     } else if !last.occasion.is_by_action() && last.followed.is_none() {
@@ -335,7 +337,7 @@ pub(super) fn election(why: &mut Reasoner<'_>, server: NodeId) -> Option<Princip
         .configuration_of(why.world.server(server)?)
         .is_voter(server)
     {
-        why.rest_on_last(Circumstance::Membership(server), why.world.now());
+        why.rest_on_last(FaultKind::Membership(server), why.world.now());
         return Some(Principle::REMOVED_LEADER);
     }
     Some(pre_vote(why, server).unwrap_or(Principle::TIMEOUT))
@@ -446,7 +448,7 @@ fn regained_majority(why: &mut Reasoner<'_>, rise: &Rise) {
 
     let period = Period::new(candidacy.silent_since, rise.won.at);
     let votes = rise.ballot.votes.with_nodes(rise.ballot.arrived);
-    hindrances::name_last_outage(why, candidacy.server, votes, period);
+    blame::name_last_outage(why, candidacy.server, votes, period);
 }
 
 pub(super) fn step_down(why: &mut Reasoner<'_>, server: NodeId) -> Option<Principle> {
@@ -476,7 +478,7 @@ pub(super) fn abdication(why: &mut Reasoner<'_>, reign: &Reign) -> Option<Princi
             let first = raised_by.as_deref()?;
             // Its row of elections may have begun under an earlier leader.
             let in_office = Period::new(reign.won.at, occasion.at);
-            let heartbeats = Passage::one_way(id, first.server, in_office);
+            let heartbeats = MessageRoute::one_way(id, first.server, in_office);
             let is_by_timer = why
                 .leadership
                 .ballots(term)
@@ -485,11 +487,11 @@ pub(super) fn abdication(why: &mut Reasoner<'_>, reign: &Reign) -> Option<Princi
             if first.occasion.is_by_action() && is_by_timer {
                 // The action began an earlier term. The later ones came because no heartbeat did.
                 let since_action = Period::new(first.occasion.at.max(reign.won.at), occasion.at);
-                if !hindrances::name(why, Passage::one_way(id, first.server, since_action)) {
+                if !blame::name(why, MessageRoute::one_way(id, first.server, since_action)) {
                     earlier_candidacy(why, first);
                 }
             } else if first.occasion.at >= reign.won.at
-                || !Hindrances::on(why.run, heartbeats).barriers().name(why)
+                || !BlamedFaults::on(why.run, heartbeats).barriers().name(why)
             {
                 why.only_faults(|why| candidacy(why, first));
             }
@@ -508,8 +510,8 @@ pub(super) fn abdication(why: &mut Reasoner<'_>, reign: &Reign) -> Option<Princi
             let timeout = why.world.server(id)?.raft().election_timeout;
             let since = Time(occasion.at.0.saturating_sub(timeout.low().as_micros()));
             let period = Period::new(since, occasion.at);
-            let passage = Passage::round_trip(id, heard.others(), period).within(timeout.high());
-            if !hindrances::name(why, passage)
+            let route = MessageRoute::round_trip(id, heard.others(), period).within(timeout.high());
+            if !blame::name(why, route)
                 && !silence::clock(why, id, period, |rate| rate > ClockRate::TRUE)
             {
                 why.give_up();
@@ -518,7 +520,7 @@ pub(super) fn abdication(why: &mut Reasoner<'_>, reign: &Reign) -> Option<Princi
         }
         ReignEnd::Removed => {
             why.say(Reason::RemovedItself(id));
-            why.rest_on_last(Circumstance::Membership(id), occasion.at);
+            why.rest_on_last(FaultKind::Membership(id), occasion.at);
             Some(Principle::REMOVED_LEADER)
         }
         ReignEnd::Crash => None,
@@ -546,10 +548,10 @@ fn failed_election(
     let mut ballots = why.leadership.ballots(term);
     ballots.retain(|ballot| {
         let began = Period::instant(ballot.began.at);
-        let request = Passage::round_trip(server, ballot.candidate, began);
+        let request = MessageRoute::round_trip(server, ballot.candidate, began);
         ballot.candidate == server
             || ballot.votes.nodes().len() > 1
-            || Hindrances::on(why.run, request).barriers().is_empty()
+            || BlamedFaults::on(why.run, request).barriers().is_empty()
     });
 
     let best = *ballots
@@ -561,7 +563,7 @@ fn failed_election(
     let trip = logs::trip(why, best.began.at);
     let counted = best.arrived.difference(best.candidate.into());
     let poll = |voters: NodeSet| {
-        Passage::poll(best.candidate, voters.difference(counted), trip).within(timeout.high())
+        MessageRoute::poll(best.candidate, voters.difference(counted), trip).within(timeout.high())
     };
 
     let standing = why.failed_terms.get(term);
@@ -587,8 +589,8 @@ fn failed_election(
         } else {
             best.votes.others().union(best.candidate.into())
         };
-        if !hindrances::name_if_too_few(why, poll(configuration.electorate()), best.votes) {
-            hindrances::name_wait(why, Hindrances::on(why.run, poll(awaited)), best.votes);
+        if !blame::name_if_too_few(why, poll(configuration.electorate()), best.votes) {
+            blame::name_wait(why, BlamedFaults::on(why.run, poll(awaited)), best.votes);
         }
     }
 
@@ -616,26 +618,21 @@ fn late_requests(why: &mut Reasoner<'_>, ballots: &[Ballot]) -> Option<()> {
     }
 
     let sent = Period::instant(first.opened);
-    for passage in [
-        Passage::at_servers(first.candidate.into(), sent),
-        Passage::one_way(first.candidate, late, sent),
+    for route in [
+        MessageRoute::at_servers(first.candidate.into(), sent),
+        MessageRoute::one_way(first.candidate, late, sent),
     ] {
-        Hindrances::on(why.run, passage)
-            .only(|spell| {
-                matches!(
-                    spell.circumstance,
-                    Circumstance::SlowLink(..) | Circumstance::SlowDisk(_)
-                )
-            })
+        BlamedFaults::on(why.run, route)
+            .only(|fault| matches!(fault.kind, FaultKind::SlowLink(..) | FaultKind::SlowDisk(_)))
             .name(why);
     }
 
-    let flight = Passage::one_way(first.candidate, late, Period::new(first.opened, due));
-    Hindrances::on(why.run, flight)
-        .only(|spell| {
+    let flight = MessageRoute::one_way(first.candidate, late, Period::new(first.opened, due));
+    BlamedFaults::on(why.run, flight)
+        .only(|fault| {
             matches!(
-                spell.circumstance,
-                Circumstance::LossyLink(..) | Circumstance::Dropped(..)
+                fault.kind,
+                FaultKind::LossyLink(..) | FaultKind::Dropped(..)
             )
         })
         .name(why);
@@ -715,10 +712,10 @@ pub(super) fn failed_transfer(
     successor: NodeId,
 ) -> Option<Principle> {
     why.say(Reason::Transferring(leader, successor));
-    let began = why.rest_on_last(Circumstance::Transfer, why.world.now())?;
-    if !hindrances::name(
+    let began = why.rest_on_last(FaultKind::Transfer, why.world.now())?;
+    if !blame::name(
         why,
-        Passage::round_trip(leader, successor, why.since(began)),
+        MessageRoute::round_trip(leader, successor, why.since(began)),
     ) {
         why.give_up();
     }
@@ -732,7 +729,7 @@ pub(super) fn state_of(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> 
     let now = why.now();
 
     why.silently(|why| {
-        let is_impaired = hindrances::name(why, Passage::at_servers(id.into(), now));
+        let is_impaired = blame::name(why, MessageRoute::at_servers(id.into(), now));
         match server.node().map(|node| node.role()) {
             Some(Role::Leader(_)) if is_stranded(world, server) => logs::no_commit(why, id, None),
             Some(Role::Leader(_)) => {
@@ -746,7 +743,7 @@ pub(super) fn state_of(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> 
             }
             Some(Role::Candidate { .. } | Role::PreCandidate { .. }) => election(why, id),
             Some(Role::Follower) if let Some(leader) = world.leader() => {
-                hindrances::name(why, Passage::round_trip(leader, id, now))
+                blame::name(why, MessageRoute::round_trip(leader, id, now))
                     .then_some(Principle::FAULTS)
             }
             Some(Role::Follower) => no_leader(why),

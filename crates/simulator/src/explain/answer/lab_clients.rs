@@ -6,7 +6,7 @@ use flotilla_raft::{NodeId, Time};
 
 use super::elections;
 use super::reasoner::Reasoner;
-use crate::explain::observed::Circumstance;
+use crate::explain::observed::FaultKind;
 use crate::explain::period::Period;
 use crate::explain::wording::{CauseNote, Principle, Reason, Several, TheClient};
 use crate::sim::{CONNECT_TIMEOUT, ClientFinding, LossCause, Probability};
@@ -21,7 +21,7 @@ pub(super) fn search(why: &mut Reasoner<'_>, request: u64) -> Option<Principle> 
         let named = Several(server.into());
         let reason = match finding {
             ClientFinding::Down(_) | ClientFinding::Crashed(_) => {
-                why.rest_on_last(Circumstance::Down(server), at);
+                why.rest_on_last(FaultKind::Down(server), at);
                 Reason::FoundDown(client, named, request)
             }
             ClientFinding::Unreachable(_) => {
@@ -29,7 +29,7 @@ pub(super) fn search(why: &mut Reasoner<'_>, request: u64) -> Option<Principle> 
                 Reason::FoundCutOff(client, named, request)
             }
             ClientFinding::Silent(_) => {
-                rest_on_present(why, Circumstance::Paused(server), at);
+                rest_on_present(why, FaultKind::Paused(server), at);
                 why.silently(|why| elections::no_successor(why, server));
                 Reason::FoundSilent(client, named, request)
             }
@@ -93,7 +93,7 @@ pub(super) fn loss(why: &mut Reasoner<'_>, request: u64) -> Option<Principle> {
     if *cause == LossCause::Cut {
         rest_on_cuts(why, trail.beside, server, *at);
     } else {
-        why.rest_on_last(Circumstance::LosesReply(trail.beside), *at);
+        why.rest_on_last(FaultKind::LosesReply(trail.beside), *at);
     }
 
     let is_read = why.world.operation(request)?.operation.is_read();
@@ -106,14 +106,14 @@ pub(super) fn loss(why: &mut Reasoner<'_>, request: u64) -> Option<Principle> {
 
 fn rest_on_cuts(why: &mut Reasoner<'_>, one: NodeId, other: NodeId, at: Time) {
     for (from, to) in [(one, other), (other, one)] {
-        for cut in Circumstance::cuts(from, to) {
+        for cut in FaultKind::cuts(from, to) {
             rest_on_present(why, cut, at);
         }
 
         // For a client, a link that loses everything is as good as cut.
-        let lossy = Circumstance::LossyLink(from, to);
-        let loses_all = why.spells.last(lossy, at).is_some_and(|spell| {
-            matches!(spell.note, CauseNote::LossyLink(.., loss) | CauseNote::LossyNetwork(loss) if loss.0.numerator() == Probability::ONE)
+        let lossy = FaultKind::LossyLink(from, to);
+        let loses_all = why.faults.last(lossy, at).is_some_and(|fault| {
+            matches!(fault.note, CauseNote::LossyLink(.., loss) | CauseNote::LossyNetwork(loss) if loss.0.numerator() == Probability::ONE)
         });
         if loses_all {
             rest_on_present(why, lossy, at);
@@ -122,11 +122,11 @@ fn rest_on_cuts(why: &mut Reasoner<'_>, one: NodeId, other: NodeId, at: Time) {
 }
 
 /// A fault that had ended by then is no cause.
-fn rest_on_present(why: &mut Reasoner<'_>, circumstance: Circumstance, at: Time) {
-    let spells = why.spells;
-    if let Some(spell) = spells.last(circumstance, at)
-        && spell.held_in(Period::instant(at))
+fn rest_on_present(why: &mut Reasoner<'_>, kind: FaultKind, at: Time) {
+    let faults = why.faults;
+    if let Some(fault) = faults.last(kind, at)
+        && fault.held_in(Period::instant(at))
     {
-        why.rest_on(spell);
+        why.rest_on(fault);
     }
 }

@@ -2,13 +2,13 @@
 
 use flotilla_raft::{AppendResult, LogIndex, NodeId, NodeSet, Rule, Term, Time};
 
+use super::blame;
 use super::damage;
-use super::hindrances;
 use super::logs::{self, received};
 use super::reasoner::Reasoner;
-use crate::explain::facts::{Hindrances, Passage, overtaken_entry};
+use crate::explain::facts::{BlamedFaults, MessageRoute, overtaken_entry};
 use crate::explain::observed::majority::log_end;
-use crate::explain::observed::{Circumstance, Initiator, MissedCommit, Period, rules_of};
+use crate::explain::observed::{FaultKind, Initiator, MissedCommit, Period, rules_of};
 use crate::explain::wording::{CauseNote, Clause, Principle, Reason};
 use crate::sim::{Happening, MessageSummary};
 
@@ -53,13 +53,10 @@ pub(super) fn rejection(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle>
         Some(flight) => {
             why.say(Reason::EntryWasOvertaken(id, end.1.next()));
             logs::origin_of(why, leader, index, term);
-            let way = Passage::one_way(leader, id, why.since(flight.sent()));
-            Hindrances::on(why.run, way)
-                .only(|spell| {
-                    matches!(
-                        spell.circumstance,
-                        Circumstance::SlowLink(..) | Circumstance::Delayed(..)
-                    )
+            let way = MessageRoute::one_way(leader, id, why.since(flight.sent()));
+            BlamedFaults::on(why.run, way)
+                .only(|fault| {
+                    matches!(fault.kind, FaultKind::SlowLink(..) | FaultKind::Delayed(..))
                 })
                 .name(why);
         }
@@ -75,15 +72,18 @@ pub(super) fn behind(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
     why.relies_on(leader, id, why.world.now());
 
     // A restart that opened the way is a cause, even if an earlier fault gets the blame for the lag.
-    let spells = why.spells;
+    let faults = why.faults;
     if let Some(missed) = why.backlog(id).missed
-        && let Some(crash) = spells.last(Circumstance::Down(id), why.world.now())
+        && let Some(crash) = faults.last(FaultKind::Down(id), why.world.now())
         && let Some(restart) = crash
             .ended
             .filter(|restart| restart.event > missed.occasion.event)
-        && Hindrances::on(why.run, Passage::one_way(leader, id, why.since(restart.at)))
-            .barriers()
-            .is_empty()
+        && BlamedFaults::on(
+            why.run,
+            MessageRoute::one_way(leader, id, why.since(restart.at)),
+        )
+        .barriers()
+        .is_empty()
     {
         why.moment(restart, CauseNote::Restarted(id));
     }
@@ -167,8 +167,8 @@ pub(super) fn kept_from(
     servers: NodeSet,
     period: Period,
 ) -> bool {
-    hindrances::name(why, Passage::one_way(leader, servers, period))
-        || hindrances::name(why, Passage::round_trip(leader, servers, period))
+    blame::name(why, MessageRoute::one_way(leader, servers, period))
+        || blame::name(why, MessageRoute::round_trip(leader, servers, period))
 }
 
 pub(super) fn snapshot(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
@@ -199,9 +199,9 @@ fn fell_behind_again(why: &mut Reasoner<'_>, id: NodeId, leader: NodeId) -> Opti
     }
 
     why.say(Reason::FellBehindAgain(id));
-    hindrances::name(
+    blame::name(
         why,
-        Passage::round_trip(leader, id, Period::instant(late.last)),
+        MessageRoute::round_trip(leader, id, Period::instant(late.last)),
     );
     Some(())
 }
@@ -215,10 +215,10 @@ pub(super) fn compaction(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle
 
 /// Adds the first snapshot that a server took of this entry. `None` if it got the snapshot from a leader.
 pub(super) fn discarded(why: &mut Reasoner<'_>, id: NodeId, index: LogIndex) -> Option<()> {
-    let spells = why.spells;
-    let covering = spells
-        .of(Circumstance::Compacted(id))
-        .filter(|spell| matches!(spell.note, CauseNote::Compacted(_, last) if last >= index));
+    let faults = why.faults;
+    let covering = faults
+        .of(FaultKind::Compacted(id))
+        .filter(|fault| matches!(fault.note, CauseNote::Compacted(_, last) if last >= index));
     let first = covering.last()?;
 
     // A snapshot that the server has just taken by itself is no cause of its own.

@@ -2,20 +2,20 @@
 
 use flotilla_raft::{LogIndex, NodeId, NodeSet, RequestWait, Rule, Span, Term, Time};
 
-use super::hindrances;
+use super::blame;
 use super::reasoner::Reasoner;
 use super::silence::{ended_reign, vacancy};
 use super::{WhyQuestion, clients, elections, lag, members};
 use crate::explain::facts::{
-    Hindrances, OPERATIONS_MAX, Passage, confirmers, holds_back, is_deaf, is_overwritten_copy,
-    is_stranded, missed_voters, team,
+    BlamedFaults, MessageRoute, OPERATIONS_MAX, confirmers, holds_back, is_deaf,
+    is_overwritten_copy, is_stranded, missed_voters, team,
 };
 use crate::explain::narration::write_at;
 use crate::explain::observed::majority::{
     configuration_at, configuration_of_commit, counted_for_commit,
 };
 use crate::explain::observed::{
-    Career, Circumstance, Count, Initiator, Occasion, OperationEntry, Period, Reign, ReignEnd,
+    Career, Count, FaultKind, Initiator, Occasion, OperationEntry, Period, Reign, ReignEnd,
     Removal, RemovedBy, rules_of,
 };
 use crate::explain::wording::{CauseNote, Clause, InWords, Principle, Reason, Several, Share};
@@ -263,20 +263,21 @@ fn waited_for(
     period: Period,
 ) {
     let is_late = trip(why, period.start).end < period.end;
-    if !hindrances::name_last_outage(why, leader, copies, period) && is_late {
+    if !blame::name_last_outage(why, leader, copies, period) && is_late {
         // The period of a configuration begins with its request, which may come long before its entry.
         let entry = why
             .world
             .server(leader)
             .and_then(|leader| leader.log().get(index));
         let is_timed = entry.is_none_or(|entry| entry.configuration().is_none());
-        let counted = Passage::poll(leader, copies.nodes(), period).answered_by(copies.nodes());
+        let counted =
+            MessageRoute::poll(leader, copies.nodes(), period).answered_by(copies.nodes());
         let delays =
-            Hindrances::on(why.run, if is_timed { counted.timed() } else { counted }).delays();
+            BlamedFaults::on(why.run, if is_timed { counted.timed() } else { counted }).delays();
         if is_timed && !delays.is_empty() {
             why.say(Reason::CommitTook(InWords(period.end.since(period.start))));
         }
-        hindrances::name_wait(why, delays, copies);
+        blame::name_wait(why, delays, copies);
     }
 }
 
@@ -314,7 +315,10 @@ pub(super) fn learn(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
         // Even the next heartbeat has not told it, so it may have lacked the entry.
         lag::kept_from(why, message.from, id.into(), why.since(since));
     } else {
-        hindrances::name(why, Passage::one_way(message.from, id, why.since(since)));
+        blame::name(
+            why,
+            MessageRoute::one_way(message.from, id, why.since(since)),
+        );
     }
 
     let question = Some(WhyQuestion::Commit(commit.leader, commit.index));
@@ -423,10 +427,10 @@ pub(super) fn no_commit(
         elections::too_few(why, id, team, open);
         // Without an earlier fault, a voter would have confirmed the entry before its present one.
         if let Some(since) = since {
-            let first_attempt = Passage::poll(id, missed_voters(team), trip(why, since));
-            Hindrances::on(why.run, first_attempt)
+            let first_attempt = MessageRoute::poll(id, missed_voters(team), trip(why, since));
+            BlamedFaults::on(why.run, first_attempt)
                 .barriers()
-                .only(|spell| why.end_of(spell).is_some())
+                .only(|fault| why.end_of(fault).is_some())
                 .name(why);
         }
         let waits_for_read = awaited.is_none()
@@ -450,7 +454,7 @@ pub(super) fn no_commit(
 
     if holds_back(leader, index, world) {
         why.say(Reason::SendsAfterWrite);
-        hindrances::name(why, Passage::at_servers(id.into(), why.now()));
+        blame::name(why, MessageRoute::at_servers(id.into(), why.now()));
         return Some(Principle::PERSISTENCE);
     }
 
@@ -463,9 +467,9 @@ pub(super) fn no_commit(
     // A majority is within reach, so the servers that are not cannot be the only reason.
     let period = why.since(since.unwrap_or(world.now()));
     let awaited =
-        Passage::poll(id, missing.intersection(team.nodes()), period).answered_by(confirmed);
-    if !hindrances::name_last_outage(why, id, team.with_nodes(confirmed), period)
-        && !hindrances::name_wait(why, Hindrances::on(why.run, awaited), team)
+        MessageRoute::poll(id, missing.intersection(team.nodes()), period).answered_by(confirmed);
+    if !blame::name_last_outage(why, id, team.with_nodes(confirmed), period)
+        && !blame::name_wait(why, BlamedFaults::on(why.run, awaited), team)
     {
         why.blame_changed_rules();
     }
@@ -521,9 +525,9 @@ pub(super) fn unnoticed(why: &mut Reasoner<'_>, index: LogIndex) -> Option<Princ
     let leader = world.server(reign.leader)?;
     if !ended_reign(why, reign, None) {
         let missing = unconfirmed(leader, index, world)?;
-        hindrances::name(
+        blame::name(
             why,
-            Passage::round_trip(reign.leader, missing, why.since(since)),
+            MessageRoute::round_trip(reign.leader, missing, why.since(since)),
         );
     }
     Some(deafness(why, leader).unwrap_or(Principle::COMMIT))
@@ -534,8 +538,8 @@ pub(super) fn unreached(
     leader: NodeId,
     server: NodeId,
 ) -> Option<Principle> {
-    let passage = Passage::one_way(leader, server, why.now());
-    let barriers = Hindrances::on(why.run, passage).barriers();
+    let route = MessageRoute::one_way(leader, server, why.now());
+    let barriers = BlamedFaults::on(why.run, route).barriers();
     barriers.name(why).then_some(Principle::FAULTS)
 }
 
@@ -543,9 +547,12 @@ pub(super) fn unheard(why: &mut Reasoner<'_>, leader: NodeId, server: NodeId) ->
     // A link that loses everything is a cause only with its losses, which the last heartbeats have had.
     let heartbeat = why.world.server(leader)?.raft().heartbeat;
     let lately = why.since(Time(why.world.now().0.saturating_sub(2 * heartbeat.0)));
-    let barriers =
-        Hindrances::on(why.run, Passage::poll(leader, server.into(), why.now())).barriers();
-    (barriers.name(why) || hindrances::name(why, Passage::poll(leader, server.into(), lately)))
+    let barriers = BlamedFaults::on(
+        why.run,
+        MessageRoute::poll(leader, server.into(), why.now()),
+    )
+    .barriers();
+    (barriers.name(why) || blame::name(why, MessageRoute::poll(leader, server.into(), lately)))
         .then_some(Principle::FAULTS)
 }
 
@@ -635,8 +642,8 @@ pub(super) fn kept_from_heir(
             heir.term,
         ));
         // These faults kept the news from it.
-        let news = Passage::one_way(heir.leader, leader, Period::new(heir.won.at, appended));
-        let barriers = Hindrances::on(why.run, news).barriers();
+        let news = MessageRoute::one_way(heir.leader, leader, Period::new(heir.won.at, appended));
+        let barriers = BlamedFaults::on(why.run, news).barriers();
         if !barriers.is_empty() {
             barriers.name(why);
             return;
@@ -674,24 +681,22 @@ pub(super) fn kept_from_heir(
 
     // A later fault may last longer, but the entry would have arrived before it.
     let first_attempt = Period::new(appended, trip(why, appended).end.min(period.end));
-    Hindrances::on(why.run, Passage::one_way(leader, voters, first_attempt))
-        .barriers()
-        .name(why);
-    hindrances::name(why, Passage::one_way(leader, voters, period));
+    BlamedFaults::on(
+        why.run,
+        MessageRoute::one_way(leader, voters, first_attempt),
+    )
+    .barriers()
+    .name(why);
+    blame::name(why, MessageRoute::one_way(leader, voters, period));
 }
 
 /// Names the leader's own disk, if that kept it from sending an entry that it appended then.
 pub(super) fn held_back(why: &mut Reasoner<'_>, leader: NodeId, appended: Time) {
-    let own = Hindrances::on(
+    let own = BlamedFaults::on(
         why.run,
-        Passage::at_servers(leader.into(), Period::instant(appended)),
+        MessageRoute::at_servers(leader.into(), Period::instant(appended)),
     )
-    .only(|spell| {
-        matches!(
-            spell.circumstance,
-            Circumstance::SlowDisk(_) | Circumstance::DiskHangs(_)
-        )
-    });
+    .only(|fault| matches!(fault.kind, FaultKind::SlowDisk(_) | FaultKind::DiskHangs(_)));
     if !own.is_empty()
         && why
             .world
@@ -737,9 +742,9 @@ pub(super) fn lost_unwritten(
 fn unwritten(why: &mut Reasoner<'_>, id: NodeId, index: LogIndex, removal: Removal) -> Principle {
     why.say(Reason::NotOnDisk(id, index));
 
-    let crash = why.spells.last(Circumstance::Down(id), removal.at);
+    let crash = why.faults.last(FaultKind::Down(id), removal.at);
     let just_before = Period::instant(Time(removal.at.0.saturating_sub(1)));
-    let own_faults = Hindrances::on(why.run, Passage::at_servers(id.into(), just_before));
+    let own_faults = BlamedFaults::on(why.run, MessageRoute::at_servers(id.into(), just_before));
     own_faults.name(why);
     if let Some(crash) = crash {
         why.rest_on(crash);

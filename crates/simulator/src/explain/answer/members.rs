@@ -4,9 +4,11 @@ use flotilla_raft::{LogIndex, MembershipChange, NodeId, NodeSet, Term, Time};
 
 use super::logs;
 use super::reasoner::Reasoner;
-use super::{elections, hindrances, silence};
-use crate::explain::facts::{ChangeStanding, Hindrances, Passage, changed_servers, lack_nothing};
-use crate::explain::observed::Circumstance;
+use super::{blame, elections, silence};
+use crate::explain::facts::{
+    BlamedFaults, ChangeStanding, MessageRoute, changed_servers, lack_nothing,
+};
+use crate::explain::observed::FaultKind;
 use crate::explain::observed::majority::configuration_at;
 use crate::explain::wording::{Principle, Reason, Several};
 use crate::sim::Server;
@@ -21,21 +23,22 @@ fn requests_for(why: &mut Reasoner<'_>, servers: NodeSet) -> Option<Time> {
     let now = why.world.now();
     servers
         .iter()
-        .filter_map(|id| why.rest_on_last(Circumstance::Membership(id), now))
+        .filter_map(|id| why.rest_on_last(FaultKind::Membership(id), now))
         .max()
 }
 
 /// Names those of these new voters that could not reply to the leader since before their promotion was requested.
 pub(super) fn promoted_unheard(why: &mut Reasoner<'_>, leader: NodeId, voters: NodeSet) -> bool {
     let is_leader = why.world.server(leader).is_some_and(Server::is_leader);
-    let barriers = Hindrances::on(why.run, Passage::poll(leader, voters, why.now())).barriers();
+    let barriers =
+        BlamedFaults::on(why.run, MessageRoute::poll(leader, voters, why.now())).barriers();
     let unheard = barriers.blamed.iter().filter(|barrier| {
         let request = why
-            .spells
-            .last(Circumstance::Membership(barrier.receiver), why.world.now());
+            .faults
+            .last(FaultKind::Membership(barrier.receiver), why.world.now());
         // Another server may have made the promotion, over other links.
-        (is_leader || !matches!(barrier.spell.circumstance, Circumstance::Cut(..)))
-            && request.is_some_and(|request| barrier.spell.began.event < request.began.event)
+        (is_leader || !matches!(barrier.fault.kind, FaultKind::Cut(..)))
+            && request.is_some_and(|request| barrier.fault.began.event < request.began.event)
     });
 
     let unheard = NodeSet::from_iter(unheard.map(|barrier| barrier.receiver));
@@ -77,7 +80,7 @@ pub(super) fn change(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
         .voters()
         .intersection(changed_servers(leader, index, why.world));
     if promoted_unheard(why, id, promoted) {
-        hindrances::name(why, Passage::poll(id, promoted, why.now()));
+        blame::name(why, MessageRoute::poll(id, promoted, why.now()));
         return Some(Principle::LEARNER);
     }
 
@@ -111,10 +114,13 @@ pub(super) fn waits(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
     });
     let now = why.world.now();
     let mut since = now;
-    for learner in learners.iter().map(Circumstance::Membership) {
+    for learner in learners.iter().map(FaultKind::Membership) {
         since = since.min(why.rest_on_last(learner, now).unwrap_or(now));
     }
-    if !hindrances::name(why, Passage::round_trip(id, learners, why.since(since))) {
+    if !blame::name(
+        why,
+        MessageRoute::round_trip(id, learners, why.since(since)),
+    ) {
         why.give_up();
     }
     Some(Principle::LEARNER)
@@ -139,7 +145,7 @@ pub(super) fn dropped(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
         requests_for(why, servers);
 
         let learners = servers.intersection(configuration.learners());
-        hindrances::name(why, Passage::poll(id, learners, why.now()));
+        blame::name(why, MessageRoute::poll(id, learners, why.now()));
         if !learners.is_empty() && makes_voters(change) {
             why.say(Reason::NoPromotion(Several(learners)));
         }

@@ -2,16 +2,17 @@
 //!
 //! A headline carries a [`WhyQuestion`], which the run answers at that headline's event. The answer to a click begins
 //! with the `description` of the thing as it is now. A reason about a harm has a period: the time in which that harm was
-//! done. `hindrances` decides which faults stood in the way then, and the actions that began them are the [`Cause`]s.
+//! done. `blame` decides which faults stood in the way then, and the actions that began them are the [`Cause`]s.
 //!
 //! An answer goes one step back. An earlier event is one cause with its own question, and brings no further causes.
 
+mod blame;
 mod cause;
 mod clients;
 mod damage;
 mod description;
+mod election_loop;
 mod elections;
-mod hindrances;
 mod lab_clients;
 mod lag;
 mod liveness;
@@ -19,7 +20,6 @@ mod logs;
 mod members;
 mod reasoner;
 mod silence;
-mod turmoil;
 
 pub use cause::Cause;
 pub(crate) use description::Description;
@@ -75,7 +75,7 @@ impl Reasoning {
         let subject = match *target {
             WhyTarget::Headline(ref question) => {
                 let principle = trace_event(&mut reasoner, question);
-                hindrances::name_queue(&mut reasoner);
+                blame::name_queue(&mut reasoner);
                 return reasoner.finish(principle);
             }
             WhyTarget::Click(subject) => subject,
@@ -139,7 +139,7 @@ fn trace_event(why: &mut Reasoner<'_>, question: &WhyQuestion) -> Option<Princip
     match *question {
         WhyQuestion::NoLeader => elections::no_leader(why),
         WhyQuestion::NoMajority => elections::no_majority(why),
-        WhyQuestion::Turmoil => turmoil::explain(why),
+        WhyQuestion::ElectionLoop => election_loop::explain(why),
         WhyQuestion::Election(server) => elections::election(why, server),
         WhyQuestion::LateElection(server) => elections::late_election(why, server),
         WhyQuestion::CannotWin(server) => elections::cannot_win(why, server),

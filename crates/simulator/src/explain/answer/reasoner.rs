@@ -7,8 +7,8 @@ use crate::check::Property;
 use crate::explain::facts::FailedTerms;
 use crate::explain::narration::Narration;
 use crate::explain::observed::{
-    Backlog, Career, Circumstance, Initiator, Leadership, Observers, Occasion, Period, Spell,
-    Spells,
+    Backlog, Career, FaultHistory, FaultKind, FaultPeriod, Initiator, Leadership, Observers,
+    Occasion, Period,
 };
 use crate::explain::wording::{
     CauseNote, Clause, ClientDeed, InWords, LinkDirection, Principle, Reason,
@@ -22,7 +22,7 @@ pub(super) struct Reasoner<'a> {
     pub run: Observers<'a>,
     pub world: &'a World,
     pub leadership: &'a Leadership,
-    pub spells: &'a Spells,
+    pub faults: &'a FaultHistory,
     pub failed_terms: FailedTerms,
     pub narration: &'a Narration,
     /// `true` if an earlier event brings its own causes.
@@ -47,7 +47,7 @@ impl<'a> Reasoner<'a> {
             run,
             world: run.world,
             leadership: &run.chronicle.leadership,
-            spells: &run.chronicle.spells,
+            faults: &run.chronicle.faults,
             failed_terms: narration.failed_terms(),
             narration,
             follows_chain: false,
@@ -193,26 +193,26 @@ impl<'a> Reasoner<'a> {
         }
     }
 
-    pub fn rest_on(&mut self, spell: &Spell) {
-        self.moment(spell.began, spell.note.clone());
+    pub fn rest_on(&mut self, fault: &FaultPeriod) {
+        self.moment(fault.began, fault.note.clone());
     }
 
-    pub fn rests_on(&self, spell: &Spell) -> bool {
+    pub fn rests_on(&self, fault: &FaultPeriod) -> bool {
         let mut occasions = self.found.causes.iter().filter_map(|cause| cause.occasion);
-        occasions.any(|occasion| occasion.action() == spell.began.action())
+        occasions.any(|occasion| occasion.action() == fault.began.action())
     }
 
-    /// Rests on the last spell of a circumstance that had begun by then, and returns its beginning.
-    pub fn rest_on_last(&mut self, circumstance: Circumstance, at: Time) -> Option<Time> {
-        let spell = self.spells.last(circumstance, at)?;
-        self.rest_on(spell);
-        Some(spell.began.at)
+    /// Rests on the last period of a kind of fault that had begun by then, and returns its beginning.
+    pub fn rest_on_last(&mut self, kind: FaultKind, at: Time) -> Option<Time> {
+        let fault = self.faults.last(kind, at)?;
+        self.rest_on(fault);
+        Some(fault.began.at)
     }
 
     pub fn rest_on_crash(&mut self, server: NodeId, crash: Occasion) {
-        let mut spells = self.spells.of(Circumstance::Down(server));
-        match spells.find(|spell| spell.began == crash) {
-            Some(spell) => self.rest_on(spell),
+        let mut faults = self.faults.of(FaultKind::Down(server));
+        match faults.find(|fault| fault.began == crash) {
+            Some(fault) => self.rest_on(fault),
             None => self.moment(crash, CauseNote::Crashed(server)),
         }
     }
@@ -299,7 +299,7 @@ impl<'a> Reasoner<'a> {
                 continue;
             };
             if occasion.initiator == Initiator::RandomFault {
-                self.rest_on_last(Circumstance::RandomFaults, occasion.at);
+                self.rest_on_last(FaultKind::RandomFaults, occasion.at);
             }
 
             let cause = &mut self.found.causes[place];
@@ -309,10 +309,10 @@ impl<'a> Reasoner<'a> {
                 _ => None,
             };
             for server in self.world.servers().iter().map(Server::id) {
-                let stops = [Circumstance::Down(server), Circumstance::Paused(server)];
-                let spells = stops.into_iter().flat_map(|stop| self.spells.of(stop));
-                let mut changes = spells
-                    .flat_map(|spell| [Some(spell.began), spell.ended])
+                let stops = [FaultKind::Down(server), FaultKind::Paused(server)];
+                let faults = stops.into_iter().flat_map(|stop| self.faults.of(stop));
+                let mut changes = faults
+                    .flat_map(|fault| [Some(fault.began), fault.ended])
                     .flatten();
                 if changes.any(|change| change.action() == occasion.action()) {
                     cause.servers.insert(server);
@@ -329,11 +329,11 @@ impl<'a> Reasoner<'a> {
         let mut endings = Vec::new();
         for contact in &self.contacts {
             for (barrier, note) in contact.barriers() {
-                for spell in self.spells.of(barrier) {
-                    if let Some(ended) = spell.ended
+                for fault in self.faults.of(barrier) {
+                    if let Some(ended) = fault.ended
                         && ended.at <= contact.at
-                        && blamed.contains(&spell.began.action())
-                        && !self.is_replaced(spell, ended)
+                        && blamed.contains(&fault.began.action())
+                        && !self.is_replaced(fault, ended)
                     {
                         endings.push(Cause::new(Some(ended), note.clone()));
                     }
@@ -344,20 +344,20 @@ impl<'a> Reasoner<'a> {
     }
 
     /// `None` for a fault that lasts, that took no time, or that another one has replaced.
-    pub fn end_of(&self, spell: &Spell) -> Option<Time> {
-        let ended = spell.ended?;
-        (ended != spell.began && !self.is_replaced(spell, ended)).then_some(ended.at)
+    pub fn end_of(&self, fault: &FaultPeriod) -> Option<Time> {
+        let ended = fault.ended?;
+        (ended != fault.began && !self.is_replaced(fault, ended)).then_some(ended.at)
     }
 
     /// A crash ends a pause, and a partition ends the one before. Neither need open the way.
-    fn is_replaced(&self, spell: &Spell, ended: Occasion) -> bool {
-        let successors = match spell.circumstance {
-            Circumstance::Paused(server) => vec![Circumstance::Down(server)],
-            Circumstance::Cut(from, to, _) => Circumstance::cuts(from, to).to_vec(),
+    fn is_replaced(&self, fault: &FaultPeriod, ended: Occasion) -> bool {
+        let successors = match fault.kind {
+            FaultKind::Paused(server) => vec![FaultKind::Down(server)],
+            FaultKind::Cut(from, to, _) => FaultKind::cuts(from, to).to_vec(),
             same => vec![same],
         };
-        let mut spells = successors.into_iter().flat_map(|next| self.spells.of(next));
-        spells.any(|next| {
+        let mut faults = successors.into_iter().flat_map(|next| self.faults.of(next));
+        faults.any(|next| {
             next.began.event <= ended.event && next.ended.is_none_or(|end| end.event > ended.event)
         })
     }
@@ -386,17 +386,17 @@ fn implies(known: &Reason, other: &Reason) -> bool {
 }
 
 impl Contact {
-    /// The circumstances that would have prevented it, each with the note for its end.
-    fn barriers(self) -> Vec<(Circumstance, CauseNote)> {
+    /// The kinds of fault that would have prevented it, each with the note for its end.
+    fn barriers(self) -> Vec<(FaultKind, CauseNote)> {
         let mut barriers = Vec::new();
         for (from, to) in [(self.one, self.other), (self.other, self.one)] {
             barriers.extend([
-                (Circumstance::Down(from), CauseNote::Restarted(from)),
-                (Circumstance::Paused(from), CauseNote::Resumed(from)),
-                (Circumstance::DiskHangs(from), CauseNote::DiskWorks(from)),
+                (FaultKind::Down(from), CauseNote::Restarted(from)),
+                (FaultKind::Paused(from), CauseNote::Resumed(from)),
+                (FaultKind::DiskHangs(from), CauseNote::DiskWorks(from)),
             ]);
             barriers
-                .extend(Circumstance::cuts(from, to).map(|cut| (cut, CauseNote::Healed(from, to))));
+                .extend(FaultKind::cuts(from, to).map(|cut| (cut, CauseNote::Healed(from, to))));
         }
         barriers
     }

@@ -4,11 +4,10 @@ use flotilla_raft::{NodeId, Term, Time};
 
 use super::elections;
 use super::reasoner::Reasoner;
-use crate::explain::facts::{Hindrances, Passage, is_removed};
+use crate::explain::facts::{BlamedFaults, MessageRoute, is_removed};
 use crate::explain::observed::majority::configuration_at;
 use crate::explain::observed::{
-    Candidacy, Circumstance, Initiator, Occasion, Period, Reign, ReignEnd, TimeoutChoice,
-    TimerReset,
+    Candidacy, FaultKind, Initiator, Occasion, Period, Reign, ReignEnd, TimeoutChoice, TimerReset,
 };
 use crate::explain::wording::{CauseNote, InWords, Reason, Share};
 use crate::sim::ClockRate;
@@ -37,7 +36,7 @@ pub(super) fn candidacy(why: &mut Reasoner<'_>, candidacy: &Candidacy) {
     if !is_explained {
         // A paused server notices its timeout only when it resumes.
         let just_before = Period::instant(Time(at.0.saturating_sub(1)));
-        Hindrances::on(why.run, Passage::one_way(server, server, just_before)).name(why);
+        BlamedFaults::on(why.run, MessageRoute::one_way(server, server, just_before)).name(why);
     }
 
     if let Some(choice) = candidacy.choice {
@@ -154,9 +153,10 @@ fn missed_leader(why: &mut Reasoner<'_>, server: NodeId, reign: &Reign, period: 
         && server != reign.leader
         && middle < left.at
     {
-        let in_office = Passage::one_way(reign.leader, server, Period::new(period.start, left.at));
-        Hindrances::on(why.run, in_office)
-            .only(|spell| matches!(spell.circumstance, Circumstance::LossyLink(..)))
+        let in_office =
+            MessageRoute::one_way(reign.leader, server, Period::new(period.start, left.at));
+        BlamedFaults::on(why.run, in_office)
+            .only(|fault| matches!(fault.kind, FaultKind::LossyLink(..)))
             .name(why);
     }
     true
@@ -201,7 +201,7 @@ fn hand_over(why: &mut Reasoner<'_>, candidacy: &Candidacy) {
         Some(reign) if matches!(reign.end, Some((_, ReignEnd::Removed))) => {
             _ = elections::abdication(why, reign)
         }
-        _ => _ = why.rest_on_last(Circumstance::Transfer, candidacy.occasion.at),
+        _ => _ = why.rest_on_last(FaultKind::Transfer, candidacy.occasion.at),
     }
 }
 
@@ -212,8 +212,8 @@ pub(super) fn listening_since(
     silent_since: Time,
     at: Time,
 ) -> Time {
-    let spells = why.spells.of(Circumstance::Down(server));
-    let mut restarts = spells.filter_map(|spell| Some(spell.ended?.at));
+    let faults = why.faults.of(FaultKind::Down(server));
+    let mut restarts = faults.filter_map(|fault| Some(fault.ended?.at));
     let restart = restarts.find(|&restart| restart <= at);
     silent_since.max(restart.unwrap_or_default())
 }
@@ -231,11 +231,12 @@ pub(super) fn has_left(
     };
 
     if server != reign.leader && period.start < left.at {
-        let earlier = Hindrances::on(why.run, Passage::one_way(reign.leader, server, period))
-            .barriers()
-            .only(|spell| {
-                spell.began.event < left.event && spell.held_in(Period::instant(period.end))
-            });
+        let earlier =
+            BlamedFaults::on(why.run, MessageRoute::one_way(reign.leader, server, period))
+                .barriers()
+                .only(|fault| {
+                    fault.began.event < left.event && fault.held_in(Period::instant(period.end))
+                });
         if !earlier.is_empty() {
             return false;
         }
@@ -306,12 +307,12 @@ fn missed_heartbeats(why: &mut Reasoner<'_>, id: NodeId, leader: NodeId, period:
     }
 
     // Without a heartbeat that can arrive, the timers make no difference.
-    let passage = Passage::one_way(leader, id, period);
-    if Hindrances::on(why.run, passage).barriers().name(why) {
+    let route = MessageRoute::one_way(leader, id, period);
+    if BlamedFaults::on(why.run, route).barriers().name(why) {
         return true;
     }
 
-    let is_delayed = Hindrances::on(why.run, passage).name(why);
+    let is_delayed = BlamedFaults::on(why.run, route).name(why);
     let is_sluggish = clock(why, leader, period, |rate| rate < ClockRate::TRUE);
     let is_impatient = short_timeout(why, id, leader, period.end).is_some();
     is_delayed || is_sluggish || is_impatient
@@ -325,8 +326,8 @@ pub(super) fn was_removed(why: &mut Reasoner<'_>, id: NodeId, leader: NodeId, at
     // A later request may have brought it back.
     let log = leader.log();
     let is_back = why
-        .spells
-        .of(Circumstance::Membership(id))
+        .faults
+        .of(FaultKind::Membership(id))
         .any(|request| request.began.at > at)
         && log
             .configuration_at(log.last_index())
@@ -336,7 +337,7 @@ pub(super) fn was_removed(why: &mut Reasoner<'_>, id: NodeId, leader: NodeId, at
                     .contains(id)
             });
     let is_outside = (is_back || is_removed(id, leader, why.world))
-        && why.rest_on_last(Circumstance::Membership(id), at).is_some();
+        && why.rest_on_last(FaultKind::Membership(id), at).is_some();
     if is_outside {
         why.say(Reason::Outside(id));
     }
@@ -350,14 +351,14 @@ pub(super) fn clock(
     period: Period,
     is_such: fn(ClockRate) -> bool,
 ) -> bool {
-    let spells = why.spells;
+    let faults = why.faults;
     let mut is_named = false;
-    for spell in spells.during(Circumstance::WrongClock(server), period) {
-        if let CauseNote::Clock(_, rate) = spell.note
+    for fault in faults.during(FaultKind::WrongClock(server), period) {
+        if let CauseNote::Clock(_, rate) = fault.note
             && is_such(rate)
         {
             why.say(Reason::Clock(server, rate, period));
-            why.rest_on(spell);
+            why.rest_on(fault);
             is_named = true;
         }
     }
@@ -381,9 +382,9 @@ fn short_timeout(why: &mut Reasoner<'_>, id: NodeId, leader: NodeId, at: Time) -
         InWords(heartbeat),
     ));
     if server.own().election_timeout.is_some() {
-        why.rest_on_last(Circumstance::OwnTimers(id), at);
+        why.rest_on_last(FaultKind::OwnTimers(id), at);
     } else if leader.own().heartbeat.is_some() {
-        why.rest_on_last(Circumstance::OwnTimers(leader.id()), at);
+        why.rest_on_last(FaultKind::OwnTimers(leader.id()), at);
     } else {
         why.setting(CauseNote::ShortTimeouts);
     }

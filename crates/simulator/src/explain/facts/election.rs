@@ -2,7 +2,7 @@
 
 use flotilla_raft::{MessageKind, NodeId, NodeSet, Role, Span, Term, VoteRefusal};
 
-use super::impediment::{longest_timeout, timely_voters};
+use super::present_fault::{longest_timeout, timely_voters};
 use super::{reach, time_for_vote};
 use crate::explain::observed::dry_run::is_running;
 use crate::explain::observed::majority::log_end;
@@ -28,7 +28,7 @@ pub(crate) enum ElectionStanding {
         ground: RefusalGround,
     },
     /// Too few votes can arrive, whatever the voters decide.
-    OutOfReach(Shortfall),
+    OutOfReach(MissingVotesCause),
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -41,8 +41,9 @@ pub(crate) enum RefusalGround {
     Other,
 }
 
+/// The reason why one candidate cannot get enough votes before it times out again.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Shortfall {
+pub(crate) enum MissingVotesCause {
     /// Only these voters can exchange messages with the candidate.
     Contact(Count),
     /// It needs votes of these servers, which would refuse its log even if they were in time.
@@ -54,7 +55,7 @@ pub(crate) enum Shortfall {
     Latency,
 }
 
-impl Shortfall {
+impl MissingVotesCause {
     /// A PreVote needs no disk, and a late reply to it counts in the next round.
     pub fn of(candidate: &Server, is_pre_vote: bool, world: &World) -> Option<Self> {
         let reach = reach(candidate, world);
@@ -137,7 +138,7 @@ impl ElectionStanding {
             .union(counted);
         let is_enough = |voters| node.configuration().is_quorum(voters);
         if !is_enough(possible) {
-            return Shortfall::of(server, is_pre_vote, world).map(Self::OutOfReach);
+            return MissingVotesCause::of(server, is_pre_vote, world).map(Self::OutOfReach);
         }
 
         // A refusal decides nothing if the vote could not have arrived anyway.

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use flotilla_raft::{Node, NodeId, NodeSet, Span, Term};
 
-use super::impediment::timely_voters;
+use super::present_fault::timely_voters;
 use super::{reach, running_servers, team};
 use crate::explain::observed::Count;
 use crate::explain::observed::dry_run::{in_reach, is_running};
@@ -23,12 +23,12 @@ pub(crate) enum Leaders {
     /// The only leader is paused, or too few servers can reply to it.
     WithoutMajority(NodeId),
     NoneYet,
-    NobodyCan(Impasse),
+    NobodyCan(NoWinnerCause),
 }
 
 /// The reason for which no server can win an election until somebody acts on the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Impasse {
+pub(crate) enum NoWinnerCause {
     /// The `removed` servers run too, but do not count.
     TooFewUp {
         up: Count,
@@ -49,7 +49,7 @@ pub(crate) enum Impasse {
 impl Leaders {
     pub fn of(world: &World) -> Self {
         let Some(leader) = world.leader().and_then(|id| world.server(id)) else {
-            return Impasse::of(world).map_or(Self::NoneYet, Self::NobodyCan);
+            return NoWinnerCause::of(world).map_or(Self::NoneYet, Self::NobodyCan);
         };
 
         let latest = leader.id();
@@ -65,10 +65,10 @@ impl Leaders {
     }
 }
 
-impl Impasse {
+impl NoWinnerCause {
     pub fn of(world: &World) -> Option<Self> {
-        if let Some(impasse) = too_few_voters(world) {
-            return Some(impasse);
+        if let Some(no_winner) = too_few_voters(world) {
+            return Some(no_winner);
         }
 
         let eligible = || {
@@ -114,7 +114,7 @@ impl Impasse {
 }
 
 /// `None` if enough servers run, and can write a vote to their disks.
-fn too_few_voters(world: &World) -> Option<Impasse> {
+fn too_few_voters(world: &World) -> Option<NoWinnerCause> {
     let up = world.servers().iter().filter(|server| is_running(server));
     let ids: NodeSet = up.clone().map(Server::id).collect();
     let configuration = newest_configuration(world);
@@ -126,7 +126,7 @@ fn too_few_voters(world: &World) -> Option<Impasse> {
     if !are_enough(ids) {
         let removed = removed_but_running(world);
         let up = Count::new(ids, configuration);
-        return Some(Impasse::TooFewUp { up, removed });
+        return Some(NoWinnerCause::TooFewUp { up, removed });
     }
 
     let hung: NodeSet = up
@@ -135,7 +135,7 @@ fn too_few_voters(world: &World) -> Option<Impasse> {
         .map(Server::id)
         .collect();
     if !are_enough(ids.difference(hung)) {
-        return Some(Impasse::DisksHang(hung));
+        return Some(NoWinnerCause::DisksHang(hung));
     }
     None
 }

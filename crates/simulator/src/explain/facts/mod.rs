@@ -1,25 +1,27 @@
 //! Decides each fact that more than one kind of sentence needs. Headlines, the story, clicks, answers, marks and
 //! comparisons only choose among these values, and put them in words.
 
+mod blame;
 mod change;
 mod election;
-mod hindrances;
-mod impediment;
 mod leaders;
 pub mod marks;
+mod present_fault;
 mod request;
 
-pub(crate) use change::{ChangeStanding, OpenChanges, changed_servers};
-pub(crate) use election::{ElectionStanding, FailedTerms, RefusalGround, Shortfall};
-pub(crate) use hindrances::{Hindrance, Hindrances, Passage, is_alike, mean_round_trip, suspects};
-pub(crate) use impediment::{
-    Impediment, confirmers, fastest_quorum, holders, holds_back, hopeless_wait, is_removed,
-    lack_nothing, missed_voters, overtaken_entry, punctual_voters, reach, running_servers, team,
-    time_for_vote, unimpeded, with_held_replies,
+pub(crate) use blame::{
+    BlamedFaults, FaultOnRoute, MessageRoute, is_alike, mean_round_trip, suspects,
 };
+pub(crate) use change::{ChangeStanding, OpenChanges, changed_servers};
+pub(crate) use election::{ElectionStanding, FailedTerms, MissingVotesCause, RefusalGround};
 pub(crate) use leaders::{
-    Impasse, Leaders, best_team, can_go_on, current_leader, hears_majority_within, is_deaf,
+    Leaders, NoWinnerCause, best_team, can_go_on, current_leader, hears_majority_within, is_deaf,
     is_followed, is_stranded, removed_but_running, running_leader,
+};
+pub(crate) use present_fault::{
+    PresentFault, confirmers, fastest_quorum, holders, holds_back, hopeless_wait, is_removed,
+    lack_nothing, missed_voters, overtaken_entry, punctual_voters, reach, running_servers, team,
+    time_for_vote, with_held_replies, without_faults,
 };
 pub use request::{ClientKnowledge, EntryStanding, RequestStanding, blocked_hint};
 pub(crate) use request::{

@@ -2,6 +2,7 @@
 //! the story so far.
 
 mod deeds;
+mod election_loop;
 mod entries;
 mod happenings;
 mod hop_deeds;
@@ -18,12 +19,13 @@ mod sentence;
 mod servers;
 mod situation;
 mod story;
-mod turmoil;
 mod violations;
 
 use std::sync::Arc;
 
 pub use deeds::DeedReporter;
+use election_loop::ElectionLoopWatch;
+pub use election_loop::lasting_reign;
 use entries::lacked_write;
 pub(crate) use entries::write_at;
 use flotilla_raft::{LogIndex, NodeSet, Term, Time};
@@ -37,8 +39,6 @@ use sentence::Weight;
 pub use situation::Situation;
 pub(crate) use story::RowTexts;
 pub use story::{RowContent, RunStory, Sequel, StoryRow};
-use turmoil::TurmoilWatch;
-pub use turmoil::lasting_reign;
 pub use violations::BrokenAssumption;
 use violations::ToldDamage;
 
@@ -46,7 +46,9 @@ use crate::explain::facts::{FailedTerms, current_leader, is_followed};
 use crate::explain::observed::Observers;
 use crate::explain::observed::hops::Hops;
 pub(crate) use crate::explain::wording::short_form;
-use crate::explain::wording::{AddedLine, Damage, InWords, Line, Say, Topic, Turmoil, typeset};
+use crate::explain::wording::{
+    AddedLine, Damage, ElectionLoopCause, InWords, Line, Say, Topic, typeset,
+};
 use crate::sim::World;
 
 /// The latest line of a run's narration.
@@ -81,7 +83,7 @@ pub struct Narration {
     deeds: HopDeeds,
     selector: HeadlineSelector,
     milestones: MilestoneWatch,
-    turmoil: TurmoilWatch,
+    election_loop: ElectionLoopWatch,
     damage: ToldDamage,
     /// The number of the lab's clients at the headline's event. A cut adds its clients only after that.
     clients_before: usize,
@@ -138,7 +140,7 @@ impl Default for Narration {
             deeds: HopDeeds::default(),
             selector: HeadlineSelector::default(),
             milestones: MilestoneWatch::default(),
-            turmoil: TurmoilWatch::default(),
+            election_loop: ElectionLoopWatch::default(),
             damage: ToldDamage::default(),
             clients_before: 0,
             acted: 0,
@@ -197,13 +199,13 @@ impl Narration {
 
     /// The cause for which election follows election, from its headline until an action or a lasting leader.
     #[doc(hidden)]
-    pub const fn turmoil(&self) -> Option<&Turmoil> {
-        self.turmoil.told.as_ref()
+    pub const fn election_loop(&self) -> Option<&ElectionLoopCause> {
+        self.election_loop.told.as_ref()
     }
 
     /// The time of the first of these elections.
-    pub(crate) const fn turmoil_since(&self) -> Time {
-        self.turmoil.since
+    pub(crate) const fn election_loop_since(&self) -> Time {
+        self.election_loop.since
     }
 
     pub(crate) const fn failed_terms(&self) -> FailedTerms {
@@ -232,10 +234,13 @@ impl Narration {
         // Most events have no sentence, and they decide what a run costs.
         let usual = self.selector.select(run, &self.sentence, self.at);
         let mut milestones = self.milestones.of_event(run);
-        if let Some(cause) = self.turmoil.observe(run, self.acted == run.world.events()) {
+        if let Some(cause) = self
+            .election_loop
+            .observe(run, self.acted == run.world.events())
+        {
             milestones.push(AddedLine::Unsettled(InWords(cause)).into());
-        } else if self.turmoil.told.is_none() {
-            self.story.end_turmoil();
+        } else if self.election_loop.told.is_none() {
+            self.story.end_election_loop();
         }
         if usual.is_some() || !milestones.is_empty() || violations::may_have_damage(run) {
             let told = self.sentences_of_event(usual, milestones, run);

@@ -12,7 +12,7 @@ catalogue! {
     pub enum WhyQuestion {
         NoLeader: "Why was there no leader?";
         NoMajority: "Why could nothing be decided?";
-        Turmoil: "Why did election follow election?";
+        ElectionLoop: "Why did election follow election?";
         Election(server: NodeId): "Why did {server} ask for votes?";
         LateElection(server: NodeId): "Why did {server} ask for votes in vain?";
         CannotWin(server: NodeId): "Why could {server} not win?";
@@ -187,7 +187,7 @@ impl WhyQuestion {
             DisksDelayVotes(server, _)
             | OwnDiskDelaysVotes(server, _)
             | LinksDelayVotes(server, _) => Self::LateElection(server),
-            Unsettled(_) => Self::Turmoil,
+            Unsettled(_) => Self::ElectionLoop,
             AsksInVain(server, _) => Self::CannotWin(server),
             Votes(voters, candidate, _) => Self::Vote(actor_among(voters.0, world)?, candidate),
             RefusesTerm(voters, candidate, _)

@@ -5,8 +5,8 @@ use flotilla_text::util::joined::joined;
 
 use super::{Sentence, lacked_write, members, translated};
 use crate::explain::facts::{
-    ElectionStanding, Impasse, Leaders, RefusalGround, Shortfall, best_team, can_go_on,
-    current_leader, is_followed, is_removed, running_servers, team,
+    ElectionStanding, Leaders, MissingVotesCause, NoWinnerCause, RefusalGround, best_team,
+    can_go_on, current_leader, is_followed, is_removed, running_servers, team,
 };
 use crate::explain::observed::majority::{log_end, newest_configuration};
 use crate::explain::observed::{Count, Observers, Witness, rules_of};
@@ -38,7 +38,7 @@ pub(super) fn of_rule(
         {
             Line::CampaignsOutside(node)
         }
-        Rule::StartPreVote { .. } => match Shortfall::of(server, true, world) {
+        Rule::StartPreVote { .. } => match MissingVotesCause::of(server, true, world) {
             Some(_) => return Some(AddedLine::AsksInVain(node, own_term()).into()),
             None => Line::AsksFirst(node),
         },
@@ -110,17 +110,19 @@ fn starts_election(server: &Server, term: Term, world: &World, witness: &Witness
         return Line::CampaignsAlone(id, term).into();
     }
 
-    match Shortfall::of(server, false, world) {
-        Some(Shortfall::Contact(reach)) if reach.of().is_joint() => {
+    match MissingVotesCause::of(server, false, world) {
+        Some(MissingVotesCause::Contact(reach)) if reach.of().is_joint() => {
             Line::CampaignsInVainJoint(id, translated(reach)).into()
         }
-        Some(Shortfall::Contact(reach)) => {
+        Some(MissingVotesCause::Contact(reach)) => {
             Line::CampaignsInVain(id, reach.nodes().len(), reach.of().voters().len()).into()
         }
-        Some(Shortfall::Log(ahead)) => AddedLine::CampaignsBehind(id, term, Several(ahead)).into(),
-        Some(Shortfall::OwnDisk) => AddedLine::OwnDiskDelaysVotes(id, term).into(),
-        Some(Shortfall::Disks) => AddedLine::DisksDelayVotes(id, term).into(),
-        Some(Shortfall::Latency) => AddedLine::LinksDelayVotes(id, term).into(),
+        Some(MissingVotesCause::Log(ahead)) => {
+            AddedLine::CampaignsBehind(id, term, Several(ahead)).into()
+        }
+        Some(MissingVotesCause::OwnDisk) => AddedLine::OwnDiskDelaysVotes(id, term).into(),
+        Some(MissingVotesCause::Disks) => AddedLine::DisksDelayVotes(id, term).into(),
+        Some(MissingVotesCause::Latency) => AddedLine::LinksDelayVotes(id, term).into(),
         None if rules_of(id, world).any(|rule| matches!(rule, Rule::CountPreVote { .. })) => {
             AddedLine::WinsPreVote(id, term).into()
         }
@@ -143,7 +145,7 @@ fn defeated(server: &Server, world: &World, witness: &Witness) -> Option<Sentenc
     if current_leader(world).is_some_and(|leader| is_removed(candidate, leader, world)) {
         return None;
     }
-    if let Leaders::NobodyCan(Impasse::Outdated { connected, .. }) = Leaders::of(world) {
+    if let Leaders::NobodyCan(NoWinnerCause::Outdated { connected, .. }) = Leaders::of(world) {
         return Some(AddedLine::NobodyCanWin(Several(connected)).into());
     }
 

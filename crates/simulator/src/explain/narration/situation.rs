@@ -5,12 +5,12 @@ use flotilla_text::i18n::catalogue;
 
 use super::{Narration, WhyQuestion, short_form};
 use crate::explain::facts::{
-    Impasse, Impediment, current_leader, is_stranded, running_servers, team,
+    NoWinnerCause, PresentFault, current_leader, is_stranded, running_servers, team,
 };
 use crate::explain::observed::Count;
 use crate::explain::observed::majority::log_end;
 use crate::explain::wording::{
-    Capital, InWords, LinkDirection, Several, Share, TheClient, Turmoil,
+    Capital, ElectionLoopCause, InWords, LinkDirection, Several, Share, TheClient,
 };
 use crate::sim::{ClientLetter, Probability, RequestState, Server, World};
 
@@ -38,7 +38,7 @@ catalogue! {
             "{leader} leads. The disk of {servers} hangs." | "{leader} leads. The disks of {servers} hang." for servers;
 
         /// A whole sentence.
-        Unsettled(sentence: InWords<Turmoil>): "{sentence}";
+        Unsettled(sentence: InWords<ElectionLoopCause>): "{sentence}";
         /// `share` is "2 of 5 servers", here and below.
         Stranded(leader: NodeId, share: Share): "{leader} cannot commit: it can count on only {share}.";
         NoVoterRuns: "No voter is running, so nobody can win.";
@@ -57,8 +57,8 @@ type OfStruck = fn(NodeId, Several) -> Situation;
 impl Situation {
     /// `None` while an election or an entry is still under way. It assumes Log Matching.
     pub fn of(world: &World, narration: &Narration) -> Option<Self> {
-        match narration.turmoil() {
-            Some(turmoil) => Some(Self::Unsettled(InWords(turmoil.clone()))),
+        match narration.election_loop() {
+            Some(election_loop) => Some(Self::Unsettled(InWords(election_loop.clone()))),
             None => Self::of_world(world),
         }
     }
@@ -66,7 +66,7 @@ impl Situation {
     /// The situation of the world alone, which never sums up endless elections.
     pub fn of_world(world: &World) -> Option<Self> {
         let Some(leader) = current_leader(world).filter(|leader| !leader.is_paused()) else {
-            return Impasse::of(world).map(Self::of_impasse);
+            return NoWinnerCause::of(world).map(Self::of_no_winner);
         };
 
         let team = team(leader, world);
@@ -75,7 +75,7 @@ impl Situation {
         if copies.is_quorum() {
             Self::of_working(leader, team, world)
         } else {
-            Impasse::of(world).map(|_| Self::Stranded(leader.id(), Share(copies)))
+            NoWinnerCause::of(world).map(|_| Self::Stranded(leader.id(), Share(copies)))
         }
     }
 
@@ -102,10 +102,10 @@ impl Situation {
         self.leader().is_none()
     }
 
-    /// The question about a win or a turmoil belongs to its row of the story. The others belong to the present.
+    /// The question about a win or an election loop belongs to its row of the story. The others belong to the present.
     pub fn question(&self, world: &World) -> Option<WhyQuestion> {
         Some(match (self, self.leader()) {
-            (Self::Unsettled(_), _) => WhyQuestion::Turmoil,
+            (Self::Unsettled(_), _) => WhyQuestion::ElectionLoop,
             (&Self::Unanswered(.., request), _) if world.lost_leg_of(request).is_some() => {
                 WhyQuestion::NoReply(TheClient::of(request, world), request)
             }
@@ -184,20 +184,20 @@ impl Situation {
         use LinkDirection::{Both, Incoming, Outgoing};
         let id = leader.id();
         let members = world.configuration_of(leader).members();
-        let fault = |member| match Impediment::of(member, id, world)? {
-            Impediment::LossyLink(loss, direction) if loss.numerator() == Probability::ONE => {
-                Some(Impediment::CutOff(direction))
+        let fault = |member| match PresentFault::of(member, id, world)? {
+            PresentFault::LossyLink(loss, direction) if loss.numerator() == Probability::ONE => {
+                Some(PresentFault::CutOff(direction))
             }
             other => Some(other),
         };
 
-        let by_gravity: [(Impediment, OfStruck); 6] = [
-            (Impediment::Down, Self::Down),
-            (Impediment::Paused, Self::Paused),
-            (Impediment::CutOff(Both), Self::CutOff),
-            (Impediment::CutOff(Outgoing), Self::Deaf),
-            (Impediment::CutOff(Incoming), Self::Mute),
-            (Impediment::DiskHangs, Self::Hung),
+        let by_gravity: [(PresentFault, OfStruck); 6] = [
+            (PresentFault::Down, Self::Down),
+            (PresentFault::Paused, Self::Paused),
+            (PresentFault::CutOff(Both), Self::CutOff),
+            (PresentFault::CutOff(Outgoing), Self::Deaf),
+            (PresentFault::CutOff(Incoming), Self::Mute),
+            (PresentFault::DiskHangs, Self::Hung),
         ];
         by_gravity.into_iter().find_map(|(kind, situation)| {
             let struck = members.iter().filter(|&member| fault(member) == Some(kind));
@@ -206,14 +206,14 @@ impl Situation {
         })
     }
 
-    fn of_impasse(impasse: Impasse) -> Self {
-        match impasse {
-            Impasse::TooFewUp { up, .. } if up.nodes().is_empty() => Self::NoVoterRuns,
-            Impasse::TooFewUp { up, .. } => Self::TooFewRun(Share(up), up.nodes().len()),
-            Impasse::DisksHang(_) => Self::DisksHang,
-            Impasse::OutOfReach(..) => Self::OutOfReach,
-            Impasse::TooSlow(_) => Self::TooSlow,
-            Impasse::Outdated { .. } => Self::Outdated,
+    fn of_no_winner(no_winner: NoWinnerCause) -> Self {
+        match no_winner {
+            NoWinnerCause::TooFewUp { up, .. } if up.nodes().is_empty() => Self::NoVoterRuns,
+            NoWinnerCause::TooFewUp { up, .. } => Self::TooFewRun(Share(up), up.nodes().len()),
+            NoWinnerCause::DisksHang(_) => Self::DisksHang,
+            NoWinnerCause::OutOfReach(..) => Self::OutOfReach,
+            NoWinnerCause::TooSlow(_) => Self::TooSlow,
+            NoWinnerCause::Outdated { .. } => Self::Outdated,
         }
     }
 }

@@ -29,7 +29,7 @@ pub struct RunStory {
     /// The number of the row that counts the load's operations. An action or a new leader ends it.
     load: Option<u64>,
     /// The number of the row that says why election follows election, while that goes on.
-    turmoil: Option<u64>,
+    election_loop: Option<u64>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -117,8 +117,8 @@ impl RunStory {
     }
 
     /// Elections get rows of their own again.
-    pub(super) const fn end_turmoil(&mut self) {
-        self.turmoil = None;
+    pub(super) const fn end_election_loop(&mut self) {
+        self.election_loop = None;
     }
 
     /// The row of an action takes over the question of the sentence that only repeats it.
@@ -174,7 +174,9 @@ impl RunStory {
         self.remove_append_of(sentence);
 
         let is_told = match election_stage(sentence) {
-            Some(stage) => self.fold_into_turmoil(*at) || self.fold_election(stage, sentence, *at),
+            Some(stage) => {
+                self.fold_into_election_loop(*at) || self.fold_election(stage, sentence, *at)
+            }
             None if is_told_once(sentence) => self
                 .recent()
                 .any(|(_, row)| row.sentence() == Some(sentence)),
@@ -195,14 +197,14 @@ impl RunStory {
             utterance.event,
             *at,
         );
-        if utterance.question == Some(WhyQuestion::Turmoil) {
-            self.turmoil = Some(self.newest);
+        if utterance.question == Some(WhyQuestion::ElectionLoop) {
+            self.election_loop = Some(self.newest);
         }
     }
 
-    /// The row with the cause of a turmoil stands for all further timeouts and defeats.
-    fn fold_into_turmoil(&mut self, at: Time) -> bool {
-        let row = self.turmoil.and_then(|number| {
+    /// The row with the cause of an election loop stands for all further timeouts and defeats.
+    fn fold_into_election_loop(&mut self, at: Time) -> bool {
+        let row = self.election_loop.and_then(|number| {
             self.rows
                 .binary_search_by_key(&number, |row| row.number)
                 .ok()
@@ -215,7 +217,7 @@ impl RunStory {
 
     /// It also stands for a leader that falls with nothing to tell since its win.
     fn fold_idle_reign(&mut self) -> bool {
-        let is_idle = self.turmoil.is_some()
+        let is_idle = self.election_loop.is_some()
             && self.trailing(|row| row.sentence().is_some_and(Sentence::is_win)) > 0;
         if is_idle {
             self.remove_last(1);

@@ -6,9 +6,9 @@ use std::sync::Arc;
 use flotilla_raft::{LogIndex, MembershipChange, NodeId, NodeSet, Rule, Term, Time};
 
 use super::backlog::{Backlogs, ForgottenCommit};
+use super::fault_history::CutBy;
 use super::majority::log_end;
-use super::spells::CutBy;
-use super::{Circumstance, Initiator, Leadership, Occasion, Spells, TimeoutChoice};
+use super::{FaultHistory, FaultKind, Initiator, Leadership, Occasion, TimeoutChoice};
 use crate::explain::wording::{CauseNote, InWords, Several};
 use crate::sim::{
     Action, AddedEvent, ClockRate, Happening, LossCause, OperationStep, Probability, REQUESTS_MAX,
@@ -58,7 +58,7 @@ pub(crate) enum Intent {
 
 #[derive(Clone, Default, Debug)]
 pub(crate) struct Chronicle {
-    pub(crate) spells: Spells,
+    pub(crate) faults: FaultHistory,
     pub(crate) backlogs: Backlogs,
     pub(crate) leadership: Leadership,
     /// The newest comes first.
@@ -95,7 +95,7 @@ impl Chronicle {
         for server in world.servers().iter().filter(|server| !server.is_up()) {
             let id = server.id();
             let note = Some(CauseNote::StartedDown(id));
-            chronicle.spells.set(Circumstance::Down(id), note, start);
+            chronicle.faults.set(FaultKind::Down(id), note, start);
             chronicle.backlogs.crashed(server, start);
         }
         chronicle.note_settings(world, start);
@@ -113,8 +113,7 @@ impl Chronicle {
             match *event {
                 AddedEvent::WillLoseReply(beside) => {
                     let note = CauseNote::LosesReply(world.letter_beside(beside));
-                    self.spells
-                        .mark(Circumstance::LosesReply(beside), note, fault);
+                    self.faults.mark(FaultKind::LosesReply(beside), note, fault);
                 }
                 AddedEvent::TimeoutChosen(server, lasts) => self.leadership.note_choice(
                     server,
@@ -183,14 +182,13 @@ impl Chronicle {
             Intent::ChangeMembers(servers) => {
                 for id in servers.iter() {
                     let note = CauseNote::Membership(id);
-                    self.spells
-                        .mark(Circumstance::Membership(id), note, occasion);
+                    self.faults.mark(FaultKind::Membership(id), note, occasion);
                 }
             }
             Intent::Cut(links) => {
                 for (from, to) in links {
-                    let cut = Circumstance::Cut(from, to, CutBy::Link);
-                    self.spells
+                    let cut = FaultKind::Cut(from, to, CutBy::Link);
+                    self.faults
                         .set(cut, Some(CauseNote::Cut(from, to)), occasion);
                 }
             }
@@ -198,15 +196,15 @@ impl Chronicle {
     }
 
     fn note_fault(&mut self, happening: &Happening, world: &World, occasion: Occasion) {
-        let spells = &mut self.spells;
+        let faults = &mut self.faults;
         match *happening {
             Happening::Crashed(id) => self.note_crash(id, world, occasion),
-            Happening::Restarted(id) => spells.set(Circumstance::Down(id), None, occasion),
+            Happening::Restarted(id) => faults.set(FaultKind::Down(id), None, occasion),
             Happening::Paused(id) => {
                 let note = Some(CauseNote::Paused(id));
-                spells.set(Circumstance::Paused(id), note, occasion);
+                faults.set(FaultKind::Paused(id), note, occasion);
             }
-            Happening::Resumed(id) => spells.set(Circumstance::Paused(id), None, occasion),
+            Happening::Resumed(id) => faults.set(FaultKind::Paused(id), None, occasion),
             Happening::Wiped(id) => self.backlogs.wiped(id, occasion),
             Happening::Added(id) => {
                 self.backlogs.added(id, occasion);
@@ -216,8 +214,8 @@ impl Chronicle {
 
             Happening::Isolated(id) => {
                 for (from, to) in links(world).filter(|&(from, to)| from == id || to == id) {
-                    let cut = Circumstance::Cut(from, to, CutBy::Isolation(id));
-                    spells.set(cut, Some(CauseNote::Isolated(id)), occasion);
+                    let cut = FaultKind::Cut(from, to, CutBy::Isolation(id));
+                    faults.set(cut, Some(CauseNote::Isolated(id)), occasion);
                 }
             }
             Happening::Partitioned(_) => {
@@ -225,22 +223,22 @@ impl Chronicle {
                 self.note_partition(world);
             }
             Happening::LinkHealed(from, to) => {
-                for cut in Circumstance::cuts(from, to) {
-                    spells.set(cut, None, occasion);
+                for cut in FaultKind::cuts(from, to) {
+                    faults.set(cut, None, occasion);
                 }
             }
 
             Happening::Lost(head, LossCause::Loss) => {
                 let note = CauseNote::Message(head.from, head.to);
-                spells.mark(Circumstance::Lost(head.from, head.to), note, occasion);
+                faults.mark(FaultKind::Lost(head.from, head.to), note, occasion);
             }
             Happening::Lost(head, LossCause::Dropped) => {
                 let note = CauseNote::Message(head.from, head.to);
-                spells.mark(Circumstance::Dropped(head.from, head.to), note, occasion);
+                faults.mark(FaultKind::Dropped(head.from, head.to), note, occasion);
             }
             Happening::Delayed(head, _) => {
                 let note = CauseNote::Message(head.from, head.to);
-                spells.mark(Circumstance::Delayed(head.from, head.to), note, occasion);
+                faults.mark(FaultKind::Delayed(head.from, head.to), note, occasion);
             }
 
             Happening::Link { from, to, .. } => self.note_link(from, to, world, occasion),
@@ -249,11 +247,11 @@ impl Chronicle {
             }
             Happening::ChaosBegan | Happening::ChaosEnded => {
                 let note = world.in_chaos().then_some(CauseNote::RandomFaults);
-                spells.set(Circumstance::RandomFaults, note, occasion);
+                faults.set(FaultKind::RandomFaults, note, occasion);
             }
             Happening::ManualTimeouts(is_on) => {
                 let note = is_on.then_some(CauseNote::ManualTimeouts);
-                spells.set(Circumstance::ManualTimeouts, note, occasion);
+                faults.set(FaultKind::ManualTimeouts, note, occasion);
             }
             _ => {}
         }
@@ -266,9 +264,8 @@ impl Chronicle {
         } else {
             CauseNote::Crashed(id)
         };
-        self.spells
-            .set(Circumstance::Down(id), Some(note), occasion);
-        self.spells.set(Circumstance::Paused(id), None, occasion);
+        self.faults.set(FaultKind::Down(id), Some(note), occasion);
+        self.faults.set(FaultKind::Paused(id), None, occasion);
 
         self.leadership.crashed(id, occasion);
         if let Some(server) = world.server(id) {
@@ -290,11 +287,8 @@ impl Chronicle {
                 }
                 _ => None,
             };
-            self.spells.set(
-                Circumstance::Cut(from, to, CutBy::Partition),
-                note,
-                occasion,
-            );
+            self.faults
+                .set(FaultKind::Cut(from, to, CutBy::Partition), note, occasion);
         }
     }
 
@@ -309,12 +303,11 @@ impl Chronicle {
         match *rule {
             Rule::TakeSnapshot { index } => {
                 let note = CauseNote::Compacted(id, index);
-                self.spells
-                    .mark(Circumstance::Compacted(id), note, occasion);
+                self.faults.mark(FaultKind::Compacted(id), note, occasion);
             }
             Rule::StartTransfer { to } => {
-                self.spells
-                    .mark(Circumstance::Transfer, CauseNote::Transfer(to), occasion)
+                self.faults
+                    .mark(FaultKind::Transfer, CauseNote::Transfer(to), occasion)
             }
             Rule::LeaderCommit { old, new } => {
                 if let Some(leader) = world.server(id) {
@@ -380,13 +373,13 @@ impl Chronicle {
                 .then_some(CauseNote::SlowDisk(id, sync));
             let clock = (rate != ClockRate::TRUE).then_some(CauseNote::Clock(id, rate));
             let timers = has_timers.then_some(CauseNote::OwnTimers(id));
-            for (circumstance, note) in [
-                (Circumstance::DiskHangs(id), hangs),
-                (Circumstance::SlowDisk(id), slow),
-                (Circumstance::WrongClock(id), clock),
-                (Circumstance::OwnTimers(id), timers),
+            for (kind, note) in [
+                (FaultKind::DiskHangs(id), hangs),
+                (FaultKind::SlowDisk(id), slow),
+                (FaultKind::WrongClock(id), clock),
+                (FaultKind::OwnTimers(id), timers),
             ] {
-                self.spells.set(circumstance, note, occasion);
+                self.faults.set(kind, note, occasion);
             }
         }
         for (from, to) in links(world) {
@@ -409,16 +402,16 @@ impl Chronicle {
             Some(latency) => Some(CauseNote::SlowLink(from, to, latency)),
             None => Some(CauseNote::SlowNetwork(link.latency)),
         };
-        self.spells
-            .set(Circumstance::SlowLink(from, to), slow, occasion);
+        self.faults
+            .set(FaultKind::SlowLink(from, to), slow, occasion);
 
         let lossy = match own.loss {
             _ if link.loss == Probability::NEVER => None,
             Some(loss) => Some(CauseNote::LossyLink(from, to, InWords(loss))),
             None => Some(CauseNote::LossyNetwork(InWords(link.loss))),
         };
-        self.spells
-            .set(Circumstance::LossyLink(from, to), lossy, occasion);
+        self.faults
+            .set(FaultKind::LossyLink(from, to), lossy, occasion);
     }
 
     pub(crate) fn request(&self, operation: u64) -> Option<Occasion> {

@@ -1,26 +1,27 @@
 //! Remembers the past that the servers no longer show, and finds the plain facts of a moment.
 //!
 //! The [`Witness`] remembers votes, commits, removed entries and lost messages. The `Chronicle` remembers what causes
-//! rest on: the `spells` of each fault, and how each server came to lead or to fall behind. `dry_run` and `forecast`
+//! rest on: the `fault_history`, and how each server came to lead or to fall behind. `dry_run` and `forecast`
 //! observe copies of the servers, so that no rule of Raft is written down a second time.
 
 mod backlog;
 mod chronicle;
 mod client_news;
 pub(crate) mod dry_run;
+mod fault_history;
 mod forecast;
 pub mod hops;
 mod leadership;
 pub(crate) mod majority;
 mod observers;
 mod occasion;
-mod spells;
 mod witness;
 mod wrong_rules;
 
 pub(crate) use backlog::{Backlog, EmptyDisk, MissedCommit};
 pub(crate) use chronicle::{Chronicle, Intent, Replier, is_slow, is_slow_link};
 pub(crate) use client_news::{ClientNews, client_news};
+pub(crate) use fault_history::{FaultHistory, FaultKind, FaultPeriod};
 use flotilla_raft::NodeId;
 pub use forecast::VoteForecast;
 pub(crate) use forecast::{forecast, next_steps};
@@ -30,7 +31,6 @@ pub(crate) use leadership::{
 };
 pub(crate) use observers::Observers;
 pub use occasion::{Initiator, Occasion};
-pub(crate) use spells::{Circumstance, Spell, Spells};
 pub use witness::{
     AbortedChange, Campaign, Commit, FailedElections, Loss, OperationEntry, OperationHistory,
     Outdated, Removal, RemovedBy, RoleChange, Witness, WonElection,

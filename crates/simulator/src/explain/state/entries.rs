@@ -5,7 +5,7 @@ use flotilla_raft::{LogIndex, NextCommit, Node, NodeId, NodeSet, RuleChange, Ter
 use super::elections::leader_why;
 use super::{Lapse, LeaderWhy, Outlook};
 use crate::explain::facts::marks::{committed_term, current_leader};
-use crate::explain::facts::{Impediment, running_leader};
+use crate::explain::facts::{PresentFault, running_leader};
 use crate::explain::observed::{Commit, Count, Removal, Witness, dry_run};
 use crate::sim::kv::SharedCommand;
 use crate::sim::{Server, World};
@@ -454,14 +454,16 @@ pub(super) fn missing(world: &World, leader: NodeId, others: NodeSet) -> Missing
     };
 
     for id in others.iter().filter(|&id| id != leader) {
-        let group = match Impediment::of(id, leader, world) {
-            Some(Impediment::Paused) => &mut missing.paused,
-            Some(Impediment::Down) => &mut missing.down,
-            Some(Impediment::CutOff(_)) => &mut missing.cut,
-            Some(Impediment::DiskHangs) => &mut missing.hung,
+        let group = match PresentFault::of(id, leader, world) {
+            Some(PresentFault::Paused) => &mut missing.paused,
+            Some(PresentFault::Down) => &mut missing.down,
+            Some(PresentFault::CutOff(_)) => &mut missing.cut,
+            Some(PresentFault::DiskHangs) => &mut missing.hung,
             _ if unsent => continue,
             Some(
-                Impediment::SlowDisk(_) | Impediment::SlowLink(..) | Impediment::LossyLink(..),
+                PresentFault::SlowDisk(_)
+                | PresentFault::SlowLink(..)
+                | PresentFault::LossyLink(..),
             )
             | None => &mut missing.under_way,
         };

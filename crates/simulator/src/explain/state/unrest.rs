@@ -5,7 +5,7 @@ use flotilla_raft::{NodeId, NodeSet, Span, Time};
 use crate::explain::facts::{current_leader, running_leader, time_for_vote};
 use crate::explain::observed::dry_run::{in_reach, is_running};
 use crate::explain::observed::{Observers, Witness, lately};
-use crate::explain::wording::{Several, Turmoil};
+use crate::explain::wording::{ElectionLoopCause, Several};
 use crate::sim::{Probability, Server, SpanRange, World};
 
 /// One server keeps deposing leaders, or elections keep failing, from this number on.
@@ -53,7 +53,7 @@ pub enum Unrest {
 
 /// The cause for which election follows election; `None` if it looks like bad luck. While a majority `has_leader`, slow or
 /// split votes are not the trouble.
-pub(crate) fn turmoil(run: Observers<'_>, has_leader: bool) -> Option<Turmoil> {
+pub(crate) fn election_loop(run: Observers<'_>, has_leader: bool) -> Option<ElectionLoopCause> {
     let Observers { world, witness, .. } = run;
     let deposals = witness.deposals().filter(|deposals| deposals.leaders > 1);
     let deposer = deposals.and_then(|deposals| {
@@ -68,30 +68,30 @@ pub(crate) fn turmoil(run: Observers<'_>, has_leader: bool) -> Option<Turmoil> {
     };
 
     if let Some(server) = deposer.filter(|&id| hears_nobody(id)) {
-        Some(Turmoil::HearsNobody(server))
+        Some(ElectionLoopCause::HearsNobody(server))
     } else if has_grave_losses(world) {
-        Some(Turmoil::Losses)
+        Some(ElectionLoopCause::Losses)
     } else if !has_leader && is_out_of_time(world, witness) {
         Some(match slow_parts(world).first() {
             Some(&Unrest::SlowLinks { server, others, .. }) => {
-                Turmoil::FarApart(server, Several(others))
+                ElectionLoopCause::FarApart(server, Several(others))
             }
-            _ => Turmoil::LateVotes,
+            _ => ElectionLoopCause::LateVotes,
         })
     } else if rare_heartbeats(world, voters(world)).is_some() {
-        Some(Turmoil::RareHeartbeats)
+        Some(ElectionLoopCause::RareHeartbeats)
     } else if let Some(server) = deposer {
-        Some(Turmoil::Deposer(server))
+        Some(ElectionLoopCause::Deposer(server))
     } else {
-        (!has_leader && has_alike_timeouts(world)).then_some(Turmoil::AlikeTimeouts)
+        (!has_leader && has_alike_timeouts(world)).then_some(ElectionLoopCause::AlikeTimeouts)
     }
 }
 
-/// The servers and settings behind a turmoil, with their numbers.
-pub(crate) fn details_of(turmoil: &Turmoil, run: Observers<'_>) -> Vec<Unrest> {
+/// The servers and settings behind an election loop, with their numbers.
+pub(crate) fn details_of(election_loop: &ElectionLoopCause, run: Observers<'_>) -> Vec<Unrest> {
     let world = run.world;
-    match *turmoil {
-        Turmoil::HearsNobody(server) | Turmoil::Deposer(server) => {
+    match *election_loop {
+        ElectionLoopCause::HearsNobody(server) | ElectionLoopCause::Deposer(server) => {
             Vec::from_iter(run.witness.deposals().map(|deposals| {
                 Unrest::Deposes {
                     server,
@@ -103,9 +103,9 @@ pub(crate) fn details_of(turmoil: &Turmoil, run: Observers<'_>) -> Vec<Unrest> {
                 }
             }))
         }
-        Turmoil::FarApart(..) | Turmoil::LateVotes => slow_parts(world),
-        Turmoil::RareHeartbeats => Vec::from_iter(rare_heartbeats(world, voters(world))),
-        Turmoil::Losses | Turmoil::AlikeTimeouts => Vec::new(),
+        ElectionLoopCause::FarApart(..) | ElectionLoopCause::LateVotes => slow_parts(world),
+        ElectionLoopCause::RareHeartbeats => Vec::from_iter(rare_heartbeats(world, voters(world))),
+        ElectionLoopCause::Losses | ElectionLoopCause::AlikeTimeouts => Vec::new(),
     }
 }
 

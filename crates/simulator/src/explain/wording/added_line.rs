@@ -3,7 +3,9 @@
 use flotilla_raft::{LogIndex, MembershipChange, MessageKind, NodeId, Span, Term};
 use flotilla_text::i18n::{Translated, catalogue};
 
-use super::{Capital, EntryName, InWords, Line, Needed, Several, Share, TheClient, Turmoil};
+use super::{
+    Capital, ElectionLoopCause, EntryName, InWords, Line, Needed, Several, Share, TheClient,
+};
 use crate::check::{Contradiction, Detail};
 use crate::sim::ClientLetter;
 
@@ -21,7 +23,7 @@ catalogue! {
             "{server} starts an election for term {term}. But its requests wait for its own disk, so the votes cannot arrive in time.";
         CampaignsBehind(server: NodeId, term: Term, ahead: Several):
             "{server} starts an election for term {term}. But its log is behind that of {ahead}, and the other votes within reach are too few.";
-        Unsettled(sentence: InWords<Turmoil>): "{sentence}";
+        Unsettled(sentence: InWords<ElectionLoopCause>): "{sentence}";
         HearsLeaderAgain(server: NodeId, leader: NodeId): "{server} has heard from the leader {leader} meanwhile, and starts no election.";
         /// `writes` is a list such as "x=1, x=2".
         LacksDisksAndReplies(leader: NodeId, writes: Translated, hung: Several, absent: Several):

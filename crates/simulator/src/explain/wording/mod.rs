@@ -5,6 +5,7 @@ mod causes;
 mod clause;
 mod client_deed;
 mod disproof;
+mod election_loop;
 mod event_log;
 mod happenings;
 mod hosts;
@@ -19,7 +20,6 @@ mod reasons;
 mod refusals;
 mod rules;
 pub(super) mod traits;
-mod turmoil;
 mod typeset;
 
 use std::fmt;
@@ -29,6 +29,7 @@ pub use causes::CauseNote;
 pub use clause::{Clause, ClauseGroup};
 pub use client_deed::ClientDeed;
 pub use disproof::command_with_result;
+pub use election_loop::ElectionLoopCause;
 pub use event_log::{EventLine, event_line};
 use flotilla_raft::{Configuration, NodeSet};
 use flotilla_text::i18n::{Lang, list_with_and, say};
@@ -47,7 +48,6 @@ pub use placeholders::{
 pub use principle::Principle;
 pub use reasons::Reason;
 pub(crate) use traits::{Rounded, Say};
-pub use turmoil::Turmoil;
 pub use typeset::typeset;
 
 use crate::check::count::{Count, QuorumSize};

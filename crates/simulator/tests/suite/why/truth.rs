@@ -9,6 +9,7 @@ mod added_lines;
 mod causes;
 mod claims;
 mod click;
+mod election_loop;
 mod future;
 mod headlines;
 mod history;
@@ -23,7 +24,6 @@ mod reasons;
 mod runs;
 mod senders;
 mod story;
-mod turmoil;
 mod visit;
 
 use claims::Verdicts;
@@ -84,7 +84,7 @@ fn every_kind_of_sentence_occurs_and_is_true() {
         headlines::DAMAGES,
         headlines::ASSUMPTIONS,
         added_lines::ADDED_LINES,
-        turmoil::TURMOILS,
+        election_loop::ELECTION_LOOPS,
         senders::CLAIMS,
         story::CLAIMS,
         marks::CLAIMS,

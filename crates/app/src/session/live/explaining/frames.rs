@@ -231,7 +231,7 @@ impl OpenRun {
             return;
         }
 
-        // The event may have ended a turmoil.
+        // The event may have ended an election loop.
         if on_screen.rest.is_unsettled() {
             on_screen.rest.observe(self.run());
         }

@@ -2,7 +2,7 @@
 
 use flotilla_raft::NodeId;
 use flotilla_simulator::explain::narration::Situation;
-use flotilla_simulator::explain::wording::{InWords, Turmoil};
+use flotilla_simulator::explain::wording::{ElectionLoopCause, InWords};
 use flotilla_simulator::scenario::{Run, Verb};
 use flotilla_simulator::sim::{ClientLetter, NodeChange, Server};
 
@@ -45,7 +45,7 @@ impl Remedy {
         let world = run.world();
         let heal = cuts(world).next().map(|_| Self::Heal);
         match situation {
-            Situation::Unsettled(InWords(Turmoil::HearsNobody(_))) => return heal,
+            Situation::Unsettled(InWords(ElectionLoopCause::HearsNobody(_))) => return heal,
             // The other causes are settings.
             Situation::Unsettled(_) => return None,
             _ if !situation.is_hopeless() => return None,

@@ -17,7 +17,7 @@ pub(crate) struct RestWatch {
     /// The situation after the event `seen`. Most frames have no event.
     situation: Option<Situation>,
     seen: Option<u64>,
-    /// The term of the last leader during a turmoil, and `true` if that leader will last.
+    /// The term of the last leader during an election loop, and `true` if that leader will last.
     reign: Option<(Term, bool)>,
     /// The election timeout towards which the last frame has played.
     timeout: Option<Time>,
@@ -32,14 +32,15 @@ impl RestWatch {
             return;
         }
 
-        self.situation = if run.narration().turmoil().is_some() && self.has_lasting_leader(run) {
-            Situation::of_world(run.world())
-        } else {
-            Situation::of(run.world(), run.narration())
-        };
+        self.situation =
+            if run.narration().election_loop().is_some() && self.has_lasting_leader(run) {
+                Situation::of_world(run.world())
+            } else {
+                Situation::of(run.world(), run.narration())
+            };
     }
 
-    /// Plays a copy of the run, so that the one win that ends a turmoil gets its headline at once.
+    /// Plays a copy of the run, so that the one win that ends an election loop gets its headline at once.
     fn has_lasting_leader(&mut self, run: &Run) -> bool {
         let world = run.world();
         let Some(leader) = world.leader().and_then(|id| world.server(id)) else {
@@ -51,7 +52,7 @@ impl RestWatch {
         let (_, lasts) = self.reign.get_or_insert_with(|| {
             let mut scout = run.clone();
             scout.run_to(world.now() + lasting_reign(leader) + leader.raft().heartbeat * 2);
-            (term, scout.narration().turmoil().is_none())
+            (term, scout.narration().election_loop().is_none())
         });
         *lasts
     }
@@ -64,7 +65,7 @@ impl RestWatch {
         self.situation.as_ref()
     }
 
-    /// `true` for the headline of an election that nobody can win. In a turmoil, only its cause, a violation and the course
+    /// `true` for the headline of an election that nobody can win. In an election loop, only its cause, a violation and the course
     /// of a request are news.
     pub(crate) fn is_repetition(&self, headline: &Narration) -> bool {
         use WhyQuestion::*;
@@ -74,7 +75,7 @@ impl RestWatch {
                 || sentence.entry().is_some()
                 || sentence.request().is_some()
                 || matches!(sentence.topic(), Some(Topic::Write | Topic::Read))
-                || matches!(headline.question, Some(Turmoil | Read(..) | Retry(_)));
+                || matches!(headline.question, Some(ElectionLoop | Read(..) | Retry(_)));
             return !is_news;
         }
 
@@ -93,7 +94,7 @@ impl RestWatch {
         self.seconds_left -= wall;
 
         // A later step of the script may end the outage, and nobody wants to wait longer for it.
-        // Nor does anybody want to wait for a reply that a turmoil still allows.
+        // Nor does anybody want to wait for a reply that an election loop still allows.
         let may_be_served = self.is_unsettled() && run.world().expects_reply();
         if self.is_hopeless() && !may_be_served && !run.has_later_steps() {
             self.timeout = next_timeout(run.world());

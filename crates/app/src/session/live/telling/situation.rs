@@ -8,7 +8,7 @@ use flotilla_simulator::explain::wording::Line;
 use flotilla_simulator::scenario::Run;
 use flotilla_text::i18n::Translated;
 
-/// A situation that leads to a win or to the beginning of a turmoil does so only while the story has that.
+/// A situation that leads to a win or to the beginning of an election loop does so only while the story has that.
 pub(crate) fn of_situation(situation: &Situation, run: &Run) -> Narration {
     let world = run.world();
     let stated = situation.clone();
@@ -20,7 +20,7 @@ pub(crate) fn of_situation(situation: &Situation, run: &Run) -> Narration {
 
     if matches!(
         headline.question,
-        Some(WhyQuestion::Win(..) | WhyQuestion::Turmoil)
+        Some(WhyQuestion::Win(..) | WhyQuestion::ElectionLoop)
     ) {
         let mut rows = run.narration().story.rows().rev();
         match rows.find(|row| row.question == headline.question) {

@@ -4,11 +4,11 @@ use flotilla_raft::{NodeId, NodeSet, Span, VoteRefusal};
 
 use super::{Describe, Description};
 use crate::explain::facts::{
-    Impasse, Leaders, Shortfall, hopeless_wait, removed_but_running, running_servers,
+    Leaders, MissingVotesCause, NoWinnerCause, hopeless_wait, removed_but_running, running_servers,
 };
 use crate::explain::observed::dry_run::in_reach;
 use crate::explain::observed::majority::newest_configuration;
-use crate::explain::observed::{Circumstance, Observers, VoteForecast};
+use crate::explain::observed::{FaultKind, Observers, VoteForecast};
 use crate::explain::state::{Contender, LeaderWhy, Unrest, VoteWhy};
 use crate::explain::wording::{InWords, Reason, Several, Share};
 use crate::sim::{Server, World};
@@ -46,7 +46,7 @@ impl Describe for Contender {
 fn silent_voters(contender: &Contender, to: &mut Description<'_>) {
     let silent = contender.unanswered.union(contender.unreachable);
     if !to.has_enough_without_faults(contender.node, contender.votes, silent) {
-        to.say_impediments(contender.node, silent);
+        to.say_present_faults(contender.node, silent);
     }
 }
 
@@ -60,7 +60,7 @@ impl Describe for VoteForecast {
         if !self.votes.is_quorum() {
             to.say_each(grounds(&self.refused).map(Reason::in_future));
             to.say_of(self.silent, Reason::WillNotReply);
-            to.say_impediments(self.candidate, self.silent);
+            to.say_present_faults(self.candidate, self.silent);
         }
     }
 }
@@ -109,66 +109,68 @@ impl Describe for LeaderWhy {
             Leaders::NoneYet if is_open => to.say(Reason::NoWinnerYet),
             Leaders::NoneYet | Leaders::NobodyCan(_) => to.say(Reason::NoLeader),
         }
-        match Impasse::of(world) {
-            Some(found) => impasse(found, self, world, to),
+        match NoWinnerCause::of(world) {
+            Some(found) => no_winner(found, self, world, to),
             None => election(self, to),
         }
     }
 }
 
-/// Names the faults behind an impasse. The votes and timers of the present election make no difference then.
-fn impasse(impasse: Impasse, state: &LeaderWhy, world: &World, to: &mut Description<'_>) {
+/// Names the faults behind a cluster in which nobody can win. The votes and timers of the present election make no difference then.
+fn no_winner(no_winner: NoWinnerCause, state: &LeaderWhy, world: &World, to: &mut Description<'_>) {
     let voters = newest_configuration(world).electorate();
-    match impasse {
-        Impasse::TooFewUp { up, .. } => {
+    match no_winner {
+        NoWinnerCause::TooFewUp { up, .. } => {
             election(state, to);
             if let Some(asker) = up.nodes().iter().next() {
-                to.say_impediments(asker, up.others());
+                to.say_present_faults(asker, up.others());
             }
         }
-        Impasse::DisksHang(servers) => {
+        NoWinnerCause::DisksHang(servers) => {
             election(state, to);
             if let Some(asker) = servers.iter().next() {
-                to.say_impediments(
+                to.say_present_faults(
                     asker,
                     voters.difference(running_servers(world).map(Server::id).collect()),
                 );
             }
         }
-        Impasse::OutOfReach(closest, reach) => {
+        NoWinnerCause::OutOfReach(closest, reach) => {
             election(state, to);
-            to.say_impediments(closest, reach.others());
+            to.say_present_faults(closest, reach.others());
             let removed = removed_but_running(world).difference(reach.of().members());
             to.say_of(
                 removed.intersection(in_reach(world, closest)),
                 Reason::UpButRemoved,
             );
         }
-        Impasse::TooSlow(_) if matches!(state, LeaderWhy::OutOfTime { .. }) => election(state, to),
-        Impasse::TooSlow(closest) => {
+        NoWinnerCause::TooSlow(_) if matches!(state, LeaderWhy::OutOfTime { .. }) => {
+            election(state, to)
+        }
+        NoWinnerCause::TooSlow(closest) => {
             to.say(Reason::NoVotesInTime);
-            to.say_impediments(closest, voters);
+            to.say_present_faults(closest, voters);
             if let Some((wait, timeout)) = world
                 .server(closest)
                 .and_then(|server| hopeless_wait(server, world))
             {
                 to.say(Reason::TooLate(closest, InWords(wait), InWords(timeout)));
             }
-            if let Some(Shortfall::OwnDisk | Shortfall::Disks) = world
+            if let Some(MissingVotesCause::OwnDisk | MissingVotesCause::Disks) = world
                 .server(closest)
-                .and_then(|server| Shortfall::of(server, false, world))
+                .and_then(|server| MissingVotesCause::of(server, false, world))
             {
                 to.say(Reason::VotesWaitForDisk);
             }
         }
-        Impasse::Outdated { connected, ahead } => {
+        NoWinnerCause::Outdated { connected, ahead } => {
             to.say(Reason::OnlyOutdatedConnected(
                 Several(connected),
                 Several(ahead),
             ));
             let mut others = voters.difference(connected);
             for id in ahead.iter() {
-                to.say_impediments(id, others);
+                to.say_present_faults(id, others);
                 others.remove(id);
             }
         }
@@ -340,9 +342,9 @@ fn joined_apart(server: NodeId, leader: NodeId, run: Observers<'_>) -> Option<Re
         .of(server)
         .empty
         .filter(|empty| !empty.is_wiped)?;
-    let cuts = Circumstance::cuts(leader, server).into_iter();
-    cuts.flat_map(|cut| run.chronicle.spells.of(cut))
-        .any(|spell| spell.ended.is_none() && spell.began.event < joined.occasion.event)
+    let cuts = FaultKind::cuts(leader, server).into_iter();
+    cuts.flat_map(|cut| run.chronicle.faults.of(cut))
+        .any(|fault| fault.ended.is_none() && fault.began.event < joined.occasion.event)
         .then_some(Reason::JoinedApart(server))
 }
 
@@ -371,7 +373,7 @@ impl Describe for Unrest {
                     && world.leader().is_none()
                 {
                     let others = running_servers(world).map(Server::id);
-                    to.say_impediments(
+                    to.say_present_faults(
                         server,
                         others.filter(|&id| !world.carries(id, server)).collect(),
                     );

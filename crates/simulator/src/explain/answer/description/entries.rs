@@ -3,7 +3,9 @@
 use flotilla_raft::{LogIndex, NodeId, NodeSet, Term};
 
 use super::{Describe, Description};
-use crate::explain::facts::{Impediment, is_committed, is_removed, unimpeded, with_held_replies};
+use crate::explain::facts::{
+    PresentFault, is_committed, is_removed, with_held_replies, without_faults,
+};
 use crate::explain::observed::majority::{log_end, newest_configuration};
 use crate::explain::observed::{Commit, Count, Observers, Removal, RemovedBy};
 use crate::explain::state::{EntryStatus, EntryWhy, MissingCopies, Uncommitted, has_guarantees};
@@ -26,7 +28,7 @@ impl Describe for EntryWhy {
             ..
         } = self.state
         {
-            to.say_impediments(by, self.node.into());
+            to.say_present_faults(by, self.node.into());
         }
         to.say_each(self.retry_of.map(Reason::IsRetry));
         self.removed.describe(to);
@@ -63,19 +65,19 @@ fn kept_unaware(id: NodeId, to: &mut Description<'_>) -> Option<()> {
     let leader = world.leader()?;
     // The news needs the follower's disk and its reply only if its log has to be repaired first.
     let is_behind = log_end(world.server(id)?) != log_end(world.server(leader)?);
-    let is_hindered = match Impediment::of(id, leader, world)? {
-        Impediment::Down | Impediment::Paused => true,
-        Impediment::DiskHangs | Impediment::SlowDisk(_) => false,
-        Impediment::CutOff(direction)
-        | Impediment::SlowLink(_, direction)
-        | Impediment::LossyLink(_, direction) => direction != LinkDirection::Incoming,
+    let is_hindered = match PresentFault::of(id, leader, world)? {
+        PresentFault::Down | PresentFault::Paused => true,
+        PresentFault::DiskHangs | PresentFault::SlowDisk(_) => false,
+        PresentFault::CutOff(direction)
+        | PresentFault::SlowLink(_, direction)
+        | PresentFault::LossyLink(_, direction) => direction != LinkDirection::Incoming,
     };
     if !is_hindered && !is_behind {
         return None;
     }
 
     *to.reasons.last_mut()? = Reason::Unaware;
-    to.say_impediments(leader, id.into());
+    to.say_present_faults(leader, id.into());
     Some(())
 }
 
@@ -362,11 +364,11 @@ fn missing_copies(leader: NodeId, on: Count, mut missing: MissingCopies, to: &mu
     }
 
     missing.describe(to);
-    to.say_impediments(leader, slow);
+    to.say_present_faults(leader, slow);
     if let Some(world) = to.simulated() {
         let waiting = with_held_replies(leader, world)
             .intersection(missing.under_way)
-            .intersection(unimpeded(leader, world));
+            .intersection(without_faults(leader, world));
         to.say_of(waiting, |servers| Reason::RepliesWait(servers, leader));
     }
 }

@@ -8,7 +8,7 @@ mod servers;
 
 use flotilla_raft::{NodeId, NodeSet};
 
-use crate::explain::facts::{Impediment, unimpeded};
+use crate::explain::facts::{PresentFault, without_faults};
 use crate::explain::observed::{Count, Observers};
 use crate::explain::state::{Explanation, Why};
 use crate::explain::wording::{InWords, LinkDirection, OnLinks, Reason, Several, TheClient};
@@ -55,25 +55,25 @@ impl<'a> Description<'a> {
     /// `true` if the `awaited` voters without any fault can complete this count. The faults of the others then explain nothing.
     fn has_enough_without_faults(&self, asker: NodeId, count: Count, awaited: NodeSet) -> bool {
         self.simulated().is_some_and(|world| {
-            let expected = unimpeded(asker, world).intersection(awaited.union(asker.into()));
+            let expected = without_faults(asker, world).intersection(awaited.union(asker.into()));
             count.with_nodes(count.nodes().union(expected)).is_quorum()
         })
     }
 
     /// Says what keeps the replies of these servers from `asker`, unless the answer has said it.
-    fn say_impediments(&mut self, asker: NodeId, servers: NodeSet) {
+    fn say_present_faults(&mut self, asker: NodeId, servers: NodeSet) {
         let Some(world) = self.simulated() else {
             return;
         };
 
-        for impediment in servers
+        for fault in servers
             .iter()
-            .filter_map(|id| Impediment::of(id, asker, world))
+            .filter_map(|id| PresentFault::of(id, asker, world))
         {
             let alike = Several(
                 servers
                     .iter()
-                    .filter(|&id| Impediment::of(id, asker, world) == Some(impediment))
+                    .filter(|&id| PresentFault::of(id, asker, world) == Some(fault))
                     .collect(),
             );
             let links = |direction| OnLinks {
@@ -81,17 +81,17 @@ impl<'a> Description<'a> {
                 others: alike,
                 direction,
             };
-            let reason = match impediment {
-                Impediment::Down => Reason::AreDown(alike),
-                Impediment::Paused => Reason::ArePaused(alike),
-                Impediment::CutOff(LinkDirection::Both) => Reason::AreCutOff(asker, alike),
-                Impediment::CutOff(direction) => Reason::LinksAreCut(links(direction)),
-                Impediment::DiskHangs => Reason::DisksHang(alike),
-                Impediment::SlowDisk(sync) => Reason::DisksAreSlow(alike, sync),
-                Impediment::SlowLink(latency, direction) => {
+            let reason = match fault {
+                PresentFault::Down => Reason::AreDown(alike),
+                PresentFault::Paused => Reason::ArePaused(alike),
+                PresentFault::CutOff(LinkDirection::Both) => Reason::AreCutOff(asker, alike),
+                PresentFault::CutOff(direction) => Reason::LinksAreCut(links(direction)),
+                PresentFault::DiskHangs => Reason::DisksHang(alike),
+                PresentFault::SlowDisk(sync) => Reason::DisksAreSlow(alike, sync),
+                PresentFault::SlowLink(latency, direction) => {
                     Reason::LinksAreSlow(links(direction), latency)
                 }
-                Impediment::LossyLink(loss, direction) => {
+                PresentFault::LossyLink(loss, direction) => {
                     Reason::LinksAreLossy(links(direction), InWords(loss))
                 }
             };

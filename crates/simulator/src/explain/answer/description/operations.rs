@@ -247,11 +247,11 @@ fn unconfirmed(id: NodeId, wait: RequestWait, to: &mut Description<'_>) -> Optio
                 world.configuration_of(world.server(id)?).for_commits(),
             );
             if !to.has_enough_without_faults(id, count, count.others()) {
-                to.say_impediments(id, count.others());
+                to.say_present_faults(id, count.others());
             }
         }
         RequestWait::Forwarded { to: Some(leader) } if !reaches(world, id, leader) => {
-            to.say_impediments(id, leader.into())
+            to.say_present_faults(id, leader.into())
         }
         _ => {}
     }

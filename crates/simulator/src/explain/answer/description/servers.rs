@@ -3,7 +3,7 @@
 use flotilla_raft::{Configuration, HardState, NodeId};
 
 use super::{Describe, Description};
-use crate::explain::facts::{ChangeStanding, Impediment, current_leader, lack_nothing};
+use crate::explain::facts::{ChangeStanding, PresentFault, current_leader, lack_nothing};
 use crate::explain::observed::{AbortedChange, Outdated, RoleChange};
 use crate::explain::state::{
     ChangeWait, FollowerFacts, FollowerTimer, LeaderFacts, NodeWhy, UnnoticedChange, VoteWhy,
@@ -31,7 +31,7 @@ impl Describe for NodeWhy {
                         .simulated()
                         .is_some_and(|world| world.carries(leader, follows.node))
                 {
-                    to.say_impediments(leader, follows.node.into());
+                    to.say_present_faults(leader, follows.node.into());
                 }
             }
             Self::Unsettled { causes, now } => {
@@ -51,7 +51,7 @@ fn kept_behind(id: NodeId, to: &mut Description<'_>) -> Option<NodeId> {
         return None;
     }
 
-    Impediment::of(id, leader.id(), world)?;
+    PresentFault::of(id, leader.id(), world)?;
     to.say(Reason::LacksCommitted(
         id,
         last,
@@ -98,7 +98,7 @@ fn lack_of_quorum(leader: &LeaderFacts, to: &mut Description<'_>) {
     } else {
         Reason::ReachesTooFewWithoutVote(node, Share(reach))
     });
-    to.say_impediments(node, reach.others());
+    to.say_present_faults(node, reach.others());
     match leader.looks {
         Some(at) => to.say(Reason::ChecksQuorum(InWords(at))),
         // Its own removal may end its office, too.
@@ -137,7 +137,7 @@ fn membership_changes(leader: &LeaderFacts, to: &mut Description<'_>) {
     };
     wait.describe(to);
     if let ChangeWait::CatchUp { missing, .. } = wait {
-        to.say_impediments(leader.node, missing.under_way);
+        to.say_present_faults(leader.node, missing.under_way);
     }
     if queued > 0 {
         to.say(Reason::QueuedChanges(queued));
@@ -221,7 +221,7 @@ fn promotion(id: NodeId, to: &mut Description<'_>) -> Option<()> {
         && learners.contains(id)
     {
         to.say(Reason::LearnsFirst(Several(learners)));
-        to.say_impediments(leader.id(), learners);
+        to.say_present_faults(leader.id(), learners);
     }
     Some(())
 }

@@ -3,7 +3,7 @@
 use flotilla_raft::{Node, NodeId, NodeSet, Role, Span, Term, Time};
 
 use super::{Contender, LeaderFacts, contender, leads};
-use crate::explain::facts::{ElectionStanding, Impasse, reach, running_leader};
+use crate::explain::facts::{ElectionStanding, NoWinnerCause, reach, running_leader};
 use crate::explain::observed::dry_run::is_running;
 use crate::explain::observed::{Count, FailedElections, VoteForecast, Witness, forecast};
 use crate::explain::state::{Unrest, unrest};
@@ -87,17 +87,19 @@ pub(crate) fn leader_why(world: &World, witness: &Witness, since: Term) -> Leade
     if world.coverage().is_some() {
         return LeaderWhy::Unseen;
     }
-    match Impasse::of(world) {
-        Some(Impasse::TooFewUp { up, removed }) if removed.is_empty() => {
+    match NoWinnerCause::of(world) {
+        Some(NoWinnerCause::TooFewUp { up, removed }) if removed.is_empty() => {
             return LeaderWhy::TooFewUp(up);
         }
-        Some(Impasse::TooFewUp { up, removed }) => {
+        Some(NoWinnerCause::TooFewUp { up, removed }) => {
             return LeaderWhy::TooFewMembersUp { up, removed };
         }
-        Some(Impasse::DisksHang(servers)) => return LeaderWhy::DisksHang(servers),
-        Some(Impasse::OutOfReach(node, reach)) => return LeaderWhy::OutOfReach { node, reach },
+        Some(NoWinnerCause::DisksHang(servers)) => return LeaderWhy::DisksHang(servers),
+        Some(NoWinnerCause::OutOfReach(node, reach)) => {
+            return LeaderWhy::OutOfReach { node, reach };
+        }
         // This type has no case for these two, so it tells the present election.
-        Some(Impasse::TooSlow(_) | Impasse::Outdated { .. }) | None => {}
+        Some(NoWinnerCause::TooSlow(_) | NoWinnerCause::Outdated { .. }) | None => {}
     }
 
     let eligible: Vec<Eligible<'_>> = world

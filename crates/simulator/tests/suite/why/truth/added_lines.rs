@@ -15,7 +15,7 @@ use super::headlines::{
 use super::history::{Truth, each, english, ever, now};
 use super::oracle::{is_majority, is_subset};
 use super::reasons::{end, has_campaigned, has_timely_majority, is_ok, is_stuck_behind};
-use super::{headlines, lab_clients, reasons, turmoil};
+use super::{election_loop, headlines, lab_clients, reasons};
 
 claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
     AsksInVain(server, term) => [
@@ -32,7 +32,7 @@ claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
         !at.members(server).is_quorum(at.reach(server).difference(ahead.0)),
     ],
     HearsLeaderAgain(server, leader) => [known_leader(at, server) == Some(leader), ever!(at, Happening::Rule(id, Rule::StartPreVote { .. }) if id == server)],
-    Unsettled(cause) => [turmoil::has_troubled_terms(at), turmoil::cause(&cause.0, at).1.is_none()],
+    Unsettled(cause) => [election_loop::has_troubled_terms(at), election_loop::cause(&cause.0, at).1.is_none()],
     LacksDisksAndReplies(leader, _, hung, absent) => [
         !can_commit(at, leader, at.team(leader)),
         each(hung.0, |id| at.server(id).disk_hangs()),

@@ -14,7 +14,7 @@ use super::reasons::is_ok;
 claims_of!(WhyQuestion, QUESTIONS, fn question(at) {
     NoLeader => [at.world.leader().is_none()],
     NoMajority => [!at.can_decide()],
-    Turmoil => [super::turmoil::has_troubled_terms(at)],
+    ElectionLoop => [super::election_loop::has_troubled_terms(at)],
     Election(server) | LateElection(server) => [now!(at, Happening::Rule(id, Rule::StartElection { .. } | Rule::StartPreVote { .. }) if id == server)],
     CannotWin(server) => [at.reaches_too_few(server)],
     Win(server, term) => [at.leads(server, term)],

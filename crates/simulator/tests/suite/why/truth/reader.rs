@@ -14,7 +14,7 @@ use super::history::{History, Truth};
 use super::promises::Promises;
 use super::story::StoryReader;
 use super::visit::run_of;
-use super::{added_lines, causes, headlines, marks, questions, reasons, senders, turmoil};
+use super::{added_lines, causes, election_loop, headlines, marks, questions, reasons, senders};
 
 pub struct PageReader<'v> {
     history: History,
@@ -91,7 +91,7 @@ pub fn judge_sentence(sentence: &Sentence, truth: &Truth<'_>, verdicts: &mut Ver
     let mut add = |finding| verdicts.add(truth.run, finding, || sentence.to_string());
 
     if let Sentence::Added(AddedLine::Unsettled(cause)) = sentence {
-        add(turmoil::cause(&cause.0, truth));
+        add(election_loop::cause(&cause.0, truth));
     }
 
     if let Sentence::Violation(broken, _) | Sentence::Erasure(broken, _) = sentence {

@@ -84,13 +84,14 @@ impl StoryReader {
                 demand(WIN, told.iter().any(|told| winner(told) == Some(id)));
             }
             if led && server.is_up() && !server.is_leader() {
-                // The row with the cause of a turmoil stands for a whole reign, or for no part of it.
+                // The row with the cause of an election loop stands for a whole reign, or for no part of it.
                 let asks = |question| {
                     rows.iter()
                         .any(|row| row.question.as_ref() == Some(&question))
                 };
                 let term = before.server(id).unwrap().hard_state().current_term;
-                let is_folded = asks(WhyQuestion::Turmoil) && !asks(WhyQuestion::Win(id, term));
+                let is_folded =
+                    asks(WhyQuestion::ElectionLoop) && !asks(WhyQuestion::Win(id, term));
                 let is_told = told.iter().any(|told| retiree(told) == Some(id));
                 demand(STEP_DOWN, is_told || is_folded);
             }

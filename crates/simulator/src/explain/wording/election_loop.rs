@@ -6,8 +6,8 @@ use flotilla_text::i18n::{Lang, catalogue};
 use super::{Say, Several};
 
 catalogue! {
-    /// A headline. Keep it short.
-    pub enum Turmoil {
+    /// The reason why election follows election, as a headline. Keep it short.
+    pub enum ElectionLoopCause {
         HearsNobody(server: NodeId): "{server} hears nobody, and keeps deposing the leaders.";
         Losses: "Election follows election: too many messages are lost.";
         FarApart(server: NodeId, others: Several): "Election follows election: a round trip from {server} to {others} can outlast a timeout.";
@@ -18,7 +18,7 @@ catalogue! {
     }
 }
 
-impl Say for Turmoil {
+impl Say for ElectionLoopCause {
     fn say(&self, lang: Lang) -> String {
         Self::say(self, lang)
     }

@@ -1,39 +1,39 @@
-//! Says the faults that stood in the way of a passage, and adds their actions to the causes.
+//! Says the faults that stood in the way of a route, and adds their actions to the causes.
 
 use flotilla_raft::{NodeId, NodeSet, Time};
 
 use super::reasoner::Reasoner;
 use crate::explain::facts::{
-    Hindrance, Hindrances, Passage, is_alike, mean_round_trip, missed_voters, suspects,
+    BlamedFaults, FaultOnRoute, MessageRoute, is_alike, mean_round_trip, missed_voters, suspects,
 };
-use crate::explain::observed::{Circumstance, Count, Period, Spell};
+use crate::explain::observed::{Count, FaultKind, FaultPeriod, Period};
 use crate::explain::wording::{CauseNote, InWords, OnLinks, Reason, Several};
 use crate::sim::{Happening, LegEnd, Server};
 
-/// Blames the faults on a passage, and says them. Returns `false` if there are none.
-pub(super) fn name(why: &mut Reasoner<'_>, passage: Passage) -> bool {
-    Hindrances::on(why.run, passage).name(why)
+/// Blames the faults on a route, and says them. Returns `false` if there are none.
+pub(super) fn name(why: &mut Reasoner<'_>, route: MessageRoute) -> bool {
+    BlamedFaults::on(why.run, route).name(why)
 }
 
-/// Names the barriers on a passage only if they left too few voters. `quorum` counts in their configuration.
-pub(super) fn name_if_too_few(why: &mut Reasoner<'_>, passage: Passage, quorum: Count) -> bool {
-    against_quorum(why, passage, quorum).is_some_and(|barriers| barriers.name(why))
+/// Names the barriers on a route only if they left too few voters. `quorum` counts in their configuration.
+pub(super) fn name_if_too_few(why: &mut Reasoner<'_>, route: MessageRoute, quorum: Count) -> bool {
+    against_quorum(why, route, quorum).is_some_and(|barriers| barriers.name(why))
 }
 
 fn against_quorum<'a>(
     why: &Reasoner<'a>,
-    mut passage: Passage,
+    mut route: MessageRoute,
     quorum: Count,
-) -> Option<Hindrances<'a>> {
-    let barriers = Hindrances::on(why.run, passage).barriers();
+) -> Option<BlamedFaults<'a>> {
+    let barriers = BlamedFaults::on(why.run, route).barriers();
     let reached = quorum.of().electorate().difference(barriers.receivers());
     let reached = quorum.with_nodes(reached);
     if reached.is_quorum() {
         return None;
     }
 
-    passage.receivers = passage.receivers.intersection(missed_voters(reached));
-    let barriers = Hindrances::on(why.run, passage).barriers();
+    route.receivers = route.receivers.intersection(missed_voters(reached));
+    let barriers = BlamedFaults::on(why.run, route).barriers();
     (!barriers.is_empty()).then_some(barriers)
 }
 
@@ -61,15 +61,15 @@ pub(super) fn last_outage<'a>(
     server: NodeId,
     quorum: Count,
     period: Period,
-) -> Option<(Time, Hindrances<'a>)> {
+) -> Option<(Time, BlamedFaults<'a>)> {
     let mut poll =
-        Passage::poll(server, quorum.of().electorate(), period).answered_by(quorum.nodes());
-    let spells = suspects(why.run, poll)
+        MessageRoute::poll(server, quorum.of().electorate(), period).answered_by(quorum.nodes());
+    let faults = suspects(why.run, poll)
         .into_iter()
-        .map(|suspect| suspect.spell);
-    let ends = spells
-        .filter(|spell| poll.is_barrier(spell))
-        .filter_map(|spell| spell.ended);
+        .map(|suspect| suspect.fault);
+    let ends = faults
+        .filter(|fault| poll.is_barrier(fault))
+        .filter_map(|fault| fault.ended);
     let mut ends = Vec::from_iter(ends.map(|ended| ended.at));
     ends.retain(|&end| period.start < end && end <= period.end);
     ends.sort();
@@ -82,27 +82,27 @@ pub(super) fn last_outage<'a>(
 }
 
 /// Names what delayed the awaited voters. The faults of the other voters are causes, too, if those could have stood in.
-pub(super) fn name_wait(why: &mut Reasoner<'_>, delays: Hindrances<'_>, quorum: Count) -> bool {
-    let mut passage = delays.passage;
-    passage.receivers = quorum.of().electorate();
-    let actions = Vec::from_iter(delays.blamed.iter().map(|delay| delay.spell.began.action()));
+pub(super) fn name_wait(why: &mut Reasoner<'_>, delays: BlamedFaults<'_>, quorum: Count) -> bool {
+    let mut route = delays.route;
+    route.receivers = quorum.of().electorate();
+    let actions = Vec::from_iter(delays.blamed.iter().map(|delay| delay.fault.began.action()));
     let awaited = delays.receivers();
     if !delays.name(why) {
         return false;
     }
 
     // Loss strikes by chance, so another voter behind a lossy link could still have been in time.
-    let delayed = suspects(why.run, passage).into_iter().filter(|suspect| {
-        let is_loss = matches!(suspect.spell.circumstance, Circumstance::LossyLink(..));
-        actions.contains(&suspect.spell.began.action())
+    let delayed = suspects(why.run, route).into_iter().filter(|suspect| {
+        let is_loss = matches!(suspect.fault.kind, FaultKind::LossyLink(..));
+        actions.contains(&suspect.fault.began.action())
             && (!is_loss || awaited.contains(suspect.receiver))
     });
-    passage.receivers = passage
+    route.receivers = route
         .receivers
         .difference(delayed.map(|suspect| suspect.receiver).collect());
-    let others = Hindrances::on(why.run, passage);
-    let prompt = passage.receivers.difference(others.receivers());
-    if quorum.with_nodes(passage.receivers).is_quorum() && !quorum.with_nodes(prompt).is_quorum() {
+    let others = BlamedFaults::on(why.run, route);
+    let prompt = route.receivers.difference(others.receivers());
+    if quorum.with_nodes(route.receivers).is_quorum() && !quorum.with_nodes(prompt).is_quorum() {
         others.name(why);
     }
     true
@@ -123,19 +123,19 @@ pub(super) fn name_lack_of_quorum(
 
     let voters = world.configuration_of(server);
     let quorum = Count::of_copies(confirmed, voters, world.config().raft.policy);
-    let poll = Passage::poll(leader, voters.electorate().difference(confirmed), period);
+    let poll = MessageRoute::poll(leader, voters.electorate().difference(confirmed), period);
     // The leader's own copy matters only if the followers within reach would be enough with it.
-    let followers = Passage::poll(leader, poll.receivers.difference(leader.into()), period);
+    let followers = MessageRoute::poll(leader, poll.receivers.difference(leader.into()), period);
     if name_if_too_few(why, followers, quorum) || name_if_too_few(why, poll, quorum) {
         return true;
     }
 
     // A paused leader counts no reply, however fast it comes.
-    if name(why, Passage::one_way(leader, leader, period)) {
+    if name(why, MessageRoute::one_way(leader, leader, period)) {
         return true;
     }
 
-    let faults = Hindrances::on(why.run, poll);
+    let faults = BlamedFaults::on(why.run, poll);
     let prompt = voters.electorate().difference(faults.receivers());
     !quorum.with_nodes(prompt).is_quorum() && faults.name(why)
 }
@@ -154,9 +154,7 @@ pub(super) fn name_queue(why: &mut Reasoner<'_>) -> Option<()> {
         _ => return None,
     };
 
-    let pause = why
-        .spells
-        .last(Circumstance::Paused(receiver), world.now())?;
+    let pause = why.faults.last(FaultKind::Paused(receiver), world.now())?;
     if why.end_of(pause)? == world.now() && pause.began.at < world.now() && !why.rests_on(pause) {
         why.say(Reason::WaitedInPause(receiver));
         why.rest_on(pause);
@@ -165,46 +163,46 @@ pub(super) fn name_queue(why: &mut Reasoner<'_>) -> Option<()> {
     Some(())
 }
 
-impl Hindrances<'_> {
+impl BlamedFaults<'_> {
     /// Says the faults, and adds their actions to the causes. Returns `false` if there are none.
     pub(super) fn name(mut self, why: &mut Reasoner<'_>) -> bool {
         // The sentence about the deadline follows from the longest delay, which therefore comes last.
-        if self.passage.deadline.is_some() {
+        if self.route.deadline.is_some() {
             self.blamed
-                .sort_by_key(|hindrance| mean_round_trip(hindrance.spell));
+                .sort_by_key(|blamed| mean_round_trip(blamed.fault));
         }
-        for hindrance in &self.blamed {
-            why.rest_on(hindrance.spell);
+        for blamed in &self.blamed {
+            why.rest_on(blamed.fault);
         }
         if self.has_forgotten {
             why.admit_gap();
         }
 
-        for hindrance in &self.blamed {
-            let fault = self.sentence(why, *hindrance);
+        for blamed in &self.blamed {
+            let sentence = self.sentence(why, *blamed);
             why.say(
-                match (fault, self.end_of(why, hindrance.spell).map(InWords)) {
-                    (fault, None) => fault,
+                match (sentence, self.end_of(why, blamed.fault).map(InWords)) {
+                    (sentence, None) => sentence,
                     (Reason::Down(servers, period), Some(end)) => {
                         Reason::DownUntil(servers, end, period)
                     }
                     (Reason::Paused(servers, period), Some(end)) => {
                         Reason::PausedUntil(servers, end, period)
                     }
-                    (fault, Some(end)) => Reason::Ended(InWords(Box::new(fault)), end),
+                    (sentence, Some(end)) => Reason::Ended(InWords(Box::new(sentence)), end),
                 },
             );
         }
-        if let Some(deadline) = self.passage.deadline
+        if let Some(deadline) = self.route.deadline
             && let Some(longest) = self
                 .blamed
                 .iter()
-                .map(|one| mean_round_trip(one.spell))
+                .map(|one| mean_round_trip(one.fault))
                 .max()
             && longest > deadline
         {
             why.say(Reason::TooLate(
-                self.passage.sender,
+                self.route.sender,
                 InWords(longest),
                 InWords(deadline),
             ));
@@ -214,13 +212,13 @@ impl Hindrances<'_> {
 
     /// The time at which a fault ended. A cut lasts as long as its action keeps any blamed link cut. The next partition
     /// ends it only if that opens one of them.
-    fn end_of(&self, why: &Reasoner<'_>, spell: &Spell) -> Option<Time> {
-        if !matches!(spell.circumstance, Circumstance::Cut(..)) {
-            return why.end_of(spell);
+    fn end_of(&self, why: &Reasoner<'_>, fault: &FaultPeriod) -> Option<Time> {
+        if !matches!(fault.kind, FaultKind::Cut(..)) {
+            return why.end_of(fault);
         }
 
-        let spells = self.blamed.iter().map(|other| other.spell);
-        let links = spells.filter(|other| other.began.action() == spell.began.action());
+        let faults = self.blamed.iter().map(|other| other.fault);
+        let links = faults.filter(|other| other.began.action() == fault.began.action());
         if links.clone().any(|link| link.ended.is_none()) {
             return None;
         }
@@ -228,13 +226,13 @@ impl Hindrances<'_> {
     }
 
     /// Faults of one kind, value, direction and end share a sentence.
-    fn sentence(&self, why: &Reasoner<'_>, hindrance: Hindrance<'_>) -> Reason {
-        let Passage { sender, period, .. } = self.passage;
-        let spell = hindrance.spell;
-        let direction = self.direction(hindrance, why.run);
+    fn sentence(&self, why: &Reasoner<'_>, blamed: FaultOnRoute<'_>) -> Reason {
+        let MessageRoute { sender, period, .. } = self.route;
+        let fault = blamed.fault;
+        let direction = self.direction(blamed, why.run);
         let alike = self.blamed.iter().filter(|other| {
-            is_alike(other.spell, spell)
-                && why.end_of(other.spell) == why.end_of(spell)
+            is_alike(other.fault, fault)
+                && why.end_of(other.fault) == why.end_of(fault)
                 && self.direction(**other, why.run) == direction
         });
         let receivers = Several(alike.clone().map(|other| other.receiver).collect());
@@ -245,16 +243,16 @@ impl Hindrances<'_> {
         };
         let struck = Several(
             alike
-                .filter_map(|other| other.spell.note.server())
+                .filter_map(|other| other.fault.note.server())
                 .collect(),
         );
 
-        match (spell.circumstance, &spell.note) {
-            (Circumstance::Cut(from, to, _), _) => self.cut_sentence(why, spell, from, to),
-            (Circumstance::Paused(_), _) => Reason::Paused(struck, period),
-            (Circumstance::DiskHangs(_), _) => Reason::DiskHung(struck, period),
-            (Circumstance::Dropped(..), _) => Reason::Dropped(sender, receivers, period),
-            (Circumstance::Delayed(..), _) => Reason::Delayed(sender, receivers, period),
+        match (fault.kind, &fault.note) {
+            (FaultKind::Cut(from, to, _), _) => self.cut_sentence(why, fault, from, to),
+            (FaultKind::Paused(_), _) => Reason::Paused(struck, period),
+            (FaultKind::DiskHangs(_), _) => Reason::DiskHung(struck, period),
+            (FaultKind::Dropped(..), _) => Reason::Dropped(sender, receivers, period),
+            (FaultKind::Delayed(..), _) => Reason::Delayed(sender, receivers, period),
             (_, &CauseNote::SlowDisk(_, sync)) => Reason::SlowDisk(struck, sync, period),
             (_, &(CauseNote::SlowNetwork(latency) | CauseNote::SlowLink(_, _, latency))) => {
                 Reason::SlowLinks(links, latency, period)
@@ -265,18 +263,24 @@ impl Hindrances<'_> {
         }
     }
 
-    /// Tells all that the spell's action has cut off, because a partition is more than the one link of this passage.
-    fn cut_sentence(&self, why: &Reasoner<'_>, spell: &Spell, from: NodeId, to: NodeId) -> Reason {
-        let Passage { sender, period, .. } = self.passage;
+    /// Tells all that the fault's action has cut off, because a partition is more than the one link of this route.
+    fn cut_sentence(
+        &self,
+        why: &Reasoner<'_>,
+        fault: &FaultPeriod,
+        from: NodeId,
+        to: NodeId,
+    ) -> Reason {
+        let MessageRoute { sender, period, .. } = self.route;
         // Another link of the same action may have been healed earlier.
-        let until = spell
+        let until = fault
             .ended
             .map_or(period.end, |ended| ended.at.min(period.end));
         let is_cut = |from, to| {
-            let cuts = Circumstance::cuts(from, to).into_iter();
-            let mut spells = cuts.flat_map(|cut| why.spells.during(cut, period));
-            spells.any(|other| {
-                other.began.action() == spell.began.action()
+            let cuts = FaultKind::cuts(from, to).into_iter();
+            let mut faults = cuts.flat_map(|cut| why.faults.during(cut, period));
+            faults.any(|other| {
+                other.began.action() == fault.began.action()
                     && other.ended.is_none_or(|ended| ended.at >= until)
             })
         };
@@ -304,7 +308,7 @@ impl Hindrances<'_> {
         let receiver = if from == sender { to } else { from };
         let apart_from = |server| those(&|other| is_cut(server, other) && is_cut(other, server));
         let is_alone =
-            apart_from(receiver).len() + 1 == everyone.len() || self.passage.receivers.len() == 1;
+            apart_from(receiver).len() + 1 == everyone.len() || self.route.receivers.len() == 1;
         let has_lost_more = apart_from(receiver).len() > apart_from(sender).len();
         let server = if is_alone && has_lost_more {
             receiver
@@ -318,8 +322,8 @@ impl Hindrances<'_> {
             return Reason::Isolated(server, period);
         }
 
-        // A server without a vote matters only if the passage concerns it.
-        let concerned = self.passage.receivers.union(sender.into());
+        // A server without a vote matters only if the route concerns it.
+        let concerned = self.route.receivers.union(sender.into());
         let apart = apart.intersection(voters.electorate().union(concerned));
         // During a membership change, the servers may disagree on what a majority is.
         let mut members = voters

@@ -1,13 +1,13 @@
 //! The claims of each cause for which election follows election.
 
 use flotilla_raft::Rule;
-use flotilla_simulator::explain::wording::Turmoil;
+use flotilla_simulator::explain::wording::ElectionLoopCause;
 use flotilla_simulator::sim::{Happening, Probability, Server};
 
 use super::claims::claims_of;
 use super::history::{Truth, each, ever};
 
-claims_of!(Turmoil, TURMOILS, fn cause(at) {
+claims_of!(ElectionLoopCause, ELECTION_LOOPS, fn cause(at) {
     HearsNobody(server) => [has_deposed_leaders(at), each(at.members(server).electorate(), |other| other == server || !at.world.delivers(other, server))],
     Losses => [ever!(at, Happening::Lost(..)), at.all().iter().any(|from| at.all().iter().any(|to| at.world.link(from, to).loss != Probability::NEVER))],
     FarApart(server, others) => [each(others.0, |other| {

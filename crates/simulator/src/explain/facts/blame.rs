@@ -1,7 +1,7 @@
 //! The one rule that decides which faults an answer blames.
 //!
-//! A reason gives a [`Passage`]: the messages that had to get through, and the period in which they had to. Only a fault
-//! that lay on that passage in that period is a suspect. The action that blocked the most of it is blamed first. A further
+//! A reason gives a [`MessageRoute`]: the messages that had to get through, and the period in which they had to. Only a fault
+//! that lay on that route in that period is a suspect. The action that blocked the most of it is blamed first. A further
 //! action is blamed only for a server whose absence is not yet explained. So the crash of a server that was cut off
 //! anyway is no cause, and neither is a slow link behind a cut, or the crash of a server that had already replied.
 
@@ -10,8 +10,8 @@ use std::ops::Range;
 
 use flotilla_raft::{NodeId, NodeSet, Span, Time};
 
-use super::impediment::direction;
-use crate::explain::observed::{Circumstance, Observers, Period, Spell, is_slow, is_slow_link};
+use super::present_fault::direction;
+use crate::explain::observed::{FaultKind, FaultPeriod, Observers, Period, is_slow, is_slow_link};
 use crate::explain::wording::{CauseNote, LinkDirection};
 use crate::sim::World;
 
@@ -33,8 +33,9 @@ enum Trip {
     None,
 }
 
+/// The messages that had to get from one server to some others, and the time in which they had to.
 #[derive(Clone, Copy)]
-pub(crate) struct Passage {
+pub(crate) struct MessageRoute {
     pub sender: NodeId,
     pub receivers: NodeSet,
     trip: Trip,
@@ -47,7 +48,7 @@ pub(crate) struct Passage {
     answered: Option<(NodeSet, Time)>,
 }
 
-impl Passage {
+impl MessageRoute {
     pub fn one_way(sender: NodeId, receivers: impl Into<NodeSet>, period: Period) -> Self {
         Self {
             sender,
@@ -106,28 +107,28 @@ impl Passage {
     }
 
     /// A barrier that still stood when the sender had the reply came too late to stop it.
-    fn came_after_reply(self, receiver: NodeId, spell: &Spell) -> bool {
+    fn came_after_reply(self, receiver: NodeId, fault: &FaultPeriod) -> bool {
         self.answered.is_some_and(|(servers, at)| {
             servers.contains(receiver)
-                && self.is_barrier(spell)
-                && spell.ended.is_none_or(|ended| ended.at > at)
+                && self.is_barrier(fault)
+                && fault.ended.is_none_or(|ended| ended.at > at)
         })
     }
 
-    /// The circumstances that can hinder the exchange with one receiver.
-    fn suspects(self, receiver: NodeId) -> Vec<Circumstance> {
-        let mut suspects = vec![Circumstance::Down(receiver), Circumstance::Paused(receiver)];
+    /// The kinds of fault that can hinder the exchange with one receiver.
+    fn suspects(self, receiver: NodeId) -> Vec<FaultKind> {
+        let mut suspects = vec![FaultKind::Down(receiver), FaultKind::Paused(receiver)];
         if !matches!(self.trip, Trip::OneWay | Trip::Inquiry) {
-            suspects.push(Circumstance::DiskHangs(receiver));
-            suspects.push(Circumstance::SlowDisk(receiver));
+            suspects.push(FaultKind::DiskHangs(receiver));
+            suspects.push(FaultKind::SlowDisk(receiver));
         }
         if receiver == self.sender || self.trip == Trip::None {
             return suspects;
         }
 
         if self.trip != Trip::Poll {
-            suspects.push(Circumstance::Down(self.sender));
-            suspects.push(Circumstance::Paused(self.sender));
+            suspects.push(FaultKind::Down(self.sender));
+            suspects.push(FaultKind::Paused(self.sender));
         }
         suspects.extend(on_link(self.sender, receiver));
         if self.trip != Trip::OneWay {
@@ -137,31 +138,31 @@ impl Passage {
     }
 
     /// `false` for a fault that only delays messages, or stops some of them.
-    pub fn is_barrier(self, spell: &Spell) -> bool {
-        match spell.circumstance {
-            Circumstance::Down(_)
-            | Circumstance::Paused(_)
-            | Circumstance::DiskHangs(_)
-            | Circumstance::Cut(..) => true,
+    pub fn is_barrier(self, fault: &FaultPeriod) -> bool {
+        match fault.kind {
+            FaultKind::Down(_)
+            | FaultKind::Paused(_)
+            | FaultKind::DiskHangs(_)
+            | FaultKind::Cut(..) => true,
             _ => self
                 .deadline
-                .is_some_and(|deadline| mean_round_trip(spell) > deadline),
+                .is_some_and(|deadline| mean_round_trip(fault) > deadline),
         }
     }
 }
 
-fn on_link(from: NodeId, to: NodeId) -> impl Iterator<Item = Circumstance> {
-    Circumstance::cuts(from, to).into_iter().chain([
-        Circumstance::Dropped(from, to),
-        Circumstance::Delayed(from, to),
-        Circumstance::LossyLink(from, to),
-        Circumstance::SlowLink(from, to),
+fn on_link(from: NodeId, to: NodeId) -> impl Iterator<Item = FaultKind> {
+    FaultKind::cuts(from, to).into_iter().chain([
+        FaultKind::Dropped(from, to),
+        FaultKind::Delayed(from, to),
+        FaultKind::LossyLink(from, to),
+        FaultKind::SlowLink(from, to),
     ])
 }
 
 /// `true` for a delay that is too short to disturb an election.
-fn is_slight(spell: &Spell, run: Observers<'_>) -> bool {
-    match spell.note {
+fn is_slight(fault: &FaultPeriod, run: Observers<'_>) -> bool {
+    match fault.note {
         CauseNote::SlowNetwork(time) | CauseNote::SlowLink(_, _, time) => {
             !is_slow_link(time, run.world)
         }
@@ -171,8 +172,8 @@ fn is_slight(spell: &Spell, run: Observers<'_>) -> bool {
 }
 
 /// The time that this fault alone adds to a round trip, on average.
-pub(crate) fn mean_round_trip(spell: &Spell) -> Span {
-    match spell.note {
+pub(crate) fn mean_round_trip(fault: &FaultPeriod) -> Span {
+    match fault.note {
         CauseNote::SlowNetwork(latency) => latency.low() + latency.high(),
         CauseNote::SlowLink(_, _, time) | CauseNote::SlowDisk(_, time) => {
             Span(time.low().0.midpoint(time.high().0))
@@ -181,41 +182,41 @@ pub(crate) fn mean_round_trip(spell: &Spell) -> Span {
     }
 }
 
-/// A spell that stood between the sender and one receiver.
+/// A fault that stood between the sender and one receiver.
 #[derive(Clone, Copy)]
-pub(crate) struct Hindrance<'a> {
+pub(crate) struct FaultOnRoute<'a> {
     pub receiver: NodeId,
-    pub spell: &'a Spell,
+    pub fault: &'a FaultPeriod,
 }
 
-/// The faults to blame for one passage.
-pub(crate) struct Hindrances<'a> {
-    pub passage: Passage,
-    pub blamed: Vec<Hindrance<'a>>,
+/// The faults that an answer blames for messages that did not get through.
+pub(crate) struct BlamedFaults<'a> {
+    pub route: MessageRoute,
+    pub blamed: Vec<FaultOnRoute<'a>>,
     pub has_forgotten: bool,
 }
 
-/// The spells that lay on a passage in its period.
-pub(crate) fn suspects<'a>(run: Observers<'a>, passage: Passage) -> Vec<Hindrance<'a>> {
-    let spells = &run.chronicle.spells;
+/// The faults that lay on a route in its period.
+pub(crate) fn suspects<'a>(run: Observers<'a>, route: MessageRoute) -> Vec<FaultOnRoute<'a>> {
+    let faults = &run.chronicle.faults;
     let mut found = Vec::new();
-    for receiver in passage.receivers.iter() {
-        for suspect in passage.suspects(receiver) {
+    for receiver in route.receivers.iter() {
+        for suspect in route.suspects(receiver) {
             // A link that may lose messages matters only if it has lost one.
-            if let Circumstance::LossyLink(from, to) = suspect {
-                let losses = Circumstance::Lost(from, to);
-                if spells.during(losses, passage.period).next().is_none()
-                    && !spells.has_forgotten(losses, passage.period)
+            if let FaultKind::LossyLink(from, to) = suspect {
+                let losses = FaultKind::Lost(from, to);
+                if faults.during(losses, route.period).next().is_none()
+                    && !faults.has_forgotten(losses, route.period)
                 {
                     continue;
                 }
             }
 
-            let held = spells
-                .during(suspect, passage.period)
-                .filter(|spell| passage.is_timed || !is_slight(spell, run))
-                .filter(|spell| !passage.came_after_reply(receiver, spell));
-            found.extend(held.map(|spell| Hindrance { receiver, spell }));
+            let held = faults
+                .during(suspect, route.period)
+                .filter(|fault| route.is_timed || !is_slight(fault, run))
+                .filter(|fault| !route.came_after_reply(receiver, fault));
+            found.extend(held.map(|fault| FaultOnRoute { receiver, fault }));
         }
     }
     found
@@ -242,8 +243,8 @@ impl Unexplained {
         left * UNEXPLAINED_PART <= self.whole
     }
 
-    fn covered_by(&self, spell: &Spell) -> u64 {
-        let time = time_of(spell);
+    fn covered_by(&self, fault: &FaultPeriod) -> u64 {
+        let time = time_of(fault);
         let overlaps = self.gaps.iter().map(|gap| {
             let end = gap.end.min(time.end);
             end.saturating_sub(gap.start.max(time.start))
@@ -251,8 +252,8 @@ impl Unexplained {
         overlaps.sum()
     }
 
-    fn cover(&mut self, spell: &Spell) {
-        let time = time_of(spell);
+    fn cover(&mut self, fault: &FaultPeriod) {
+        let time = time_of(fault);
         let parts = self.gaps.iter().flat_map(|gap| {
             [
                 gap.start..gap.end.min(time.start),
@@ -263,141 +264,134 @@ impl Unexplained {
     }
 }
 
-fn time_of(spell: &Spell) -> Range<u64> {
-    spell.began.at.0..spell.ended.map_or(u64::MAX, |ended| ended.at.0 + 1)
+fn time_of(fault: &FaultPeriod) -> Range<u64> {
+    fault.began.at.0..fault.ended.map_or(u64::MAX, |ended| ended.at.0 + 1)
 }
 
 /// Takes one action after the other from the suspects, as long as one explains something new.
 fn choose<'a>(
-    mut suspects: Vec<Hindrance<'a>>,
+    mut suspects: Vec<FaultOnRoute<'a>>,
     unexplained: &mut [Unexplained],
-) -> Vec<Hindrance<'a>> {
-    suspects.sort_by_key(|suspect| (suspect.spell.began.action(), suspect.receiver));
+) -> Vec<FaultOnRoute<'a>> {
+    suspects.sort_by_key(|suspect| (suspect.fault.began.action(), suspect.receiver));
 
     let mut chosen = Vec::new();
     loop {
         suspects.retain(|suspect| {
             let left = &unexplained[suspect.receiver.index()];
-            !left.is_explained() && left.covered_by(suspect.spell) > 0
+            !left.is_explained() && left.covered_by(suspect.fault) > 0
         });
 
         // Of two actions that explain as much, the later one has changed nothing.
         let actions =
-            suspects.chunk_by(|one, next| one.spell.began.action() == next.spell.began.action());
+            suspects.chunk_by(|one, next| one.fault.began.action() == next.fault.began.action());
         let Some(best) = actions.max_by_key(|action| {
             (
                 gain(action, unexplained),
-                Reverse(action[0].spell.began.event),
+                Reverse(action[0].fault.began.event),
             )
         }) else {
             return chosen;
         };
 
-        for hindrance in best {
-            unexplained[hindrance.receiver.index()].cover(hindrance.spell);
+        for blamed in best {
+            unexplained[blamed.receiver.index()].cover(blamed.fault);
         }
         chosen.extend(best);
     }
 }
 
 /// The time that one action would explain, added up over the receivers.
-fn gain(action: &[Hindrance<'_>], unexplained: &[Unexplained]) -> u64 {
+fn gain(action: &[FaultOnRoute<'_>], unexplained: &[Unexplained]) -> u64 {
     let mut gain = 0;
-    for spells in action.chunk_by(|one, next| one.receiver == next.receiver) {
-        let left = &unexplained[spells[0].receiver.index()];
-        let covered = spells.iter().map(|one| left.covered_by(one.spell));
+    for faults in action.chunk_by(|one, next| one.receiver == next.receiver) {
+        let left = &unexplained[faults[0].receiver.index()];
+        let covered = faults.iter().map(|one| left.covered_by(one.fault));
         gain += covered.max().unwrap_or_default();
     }
     gain
 }
 
-impl<'a> Hindrances<'a> {
-    pub fn on(run: Observers<'a>, passage: Passage) -> Self {
-        let places = passage
-            .receivers
-            .iter()
-            .last()
-            .map_or(0, |id| id.index() + 1);
+impl<'a> BlamedFaults<'a> {
+    pub fn on(run: Observers<'a>, route: MessageRoute) -> Self {
+        let places = route.receivers.iter().last().map_or(0, |id| id.index() + 1);
         let mut unexplained =
-            Vec::from_iter((0..places).map(|_| Unexplained::all_of(passage.period)));
+            Vec::from_iter((0..places).map(|_| Unexplained::all_of(route.period)));
 
-        let (barriers, delays): (_, Vec<_>) = suspects(run, passage)
+        let (barriers, delays): (_, Vec<_>) = suspects(run, route)
             .into_iter()
-            .partition(|suspect| passage.is_barrier(suspect.spell));
+            .partition(|suspect| route.is_barrier(suspect.fault));
         let mut blamed = choose(barriers, &mut unexplained);
 
         // The delays of a disk and of a link add up, so neither hides the other.
         let (disks, links): (_, Vec<_>) = delays
             .into_iter()
-            .partition(|delay| matches!(delay.spell.circumstance, Circumstance::SlowDisk(_)));
+            .partition(|delay| matches!(delay.fault.kind, FaultKind::SlowDisk(_)));
         blamed.extend(choose(disks, &mut unexplained.clone()));
 
         // The latency of a lost message does not matter. An exchange goes on after a loss, and then it does.
         let (mut slow, losses): (Vec<_>, _) = links
             .into_iter()
-            .partition(|link| matches!(link.spell.circumstance, Circumstance::SlowLink(..)));
+            .partition(|link| matches!(link.fault.kind, FaultKind::SlowLink(..)));
         let mut despite_latency = unexplained.clone();
         let losses = choose(losses, &mut unexplained);
-        if passage.trip == Trip::OneWay {
+        if route.trip == Trip::OneWay {
             slow.retain(|link| losses.iter().all(|loss| loss.receiver != link.receiver));
         }
         blamed.extend(losses);
         blamed.extend(choose(slow, &mut despite_latency));
 
-        let mut open = passage.receivers.iter();
+        let mut open = route.receivers.iter();
         let has_forgotten = open.any(|receiver| {
-            let mut suspects = passage.suspects(receiver).into_iter();
+            let mut suspects = route.suspects(receiver).into_iter();
             !unexplained[receiver.index()].is_explained()
                 && !despite_latency[receiver.index()].is_explained()
-                && suspects
-                    .any(|suspect| run.chronicle.spells.has_forgotten(suspect, passage.period))
+                && suspects.any(|suspect| run.chronicle.faults.has_forgotten(suspect, route.period))
         });
         Self {
-            passage,
+            route,
             blamed,
             has_forgotten,
         }
     }
 
-    pub fn only(mut self, is_such: impl Fn(&Spell) -> bool) -> Self {
-        self.blamed.retain(|hindrance| is_such(hindrance.spell));
+    pub fn only(mut self, is_such: impl Fn(&FaultPeriod) -> bool) -> Self {
+        self.blamed.retain(|blamed| is_such(blamed.fault));
         self
     }
 
     pub fn barriers(self) -> Self {
-        let passage = self.passage;
-        self.only(|spell| passage.is_barrier(spell))
+        let route = self.route;
+        self.only(|fault| route.is_barrier(fault))
     }
 
     /// A pause loses no message, so it counts among them.
     pub fn delays(self) -> Self {
-        let passage = self.passage;
-        self.only(|spell| {
-            !passage.is_barrier(spell) || matches!(spell.circumstance, Circumstance::Paused(_))
-        })
+        let route = self.route;
+        self.only(|fault| !route.is_barrier(fault) || matches!(fault.kind, FaultKind::Paused(_)))
     }
 
     /// Tells in which directions a link was slow or lossy. Other faults have no direction.
-    pub fn direction(&self, hindrance: Hindrance<'_>, run: Observers<'_>) -> LinkDirection {
-        let Hindrance { receiver, spell } = hindrance;
-        let Passage { sender, period, .. } = self.passage;
-        let fault = match spell.circumstance {
-            Circumstance::SlowLink(..) => Circumstance::SlowLink,
-            Circumstance::LossyLink(..) => Circumstance::LossyLink,
+    pub fn direction(&self, blamed: FaultOnRoute<'_>, run: Observers<'_>) -> LinkDirection {
+        let FaultOnRoute { receiver, fault } = blamed;
+        let MessageRoute { sender, period, .. } = self.route;
+        let on_link = match fault.kind {
+            FaultKind::SlowLink(..) => FaultKind::SlowLink,
+            FaultKind::LossyLink(..) => FaultKind::LossyLink,
             _ => return LinkDirection::Both,
         };
 
         direction(
-            [fault(sender, receiver), fault(receiver, sender)].map(|way| {
-                let mut spells = run.chronicle.spells.during(way, period);
-                spells.any(|other| is_alike(other, spell))
+            [on_link(sender, receiver), on_link(receiver, sender)].map(|way| {
+                let mut faults = run.chronicle.faults.during(way, period);
+                faults.any(|other| is_alike(other, fault))
             }),
         )
     }
 
     /// The receivers that are down now, although a cut has the blame for their silence.
     pub fn down_behind_cuts(&self, world: &World) -> NodeSet {
-        let is_cut = |one: &&Hindrance<'_>| matches!(one.spell.circumstance, Circumstance::Cut(..));
+        let is_cut = |one: &&FaultOnRoute<'_>| matches!(one.fault.kind, FaultKind::Cut(..));
         let cut_off = self.blamed.iter().filter(is_cut).map(|one| one.receiver);
         cut_off
             .filter(|&id| world.server(id).is_some_and(|server| !server.is_up()))
@@ -413,15 +407,15 @@ impl<'a> Hindrances<'a> {
     }
 }
 
-/// `true` for two spells of the same kind, with the same latency or loss.
-pub(crate) fn is_alike(one: &Spell, other: &Spell) -> bool {
-    let value = |spell: &Spell| match spell.note {
+/// `true` for two faults of the same kind, with the same latency or loss.
+pub(crate) fn is_alike(one: &FaultPeriod, other: &FaultPeriod) -> bool {
+    let value = |fault: &FaultPeriod| match fault.note {
         CauseNote::SlowDisk(_, time)
         | CauseNote::SlowNetwork(time)
         | CauseNote::SlowLink(_, _, time) => (Some(time), None),
         CauseNote::LossyNetwork(loss) | CauseNote::LossyLink(_, _, loss) => (None, Some(loss)),
         _ => (None, None),
     };
-    std::mem::discriminant(&one.circumstance) == std::mem::discriminant(&other.circumstance)
+    std::mem::discriminant(&one.kind) == std::mem::discriminant(&other.kind)
         && value(one) == value(other)
 }

@@ -2,10 +2,10 @@
 
 use flotilla_raft::{NodeSet, Rule, Span, Term, Time};
 
-use crate::explain::facts::{Impasse, current_leader, running_servers};
+use crate::explain::facts::{NoWinnerCause, current_leader, running_servers};
 use crate::explain::observed::Observers;
-use crate::explain::state::turmoil;
-use crate::explain::wording::Turmoil;
+use crate::explain::state::election_loop;
+use crate::explain::wording::ElectionLoopCause;
 use crate::sim::{AddedEvent, Happening, Server, World};
 
 /// After so many terms without a lasting leader, the next timeout tells the cause.
@@ -14,20 +14,24 @@ const TROUBLED_TERMS: u32 = 3;
 const LASTING_TIMEOUTS: u64 = 3;
 
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub(super) struct TurmoilWatch {
+pub(super) struct ElectionLoopWatch {
     /// The number of terms that timeouts have begun since the last action or lasting leader. Rounds of PreVotes count too.
     terms: u32,
     /// The first of them began then.
     pub(super) since: Time,
     /// The last of them, and its beginning.
     last: (Term, Time),
-    pub(super) told: Option<Turmoil>,
+    pub(super) told: Option<ElectionLoopCause>,
 }
 
-impl TurmoilWatch {
+impl ElectionLoopWatch {
     /// Returns the cause if the world's last event is the one at which to tell it.
     #[inline]
-    pub(super) fn observe(&mut self, run: Observers<'_>, is_action: bool) -> Option<Turmoil> {
+    pub(super) fn observe(
+        &mut self,
+        run: Observers<'_>,
+        is_action: bool,
+    ) -> Option<ElectionLoopCause> {
         // Nearly all events come in calm times, and must cost nothing here.
         let first = run.world.happenings().first();
         if self.terms == 0 && !is_action && !matches!(first, Some(Happening::ElectionTimeout(_))) {
@@ -36,7 +40,7 @@ impl TurmoilWatch {
         self.follow(run, is_action)
     }
 
-    fn follow(&mut self, run: Observers<'_>, is_action: bool) -> Option<Turmoil> {
+    fn follow(&mut self, run: Observers<'_>, is_action: bool) -> Option<ElectionLoopCause> {
         let world = run.world;
         match world.happenings().first() {
             // A request changes nothing for the elections. Any other action may.
@@ -49,8 +53,8 @@ impl TurmoilWatch {
             }
             Some(&Happening::ElectionTimeout(id)) if self.told.is_none() => {
                 self.count(world.server(id)?, run)?;
-                if self.terms > TROUBLED_TERMS && Impasse::of(world).is_none() {
-                    self.told = turmoil(run, has_supported_leader(world));
+                if self.terms > TROUBLED_TERMS && NoWinnerCause::of(world).is_none() {
+                    self.told = election_loop(run, has_supported_leader(world));
                 }
                 return self.told.clone();
             }
@@ -95,7 +99,7 @@ impl TurmoilWatch {
     }
 }
 
-/// The time in office after which a leader ends a turmoil.
+/// The time in office after which a leader ends an election loop.
 pub fn lasting_reign(leader: &Server) -> Span {
     leader.raft().election_timeout.high() * LASTING_TIMEOUTS
 }

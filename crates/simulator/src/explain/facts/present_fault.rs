@@ -1,4 +1,4 @@
-//! Decides why a server does not count for another one now. `hindrances` finds the same faults in a past period.
+//! Decides why a server does not count for another one now. `blame` finds the same faults in a past period.
 
 use flotilla_raft::{LogIndex, NodeId, NodeSet, Span};
 
@@ -9,9 +9,11 @@ use crate::explain::observed::{Count, is_slow, is_slow_link};
 use crate::explain::wording::LinkDirection;
 use crate::sim::{Flight, Happening, MessageSummary, Probability, Server, SpanRange, World};
 
+/// A fault that keeps the reply of one server from another one now.
+///
 /// The gravest comes first. The first four stop every reply, and the others only delay it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Impediment {
+pub(crate) enum PresentFault {
     Down,
     Paused,
     CutOff(LinkDirection),
@@ -21,7 +23,7 @@ pub(crate) enum Impediment {
     LossyLink(Probability, LinkDirection),
 }
 
-impl Impediment {
+impl PresentFault {
     /// The gravest fault that keeps the vote or the copy of `id` from `asker`. Only its disk impedes the asker itself.
     pub fn of(id: NodeId, asker: NodeId, world: &World) -> Option<Self> {
         Self::barrier(id, asker, world).or_else(|| Self::delay(id, asker, world))
@@ -90,20 +92,20 @@ pub(crate) fn is_removed(id: NodeId, leader: &Server, world: &World) -> bool {
 pub(crate) fn holds_back(leader: &Server, index: LogIndex, world: &World) -> bool {
     leader.raft().write_before_send
         && leader.durable_index() < index
-        && Impediment::of(leader.id(), leader.id(), world).is_some()
+        && PresentFault::of(leader.id(), leader.id(), world).is_some()
 }
 
 /// The servers that can answer `server` and store what it sends, however slowly.
 pub(crate) fn team(server: &Server, world: &World) -> NodeSet {
     let all = world.servers().iter().map(Server::id);
-    all.filter(|&id| Impediment::barrier(id, server.id(), world).is_none())
+    all.filter(|&id| PresentFault::barrier(id, server.id(), world).is_none())
         .collect()
 }
 
 /// The servers that do so without any delay.
-pub(crate) fn unimpeded(asker: NodeId, world: &World) -> NodeSet {
+pub(crate) fn without_faults(asker: NodeId, world: &World) -> NodeSet {
     let all = world.servers().iter().map(Server::id);
-    all.filter(|&id| Impediment::of(id, asker, world).is_none())
+    all.filter(|&id| PresentFault::of(id, asker, world).is_none())
         .collect()
 }
 
