@@ -158,7 +158,7 @@ walk("a minority leader commits nothing and healing repairs its log", async (pag
   await everywhere(page, "x", "3");
   await allAgree(page);
   await isSafe(page);
-  await reads(page.getByRole("status", { name: words.safety }), /✓ Safe so far/);
+  await reads(page.getByRole("status", { name: words.safety }), /✓ Guarantees hold/);
 
   // One whose disk hangs is not needed either.
   await choose(page, paused, words.diskHangs);

@@ -88,7 +88,7 @@ walk("a read that waits stands beside a stale one", async (page) => {
   await button(page, words.whatIf).click();
   await button(page, "With local reads").press("Enter");
 
-  await reads(region(page, "Your run"), /no reply from S3[^]*Safe so far/);
+  await reads(region(page, "Your run"), /no reply from S3[^]*Guarantees hold/);
   await reads(region(page, "With local reads"), /not linearizable/);
 }, LAPTOP);
 

@@ -116,7 +116,7 @@ walk("a setting starts a new run, Undo returns, and violations are named", async
   const safety = page.getByRole("status", { name: words.safety });
   await reads(safety, /Check “Index Order” failed at/);
   await button(page, words.mend).click();
-  await reads(safety, /✓ Safe so far/);
+  await reads(safety, /✓ Guarantees hold/);
 
   // A read that asks nobody can be stale. The node that answers is cut off from new writes.
   await openSettings(page, "Clients");

@@ -77,7 +77,7 @@ async function experiments(page) {
 
   await stand(page, 1_030_000, BEHIND);
   await drag(page, handle(page, "S1"), async () => {
-    await reads(forecast(page), /S1 cannot win at any length, because its log is behind/);
+    await reads(forecast(page), /S1 cannot win with any timeout, because its log is behind/);
     return toNow(page)();
   });
 

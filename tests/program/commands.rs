@@ -1077,7 +1077,7 @@ expect = { safe = true }
          operation 1, on key `x`: The client does not know the outcome of this operation. The only attempt timed out. \
          In fact, the operation will never take effect. \
          It was entry 2 on S1, and a different entry was committed at that index (§5.3).\n  \
-         last headline: Client c1 got no reply: “write x=1” may or may not have happened.\n    \
+         last headline: Client c1 got no result: “write x=1” may or may not have happened.\n    \
          Why did S1 not serve the request? The client had got no result from S1. \
          S1 could count on only 1 of 5 servers, and needed 3. S1 was cut off from all other servers.\n      \
          1.000 s  S1 is isolated.\n      \

@@ -306,6 +306,7 @@ const fn is_setback(sentence: &Sentence) -> bool {
                 | AddedLine::ChangeSuperseded(..)
                 | AddedLine::PromotesAbsent(..)
                 | AddedLine::Abandoned(..)
+                | AddedLine::RepliesWithoutResult(..)
                 | AddedLine::Fails(..)
                 | AddedLine::GetsNoReply(..)
                 | AddedLine::StillWaits(..)

@@ -282,7 +282,7 @@ pub const fn definition(change: RuleChange) -> ChangeDefinition {
         Change::RefusalResetsTimer => (Stuck(run!("fast-outdated-server")),
             text!("Reset the timer when refusing a vote"),
             text!("A server also resets its election timer when it refuses a vote."),
-            text!("A server with an outdated log cannot win, but its requests reset the other timers. The cluster is stuck only if that server always times out first, so the run gives S1 shorter timeouts than the others.")),
+            text!("A server with an outdated log cannot win, but its requests reset the other timers. The cluster is stuck only if that server always times out first.")),
         Change::VoteKeepsTimer => (Harmless,
             text!("Keep the timer running when granting a vote"),
             text!("A server does not reset its election timer when it grants a vote."),

@@ -27,7 +27,7 @@ catalogue! {
         skip_to_write: "Skip to Write";
         needs_timeout: "The cluster waits for you to time out a server.";
         safety: "Safety";
-        safe_so_far: "Safe so far";
+        safe_so_far: "Guarantees hold";
         go_there: "Go there";
         checked: "Checked after every event";
         properties: "Raft's guarantees";

@@ -4,11 +4,12 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use flotilla_raft::{NodeId, Time};
+use flotilla_simulator::explain::facts::MissingResult;
 use flotilla_simulator::explain::why::Rounded;
 pub use flotilla_simulator::explain::wording::command_with_result;
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::kv::ClientId;
-use flotilla_simulator::sim::{OperationRecord, Outcome, RequestState, World};
+use flotilla_simulator::sim::{OperationRecord, Outcome, World};
 use flotilla_text::i18n::{Lang, catalogue, list, width_in_letters};
 use flotilla_timeline::Timeline;
 
@@ -38,6 +39,8 @@ catalogue! {
         lost: "lost" as "a write";
         waiting: "waiting for a reply";
         queued: "waiting for the client's previous operation";
+        no_reply: "no reply";
+        no_result: "reply without a result";
         unknown: "outcome unknown";
         failed: "failed";
         done: "done";
@@ -338,20 +341,25 @@ fn actions(timeline: &Timeline, begin: Time, lang: Lang) -> Vec<Banner> {
     banners
 }
 
-/// `true` for a request of the lab that stays open for a retry, although no reply will come.
-pub(super) fn is_unknown(record: &OperationRecord, run: &Run) -> bool {
-    run.world().request_state(record.number) == Some(RequestState::Unknown)
+impl OutcomeTexts {
+    pub(super) fn missing(self, result: MissingResult) -> &'static str {
+        match result {
+            MissingResult::Awaited => self.waiting(),
+            MissingResult::NoReply => self.no_reply(),
+            MissingResult::ReplyWithoutResult => self.no_result(),
+            MissingResult::ServerCrashed | MissingResult::GivenUp => self.unknown(),
+        }
+    }
 }
 
 /// For example `saved by S1, 22 ms`.
 pub fn outcome(record: &OperationRecord, run: &Run, lang: Lang) -> Lettering {
     let texts = OutcomeTexts::new(lang);
-    Lettering::plain(match record.outcome {
-        Outcome::Ok(_) => return reply(record, run, texts),
-        Outcome::Pending if record.began.is_none() => texts.queued(),
-        Outcome::Pending if !is_unknown(record, run) => texts.waiting(),
-        Outcome::Pending | Outcome::Unknown => texts.unknown(),
-        Outcome::Failed(_) => texts.failed(),
+    Lettering::plain(match MissingResult::of(record, run.world()) {
+        Some(MissingResult::Awaited) if record.began.is_none() => texts.queued(),
+        Some(missing) => texts.missing(missing),
+        None if matches!(record.outcome, Outcome::Failed(_)) => texts.failed(),
+        None => return reply(record, run, texts),
     })
 }
 

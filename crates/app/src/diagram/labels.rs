@@ -2,11 +2,12 @@
 
 use flotilla_decision::{Deed, DeedVerb};
 use flotilla_raft::{NodeId, Rule};
+use flotilla_simulator::explain::facts::MissingResult;
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::{ClientEvent, ClientFinding, Happening, Host, OperationStep, World};
 use flotilla_text::i18n::{Lang, catalogue, labelled, list};
 
-use super::history::{OutcomeTexts, command_with_result, is_unknown};
+use super::history::{OutcomeTexts, command_with_result};
 use super::lettering::{Emphasis, Lettering, shortened};
 use super::rounds::{RoundFolder, was_unreachable};
 
@@ -177,8 +178,10 @@ fn of_step(happening: &Happening, run: &Run, lang: Lang) -> Option<Lettering> {
         OperationStep::Ok => Lettering::new(format!("✓ {command}"), Emphasis::Success),
         OperationStep::Failed => Lettering::plain(with(texts.failed())),
         OperationStep::Unknown => Lettering::plain(with(texts.unknown())),
-        OperationStep::Refused(..) if is_unknown(record, run) => {
-            Lettering::plain(with(texts.unknown()))
+        OperationStep::Refused(..) => {
+            let missing = MissingResult::of(record, run.world())
+                .filter(|&missing| missing == MissingResult::ReplyWithoutResult)?;
+            Lettering::plain(with(texts.missing(missing)))
         }
         _ => return None,
     })

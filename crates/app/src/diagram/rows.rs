@@ -2,12 +2,13 @@
 
 use std::ops::Range;
 
+use flotilla_simulator::explain::facts::MissingResult;
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::kv::ClientId;
-use flotilla_simulator::sim::{OperationRecord, Outcome, World};
+use flotilla_simulator::sim::{OperationRecord, World};
 
 use super::axis::AxisKey;
-use super::history::is_unknown;
+
 use super::order::HistoryEvidence;
 
 /// A small window has room for so many rows, so these keep the order of their clients.
@@ -26,12 +27,12 @@ enum RowClaim {
 
 impl RowClaim {
     fn of(record: &OperationRecord, evidence: &HistoryEvidence, run: &Run) -> Self {
-        match record.outcome {
+        match MissingResult::of(record, run.world()) {
             _ if evidence.blames(record.number) => Self::Framed,
             _ if evidence.cites(record.number) => Self::Cited,
-            Outcome::Ok(_) | Outcome::Failed(_) => Self::Answered,
-            Outcome::Pending if !is_unknown(record, run) => Self::Waiting,
-            Outcome::Pending | Outcome::Unknown => Self::Abandoned,
+            None => Self::Answered,
+            Some(missing) if missing.is_awaited() => Self::Waiting,
+            Some(_) => Self::Abandoned,
         }
     }
 }

@@ -36,7 +36,7 @@ catalogue! {
         TooFewVotes(server: NodeId, count: usize, needed: usize):
             "{server} would get only its own vote, and {needed} are needed." |
             "{server} would get only {count} votes, and {needed} are needed." for count;
-        NeverWins(server: NodeId): "{server} cannot win at any length, because its log is behind.";
+        NeverWins(server: NodeId): "{server} cannot win with any timeout, because its log is behind.";
     }
 }
 

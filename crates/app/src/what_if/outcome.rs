@@ -279,10 +279,7 @@ impl SentRequest {
             }
             ClientKnowledge::Stale(value) => RequestFate::Stale(value),
             ClientKnowledge::Refused => RequestFate::Refused,
-            ClientKnowledge::Nothing
-            | ClientKnowledge::ServerCrashed(_)
-            | ClientKnowledge::ServerGaveUp(_)
-            | ClientKnowledge::NoReplyInTime => {
+            ClientKnowledge::NoResult(_) => {
                 if self.request.operation.is_read() {
                     RequestFate::Unanswered
                 } else {

@@ -1,12 +1,13 @@
 //! The free lab shows the causes of its results, and comes to rest. The frames are made up, so no test depends on a clock.
 
+use flotilla_app::diagram::history::outcome;
 use flotilla_app::host::Clock;
 use flotilla_app::in_effect::{InEffect, move_far_away};
 use flotilla_app::session::act::Act;
 use flotilla_app::session::view::Remark;
 use flotilla_app::session::{Remedy, Session};
 use flotilla_raft::{NodeSet, Span};
-use flotilla_simulator::explain::facts::blocked_hint;
+use flotilla_simulator::explain::facts::{MissingResult, blocked_hint};
 use flotilla_simulator::explain::narration::Situation;
 use flotilla_simulator::scenario::{Verb, parse};
 use flotilla_simulator::sim::kv::{ClientId, Operation};
@@ -510,7 +511,11 @@ fn lasting_leader_ends_endless_elections_with_its_win() {
 
 #[test]
 fn resting_headline_names_the_gravest_fault() {
-    let cases: [(&[&str], _); 7] = [
+    let cases: [(&[&str], _); 8] = [
+        (
+            &["link = { from = 'S1', to = 'S3', loss = 0.9 }"],
+            "Its link with S1 loses many messages.",
+        ),
         (
             &["cut = { from = 'S1', to = 'S3' }"],
             "S1 hears it, but cannot answer.",
@@ -557,10 +562,26 @@ fn writes_without_a_reply_end_with_a_retry_each() {
     watch(&session, 25);
     step(&session, "heal = true");
 
-    for key in ["x", "y"] {
+    let ends = [
+        "2 writes have no result: x=1, y=1.",
+        "Client A got a reply to y=1, but no result.",
+    ];
+    for end in ends {
         let shots = watch(&session, 30);
         assert!(shots.iter().all(|shot| !shot.words.ends_with("agree.")));
-        assert!(headline(&session).ends_with(&format!("Client A never heard back about {key}=1.")));
+        assert!(headline(&session).ends_with(end), "{}", headline(&session));
+        let request = session
+            .view()
+            .requests
+            .iter()
+            .find(|request| request.state.is_some())
+            .cloned()
+            .unwrap();
+        assert_eq!(request.missing, Some(MissingResult::ReplyWithoutResult));
+        let bar =
+            session.timeline(|timeline| outcome(&request.record, timeline.run(), Lang::English));
+        assert_eq!(bar.text, "reply without a result");
+
         let (_, answer) = session.answer(&session.view().narration).unwrap();
         assert!(!answer.is_incomplete, "{answer:?}");
         session.act(session.view().remedy.unwrap().act()).unwrap();

@@ -244,7 +244,7 @@ fn server_that_is_behind_wins_at_no_length() {
     let conclusion = session.timers(true).grip.unwrap().conclusion.unwrap();
     assert_eq!(
         conclusion.to_string(),
-        format!("{behind} cannot win at any length, because its log is behind.")
+        format!("{behind} cannot win with any timeout, because its log is behind.")
     );
 
     let other = bars(&session).into_iter().find(|bar| bar.0 != behind);

@@ -43,6 +43,7 @@ pub struct Monitor {
     coverage: Option<Coverage>,
     /// The reason why liveness was not judged at the end of the run.
     unhealthy: Option<NotJudged>,
+    has_ended: bool,
 }
 
 impl Monitor {
@@ -66,6 +67,7 @@ impl Monitor {
             disputed: Vec::new(),
             coverage: world.coverage(),
             unhealthy: None,
+            has_ended: false,
         };
         monitor
             .logs
@@ -163,6 +165,7 @@ impl Monitor {
             findings.add(Property::Liveness, wrong.clone());
         }
         self.unhealthy = verdict.err();
+        self.has_ended = true;
         self.take(world, findings)
     }
 
@@ -199,6 +202,12 @@ impl Monitor {
         Property::ALL
             .into_iter()
             .filter(|&property| !self.is_judged(property))
+    }
+
+    /// `true` if the property with this name has a verdict by now. Liveness gets one only at the end of a run.
+    pub(crate) fn has_judged(&self, name: &str) -> bool {
+        let is_due = self.has_ended || name != Property::Liveness.name();
+        is_due && self.not_judged().all(|property| property.name() != name)
     }
 
     fn is_judged(&self, property: Property) -> bool {

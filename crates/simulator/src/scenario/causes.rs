@@ -105,7 +105,7 @@ impl Reasoning {
 }
 
 /// Such a step can set many values. The note of a cause has the one that mattered.
-const fn is_setting(verb: &Verb) -> bool {
+pub(super) const fn is_setting(verb: &Verb) -> bool {
     matches!(
         verb,
         Verb::Network(_) | Verb::Link { .. } | Verb::Node { .. } | Verb::Clock { .. }

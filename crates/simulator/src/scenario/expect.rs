@@ -82,7 +82,12 @@ pub(crate) fn check(fact: &Fact, world: &World, monitor: &Monitor) -> Checked {
             let mut violations = monitor.violations().iter();
             let violated = violations.any(|violation| violation.property.name() == *property);
             require(violated, &|| {
-                format!("expected {property} to be violated, but it holds")
+                let finding = if monitor.has_judged(property) {
+                    "it holds"
+                } else {
+                    "it was not judged"
+                };
+                format!("expected {property} to be violated, but {finding}")
             })
         }
     }

@@ -2,7 +2,7 @@
 
 use flotilla_text::i18n::{Lang, list, paragraph, say};
 
-use super::causes::{as_step, as_your_action};
+use super::causes::{as_step, as_your_action, is_setting};
 use super::{Links, Run, Scenario, Selector, Step, Verb};
 use crate::explain::narration::{RowContent, RowTexts, StoryRow};
 use crate::explain::wording::{Rounded, Several, percent};
@@ -31,21 +31,35 @@ impl StoryRow {
 
 /// An action has the same words in the story as in an answer.
 fn action(step: &Step, lang: Lang) -> String {
-    match setting(step, lang) {
-        Some(words) => words,
-        None if step.is_by_user() => as_your_action(&step.verb, lang),
-        None => as_step(&step.verb, lang),
+    let hangs_disk = matches!(step.verb, Verb::Node { change: Some(change), .. } if change.disk_hangs == Some(true));
+    let is_setting = is_setting(&step.verb) && !(hangs_disk && step.is_by_user());
+    let action = step.verb.text_with_values(lang);
+
+    match (is_setting, step.is_by_user()) {
+        (true, true) => say!(lang, "Your action: {action}.", action),
+        (true, false) => say!(lang, "Action: {action}.", action),
+        (false, true) => as_your_action(&step.verb, lang),
+        (false, false) => as_step(&step.verb, lang),
     }
 }
 
-/// An answer names only the value that mattered. The story names the values of the step. `None` unless it sets some.
-fn setting(step: &Step, lang: Lang) -> Option<String> {
+impl Verb {
+    /// The label of a step with the values that it sets: `change the network (35 % of messages lost)`.
+    #[doc(hidden)]
+    pub fn text_with_values(&self, lang: Lang) -> String {
+        let action = self.text(lang);
+        let values = values(self, lang);
+        if values.is_empty() {
+            action
+        } else {
+            format!("{action} ({})", list(values, lang))
+        }
+    }
+}
+
+fn values(verb: &Verb, lang: Lang) -> Vec<String> {
     let mut values = Vec::new();
-    match step.verb {
-        Verb::Node {
-            change: Some(change),
-            ..
-        } if change.disk_hangs == Some(true) && step.is_by_user() => return None,
+    match *verb {
         Verb::Network(change)
         | Verb::Link {
             change: Some(change),
@@ -80,19 +94,9 @@ fn setting(step: &Step, lang: Lang) -> Option<String> {
             );
             values.extend(after_restart(change, lang));
         }
-        Verb::Link { .. } | Verb::Node { .. } | Verb::Clock { .. } => {}
-        _ => return None,
+        _ => {}
     }
-
-    let mut action = step.verb.text(lang);
-    if !values.is_empty() {
-        action = format!("{action} ({})", list(values, lang));
-    }
-    Some(if step.is_by_user() {
-        say!(lang, "Your action: {action}.", action)
-    } else {
-        say!(lang, "Action: {action}.", action)
-    })
+    values
 }
 
 /// The settings that a server reads only when it starts.

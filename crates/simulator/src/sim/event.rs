@@ -219,7 +219,7 @@ pub enum MessageSummary {
 }
 
 impl MessageHead {
-    pub(super) fn of(id: u64, message: &Message<SharedCommand>) -> Self {
+    pub(crate) fn of(id: u64, message: &Message<SharedCommand>) -> Self {
         Self {
             id,
             from: message.from,

@@ -83,5 +83,5 @@ pub use requests::{REQUESTS_MAX, RequestState};
 pub use retries::first_copy;
 #[doc(hidden)]
 pub use sender::Sender;
-pub use server::{ArmedTimer, Server};
+pub use server::{ArmedTimer, Server, Unwritten};
 pub use world::{StartingWrite, World, is_starting_entry};

@@ -6,6 +6,7 @@ use flotilla_raft::{
     Snapshot, Span, Time, Write, WriteSeq,
 };
 
+use super::Unwritten;
 use super::action::NodeChange;
 use super::client::Outcome;
 use super::clock::ClockRate;
@@ -109,7 +110,11 @@ impl World {
         };
 
         server.lost_changes = node.waiting_changes().collect();
-        server.power = Power::Down(server.disk.crash(node.into_persistent(), disk_config));
+        let durable = node.durable_index();
+        let memory = node.into_persistent();
+        let disk = server.disk.crash(memory.clone(), disk_config);
+        server.lost_in_crash = Unwritten::between(&memory, durable, &disk);
+        server.power = Power::Down(disk);
         server.store = Store::default();
         server.retries = WaitingRetries::default();
         server.paused = false;

@@ -47,6 +47,8 @@ struct PlacelessRequest {
     node: Option<NodeId>,
     /// An earlier attempt may take effect, so the client must keep its session.
     is_retry: bool,
+    /// A crash has ended the last attempt whose outcome is unknown.
+    has_lost_connection: bool,
 }
 
 #[derive(Clone, Default, Debug)]
@@ -64,6 +66,12 @@ pub(super) struct Requests {
 }
 
 impl Requests {
+    fn abandon(&mut self, number: u64, has_lost_connection: bool) {
+        let request = self.get_mut(number);
+        request.state = RequestState::Unknown;
+        request.has_lost_connection = has_lost_connection;
+    }
+
     pub(super) fn is_placeless_write(&self, number: u64) -> bool {
         self.placeless
             .get(&number)
@@ -117,6 +125,18 @@ impl World {
         match self.lab_client_of(number) {
             Some(client) => client.state(number),
             None => Some(self.requests.placeless.get(&number)?.state),
+        }
+    }
+
+    /// For a request in the state [`RequestState::Unknown`], `true` if its server has crashed instead of replying.
+    pub(crate) fn has_lost_connection(&self, number: u64) -> bool {
+        match self.lab_client_of(number) {
+            Some(client) => client.has_lost_connection(number),
+            None => self
+                .requests
+                .placeless
+                .get(&number)
+                .is_some_and(|request| request.has_lost_connection),
         }
     }
 
@@ -181,6 +201,7 @@ impl World {
         let number = self.open_request(client, operation, node);
         let request = PlacelessRequest {
             state: RequestState::WaitsForLeader,
+            has_lost_connection: false,
             is_read,
             node,
             is_retry: false,
@@ -325,7 +346,7 @@ impl World {
             OperationAnswer::Refused(refusal) => {
                 self.operation_step(number, OperationStep::Refused(node, refusal));
                 if refusal == Refusal::Deposed {
-                    self.requests.get_mut(number).state = RequestState::Unknown;
+                    self.requests.abandon(number, false);
                     return;
                 }
                 OperationFailure::NotLeader(node)
@@ -369,7 +390,7 @@ impl World {
             if self.trail(number).is_some() {
                 self.disconnect(number, attempt, node, OperationAnswer::ConnectionReset);
             } else if self.requests.is_placeless_write(number) {
-                self.requests.get_mut(number).state = RequestState::Unknown;
+                self.requests.abandon(number, true);
                 self.operation_step(number, OperationStep::ConnectionReset(node));
             }
         }

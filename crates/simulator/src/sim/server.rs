@@ -154,6 +154,8 @@ pub struct Server {
     pub(crate) deleted_term: Option<Term>,
     /// The membership changes that waited in its memory at its last crash.
     pub(crate) lost_changes: Vec<MembershipChange>,
+    /// What its last crash took, because its disk did not have it.
+    pub(crate) lost_in_crash: Unwritten,
     pub(super) disk: Disk,
     pub(super) clock: ServerClock,
     pub(super) election_timer: QueuedTimer,
@@ -182,6 +184,7 @@ impl Server {
             was_wiped: false,
             deleted_term: None,
             lost_changes: Vec::new(),
+            lost_in_crash: Unwritten::default(),
             disk: Disk::new(seed, id, persistent.hard_state),
             power: Power::Down(persistent),
             clock,
@@ -413,5 +416,38 @@ impl Server {
     /// Number of writes that are not durable yet.
     pub fn writes_under_way(&self) -> usize {
         self.disk.pending_writes()
+    }
+}
+
+/// The part of a server's persistent state that only its memory had.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub struct Unwritten {
+    /// The first and the last index.
+    pub entries: Option<(LogIndex, LogIndex)>,
+    pub term: Option<Term>,
+    pub vote: Option<NodeId>,
+}
+
+impl Unwritten {
+    /// The disk had the entries up to `durable`.
+    pub(super) fn between(
+        memory: &Persistent<SharedCommand>,
+        durable: LogIndex,
+        disk: &Persistent<SharedCommand>,
+    ) -> Self {
+        let last = memory.log.last_index();
+        let mut unsure = (durable.min(disk.log.last_index()).0 + 1..=last.0).map(LogIndex);
+        let first = unsure.find(|&index| match memory.log.term_at(index) {
+            Some(term) => !disk.log.covers(index, term),
+            None => index > disk.log.last_index(),
+        });
+
+        let state = memory.hard_state;
+        Self {
+            entries: first.map(|first| (first, last)),
+            term: Some(state.current_term).filter(|&term| term > disk.hard_state.current_term),
+            vote: state.voted_for.filter(|_| state != disk.hard_state),
+        }
     }
 }

@@ -4,6 +4,7 @@
 mod blame;
 mod causes;
 mod committed;
+mod idle_faults;
 mod limits;
 mod prose;
 mod story;
@@ -510,7 +511,7 @@ fn explains_outcome_unknown_to_client() {
         .expect("it tells who");
     assert_eq!(
         before,
-        "The client does not know the outcome of this operation. S1 accepted the request as the leader, but stepped down before it could reply (§8). In fact, the operation did not take effect. It was entry 2 on S1"
+        "The client does not know the outcome of this operation. S1 accepted the request as the leader, but stepped down, and replied without a result (§8). In fact, the operation did not take effect. It was entry 2 on S1"
     );
     assert!(
         after.contains(", overwrote that entry at 1.4"),
@@ -921,7 +922,7 @@ fn entry_stays_committed_when_witnesses_are_down() {
         );
         assert!(
             said.ends_with(
-                " No server that is up knows this. The servers will find out only when a leader commits an entry from its own term (§5.4.2)."
+                " No server that is up knows this. A new leader finds out by committing an entry from its own term (§5.4.2)."
             ),
             "{said}"
         );
@@ -1572,7 +1573,7 @@ fn explains_deposed_and_reelected_leader() {
     run.run_to(at_millis(1_200));
     assert_eq!(run.world().leader(), Some(s(1)));
     let said = told(&run, Subject::Operation(1));
-    let expected = "The client does not know the outcome of this operation. S1 accepted the request as the leader, but stepped down before it could reply (§8). ";
+    let expected = "The client does not know the outcome of this operation. S1 accepted the request as the leader, but stepped down, and replied without a result (§8). ";
     assert!(said.starts_with(expected), "{said}");
 }
 
@@ -1599,7 +1600,7 @@ fn explains_unanswered_read() {
     );
     let deposed = read("[raft]\ncheck_quorum = true", "1ms");
     assert!(
-        deposed.ends_with("stepped down before it could reply (§8)."),
+        deposed.ends_with("stepped down, and replied without a result (§8)."),
         "{deposed}"
     );
 }

@@ -68,7 +68,7 @@ crash = ["S1", "S3"]
             "Two leaders, but only S2 has a majority: it wins 2 of 3 votes in term 2.",
             "The network is healed: every link works again.",
             "S1 deletes x=1: the new leader does not have it.",
-            "Client c1 got no reply: “write x=1” may or may not have happened.",
+            "Client c1 got no result: “write x=1” may or may not have happened.",
             "Client c1 writes y=2.",
             "S2 appends y=2 to its log and starts to replicate it.",
             "The leader learns that y=2 is on a majority, 2 of 3 servers: committed.",
@@ -132,14 +132,14 @@ crash = "S5"
             // All five have an x=5.
             "The leader learns that x=5 (index 3, term 2) is on a majority, 3 of 5 servers: committed.",
             // S4 removes it, too.
-            "S3 deletes x=5, which was never committed. The client has resent the request to S1.",
+            "S3 deletes its uncommitted entry x=5. The client has resent the request to S1.",
             // The next leader commits it again.
             "The leader learns that k=7 is on a majority, 3 of 5 servers: committed.",
             // The proxy asks S1 again while nobody leads.
             "S1 is down and refuses the connection. The client sends “write m=8” to another server.",
             // The log has it twice.
             "m=8 has already reached a majority in its own term, so it is committed. No server knows that yet.",
-            "m=8 (index 6, term 3) is now known to be committed: a majority stores an entry from S3's own term 6.",
+            "A majority stores an entry from S3's own term 6. That also commits the earlier entry m=8 (index 6, term 3).",
         ]
     );
 }
@@ -155,7 +155,7 @@ fn narrates_commit_of_earlier_leaders_entries() {
     assert_eq!(
         committed,
         [
-            "#3 is now known to be committed: a majority stores an entry from S1's own term 4.",
+            "A majority stores an entry from S1's own term 4. That also commits the earlier entry #3.",
             "x=1 has already reached a majority in its own term, so it is committed. No server knows that yet.",
             "The leader learns that x=1 is on a majority, 3 of 5 servers: committed.",
         ]

@@ -6,12 +6,14 @@ use flotilla_raft::{NodeId, Span, Term};
 use flotilla_rules::ChangedRule;
 use flotilla_simulator::explain::why::Rounded;
 use flotilla_simulator::scenario::Step;
+use flotilla_simulator::scenario::settings::of_table;
 use flotilla_simulator::sim::{ReadMode, SpanRange};
 use flotilla_text::i18n::catalogue;
 use flotilla_timeline::Branch;
 
 use crate::ui::views::branches::name_of;
 use crate::ui::views::branches::texts::BranchesTexts;
+use crate::ui::workbench::settings::label;
 
 catalogue! {
     pub(crate) WhatIfTexts {
@@ -42,8 +44,8 @@ catalogue! {
         local_reads: "With local reads";
         lease_reads: "With reads under a lease";
         timeouts(range: SpanRange): "With election timeouts of {range}";
-        /// `setting` is a key of a scenario file.
-        usual(setting: &str): "With the default of {setting}";
+        /// `setting` is a label in the panel "Settings".
+        usual(setting: &str): "With “{setting}” at its default";
         rafts_rules: "With Raft's rules";
         /// `action` is a label such as "crash S1", here and below.
         without_action(action: &str, time: &str): "Without “{action}” at {time}";
@@ -95,8 +97,15 @@ impl WhatIfTexts {
             RunChange::Reads(ReadMode::Log) => self.log_reads().to_owned(),
             RunChange::Reads(ReadMode::Local) => self.local_reads().to_owned(),
             RunChange::Reads(ReadMode::Lease) => self.lease_reads().to_owned(),
-            RunChange::ElectionTimeout(range) => self.timeouts(range),
-            RunChange::Usual { table, key } => self.usual(&format!("{table}.{key}")),
+            RunChange::ElectionTimeout(range) => self.timeouts(in_whole_millis(range)),
+            RunChange::Usual { table, key } => {
+                let setting = of_table(table).find(|setting| setting.key == key);
+                self.usual(
+                    setting
+                        .and_then(|setting| label(setting, lang))
+                        .unwrap_or(key),
+                )
+            }
             RunChange::Rule(rule) => ChangedRule::of(rule, lang).title,
             RunChange::RaftsRules => self.rafts_rules().to_owned(),
             RunChange::Without(position) => original.timeline(|timeline| {
@@ -134,7 +143,7 @@ impl WhatIfTexts {
         let position = steps.position(|own| own.at == step.at && own.verb == step.verb);
         match position.and_then(|position| original.deed_of(position)) {
             Some(deed) => deed.text(self.lang()),
-            None => step.verb.text(self.lang()),
+            None => step.verb.text_with_values(self.lang()),
         }
     }
 
@@ -154,4 +163,10 @@ impl WhatIfTexts {
             }
         }
     }
+}
+
+/// A third of a timeout would otherwise read "166.666 ms".
+fn in_whole_millis(range: SpanRange) -> SpanRange {
+    let rounded = |span: Span| Span::from_millis((span.as_micros() + 500) / 1_000);
+    SpanRange::new(rounded(range.low()), rounded(range.high())).unwrap_or(range)
 }

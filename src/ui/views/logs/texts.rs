@@ -43,7 +43,7 @@ catalogue! {
         copies(stored: usize, servers: usize): "{stored} of {servers}";
         needs(majority: usize): "needs {majority}";
         /// A majority stores the entry, but the leader has heard of fewer copies. At most 15 letters.
-        knows_of(leader: &str, count: usize): "{leader} knows of {count}";
+        knows_of(leader: &str, count: usize): "{leader} counted {count}";
         /// The servers whose slow disks are still writing the entry. At most 15 letters.
         await_disks(count: usize): "{count} awaits disk" | "{count} await disks" for count;
         /// The copies that the leader knows of. At most 15 letters.

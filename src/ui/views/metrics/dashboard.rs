@@ -53,7 +53,7 @@ pub(super) fn dashboard(
         .map_or(0, |bin| bin.value(Metric::Waiting));
     let wait = match waits.get(bin_index).copied().flatten() {
         Some(wait) => Some(milliseconds(wait)),
-        None => (waiting > 0).then(|| texts.still_waiting(waiting as usize)),
+        None => (waiting > 0).then(|| texts.without_result(waiting as usize)),
     };
     let lacked = view
         .bins

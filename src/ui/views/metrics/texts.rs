@@ -31,7 +31,7 @@ catalogue! {
         no_load: "A steady load shows what a fault costs.";
         saved: "Writes confirmed";
         wait: "Slowest reply to a client";
-        still_waiting(count: usize): "{count} still waits" | "{count} still wait" for count;
+        without_result(count: usize): "{count} has no result" | "{count} have no result" for count;
         lag: "The slowest follower lacks";
         entries(count: usize): "{count} entry" | "{count} entries" for count;
         waiting: "Pending operations";

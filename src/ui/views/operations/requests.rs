@@ -7,6 +7,7 @@ use flotilla_app::session::view::{
     CommandWords, RequestView, WHOLE_LETTERS, featured_requests, shortened,
 };
 use flotilla_raft::NodeId;
+use flotilla_simulator::explain::facts::MissingResult;
 use flotilla_simulator::scenario::Verb;
 use flotilla_simulator::sim::kv::{Operation, Response};
 use flotilla_simulator::sim::{OperationFailure, Outcome, RequestState, SearchStatus};
@@ -183,13 +184,12 @@ impl RequestChips {
         let record = &request.record;
         let number = record.number;
         let name = name(request, texts);
-        let class = match (&record.outcome, request.state) {
+        let class = match (&record.outcome, request.missing) {
             _ if request.flaw.is_some() => "is-wrong",
             (Outcome::Ok(_), _) => "is-done",
             (Outcome::Failed(_), _) => "is-refused",
-            (Outcome::Unknown, _) | (_, Some(RequestState::Unknown)) => "is-unknown",
-            (Outcome::Pending, _) if request.is_unanswered => "is-unknown",
-            (Outcome::Pending, _) => "is-open",
+            (_, Some(MissingResult::Awaited)) => "is-open",
+            (Outcome::Unknown | Outcome::Pending, _) => "is-unknown",
         };
         let letter = request.sender.letter();
         let retry = match self.leader {
@@ -251,10 +251,13 @@ fn outcome_text(request: &RequestView, texts: OperationsTexts) -> String {
     };
 
     match &record.outcome {
-        Outcome::Pending if request.state == Some(RequestState::Unknown) => {
+        _ if request.missing == Some(MissingResult::ServerCrashed) => {
             texts.outcome_unknown().to_owned()
         }
-        Outcome::Pending if request.is_unanswered => texts.no_reply_from(server),
+        _ if request.missing == Some(MissingResult::ReplyWithoutResult) => {
+            texts.no_result().to_owned()
+        }
+        _ if request.missing == Some(MissingResult::NoReply) => texts.no_reply_from(server),
         Outcome::Pending if request.is_travelling => texts.tries_server(server),
         Outcome::Pending => texts.waits_for(server),
         Outcome::Ok(Response::Value(Some(value))) if !value.is_empty() => {

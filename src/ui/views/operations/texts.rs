@@ -50,6 +50,7 @@ catalogue! {
         refused_by(server: NodeId): "refused by {server}";
         refused_down(server: NodeId): "refused: {server} is down";
         no_reply_from(server: NodeId): "no reply from {server}";
+        no_result: "reply without a result";
         outcome_unknown: "outcome unknown";
         session_expired: "unknown: session expired";
         write_here: "Write here";

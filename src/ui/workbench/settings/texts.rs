@@ -22,9 +22,9 @@ catalogue! {
         seed_hint: "The same seed gives the same run.";
         kept_rules(rules: &str): "This run has changed rules: {rules}. “Defaults” restores Raft's.";
         by_hand_hint: "No server times out until you press “Time out” on it.";
-        /// Stands before the choice "the leader" or "followers".
+        /// Stands before the choice "the presumed leader" or "followers".
         read_from: "Send reads to";
-        to_leader: "the leader" as "target of reads";
+        to_leader: "the presumed leader" as "target of reads";
         to_followers: "followers" as "target of reads";
         follower_reads: "A follower checks with the leader first, so its reply is not stale. For a stale read, choose “local, may be stale” below.";
         /// Stands before a choice such as "through the log".
@@ -39,7 +39,7 @@ catalogue! {
         heartbeat(interval: Span): "heartbeat {interval}";
         retry_by_hand: "retry by hand";
         retry_by_themselves: "retry by themselves";
-        read_at_leader: "read at the leader";
+        read_at_leader: "read at the presumed leader";
         read_at_followers: "read at followers";
         no_loss: "no loss";
         loss(percent: Decimal): "loss {percent} %";

@@ -1,6 +1,7 @@
 //! The lab's clients, and the requests that the user has sent.
 
 use flotilla_raft::NodeId;
+use flotilla_simulator::explain::facts::MissingResult;
 use flotilla_simulator::sim::{
     ClientFinding, ClientLetter, OperationRecord, RequestState, SearchStatus,
 };
@@ -68,8 +69,8 @@ pub struct RequestView {
     pub is_travelling: bool,
     /// While this is set, the single attempts are not worth a status.
     pub search: Option<SearchStatus>,
-    /// It can get no reply without a retry.
-    pub is_unanswered: bool,
+    /// `None` once its client has a result.
+    pub missing: Option<MissingResult>,
     /// `true` for a write that is worth a retry.
     pub is_stuck: bool,
     /// The network has lost its last attempt, or the reply. Its client cannot know that.

@@ -12,7 +12,7 @@ use crate::explain::facts::{
 use crate::explain::narration::{BrokenAssumption, short_form};
 use crate::explain::observed::majority::newest_configuration;
 use crate::explain::observed::{
-    Ballot, Commit, Count, EmptyDisk, FaultKind, OperationEntry, Period, Reign, Replier,
+    Ballot, Commit, Count, EmptyDisk, FaultKind, Occasion, OperationEntry, Period, Reign, Replier,
 };
 use crate::explain::wording::{CauseNote, InWords, Principle, Reason, Several};
 use crate::sim::{ClockRate, Happening, OperationRecord, ReadMode, Server};
@@ -43,7 +43,13 @@ pub(super) fn unsent(why: &mut Reasoner<'_>, server: NodeId) -> Option<Principle
 
 pub(super) fn empty(why: &mut Reasoner<'_>, server: NodeId) -> Option<Principle> {
     why.say(Reason::DiskLost(server.into()));
-    rest_on_wipe(why, server, why.backlog(server).wipe()?);
+    rest_on_wipe(
+        why,
+        server,
+        why.faults
+            .last(FaultKind::Wiped(server), why.world.now())?
+            .began,
+    );
     why.relies_on(server, server, why.world.now());
     Some(Principle::DISKS)
 }
@@ -54,12 +60,12 @@ pub(super) fn restart(why: &mut Reasoner<'_>, server: NodeId) -> Option<Principl
 }
 
 /// Only the disk of a server that is down can be wiped, so the crash before it is a cause, too.
-pub(super) fn rest_on_wipe(why: &mut Reasoner<'_>, server: NodeId, wipe: EmptyDisk) {
-    why.moment(wipe.occasion, CauseNote::Wiped(server));
+pub(super) fn rest_on_wipe(why: &mut Reasoner<'_>, server: NodeId, wipe: Occasion) {
+    why.moment(wipe, CauseNote::Wiped(server));
 
     let faults = why.faults;
     let mut crashes = faults.of(FaultKind::Down(server));
-    if let Some(crash) = crashes.find(|crash| crash.began.event < wipe.occasion.event) {
+    if let Some(crash) = crashes.find(|crash| crash.began.event < wipe.event) {
         why.rest_on(crash);
     }
 }
@@ -245,6 +251,11 @@ fn lost_entry(why: &mut Reasoner<'_>, index: LogIndex) -> Option<Principle> {
     }
     if wiped.is_empty() {
         wrong_commit(why, commit, index, term);
+    }
+
+    // A changed rule may have counted a copy that was only in memory.
+    for holder in holders.iter() {
+        logs::lost_unwritten(why, holder, index, why.since(appended.unwrap_or(commit.at)));
     }
 
     if let Some(heir) = heir
@@ -509,7 +520,7 @@ fn name_assumption(
         (&BrokenAssumption::WipedDisk(servers), _) => {
             why.say(Reason::DiskLost(servers));
             for server in servers.0.iter() {
-                rest_on_wipe(why, server, why.backlog(server).wipe()?);
+                rest_on_wipe(why, server, why.backlog(server).wipe()?.occasion);
             }
             Principle::DISKS
         }

@@ -171,9 +171,20 @@ fn late_votes(why: &mut Reasoner<'_>, candidate: &Server) -> bool {
     };
 
     let voters = reach(candidate, why.world);
-    let poll = MessageRoute::poll(candidate.id(), voters.nodes(), why.now())
+    // Requests that wait for the candidate's own disk have met no link, and no other disk.
+    let awaited = if cause == MissingVotesCause::OwnDisk {
+        candidate.id().into()
+    } else {
+        voters.nodes()
+    };
+    let poll = MessageRoute::poll(candidate.id(), awaited, why.now())
         .within(candidate.raft().election_timeout.high());
-    let is_named = blame::name_wait(why, BlamedFaults::on(why.run, poll), voters);
+    let faults = BlamedFaults::on(why.run, poll);
+    let is_named = if cause == MissingVotesCause::OwnDisk {
+        faults.name(why)
+    } else {
+        blame::name_wait(why, faults, voters)
+    };
     if is_named
         && !why.has_said(|reason| matches!(reason, Reason::TooLate(..)))
         && let Some((wait, timeout)) = hopeless_wait(candidate, why.world)
@@ -667,7 +678,13 @@ pub(super) fn refusal(why: &mut Reasoner<'_>, voter: NodeId, id: NodeId) -> Opti
             .map(|&(_, refusal)| refusal)
     })?;
 
-    why.say_each(Reason::grounds(voter.into(), refusal));
+    for ground in Reason::grounds(voter.into(), refusal) {
+        why.say(if just_now.is_some() {
+            ground
+        } else {
+            ground.in_past()
+        });
+    }
     let principle = match refusal {
         VoteRefusal::LogNotUpToDate { candidate, own } if candidate < own => {
             let (own_term, _) = own;
@@ -695,7 +712,11 @@ pub(super) fn refusal(why: &mut Reasoner<'_>, voter: NodeId, id: NodeId) -> Opti
     {
         for &(other, ground) in &why.run.witness.campaign(id)?.refused {
             if voters.contains(other) && ground != refusal {
-                why.say_each(Reason::grounds(other.into(), ground));
+                why.say_each(
+                    Reason::grounds(other.into(), ground)
+                        .into_iter()
+                        .map(Reason::in_past),
+                );
             }
         }
     }

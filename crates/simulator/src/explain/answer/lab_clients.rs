@@ -6,6 +6,7 @@ use flotilla_raft::{NodeId, Time};
 
 use super::elections;
 use super::reasoner::Reasoner;
+use crate::explain::facts::{BlamedFaults, MessageRoute};
 use crate::explain::observed::FaultKind;
 use crate::explain::period::Period;
 use crate::explain::wording::{CauseNote, Principle, Reason, Several, TheClient};
@@ -51,6 +52,15 @@ pub(super) fn search(why: &mut Reasoner<'_>, request: u64) -> Option<Principle> 
         why.say(Reason::KnowsOnlyReplies(request));
     }
     why.say_each(reasons);
+    for &(finding, at) in &trail.findings {
+        if let ClientFinding::NoHint(server) = finding
+            && let Some(reign) = why.leadership.latest_reign_at(at)
+            && reign.leader != server
+        {
+            let heartbeats = MessageRoute::one_way(reign.leader, server, Period::instant(at));
+            BlamedFaults::on(why.run, heartbeats).barriers().name(why);
+        }
+    }
     why.rest_on_request(request);
     Some(Principle::FIND_LEADER)
 }

@@ -111,7 +111,11 @@ pub(super) fn lack(why: &mut Reasoner<'_>, id: NodeId, end: (Term, LogIndex), te
         }
         (Some(wipe), _) => {
             why.say(Reason::DiskLost(id.into()));
-            damage::rest_on_wipe(why, id, wipe);
+            why.say_each(
+                wipe.noticed_by
+                    .map(|leader| Reason::NoticedLoss(leader, id)),
+            );
+            damage::rest_on_wipe(why, id, wipe.occasion);
             true
         }
         (None, Some(missed)) => missed_commit(why, id, missed),

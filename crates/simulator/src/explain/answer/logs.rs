@@ -3,11 +3,12 @@
 use flotilla_raft::{LogIndex, NodeId, NodeSet, RequestWait, Rule, Span, Term, Time};
 
 use super::blame;
+use super::description::awaited_replies;
 use super::reasoner::Reasoner;
 use super::silence::{ended_reign, vacancy};
 use super::{WhyQuestion, clients, elections, lag, members};
 use crate::explain::facts::{
-    BlamedFaults, MessageRoute, OPERATIONS_MAX, confirmers, holds_back, is_deaf,
+    BlamedFaults, MessageRoute, OPERATIONS_MAX, confirmers, holds_back, is_committed, is_deaf,
     is_overwritten_copy, is_stranded, missed_voters, team,
 };
 use crate::explain::narration::write_at;
@@ -15,8 +16,8 @@ use crate::explain::observed::majority::{
     configuration_at, configuration_of_commit, counted_for_commit,
 };
 use crate::explain::observed::{
-    Career, Count, FaultKind, Initiator, Occasion, OperationEntry, Period, Reign, ReignEnd,
-    Removal, RemovedBy, rules_of,
+    Career, Count, FaultKind, Initiator, Observers, Occasion, OperationEntry, Period, Reign,
+    ReignEnd, Removal, RemovedBy, rules_of,
 };
 use crate::explain::wording::{CauseNote, Clause, InWords, Principle, Reason, Several, Share};
 use crate::sim::{Happening, MessageHead, MessageSummary, Server, SpanRange, World};
@@ -129,7 +130,9 @@ pub(super) fn commit(why: &mut Reasoner<'_>, id: NodeId, index: LogIndex) -> Opt
     wrong_commit(why, leader, index, term, copies);
 
     if let Some(since) = origin(why, leader, index) {
-        waited_for(why, id, index, copies, why.since(since));
+        // The other copies were there before the last one, so their delays made no difference.
+        let last = received(id, world).map_or(id, |reply| reply.from);
+        waited_for(why, id, index, copies, last.into(), why.since(since));
         account_for_commit(why, leader, world.now().since(since));
     }
 
@@ -254,12 +257,13 @@ fn wrong_commit(
     }
 }
 
-/// Names what held up a commit: a time without a majority, or else delays on the way to the copies that it counted.
+/// Names what held up a commit: a time without a majority, or else delays on the way to the `awaited` copies.
 fn waited_for(
     why: &mut Reasoner<'_>,
     leader: NodeId,
     index: LogIndex,
     copies: Count,
+    mut awaited: NodeSet,
     period: Period,
 ) {
     let is_late = trip(why, period.start).end < period.end;
@@ -270,8 +274,14 @@ fn waited_for(
             .server(leader)
             .and_then(|leader| leader.log().get(index));
         let is_timed = entry.is_none_or(|entry| entry.configuration().is_none());
-        let counted =
-            MessageRoute::poll(leader, copies.nodes(), period).answered_by(copies.nodes());
+        if why
+            .world
+            .server(leader)
+            .is_some_and(|leader| leader.raft().write_before_send)
+        {
+            awaited.insert(leader);
+        }
+        let counted = MessageRoute::poll(leader, awaited, period).answered_by(copies.nodes());
         let delays =
             BlamedFaults::on(why.run, if is_timed { counted.timed() } else { counted }).delays();
         if is_timed && !delays.is_empty() {
@@ -346,11 +356,17 @@ pub(super) fn late_commit(why: &mut Reasoner<'_>, index: LogIndex, appended: Tim
     let commit = why.run.witness.commit(index)?;
     let voters = configuration_at(world, world.server(commit.leader)?, commit.index);
     let copies = Count::of_copies(commit.on?, voters, world.config().raft.policy);
+    let awaited = why
+        .run
+        .witness
+        .last_copy(index)
+        .map_or(copies.nodes(), NodeSet::from);
     waited_for(
         why,
         commit.leader,
         index,
         copies,
+        awaited,
         Period::new(appended, commit.at),
     );
     Some(())
@@ -468,12 +484,48 @@ pub(super) fn no_commit(
     let period = why.since(since.unwrap_or(world.now()));
     let awaited =
         MessageRoute::poll(id, missing.intersection(team.nodes()), period).answered_by(confirmed);
-    if !blame::name_last_outage(why, id, team.with_nodes(confirmed), period)
-        && !blame::name_wait(why, BlamedFaults::on(why.run, awaited), team)
-    {
-        why.blame_changed_rules();
+    let is_explained = blame::name_last_outage(why, id, team.with_nodes(confirmed), period)
+        || blame::name_wait(why, BlamedFaults::on(why.run, awaited), team)
+        || blame::name(why, MessageRoute::one_way(id, id, why.now()))
+        || under_repair(why, id, team, period);
+    if !is_explained {
+        why.say_each(awaited_replies(
+            id,
+            followers.intersection(team.nodes()),
+            index,
+            why.run,
+        ));
+        if !why.blame_changed_rules() && trip(why, period.start).end < period.end {
+            why.admit_gap();
+        }
     }
     Some(Principle::COMMIT)
+}
+
+/// Says why the commit needs servers that first had to get earlier entries. Returns `false` if it needs none.
+fn under_repair(why: &mut Reasoner<'_>, leader: NodeId, team: Count, period: Period) -> bool {
+    let is_open = |made_up: Option<Time>| made_up.is_none_or(|at| at > period.start);
+    let behind = team.nodes().difference(leader.into()).iter().filter(|&id| {
+        let backlog = why.backlog(id);
+        backlog.empty.is_some_and(|empty| is_open(empty.made_up))
+            || backlog.missed.is_some_and(|missed| is_open(missed.made_up))
+    });
+    let behind = NodeSet::from_iter(behind);
+    if team.with_nodes(team.nodes().difference(behind)).is_quorum() {
+        return false;
+    }
+
+    why.say(Reason::NeededEarlierEntries(Several(behind)));
+    for id in behind.iter() {
+        let term = why
+            .world
+            .server(leader)
+            .map(|leader| leader.log().last_term());
+        lag::lack(why, id, Default::default(), term.unwrap_or_default());
+    }
+    let others = MessageRoute::poll(leader, team.others(), why.now());
+    BlamedFaults::on(why.run, others).barriers().name(why);
+    true
 }
 
 /// The voters that a leader does not count for an entry yet.
@@ -601,7 +653,8 @@ pub(super) fn removed(
         ],
     );
     if why.run.monitor.is_safe() && why.world.config().raft.policy.is_correct() {
-        why.say(Reason::NeverCommitted(id, removal.first));
+        why.say(Reason::WereUncommitted(id, removal.first));
+        why.say_each(entry.and_then(|entry| surviving_copies(entry, why.run)));
     }
 
     // The entry that took the place may be from a leader before the one that sent it.
@@ -624,6 +677,19 @@ pub(super) fn removed(
         why.setting(CauseNote::StartingLogs);
     }
     Some(Principle::OVERWRITE)
+}
+
+/// `None` unless an overwritten entry can still go either way, and other servers store it.
+fn surviving_copies(entry: OperationEntry, run: Observers<'_>) -> Option<Reason> {
+    let OperationEntry { index, term, .. } = entry;
+    let holders = run
+        .world
+        .servers()
+        .iter()
+        .filter(|server| server.log().term_at(index) == Some(term));
+    let holders = NodeSet::from_iter(holders.map(Server::id));
+    let is_open = is_committed(index, term, run.witness).is_none();
+    (is_open && !holders.is_empty()).then_some(Reason::StillStored(Several(holders), index, term))
 }
 
 /// Says why the voters of a later leader lacked an entry that `leader` appended then. With it, they would have refused.
@@ -708,17 +774,24 @@ pub(super) fn held_back(why: &mut Reasoner<'_>, leader: NodeId, appended: Time) 
     }
 }
 
-pub(super) fn lost_in_crash(
-    why: &mut Reasoner<'_>,
-    id: NodeId,
-    index: LogIndex,
-) -> Option<Principle> {
-    let term = why.world.server(id)?.hard_state().current_term;
-    let removal = why.run.witness.removal(id, index)?;
-    for lost in (index.0..=removal.last.0).take(OPERATIONS_MAX) {
-        request_of(why, |entry| entry.index.0 == lost && entry.term == term);
+pub(super) fn lost_in_crash(why: &mut Reasoner<'_>, id: NodeId) -> Option<Principle> {
+    let server = why.world.server(id)?;
+    let lost = server.lost_in_crash;
+    let term = lost.term.unwrap_or(server.hard_state().current_term);
+    if let Some((first, last)) = lost.entries {
+        why.say(Reason::NotOnDisk(id, first));
+        for index in (first.0..=last.0).take(OPERATIONS_MAX) {
+            request_of(why, |entry| entry.index.0 == index && entry.term == term);
+        }
+    } else {
+        why.say(Reason::StateNotOnDisk(id));
     }
-    Some(unwritten(why, id, index, removal))
+
+    // Under a changed rule, a server may never write its term or its vote.
+    if !name_crash(why, id, why.world.now()) {
+        why.blame_changed_rules();
+    }
+    Some(Principle::PERSISTENCE)
 }
 
 /// Says that a server had got an entry in the period, but lost it in a crash. Returns `false` if it had not.
@@ -728,11 +801,10 @@ pub(super) fn lost_unwritten(
     index: LogIndex,
     period: Period,
 ) -> bool {
-    let removal = why
-        .run
-        .witness
-        .removal(id, index)
-        .filter(|removal| removal.by == RemovedBy::Crash && period.contains(removal.at));
+    let removal = why.run.witness.removal(id, index).filter(|removal| {
+        matches!(removal.by, RemovedBy::Crash | RemovedBy::CrashAfterAnswer)
+            && period.contains(removal.at)
+    });
     if let Some(removal) = removal {
         unwritten(why, id, index, removal);
     }
@@ -741,15 +813,15 @@ pub(super) fn lost_unwritten(
 
 fn unwritten(why: &mut Reasoner<'_>, id: NodeId, index: LogIndex, removal: Removal) -> Principle {
     why.say(Reason::NotOnDisk(id, index));
-
-    let crash = why.faults.last(FaultKind::Down(id), removal.at);
-    let just_before = Period::instant(Time(removal.at.0.saturating_sub(1)));
-    let own_faults = BlamedFaults::on(why.run, MessageRoute::at_servers(id.into(), just_before));
-    own_faults.name(why);
-    if let Some(crash) = crash {
-        why.rest_on(crash);
-    }
+    name_crash(why, id, removal.at);
     Principle::PERSISTENCE
+}
+
+/// Adds a server's crash, and names what had held up its writes. Returns `false` if no fault had.
+fn name_crash(why: &mut Reasoner<'_>, id: NodeId, at: Time) -> bool {
+    why.rest_on_last(FaultKind::Down(id), at);
+    let just_before = Period::instant(Time(at.0.saturating_sub(1)));
+    BlamedFaults::on(why.run, MessageRoute::at_servers(id.into(), just_before)).name(why)
 }
 
 /// The causes of a place in a log. Its own explanation describes its state.

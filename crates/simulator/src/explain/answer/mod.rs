@@ -167,7 +167,7 @@ fn trace_event(why: &mut Reasoner<'_>, question: &WhyQuestion) -> Option<Princip
         WhyQuestion::Unreached(leader, server) => logs::unreached(why, leader, server),
         WhyQuestion::Unheard(leader, server) => logs::unheard(why, leader, server),
         WhyQuestion::Overwrite(server) => logs::overwrite(why, server),
-        WhyQuestion::LostInCrash(server, index, _) => logs::lost_in_crash(why, server, index),
+        WhyQuestion::LostInCrash(server) => logs::lost_in_crash(why, server),
         WhyQuestion::Behind(server) => lag::behind(why, server),
         WhyQuestion::Snapshot(server) => lag::snapshot(why, server),
         WhyQuestion::Compaction(server) => lag::compaction(why, server),

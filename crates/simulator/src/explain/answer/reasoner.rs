@@ -89,7 +89,7 @@ impl<'a> Reasoner<'a> {
         self.found.reasons.iter().any(is_such)
     }
 
-    pub fn say_each(&mut self, reasons: Vec<Reason>) {
+    pub fn say_each(&mut self, reasons: impl IntoIterator<Item = Reason>) {
         for reason in reasons {
             self.say(reason);
         }

@@ -1,6 +1,7 @@
 //! Decides each fact that more than one kind of sentence needs. Headlines, the story, clicks, answers, marks and
 //! comparisons only choose among these values, and put them in words.
 
+mod awaited_reply;
 mod blame;
 mod change;
 mod election;
@@ -9,6 +10,7 @@ pub mod marks;
 mod present_fault;
 mod request;
 
+pub(crate) use awaited_reply::{AwaitedReply, MessageFate};
 pub(crate) use blame::{
     BlamedFaults, FaultOnRoute, MessageRoute, is_alike, mean_round_trip, suspects,
 };
@@ -21,9 +23,9 @@ pub(crate) use leaders::{
 pub(crate) use present_fault::{
     PresentFault, confirmers, fastest_quorum, holders, holds_back, hopeless_wait, is_removed,
     lack_nothing, missed_voters, overtaken_entry, punctual_voters, reach, running_servers, team,
-    time_for_vote, with_held_replies, without_faults,
+    time_for_vote, without_faults,
 };
-pub use request::{ClientKnowledge, EntryStanding, RequestStanding, blocked_hint};
+pub use request::{ClientKnowledge, EntryStanding, MissingResult, RequestStanding, blocked_hint};
 pub(crate) use request::{
     OPERATIONS_MAX, had_not_applied, has_lost_result, is_committed, is_overwritten_copy,
     missed_write, overlapping_write, overtaking_write, unapplied_write,

@@ -230,13 +230,6 @@ pub(crate) fn confirmers(leader: &Server, index: LogIndex, world: &World) -> Nod
         .collect()
 }
 
-/// The servers whose messages to `asker` wait for their disks. A slow write can outlast the fault that made it slow.
-pub(crate) fn with_held_replies(asker: NodeId, world: &World) -> NodeSet {
-    let nodes = running_servers(world).filter_map(Server::node);
-    let waiting = nodes.filter(|node| node.held().any(|message| message.to == asker));
-    waiting.map(|node| node.id()).collect()
-}
-
 /// The voters whose absence keeps a count from its quorum. In a joint configuration, one half may have enough.
 pub(crate) fn missed_voters(count: Count) -> NodeSet {
     let halves = [count.of().voters(), count.of().outgoing()].into_iter();

@@ -39,12 +39,7 @@ pub enum EntryStanding {
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ClientKnowledge {
-    Nothing,
-    /// The write stays open for a retry, here and in the next case.
-    ServerCrashed(NodeId),
-    /// By Raft's rules, that server has stepped down.
-    ServerGaveUp(NodeId),
-    NoReplyInTime,
+    NoResult(MissingResult),
     Saved,
     /// This takes a violation.
     SavedButLost,
@@ -54,6 +49,45 @@ pub enum ClientKnowledge {
     /// A read or a compare-and-set found this value, and missed a saved write.
     Stale(Option<Arc<str>>),
     Refused,
+}
+
+/// How an operation stands while its client has no result. The headline and every view only word this.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum MissingResult {
+    /// The client waits for a reply, or looks for a server.
+    Awaited,
+    /// The network has lost the write or its reply, so only a retry brings a result.
+    NoReply,
+    /// The client no longer waits, here and in the next case. The write stays open for a retry.
+    ServerCrashed,
+    /// The server has replied that it cannot tell the outcome. By Raft's rules, it has stepped down.
+    ReplyWithoutResult,
+    /// The operation has ended, after a timeout or with its session.
+    GivenUp,
+}
+
+impl MissingResult {
+    /// `None` if the client knows that the operation has succeeded or failed.
+    pub fn of(record: &OperationRecord, world: &World) -> Option<Self> {
+        match record.outcome {
+            Outcome::Ok(_) | Outcome::Failed(_) => None,
+            Outcome::Unknown => Some(Self::GivenUp),
+            Outcome::Pending => Some(Self::of_open(record.number, world)),
+        }
+    }
+
+    fn of_open(number: u64, world: &World) -> Self {
+        match world.request_state(number) {
+            Some(RequestState::Unknown) if world.has_lost_connection(number) => Self::ServerCrashed,
+            Some(RequestState::Unknown) => Self::ReplyWithoutResult,
+            _ if world.is_unanswered(number) => Self::NoReply,
+            Some(RequestState::Sent(_) | RequestState::WaitsForLeader) | None => Self::Awaited,
+        }
+    }
+
+    pub const fn is_awaited(self) -> bool {
+        matches!(self, Self::Awaited | Self::NoReply)
+    }
 }
 
 impl RequestStanding {
@@ -127,18 +161,8 @@ impl ClientKnowledge {
             Outcome::Failed(OperationFailure::NotLeader(_) | OperationFailure::Down(_)) => {
                 Self::Refused
             }
-            Outcome::Unknown => Self::NoReplyInTime,
-            Outcome::Pending => match (run.world.request_state(number), record.asked_of) {
-                (Some(RequestState::Unknown), Some(server)) => {
-                    let disconnected = run.witness.operation_history(number).disconnected;
-                    if disconnected.contains(server) {
-                        Self::ServerCrashed(server)
-                    } else {
-                        Self::ServerGaveUp(server)
-                    }
-                }
-                _ => Self::Nothing,
-            },
+            Outcome::Unknown => Self::NoResult(MissingResult::GivenUp),
+            Outcome::Pending => Self::NoResult(MissingResult::of_open(number, run.world)),
         }
     }
 }

@@ -236,6 +236,7 @@ fn new_state(happening: &Happening, world: &World) -> Vec<AddedLine> {
         Happening::Rule(id, Rule::InstallSnapshot { .. }) => {
             deeds.extend(world.server(id).map(has_log))
         }
+        Happening::Crashed(id) => deeds.extend(super::entries::unwritten(id, world)),
         Happening::Restarted(id) => deeds.extend(world.server(id).into_iter().flat_map(restart)),
         Happening::Applied { node, index, .. }
             if world

@@ -7,13 +7,13 @@ use super::{Sentence, translated};
 use crate::explain::facts::marks::committed_term;
 use crate::explain::facts::{OPERATIONS_MAX, is_overwritten_copy, running_servers};
 use crate::explain::observed::majority::configuration_of_commit;
-use crate::explain::observed::{Count, Observers, OperationEntry, RemovedBy, Witness};
+use crate::explain::observed::{Count, Observers, OperationEntry, Witness};
 use crate::explain::wording::short_form;
 pub(super) use crate::explain::wording::shortened;
-use crate::explain::wording::{AddedLine, EntryName, Line, ServerGroup, TheClient};
+use crate::explain::wording::{AddedLine, EntryName, InWords, Line, ServerGroup, TheClient};
 use crate::sim::kv::{Operation, SharedCommand};
 use crate::sim::{
-    Happening, LossCause, MessageHead, MessageSummary, Server, World, is_starting_entry,
+    Happening, LossCause, MessageHead, MessageSummary, Server, Unwritten, World, is_starting_entry,
 };
 
 /// The search for a client's command reads at most this many log entries.
@@ -313,18 +313,11 @@ fn has_just_committed(leader: NodeId, index: LogIndex, world: &World, witness: &
         .is_some_and(|commit| commit.leader == leader && commit.at == world.now())
 }
 
-/// Names the entries that a crash has just taken from a server's memory. Under load, that is no news.
-pub(super) fn unwritten(node: NodeId, world: &World, witness: &Witness) -> Option<AddedLine> {
-    let first = world.server(node)?.log().last_index().next();
-    let removal = witness.removal(node, first)?;
-    let is_now =
-        removal.at == world.now() && removal.first == first && removal.by == RemovedBy::Crash;
-    let line = if removal.last > first {
-        AddedLine::CrashedUnwrittenRange(node, first, removal.last)
-    } else {
-        AddedLine::CrashedUnwritten(node, first)
-    };
-    (is_now && !world.under_load() && world.coverage().is_none()).then_some(line)
+/// Names all that a crash has just taken from a server's memory. Under load, that is no news.
+pub(super) fn unwritten(node: NodeId, world: &World) -> Option<AddedLine> {
+    let lost = world.server(node)?.lost_in_crash;
+    let is_news = lost != Unwritten::default() && !world.under_load() && world.coverage().is_none();
+    is_news.then_some(AddedLine::CrashedUnwritten(node, InWords(lost)))
 }
 
 /// The third sentence of a write: a follower learns of the commit that the headline `last` has told.

@@ -1,9 +1,11 @@
 //! The sentences about the lab's clients. A search gets one where it begins, and one where a hint ends it.
 
+use flotilla_raft::Refusal;
+
 use super::happenings::{of_operation, operation_text};
-use super::{Sentence, short_form};
+use super::{Sentence, requests, short_form};
 use crate::explain::observed::{ClientNews, client_news};
-use crate::explain::wording::{AddedLine, Line, TheClient};
+use crate::explain::wording::{AddedLine, Line};
 use crate::sim::{AddedEvent, ClientFinding, EventId, OperationRecord, OperationStep, World};
 
 /// The sentences for what no happening of the last event tells.
@@ -52,12 +54,7 @@ fn of_news(request: u64, news: ClientNews, world: &World) -> Option<AddedLine> {
             AddedLine::GetsUselessHint(client, by, leader, request)
         }
         ClientFinding::Crashed(server) | ClientFinding::SteppedDown(server) => {
-            AddedLine::Abandoned(
-                TheClient(Some(client)),
-                short_form(&record.operation),
-                server,
-                request,
-            )
+            return requests::abandoned(record, server, world);
         }
         ClientFinding::Served(_) => return None,
     })
@@ -82,6 +79,9 @@ pub(super) fn of_step(
             }
             _ => of_operation(record, step, world)?.into(),
         },
+        OperationStep::Refused(server, Refusal::HandsOver { to }) => {
+            Line::HandsOver(server, operation_text(record), to).into()
+        }
         OperationStep::Retried if is_press => AddedLine::Retries(client, write, number).into(),
         OperationStep::SessionExpired(_) if record.ended.is_some() => {
             Line::SessionExpired(write).into()

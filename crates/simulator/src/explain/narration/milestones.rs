@@ -5,17 +5,17 @@ use flotilla_raft::{MessageKind, NodeId, Refusal, Rule, Term};
 
 use super::repairs::Repairs;
 use super::repetitions::changes_connectivity;
-use super::{Sentence, happenings, members, servers, short_form};
+use super::{Sentence, happenings, members, requests, servers, short_form};
 use crate::explain::facts::{
-    ClientKnowledge, ElectionStanding, FailedTerms, OpenChanges, current_leader, overtaking_write,
-    team,
+    ClientKnowledge, ElectionStanding, FailedTerms, MissingResult, OpenChanges, current_leader,
+    overtaking_write, team,
 };
 use crate::explain::observed::{Count, Observers};
 use crate::explain::wording::{
     AddedLine, Capital, Line, Several, Share, TheClient, on_one_line, shortened,
 };
 use crate::sim::kv::Operation;
-use crate::sim::{Happening, OperationRecord, OperationStep, RequestState, World};
+use crate::sim::{Happening, OperationRecord, OperationStep, World};
 
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub(super) struct MilestoneWatch {
@@ -94,12 +94,8 @@ impl MilestoneWatch {
                     step:
                         OperationStep::ConnectionReset(node)
                         | OperationStep::Refused(node, Refusal::Deposed),
-                } if world.request_state(number) == Some(RequestState::Unknown)
-                    && let Some(record) = world.operation(number) =>
-                {
-                    let client = TheClient::of(number, world);
-                    let write = short_form(&record.operation);
-                    told.push(AddedLine::Abandoned(client, write, node, number).into());
+                } if let Some(record) = world.operation(number) => {
+                    told.extend(requests::abandoned(record, node, world).map(Sentence::Added));
                 }
                 _ => {}
             }
@@ -205,14 +201,11 @@ fn reply(record: &OperationRecord, run: Observers<'_>) -> Option<Sentence> {
         }
         ClientKnowledge::Saved | ClientKnowledge::SavedButLost => saved(record, run)?,
         ClientKnowledge::Refused => AddedLine::Fails(what, record.number),
-        ClientKnowledge::NoReplyInTime if is_read => {
+        ClientKnowledge::NoResult(MissingResult::GivenUp) if is_read => {
             AddedLine::GetsNoReply(Capital(client), what, record.number)
         }
         // A write ends like this only if its session has expired, which has a line of its own.
-        ClientKnowledge::NoReplyInTime => return None,
-        ClientKnowledge::Nothing
-        | ClientKnowledge::ServerCrashed(_)
-        | ClientKnowledge::ServerGaveUp(_) => return None,
+        ClientKnowledge::NoResult(_) => return None,
     };
     Some(deed.into())
 }

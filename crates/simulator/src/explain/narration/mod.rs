@@ -326,6 +326,7 @@ impl Narration {
                 told.sentence,
                 Sentence::Added(
                     AddedLine::Abandoned(..)
+                        | AddedLine::RepliesWithoutResult(..)
                         | AddedLine::Fails(..)
                         | AddedLine::RegainsMajority(..)
                         | AddedLine::ChangesDropped(..)

@@ -89,8 +89,6 @@ const fn index_in_line(line: &Line) -> Option<LogIndex> {
 const fn index_in_added_line(line: &AddedLine) -> Option<LogIndex> {
     match line {
         AddedLine::FollowersLearn(_, _, index)
-        | AddedLine::CrashedUnwritten(_, index)
-        | AddedLine::CrashedUnwrittenRange(_, index, _)
         | AddedLine::ChangeSuperseded(_, _, index, _)
         | AddedLine::Deletes(_, index)
         | AddedLine::GetsDelayedEntries(_, _, _, index)
@@ -103,6 +101,9 @@ const fn index_in_added_line(line: &AddedLine) -> Option<LogIndex> {
         | AddedLine::SkipsRetry(_, index)
         | AddedLine::SkipsExpired(_, index)
         | AddedLine::ServesRead(_, index, _) => Some(*index),
+        AddedLine::CrashedUnwritten(_, lost) if let Some((first, _)) = lost.0.entries => {
+            Some(first)
+        }
         _ => None,
     }
 }

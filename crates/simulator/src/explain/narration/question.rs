@@ -47,8 +47,7 @@ catalogue! {
         ChangeDropped(leader: NodeId): "Why did {leader} not finish the membership change?";
         ChangeSuperseded(_leader: NodeId, _index: LogIndex, _term: Term, _servers: NodeSet): "Why was the membership change lost?";
         Unsent(server: NodeId): "Why did the messages of {server} not leave?";
-        LostInCrash(server: NodeId, index: LogIndex, count: u64):
-            "Why did {server} lose entry {index}?" | "Why did {server} lose its entries from index {index} on?" for count;
+        LostInCrash(server: NodeId): "Why did {server} lose data in its crash?";
         Empty(server: NodeId): "Why did {server} restart empty?";
         Restart(server: NodeId): "Why must {server} rebuild its store?";
         RandomFault: "Why did this happen without an action?";
@@ -224,6 +223,8 @@ impl WhyQuestion {
             FollowersLearn(servers, ..) | Believes(servers, _) => {
                 Self::Learn(actor_among(servers.0, world)?)
             }
+            Refilled(server, _) => Self::Behind(server),
+            RejectsEarly(server, _) => Self::Rejection(server),
             CatchUpTogether(servers, _) => Self::Behind(actor_among(servers.0, world)?),
             SnapshotTogether(servers) => Self::Compaction(actor_among(servers.0, world)?),
 
@@ -248,7 +249,9 @@ impl WhyQuestion {
                 Self::NoReply(TheClient::of(request, world), request)
             }
             AlreadySaved(.., request) => Self::Retry(request),
-            Abandoned(.., server, request) => Self::Unserved(server, request),
+            Abandoned(.., server, request) | RepliesWithoutResult(.., server, request) => {
+                Self::Unserved(server, request)
+            }
 
             ChangesDropped(leader, ..) => Self::ChangeDropped(leader),
             ChangeSuperseded(leader, term, index, servers) => {
@@ -260,10 +263,7 @@ impl WhyQuestion {
             }
 
             CrashedUnsent(server, ..) => Self::Unsent(server),
-            CrashedUnwritten(server, index) => Self::LostInCrash(server, index, 1),
-            CrashedUnwrittenRange(server, first, last) => {
-                Self::LostInCrash(server, first, last.0 - first.0 + 1)
-            }
+            CrashedUnwritten(server, _) => Self::LostInCrash(server),
             RestartsEmpty(server) => Self::Empty(server),
             CrashLeavesVoters(..) | RestartTogether(_) => random_fault(world)?,
 

@@ -32,7 +32,10 @@ impl Repairs {
                 if overtaken_entry(follower, run.world)
                     .is_some_and(|flight| flight.arrives() <= soon)
                 {
-                    return None;
+                    let index = follower.log().last_index().next();
+                    let is_watched = run.world.open_requests().next().is_some() && !run.is_lesson;
+                    return (is_watched && run.witness.commit(index).is_none())
+                        .then(|| AddedLine::RejectsEarly(id, index).into());
                 }
 
                 self.0.push((id, prev_log_index));

@@ -7,10 +7,12 @@ use flotilla_text::i18n::{Translated, list};
 
 use super::entries::{is_just_removed, shortened};
 use super::{Sentence, lab_clients, short_form, translated};
-use crate::explain::facts::{EntryStanding, holders, holds_back, is_deaf, overlapping_write, team};
+use crate::explain::facts::{
+    EntryStanding, MissingResult, holders, holds_back, is_deaf, overlapping_write, team,
+};
 use crate::explain::observed::dry_run::in_reach;
 use crate::explain::observed::{Count, Observers, OperationEntry, Witness};
-use crate::explain::wording::{AddedLine, InWords, Line, Several, on_one_line};
+use crate::explain::wording::{AddedLine, InWords, Line, Several, TheClient, on_one_line};
 use crate::sim::kv::Operation;
 use crate::sim::{
     Happening, LossCause, MessageHead, MessageSummary, OperationRecord, OperationStep, Outcome,
@@ -90,6 +92,26 @@ fn of_step(record: &OperationRecord, step: OperationStep, world: &World) -> Opti
         }
         _ => return None,
     })
+}
+
+/// `None` unless the client knows that this server has left its write without a result.
+pub(super) fn abandoned(
+    record: &OperationRecord,
+    server: NodeId,
+    world: &World,
+) -> Option<AddedLine> {
+    let line = match MissingResult::of(record, world)? {
+        MissingResult::ServerCrashed => AddedLine::Abandoned,
+        MissingResult::ReplyWithoutResult => AddedLine::RepliesWithoutResult,
+        MissingResult::Awaited | MissingResult::NoReply | MissingResult::GivenUp => return None,
+    };
+    let client = TheClient::of(record.number, world);
+    Some(line(
+        client,
+        short_form(&record.operation),
+        server,
+        record.number,
+    ))
 }
 
 fn not_leader(
@@ -278,6 +300,8 @@ fn overwritten(node: NodeId, first: LogIndex, world: &World, witness: &Witness) 
             && entry.node == node
             && entry.index >= first
             && is_just_removed(entry, world, witness)
+            // Its write is saved all the same, so the sentence has to say which entry it means.
+            && !matches!(EntryStanding::of(number, witness), EntryStanding::Committed(_))
         {
             deleted.extend(world.operation(number));
         }

@@ -101,7 +101,10 @@ impl HeadlineSelector {
                 })
             }
             Sentence::Added(
-                AddedLine::Abandoned(..) | AddedLine::Fails(..) | AddedLine::GetsNoReply(..),
+                AddedLine::Abandoned(..)
+                | AddedLine::RepliesWithoutResult(..)
+                | AddedLine::Fails(..)
+                | AddedLine::GetsNoReply(..),
             ) => true,
             _ => false,
         }
@@ -165,7 +168,7 @@ impl HeadlineSelector {
         let caught_up = caught_up
             .filter(|line| run.monitor.is_safe() || matches!(line, Line::GetsSnapshot(..)));
         if let Some(sentence) = caught_up.and_then(|line| self.shown.filter(line.into(), world)) {
-            return Some((sentence, Term::ZERO));
+            return Some((as_refill(sentence, run), Term::ZERO));
         }
 
         // A snapshot often follows a commit in the same event, and the commit matters more.
@@ -220,7 +223,7 @@ impl HeadlineSelector {
 
         let sentence = match *happening {
             _ if is_never_told(happening) => return None,
-            Happening::Crashed(node) => self.of_crash(node, world, witness),
+            Happening::Crashed(node) => self.of_crash(node, world),
             Happening::Rule(node, ref rule) if world.coverage().is_some() => {
                 match happenings::of_recorded(node, rule, world) {
                     Some(line) => line.into(),
@@ -257,11 +260,10 @@ impl HeadlineSelector {
         Some((sentence, Term::ZERO))
     }
 
-    fn of_crash(&self, node: NodeId, world: &World, witness: &Witness) -> Sentence {
-        if let Some(news) = servers::unsent_messages(node, world) {
-            return news.into();
-        }
-        if let Some(news) = entries::unwritten(node, world, witness) {
+    fn of_crash(&self, node: NodeId, world: &World) -> Sentence {
+        if let Some(news) =
+            entries::unwritten(node, world).or_else(|| servers::unsent_messages(node, world))
+        {
             return news.into();
         }
         servers::crashed(node, self.leader == Some(node), world)
@@ -302,6 +304,20 @@ impl HeadlineSelector {
         }
         line
     }
+}
+
+/// A server whose disk was wiped has not missed its entries, but lost them.
+fn as_refill(sentence: Sentence, run: Observers<'_>) -> Sentence {
+    if let Sentence::Line(Line::CaughtUp(server, index)) = sentence
+        && let Some(wipe) = run.chronicle.backlogs.of(server).wipe()
+        && wipe.has_taken_commits()
+        && wipe
+            .made_up
+            .is_none_or(|at| run.world.now() <= at + run.world.config().raft.heartbeat)
+    {
+        return AddedLine::Refilled(server, index).into();
+    }
+    sentence
 }
 
 const fn is_never_told(happening: &Happening) -> bool {

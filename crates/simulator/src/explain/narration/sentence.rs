@@ -65,7 +65,6 @@ impl Sentence {
             Self::Added(
                 AddedLine::CrashedUnsent(..)
                 | AddedLine::CrashedUnwritten(..)
-                | AddedLine::CrashedUnwrittenRange(..)
                 | AddedLine::CrashLeavesVoters(..),
             ) => Some(Topic::Crash),
             Self::Added(AddedLine::RestartsEmpty(_) | AddedLine::RestartTogether(_)) => {
@@ -98,6 +97,7 @@ impl Sentence {
                     | AddedLine::Deaf(_)
                     | AddedLine::Unsettled(_)
                     | AddedLine::CatchUpTogether(..)
+                    | AddedLine::Refilled(..)
                     | AddedLine::ChangeCommitted(..)
                     | AddedLine::ChangeStuck(..)
                     | AddedLine::SplitVote(..)
@@ -133,6 +133,7 @@ impl Sentence {
                 | AddedLine::SavedLate(.., request)
                 | AddedLine::AlreadySaved(.., request)
                 | AddedLine::Abandoned(.., request)
+                | AddedLine::RepliesWithoutResult(.., request)
                 | AddedLine::Fails(_, request)
                 | AddedLine::GetsNoReply(.., request)
                 | AddedLine::Mismatches(.., request),
@@ -238,7 +239,8 @@ impl Sentence {
                     | Line::RemovedWrite(..)
                     | Line::RemovedAndSentAgain(..)
                     | Line::Overwrites(..),
-                ),
+                )
+                | Self::Added(AddedLine::Refilled(..)),
                 Self::Added(AddedLine::Repaired(..)),
             )
             | (

@@ -1,11 +1,12 @@
 //! The headline for a cluster that has come to rest.
 
 use flotilla_raft::{NodeId, NodeSet};
-use flotilla_text::i18n::catalogue;
+use flotilla_text::i18n::{Translated, catalogue};
 
+use super::requests::writes;
 use super::{Narration, WhyQuestion, short_form};
 use crate::explain::facts::{
-    NoWinnerCause, PresentFault, current_leader, is_stranded, running_servers, team,
+    MissingResult, NoWinnerCause, PresentFault, current_leader, is_stranded, running_servers, team,
 };
 use crate::explain::observed::Count;
 use crate::explain::observed::majority::log_end;
@@ -24,7 +25,11 @@ catalogue! {
         OldLeaders(leader: NodeId, others: Several):
             "{leader} leads. The old leader {others} cannot commit." | "{leader} leads. The old leaders {others} cannot commit." for others;
         /// `client` is "Client A" or "The client". `write` is a key and its value, such as "x=1".
-        Unanswered(leader: NodeId, client: Capital, write: String, _request: u64): "{leader} leads. {client} never heard back about {write}.";
+        Unanswered(leader: NodeId, client: Capital, write: String, _request: u64): "{leader} leads. {client} got no reply to {write}.";
+        NoResult(leader: NodeId, client: Capital, write: String, _request: u64): "{leader} leads. {client} got a reply to {write}, but no result.";
+        Disconnected(leader: NodeId, client: Capital, write: String, _request: u64): "{leader} leads. {client} has no result for {write}, because of a crash.";
+        /// `count` is at least 2, and `writes` is a list such as "x=1, x=2".
+        NoResults(leader: NodeId, count: usize, writes: Translated, _oldest: u64): "{leader} leads. {count} writes have no result: {writes}.";
         Unreached(leader: NodeId, client: ClientLetter, _request: u64): "{leader} leads, but client {client} cannot reach it.";
         Down(leader: NodeId, servers: Several): "{leader} leads. {servers} is down." | "{leader} leads. {servers} are down." for servers;
         Paused(leader: NodeId, servers: Several): "{leader} leads. {servers} is paused." | "{leader} leads. {servers} are paused." for servers;
@@ -36,6 +41,8 @@ catalogue! {
             "{leader} leads. {servers} hears it, but cannot answer." | "{leader} leads. {servers} hear it, but cannot answer." for servers;
         Hung(leader: NodeId, servers: Several):
             "{leader} leads. The disk of {servers} hangs." | "{leader} leads. The disks of {servers} hang." for servers;
+        Lossy(leader: NodeId, servers: Several):
+            "{leader} leads. Its link with {servers} loses many messages." | "{leader} leads. Its links with {servers} lose many messages." for servers;
 
         /// A whole sentence.
         Unsettled(sentence: InWords<ElectionLoopCause>): "{sentence}";
@@ -87,6 +94,10 @@ impl Situation {
             | Self::SomeAgree(leader, _)
             | Self::OldLeaders(leader, _)
             | Self::Unanswered(leader, ..)
+            | Self::NoResult(leader, ..)
+            | Self::Disconnected(leader, ..)
+            | Self::NoResults(leader, ..)
+            | Self::Lossy(leader, _)
             | Self::Unreached(leader, ..)
             | Self::Down(leader, _)
             | Self::Paused(leader, _)
@@ -94,6 +105,17 @@ impl Situation {
             | Self::Deaf(leader, _)
             | Self::Mute(leader, _)
             | Self::Hung(leader, _) => Some(leader),
+            _ => None,
+        }
+    }
+
+    /// The oldest write without a result. Retries in this order keep the order of the writes.
+    pub const fn write_to_retry(&self) -> Option<u64> {
+        match *self {
+            Self::Unanswered(.., request)
+            | Self::NoResult(.., request)
+            | Self::Disconnected(.., request)
+            | Self::NoResults(.., request) => Some(request),
             _ => None,
         }
     }
@@ -106,12 +128,10 @@ impl Situation {
     pub fn question(&self, world: &World) -> Option<WhyQuestion> {
         Some(match (self, self.leader()) {
             (Self::Unsettled(_), _) => WhyQuestion::ElectionLoop,
-            (&Self::Unanswered(.., request), _) if world.lost_leg_of(request).is_some() => {
-                WhyQuestion::NoReply(TheClient::of(request, world), request)
-            }
-            (&Self::Unanswered(.., request), _) => {
-                WhyQuestion::Unserved(world.operation(request)?.asked_of?, request)
-            }
+            _ if let Some(request) = self.write_to_retry() => match world.lost_leg_of(request) {
+                Some(_) => WhyQuestion::NoReply(TheClient::of(request, world), request),
+                None => WhyQuestion::Unserved(world.operation(request)?.asked_of?, request),
+            },
             (&Self::Unreached(.., request), _) => {
                 WhyQuestion::Search(TheClient::of(request, world), request)
             }
@@ -121,7 +141,8 @@ impl Situation {
                 | Self::CutOff(leader, servers)
                 | Self::Deaf(leader, servers)
                 | Self::Mute(leader, servers)
-                | Self::Hung(leader, servers)),
+                | Self::Hung(leader, servers)
+                | Self::Lossy(leader, servers)),
                 _,
             ) => WhyQuestion::Unheard(leader, servers.0.iter().next()?),
             (_, Some(id)) => WhyQuestion::Win(id, world.server(id)?.hard_state().current_term),
@@ -151,8 +172,9 @@ impl Situation {
         if !others.is_empty() {
             return Some(Self::OldLeaders(id, Several(others)));
         }
-        if let Some(trouble) =
-            Self::of_clients(id, world).or_else(|| Self::of_members(leader, world))
+        if let Some(trouble) = Self::of_clients(id, world)
+            .or_else(|| Self::of_members(leader, world))
+            .or_else(|| Self::of_lossy_links(leader, world))
         {
             return Some(trouble);
         }
@@ -164,19 +186,61 @@ impl Situation {
         })
     }
 
-    /// The oldest request that gets nowhere. Retries in this order keep the order of the writes.
+    /// The oldest request that gets nowhere decides whether the headline tells a search, or the writes without a result.
     fn of_clients(leader: NodeId, world: &World) -> Option<Self> {
         world.open_requests().find_map(|request| {
-            let client = TheClient::of(request, world);
-            let is_abandoned =
-                client.0.is_none() && world.request_state(request) == Some(RequestState::Unknown);
-            if world.is_unanswered(request) || is_abandoned {
-                let write = short_form(&world.operation(request)?.operation);
-                return Some(Self::Unanswered(leader, Capital(client), write, request));
+            if needs_retry(request, world) {
+                return Self::of_missing_results(leader, world);
             }
-            let letter = client.0.filter(|_| world.searches_in_vain(request))?;
+            let letter = TheClient::of(request, world).0;
+            let letter = letter.filter(|_| world.searches_in_vain(request))?;
             Some(Self::Unreached(leader, letter, request))
         })
+    }
+
+    fn of_missing_results(leader: NodeId, world: &World) -> Option<Self> {
+        let numbers = world
+            .open_requests()
+            .filter(|&request| needs_retry(request, world));
+        let records = Vec::from_iter(numbers.filter_map(|request| world.operation(request)));
+        let oldest = *records.first()?;
+        if records.len() > 1 {
+            return Some(Self::NoResults(
+                leader,
+                records.len(),
+                writes(&records),
+                oldest.number,
+            ));
+        }
+
+        let situation = match MissingResult::of(oldest, world)? {
+            MissingResult::NoReply => Self::Unanswered,
+            MissingResult::ReplyWithoutResult => Self::NoResult,
+            MissingResult::ServerCrashed => Self::Disconnected,
+            MissingResult::Awaited | MissingResult::GivenUp => return None,
+        };
+        let client = Capital(TheClient::of(oldest.number, world));
+        Some(situation(
+            leader,
+            client,
+            short_form(&oldest.operation),
+            oldest.number,
+        ))
+    }
+
+    /// The members whose links with the leader lose at least every other message, in one direction or in both.
+    fn of_lossy_links(leader: &Server, world: &World) -> Option<Self> {
+        let id = leader.id();
+        let is_lossy = |from, to| 2 * world.link(from, to).loss.numerator() >= Probability::ONE;
+        let others = world
+            .configuration_of(leader)
+            .members()
+            .difference(id.into());
+        let struck = others
+            .iter()
+            .filter(|&other| is_lossy(id, other) || is_lossy(other, id));
+        let struck = NodeSet::from_iter(struck);
+        (!struck.is_empty()).then_some(Self::Lossy(id, Several(struck)))
     }
 
     /// The gravest fault that keeps members from working with their leader, and all members that it strikes.
@@ -216,4 +280,11 @@ impl Situation {
             NoWinnerCause::Outdated { .. } => Self::Outdated,
         }
     }
+}
+
+/// `true` for a write that gets no result until somebody presses *Retry*.
+fn needs_retry(request: u64, world: &World) -> bool {
+    let is_placeless = TheClient::of(request, world).0.is_none();
+    world.is_unanswered(request)
+        || is_placeless && world.request_state(request) == Some(RequestState::Unknown)
 }

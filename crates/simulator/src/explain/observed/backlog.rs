@@ -28,6 +28,8 @@ pub(crate) struct EmptyDisk {
     owed: (Term, LogIndex),
     /// It got that entry then.
     pub made_up: Option<Time>,
+    /// This leader has noticed the loss, and has reset its matchIndex.
+    pub noticed_by: Option<NodeId>,
 }
 
 /// A crash, and the commitIndex that it took from a server.
@@ -137,7 +139,14 @@ impl Backlogs {
                 had: backlog.end,
                 owed: backlog.end.min(last_committed),
                 made_up: None,
+                noticed_by: None,
             });
+        }
+    }
+
+    pub fn noticed(&mut self, server: NodeId, leader: NodeId) {
+        if let Some(empty) = &mut self.of_mut(server).empty {
+            empty.noticed_by = Some(leader);
         }
     }
 
@@ -148,7 +157,14 @@ impl Backlogs {
             had: Default::default(),
             owed: self.last_committed,
             made_up: None,
+            noticed_by: None,
         });
+    }
+}
+
+impl EmptyDisk {
+    pub fn has_taken_commits(&self) -> bool {
+        self.is_wiped && self.owed.1 > LogIndex::ZERO
     }
 }
 

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use flotilla_raft::{LogIndex, MembershipChange, NodeId, NodeSet, Rule, Term, Time};
 
 use super::backlog::{Backlogs, ForgottenCommit};
+use super::exchanges::Exchanges;
 use super::fault_history::CutBy;
 use super::majority::log_end;
 use super::{FaultHistory, FaultKind, Initiator, Leadership, Occasion, TimeoutChoice};
@@ -61,6 +62,7 @@ pub(crate) struct Chronicle {
     pub(crate) faults: FaultHistory,
     pub(crate) backlogs: Backlogs,
     pub(crate) leadership: Leadership,
+    pub(crate) exchanges: Exchanges,
     /// The newest comes first.
     pub(crate) asked: Arc<VecDeque<Asked>>,
     last_partition: Option<Occasion>,
@@ -128,7 +130,14 @@ impl Chronicle {
         for happening in world.happenings() {
             match *happening {
                 Happening::Sent(_) => {}
-                Happening::Delivered(ref head) => self.leadership.delivered(head, world),
+                Happening::Delivered(ref head) => {
+                    self.exchanges.note(head, None, world);
+                    self.leadership.delivered(head, world);
+                }
+                Happening::Lost(ref head, cause) => {
+                    self.exchanges.note(head, Some(cause), world);
+                    self.note_fault(happening, world, fault);
+                }
                 Happening::Rule(node, ref rule) => self.note_rule(node, rule, world, action),
                 Happening::Wrote {
                     node, log: Some(_), ..
@@ -205,7 +214,10 @@ impl Chronicle {
                 faults.set(FaultKind::Paused(id), note, occasion);
             }
             Happening::Resumed(id) => faults.set(FaultKind::Paused(id), None, occasion),
-            Happening::Wiped(id) => self.backlogs.wiped(id, occasion),
+            Happening::Wiped(id) => {
+                faults.mark(FaultKind::Wiped(id), CauseNote::Wiped(id), occasion);
+                self.backlogs.wiped(id, occasion);
+            }
             Happening::Added(id) => {
                 self.backlogs.added(id, occasion);
                 self.note_settings(world, occasion);
@@ -317,6 +329,7 @@ impl Chronicle {
             Rule::MatchAdvanced { of, match_index } => {
                 self.leadership.confirmed(id, of, match_index, world)
             }
+            Rule::FollowerLostEntries { of, .. } => self.backlogs.noticed(of, id),
             Rule::LeaseRead { .. } => self.last_reads.by_lease = Some(world.now()),
             Rule::ReadConfirmed { .. } => self.last_reads.by_majority = Some(world.now()),
             Rule::FollowerCommit { new, .. } => self.backlogs.learned(id, new),

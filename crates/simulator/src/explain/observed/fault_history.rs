@@ -28,6 +28,7 @@ pub(crate) enum FaultKind {
 
     // These take no time.
     Compacted(NodeId),
+    Wiped(NodeId),
     /// For the client beside this server.
     LosesReply(NodeId),
     Membership(NodeId),

@@ -43,7 +43,8 @@ const REFUSALS: usize = 16;
 pub struct Witness {
     nodes: Vec<Remembered>,
     /// The latest commits, in order of their indices: each entry's first commit only.
-    commits: RecentVec<Commit>,
+    /// Each has the server whose copy came last.
+    commits: RecentVec<(Commit, NodeId)>,
     /// The commit index before the first commit.
     begin: LogIndex,
     /// The entries that a leader's commitIndex has covered.
@@ -254,7 +255,7 @@ impl Witness {
                 if self.commits.last().is_none() {
                     self.begin = old;
                 }
-                self.committed(world, node, new);
+                self.committed(world, node, new, delivered.map_or(node, |reply| reply.from));
             }
             Rule::InstallSnapshot {
                 last_index,
@@ -410,8 +411,8 @@ impl Witness {
         });
     }
 
-    fn committed(&mut self, world: &World, leader: NodeId, index: LogIndex) {
-        let is_first = self.commits.last().is_none_or(|last| last.index < index);
+    fn committed(&mut self, world: &World, leader: NodeId, index: LogIndex, last_copy: NodeId) {
+        let is_first = self.last_committed() < Some(index);
         let Some(node) = world.server(leader).and_then(|server| server.node()) else {
             return;
         };
@@ -421,7 +422,7 @@ impl Witness {
             if world.coverage().is_none() && world.config().raft.policy.is_correct() {
                 self.committed.prefix.extend(node.log(), index);
             }
-            self.commits.push(Commit {
+            let commit = Commit {
                 index,
                 leader,
                 term: node.current_term(),
@@ -430,7 +431,8 @@ impl Witness {
                     .filter(|server| server.is_leader())
                     .map(|server| counted_for_commit(world, server, index)),
                 at: world.now(),
-            });
+            };
+            self.commits.push((commit, last_copy));
             if self.commits.is_due(KEPT) {
                 self.commits.forget_before(usize::MAX);
             }
@@ -696,7 +698,7 @@ impl Witness {
 
     /// The last entry that a leader was seen to declare committed.
     pub fn last_committed(&self) -> Option<LogIndex> {
-        self.commits.last().map(|commit| commit.index)
+        self.commits.last().map(|(commit, _)| commit.index)
     }
 
     /// The last event that made a server a follower.
@@ -769,7 +771,18 @@ impl Witness {
 
     /// The first commit that covers `index`, if it is remembered.
     pub fn commit(&self, index: LogIndex) -> Option<Commit> {
-        let place = self.commits.partition_point(|commit| commit.index < index);
+        Some(self.commit_record(index)?.0)
+    }
+
+    /// The server whose copy that commit had to wait for longest.
+    pub(crate) fn last_copy(&self, index: LogIndex) -> Option<NodeId> {
+        Some(self.commit_record(index)?.1)
+    }
+
+    fn commit_record(&self, index: LogIndex) -> Option<(Commit, NodeId)> {
+        let place = self
+            .commits
+            .partition_point(|(commit, _)| commit.index < index);
         // The first remembered commit may cover entries that a forgotten one covered before.
         let is_known = place == 0 || place > self.commits.begin();
         if !is_known || index <= self.begin {

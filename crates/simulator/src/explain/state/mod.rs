@@ -27,7 +27,7 @@ pub use operations::{
 };
 pub use outlook::Outlook;
 pub use unrest::Unrest;
-pub(crate) use unrest::{details_of, election_loop};
+pub(crate) use unrest::{details_of, election_loop, fast_clocks};
 
 use crate::explain::observed::{Observers, Witness};
 pub use crate::explain::wording::Lapse;

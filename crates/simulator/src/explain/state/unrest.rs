@@ -1,12 +1,13 @@
 //! Finds the servers, links and settings that keep a cluster from settling on a leader.
 
-use flotilla_raft::{NodeId, NodeSet, Span, Time};
+use flotilla_raft::{NodeId, NodeSet, RuleChange, Span, Time};
 
 use crate::explain::facts::{current_leader, running_leader, time_for_vote};
 use crate::explain::observed::dry_run::{in_reach, is_running};
+use crate::explain::observed::majority::{could_win, log_end};
 use crate::explain::observed::{Observers, Witness, lately};
-use crate::explain::wording::{ElectionLoopCause, Several};
-use crate::sim::{Probability, Server, SpanRange, World};
+use crate::explain::wording::{ElectionLoopCause, InWords, LoopCondition, Several};
+use crate::sim::{ClockRate, Happening, Probability, Server, SpanRange, World};
 
 /// One server keeps deposing leaders, or elections keep failing, from this number on.
 const REPEATED: u32 = 3;
@@ -68,44 +69,88 @@ pub(crate) fn election_loop(run: Observers<'_>, has_leader: bool) -> Option<Elec
     };
 
     if let Some(server) = deposer.filter(|&id| hears_nobody(id)) {
-        Some(ElectionLoopCause::HearsNobody(server))
-    } else if has_grave_losses(world) {
-        Some(ElectionLoopCause::Losses)
-    } else if !has_leader && is_out_of_time(world, witness) {
-        Some(match slow_parts(world).first() {
-            Some(&Unrest::SlowLinks { server, others, .. }) => {
-                ElectionLoopCause::FarApart(server, Several(others))
-            }
-            _ => ElectionLoopCause::LateVotes,
-        })
-    } else if rare_heartbeats(world, voters(world)).is_some() {
-        Some(ElectionLoopCause::RareHeartbeats)
-    } else if let Some(server) = deposer {
-        Some(ElectionLoopCause::Deposer(server))
-    } else {
-        (!has_leader && has_alike_timeouts(world)).then_some(ElectionLoopCause::AlikeTimeouts)
+        return Some(ElectionLoopCause::HearsNobody(server));
+    }
+    if !has_leader && let Some((server, candidate)) = starved(run) {
+        return Some(ElectionLoopCause::Starved(server, candidate));
+    }
+
+    let conditions = conditions(run, has_leader);
+    match (&conditions[..], deposer) {
+        ([] | [LoopCondition::AlikeTimeouts], Some(server)) => {
+            Some(ElectionLoopCause::Deposer(server))
+        }
+        ([], None) => None,
+        _ => Some(ElectionLoopCause::Conditions(InWords(conditions))),
     }
 }
 
-/// The servers and settings behind an election loop, with their numbers.
-pub(crate) fn details_of(election_loop: &ElectionLoopCause, run: Observers<'_>) -> Vec<Unrest> {
+/// Every condition that holds. Nothing shows which of several is the decisive one.
+fn conditions(run: Observers<'_>, has_leader: bool) -> Vec<LoopCondition> {
+    let Observers { world, witness, .. } = run;
+    let mut conditions = Vec::new();
+
+    let is_late = !has_leader && is_out_of_time(world, witness);
+    if is_late {
+        conditions.push(match slow_parts(world).first() {
+            Some(&Unrest::SlowLinks { server, others, .. }) => {
+                LoopCondition::FarApart(server, Several(others))
+            }
+            _ => LoopCondition::LateVotes,
+        });
+    }
+    if rare_heartbeats(world, voters(world)).is_some() {
+        conditions.push(LoopCondition::RareHeartbeats);
+    }
+    if !conditions.is_empty() && !fast_clocks(world).is_empty() {
+        conditions.insert(0, LoopCondition::FastClocks);
+    }
+
+    // Beside slow votes, any timeouts look alike.
+    if !has_leader && !is_late && has_alike_timeouts(world) {
+        conditions.push(LoopCondition::AlikeTimeouts);
+    }
+    if has_grave_losses(world) {
+        conditions.push(LoopCondition::Losses);
+    }
+    conditions
+}
+
+/// A server that could win, and the outdated candidate whose requests keep resetting its timer by a changed rule.
+fn starved(run: Observers<'_>) -> Option<(NodeId, NodeId)> {
     let world = run.world;
-    match *election_loop {
-        ElectionLoopCause::HearsNobody(server) | ElectionLoopCause::Deposer(server) => {
-            Vec::from_iter(run.witness.deposals().map(|deposals| {
-                Unrest::Deposes {
-                    server,
-                    leaders: deposals.leaders,
-                    since: deposals.since,
-                    has_pre_vote: world
-                        .server(server)
-                        .is_some_and(|server| server.raft().pre_vote),
-                }
-            }))
+    let Some(&Happening::ElectionTimeout(id)) = world.happenings().first() else {
+        return None;
+    };
+    let can_win = |server: &Server| could_win(world, server, in_reach(world, server.id()));
+    let candidate = world.server(id).filter(|candidate| !can_win(candidate))?;
+    if !run
+        .witness
+        .wrong_rules()
+        .contains(RuleChange::RefusalResetsTimer)
+    {
+        return None;
+    }
+
+    let mut others = servers(world, in_reach(world, id));
+    let starved = others.find(|server| can_win(server) && log_end(server) > log_end(candidate))?;
+    Some((starved.id(), id))
+}
+
+/// The running voters whose clocks shorten their timeouts.
+pub(crate) fn fast_clocks(world: &World) -> NodeSet {
+    let fast = servers(world, voters(world)).filter(|server| server.clock_rate() > ClockRate::TRUE);
+    fast.map(Server::id).collect()
+}
+
+/// The servers and settings behind a condition, with their numbers.
+pub(crate) fn details_of(condition: &LoopCondition, world: &World) -> Vec<Unrest> {
+    match condition {
+        LoopCondition::FarApart(..) | LoopCondition::LateVotes => slow_parts(world),
+        LoopCondition::RareHeartbeats => Vec::from_iter(rare_heartbeats(world, voters(world))),
+        LoopCondition::FastClocks | LoopCondition::Losses | LoopCondition::AlikeTimeouts => {
+            Vec::new()
         }
-        ElectionLoopCause::FarApart(..) | ElectionLoopCause::LateVotes => slow_parts(world),
-        ElectionLoopCause::RareHeartbeats => Vec::from_iter(rare_heartbeats(world, voters(world))),
-        ElectionLoopCause::Losses | ElectionLoopCause::AlikeTimeouts => Vec::new(),
     }
 }
 
@@ -113,7 +158,7 @@ pub(crate) fn details_of(election_loop: &ElectionLoopCause, run: Observers<'_>) 
 fn has_grave_losses(world: &World) -> bool {
     let is_lossy =
         |from, to| world.link(from, to).loss.numerator() >= Probability::ONE / GRAVE_LOSS;
-    let mut running = servers(world, voters(world)).filter(|server| is_running(server));
+    let mut running = servers(world, voters(world));
     running.all(|server| {
         let id = server.id();
         let others = in_reach(world, id).iter();
@@ -125,10 +170,15 @@ fn has_grave_losses(world: &World) -> bool {
 
 /// `true` if the timeouts of the running voters differ by less than the time of a message.
 fn has_alike_timeouts(world: &World) -> bool {
-    let running = servers(world, voters(world)).filter(|server| is_running(server));
-    let timeouts = running.map(|server| server.raft().election_timeout);
-    let shortest = timeouts.clone().map(SpanRange::low).min();
-    let longest = timeouts.map(SpanRange::high).max();
+    let running = servers(world, voters(world));
+    let shortest = running.clone().map(shortest_timeout).min();
+    let longest = running
+        .map(|server| {
+            server
+                .clock_rate()
+                .true_span(server.raft().election_timeout.high())
+        })
+        .max();
     longest <= shortest.map(|shortest| shortest + world.network().latency.high())
 }
 
@@ -226,7 +276,7 @@ fn is_some_voter_in_time(
     delay: fn(SpanRange) -> Span,
     timeout: fn(SpanRange) -> Span,
 ) -> bool {
-    let mut running = servers(world, voters(world)).filter(|server| is_running(server));
+    let mut running = servers(world, voters(world));
     running.any(|candidate| {
         let limit = timeout(candidate.raft().election_timeout);
         let limit = candidate.clock_rate().true_span(limit);
@@ -266,7 +316,8 @@ pub(super) fn rare_heartbeats(world: &World, among: NodeSet) -> Option<Unrest> {
     let heartbeat = servers(world, voters(world))
         .map(|leader| leader.clock_rate().true_span(leader.raft().heartbeat))
         .min()?;
-    let hasty = servers(world, among).filter(|server| shortest_timeout(server) <= heartbeat);
+    let hasty = servers(world, among)
+        .filter(|server| is_running(server) && shortest_timeout(server) <= heartbeat);
     Some(Unrest::RareHeartbeats {
         servers: hasty.clone().map(Server::id).collect(),
         heartbeat,
@@ -336,8 +387,12 @@ fn shortest_timeout(server: &Server) -> Span {
     server.clock_rate().true_span(timeout)
 }
 
-fn voters(world: &World) -> NodeSet {
-    world.configuration().electorate()
+/// The voters that run. The timers, disks and links of the others explain no election.
+pub(super) fn voters(world: &World) -> NodeSet {
+    let all = servers(world, world.configuration().electorate());
+    all.filter(|server| is_running(server))
+        .map(Server::id)
+        .collect()
 }
 
 fn servers(world: &World, ids: NodeSet) -> impl Iterator<Item = &Server> + Clone {

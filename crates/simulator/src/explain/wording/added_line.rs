@@ -7,7 +7,7 @@ use super::{
     Capital, ElectionLoopCause, EntryName, InWords, Line, Needed, Several, Share, TheClient,
 };
 use crate::check::{Contradiction, Detail};
-use crate::sim::ClientLetter;
+use crate::sim::{ClientLetter, Unwritten};
 
 catalogue! {
     /// The extension of [`Line`](super::Line), which is released and cannot grow. A new sentence goes here.
@@ -57,6 +57,7 @@ catalogue! {
         /// `write` and `missing` are keys with their values, such as "x=1".
         RejectsWrite(servers: Several, write: String, missing: String):
             "{servers} rejects {write}, because it lacks {missing}." | "{servers} reject {write}, because they lack {missing}." for servers;
+        RejectsEarly(server: NodeId, index: LogIndex): "{server} rejects a message that has overtaken entry {index}. The entry itself is still on its way.";
         Repaired(servers: Several, index: LogIndex):
             "{servers} gets the missing entries: its log now matches the leader's up to index {index}."
             | "{servers} get the missing entries: their logs now match the leader's up to index {index}." for servers;
@@ -80,11 +81,11 @@ catalogue! {
         /// `kinds` has names from the paper, such as "RequestVoteReply".
         CrashedUnsent(server: NodeId, kinds: String, receivers: Several):
             "{server} has crashed. Its {kinds} to {receivers} had not left yet, and is lost.";
-        CrashedUnwritten(server: NodeId, index: LogIndex): "{server} has crashed, and loses entry {index}: its disk had not stored it yet.";
-        CrashedUnwrittenRange(server: NodeId, first: LogIndex, last: LogIndex):
-            "{server} has crashed, and loses entries {first} to {last}: its disk had not stored them yet.";
+        /// `lost` is a list such as "entry 2, term 3 and its vote for S1".
+        CrashedUnwritten(server: NodeId, lost: InWords<Unwritten>): "{server} has crashed, and loses what was not on its disk: {lost}.";
         Wiped(server: NodeId): "The disk of {server} is wiped: its log, its term and its vote are gone.";
         RestartsEmpty(server: NodeId): "{server} restarts empty, because its disk was wiped.";
+        Refilled(server: NodeId, _index: LogIndex): "{server} has caught up: it has got back the committed entries that it had lost with its disk.";
         RestartTogether(servers: Several): "{servers} restart with the state on their disks.";
         CatchUpTogether(servers: Several, _index: LogIndex):
             "{servers} have caught up: they have got the committed entries that they missed.";
@@ -184,7 +185,9 @@ catalogue! {
         SavedLate(later: String, write: String, _request: u64):
             "{write} takes effect after {later}. It was still open when {later} was sent, so either order is allowed.";
         Abandoned(client: TheClient, write: String, server: NodeId, _request: u64):
-            "{server} will not confirm {write}, so {client} does not know whether it takes effect.";
+            "{server} crashed without confirming {write}, so {client} does not know whether it takes effect.";
+        RepliesWithoutResult(client: TheClient, write: String, server: NodeId, _request: u64):
+            "{server} replies to {write} without a result, so {client} does not know whether it takes effect.";
         Fails(what: Translated, _request: u64): "The client hears that “{what}” has failed.";
         GetsNoReply(client: Capital, what: Translated, _request: u64): "{client} has got no reply to “{what}”, and gives up.";
         Mismatches(client: Capital, what: Translated, key: String, _request: u64): "{client} hears that “{what}” has failed: {key} is not as expected.";

@@ -71,7 +71,7 @@ catalogue! {
             "The leader learns that {entry} is on a majority, {count} of {members} servers: committed, and so is everything before it.";
         CommittedJoint(entry: EntryName, count: Translated): "{entry} is on {count}: committed.";
         CommittedWith(entry: EntryName, server: NodeId, term: Term):
-            "{entry} is now known to be committed: a majority stores an entry from {server}'s own term {term}.";
+            "A majority stores an entry from {server}'s own term {term}. That also commits the earlier entry {entry}.";
         Reads(client: String, key: String, value: String, server: NodeId):
             "Client {client} reads {key} from {server}: {value}.";
         ReadsNothing(client: String, key: String, server: NodeId):
@@ -82,12 +82,12 @@ catalogue! {
         Refuses(server: NodeId, what: Translated):
             "{server} is down and refuses the connection. The client sends “{what}” to another server.";
         OutcomeUnknown(client: String, what: Translated):
-            "Client {client} got no reply: “{what}” may or may not have happened.";
+            "Client {client} got no result: “{what}” may or may not have happened.";
         Removed(server: NodeId, count: u64): "{server} overwrites {count} of its entries with the new leader's.";
         RemovedWrite(server: NodeId, entry: EntryName):
             "{server} deletes {entry}: the new leader does not have it.";
         RemovedAndSentAgain(server: NodeId, what: String, other: NodeId):
-            "{server} deletes {what}, which was never committed. The client has resent the request to {other}.";
+            "{server} deletes its uncommitted entry {what}. The client has resent the request to {other}.";
         ErasedCommitted(server: NodeId, index: LogIndex):
             "{server} overwrites entry {index}, although it was committed: the entry is lost.";
         ErasedDeclared(server: NodeId, index: LogIndex):
@@ -146,7 +146,7 @@ catalogue! {
         Requests(what: Translated): "A client sends “{what}”.";
         GetsValue(key: String, value: String, server: NodeId): "The client reads {key} from {server}: {value}.";
         GetsNoValue(key: String, server: NodeId): "The client reads {key} from {server}: there is no value.";
-        GetsNoReply(what: Translated): "The client got no reply: “{what}” may or may not have happened.";
+        GetsNoReply(what: Translated): "The client got no result: “{what}” may or may not have happened.";
         Retries(what: String, server: NodeId): "The client retries {what} at {server}, with the same session and number.";
         SavedOnce(what: String): "{what} is saved. It was sent more than once, but took effect only once.";
         SessionExpired(what: String): "The retry of {what} comes too late: its session has expired, so the outcome stays unknown.";

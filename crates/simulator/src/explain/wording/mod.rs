@@ -29,7 +29,7 @@ pub use causes::CauseNote;
 pub use clause::{Clause, ClauseGroup};
 pub use client_deed::ClientDeed;
 pub use disproof::command_with_result;
-pub use election_loop::ElectionLoopCause;
+pub use election_loop::{ElectionLoopCause, LoopCondition};
 pub use event_log::{EventLine, event_line};
 use flotilla_raft::{Configuration, NodeSet};
 use flotilla_text::i18n::{Lang, list_with_and, say};
@@ -43,7 +43,8 @@ pub use numbers::ServerGroup;
 pub(crate) use operations::{client_name, short_form, shortened};
 pub use operations::{leg_arrives, leg_departs, leg_words, on_one_line};
 pub use placeholders::{
-    Addressee, Capital, InWords, LinkDirection, Needed, OnLinks, Several, Share, TheClient, Voters,
+    Addressee, Awaited, Capital, InWords, LinkDirection, Needed, OnLinks, Several, Share,
+    TheClient, Voters,
 };
 pub use principle::Principle;
 pub use reasons::Reason;

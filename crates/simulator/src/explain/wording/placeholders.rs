@@ -9,7 +9,7 @@ use super::rules::say_rule;
 use super::{Lapse, Line, Reason, Rounded, Say, ServerGroup, names, percent, quorum, share};
 use crate::check::count::Count;
 use crate::check::{Contradiction, Detail};
-use crate::sim::{ClientLetter, Probability, Sender, World};
+use crate::sim::{ClientLetter, Probability, Sender, Unwritten, World};
 
 /// A longer list of servers is written with ranges.
 const NAMED_MAX: usize = 5;
@@ -259,6 +259,26 @@ impl Placeholder for InWords<Vec<MembershipChange>> {
     }
 }
 
+impl Placeholder for InWords<Unwritten> {
+    fn in_lang(&self, lang: Lang) -> impl Display {
+        let Unwritten {
+            entries,
+            term,
+            vote,
+        } = self.0;
+        let entries = entries.map(|(first, last)| {
+            if first == last {
+                say!(lang, "entry {index}", index = first)
+            } else {
+                say!(lang, "entries {first} to {last}", first, last)
+            }
+        });
+        let term = term.map(|term| say!(lang, "term {term}", term));
+        let vote = vote.map(|candidate| say!(lang, "its vote for {candidate}", candidate));
+        list_with_and([entries, term, vote].into_iter().flatten(), lang)
+    }
+}
+
 impl Placeholder for InWords<Lapse> {
     fn in_lang(&self, lang: Lang) -> impl Display {
         self.0.say(lang)
@@ -282,5 +302,36 @@ impl Placeholder for InWords<(Addressee, Rule)> {
 impl<T: Say> Placeholder for InWords<T> {
     fn in_lang(&self, lang: Lang) -> impl Display {
         self.0.say(lang)
+    }
+}
+
+/// `The request of S1 to S2`, or `The replies from S2 and S3`. It must begin its sentence.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Awaited {
+    pub asker: NodeId,
+    pub others: Several,
+    pub is_reply: bool,
+}
+
+impl Placeholder for Awaited {
+    fn in_lang(&self, lang: Lang) -> impl Display {
+        let others = self.others;
+        if self.is_reply {
+            say!(lang, "The reply from {others}" | "The replies from {others}" for others, others)
+        } else {
+            let asker = self.asker;
+            say!(
+                lang,
+                "The request of {asker} to {others}" | "The requests of {asker} to {others}" for others,
+                asker,
+                others
+            )
+        }
+    }
+}
+
+impl PluralCount for Awaited {
+    fn plural_count(&self) -> u64 {
+        self.others.plural_count()
     }
 }

@@ -9,7 +9,8 @@ use flotilla_raft::{LogIndex, MembershipChange, NodeId, NodeSet, Policy, Rule, S
 use flotilla_text::i18n::{Lang, Translated, catalogue, paragraph};
 
 use super::{
-    Addressee, Capital, InWords, Lapse, Needed, OnLinks, Several, Share, Source, TheClient, Voters,
+    Addressee, Awaited, Capital, InWords, Lapse, Needed, OnLinks, Several, Share, Source,
+    TheClient, Voters,
 };
 use crate::check::Disproof;
 use crate::explain::period::Period;
@@ -109,12 +110,17 @@ catalogue! {
         EarlierTerm(index: LogIndex, term: Term, leader: NodeId, own: Term):
             "Entry {index} was from term {term}, and {leader} was the leader of term {own}. Its copies alone do not prove that no later leader overwrites it.";
         AwaitsReplies(leader: NodeId, servers: Several, index: LogIndex): "{leader} had no confirmation from {servers} for entry {index}.";
+        NeededEarlierEntries(servers: Several): "{servers} first had to get earlier entries." | "{servers} first had to get earlier entries." for servers;
         HoldsFollowers(leader: NodeId): "The heartbeats of {leader} still arrived, and prevented an election.";
         Uncounted(index: LogIndex, holders: Several): "{holders} stored entry {index}, but no leader counted enough copies.";
         Conflict(server: NodeId, index: LogIndex, leader: NodeId, term: Term):
             "{leader}, the leader of term {term}, had a different entry {index}, so {server} overwrote its own log from there on.";
         NotOnDisk(server: NodeId, index: LogIndex): "{server} crashed before its disk had stored entry {index}, and memory does not survive a crash.";
-        NeverCommitted(_server: NodeId, _index: LogIndex): "The overwritten entries were never committed.";
+        StateNotOnDisk(server: NodeId): "{server} had its latest term or vote only in memory, and memory does not survive a crash.";
+        WereUncommitted(_server: NodeId, _index: LogIndex): "The overwritten entries were not committed then.";
+        StillStored(servers: Several, index: LogIndex, term: Term):
+            "{servers} still stores entry {index} from term {term}. If a server with that entry wins an election, it can still commit it."
+            | "{servers} still store entry {index} from term {term}. If a server with that entry wins an election, it can still commit it." for servers;
         MissedCommit(server: NodeId, leader: NodeId, index: LogIndex): "{server} did not have entry {index} when {leader} committed it.";
         ForgotCommitIndex(server: NodeId): "A crash had reset the commitIndex of {server}, because that is not kept on disk.";
         StartedEmpty(server: NodeId): "{server} had joined with an empty log.";
@@ -160,6 +166,7 @@ catalogue! {
         CrashedAtOnce(server: NodeId): "{server} crashed in the instant in which it made these messages. Messages that had already left travel on.";
         RandomFaults: "Random faults were on. The seed decides when and where they strike.";
         DiskLost(servers: Several): "Raft assumes that disks keep their data, but {servers} had lost everything on disk.";
+        NoticedLoss(leader: NodeId, server: NodeId): "The leader {leader} noticed the loss, and reset its matchIndex for {server}.";
         LostCopy(server: NodeId, index: LogIndex, count: usize):
             "{server} had the only copy that committed entry {index}." | "{server} had one of the {count} copies that committed entry {index}." for count;
         VotedWithout(voter: NodeId, leader: NodeId, _index: LogIndex): "After the wipe, {voter} voted for {leader}, which lacked the entry too.";
@@ -255,6 +262,11 @@ catalogue! {
         LateElections(time: InWords<Time>, count: u32):
             "Since {time}, one attempt at an election has timed out before the replies arrived."
             | "Since {time}, {count} attempts at an election have timed out before the replies arrived." for count;
+        ClocksAreFast(servers: Several, rate: ClockRate):
+            "The clock of {servers} runs at {rate} times the normal speed, which shortens its timeouts."
+            | "The clocks of {servers} run at {rate} times the normal speed, which shortens their timeouts." for servers;
+        RefusalResetsTimer(server: NodeId, candidate: NodeId):
+            "{server} refuses {candidate}, whose log is behind. A changed rule lets each refusal reset the timer of {server}, so {candidate} times out again first.";
         LossesSpoilElections: "A follower that misses the heartbeats starts an election, and a vote counts only if both the request and the reply get through (§5.2).";
         TimeoutsAlike(timeout: SpanRange, latency: SpanRange):
             "The election timeout is {timeout}, and a message takes {latency}. So several servers can time out before the first request for votes reaches them (§5.2).";
@@ -372,6 +384,13 @@ catalogue! {
         LiveLeader(voters: Voters, leader: NodeId):
             "{voters} believes that {leader} is still the leader (dissertation §4.2.3)."
             | "{voters} believe that {leader} is still the leader (dissertation §4.2.3)." for voters;
+        RefusedAsLeader(voter: NodeId): "{voter} refused, because it was still the leader then (dissertation §4.2.3).";
+        RefusedForLeader(voters: Voters, leader: NodeId):
+            "{voters} refused, because it had recently heard from the leader {leader} (dissertation §4.2.3)."
+            | "{voters} refused, because they had recently heard from the leader {leader} (dissertation §4.2.3)." for voters;
+        RefusedForLease(voters: Voters):
+            "{voters} refused, because it had promised to grant no vote while a leader might hold a lease (dissertation §6.4.1)."
+            | "{voters} refused, because they had promised to grant no vote while a leader might hold a lease (dissertation §6.4.1)." for voters;
         VotedForItself(voter: NodeId):
             "{voter} has already voted for itself, and a server votes only once in a term (§5.2).";
         AlreadyVoted(voters: Voters, candidate: NodeId):
@@ -413,7 +432,7 @@ catalogue! {
         NotApplied: "This server has not applied it yet.";
         KnownTo(server: NodeId): "This entry is committed, and {server} knows that.";
         /// It does not know that the entry is committed.
-        FollowerUnaware: "This server does not know yet, and will find out when it hears from a leader (§5.3).";
+        FollowerUnaware: "This server does not know yet. A follower learns of a commit from the leader (§5.3).";
         /// It does not know that the entry is committed.
         Unaware: "This server does not know (§5.3).";
         /// It does not know that the entry is committed.
@@ -426,7 +445,7 @@ catalogue! {
             "This server is the leader, but does not know yet. It will find out when it commits an entry from term {term}, its current term (§5.4.2).";
         CommittedUnknown(term: Term): "This entry from term {term} is committed.";
         NobodyKnows:
-            "No server that is up knows this. The servers will find out only when a leader commits an entry from its own term (§5.4.2).";
+            "No server that is up knows this. A new leader finds out by committing an entry from its own term (§5.4.2).";
         UnknownToAll: "No server that is up knows this (§5.4.2).";
         Unnoticed: "This entry is committed, but no server knows that yet (§5.4.2).";
         UnnoticedByChangedRules: "By the changed rules, this entry is committed, but no server knows that yet (§5.4.2).";
@@ -489,7 +508,20 @@ catalogue! {
         AreDown(servers: Several): "{servers} is down." | "{servers} are down." for servers;
         ArePaused(servers: Several): "{servers} is paused." | "{servers} are paused." for servers;
         DisksHang(servers: Several): "The disk of {servers} hangs." | "The disks of {servers} hang." for servers;
-        RepliesWait(servers: Several, asker: NodeId): "Messages from {servers} to {asker} are waiting for a write to disk.";
+        NotAskedYet(asker: NodeId, servers: Several): "No request of {asker} in this term has reached {servers} yet.";
+        /// `messages` is a phrase such as "The reply from S2", here and below.
+        WaitForDisk(messages: Awaited):
+            "{messages} has not left yet: it waits for a write to its sender's disk." | "{messages} have not left yet: each waits for a write to its sender's disk." for messages;
+        AreInFlight(messages: Awaited): "{messages} is on its way." | "{messages} are on their way." for messages;
+        WaitAtPaused(messages: Awaited):
+            "{messages} has arrived, but its receiver is paused." | "{messages} have arrived, but wait at a paused server." for messages;
+        WereLost(messages: Awaited): "{messages} was lost in the network." | "{messages} were lost in the network." for messages;
+        MetCut(messages: Awaited): "{messages} met a cut link." | "{messages} met cut links." for messages;
+        MetCrash(messages: Awaited): "{messages} found its receiver down." | "{messages} found their receivers down." for messages;
+        SenderCrashed(messages: Awaited): "{messages} was lost when its sender crashed." | "{messages} were lost when their senders crashed." for messages;
+        WereDropped(messages: Awaited): "{messages} was dropped on purpose." | "{messages} were dropped on purpose." for messages;
+        GotNoUsefulReply(messages: Awaited):
+            "{messages} has arrived, but has brought no confirmation." | "{messages} have arrived, but have brought no confirmation." for messages;
         IsNoMember(server: NodeId): "{server} is not a member, and a leader sends its log only to members.";
         AreCutOff(server: NodeId, others: Several): "{server} cannot exchange messages with {others}.";
         /// `links` is a phrase such as "on the link from S1 to S2".
@@ -611,7 +643,7 @@ catalogue! {
         WaitsForLeader: "The request waits until a leader can accept it. Waiting requests then go there in their order (§8).";
         RequestAbandoned(client: TheClient, server: NodeId):
             "Without a result from {server}, {client} cannot know whether the write takes effect. Even with a retry, it takes effect at most once (§8).";
-        Deposed(server: NodeId): "{server} accepted the request as the leader, but stepped down before it could reply (§8).";
+        Deposed(server: NodeId): "{server} accepted the request as the leader, but stepped down, and replied without a result (§8).";
         Withdrawn(server: NodeId, time: InWords<Time>, index: LogIndex):
             "{server} accepted the request as the leader and appended entry {index}. At {time} it deleted that entry from its own log, which a leader must never do (§5.3).";
         SessionExpired(client: TheClient, server: NodeId): "{server} no longer knows {client}'s session.";

@@ -67,6 +67,16 @@ impl Reason {
         vec![ground]
     }
 
+    /// The ground of an earlier refusal. What the voter believed or had promised then may no longer hold.
+    pub(crate) fn in_past(self) -> Self {
+        match self {
+            Self::StillLeads(voter) => Self::RefusedAsLeader(voter),
+            Self::LiveLeader(voters, leader) => Self::RefusedForLeader(voters, leader),
+            Self::Promised(voters, _) => Self::RefusedForLease(voters),
+            lasting => lasting,
+        }
+    }
+
     /// The ground of a refusal that is still to come. The voter may vote, or raise its term, only meanwhile.
     pub(crate) fn in_future(self) -> Self {
         match self {

@@ -55,6 +55,8 @@ struct ClientRequest {
     may_be_refused: bool,
     /// Its session has expired, and it was sent again at once.
     is_renewed: bool,
+    /// A crash has ended the last attempt whose outcome is unknown.
+    has_lost_connection: bool,
 }
 
 impl ClientRequest {
@@ -138,6 +140,12 @@ impl LabClient {
         Some(self.open.get(&number)?.state)
     }
 
+    pub(in crate::sim) fn has_lost_connection(&self, number: u64) -> bool {
+        self.open
+            .get(&number)
+            .is_some_and(|request| request.has_lost_connection)
+    }
+
     pub(super) fn keeps_session(&self, number: u64) -> bool {
         self.open[&number].is_retry
     }
@@ -209,6 +217,7 @@ impl LabClient {
             departure: 0,
             may_be_refused: false,
             is_renewed: false,
+            has_lost_connection: false,
         };
         self.open.insert(number, request);
 
@@ -464,6 +473,7 @@ impl LabClient {
             self.enqueue(number, now);
         } else {
             request.state = RequestState::Unknown;
+            request.has_lost_connection = matches!(finding, ClientFinding::Crashed(_));
             request.since = now;
         }
     }

@@ -152,3 +152,15 @@ fn names_link_on_which_leader_is_not_heard() {
     );
     assert!(!told(&run, Subject::Node(s(2))).contains("do not reach"));
 }
+
+#[test]
+fn unjudged_liveness_is_not_said_to_hold() {
+    for within in ["50ms", "100ms"] {
+        let run = super::steps(&format!(
+            "nodes = 3\nuntil = '1s'\nstep = [{{ crash = ['S2', 'S3'] }},
+             {{ at = '900ms', expect = {{ violates = 'liveness', within = '{within}' }} }}]"
+        ));
+        let failure = format!("{:?}", run.failures());
+        assert!(failure.contains("but it was not judged"), "{failure}");
+    }
+}

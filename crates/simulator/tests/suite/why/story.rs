@@ -42,7 +42,10 @@ fn an_abandoned_write_follows_the_crash() {
     );
     assert_rows(
         &rows[rows.len() - 2..],
-        &["The leader S3 has crashed", "S3 will not confirm x=1"],
+        &[
+            "The leader S3 has crashed",
+            "S3 crashed without confirming x=1",
+        ],
     );
 }
 

@@ -10,6 +10,7 @@ mod causes;
 mod claims;
 mod click;
 mod election_loop;
+mod exchanges;
 mod future;
 mod headlines;
 mod history;
@@ -23,6 +24,7 @@ mod reading;
 mod reasons;
 mod runs;
 mod senders;
+mod situations;
 mod story;
 mod visit;
 
@@ -33,10 +35,18 @@ use visit::Visit;
 use crate::random_verbs::USUAL_VERBS;
 
 /// Only the free lab says these, which `visits/rest.rs` of the page checks.
-pub const ONLY_IN_FREE_LAB: [&str; 2] = ["WhyQuestion::Unheard", "AddedLine::NewClient"];
+pub const ONLY_IN_FREE_LAB: [&str; 3] = [
+    "Situation::Unsettled",
+    "WhyQuestion::Unheard",
+    "AddedLine::NewClient",
+];
 
 /// The page never says these. They word values that only a program can make with the released types.
-const ONLY_IN_LIBRARY: [&str; 8] = [
+const ONLY_IN_LIBRARY: [&str; 11] = [
+    // With a run, an answer tells what became of each request.
+    "Reason::NotReplied",
+    "Reason::CannotReply",
+    "Reason::AwaitsAcknowledgements",
     // The session quotes the rule instead.
     "Reason::RulesChanged",
     // With a run, an answer knows whether another leader exists.
@@ -85,7 +95,9 @@ fn every_kind_of_sentence_occurs_and_is_true() {
         headlines::ASSUMPTIONS,
         added_lines::ADDED_LINES,
         election_loop::ELECTION_LOOPS,
+        election_loop::CONDITIONS,
         senders::CLAIMS,
+        situations::SITUATIONS,
         story::CLAIMS,
         marks::CLAIMS,
         promises::CLAIMS,

@@ -1,7 +1,5 @@
 //! Chooses the one action that the headline offers.
 
-use flotilla_simulator::explain::narration::Situation;
-
 use crate::session::live::open_run::OpenRun;
 use crate::session::live::telling::remedy::Remedy;
 
@@ -17,7 +15,7 @@ impl OpenRun {
         };
 
         let world = self.run().world();
-        if let Situation::Unanswered(.., request) = stated.situation {
+        if let Some(request) = stated.situation.write_to_retry() {
             let place = world
                 .sender(request)?
                 .place()

@@ -15,7 +15,7 @@ pub enum Remedy {
     Resume(NodeId),
     MendDisk(NodeId),
     Heal,
-    /// The client of the request with this number never heard back.
+    /// The write with this number has no result.
     Retry(u64),
     /// The form's client cannot reach the leader, but the client beside this server can.
     WriteAs(NodeId, ClientLetter),

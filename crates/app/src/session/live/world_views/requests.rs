@@ -1,5 +1,6 @@
 //! Makes the views of the user's requests.
 
+use flotilla_simulator::explain::facts::MissingResult;
 use flotilla_simulator::scenario::Run;
 use flotilla_simulator::sim::{SearchWait, Sender, World};
 
@@ -42,7 +43,7 @@ fn request_view(run: &Run, number: u64, has_places: bool) -> Option<RequestView>
         connecting,
         is_travelling: world.is_travelling(number),
         search: world.search_status(number),
-        is_unanswered: world.is_unanswered(number),
+        missing: MissingResult::of(record, world),
         is_stuck: world.is_stuck(number) && may_retry(sender, world),
         has_lost_leg: world.lost_leg_of(number).is_some(),
         was_already_saved: trail.is_some_and(|trail| trail.was_already_saved),

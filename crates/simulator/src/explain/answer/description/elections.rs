@@ -1,7 +1,8 @@
 //! Describes candidates, votes, and the lack of a leader.
 
-use flotilla_raft::{NodeId, NodeSet, Span, VoteRefusal};
+use flotilla_raft::{LogIndex, NodeId, NodeSet, Span, VoteRefusal};
 
+use super::awaited::grouped;
 use super::{Describe, Description};
 use crate::explain::facts::{
     Leaders, MissingVotesCause, NoWinnerCause, hopeless_wait, removed_but_running, running_servers,
@@ -9,7 +10,7 @@ use crate::explain::facts::{
 use crate::explain::observed::dry_run::in_reach;
 use crate::explain::observed::majority::newest_configuration;
 use crate::explain::observed::{FaultKind, Observers, VoteForecast};
-use crate::explain::state::{Contender, LeaderWhy, Unrest, VoteWhy};
+use crate::explain::state::{Contender, LeaderWhy, Unrest, VoteWhy, fast_clocks};
 use crate::explain::wording::{InWords, Reason, Several, Share};
 use crate::sim::{Server, World};
 
@@ -29,11 +30,7 @@ impl Describe for Contender {
                 .map(|leader| Reason::HandedOver(leader, server)),
         );
 
-        to.say_each(grounds(&self.refused));
-        to.say_of(self.unanswered, Reason::NotReplied);
-        if to.simulated().is_none() {
-            to.say_of(self.unreachable, Reason::CannotReply);
-        }
+        to.say_each(grounds(&self.refused).map(Reason::in_past));
         silent_voters(self, to);
         to.say_each(
             self.again
@@ -42,11 +39,18 @@ impl Describe for Contender {
     }
 }
 
-/// Names the faults of the silent voters, unless the others can still elect the candidate.
+/// Leaves out the voters that cannot reply, if the others can still elect the candidate.
 fn silent_voters(contender: &Contender, to: &mut Description<'_>) {
-    let silent = contender.unanswered.union(contender.unreachable);
-    if !to.has_enough_without_faults(contender.node, contender.votes, silent) {
-        to.say_present_faults(contender.node, silent);
+    let mut silent = contender.unanswered.union(contender.unreachable);
+    if to.has_enough_without_faults(contender.node, contender.votes, silent) {
+        silent = contender.unanswered;
+    }
+
+    if to.say_awaited(contender.node, silent, LogIndex::ZERO) {
+        to.say_barriers(contender.node, silent);
+    } else {
+        to.say_of(contender.unanswered, Reason::NotReplied);
+        to.say_of(contender.unreachable, Reason::CannotReply);
     }
 }
 
@@ -215,10 +219,19 @@ fn election(state: &LeaderWhy, to: &mut Description<'_>) {
                 refused.retain(|(_, why)| {
                     !is_over && !matches!(why, VoteRefusal::AlreadyVoted { .. })
                 });
-                to.say_each(grounds(&refused));
+                to.say_each(grounds(&refused).map(Reason::in_past));
             }
+            // While prompt voters can still decide it, the tallies say enough.
             for contender in contenders {
-                silent_voters(contender, to);
+                if to.simulated().is_some()
+                    && !to.has_enough_without_faults(
+                        contender.node,
+                        contender.votes,
+                        contender.unanswered,
+                    )
+                {
+                    silent_voters(contender, to);
+                }
             }
             to.say_each(next.map(|(server, at)| Reason::NextTimer(server, InWords(at))));
         }
@@ -256,6 +269,10 @@ fn election(state: &LeaderWhy, to: &mut Description<'_>) {
                 Reason::ElectionTakesMessages(latency, timeout)
             });
 
+            if let Some(world) = to.simulated() {
+                to.say_each(fast_clock_reasons(world));
+            }
+
             let count = late.by_disks + late.by_network;
             if count > 0 {
                 to.say(Reason::LateElections(InWords(late.since), count));
@@ -266,7 +283,11 @@ fn election(state: &LeaderWhy, to: &mut Description<'_>) {
                     ref contenders,
                     is_over: false,
                     ..
-                } if let Some(first) = contenders.first() => silent_voters(first, to),
+                } if to.simulated().is_some()
+                    && let Some(first) = contenders.first() =>
+                {
+                    silent_voters(first, to)
+                }
                 _ => election(now, to),
             }
         }
@@ -280,6 +301,13 @@ fn election(state: &LeaderWhy, to: &mut Description<'_>) {
         LeaderWhy::NobodyMay => to.say(Reason::NobodyMay),
         LeaderWhy::Unseen => to.say(Reason::LeaderUnseen),
     }
+}
+
+pub(crate) fn fast_clock_reasons(world: &World) -> impl Iterator<Item = Reason> + use<> {
+    let rates = grouped(fast_clocks(world), |id| {
+        Some(world.server(id)?.clock_rate())
+    });
+    rates.map(|(rate, servers)| Reason::ClocksAreFast(Several(servers), rate))
 }
 
 /// The votes of one candidate among several.
@@ -301,7 +329,8 @@ impl Describe for VoteWhy {
                 why,
                 ..
             } => {
-                to.say_each(Reason::refusal(Some(voter), candidate, pre_vote, why));
+                let reasons = Reason::refusal(Some(voter), candidate, pre_vote, why);
+                to.say_each(reasons.into_iter().map(Reason::in_past));
             }
             Self::Granted {
                 candidate,

@@ -3,9 +3,7 @@
 use flotilla_raft::{LogIndex, NodeId, NodeSet, Term};
 
 use super::{Describe, Description};
-use crate::explain::facts::{
-    PresentFault, is_committed, is_removed, with_held_replies, without_faults,
-};
+use crate::explain::facts::{PresentFault, is_committed, is_removed};
 use crate::explain::observed::majority::{log_end, newest_configuration};
 use crate::explain::observed::{Commit, Count, Observers, Removal, RemovedBy};
 use crate::explain::state::{EntryStatus, EntryWhy, MissingCopies, Uncommitted, has_guarantees};
@@ -146,7 +144,7 @@ fn status(state: &EntryStatus, index: Option<LogIndex>, to: &mut Description<'_>
             if let Some((index, run)) = index.zip(to.run) {
                 to.say_each(uncounted_copies(index, term, run));
             }
-            why_unnoticed(what, term, to);
+            why_unnoticed(what, index, term, to);
         }
         EntryStatus::Declared {
             first,
@@ -174,7 +172,7 @@ fn status(state: &EntryStatus, index: Option<LogIndex>, to: &mut Description<'_>
         }
         EntryStatus::Waits { term, ref what } => {
             to.say(Reason::IsUncommitted);
-            why_uncommitted(what, term, to);
+            why_uncommitted(what, index, term, to);
         }
         EntryStatus::Unguaranteed {
             ref facts,
@@ -226,7 +224,7 @@ fn without_forecast(state: &EntryStatus, index: Option<LogIndex>, to: &mut Descr
             what: ref what @ (Uncommitted::NotOnLeader { .. } | Uncommitted::AtNextAnswer { .. }),
         } => {
             to.say(Reason::IsUncommitted);
-            why_unnoticed(what, term, to);
+            why_unnoticed(what, index, term, to);
         }
         EntryStatus::Absent { .. }
         | EntryStatus::InSnapshot { .. }
@@ -240,7 +238,12 @@ fn without_forecast(state: &EntryStatus, index: Option<LogIndex>, to: &mut Descr
 
 /// The reasons for which no leader's commitIndex covers an entry of that term. They make no forecast, and do not call the
 /// entry uncommitted.
-fn why_unnoticed(what: &Uncommitted, term: Term, to: &mut Description<'_>) {
+fn why_unnoticed(
+    what: &Uncommitted,
+    index: Option<LogIndex>,
+    term: Term,
+    to: &mut Description<'_>,
+) {
     match *what {
         Uncommitted::NoLeader(ref why) => {
             to.say(Reason::LeaderFindsOut);
@@ -259,20 +262,25 @@ fn why_unnoticed(what: &Uncommitted, term: Term, to: &mut Description<'_>) {
             ..
         } => {
             to.say(Reason::CountsOwnTerm(leader, current_term));
-            if let Some(((_, on), missing)) = own.zip(missing) {
-                missing_copies(leader, on, missing, to);
+            if let Some(((own, on), missing)) = own.zip(missing) {
+                missing_copies(leader, Some(own), on, missing, to);
             }
         }
         Uncommitted::AtNextAnswer { leader, on } => to.say(Reason::KnownCopies(leader, Share(on))),
         Uncommitted::TooFew { .. }
         | Uncommitted::Stopped { .. }
         | Uncommitted::Replaced { .. }
-        | Uncommitted::Unseen { .. } => why_uncommitted(what, term, to),
+        | Uncommitted::Unseen { .. } => why_uncommitted(what, index, term, to),
     }
 }
 
 /// The sentences after "This entry is uncommitted.", for an entry of that term.
-fn why_uncommitted(what: &Uncommitted, term: Term, to: &mut Description<'_>) {
+fn why_uncommitted(
+    what: &Uncommitted,
+    index: Option<LogIndex>,
+    term: Term,
+    to: &mut Description<'_>,
+) {
     match *what {
         Uncommitted::NoLeader(ref why) => {
             to.say(Reason::NeedsLeader);
@@ -292,7 +300,7 @@ fn why_uncommitted(what: &Uncommitted, term: Term, to: &mut Description<'_>) {
             missing,
         } => {
             to.say(Reason::TooFewCopies(leader, Share(on)));
-            missing_copies(leader, on, missing, to);
+            missing_copies(leader, index, on, missing, to);
         }
         Uncommitted::OlderTerm {
             leader,
@@ -309,8 +317,8 @@ fn why_uncommitted(what: &Uncommitted, term: Term, to: &mut Description<'_>) {
                 current_term,
             ));
             to.say_each(own.map(|(index, on)| Reason::WithOwnEntry(leader, index, Share(on))));
-            if let Some(((_, on), missing)) = own.zip(missing) {
-                missing_copies(leader, on, missing, to);
+            if let Some(((own, on), missing)) = own.zip(missing) {
+                missing_copies(leader, Some(own), on, missing, to);
             }
         }
         Uncommitted::Stopped {
@@ -339,17 +347,18 @@ fn why_uncommitted(what: &Uncommitted, term: Term, to: &mut Description<'_>) {
     }
 }
 
-/// Names the faults of other servers only if the commit has to wait for one of them.
-fn missing_copies(leader: NodeId, on: Count, mut missing: MissingCopies, to: &mut Description<'_>) {
-    let mut slow = NodeSet::EMPTY;
+/// Names the faults of other servers only if the commit has to wait for one of them. The leader counts the copies of `index`.
+fn missing_copies(
+    leader: NodeId,
+    index: Option<LogIndex>,
+    on: Count,
+    mut missing: MissingCopies,
+    to: &mut Description<'_>,
+) {
     let mut expected = on.nodes();
     if missing.unsent {
         expected.insert(leader);
     }
-    if missing.own_disk && !missing.own_hangs {
-        slow.insert(leader);
-    }
-
     if to.has_enough_without_faults(leader, on.with_nodes(expected), on.others()) {
         for bystanders in [
             &mut missing.down,
@@ -359,34 +368,58 @@ fn missing_copies(leader: NodeId, on: Count, mut missing: MissingCopies, to: &mu
         ] {
             *bystanders = NodeSet::EMPTY;
         }
-    } else {
-        slow = slow.union(missing.under_way);
     }
 
-    missing.describe(to);
-    to.say_present_faults(leader, slow);
-    if let Some(world) = to.simulated() {
-        let waiting = with_held_replies(leader, world)
-            .intersection(missing.under_way)
-            .intersection(without_faults(leader, world));
-        to.say_of(waiting, |servers| Reason::RepliesWait(servers, leader));
+    match index {
+        Some(index) => awaited_copies(leader, index, missing, to),
+        None => missing.describe(to),
+    }
+}
+
+/// Tells what became of the entry on its way to each missing server, if the run has recorded that.
+pub(super) fn awaited_copies(
+    leader: NodeId,
+    index: LogIndex,
+    missing: MissingCopies,
+    to: &mut Description<'_>,
+) {
+    if to.simulated().is_none() {
+        return missing.describe(to);
+    }
+
+    own_copy(missing, to);
+    if missing.own_disk && !missing.own_hangs {
+        to.say_present_faults(leader, leader.into());
+    }
+
+    let stopped = missing.down.union(missing.paused).union(missing.cut);
+    if !missing.unsent {
+        to.say_awaited(
+            leader,
+            stopped.union(missing.hung).union(missing.under_way),
+            index,
+        );
+    }
+    to.say_present_faults(leader, stopped.union(missing.hung));
+}
+
+fn own_copy(missing: MissingCopies, to: &mut Description<'_>) {
+    if missing.own_hangs {
+        to.say(Reason::OwnDiskHangs);
+        if missing.check_quorum {
+            to.say(Reason::CheckQuorumPasses);
+        }
+    } else if missing.own_disk && !missing.unsent {
+        to.say(Reason::OwnDiskBusy);
+    }
+    if missing.unsent {
+        to.say(Reason::SendsAfterWrite);
     }
 }
 
 impl Describe for MissingCopies {
     fn describe(&self, to: &mut Description<'_>) {
-        if self.own_hangs {
-            to.say(Reason::OwnDiskHangs);
-            if self.check_quorum {
-                to.say(Reason::CheckQuorumPasses);
-            }
-        } else if self.own_disk && !self.unsent {
-            to.say(Reason::OwnDiskBusy);
-        }
-        if self.unsent {
-            to.say(Reason::SendsAfterWrite);
-        }
-
+        own_copy(*self, to);
         to.say_of(self.down, Reason::AreDown);
         to.say_of(self.paused, Reason::ArePaused);
         to.say_of(self.cut, Reason::CannotReply);

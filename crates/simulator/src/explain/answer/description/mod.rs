@@ -1,14 +1,18 @@
 //! Turns the state of a clicked thing into the first sentences of its answer.
 
+mod awaited;
 mod elections;
 mod entries;
 mod messages;
 mod operations;
 mod servers;
 
+pub(super) use awaited::awaited_replies;
+pub(super) use elections::fast_clock_reasons;
 use flotilla_raft::{NodeId, NodeSet};
 
 use crate::explain::facts::{PresentFault, without_faults};
+use crate::explain::observed::dry_run::in_reach;
 use crate::explain::observed::{Count, Observers};
 use crate::explain::state::{Explanation, Why};
 use crate::explain::wording::{InWords, LinkDirection, OnLinks, Reason, Several, TheClient};
@@ -98,6 +102,13 @@ impl<'a> Description<'a> {
             if !self.reasons.contains(&reason) {
                 self.say(reason);
             }
+        }
+    }
+
+    /// Says what keeps these servers from any reply, however long `asker` waits.
+    fn say_barriers(&mut self, asker: NodeId, servers: NodeSet) {
+        if let Some(world) = self.simulated() {
+            self.say_present_faults(asker, servers.difference(in_reach(world, asker)));
         }
     }
 

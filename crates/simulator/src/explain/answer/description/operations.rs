@@ -4,7 +4,7 @@ use flotilla_raft::{NoLease, NodeId, Refusal, RequestWait, Time};
 
 use super::{Describe, Description};
 use crate::explain::facts::{
-    ClientKnowledge, EntryStanding, RequestStanding, has_lost_result, is_committed,
+    ClientKnowledge, EntryStanding, MissingResult, RequestStanding, has_lost_result, is_committed,
 };
 use crate::explain::observed::dry_run::reaches;
 use crate::explain::observed::{Count, Removal, RemovedBy};
@@ -203,7 +203,7 @@ fn abandoned(number: u64, server: NodeId, to: &mut Description<'_>) {
     };
 
     to.say(match entry {
-        _ if heard == ClientKnowledge::ServerCrashed(server) => {
+        _ if heard == ClientKnowledge::NoResult(MissingResult::ServerCrashed) => {
             Reason::CrashedBeforeReply(server, number)
         }
         EntryStanding::Deleted(entry, removal) if removal.by == RemovedBy::ItsLeader => {

@@ -2,6 +2,7 @@
 
 use flotilla_raft::{Configuration, HardState, NodeId};
 
+use super::entries::awaited_copies;
 use super::{Describe, Description};
 use crate::explain::facts::{ChangeStanding, PresentFault, current_leader, lack_nothing};
 use crate::explain::observed::{AbortedChange, Outdated, RoleChange};
@@ -135,10 +136,7 @@ fn membership_changes(leader: &LeaderFacts, to: &mut Description<'_>) {
     let Some((wait, queued)) = leader.change else {
         return;
     };
-    wait.describe(to);
-    if let ChangeWait::CatchUp { missing, .. } = wait {
-        to.say_present_faults(leader.node, missing.under_way);
-    }
+    change_wait(wait, Some(leader.node), to);
     if queued > 0 {
         to.say(Reason::QueuedChanges(queued));
         if matches!(wait, ChangeWait::CatchUp { .. }) {
@@ -149,26 +147,33 @@ fn membership_changes(leader: &LeaderFacts, to: &mut Description<'_>) {
 
 impl Describe for ChangeWait {
     fn describe(&self, to: &mut Description<'_>) {
-        match *self {
-            Self::OwnTerm { term } => to.say(Reason::ChangeWaitsForOwnTerm(term)),
-            Self::Commit { index } => to.say(Reason::ChangeWaitsForCommit(index)),
-            Self::CatchUp {
-                learners,
-                target,
-                missing,
-            } => {
-                let have_all = to.simulated().is_some_and(|world| {
-                    current_leader(world)
-                        .is_some_and(|leader| lack_nothing(learners, leader, target, world))
-                });
-                to.say_of(learners, |learners| {
-                    if have_all {
-                        Reason::ChangeWaitsForReply(learners, target)
-                    } else {
-                        Reason::ChangeWaitsForLearners(learners, target)
-                    }
-                });
-                missing.describe(to);
+        change_wait(*self, None, to);
+    }
+}
+
+fn change_wait(wait: ChangeWait, leader: Option<NodeId>, to: &mut Description<'_>) {
+    match wait {
+        ChangeWait::OwnTerm { term } => to.say(Reason::ChangeWaitsForOwnTerm(term)),
+        ChangeWait::Commit { index } => to.say(Reason::ChangeWaitsForCommit(index)),
+        ChangeWait::CatchUp {
+            learners,
+            target,
+            missing,
+        } => {
+            let have_all = to.simulated().is_some_and(|world| {
+                current_leader(world)
+                    .is_some_and(|leader| lack_nothing(learners, leader, target, world))
+            });
+            to.say_of(learners, |learners| {
+                if have_all {
+                    Reason::ChangeWaitsForReply(learners, target)
+                } else {
+                    Reason::ChangeWaitsForLearners(learners, target)
+                }
+            });
+            match leader {
+                Some(leader) => awaited_copies(leader, target, missing, to),
+                None => missing.describe(to),
             }
         }
     }

@@ -8,7 +8,7 @@ use crate::explain::observed::dry_run::is_running;
 use crate::explain::observed::{Count, FailedElections, VoteForecast, Witness, forecast};
 use crate::explain::state::{Unrest, unrest};
 use crate::sim::kv::SharedCommand;
-use crate::sim::{Server, SpanRange, World};
+use crate::sim::{ClockRate, Server, SpanRange, World};
 
 /// Explains why there is a leader or none.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -193,7 +193,7 @@ fn out_of_time(world: &World, late: Option<FailedElections>, now: LeaderWhy) -> 
     }
 }
 
-/// The durations on which an election depends, each from the shortest among the voters to the longest.
+/// The durations on which an election depends, each from the shortest among the running voters to the longest.
 pub(crate) struct ElectionTimes {
     pub write: SpanRange,
     pub latency: SpanRange,
@@ -202,16 +202,28 @@ pub(crate) struct ElectionTimes {
 
 impl ElectionTimes {
     pub(crate) fn of(world: &World) -> Self {
-        let electorate = world.configuration().electorate();
-        let voters = || electorate.iter().filter_map(|id| world.server(id));
+        let running = unrest::voters(world);
+        let voters = || running.iter().filter_map(|id| world.server(id));
         let write = widest(voters().map(|server| world.disk_of(server).sync));
-        let timeout = widest(voters().map(|server| server.raft().election_timeout));
+        let timeout = widest(voters().filter_map(true_timeout));
         Self {
             write: write.unwrap_or(world.config().disk.sync),
             latency: latency(world),
             timeout: timeout.unwrap_or(world.config().raft.election_timeout),
         }
     }
+}
+
+/// A server's election timeout by a true clock, in whole tenths of a millisecond.
+fn true_timeout(server: &Server) -> Option<SpanRange> {
+    let timeout = server.raft().election_timeout;
+    let rate = server.clock_rate();
+    if rate == ClockRate::TRUE {
+        return Some(timeout);
+    }
+
+    let rounded = |span| Span(rate.true_span(span).0.next_multiple_of(100));
+    SpanRange::new(rounded(timeout.low()), rounded(timeout.high()))
 }
 
 /// The election timeout of these servers, which are all that may campaign, if their timers run out together now and
@@ -252,7 +264,7 @@ fn rhythm(server: &Server, node: &Node<SharedCommand>) -> Option<impl PartialEq 
 
 /// The present latencies between voters, from the shortest to the longest.
 fn latency(world: &World) -> SpanRange {
-    let voters = world.configuration().electorate();
+    let voters = unrest::voters(world);
     let links = voters.iter().flat_map(|from| {
         let others = voters.iter().filter(move |to| *to != from);
         others.map(move |to| world.link(from, to).latency)

@@ -1,6 +1,6 @@
 //! The claims of the sentences that `Line` lacks.
 
-use flotilla_raft::{AppendResult, LogIndex, Node, Payload, Rule, VoteRefusal};
+use flotilla_raft::{AppendResult, LogIndex, Node, Payload, Refusal, Rule, VoteRefusal};
 use flotilla_simulator::explain::wording::{AddedLine, Reason};
 use flotilla_simulator::sim::kv::Operation;
 use flotilla_simulator::sim::{
@@ -94,7 +94,6 @@ claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
         at.is_operation(&write, |record| matches!(record.outcome, Outcome::Ok(_))),
         reasons::reason(&Reason::Overlapped(write.clone(), number), at).1.is_none(),
     ],
-    CrashedUnwrittenRange(server, first, last) => [at.is_down(server), at.has_lost(server, first), first < last, at.log_before(server).last_index() == last],
     PromotesAbsent(leader, servers) => [each(servers.0, |id| at.members(leader).is_voter(id) && !at.team(leader).contains(id))],
     ChangesDropped(leader, changes, count) => [
         has_stepped_down(at, leader),
@@ -122,7 +121,21 @@ claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
         at.world.lost().iter().filter(|flight| flight.head().from == server).all(|flight| flight.sent() == at.world.now()),
         each(receivers.0, |to| now!(at, Happening::Lost(head, _) if (head.from, head.to) == (server, to) && kinds.contains(head.kind().name()))),
     ],
-    CrashedUnwritten(server, index) => [at.is_down(server), at.has_lost(server, index), at.log_before(server).last_index() == index],
+    CrashedUnwritten(server, lost) => [
+        at.is_down(server),
+        match lost.0.entries {
+            Some((first, last)) => at.log_before(server).last_index() == last
+                && (at.has_lost(server, first) || at.deleted(server).first().is_some_and(|&(index, _)| index == first)),
+            None => at.deleted(server).is_empty(),
+        },
+        lost.0.term == Some(at.before(server).hard_state().current_term).filter(|&term| term > at.term(server)),
+        lost.0.vote == at.before(server).hard_state().voted_for.filter(|_| at.before(server).hard_state() != at.server(server).hard_state()),
+    ],
+    Refilled(server, index) => [at.server(server).was_wiped(), index == at.last_committed(), at.has_committed(server, index)],
+    RejectsEarly(server, index) => [
+        now!(at, Happening::Rule(id, Rule::LogMismatch { .. }) if id == server),
+        reasons::reason(&Reason::EntryWasOvertaken(server, index), at).1.is_none(),
+    ],
     Wiped(server) => [at.is_down(server), is_blank(at, server)],
     RestartsEmpty(server) => [!at.is_down(server), is_blank(at, server)],
     RestartTogether(servers) => [servers.0.len() > 1, each(servers.0, |server| !at.is_down(server) && at.server(server).starts() > 0)],
@@ -253,7 +266,12 @@ claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
             other.number > request && is_ok(at, other.number) && is_earlier
         }),
     ],
+    RepliesWithoutResult(_, write, server, request) => [
+        at.is_operation(&write, |record| record.number == request && record.outcome == Outcome::Pending),
+        ever!(at, Happening::Operation { number, step: OperationStep::Refused(id, Refusal::Deposed) } if (number, id) == (request, server)),
+    ],
     Abandoned(_, write, server, request) => [
+        ever!(at, Happening::Operation { number, step: OperationStep::ConnectionReset(id) } if (number, id) == (request, server)),
         at.is_operation(&write, |record| record.number == request && record.outcome == Outcome::Pending && record.asked_of == Some(server)),
         at.server(server).request_wait(|waiting| World::operation_of(waiting) == request).is_none(),
     ],

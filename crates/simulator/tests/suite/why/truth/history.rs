@@ -126,6 +126,12 @@ impl Truth<'_> {
         })
     }
 
+    /// A server as it was before the event.
+    pub fn before(&self, id: NodeId) -> &Server {
+        let earlier = self.past().nth(1).and_then(|world| world.server(id));
+        earlier.unwrap_or(self.server(id))
+    }
+
     pub fn all(&self) -> NodeSet {
         self.those(|_| true)
     }

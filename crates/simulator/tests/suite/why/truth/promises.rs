@@ -1,11 +1,12 @@
-//! Judges sentences that say "never". The run goes on, also through further faults, and no later event may refute them.
+//! Judges sentences that say "never" or "will". The run goes on, also through further faults, and no later event may refute them.
 
 use flotilla_raft::{LogIndex, NodeId, Term};
 use flotilla_simulator::explain::answer::Reasoning;
+use flotilla_simulator::explain::narration::Sentence;
 use flotilla_simulator::explain::state::Outlook;
-use flotilla_simulator::explain::wording::Reason;
+use flotilla_simulator::explain::wording::{AddedLine, Reason};
 use flotilla_simulator::scenario::Run;
-use flotilla_simulator::sim::{Outcome, Server};
+use flotilla_simulator::sim::{Happening, Outcome, Server};
 
 use super::claims::Verdicts;
 use super::history::Truth;
@@ -16,7 +17,70 @@ pub const CLAIMS: &[&str] = &[
     "never lost",
     "never takes effect",
     "never served",
+    "never applied again",
+    "never unaware of an earlier commit",
 ];
+
+/// The kinds that say "never" or "will". `Promises` checks these against the rest of the run.
+const PROMISES: &[&str] = &[
+    "AddedLine::AppendsRetry",
+    "Outlook::Committed",
+    "Outlook::Doomed",
+    "Reason::EntryIsDoomed",
+    "Reason::EntrySuperseded",
+    "Reason::LeaderUnaware",
+    "Reason::NeverServes",
+    "Reason::OperationSuperseded",
+    "Reason::ReplacedBySnapshot",
+    "Reason::WillBeOverwritten",
+];
+
+/// These hold only if nothing changes. Their claims compare them with a copy of the run that goes on.
+const FORECASTS: &[&str] = &[
+    "Reason::AtNextCount",
+    "Reason::ClientTriesNext",
+    "Reason::ProxyRetries",
+    "Reason::ProxyTriesNext",
+    "Reason::ReceiverDown",
+    "Reason::ReplyToClient",
+    "Reason::ReplyToProxy",
+    "Reason::RequestToProxy",
+    "Reason::RequestToServer",
+    "Reason::TimesOutFirst",
+    "Reason::WaitsUntil",
+    "Reason::WillBeInTerm",
+    "Reason::WillBeLost",
+    "Reason::WillGetPreVotes",
+    "Reason::WillGetVotes",
+    "Reason::WillHaveVoted",
+    "Reason::WillHaveVotedForItself",
+    "Reason::WillNotReply",
+    "Reason::WillTimeOut",
+];
+
+/// These state a rule of Raft, or what an action of the lab does. They hold in every run.
+const RULES: &[&str] = &[
+    "AddedLine::WillLoseReply",
+    "Reason::Conflicts",
+    "Reason::DeletedByLeader",
+    "Reason::PausedInTerm",
+    "Reason::ReplyMayBeLost",
+    "Reason::RuleCanHarm",
+    "Reason::RuleInForce",
+    "Reason::Withdrawn",
+];
+
+/// Demands that a text with "never" or "will" is in one of these lists.
+pub fn demand_check(kind: &'static str, text: &str, run: &Run, verdicts: &mut Verdicts) {
+    let mut words = text.split(|letter: char| !letter.is_alphabetic());
+    let is_lasting = words.any(|word| matches!(word, "never" | "will" | "Never" | "Will"));
+    let is_listed = [PROMISES, FORECASTS, RULES]
+        .iter()
+        .any(|list| list.contains(&kind));
+    let false_claim =
+        (is_lasting && !is_listed).then_some("`promises` lists each \"never\" and \"will\"");
+    verdicts.add(run, (kind, false_claim), || text.to_owned());
+}
 
 #[derive(Clone, Copy, PartialEq, Debug)]
 enum Never {
@@ -26,6 +90,10 @@ enum Never {
     Done(u64),
     /// The read of that number, by that server in that term.
     Served(u64, NodeId, Term),
+    /// This entry is a retry.
+    AppliedAgain(LogIndex, Term),
+    /// This leader of this term commits an entry of its own, but not the one at this index.
+    Unaware(NodeId, Term, LogIndex),
 }
 
 /// The promises of a run so far.
@@ -44,6 +112,12 @@ impl Promises {
             Reason::EntrySuperseded(term, _) | Reason::EntryIsDoomed(term) => {
                 Some(Never::Committed(at.index(), term))
             }
+            Reason::ReplacedBySnapshot(_) | Reason::WillBeOverwritten(_) => {
+                Some(Never::Committed(at.index(), at.entry_term()?))
+            }
+            Reason::LeaderUnaware(term) => {
+                Some(Never::Unaware(at.this_server().id(), term, at.index()))
+            }
             Reason::NeverServes(server, term) => {
                 Some(Never::Served(at.operation().number, server, term))
             }
@@ -57,6 +131,15 @@ impl Promises {
             if !self.0.contains(&promise) {
                 self.0.push(promise);
             }
+        }
+    }
+
+    /// Notes the promise of a headline about the last event.
+    pub fn collect_headline(&mut self, sentence: &Sentence, at: &Truth<'_>) {
+        if let Sentence::Added(AddedLine::AppendsRetry(leader, _)) = *sentence {
+            let log = at.server(leader).log();
+            self.0
+                .push(Never::AppliedAgain(log.last_index(), log.last_term()));
         }
     }
 
@@ -94,6 +177,19 @@ impl Never {
                 let is_done = entries
                     .any(|entry| committed_terms(entry.index).any(|term| term == entry.term));
                 ("never takes effect", !is_done)
+            }
+            Self::AppliedAgain(retry, led) => {
+                let takes_effect = world.happenings().iter().any(|happening| {
+                    matches!(*happening, Happening::Applied { node, index, term, duplicate: false, .. }
+                        if (index, term) == (retry, led) && !world.happenings().contains(&Happening::SessionExpired { node, index }))
+                });
+                ("never applied again", !takes_effect)
+            }
+            Self::Unaware(leader, term, index) => {
+                let server = world.server(leader).expect("it is there");
+                let known = server.commit_index();
+                let is_unaware = server.log().term_at(known) == Some(term) && known < index;
+                ("never unaware of an earlier commit", !is_unaware)
             }
             Self::Served(number, node, term) => {
                 let record = world.operation(number).expect("it was asked");

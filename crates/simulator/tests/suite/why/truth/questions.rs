@@ -35,7 +35,7 @@ claims_of!(WhyQuestion, QUESTIONS, fn question(at) {
     Unreached(leader, server) => [!at.world.carries(leader, server)],
     Unheard(leader, server) => [at.server(leader).is_leader(), !at.team(leader).contains(server) || !at.world.connects(leader, server)],
     Overwrite(server) => [!at.deleted(server).is_empty()],
-    LostInCrash(server, index, count) => [at.deleted(server).len() as u64 <= count, at.has_lost(server, index)],
+    LostInCrash(server) => [now!(at, Happening::Crashed(id) if id == server)],
     Snapshot(server) | Compaction(server) => [at.server(server).log().base().0 > LogIndex::ZERO],
     Read(server, number) => [at.world.operation(number).is_some_and(|record| record.operation.is_read() && record.answered_by == Some(server))],
     Unserved(_, number) => [!is_ok(at, number)],

@@ -3,18 +3,20 @@
 use flotilla_app::session::Session;
 use flotilla_raft::Term;
 use flotilla_simulator::explain::answer::{Reasoning, WhyQuestion};
-use flotilla_simulator::explain::narration::{DeedReporter, Narration, Sentence};
+use flotilla_simulator::explain::narration::{DeedReporter, Narration, Sentence, Situation};
 use flotilla_simulator::explain::state::Subject;
-use flotilla_simulator::explain::wording::{AddedLine, Reason};
+use flotilla_simulator::explain::wording::{AddedLine, ElectionLoopCause, Reason};
 use flotilla_text::i18n::Lang;
 
 use super::claims::Verdicts;
 use super::click::{self, Referents};
 use super::history::{History, Truth};
-use super::promises::Promises;
+use super::promises::{self, Promises};
 use super::story::StoryReader;
 use super::visit::run_of;
-use super::{added_lines, causes, election_loop, headlines, marks, questions, reasons, senders};
+use super::{
+    added_lines, causes, election_loop, headlines, marks, questions, reasons, senders, situations,
+};
 
 pub struct PageReader<'v> {
     history: History,
@@ -47,6 +49,9 @@ impl<'v> PageReader<'v> {
         headlines.dedup();
         for headline in &headlines {
             judge_headline(headline, session, &mut truth, self.verdicts);
+            if headline.event == world.events() {
+                self.promises.collect_headline(&headline.sentence, &truth);
+            }
         }
         if world.coverage().is_none() {
             self.story.check(&session.story(), &truth, self.verdicts);
@@ -58,6 +63,11 @@ impl<'v> PageReader<'v> {
         let subjects = click::subjects(world);
         if subjects.contains(&Subject::Leader) && truth.has_guarantees() {
             marks::check(run, &truth, self.verdicts);
+            if let Some(situation) = Situation::of_world(world) {
+                let finding = situations::situation(&situation, &truth);
+                self.verdicts.add(run, finding, || situation.to_string());
+                promises::demand_check(finding.0, &situation.to_string(), run, self.verdicts);
+            }
         }
         for subject in subjects {
             truth.referents = Referents::of(subject);
@@ -92,6 +102,11 @@ pub fn judge_sentence(sentence: &Sentence, truth: &Truth<'_>, verdicts: &mut Ver
 
     if let Sentence::Added(AddedLine::Unsettled(cause)) = sentence {
         add(election_loop::cause(&cause.0, truth));
+        if let ElectionLoopCause::Conditions(conditions) = &cause.0 {
+            for condition in &conditions.0 {
+                add(election_loop::condition(condition, truth));
+            }
+        }
     }
 
     if let Sentence::Violation(broken, _) | Sentence::Erasure(broken, _) = sentence {
@@ -100,7 +115,7 @@ pub fn judge_sentence(sentence: &Sentence, truth: &Truth<'_>, verdicts: &mut Ver
         }
     }
 
-    add(match sentence {
+    let finding = match sentence {
         Sentence::Line(line) | Sentence::Erasure(_, line) => headlines::line(line, truth),
         Sentence::Added(line) => added_lines::added_line(line, truth),
         Sentence::Violation(broken, damage) => {
@@ -108,7 +123,9 @@ pub fn judge_sentence(sentence: &Sentence, truth: &Truth<'_>, verdicts: &mut Ver
             let lacks_assumption = broken.is_empty().then_some("an assumption is broken");
             (kind, false_claim.or(lacks_assumption))
         }
-    });
+    };
+    add(finding);
+    promises::demand_check(finding.0, &sentence.to_string(), truth.run, verdicts);
 }
 
 fn judge_headline(
@@ -167,15 +184,17 @@ fn judge_reasoning(reasoning: &Reasoning, truth: &mut Truth<'_>, verdicts: &mut 
     truth.referents.explains_duration = false;
     for reason in &reasoning.reasons {
         truth.referents.read(reason);
-        verdicts.add(run, reasons::reason(reason, truth), said);
+        let finding = reasons::reason(reason, truth);
+        verdicts.add(run, finding, said);
+        promises::demand_check(finding.0, &reason.to_string(), run, verdicts);
 
         let may_be_said = !reasons::rests_on_guarantees(reason) || truth.has_rafts_rules();
         verdicts.demand(run, "a forecast rests on Raft's rules", may_be_said, said);
     }
     if let Some(outlook) = &reasoning.outlook {
-        verdicts.add(run, reasons::outlook(outlook, truth), || {
-            outlook.to_string()
-        });
+        let finding = reasons::outlook(outlook, truth);
+        verdicts.add(run, finding, || outlook.to_string());
+        promises::demand_check(finding.0, &outlook.to_string(), run, verdicts);
     }
     for cause in &reasoning.causes {
         verdicts.add(run, causes::cause(cause, truth), || format!("{cause:?}"));

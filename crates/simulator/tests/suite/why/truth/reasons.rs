@@ -18,8 +18,8 @@ use super::claims::claims_of;
 use super::future::Replies;
 use super::headlines::has_refused;
 use super::history::{Truth, each, ever, now};
-use super::lab_clients;
 use super::oracle::{is_majority, is_subset, needs};
+use super::{exchanges, lab_clients};
 
 /// `true` if the clicked operation has had a step with this pattern.
 macro_rules! stepped {
@@ -157,11 +157,19 @@ claims_of!(Reason, REASONS, fn reason(at) {
         if (from, to, commit) == (leader, server, index))],
     EarlierTerm(index, term, leader, own) => [term < own && at.leads(leader, own) && at.server(leader).log().term_at(index) == Some(term)],
     AwaitsReplies(leader, servers, index) => [each(servers.0, |server| !at.acknowledged(leader, index).contains(server))],
+    NeededEarlierEntries(servers) => [at.were(servers.0, |server| server.log().last_index() < at.last_committed() || server.was_wiped()) || !at.has_guarantees() || each(servers.0, |id| !at.has_committed(id, at.last_committed()))],
     HoldsFollowers(leader) => [at.server(leader).is_leader() && each(at.all(), |other| at.world.carries(leader, other) && at.term(other) <= at.term(leader))],
     Uncounted(index, holders) => [each(holders.0, |holder| at.server(holder).log().last_index() >= index && at.server(holder).commit_index() < index)],
     Conflict(server, index, leader, term) => [has_won(at, leader, term) && ever!(at, Happening::Rule(id, Rule::TruncateConflict { first, .. }) if (id, first) == (server, index))],
-    NotOnDisk(server, index) => [at.were(server, |server| !server.is_up() && server.log().last_index() < index)],
-    NeverCommitted(server, _) => [at.run.monitor().is_safe() && (at.is_down(server) || at.deleted(server).iter().all(|&(index, term)| !at.is_committed(index, term)))],
+    NotOnDisk(server, index) => [at.worlds.windows(2).any(|pair| {
+        pair[0].0.server(server).zip(pair[1].0.server(server)).is_some_and(|(before, after)| {
+            let has_other = before.log().term_at(index).is_some_and(|term| !after.log().covers(index, term));
+            !after.is_up() && before.log().last_index() >= index && (after.log().last_index() < index || has_other)
+        })
+    })],
+    StillStored(servers, index, term) => [each(servers.0, |id| at.server(id).log().term_at(index) == Some(term)), at.commit(index).is_none()],
+    StateNotOnDisk(server) => [at.is_down(server), at.before(server).hard_state() != at.server(server).hard_state()],
+    WereUncommitted(server, _) => [at.run.monitor().is_safe() && (at.is_down(server) || at.deleted(server).iter().all(|&(index, term)| !at.is_committed(index, term)))],
     MissedCommit(server, leader, index) => [at.past().any(|world| commits_without(world, leader, index, server))],
     ForgotCommitIndex(server) => [at.worlds.windows(2).any(|pair| {
         let [before, after] = [&pair[0].0, &pair[1].0].map(|world| world.server(server));
@@ -218,6 +226,7 @@ claims_of!(Reason, REASONS, fn reason(at) {
     CrashedAtOnce(server) => [at.is_down(server) && at.world.lost().iter().any(|flight| flight.sent() == at.world.now())],
     RandomFaults => [at.world.in_chaos()],
     DiskLost(servers) => [each(servers.0, |server| at.server(server).was_wiped())],
+    NoticedLoss(leader, server) => [ever!(at, Happening::Rule(id, Rule::FollowerLostEntries { of, .. }) if (id, of) == (leader, server))],
     LostCopy(server, index, count) => [at.server(server).was_wiped()
         && (!at.has_rafts_rules() || count >= 1 && at.commit(index).is_some_and(|commit| at.were(server, |server| server.keeps(index, commit.term))))],
     VotedWithout(voter, leader, index) => [!at.has_committed(leader, index) && ever!(at, Happening::Rule(id, Rule::GrantVote { to, .. }) if (id, to) == (voter, leader))],
@@ -304,11 +313,13 @@ claims_of!(Reason, REASONS, fn reason(at) {
     WillNotReply(servers) => [will_get_replies(at, |replies| replies.yes.union(replies.no).intersection(servers.0).is_empty())],
     DisksTooSlow => [!at.those(|server| at.world.disk_of(server).sync.high() > Span::ZERO).is_empty()],
     TimeoutsTooShort => [ever!(at, Happening::Rule(_, Rule::StartElection { .. } | Rule::StartPreVote { .. }))],
-    ElectionTakesMessages(latency, timeout) => [latency.high() * 2 >= timeout.low() || has_other_clock(at)],
-    ElectionTakesWrites(write, latency, timeout) => [(write.high() + latency.high()) * 2 >= timeout.low() || has_other_clock(at)],
+    ElectionTakesMessages(latency, timeout) => [latency.high() * 2 + Span(100) >= timeout.low()],
+    ElectionTakesWrites(write, latency, timeout) => [(write.high() + latency.high()) * 2 + Span(100) >= timeout.low()],
     LateElections(since, count) => [count as usize <= at.happenings().filter(|&(time, happening)| time > since.0 && matches!(happening, Happening::ElectionTimeout(_))).count()],
+    ClocksAreFast(servers, rate) => [rate > ClockRate::TRUE, each(servers.0, |id| at.server(id).clock_rate() == rate)],
+    RefusalResetsTimer(server, candidate) => [super::election_loop::is_starved(at, server, candidate)],
     LossesSpoilElections => [ever!(at, Happening::Lost(_, LossCause::Loss))],
-    TimeoutsAlike(timeout, latency) => [timeout.high() <= timeout.low() + latency.high(), latency == at.world.network().latency],
+    TimeoutsAlike(timeout, latency) => [timeout.high() <= timeout.low() + latency.high() || has_other_clock(at), latency == at.world.network().latency],
     NobodyMay => [at.running().iter().all(|id| !may_campaign(at, id) || at.server(id).is_leader() || timer(at, id).is_none())],
     LeaderUnseen | CopiesUnseen(..) | ArrivalUnseen => [at.world.coverage().is_some()],
 
@@ -383,7 +394,7 @@ claims_of!(Reason, REASONS, fn reason(at) {
     NotAsked(voter, candidate) => [!at.server(candidate).is_up() || !at.running().contains(voter) || at.server(voter).disk_hangs() || voter == candidate || at.world.coverage().is_some()
         || at.has_change(RuleChange::IgnoreOutsideCandidates) && !at.members(voter).is_voter(candidate)],
     StaleTerm(voters, current, term) => [term <= current, !at.has_rafts_rules() || at.were(voters.0, |voter| voter.hard_state().current_term == current)],
-    StillLeads(leader) | LiveLeader(_, leader) => [at.were(leader, Server::is_leader)],
+    StillLeads(leader) | LiveLeader(_, leader) | RefusedAsLeader(leader) | RefusedForLeader(_, leader) => [at.were(leader, Server::is_leader)],
     VotedForItself(voter) => [at.were(voter, |own| own.hard_state().voted_for == Some(voter))],
     AlreadyVoted(voters, candidate) => [!voters.0.contains(candidate), at.were(voters.0, |voter| voter.hard_state().voted_for == Some(candidate))],
     WillBeInTerm(voters, ..) | WillHaveVoted(voters, _) => [at.referents.is_forecast, will_get_replies(at, |replies| is_subset(voters.0, replies.no))],
@@ -401,7 +412,7 @@ claims_of!(Reason, REASONS, fn reason(at) {
         was_or_will_be(at, voters, |voter| end(voter.log()) == (term, index)),
     ],
     LaterTermCounts => [at.past().flat_map(World::servers).any(|server| server.log().last_term() > Term(1))],
-    Promised(..) => [reads(at) == ReadMode::Lease],
+    Promised(..) | RefusedForLease(_) => [reads(at) == ReadMode::Lease],
     VoterHasNoVote(_) => [at.has_change(RuleChange::LearnerRefusesVote)],
 
     IsRetry(first) => [first < at.index(), session(at, first).is_some(), session(at, first) == session(at, at.index())],
@@ -449,7 +460,18 @@ claims_of!(Reason, REASONS, fn reason(at) {
     SendsAfterWrite => [at.past().flat_map(World::servers).any(|leader| leader.is_leader() && leader.raft().write_before_send && leader.durable_index() < leader.log().last_index())],
     AreDown(servers) => [servers.0.intersection(at.those(Server::is_up)).is_empty()],
     ArePaused(servers) => [is_subset(servers.0, at.those(Server::is_paused))],
-    RepliesWait(servers, asker) => [each(servers.0, |id| at.server(id).writes_under_way() > 0 && node(at, id).held().any(|message| message.to == asker))],
+    NotAskedYet(asker, servers) => [each(servers.0, |id| !ever!(at, Happening::Delivered(head)
+        if (head.from, head.to, head.term) == (asker, id, at.term(asker)) && exchanges::is_present_request(at, head)) || at.server(asker).was_wiped() || !at.has_rafts_rules())],
+    WaitForDisk(messages) => [exchanges::each_way(messages, |from, to| node(at, from).held().any(|message| message.to == to))],
+    AreInFlight(messages) => [exchanges::each_way(messages, |from, to| at.world.flights().any(|flight| (flight.head().from, flight.head().to) == (from, to)))],
+    WaitAtPaused(messages) => [exchanges::each_way(messages, |from, to| at.server(to).is_paused()
+        && at.world.messages().any(|flight| (flight.head().from, flight.head().to) == (from, to) && flight.arrives() <= at.world.now()))],
+    WereLost(messages) => [exchanges::ended_last(at, messages, Some(LossCause::Loss))],
+    MetCut(messages) => [exchanges::ended_last(at, messages, Some(LossCause::Cut))],
+    MetCrash(messages) => [exchanges::ended_last(at, messages, Some(LossCause::Down))],
+    WereDropped(messages) => [exchanges::ended_last(at, messages, Some(LossCause::Dropped))],
+    GotNoUsefulReply(messages) => [exchanges::ended_last(at, messages, None)],
+    SenderCrashed(messages) => [exchanges::ended_last(at, messages, Some(LossCause::Unsent))],
     IsNoMember(server) => [configurations(at).any(|members| !members.voters().is_empty() && !members.members().contains(server))],
     AreCutOff(server, others) => [each(others.0, |other| is_apart(at.world, server, other))],
     LinksAreCut(links) => [each_link(links, |from, to| is_cut(at.world, from, to) && !is_cut(at.world, to, from))],

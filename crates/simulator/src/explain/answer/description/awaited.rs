@@ -1,0 +1,133 @@
+//! Tells, for each server that a candidate or a leader waits for, what became of the request or the reply.
+
+use flotilla_raft::{LogIndex, NodeId, NodeSet};
+
+use super::Description;
+use crate::explain::facts::{AwaitedReply, MessageFate};
+use crate::explain::observed::{Observers, is_slow, is_slow_link};
+use crate::explain::wording::{Awaited, InWords, LinkDirection, OnLinks, Reason, Several};
+use crate::sim::{LossCause, Probability, World};
+
+impl Description<'_> {
+    /// Returns `false` if there is no record: without a run, and for a recorded one.
+    pub(super) fn say_awaited(&mut self, asker: NodeId, servers: NodeSet, index: LogIndex) -> bool {
+        let Some(run) = self.run.filter(|run| run.world.coverage().is_none()) else {
+            return false;
+        };
+        self.say_each(awaited_replies(asker, servers, index, run));
+        true
+    }
+}
+
+/// Each fate has one sentence, and a second one if a fault explains it. `index` is 0 for a candidate.
+pub(crate) fn awaited_replies(
+    asker: NodeId,
+    servers: NodeSet,
+    index: LogIndex,
+    run: Observers<'_>,
+) -> Vec<Reason> {
+    let mut reasons = Vec::new();
+    for (awaited, others) in grouped(servers, |other| AwaitedReply::of(asker, other, index, run)) {
+        let messages = Awaited {
+            asker,
+            others: Several(others),
+            is_reply: awaited.is_reply,
+        };
+        reasons.push(match awaited.fate {
+            MessageFate::NeverSent => Reason::NotAskedYet(asker, messages.others),
+            MessageFate::WaitsForDisk => Reason::WaitForDisk(messages),
+            MessageFate::InFlight => Reason::AreInFlight(messages),
+            MessageFate::WaitsAtPaused => Reason::WaitAtPaused(messages),
+            MessageFate::Lost(LossCause::Loss) => Reason::WereLost(messages),
+            MessageFate::Lost(LossCause::Cut) => Reason::MetCut(messages),
+            MessageFate::Lost(LossCause::Down) => Reason::MetCrash(messages),
+            MessageFate::Lost(LossCause::Unsent) => Reason::SenderCrashed(messages),
+            MessageFate::Lost(LossCause::Dropped) => Reason::WereDropped(messages),
+            MessageFate::Arrived => Reason::GotNoUsefulReply(messages),
+        });
+        reasons.extend(faults_behind(messages, awaited.fate, run.world));
+    }
+    reasons
+}
+
+/// The present faults of the disk or the link at which these messages are.
+fn faults_behind(messages: Awaited, fate: MessageFate, world: &World) -> Vec<Reason> {
+    let Awaited {
+        asker,
+        others: Several(others),
+        is_reply,
+    } = messages;
+    let (senders, receivers) = if is_reply {
+        (others, asker.into())
+    } else {
+        (asker.into(), others)
+    };
+    let link = |other| {
+        if is_reply {
+            world.link(other, asker)
+        } else {
+            world.link(asker, other)
+        }
+    };
+    let links = |others| OnLinks {
+        server: asker,
+        others: Several(others),
+        direction: if is_reply {
+            LinkDirection::Incoming
+        } else {
+            LinkDirection::Outgoing
+        },
+    };
+
+    match fate {
+        MessageFate::WaitsForDisk => slow_disks(senders, world),
+        MessageFate::WaitsAtPaused => vec![Reason::ArePaused(Several(receivers))],
+        MessageFate::InFlight => {
+            let slow = grouped(others, |other| {
+                Some(link(other).latency).filter(|&latency| is_slow_link(latency, world))
+            });
+            slow.map(|(latency, others)| Reason::LinksAreSlow(links(others), latency))
+                .collect()
+        }
+        MessageFate::Lost(LossCause::Loss) => {
+            let lossy = grouped(others, |other| {
+                Some(link(other).loss).filter(|&loss| loss != Probability::NEVER)
+            });
+            lossy
+                .map(|(loss, others)| Reason::LinksAreLossy(links(others), InWords(loss)))
+                .collect()
+        }
+        MessageFate::NeverSent | MessageFate::Lost(_) | MessageFate::Arrived => Vec::new(),
+    }
+}
+
+fn slow_disks(servers: NodeSet, world: &World) -> Vec<Reason> {
+    let disks = grouped(servers, |id| {
+        let server = world.server(id)?;
+        let sync = world.disk_of(server).sync;
+        if server.disk_hangs() {
+            return Some(None);
+        }
+        is_slow(sync, world).then_some(Some(sync))
+    });
+    let reasons = disks.map(|(sync, servers)| match sync {
+        Some(sync) => Reason::DisksAreSlow(Several(servers), sync),
+        None => Reason::DisksHang(Several(servers)),
+    });
+    reasons.collect()
+}
+
+/// Each value once, with all servers that have it.
+pub(super) fn grouped<T: PartialEq>(
+    servers: NodeSet,
+    value_of: impl Fn(NodeId) -> Option<T>,
+) -> std::vec::IntoIter<(T, NodeSet)> {
+    let mut groups: Vec<(T, NodeSet)> = Vec::new();
+    for (value, id) in servers.iter().filter_map(|id| Some((value_of(id)?, id))) {
+        match groups.iter_mut().find(|(known, _)| *known == value) {
+            Some((_, group)) => _ = group.insert(id),
+            None => groups.push((value, id.into())),
+        }
+    }
+    groups.into_iter()
+}

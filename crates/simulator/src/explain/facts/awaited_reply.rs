@@ -1,0 +1,102 @@
+//! Decides what became of the request, or the reply, for which a candidate or a leader waits.
+
+use flotilla_raft::{AppendResult, LogIndex, NodeId};
+
+use crate::explain::observed::{Asking, ExchangePart, Observers};
+use crate::sim::{LossCause, MessageHead, MessageSummary, Server, World};
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct AwaitedReply {
+    /// `false` if the exchange has not got beyond the request.
+    pub is_reply: bool,
+    pub fate: MessageFate,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum MessageFate {
+    NeverSent,
+    WaitsForDisk,
+    InFlight,
+    WaitsAtPaused,
+    Lost(LossCause),
+    /// It has arrived, and nothing that the asker needs has followed it.
+    Arrived,
+}
+
+impl AwaitedReply {
+    /// `index` is the entry whose confirmation a leader needs. `None` unless `asker` is a candidate or a leader.
+    pub fn of(asker: NodeId, other: NodeId, index: LogIndex, run: Observers<'_>) -> Option<Self> {
+        let asking = Asking::of(run.world.server(asker)?)?;
+        let under_way = unfinished(asker, other, run.world).filter_map(|(head, fate)| {
+            let part = ExchangePart::of(&head)?;
+            let is_awaited = (part.asker, part.other, part.asking) == (asker, other, asking)
+                && concerns(&head, index);
+            is_awaited.then_some(Self {
+                is_reply: part.is_reply,
+                fate,
+            })
+        });
+        if let Some(furthest) = under_way.max_by_key(|message| message.progress()) {
+            return Some(furthest);
+        }
+
+        Some(match run.chronicle.exchanges.last(asker, other, asking) {
+            Some(ended) => Self {
+                is_reply: ended.is_reply,
+                fate: ended.loss.map_or(MessageFate::Arrived, MessageFate::Lost),
+            },
+            None => Self {
+                is_reply: false,
+                fate: MessageFate::NeverSent,
+            },
+        })
+    }
+
+    const fn progress(self) -> (bool, bool, bool) {
+        let has_left = !matches!(self.fate, MessageFate::WaitsForDisk);
+        (
+            self.is_reply,
+            has_left,
+            matches!(self.fate, MessageFate::WaitsAtPaused),
+        )
+    }
+}
+
+/// The messages in the network, and those that wait for the disks of these two servers.
+fn unfinished(
+    one: NodeId,
+    other: NodeId,
+    world: &World,
+) -> impl Iterator<Item = (MessageHead, MessageFate)> {
+    let nodes = [one, other]
+        .into_iter()
+        .filter_map(|id| world.server(id)?.node());
+    let held = nodes
+        .flat_map(|node| node.held())
+        .map(|message| (MessageHead::of(0, message), MessageFate::WaitsForDisk));
+
+    let sent = world.messages().map(|flight| {
+        let head = flight.head();
+        let is_paused = world.server(head.to).is_some_and(Server::is_paused);
+        if is_paused && flight.arrives() <= world.now() {
+            (head, MessageFate::WaitsAtPaused)
+        } else {
+            (head, MessageFate::InFlight)
+        }
+    });
+    held.chain(sent)
+}
+
+/// `false` for a message that neither brings the entry at `index` nor confirms it, such as an earlier heartbeat.
+fn concerns(head: &MessageHead, index: LogIndex) -> bool {
+    match head.says {
+        MessageSummary::AppendEntries {
+            previous, entries, ..
+        } => previous.0.0 + entries >= index.0,
+        MessageSummary::AppendEntriesReply(AppendResult::Matched { match_index }) => {
+            match_index >= index
+        }
+        MessageSummary::AppendEntriesReply(_) => false,
+        _ => true,
+    }
+}

@@ -1,0 +1,103 @@
+//! Remembers how the last request of each candidate or leader to each other server has ended, or the reply to it.
+
+use std::collections::BTreeMap;
+
+use flotilla_raft::{NodeId, Role, Term};
+
+use crate::sim::{LossCause, MessageHead, MessageSummary, Server, World};
+
+/// What a server asks the others for, and in which term.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Asking {
+    /// The term is that of the election that it would start.
+    PreVotes(Term),
+    Votes(Term),
+    Copies(Term),
+}
+
+impl Asking {
+    /// `None` for a follower, and for a server that is down.
+    pub fn of(server: &Server) -> Option<Self> {
+        let node = server.node()?;
+        let term = node.current_term();
+        match node.role() {
+            Role::PreCandidate { .. } => Some(Self::PreVotes(term.next())),
+            Role::Candidate { .. } => Some(Self::Votes(term)),
+            Role::Leader(_) => Some(Self::Copies(term)),
+            Role::Follower => None,
+        }
+    }
+}
+
+/// A message, as a part of the exchange between a server that asks and another one.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ExchangePart {
+    pub asker: NodeId,
+    pub other: NodeId,
+    pub asking: Asking,
+    pub is_reply: bool,
+}
+
+impl ExchangePart {
+    /// `None` for a message that concerns neither a vote nor a copy.
+    pub const fn of(head: &MessageHead) -> Option<Self> {
+        use MessageSummary::*;
+        let (asking, is_reply) = match head.says {
+            PreVote { campaign_term, .. } => (Asking::PreVotes(campaign_term), false),
+            PreVoteReply { campaign_term, .. } => (Asking::PreVotes(campaign_term), true),
+            RequestVote { .. } => (Asking::Votes(head.term), false),
+            RequestVoteReply { .. } => (Asking::Votes(head.term), true),
+            AppendEntries { .. } | InstallSnapshot { .. } => (Asking::Copies(head.term), false),
+            AppendEntriesReply(_) | InstallSnapshotReply { .. } => {
+                (Asking::Copies(head.term), true)
+            }
+            ReadIndex | ReadIndexReply(_) | TimeoutNow => return None,
+        };
+
+        let (asker, other) = if is_reply {
+            (head.to, head.from)
+        } else {
+            (head.from, head.to)
+        };
+        Some(Self {
+            asker,
+            other,
+            asking,
+            is_reply,
+        })
+    }
+}
+
+/// A message that has arrived, or was lost.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct EndedMessage {
+    asking: Asking,
+    pub is_reply: bool,
+    pub loss: Option<LossCause>,
+}
+
+/// One record for each server that has asked, and each server that it has asked.
+#[derive(Clone, Default, Debug)]
+pub(crate) struct Exchanges(BTreeMap<(NodeId, NodeId), EndedMessage>);
+
+impl Exchanges {
+    /// A late message of an earlier term replaces no record.
+    pub fn note(&mut self, head: &MessageHead, loss: Option<LossCause>, world: &World) {
+        if let Some(part) = ExchangePart::of(head)
+            && world.server(part.asker).and_then(Asking::of) == Some(part.asking)
+        {
+            let ended = EndedMessage {
+                asking: part.asking,
+                is_reply: part.is_reply,
+                loss,
+            };
+            self.0.insert((part.asker, part.other), ended);
+        }
+    }
+
+    /// `None` if no message has ended since the server began to ask for this.
+    pub fn last(&self, asker: NodeId, other: NodeId, asking: Asking) -> Option<EndedMessage> {
+        let ended = self.0.get(&(asker, other))?;
+        (ended.asking == asking).then_some(*ended)
+    }
+}

@@ -1,0 +1,276 @@
+//! Removes each fault that an answer blames, and repeats the run. If the event still comes at the same moment, the fault
+//! was idle, and the answer is wrong.
+//!
+//! This cannot find a missing cause, because a step that only shifts the timing also moves the event.
+//!
+//! `IDLE_SEEDS=2000` tries more runs.
+
+use flotilla_raft::{Span, Time};
+use flotilla_simulator::explain::answer::{Reasoning, WhyQuestion};
+use flotilla_simulator::explain::wording::CauseNote;
+use flotilla_simulator::scenario::{Advance, Run, Scenario};
+use flotilla_text::i18n::Lang;
+use test_support::{Random, run_of, scenario};
+
+use crate::random_verbs::{draw, pick, verb_of};
+
+const SEEDS: u64 = 150;
+const STEPS: u64 = 10;
+
+/// Each names its servers, so that it strikes the same ones without an earlier step.
+const FAULTS: &[&str] = &[
+    "crash = '$V'",
+    "crash = '$A'",
+    "isolate = '$V'",
+    "isolate = '$A'",
+    "pause = '$V'",
+    "wipe = '$D'",
+    "partition = [['S1'], ['S2', 'S3']]",
+    "cut = { from = '$V', to = '$A' }",
+    "network = { latency = '<40ms|60ms..90ms|130ms..180ms>' }",
+    "network = { loss = <0.1|0.3> }",
+    "link = { between = ['$A', 'all'], latency = '<50ms|120ms>' }",
+    "link = { between = ['$A', 'all'], loss = 0.5 }",
+    "node = { id = '$A', sync = '<40ms|80ms|200ms>' }",
+    "node = { id = '$V', disk_hangs = true }",
+    "clock = { node = '$A', rate = <0.3|4.0> }",
+];
+
+const OTHER_STEPS: &[&str] = &[
+    "request = { put = 'x', value = '#', beside = 'S1' }",
+    "request = { put = 'x', value = '#', beside = 'S1' }",
+    "request = { put = 'y', value = '#', beside = '$A' }",
+    "request = { get = 'x', beside = '$A' }",
+    "restart = '$D'",
+    "restart = '$D'",
+    "resume = '$D'",
+    "heal = true",
+    "timeout = '$A'",
+    "retry = $R",
+];
+
+/// A sentence of a run that raises a question.
+#[derive(PartialEq)]
+struct Told {
+    at: Time,
+    sentence: String,
+    question: WhyQuestion,
+}
+
+fn untidy_script(seed: u64) -> Scenario {
+    let random = &mut Random(seed);
+    let nodes = pick(random, &[3, 5]);
+    let raft = pick(random, &["", "", "pre_vote = true", "check_quorum = true"]);
+    let start = scenario(&format!(
+        "title = 'Untidy'\nnodes = {nodes}\nraft = {{ {raft} }}"
+    ));
+
+    let mut run = Run::live(start.config.clone(), seed);
+    run.run_to(Time::ZERO + Span::from_millis(400));
+    for number in 0..STEPS {
+        let verb = draw(random, &[FAULTS, OTHER_STEPS], run.world(), number);
+        // A link needs two servers, and a step may be impossible now.
+        if !is_loop(&verb) {
+            _ = run.improvise(verb_of(&verb));
+        }
+        let pause = pick(random, &[1, 8, 30, 100, 250, 500]);
+        run.run_to(run.world().now() + Span::from_millis(pause));
+    }
+
+    Scenario {
+        until: run.world().now(),
+        ..run.scenario().clone()
+    }
+}
+
+fn is_loop(verb: &str) -> bool {
+    (1..=5).any(|id| verb.contains(&format!("from = 'S{id}', to = 'S{id}'")))
+}
+
+/// Plays a script up to `until`, and shows each question at its event.
+fn play(script: Scenario, until: Time, mut see: impl FnMut(Told, &Run)) -> Run {
+    let mut run = run_of(script.into());
+    run.extend();
+    while run.advance(until) != Advance::Idle {
+        let narration = run.narration();
+        if narration.event == run.world().events()
+            && let Some(question) = narration.question.clone()
+        {
+            let sentence = narration.sentence.to_string();
+            see(
+                Told {
+                    at: narration.at,
+                    sentence,
+                    question,
+                },
+                &run,
+            );
+        }
+    }
+    run
+}
+
+/// `None` if a later step becomes impossible without these steps.
+fn comes_without(told: &Told, steps: &[usize], script: &Scenario) -> Option<bool> {
+    let mut fewer = script.clone();
+    for &step in steps.iter().rev() {
+        fewer.steps.remove(step);
+    }
+
+    let mut comes = false;
+    let run = play(fewer, told.at, |other, _| comes |= other == *told);
+    run.failures().is_empty().then_some(comes)
+}
+
+/// The steps that began the faults of an answer, in their order.
+fn blamed_faults(answer: &Reasoning) -> Vec<usize> {
+    use CauseNote::*;
+    let faults = answer.causes.iter().filter(|cause| {
+        matches!(
+            cause.note,
+            Crashed(_)
+                | LeaderCrashed(_)
+                | Paused(_)
+                | Wiped(_)
+                | Cut(..)
+                | Isolated(_)
+                | Partitioned(..)
+                | SlowNetwork(_)
+                | SlowLink(..)
+                | LossyNetwork(_)
+                | LossyLink(..)
+                | DiskHangs(_)
+                | SlowDisk(..)
+                | Clock(..)
+        )
+    });
+    faults.filter_map(|cause| cause.step()).collect()
+}
+
+/// The blamed faults that make no difference. Two faults that would each have sufficed are both causes.
+fn idle_faults(told: &Told, answer: &Reasoning, script: &Scenario) -> Vec<usize> {
+    let blamed = blamed_faults(answer);
+    if blamed.len() < 2 {
+        return Vec::new();
+    }
+
+    let is_idle = |&step: &usize| {
+        let others = Vec::from_iter(blamed.iter().copied().filter(|&other| other != step));
+        comes_without(told, &[step], script) == Some(true) && !suffices_alone(told, &others, script)
+    };
+    blamed.iter().copied().filter(is_idle).collect()
+}
+
+/// `true` unless a run without the `others` shows that the remaining fault does not raise the question.
+fn suffices_alone(told: &Told, others: &[usize], script: &Scenario) -> bool {
+    comes_without(told, others, script) != Some(false)
+}
+
+#[test]
+fn no_answer_blames_an_idle_fault() {
+    let seeds = std::env::var("IDLE_SEEDS").map_or(SEEDS, |seeds| seeds.parse().expect("a number"));
+
+    let mut flaws = Vec::new();
+    let mut with_several_faults = 0;
+    for seed in 0..seeds {
+        let script = untidy_script(seed);
+        play(script.clone(), script.until, |told, run| {
+            let answer = run.answer(told.question.clone());
+            with_several_faults += u64::from(blamed_faults(&answer).len() > 1);
+
+            for step in idle_faults(&told, &answer, &script) {
+                let verb = script.steps[step].verb.text_with_values(Lang::English);
+                let Told {
+                    at,
+                    sentence,
+                    question,
+                } = &told;
+                let said = answer.say(Lang::English);
+                flaws.push(format!(
+                    "seed {seed}, {at}: {sentence} {question} {said}\n    idle: {verb} at {}",
+                    script.steps[step].at
+                ));
+            }
+        });
+    }
+
+    assert!(with_several_faults >= seeds, "{with_several_faults}");
+    assert!(
+        flaws.is_empty(),
+        "{} of {with_several_faults}:\n{}",
+        flaws.len(),
+        flaws.join("\n")
+    );
+}
+
+// TEMP
+#[test]
+fn dump_answers() {
+    let Ok(path) = std::env::var("DUMP") else {
+        return;
+    };
+    let from: u64 = std::env::var("FROM").unwrap().parse().unwrap();
+    let to: u64 = std::env::var("TO").unwrap().parse().unwrap();
+    let mut out = String::new();
+    for seed in from..to {
+        let script = untidy_script(seed);
+        out += &format!(
+            "RUN {seed}: {} servers, PreVote {}, CheckQuorum {}\n",
+            script.config.nodes.len(),
+            script.config.raft.pre_vote,
+            script.config.raft.check_quorum
+        );
+        for step in &script.steps {
+            out += &format!(
+                "  step {}: {}\n",
+                step.at,
+                step.verb.text_with_values(Lang::English)
+            );
+        }
+        let show = |answer: Reasoning| {
+            let mut text = answer.say(Lang::English);
+            if let Some(rule) = answer.written_answer() {
+                text += &format!(" [written answer: {}]", rule.answer);
+            }
+            for cause in &answer.causes {
+                text += &format!(
+                    "\t- {} {}",
+                    cause.occasion.map_or(String::new(), |o| o.at.to_string()),
+                    cause.say(&script, Lang::English)
+                );
+            }
+            if let Some(caveat) = answer.caveat(Lang::English) {
+                text += &format!("\t- {caveat}");
+            }
+            text
+        };
+        let run = play(script.clone(), script.until, |told, run| {
+            out += &format!(
+                "A {} Headline: {}\t{} {}\n",
+                told.at,
+                told.sentence,
+                told.question,
+                show(run.answer(told.question.clone()))
+            );
+        });
+        use flotilla_simulator::explain::state::Subject;
+        out += &format!(
+            "C {} A click on the leader (or its lack):\t{}\n",
+            script.until,
+            show(run.answer(Subject::Leader))
+        );
+        for number in run.world().open_requests() {
+            out += &format!(
+                "C {} A click on the open request “{}”:\t{}\n",
+                script.until,
+                run.world()
+                    .operation(number)
+                    .unwrap()
+                    .operation
+                    .text(Lang::English),
+                show(run.answer(Subject::Operation(number)))
+            );
+        }
+    }
+    std::fs::write(path, out).unwrap();
+}
