@@ -9,7 +9,7 @@ import { button, counts, drawn, newLeader, reads, stand, stateOf, tab, words } f
 const LAPTOP = { viewport: { width: 1366, height: 650 }, reducedMotion: "reduce" };
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true, reducedMotion: "reduce" };
 
-const handle = (page, id) => page.getByRole("slider", { name: `Election timeout of ${id}` });
+const handle = (page, id) => page.getByRole("slider", { name: `Time left until ${id} times out` });
 const forecast = (page) => page.locator(".race-line");
 const fits = (page) => eventually(async () => assert.deepEqual(await page.evaluate(misfits), []));
 
@@ -32,7 +32,7 @@ async function drag(page, held, aim, foreseen = undefined) {
   const touch = (type, x) => screen.send("Input.dispatchTouchEvent", { type, touchPoints: x ? [{ x, y: from.y }] : [] });
 
   await (hasTouch ? touch("touchStart", from.x) : page.mouse.move(from.x, from.y).then(() => page.mouse.down()));
-  await page.locator(".timer-bands").waitFor();
+  await page.locator(".timer-strip").waitFor();
   for (const x of [from.x + 40, await aim()]) {
     await (hasTouch ? touch("touchMove", x) : page.mouse.move(x, from.y));
     await drawn(page);
@@ -44,7 +44,7 @@ async function drag(page, held, aim, foreseen = undefined) {
   if (foreseen) await reads(forecast(page), foreseen);
 }
 
-/** The names of the servers whose timers run. The shortest timeout comes first. */
+/** The names of the servers whose timers run. The shortest bar comes first. */
 async function byLength(page) {
   const lengths = await page.locator(".timer-handle").evaluateAll((all) => all.map((one) => [Number(one.ariaValueNow), one.id.slice(-2)]));
   return lengths.sort(([one], [other]) => one - other).map(([, id]) => id);
@@ -77,7 +77,7 @@ async function experiments(page) {
 
   await stand(page, 1_030_000, BEHIND);
   await drag(page, handle(page, "S1"), async () => {
-    await reads(forecast(page), /S1 cannot win with any timeout, because its log is behind/);
+    await reads(forecast(page), /S1 cannot win: its log is behind/);
     return toNow(page)();
   });
 
@@ -107,13 +107,25 @@ walk("the mouse and the keyboard decide the race", async (page) => {
   await page.keyboard.press("Escape");
   await reads(forecast(page), new RegExp(`^${winner} would win`));
 
-  await handle(page, id).press("Enter");
-  const field = page.getByRole("textbox", { name: /^Election timeout of/ });
+  // A press on the middle of a bar grabs it, and a click on its number selects that.
+  const bar = await middle(page.locator(".timer-bar").first());
+  await page.mouse.click(bar.x, bar.y);
+  await page.locator(".timer-strip").waitFor();
+  await page.keyboard.press("Escape");
+  await page.locator(`#timer-${id} ~ .timer-words b`).click();
+  const field = page.getByRole("textbox", { name: /^Milliseconds left/ });
+  await field.and(page.locator(":focus")).waitFor();
+  await page.keyboard.type("12");
+  await page.locator(".timer-strip").waitFor();
+  await page.keyboard.type("3");
+  assert.equal(await field.inputValue(), "123");
   await field.fill("soon");
   await field.press("Enter");
-  assert.match(await field.evaluate((input) => input.validationMessage), /from \d+ to 600/);
-  await field.fill("100");
+  assert.match(await field.evaluate((input) => input.validationMessage), /from 0 to 3\d\d/);
+  await field.fill("50");
   await field.press("Enter");
+  await reads(forecast(page), new RegExp(`^${id} would win`));
+  assert.equal(await handle(page, id).getAttribute("aria-valuenow"), "50");
   await stand(page, 1_500_000);
   assert.equal(await newLeader(page), id);
 

@@ -115,6 +115,8 @@ impl Note {
 pub enum Arrival {
     Restored,
     Shared,
+    /// The prepared split vote of `#lab/race`.
+    Race,
     /// A lecture waits at a stop, or the run has replaced a paused one.
     Paused,
 }

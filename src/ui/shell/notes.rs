@@ -115,6 +115,8 @@ fn arrival_note(bench: &Workbench, arrival: Arrival, texts: RunTexts) -> Html {
             if arrival == Arrival::Restored {
                 <p>{ texts.restored() }</p>
                 { button("", SettingsTexts::new(bench.lang).start_again(), leave(&bench.app, || Msg::StartAgain)) }
+            } else if arrival == Arrival::Race {
+                <p>{ texts.race() }</p>
             } else {
                 <p>{ if arrival == Arrival::Shared { texts.shared() } else { texts.paused() } }</p>
             }

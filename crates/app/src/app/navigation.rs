@@ -10,7 +10,7 @@ use crate::details::{DetailsState, PRESENTATION};
 use crate::effect::PageEffect;
 use crate::exam::set_scene;
 use crate::learn::{CardMsg, LearnMsg};
-use crate::note::Note;
+use crate::note::{Arrival, Note};
 use crate::race;
 use crate::route::{Layer, Route};
 use crate::screen::{Place, Screen, Sheet};
@@ -195,7 +195,12 @@ impl App {
                 self.return_to_lab(is_return);
                 self.switch_start(Some(point), is_return);
             }
-            Route::Race => self.go_to_link(&race::prepared_link(), is_return),
+            Route::Race => {
+                self.go_to_link(&race::prepared_link(), is_return);
+                if self.lab.arrival() == Some(Arrival::Shared) {
+                    self.lab.set_arrival(Some(Arrival::Race));
+                }
+            }
             Route::WhatIf { change, link } => self.open_what_if(&change, link),
             Route::Link(link) => self.go_to_link(&link, is_return),
 

@@ -45,11 +45,15 @@ impl RaceStrip {
 
     /// The result if the timeout had this length. `None` if that step is impossible.
     pub fn result_with(&self, lasts: Span) -> Option<RaceResult> {
+        Some(RaceResult::of(&self.run_with(lasts)?))
+    }
+
+    fn run_with(&self, lasts: Span) -> Option<Run> {
         let node = self.node.into();
         let mut copy = self.start.clone();
         copy.improvise(AddedStep::Timer { node, lasts }.into())
             .ok()?;
-        Some(RaceResult::of(copy))
+        Some(copy)
     }
 
     /// `None` until every length has its outcome.
@@ -63,7 +67,8 @@ impl RaceStrip {
         let TimerLengths { min, max, step, .. } = self.lengths;
         let first = self.segments.last().map_or(min, |done| done.last + step);
 
-        let (outcome, last) = match self.result_with(first) {
+        let copy = self.run_with(first);
+        let (outcome, last) = match copy.map(|mut copy| RaceResult::of_copy(&mut copy)) {
             Some(result) if result.ran_out.contains(self.node) => {
                 self.is_outdated |= result.outdated.contains(self.node);
                 (result.outcome, first)

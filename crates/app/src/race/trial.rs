@@ -1,81 +1,76 @@
-//! Plays a copy of a run up to the end of its next election, and notes what the servers do.
+//! Plays a copy of a run until its next leader is certain, and notes what the timers do.
 
-use flotilla_raft::{Body, Configuration, NodeId, NodeSet, Role, Rule, Span, Term, Time};
+use flotilla_raft::{MessageKind, NodeId, NodeSet, Rule, Span, Term, Time};
+use flotilla_simulator::explain::facts::marks;
 use flotilla_simulator::scenario::{Advance, Run};
-use flotilla_simulator::sim::{Happening, Server, World};
+use flotilla_simulator::sim::{ArmedTimer, Happening, Server, World};
 
-use super::{RaceResult, RaceVote, longest_timeout};
+use super::election::{Elections, is_outdated, term_of};
+use super::longest_timeout;
 
 /// One copy must fit into a frame, also under a load.
 const TICKS_MAX: usize = 2_000;
-/// A chosen timeout lasts up to two of the longest, and its election one more. PreVotes may need a second round.
+/// A chosen timeout lasts more than one of the longest. Its election may fail, and so may a round of PreVotes.
 const TIMEOUTS_AHEAD: u64 = 5;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum TrialEnd {
-    Won(NodeId, Term),
-    /// All candidates of this term have given it up.
-    Failed(Term),
-    /// The leader has outlasted all timers, and no election has begun.
-    Quiet(NodeId),
-    /// No election has ended in this time.
-    TooLong(Span),
+    /// An election has been won.
+    Win,
+    /// The leader has outlasted all timers, and a majority still follows it.
+    Stays(NodeId),
+    /// Nobody has won in this time.
+    NoWin(Span),
     TooBusy,
 }
 
 #[derive(Default)]
 pub(super) struct Trial {
-    /// The leader at the start, while it still leads.
-    pub leader: Option<NodeId>,
-    /// The leader at the start, after a higher term has made it step down.
-    pub deposed: Option<NodeId>,
-    /// In the order of their first timeouts.
+    pub elections: Elections,
+    /// The leader at the start, and the higher term that has made it step down.
+    pub deposed: Option<(NodeId, Term)>,
+    /// The servers that have asked for votes or PreVotes after a timeout, in the order of their first timeouts.
     pub timed_out: Vec<NodeId>,
+    /// The servers whose timers of the start have run out.
     pub ran_out: NodeSet,
+    /// The servers that have timed out with a log for which no majority would vote.
     pub outdated: NodeSet,
-    pub soon_reset: NodeSet,
-    pub votes: Vec<(Term, RaceVote)>,
-    /// Each with the voters that it counts.
-    pub candidates: Vec<(Term, NodeId, Configuration)>,
+    pub campaigned: NodeSet,
+    /// The first server that has started an election in the leader's own term.
+    pub straggler: Option<(NodeId, Term)>,
+    /// The time at which the copy has stopped.
+    pub stop: Time,
 
-    /// The messages that were in flight at the start.
-    flights: Vec<u64>,
-    /// The timers of the start that still run, each with the time of its reset.
-    first_timers: Vec<(NodeId, Time)>,
-    /// The same for the timers that began with a server's first round of PreVotes.
-    pre_vote_timers: Vec<(NodeId, Time)>,
-    /// The term of the first election that goes on in the copy, and the servers that have been in that term.
-    election: Option<(Term, NodeSet)>,
-    win: Option<(NodeId, Term)>,
-}
-
-impl RaceResult {
-    /// The result if nobody acts on this run. The later steps of its script count.
-    pub fn of(mut run: Run) -> Self {
-        run.extend();
-        let mut trial = Trial::at_start(run.world());
-        let end = trial.play(&mut run);
-        trial.result(end, run.world().config().raft.policy.is_correct())
-    }
+    /// The leader at the start, while it still leads.
+    leader: Option<NodeId>,
+    /// The timers of the start that still run.
+    first_timers: Vec<(NodeId, ArmedTimer)>,
+    /// The timers that began with a server's first timeout, and still run.
+    second_timers: Vec<(NodeId, ArmedTimer)>,
 }
 
 impl Trial {
-    fn at_start(world: &World) -> Self {
-        let timers = world.servers().iter().filter_map(|server| {
-            let timer = world.running_timeout(server.id()).ok()?;
-            Some((server.id(), timer.since))
-        });
-        let mut trial = Self {
-            leader: world.leader().filter(|&id| leads(id, world)),
-            flights: world.flights().map(|flight| flight.id()).collect(),
-            first_timers: timers.collect(),
-            ..Self::default()
-        };
-        trial.note_votes(world, None);
-        trial
+    /// Plays the run on. The later steps of its script count.
+    pub(super) fn play(run: &mut Run) -> (Self, TrialEnd) {
+        run.extend();
+        let mut trial = Self::at_start(run.world());
+        let end = trial.play_to_end(run);
+        trial.stop = run.world().now();
+        (trial, end)
     }
 
-    fn play(&mut self, run: &mut Run) -> TrialEnd {
+    fn at_start(world: &World) -> Self {
+        let ids = world.servers().iter().map(Server::id);
+        let timers = ids.filter_map(|id| Some((id, world.running_timeout(id).ok()?)));
+        Self {
+            elections: Elections::at_start(world),
+            leader: world.leader().filter(|&id| leads(id, world)),
+            first_timers: timers.collect(),
+            ..Self::default()
+        }
+    }
+
+    fn play_to_end(&mut self, run: &mut Run) -> TrialEnd {
         let ahead = longest_timeout(run.world()) * TIMEOUTS_AHEAD;
         let until = run.world().now() + ahead;
 
@@ -85,7 +80,8 @@ impl Trial {
                 Advance::Event => self.observe(run.world()),
                 Advance::Script => continue,
                 Advance::Idle => {
-                    cut_short = TrialEnd::TooLong(ahead);
+                    let leader = self.followed_leader(run.world());
+                    cut_short = leader.map_or(TrialEnd::NoWin(ahead), TrialEnd::Stays);
                     break;
                 }
             }
@@ -93,150 +89,105 @@ impl Trial {
                 return end;
             }
         }
-        self.win
-            .map_or(cut_short, |(winner, term)| TrialEnd::Won(winner, term))
+
+        if self.elections.has_win() {
+            TrialEnd::Win
+        } else {
+            cut_short
+        }
     }
 
+    /// A term is not lost when its candidates give up, because another server may still enter it. So the copy plays on.
     fn end(&self, world: &World) -> Option<TrialEnd> {
-        if let Some((winner, term)) = self.win {
-            // The last voters decide after the win.
-            let is_asking = world.flights().any(|flight| {
-                let message = flight.message();
-                matches!(message.body, Body::RequestVote { .. }) && message.term == term
-            });
-            return (!is_asking).then_some(TrialEnd::Won(winner, term));
-        }
-        if let Some((term, _)) = self.election {
-            return (!has_candidate(term, world)).then_some(TrialEnd::Failed(term));
+        let subject = self.elections.subject();
+        if subject.is_some_and(|election| election.end.is_none()) {
+            return None;
         }
 
-        let are_over = self.first_timers.is_empty() && self.pre_vote_timers.is_empty();
-        self.leader.filter(|_| are_over).map(TrialEnd::Quiet)
+        if self.elections.has_win() {
+            // The last voters decide after the win.
+            let term = subject?.term;
+            let mut heads = world.flights().map(|flight| flight.head());
+            let is_asking =
+                heads.any(|head| head.kind() == MessageKind::RequestVote && head.term == term);
+            return (!is_asking).then_some(TrialEnd::Win);
+        }
+
+        if !self.first_timers.is_empty() || !self.second_timers.is_empty() {
+            return None;
+        }
+        let leader = self.followed_leader(world)?;
+        (!is_threatened(world.server(leader)?, world)).then_some(TrialEnd::Stays(leader))
+    }
+
+    /// The leader of the start, if a majority still follows it.
+    fn followed_leader(&self, world: &World) -> Option<NodeId> {
+        let leader = world.server(self.leader?)?;
+        let team = marks::followers(world, leader).union(leader.id().into());
+        let is_followed =
+            world.configuration_of(leader).is_quorum(team) && !marks::is_stranded(world, leader);
+        is_followed.then_some(leader.id())
     }
 
     fn observe(&mut self, world: &World) {
+        let has_timeout = |id| world.happenings().contains(&Happening::ElectionTimeout(id));
         for happening in world.happenings() {
             match *happening {
-                Happening::ElectionTimeout(id) => self.note_timeout(id, world),
-                Happening::Rule(id, rule) => self.note_rule(id, rule, world),
+                Happening::ElectionTimeout(id) => self.note_timeout(id, world.now()),
+                Happening::Rule(id, Rule::StartPreVote { .. }) => self.note_attempt(id, world),
+                Happening::Rule(id, Rule::StartElection { term }) => {
+                    if has_timeout(id) {
+                        self.note_attempt(id, world);
+                    }
+                    self.note_campaign(id, term, world);
+                }
+                Happening::Rule(id, Rule::HigherTerm { new, .. })
+                    if self.leader == Some(id) && !leads(id, world) =>
+                {
+                    self.deposed = Some((id, new));
+                }
                 _ => {}
             }
         }
 
-        self.note_resets(world);
-        self.note_votes(world, Some(world.now()));
+        let still_runs = |&(id, known): &(NodeId, ArmedTimer)| {
+            let timer = world.server(id).and_then(Server::election_timer);
+            timer.is_some_and(|timer| timer.since == known.since)
+        };
+        self.first_timers.retain(still_runs);
+        self.second_timers.retain(still_runs);
         self.leader.take_if(|&mut id| !leads(id, world));
-        if let Some((term, took_part)) = &mut self.election {
-            let servers = world.servers().iter();
-            let in_term = servers.filter(|server| term_of(server) == *term);
-            took_part.extend(in_term.map(Server::id));
+        self.elections.observe(world);
+    }
+
+    /// A step can make a server time out before its timer ends.
+    fn note_timeout(&mut self, id: NodeId, now: Time) {
+        let mut timers = self.first_timers.iter();
+        if timers.any(|&(owner, timer)| owner == id && timer.fires <= now) {
+            self.ran_out.insert(id);
         }
     }
 
-    fn note_timeout(&mut self, id: NodeId, world: &World) {
-        // The timer of a leader only checks its quorum.
-        if self.leader == Some(id) || self.timed_out.contains(&id) {
-            return;
-        }
-        self.timed_out.push(id);
-        if self.first_timers.iter().any(|&(owner, _)| owner == id) {
-            self.ran_out.insert(id);
-        }
-
-        let Some(server) = world.server(id) else {
+    fn note_attempt(&mut self, id: NodeId, world: &World) {
+        let Some(server) = world.server(id).filter(|_| !self.timed_out.contains(&id)) else {
             return;
         };
-        let voters = world.servers().iter();
-        let willing = voters.filter(|voter| log_end(voter) <= log_end(server));
-        let willing = willing.map(Server::id).collect();
-        if world.config().raft.policy.is_correct()
-            && !world.configuration_of(server).is_quorum(willing)
-        {
+        self.timed_out.push(id);
+        if is_outdated(server, world) {
             self.outdated.insert(id);
         }
         if let Some(timer) = server.election_timer() {
-            self.pre_vote_timers.push((id, timer.since));
+            self.second_timers.push((id, timer));
         }
     }
 
-    fn note_rule(&mut self, id: NodeId, rule: Rule, world: &World) {
-        match rule {
-            Rule::StartElection { .. } | Rule::GrantVote { .. } | Rule::CountVote { .. } => {
-                let term = world.server(id).map(term_of).unwrap_or_default();
-                let mut servers = world.servers().iter();
-                let is_won = servers.any(|server| server.is_leader() && term_of(server) == term);
-                if !is_won && has_candidate(term, world) {
-                    self.election.get_or_insert((term, NodeSet::EMPTY));
-                }
-            }
-            Rule::BecomeLeader { term } => {
-                // Such a win belongs to the election after the one that is asked about.
-                let is_later = self
-                    .election
-                    .is_some_and(|(first, took_part)| term > first && took_part.contains(id));
-                if !is_later {
-                    self.win.get_or_insert((id, term));
-                }
-            }
-            Rule::HigherTerm { .. } if self.leader == Some(id) && !leads(id, world) => {
-                self.deposed = Some(id)
-            }
-            _ => {}
+    fn note_campaign(&mut self, id: NodeId, term: Term, world: &World) {
+        self.campaigned.insert(id);
+        let leader = self.leader.and_then(|leader| world.server(leader));
+        if leader.is_some_and(|leader| term_of(leader) == term) {
+            self.straggler.get_or_insert((id, term));
         }
     }
-
-    fn note_resets(&mut self, world: &World) {
-        let still_runs = |&(id, since): &(NodeId, Time)| {
-            let timer = world.server(id).and_then(Server::election_timer);
-            timer.is_some_and(|timer| timer.since == since)
-        };
-
-        if let Some(Happening::Delivered(head)) = world.happenings().first()
-            && self.flights.contains(&head.id)
-            && self
-                .first_timers
-                .iter()
-                .any(|timer| timer.0 == head.to && !still_runs(timer))
-        {
-            self.soon_reset.insert(head.to);
-        }
-        self.first_timers.retain(still_runs);
-        self.pre_vote_timers.retain(still_runs);
-    }
-
-    fn note_votes(&mut self, world: &World, at: Option<Time>) {
-        for server in world.servers() {
-            let voter = server.id();
-            let term = term_of(server);
-            if let Some(candidate) = server.hard_state().voted_for
-                && !self
-                    .votes
-                    .iter()
-                    .any(|(of, vote)| *of == term && vote.voter == voter)
-            {
-                let vote = RaceVote {
-                    voter,
-                    candidate,
-                    at,
-                };
-                self.votes.push((term, vote));
-            }
-
-            let mut known = self.candidates.iter();
-            if is_candidate(server) && !known.any(|&(of, id, _)| (of, id) == (term, voter)) {
-                let voters = world.configuration_of(server);
-                self.candidates.push((term, voter, voters));
-            }
-        }
-    }
-}
-
-fn term_of(server: &Server) -> Term {
-    server.hard_state().current_term
-}
-
-fn log_end(server: &Server) -> impl Ord {
-    (server.log().last_term(), server.log().last_index())
 }
 
 fn leads(id: NodeId, world: &World) -> bool {
@@ -244,13 +195,12 @@ fn leads(id: NodeId, world: &World) -> bool {
     server.is_some_and(|server| server.is_leader() && !server.is_paused())
 }
 
-fn is_candidate(server: &Server) -> bool {
-    let role = server.node().map(|node| node.role());
-    matches!(role, Some(Role::Candidate { .. }))
-}
-
-/// `true` while a running server can still win this term.
-fn has_candidate(term: Term, world: &World) -> bool {
-    let mut servers = world.servers().iter();
-    servers.any(|server| is_candidate(server) && !server.is_paused() && term_of(server) == term)
+/// `true` if a higher term is on its way, or if a reply can bring one to the leader.
+fn is_threatened(leader: &Server, world: &World) -> bool {
+    let term = term_of(leader);
+    let travels = world.flights().any(|flight| flight.message().term > term);
+    let can_come = world.servers().iter().any(|other| {
+        other.is_up() && term_of(other) > term && world.carries(other.id(), leader.id())
+    });
+    travels || can_come
 }

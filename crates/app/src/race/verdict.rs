@@ -1,11 +1,13 @@
 //! Judges what a trial has noted, and puts it in words.
 
-use flotilla_raft::{NodeId, NodeSet, Span, Term};
-use flotilla_simulator::explain::wording::Several;
-use flotilla_text::i18n::catalogue;
+use flotilla_raft::{NodeId, NodeSet, Span, Term, Time};
+use flotilla_simulator::explain::wording::{InWords, Several};
+use flotilla_simulator::scenario::Run;
+use flotilla_text::i18n::{Translated, catalogue};
 
+use super::election::{Ballot, Election};
 use super::trial::{Trial, TrialEnd};
-use super::{RaceOutcome, RaceResult, RaceVote};
+use super::{RaceOutcome, RaceResult};
 
 catalogue! {
     /// A verdict and its reason share one line under the timers. Keep them short.
@@ -19,14 +21,16 @@ catalogue! {
         TooBusy: "Too much is going on for a forecast.";
 
         /// "It" is the winner.
-        IsFirst: "It would time out first, and ask the others before they time out.";
+        IsFirst: "Its timer ends first.";
+        DrawsFirst: "It would draw a new timeout, and then time out first.";
         AsksAlready: "It is already asking for votes.";
         Beats(count: usize, rivals: Several): "It would get {count} votes, and beat {rivals}.";
         EarlierIsOutdated(server: NodeId): "{server} would time out earlier, but its log is behind.";
-        EarlierFails(server: NodeId): "{server} would time out earlier, but get too few votes.";
+        EarlierFails(server: NodeId): "{server} would time out earlier, but not win.";
         /// "Its" means the leader's.
         HeartbeatsInTime: "Its heartbeats would reset the timers in time.";
         PreVoteFails(server: NodeId): "{server} would time out, but get too few PreVotes.";
+        TermHasLeader(server: NodeId, term: Term): "{server} would start an election for term {term}, which already has a leader.";
         Tie(candidates: Several, count: usize, needed: usize):
             "{candidates} would each vote for themselves, and {needed} votes are needed." |
             "{candidates} would get {count} votes each, and {needed} are needed." for count;
@@ -36,131 +40,151 @@ catalogue! {
         TooFewVotes(server: NodeId, count: usize, needed: usize):
             "{server} would get only its own vote, and {needed} are needed." |
             "{server} would get only {count} votes, and {needed} are needed." for count;
-        NeverWins(server: NodeId): "{server} cannot win with any timeout, because its log is behind.";
+        NeverWins(server: NodeId): "Even if it times out first, {server} cannot win: its log is behind.";
+        /// `step` is an action, such as "crash S1". `time` is "0.020 s".
+        StepDecides(step: Translated, time: InWords<Time>): "The step “{step}” comes at {time}, and decides this.";
+    }
+}
+
+impl RaceResult {
+    /// Plays the copy on. Changed rules may count votes differently, so the result then has no reason.
+    pub(super) fn of_copy(copy: &mut Run) -> Self {
+        let (trial, end) = Trial::play(copy);
+        let subject = trial.elections.subject();
+        let has_rafts_rules = copy.world().config().raft.policy.is_correct();
+
+        let mut result = match (end, subject) {
+            (TrialEnd::Stays(leader), _) => Self {
+                reason: trial.reason_for_stay(),
+                ..trial.result(RaceOutcome::Stays(leader), RaceLine::Stays(leader))
+            },
+            (TrialEnd::Win, Some(election)) => trial.result_of(election, has_rafts_rules),
+            (TrialEnd::NoWin(_), Some(election)) if election.end.is_some() => {
+                trial.result_of(election, has_rafts_rules)
+            }
+            (TrialEnd::NoWin(span), _) => trial.result(RaceOutcome::Unknown, RaceLine::NoEnd(span)),
+            (TrialEnd::TooBusy | TrialEnd::Win, _) => {
+                trial.result(RaceOutcome::Unknown, RaceLine::TooBusy)
+            }
+        };
+        result.reason.take_if(|_| !has_rafts_rules);
+        result
     }
 }
 
 impl Trial {
-    /// Changed rules may count votes differently. The result then tells only what happened in the copy.
-    pub(super) fn result(&self, end: TrialEnd, has_rafts_rules: bool) -> RaceResult {
-        let (outcome, verdict, reason) = match end {
-            TrialEnd::Won(winner, term) => {
-                let verdict = match self.deposed {
-                    Some(leader) if leader != winner => RaceLine::Deposes(winner, leader, term),
-                    _ => RaceLine::Wins(winner, term),
-                };
-                let reason = self.reason_for_win(winner, term);
-                (RaceOutcome::Wins(winner), verdict, reason)
-            }
-            TrialEnd::Failed(term) => {
-                let reason = self.reason_for_failure(term).filter(|_| has_rafts_rules);
-                let (outcome, verdict) = self.verdict_of_failure(term, reason.as_ref());
-                (outcome, verdict, reason)
-            }
-            TrialEnd::Quiet(leader) => {
-                let reason = match self.timed_out.first() {
-                    Some(&server) => RaceLine::PreVoteFails(server),
-                    None => RaceLine::HeartbeatsInTime,
-                };
-                let outcome = RaceOutcome::Stays(leader);
-                (outcome, RaceLine::Stays(leader), Some(reason))
-            }
-            TrialEnd::TooLong(span) => (RaceOutcome::Unknown, RaceLine::NoEnd(span), None),
-            TrialEnd::TooBusy => (RaceOutcome::Unknown, RaceLine::TooBusy, None),
-        };
-
-        let votes = match end {
-            TrialEnd::Won(_, term) | TrialEnd::Failed(term) => self.votes_in(term).collect(),
-            TrialEnd::Quiet(_) | TrialEnd::TooLong(_) | TrialEnd::TooBusy => Vec::new(),
-        };
+    /// A result without an election or a reason.
+    fn result(&self, outcome: RaceOutcome, verdict: RaceLine) -> RaceResult {
         RaceResult {
             outcome,
             verdict,
-            reason: reason.filter(|_| has_rafts_rules),
-            votes,
-            soon_reset: self.soon_reset,
+            reason: None,
+            term: None,
+            votes: Vec::new(),
+            until: self.stop,
             ran_out: self.ran_out,
             outdated: self.outdated,
         }
     }
 
-    fn verdict_of_failure(&self, term: Term, reason: Option<&RaceLine>) -> (RaceOutcome, RaceLine) {
-        // A leader that is cut off keeps its role. But once a majority has voted in a later term, it can commit nothing.
-        let outcome = match (reason, self.leader) {
-            (Some(RaceLine::Tie(..) | RaceLine::Split(..)), _) => RaceOutcome::SplitVote,
-            (Some(RaceLine::VotesLate(_)), _) | (_, None) => RaceOutcome::NoWinner,
-            (_, Some(leader)) => return (RaceOutcome::Stays(leader), RaceLine::Stays(leader)),
+    fn result_of(&self, election: &Election, has_rafts_rules: bool) -> RaceResult {
+        let term = election.term;
+        let ballot = self.elections.ballot(election);
+        let deposed = self.deposed.filter(|&(_, by)| by == term);
+
+        let verdict = match (election.winner, deposed) {
+            (Some(winner), Some((leader, _))) if leader != winner => {
+                RaceLine::Deposes(winner, leader, term)
+            }
+            (Some(winner), _) => RaceLine::Wins(winner, term),
+            (None, Some((leader, _))) => RaceLine::DeposedInVain(leader, term),
+            (None, None) => RaceLine::NobodyWins(term),
         };
-        let verdict = match self.deposed {
-            Some(leader) => RaceLine::DeposedInVain(leader, term),
-            None => RaceLine::NobodyWins(term),
+        let reason = match election.winner {
+            Some(winner) => self.reason_for_win(winner, &ballot),
+            None => reason_for_failure(&ballot),
         };
-        (outcome, verdict)
+        let is_split = matches!(reason, Some(RaceLine::Tie(..) | RaceLine::Split(..)));
+        let outcome = match election.winner {
+            Some(winner) => RaceOutcome::Wins(winner),
+            None if is_split && has_rafts_rules => RaceOutcome::SplitVote,
+            None => RaceOutcome::NoWinner,
+        };
+
+        RaceResult {
+            reason,
+            term: Some(term),
+            votes: ballot.votes,
+            until: election.end.unwrap_or(self.stop),
+            ..self.result(outcome, verdict)
+        }
     }
 
-    fn votes_in(&self, term: Term) -> impl Iterator<Item = RaceVote> {
-        let votes = self.votes.iter().filter(move |(of, _)| *of == term);
-        votes.map(|&(_, vote)| vote)
+    fn reason_for_stay(&self) -> Option<RaceLine> {
+        if let Some(election) = self.elections.subject() {
+            return reason_for_failure(&self.elections.ballot(election));
+        }
+        if let Some((server, term)) = self.straggler {
+            return Some(RaceLine::TermHasLeader(server, term));
+        }
+        match self.timed_out.first() {
+            None => Some(RaceLine::HeartbeatsInTime),
+            Some(&first) if self.campaigned.contains(first) => None,
+            Some(&first) => Some(RaceLine::PreVoteFails(first)),
+        }
     }
 
-    fn voters_for(&self, candidate: NodeId, term: Term) -> NodeSet {
-        let votes = self.votes_in(term);
-        let granted = votes.filter(|vote| vote.candidate == candidate);
-        granted.map(|vote| vote.voter).collect()
-    }
-
-    fn candidates_in(&self, term: Term) -> NodeSet {
-        let candidates = self.candidates.iter().filter(|(of, ..)| *of == term);
-        candidates.map(|&(_, id, _)| id).collect()
-    }
-
-    fn reason_for_win(&self, winner: NodeId, term: Term) -> Option<RaceLine> {
-        let rivals = self.candidates_in(term).difference(winner.into());
+    fn reason_for_win(&self, winner: NodeId, ballot: &Ballot) -> Option<RaceLine> {
+        let rivals = ballot.candidate_ids().difference(winner.into());
         if !rivals.is_empty() {
-            let count = self.voters_for(winner, term).len();
+            let count = ballot.voters_for(winner).len();
             return Some(RaceLine::Beats(count, Several(rivals)));
         }
+        let mut votes = ballot.votes.iter();
+        if votes.any(|vote| vote.voter == winner && vote.at.is_none()) {
+            return Some(RaceLine::AsksAlready);
+        }
         if !self.timed_out.contains(&winner) {
-            let mut votes = self.votes_in(term);
-            let has_asked = votes.any(|vote| vote.voter == winner && vote.at.is_none());
-            return has_asked.then_some(RaceLine::AsksAlready);
-        }
-
-        Some(match self.timed_out[..] {
-            [first, ..] if first != winner && self.outdated.contains(first) => {
-                RaceLine::EarlierIsOutdated(first)
-            }
-            [first, ..] if first != winner => RaceLine::EarlierFails(first),
-            [_] => RaceLine::IsFirst,
-            _ => return None,
-        })
-    }
-
-    /// `None` under joint consensus, where no one number of votes is enough.
-    fn reason_for_failure(&self, term: Term) -> Option<RaceLine> {
-        let candidates = self.candidates.iter().filter(|(of, ..)| *of == term);
-        let count = |id| self.voters_for(id, term).len();
-        let &(_, best, voters) = candidates.max_by_key(|&&(_, id, _)| count(id))?;
-        if voters.is_quorum(self.voters_for(best, term)) {
-            return Some(RaceLine::VotesLate(best));
-        }
-        if voters.is_joint() {
             return None;
         }
 
-        let needed = voters.quorum_among(voters.voters());
-        let candidates = self.candidates_in(term);
-        let granted = candidates.iter().map(|id| self.voters_for(id, term));
-        let is_split = voters.is_quorum(granted.fold(NodeSet::EMPTY, NodeSet::union));
-        let is_tie = candidates.iter().all(|id| count(id) == count(best));
-        Some(if is_split && is_tie {
-            RaceLine::Tie(Several(candidates), count(best), needed)
-        } else if is_split {
-            RaceLine::Split(Several(candidates), needed)
-        } else if self.outdated.contains(best) {
-            RaceLine::Outdated(best)
+        let first = *self.timed_out.first()?;
+        Some(if first == winner && self.ran_out.contains(winner) {
+            RaceLine::IsFirst
+        } else if first == winner {
+            RaceLine::DrawsFirst
+        } else if self.outdated.contains(first) {
+            RaceLine::EarlierIsOutdated(first)
         } else {
-            RaceLine::TooFewVotes(best, count(best), needed)
+            RaceLine::EarlierFails(first)
         })
     }
+}
+
+/// `None` under joint consensus, where no one number of votes is enough.
+fn reason_for_failure(ballot: &Ballot) -> Option<RaceLine> {
+    let count = |id| ballot.voters_for(id).len();
+    let best = ballot.candidates.iter().max_by_key(|one| count(one.id))?;
+    let voters = best.voters;
+    if voters.is_quorum(ballot.voters_for(best.id)) {
+        return Some(RaceLine::VotesLate(best.id));
+    }
+    if voters.is_joint() {
+        return None;
+    }
+
+    let needed = voters.quorum_among(voters.voters());
+    let candidates = ballot.candidate_ids();
+    let granted = candidates.iter().map(|id| ballot.voters_for(id));
+    let is_split = voters.is_quorum(granted.fold(NodeSet::EMPTY, NodeSet::union));
+    let is_tie = candidates.iter().all(|id| count(id) == count(best.id));
+    Some(if is_split && is_tie {
+        RaceLine::Tie(Several(candidates), count(best.id), needed)
+    } else if is_split {
+        RaceLine::Split(Several(candidates), needed)
+    } else if best.is_outdated {
+        RaceLine::Outdated(best.id)
+    } else {
+        RaceLine::TooFewVotes(best.id, count(best.id), needed)
+    })
 }

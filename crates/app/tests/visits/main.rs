@@ -18,6 +18,7 @@ mod earlier_attempts;
 mod evidence;
 mod failing_runs;
 mod far_servers;
+mod forecasts;
 mod homework;
 mod keys;
 mod lessons;

@@ -1,9 +1,10 @@
-//! The race of the election timers: the bars, the drag, and a forecast that comes true.
+//! The race of the election timers: the bars, the drag and the pace.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use flotilla_app::host::Clock;
+use flotilla_app::note::Arrival;
 use flotilla_app::race::{RaceLine, RaceOutcome, RaceResult, StripSegment};
 use flotilla_app::session::act::Act;
 use flotilla_app::session::view::{RunningTimer, TimerState};
@@ -17,7 +18,9 @@ use test_support::Random;
 
 use crate::browser::{Tab, node, own_steps};
 
-const fn ms(millis: u64) -> Span {
+const FRAME: f64 = 0.05;
+
+pub const fn ms(millis: u64) -> Span {
     Span::from_millis(millis)
 }
 
@@ -28,23 +31,27 @@ fn first_visit() -> Session {
     })
 }
 
-/// A paused lab with these settings, a second after its start.
-fn lab(settings: &str) -> Session {
+/// A lab with these settings, paused so long after its start.
+pub fn paused_at(settings: &str, millis: u64) -> Session {
     let session = first_visit();
     let scenario = parse(&format!("title = 'T'\nuntil = '60s'\n{settings}")).unwrap();
     session.act(Act::Open(scenario.into())).unwrap();
     session.act(Act::Halt).unwrap();
-    skip(&session, 1_000);
+    skip(&session, millis);
     session
 }
 
+pub fn lab(settings: &str) -> Session {
+    paused_at(settings, 1_000)
+}
+
 /// Takes a step that is written as in a file. Returns `false` if it is impossible.
-fn step(session: &Session, verb: &str) -> bool {
+pub fn step(session: &Session, verb: &str) -> bool {
     let scenario = parse(&format!("title = 'T'\nnodes = 9\n[[step]]\n{verb}")).unwrap();
     session.act(Act::Do(scenario.steps[0].verb.clone())).is_ok()
 }
 
-fn skip(session: &Session, millis: u64) {
+pub fn skip(session: &Session, millis: u64) {
     session.run_until(session.moment().at + ms(millis));
 }
 
@@ -56,13 +63,36 @@ fn after_crash(settings: &str) -> Session {
     session
 }
 
-fn timer(session: &Session, act: TimerAct) {
+pub fn timer(session: &Session, act: TimerAct) {
     session.act(Act::Timer(act)).unwrap();
     session.tick(0.0);
 }
 
+fn drag(session: &Session, node: NodeId, end: Time, reach: Span) {
+    timer(session, TimerAct::Drag { node, end, reach });
+}
+
+/// Presses *Let them arrive*, if it is offered.
+pub fn let_arrive(session: &Session) {
+    if session.timers(true).fallen_sender.is_some() {
+        timer(session, TimerAct::LetArrive);
+    }
+    while session.timers(true).is_moving {
+        session.tick(FRAME);
+    }
+}
+
+fn pale_bars(session: &Session) -> usize {
+    let bars = bars(session).into_iter();
+    bars.filter(|(_, bar)| bar.will_be_reset(None)).count()
+}
+
+fn headline(session: &Session) -> String {
+    session.view().narration.say(Lang::English)
+}
+
 /// The one that ends first comes first.
-fn bars(session: &Session) -> Vec<(NodeId, RunningTimer)> {
+pub fn bars(session: &Session) -> Vec<(NodeId, RunningTimer)> {
     let rows = session.timers(true).rows.into_iter();
     let mut bars = Vec::from_iter(rows.filter_map(|row| match row.state {
         TimerState::Runs(timer) => Some((row.id, timer)),
@@ -72,20 +102,20 @@ fn bars(session: &Session) -> Vec<(NodeId, RunningTimer)> {
     bars
 }
 
-fn strip(session: &Session) -> Vec<StripSegment> {
+pub fn strip(session: &Session) -> Vec<StripSegment> {
     session.timers(true).grip.unwrap().strip.unwrap()
 }
 
-fn result(session: &Session) -> Rc<RaceResult> {
+pub fn result(session: &Session) -> Rc<RaceResult> {
     session.timers(true).result.unwrap()
 }
 
-fn forecast(session: &Session) -> String {
+pub fn forecast(session: &Session) -> String {
     let result = result(session);
     format!("{} {}", result.verdict, result.reason.as_ref().unwrap())
 }
 
-fn copy(session: &Session) -> Run {
+pub fn copy(session: &Session) -> Run {
     session.timeline(|timeline| timeline.run().clone())
 }
 
@@ -117,12 +147,12 @@ fn first_visit_opens_on_the_race_and_the_shortest_bar_wins() {
     assert!(session.is_race_on());
     let before = bars(&session);
     assert_eq!(before.len(), 5);
-    let axis = session.timers(true).axis;
+    let longest_bar = session.timers(true).longest_bar;
 
     skip(&session, 100);
     let ends = |bars: &[(NodeId, RunningTimer)]| Vec::from_iter(bars.iter().map(|bar| bar.1.fires));
     assert_eq!(ends(&bars(&session)), ends(&before));
-    assert_eq!(session.timers(true).axis, axis);
+    assert_eq!(session.timers(true).longest_bar, longest_bar);
     assert_eq!(session.timers(true).result, None, "time does not stand");
 
     skip(&session, 400);
@@ -170,7 +200,7 @@ fn drag_into_the_band_splits_the_vote() {
     // The pointer misses the band, which draws the handle in.
     let lengths = bars(&session).last().unwrap().1.lengths;
     let end = lengths.end_of(band.last + ms(4));
-    timer(&session, TimerAct::Drag { end, reach: ms(8) });
+    drag(&session, last, end, ms(8));
     assert_eq!(session.timers(true).grip.unwrap().draft, Some(band.last));
     assert!(forecast(&session).ends_with("would get 2 votes each, and 3 are needed."));
     assert_eq!(own_steps(&session).len(), 1, "a drag is no action yet");
@@ -191,11 +221,16 @@ fn chapter_leads_to_a_tie_that_the_reader_can_break() {
     tab.follow("lab/race");
     let session = tab.app.session().clone();
     assert!(session.is_race_on());
-    assert_eq!(result(&session).outcome, RaceOutcome::SplitVote);
+    assert_eq!(tab.app.arrival(), Some(Arrival::Race));
+    let tie = result(&session);
+    assert_eq!(tie.outcome, RaceOutcome::SplitVote);
+    let askers = [1, 2].map(|voter| tie.first_request(node(voter)).unwrap().0);
+    assert_ne!(askers[0], askers[1]);
 
     timer(&session, TimerAct::Grab(node(4)));
     timer(&session, TimerAct::Choose(ms(200)));
     assert_eq!(result(&session).outcome, RaceOutcome::Wins(node(5)));
+    assert_eq!(result(&session).first_request(node(1)), None);
 }
 
 #[test]
@@ -205,8 +240,7 @@ fn two_timers_that_end_together_elect_nobody() {
         panic!("two servers run");
     };
     timer(&session, TimerAct::Grab(second));
-    let end = first.fires;
-    timer(&session, TimerAct::Drag { end, reach: ms(0) });
+    drag(&session, second, first.fires, ms(0));
 
     let words = forecast(&session);
     assert!(words.starts_with("Nobody would win term 2."), "{words}");
@@ -225,8 +259,7 @@ fn vote_splits_although_a_cut_off_leader_keeps_its_role() {
     };
 
     timer(&session, TimerAct::Grab(second));
-    let end = first.fires;
-    timer(&session, TimerAct::Drag { end, reach: ms(0) });
+    drag(&session, second, first.fires, ms(0));
     assert_eq!(result(&session).verdict, RaceLine::NobodyWins(Term(2)));
 }
 
@@ -239,12 +272,13 @@ fn server_that_is_behind_wins_at_no_length() {
     skip(&session, 300);
     assert!(step(&session, "crash = 'leader'"));
     assert!(step(&session, &format!("restart = '{behind}'")));
+    let_arrive(&session);
 
     timer(&session, TimerAct::Grab(behind));
     let conclusion = session.timers(true).grip.unwrap().conclusion.unwrap();
     assert_eq!(
         conclusion.to_string(),
-        format!("{behind} cannot win with any timeout, because its log is behind.")
+        format!("Even if it times out first, {behind} cannot win: its log is behind.")
     );
 
     let other = bars(&session).into_iter().find(|bar| bar.0 != behind);
@@ -273,17 +307,30 @@ fn early_timeout_deposes_a_leader_unless_pre_vote_is_on() {
 }
 
 #[test]
-fn row_says_that_a_message_will_reset_it() {
+fn pale_bars_can_be_grabbed_only_under_a_live_leader() {
     let session = lab("");
-    while result(&session).soon_reset.len() < 4 {
+    while pale_bars(&session) < 4 {
         assert!(session.moment().at < Time::ZERO + ms(1_100));
         skip(&session, 1);
     }
-    assert!(step(&session, "crash = 'leader'"));
-    assert_eq!(result(&session).soon_reset.len(), 4);
+    let (id, bar) = bars(&session)[0];
+    timer(&session, TimerAct::Grab(id));
+    assert!(session.timers(true).grip.is_some());
+    assert!(!bar.will_be_reset(Some(bar.lengths.min)));
 
-    skip(&session, 20);
-    assert!(result(&session).soon_reset.is_empty());
+    assert!(step(&session, "crash = 'leader'"));
+    session.act(Act::Play).unwrap();
+    timer(&session, TimerAct::Grab(id));
+    let view = session.timers(true);
+    assert!(view.grip.is_none() && view.result.is_none() && !session.is_playing());
+
+    let_arrive(&session);
+    assert_eq!(pale_bars(&session), 0);
+    assert!(
+        session.decision_mark().is_none(),
+        "it would hide the forecast"
+    );
+    assert!(session.timers(true).result.is_some());
 }
 
 #[test]
@@ -389,6 +436,7 @@ fn forecast_says_where_it_cannot_know() {
     for _ in 0..2 {
         assert!(step(&session, "crash = 'follower'"));
     }
+    let_arrive(&session);
     let verdict = result(&session).verdict.to_string();
     assert!(verdict.starts_with("No election would end"), "{verdict}");
 
@@ -399,112 +447,150 @@ fn forecast_says_where_it_cannot_know() {
     assert_eq!(result(&session).verdict, RaceLine::TooBusy);
 }
 
-const SETTINGS: &[&str] = &[
-    "",
-    "nodes = 3",
-    "nodes = 9",
-    "raft.pre_vote = true",
-    "raft.check_quorum = true",
-    "network.loss = 0.3",
-    "network.latency = '5ms..90ms'",
-    "disk.sync = '1ms..30ms'",
-    "raft.mutant = 'vote-many-times'",
-    "raft.mutant = 'vote-without-log-check'",
-    "raft.mutant = 'vote-keeps-timer'",
-];
+#[test]
+fn shortest_bar_times_out_first_once_none_is_pale() {
+    let mut waits = 0;
+    for seed in 0..20 {
+        let session = lab("");
+        let random = &mut Random(seed);
+        session.run_until(session.moment().at + Span(random.below(500_000)));
+        assert!(step(&session, "crash = 'leader'"));
 
-const FAULTS: &[&str] = &[
-    "crash = 'leader'",
-    "crash = 'leader'",
-    "isolate = 'leader'",
-    "pause = 'leader'",
-    "crash = 'follower'",
-    "isolate = 'follower'",
-    "restart = 'all'",
-    "partition = [['S1', 'S2'], ['S3', 'S4', 'S5']]",
-    "clock = { node = 'follower', rate = 2.0 }",
-    "clock = { node = 'S2', rate = 0.7 }",
-    "put = { key = 'x', value = '1' }",
-];
+        let view = session.timers(true);
+        assert_eq!(view.fallen_sender.is_some(), pale_bars(&session) > 0);
+        assert_eq!(view.fallen_sender.is_some(), view.result.is_none());
+        waits += usize::from(view.fallen_sender.is_some());
+        let_arrive(&session);
+        assert_eq!(pale_bars(&session), 0);
 
-fn pick<T: Copy>(random: &mut Random, all: &[T]) -> T {
-    all[random.below(all.len() as u64) as usize]
+        let (shortest, bar) = bars(&session)[0];
+        let mut rules = coming_rules(&session).into_iter();
+        let first = rules.find(|(_, rule, _)| matches!(rule, Rule::StartElection { .. }));
+        let first = first.map(|(id, _, at)| (id, at));
+        assert_eq!(first, Some((shortest, bar.fires)), "{seed}");
+    }
+    assert!(waits > 0);
 }
 
 #[test]
-fn forecast_comes_true() {
-    let mut kinds = BTreeSet::new();
-    for seed in 0..120 {
-        let random = &mut Random(seed);
-        let session = lab(&format!("seed = {seed}\n{}", pick(random, SETTINGS)));
-        for _ in 0..=random.below(3) {
-            step(&session, pick(random, FAULTS));
-            skip(&session, pick(random, &[0, 5, 30, 90, 170]));
-        }
-        let bars = bars(&session);
-        if bars.is_empty() {
-            continue;
-        }
-
-        timer(&session, TimerAct::Grab(pick(random, &bars).0));
-        let segment = pick(random, &strip(&session));
-        let length = pick(random, &[segment.first, segment.last]);
-        timer(&session, TimerAct::Choose(length));
-        let foreseen = result(&session);
-        assert_eq!(foreseen.outcome, segment.outcome, "{seed}");
-
-        timer(&session, TimerAct::Release);
-        kinds.insert(compare(&foreseen, &session, seed));
-    }
-    assert!(
-        kinds.is_superset(&["failure", "split", "stay", "win"].into()),
-        "{kinds:?}"
-    );
+fn second_finger_moves_no_timer() {
+    let session = after_crash("");
+    let [(node, bar), (grabbed, _), ..] = bars(&session)[..] else {
+        panic!("four servers run");
+    };
+    timer(&session, TimerAct::Grab(grabbed));
+    drag(&session, node, bar.fires, ms(0));
+    assert_eq!(session.timers(true).grip.unwrap().draft, None);
 }
 
-/// Checks the forecast against the run itself, and names its kind.
-fn compare(foreseen: &RaceResult, session: &Session, seed: u64) -> &'static str {
-    let rules = coming_rules(session);
-    let win = next_win(&rules);
-    let now = session.moment().at;
+#[test]
+fn forecast_of_a_drag_stays_until_its_election_has_ended() {
+    let session = after_crash("");
+    session.act(Act::Play).unwrap();
+    let (last, _) = *bars(&session).last().unwrap();
+    timer(&session, TimerAct::Grab(last));
+    drag(&session, last, session.moment().at + ms(60), ms(0));
+    timer(&session, TimerAct::Release);
+    assert!(headline(&session).starts_with(&format!("The timer of {last} now has 60 ms left")));
 
-    // The release itself may let a timer run out.
-    let mut election = None;
-    for vote in &foreseen.votes {
-        let mut run = copy(session);
-        run.run_to(vote.at.unwrap_or(now));
-        let state = run.world().server(vote.voter).unwrap().hard_state();
-        assert_eq!(state.voted_for, Some(vote.candidate), "{seed}");
-        election = Some(state.current_term);
+    while copy(&session).world().leader().is_none() {
+        assert!(session.is_playing());
+        assert_eq!(result(&session).outcome, RaceOutcome::Wins(last));
+        session.tick(FRAME);
     }
+    assert_eq!(session.timers(true).result, None);
+}
 
-    let wins_election = rules.iter().any(|&(id, rule, _)| {
-        let is_candidate = foreseen.votes.iter().any(|vote| vote.candidate == id);
-        is_candidate && election.is_some_and(|term| rule == Rule::BecomeLeader { term })
-    });
-    match foreseen.outcome {
-        RaceOutcome::Wins(winner) => {
-            assert_eq!(win.map(|(id, ..)| id), Some(winner), "{seed}");
-            "win"
-        }
-        RaceOutcome::Stays(leader) => {
-            let mut run = copy(session);
-            run.run_to(now + ms(10));
-            assert!(run.world().server(leader).unwrap().is_leader(), "{seed}");
-            assert!(!wins_election, "{seed}");
-            "stay"
-        }
-        RaceOutcome::SplitVote => {
-            assert!(election.is_some() && !wins_election, "{seed}");
-            "split"
-        }
-        RaceOutcome::NoWinner => {
-            assert!(!wins_election, "{seed}");
-            "failure"
-        }
-        RaceOutcome::Unknown => {
-            assert!(win.is_none_or(|(.., at)| at > now + ms(700)), "{seed}");
-            "unknown"
-        }
+/// The wall seconds from a crash to the first timeout.
+fn seconds_of_race(session: &Session) -> f64 {
+    session.act(Act::Play).unwrap();
+    let term = |session: &Session| session.view().nodes.iter().map(|node| node.term).max();
+    let before = term(session);
+    let mut seconds = 0.0;
+    while term(session) == before {
+        assert!(session.is_playing());
+        session.tick(FRAME);
+        seconds += FRAME;
     }
+    seconds
+}
+
+#[test]
+fn race_leaves_time_to_guess_unless_a_request_waits() {
+    for seed in 0..6 {
+        let crashed = || {
+            let session = lab(&format!("seed = {seed}"));
+            assert!(step(&session, "crash = 'leader'"));
+            session
+        };
+        let seconds = seconds_of_race(&crashed());
+        println!("{seconds:.1} s");
+        assert!((3.0..5.0).contains(&seconds), "{seed}: {seconds}");
+
+        let session = crashed();
+        assert!(step(&session, "request = { put = 'x', value = '1' }"));
+        let hurried = seconds_of_race(&session);
+        assert!(hurried < seconds, "{seed}: {hurried}");
+    }
+}
+
+fn play_until(session: &Session, words: &str) {
+    for _ in 0..600 {
+        if headline(session).contains(words) {
+            return;
+        }
+        assert!(session.is_race_on(), "{}", headline(session));
+        session.tick(FRAME);
+    }
+    panic!("no headline says {words}");
+}
+
+#[test]
+fn timers_stay_until_the_lab_rests_or_a_request_comes() {
+    let session = after_crash("");
+    session.act(Act::Play).unwrap();
+    play_until(&session, "logs agree");
+    assert!(!session.is_race_on());
+
+    let session = first_visit();
+    play_until(&session, " wins ");
+    session.act(Act::Halt).unwrap();
+    assert!(session.is_race_on());
+    assert!(step(&session, "request = { put = 'x', value = '1' }"));
+    assert!(!session.is_race_on());
+}
+
+#[test]
+fn refused_pre_vote_says_why_and_what_becomes_of_the_term() {
+    let alive = "{ at = '530ms', timeout = 'S3' }";
+    let slept = "{ at = '300ms', crash = 'S3' }, { at = '400ms', transfer = 'S2' }, { at = '600ms', crash = 'S2' }, \
+        { at = '620ms', restart = 'S3' }, { timeout = 'S3' }";
+    for (steps, expected) in [
+        (alive, "S3 starts no election, and stays in term 1. S"),
+        (
+            slept,
+            "S3 starts no election, but moves to term 2. S1 is already in a later term",
+        ),
+    ] {
+        let mut run = test_support::run(&format!(
+            "title = 'T'\nnodes = 3\nuntil = '700ms'\nraft = {{ pre_vote = true, heartbeat = '100ms' }}\nnetwork.latency = '2ms'\n\
+            step = [{{ timeout = 'S1' }}, {steps}]"
+        ));
+        let mut headlines = BTreeSet::new();
+        while run.advance(test_support::FOREVER) != Advance::Idle {
+            headlines.insert(run.narration().say(Lang::English));
+        }
+        let is_told = headlines.iter().any(|words| words.starts_with(expected));
+        assert!(is_told, "{headlines:#?}");
+    }
+}
+
+#[test]
+fn liveness_waits_for_a_long_chosen_timeout() {
+    let step = "{ at = '10ms', timer = { node = 'S1', lasts = '40s' } }";
+    let mut run = test_support::run(&format!(
+        "title = 'T'\nnodes = 1\nuntil = '1s'\nstep = [{step}]"
+    ));
+    run.run_to_end();
+    assert!(run.failures().is_empty(), "{:?}", run.failures());
 }

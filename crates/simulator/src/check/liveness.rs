@@ -81,7 +81,7 @@ impl LivenessProbe<'_> {
     /// a follower, if the others are a majority, and waits for another write. Each part may take `patience`.
     fn run(&mut self) -> Result<(), Detail> {
         let patience = self.patience;
-        let until = self.world.now() + patience;
+        let until = self.world.now() + promise::overtime(&self.world) + patience;
         // The read comes first, because it must not depend on a new write. Without a no-op, it does (§8).
         let read = Operation::Get { key: FRESH.into() };
         let mut tasks = [

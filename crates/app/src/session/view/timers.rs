@@ -1,6 +1,5 @@
-//! The election timers of one moment, on one scale of true time.
+//! The election timers of one moment, each as the true time that is left.
 
-use std::ops::Range;
 use std::rc::Rc;
 
 use flotilla_raft::{NodeId, Span, Term, Time};
@@ -10,16 +9,30 @@ use crate::race::{RaceLine, RaceResult, StripSegment, TimerLengths};
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct TimersView {
-    /// It changes only when a timer is reset, so the ends of the bars stand still.
-    pub axis: Range<Time>,
+    pub now: Time,
+    /// The time left that a bar of full width stands for.
+    pub longest_bar: Span,
+    pub is_moving: bool,
+    /// `true` while the bars shrink in every frame. Under a working leader, they follow only the renderings.
+    pub is_racing: bool,
     /// In the order of the servers.
     pub rows: Vec<TimerRow>,
     /// The range from which the cluster draws its timeouts.
     pub timeouts: SpanRange,
+    pub has_pre_vote: bool,
     pub can_grab: bool,
+    /// A leader that is down or paused, while its last messages will still reset a timer.
+    pub fallen_sender: Option<NodeId>,
     pub grip: Option<GripView>,
-    /// Present only while time stands, and where the user can grab a timer.
+    /// Present only where the user can grab a timer, and not while there is a `fallen_sender`.
     pub result: Option<Rc<RaceResult>>,
+}
+
+impl TimersView {
+    pub fn has_bars(&self) -> bool {
+        let mut rows = self.rows.iter();
+        rows.any(|row| matches!(row.state, TimerState::Runs(_)))
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -41,11 +54,24 @@ pub enum TimerState {
 
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct RunningTimer {
-    pub since: Time,
     pub fires: Time,
+    /// The arrival of the first message in flight that resets the timer, unless it has run out by then.
+    pub reset_at: Option<Time>,
     /// On the server's clock.
     pub length: Span,
     pub lengths: TimerLengths,
+}
+
+impl RunningTimer {
+    /// The time at which it runs out, if it gets the length `draft`.
+    pub fn end(&self, draft: Option<Span>) -> Time {
+        draft.map_or(self.fires, |draft| self.lengths.end_of(draft))
+    }
+
+    /// `true` if a message in flight comes before that end.
+    pub fn will_be_reset(&self, draft: Option<Span>) -> bool {
+        self.reset_at.is_some_and(|at| at < self.end(draft))
+    }
 }
 
 /// The timer that the user has grabbed.

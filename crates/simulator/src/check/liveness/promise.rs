@@ -195,6 +195,15 @@ pub(super) fn longest_timeout(world: &World) -> Span {
     slowest.true_span(longest.unwrap_or_default())
 }
 
+/// The time by which a running timer outlasts every timeout that a server can draw. The step `timer` can choose such
+/// a length, and Raft is not at fault while the cluster waits for it.
+pub(super) fn overtime(world: &World) -> Span {
+    let usual_end = world.now() + longest_timeout(world);
+    let timers = world.servers().iter().filter_map(Server::election_timer);
+    let ends = timers.map(|timer| timer.fires.max(usual_end));
+    ends.max().unwrap_or(usual_end).since(usual_end)
+}
+
 /// The rates of the slowest clock and of the fastest.
 fn clock_rates(world: &World) -> (ClockRate, ClockRate) {
     let rates = world.servers().iter().map(Server::clock_rate);

@@ -1,6 +1,6 @@
 //! The sentences about the lab's clients. A search gets one where it begins, and one where a hint ends it.
 
-use flotilla_raft::Refusal;
+use flotilla_raft::{Refusal, Span};
 
 use super::happenings::{of_operation, operation_text};
 use super::{Sentence, requests, short_form};
@@ -18,7 +18,9 @@ pub(super) fn of_event(world: &World) -> Vec<Sentence> {
                 Some(AddedLine::WillLoseReply(world.letter_beside(beside)))
             }
             AddedEvent::TimeoutChosen(server, lasts) => {
-                Some(AddedLine::TimeoutChosen(server, lasts))
+                let fires = world.server(server)?.election_timer()?.fires;
+                let left = Span::from_millis((fires.since(world.now()).0 + 500) / 1_000);
+                Some(AddedLine::TimeoutChosen(server, lasts, left))
             }
             AddedEvent::Client(_) => None,
         });

@@ -10,6 +10,7 @@ mod lab_clients;
 mod members;
 mod milestones;
 mod named_entries;
+mod pre_vote;
 mod question;
 mod repairs;
 mod repetitions;

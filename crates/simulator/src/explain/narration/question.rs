@@ -190,7 +190,7 @@ impl WhyQuestion {
             AsksInVain(server, _) => Self::CannotWin(server),
             Votes(voters, candidate, _) => Self::Vote(actor_among(voters.0, world)?, candidate),
             RefusesTerm(voters, candidate, _)
-            | LosesPreVote(candidate, voters)
+            | LosesPreVote(candidate, voters, ..)
             | LosesForWrite(candidate, _, voters, _)
             | LosesForLog(candidate, _, voters)
             | Loses(candidate, _, voters)

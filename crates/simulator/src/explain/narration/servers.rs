@@ -3,7 +3,7 @@
 use flotilla_raft::{MessageKind, NodeId, NodeSet, Role, Rule, Term};
 use flotilla_text::util::joined::joined;
 
-use super::{Sentence, lacked_write, members, translated};
+use super::{Sentence, lacked_write, members, pre_vote, translated};
 use crate::explain::facts::{
     ElectionStanding, Leaders, MissingVotesCause, NoWinnerCause, RefusalGround, best_team,
     can_go_on, current_leader, is_followed, is_removed, running_servers, team,
@@ -44,6 +44,9 @@ pub(super) fn of_rule(
         },
         Rule::StartElection { term } => return Some(starts_election(server, term, world, witness)),
         Rule::VoteDenied { .. } => return defeated(server, world, witness),
+        Rule::HigherTerm { old, .. } => {
+            return pre_vote::outrun(server, old, world, witness).map(Sentence::from);
+        }
         Rule::BecomeLeader { term } => leads(server, term, world, witness)?,
         // A leader that was removed, or hears from too few, stops in its own term.
         Rule::StepDown { led } if own_term() > led => Line::StepsDown(node, own_term()),
@@ -154,11 +157,11 @@ fn defeated(server: &Server, world: &World, witness: &Witness) -> Option<Sentenc
     let is_certain = !configuration.is_quorum(configuration.electorate().difference(voters));
     let term = server.hard_state().current_term;
     let line = match ground {
+        _ if witness.campaign(candidate)?.pre_vote => {
+            pre_vote::refused(server, voters, world, witness)?
+        }
         RefusalGround::Log if is_certain => {
             return Some(Line::Defeated(candidate, ServerGroup(voters), voters.len()).into());
-        }
-        _ if witness.campaign(candidate)?.pre_vote => {
-            AddedLine::LosesPreVote(candidate, Several(voters))
         }
         RefusalGround::Log => match lacked_write(server, log_end(server), first_voter) {
             Some(write) => AddedLine::LosesForWrite(candidate, term, Several(voters), write),

@@ -550,7 +550,7 @@ const fn loser(sentence: &Sentence) -> Option<NodeId> {
     match *sentence {
         Sentence::Line(Line::Defeated(server, ..))
         | Sentence::Added(
-            AddedLine::LosesPreVote(server, _)
+            AddedLine::LosesPreVote(server, ..)
             | AddedLine::LosesForWrite(server, ..)
             | AddedLine::LosesForLog(server, ..)
             | AddedLine::Loses(server, ..)

@@ -4,7 +4,8 @@ use flotilla_raft::{LogIndex, MembershipChange, MessageKind, NodeId, Span, Term}
 use flotilla_text::i18n::{Translated, catalogue};
 
 use super::{
-    Capital, ElectionLoopCause, EntryName, InWords, Line, Needed, Several, Share, TheClient,
+    Capital, ElectionLoopCause, EntryName, InWords, Line, Needed, PreVoteGround, PreVoteOutcome,
+    Several, Share, TheClient,
 };
 use crate::check::{Contradiction, Detail};
 use crate::sim::{ClientLetter, Unwritten};
@@ -15,8 +16,9 @@ catalogue! {
         AsksInVain(server: NodeId, term: Term):
             "{server} is still in term {term}, and only asks whether it could win. Too few can reply for now.";
         WinsPreVote(server: NodeId, term: Term): "Enough servers would vote for {server}, so it starts an election for term {term}.";
-        LosesPreVote(server: NodeId, voters: Several):
-            "{server} starts no election: {voters} would not vote for it.";
+        /// `outcome` and `ground` are whole sentences.
+        LosesPreVote(_server: NodeId, _voters: Several, outcome: InWords<PreVoteOutcome>, ground: InWords<PreVoteGround>):
+            "{outcome} {ground}";
         DisksDelayVotes(server: NodeId, term: Term):
             "{server} starts an election for term {term}. But a vote must be on disk first, and too few can be stored in time.";
         OwnDiskDelaysVotes(server: NodeId, term: Term):
@@ -192,7 +194,7 @@ catalogue! {
         GetsNoReply(client: Capital, what: Translated, _request: u64): "{client} has got no reply to “{what}”, and gives up.";
         Mismatches(client: Capital, what: Translated, key: String, _request: u64): "{client} hears that “{what}” has failed: {key} is not as expected.";
 
-        TimeoutChosen(server: NodeId, duration: Span): "This election timeout of {server} now lasts {duration}.";
+        TimeoutChosen(server: NodeId, duration: Span, left: Span): "The timer of {server} now has {left} left, of {duration} in all.";
 
         /// `client` is a letter, here and below.
         FindsDown(client: ClientLetter, server: NodeId, _request: u64): "Client {client} finds {server} down, and looks for another server.";

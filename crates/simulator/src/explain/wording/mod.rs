@@ -15,6 +15,7 @@ mod messages;
 mod numbers;
 mod operations;
 mod placeholders;
+mod pre_vote;
 mod principle;
 mod reasons;
 mod refusals;
@@ -46,6 +47,7 @@ pub use placeholders::{
     Addressee, Awaited, Capital, InWords, LinkDirection, Needed, OnLinks, Several, Share,
     TheClient, Voters,
 };
+pub use pre_vote::{PreVoteGround, PreVoteOutcome};
 pub use principle::Principle;
 pub use reasons::Reason;
 pub(crate) use traits::{Rounded, Say};

@@ -17,6 +17,7 @@ mod history;
 mod lab_clients;
 mod marks;
 mod oracle;
+mod pre_vote;
 mod promises;
 mod questions;
 mod reader;

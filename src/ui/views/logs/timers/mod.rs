@@ -1,56 +1,67 @@
-//! The tab *Timers*: each election timer as a bar on one scale of time, and the forecast of their race.
+//! The tab *Timers*: the time that each election timer has left, as a bar, and the forecast of their race.
 
 mod bar;
-mod now_line;
+mod field;
+mod handle;
 mod strip;
 mod texts;
 
-use std::ops::Range;
-
 use bar::TimerBar;
-use flotilla_app::session::Session;
+use flotilla_app::race::{RaceLine, RaceResult};
 use flotilla_app::session::act::Act;
-use flotilla_app::session::view::{BesideNeeds, TimerRow, TimerState, TimersView};
+use flotilla_app::session::view::{BesideNeeds, RunningTimer, TimerRow, TimerState, TimersView};
+use flotilla_app::session::{Session, TimerAct};
 use flotilla_app::settings::SettingsSubject;
-use flotilla_raft::{NodeId, Span, Time};
+use flotilla_raft::{NodeId, Span};
 use flotilla_simulator::scenario::Verb;
-use flotilla_text::i18n::{Lang, between_sentences};
-use now_line::NowLine;
+use flotilla_text::i18n::{Lang, between_sentences, width_in_letters};
 use texts::TimersTexts;
 use yew::prelude::*;
 
 use super::beside::{BesideCells, BesideColumn, BesideLine, BesideTab};
 use crate::ui::widgets::button::button;
+use crate::ui::widgets::hooks::{CLUSTER, focus_in_place};
 use crate::ui::widgets::settings_link::SettingsLink;
-use crate::ui::widgets::text::Decimal;
 
-/// The width of the column of votes, and the margins of a track together, in pixels.
-const VOTES: f64 = 72.0;
+/// The width of the column of votes, the margins of a track together, and a letter of a heading, in pixels.
+const VOTES: f64 = 76.0;
 const MARGINS: f64 = 20.0;
-/// A track of this width has room for the words that explain its diamonds.
-const KEY_TRACK: f64 = 240.0;
+const LETTER: f64 = 6.0;
 
-/// Turns true time into places along a track.
-#[derive(Clone, PartialEq)]
+/// Turns the time that is left into places along a track.
+#[derive(Clone, Copy, PartialEq)]
 struct TrackScale {
-    axis: Range<Time>,
+    longest: Span,
     /// In pixels at scale 1.
     width: f64,
 }
 
 impl TrackScale {
-    fn span(&self) -> Span {
-        self.axis.end.since(self.axis.start)
+    /// From 0 to 1.
+    fn share(self, left: Span) -> f64 {
+        (left.0 as f64 / self.longest.0.max(1) as f64).min(1.0)
     }
 
-    /// From 0 to 1, for a time in µs.
-    fn share(&self, at: f64) -> f64 {
-        ((at - self.axis.start.0 as f64) / self.span().0.max(1) as f64).clamp(0.0, 1.0)
+    /// A share below 0 counts as 0.
+    fn time_at(self, share: f64) -> Span {
+        Span((share * self.longest.0 as f64) as u64)
     }
+}
 
-    fn percent(&self, at: Time) -> String {
-        format!("{}%", Decimal(100.0 * self.share(at.0 as f64)))
-    }
+fn millis(span: Span) -> u64 {
+    (span.0 + 500) / 1_000
+}
+
+fn time_text(span: Span) -> String {
+    format!("{} ms", millis(span))
+}
+
+fn handle_id(id: NodeId) -> String {
+    format!("timer-{id}")
+}
+
+fn field_id(id: NodeId) -> String {
+    format!("timeout-{id}")
 }
 
 #[derive(Clone, PartialEq)]
@@ -71,7 +82,7 @@ impl Timers {
                 tab: BesideTab::Timers.id(),
                 least: 250.0,
                 whole: 340.0,
-                most: 500.0,
+                most: 560.0,
             },
             line: Some(self.line(texts)),
             cells: Box::new(move |width| timers.cells(width, texts)),
@@ -81,69 +92,38 @@ impl Timers {
     fn cells(&self, width: f64, texts: TimersTexts) -> BesideCells {
         let view = &self.view;
         let scale = TrackScale {
-            axis: view.axis.clone(),
+            longest: view.longest_bar,
             width: width - VOTES - MARGINS,
         };
-        let has_votes = view
-            .result
-            .as_ref()
-            .is_some_and(|result| !result.votes.is_empty());
 
-        let heading = html! {
-            <div class="timer-track">
-                <span class="visually-hidden">{ texts.heading() }</span>
-                if let Some(strip) = strip::strip(view, &scale, texts) {
-                    { strip }
-                } else if self.has_bars() {
-                    <NowLine session={self.session.clone()} scale={scale.clone()} label={texts.now()} />
-                    if has_votes && scale.width >= KEY_TRACK { <span class="timer-key"><i class="timer-request" />{ texts.request() }</span> }
-                }
-            </div>
+        // With PreVote, a timeout need not start an election.
+        let fits = LETTER * width_in_letters(texts.heading()) as f64 <= scale.width;
+        let heading = if fits && !view.has_pre_vote {
+            texts.heading()
+        } else {
+            texts.short_heading()
         };
-        let votes = html! {
-            <span class={classes!("would-vote", (!has_votes).then_some("visually-hidden"))}>{ texts.would_vote() }</span>
-        };
+        let heading = html! { <span class="timer-heading">{ heading }</span> };
 
         let rows = view.rows.iter().map(|row| {
             html! {
                 <>
-                    <td class="timer-cell">{ self.track(row, &scale, texts) }</td>
+                    <td class="timer-cell">{ self.track(row, scale, texts) }</td>
                     <td class="timer-vote">{ self.vote(row.id, texts) }</td>
                 </>
             }
         });
         BesideCells {
-            headings: vec![(heading, width - VOTES), (votes, VOTES)],
+            headings: vec![(heading, width - VOTES), (self.votes_heading(texts), VOTES)],
             rows: rows.collect(),
         }
     }
 
-    fn has_bars(&self) -> bool {
-        let mut rows = self.view.rows.iter();
-        rows.any(|row| matches!(row.state, TimerState::Runs(_)))
-    }
-
-    fn track(&self, row: &TimerRow, scale: &TrackScale, texts: TimersTexts) -> Html {
-        let view = &self.view;
+    fn track(&self, row: &TimerRow, scale: TrackScale, texts: TimersTexts) -> Html {
         let id = row.id;
-        let now = html! { if self.has_bars() { <NowLine session={self.session.clone()} scale={scale.clone()} /> } };
-
         let remark = |words: &str| html! { <span>{ words }</span> };
         let words = match row.state {
-            TimerState::Runs(timer) => {
-                let result = view.result.as_ref();
-                let vote = result.and_then(|result| {
-                    let mut votes = result.votes.iter().copied();
-                    votes.find(|vote| vote.voter == id && vote.candidate != id)
-                });
-                let grip = view.grip.as_ref().filter(|grip| grip.node == id);
-                let bands = grip.and_then(|_| strip::bands(view, scale, texts));
-                return html! {
-                    <TimerBar {id} term={row.term} {timer} scale={scale.clone()} can_grab={view.can_grab} {vote}
-                        grip={grip.map(|grip| grip.draft)}
-                        is_soon_reset={result.is_some_and(|result| result.soon_reset.contains(id))}>{ now }{ bands }</TimerBar>
-                };
-            }
+            TimerState::Runs(timer) => return self.bar(row, timer, scale, texts),
             TimerState::ByHand if self.session.allows(&Verb::Timeout(id.into())) => {
                 let on_press = self
                     .on_act
@@ -156,50 +136,117 @@ impl Timers {
             TimerState::Paused => remark(texts.paused()),
             TimerState::NoVoter => remark(texts.no_voter()),
         };
-        html! { <div class="timer-track">{ now }<span class="timer-words is-idle">{ words }</span></div> }
+        html! { <div class="timer-track"><span class="timer-words is-idle">{ words }</span></div> }
     }
 
-    fn vote(&self, voter: NodeId, texts: TimersTexts) -> Option<String> {
-        let votes = &self.view.result.as_ref()?.votes;
-        let vote = votes.iter().find(|vote| vote.voter == voter)?;
-        Some(if vote.candidate == voter {
+    fn bar(
+        &self,
+        row: &TimerRow,
+        timer: RunningTimer,
+        scale: TrackScale,
+        texts: TimersTexts,
+    ) -> Html {
+        let view = &self.view;
+        let id = row.id;
+        let grip = view.grip.as_ref().filter(|grip| grip.node == id);
+        let strip = grip.and_then(|grip| strip::strip(grip, timer.lengths, scale, texts));
+        let request = view.result.as_ref().and_then(|all| all.first_request(id));
+        html! {
+            <TimerBar {id} term={row.term} {timer} {scale} now={view.now} is_moving={view.is_moving}
+                racing={view.is_racing.then(|| self.session.clone())} can_grab={view.can_grab}
+                awaits_draw={view.fallen_sender.is_some()} grip={grip.map(|grip| grip.draft)} {request}>{ strip }</TimerBar>
+        }
+    }
+
+    fn has_cast_votes(&self) -> bool {
+        let mut votes = self.view.result.iter().flat_map(|result| &result.votes);
+        votes.any(|vote| vote.is_cast(self.view.now))
+    }
+
+    fn votes_heading(&self, texts: TimersTexts) -> Html {
+        let words = match self.view.result.as_ref().and_then(|result| result.term) {
+            None => return html! { <span class="visually-hidden">{ texts.votes() }</span> },
+            Some(term) if self.has_cast_votes() => texts.votes_in(term),
+            Some(term) => texts.would_vote_in(term),
+        };
+        html! { <span class="would-vote">{ words }</span> }
+    }
+
+    /// Once a vote is cast, each cell says whether its own is.
+    fn vote(&self, voter: NodeId, texts: TimersTexts) -> Option<Html> {
+        let vote = self.view.result.as_ref()?.vote_of(voter)?;
+        let candidate = if vote.candidate == voter {
             texts.itself().to_owned()
         } else {
             vote.candidate.to_string()
+        };
+        Some(if vote.is_cast(self.view.now) {
+            html! { <span class="is-cast"><small>{ texts.voted() }{ " " }</small>{ candidate }</span> }
+        } else {
+            html! { <span>if self.has_cast_votes() { <small>{ texts.would_vote() }{ " " }</small> }{ candidate }</span> }
         })
     }
 
-    /// The forecast, or else an invitation to drag.
+    /// The forecast, or the reason why there is none yet, or else an invitation to drag.
     fn line(&self, texts: TimersTexts) -> BesideLine {
         let view = &self.view;
-        let lang = texts.lang();
-        let settings = html! {
-            if self.has_settings && view.grip.is_none() {
-                <SettingsLink subject={SettingsSubject::Elections} label={texts.timeouts(view.timeouts)} />
-            }
-        };
-        let Some(result) = &view.result else {
-            let hint = (view.can_grab && self.has_bars()).then(|| texts.hint());
-            return BesideLine {
-                words: html! { <p class="race-line is-hint"><span>{ hint }</span>{ settings }</p> },
-                is_urgent: false,
-            };
-        };
-
-        let conclusion = view.grip.as_ref().and_then(|grip| grip.conclusion.as_ref());
-        let reason = conclusion.or(result.reason.as_ref());
-        let words = html! {
-            <p class="race-line">
-                <span role="status">
-                    <b>{ result.verdict.say(lang) }</b>
-                    if let Some(reason) = reason { { between_sentences(lang) }{ reason.say(lang) } }
-                </span>
-                { settings }
-            </p>
+        let words = if let Some(result) = &view.result {
+            self.forecast(result, texts)
+        } else if let Some(leader) = view.fallen_sender
+            && view.can_grab
+            && !view.is_moving
+        {
+            self.last_messages(leader, texts)
+        } else {
+            let hint = (view.can_grab && view.has_bars()).then(|| texts.hint());
+            html! { <p class="race-line is-hint"><span>{ hint }</span>{ self.settings(texts) }</p> }
         };
         BesideLine {
             words,
             is_urgent: view.grip.is_some(),
+        }
+    }
+
+    fn forecast(&self, result: &RaceResult, texts: TimersTexts) -> Html {
+        let lang = texts.lang();
+        let grip = self.view.grip.as_ref();
+        let conclusion = grip.and_then(|grip| grip.conclusion.as_ref());
+        let reason = conclusion.or(result.reason.as_ref());
+        let invites = grip.is_none() && reason == Some(&RaceLine::IsFirst);
+        html! {
+            <p class="race-line">
+                <span role="status">
+                    <b>{ result.verdict.say(lang) }</b>
+                    if let Some(reason) = reason { { between_sentences(lang) }{ reason.say(lang) } }
+                    if invites { <span class="is-extra">{ between_sentences(lang) }{ texts.drag_to_change() }</span> }
+                </span>
+                { self.settings(texts) }
+            </p>
+        }
+    }
+
+    fn last_messages(&self, leader: NodeId, texts: TimersTexts) -> Html {
+        let on_press = self.on_act.reform(|_| {
+            // The focused button is about to disappear.
+            focus_in_place(&[CLUSTER]);
+            Act::Timer(TimerAct::LetArrive)
+        });
+        html! {
+            <p class="race-line">
+                <span role="status">
+                    <b>{ texts.last_messages(leader) }</b>
+                    <span class="is-extra">{ between_sentences(texts.lang()) }{ texts.will_reset() }</span>
+                </span>
+                { button("primary", texts.let_arrive(), on_press) }
+            </p>
+        }
+    }
+
+    fn settings(&self, texts: TimersTexts) -> Html {
+        html! {
+            if self.has_settings && self.view.grip.is_none() {
+                <SettingsLink subject={SettingsSubject::Elections} label={texts.timeouts(self.view.timeouts)} />
+            }
         }
     }
 }

@@ -9,6 +9,7 @@ use super::headline;
 use crate::session::controls::StopSource;
 use crate::session::live::open_run::OpenRun;
 use crate::session::live::pace::player::{FrameLimit, PlayState};
+use crate::session::live::pace::race_pace;
 use crate::session::live::playhead::decision_cache::ScriptKey;
 use crate::session::live::telling::catching_up::{
     CatchUpStage, REJECTION_SECONDS, STEP_BACK_SECONDS,
@@ -108,6 +109,10 @@ impl OpenRun {
 impl OpenRun {
     /// Lets `wall` seconds pass. In a comparison, the run goes no further than the time of its `twin`, in µs.
     pub(crate) fn play_frame(&mut self, wall: f64, twin: Option<f64>) {
+        self.follow_election(|open| open.play_and_tell(wall, twin));
+    }
+
+    fn play_and_tell(&mut self, wall: f64, twin: Option<f64>) {
         let rhythm = self.rhythm(twin.is_some());
         let mut on_screen = self.take_shown_headline();
         on_screen.pass(wall);
@@ -205,7 +210,10 @@ impl OpenRun {
     fn play_readably(&mut self, on_screen: &mut ShownHeadline, wall: f64) {
         let from = self.playhead.drawn();
         let unread = on_screen.unread();
-        let latest = on_screen.rest.limit(self.run(), from, wall);
+        let mut latest = on_screen.rest.limit(self.run(), from, wall);
+        if self.is_lab() {
+            latest = latest.min(race_pace::limit(self.run().world(), from, wall));
+        }
         let look_ahead = on_screen
             .look_ahead
             .get_or_insert_with(|| LookAhead::new(self.run()));

@@ -1,12 +1,15 @@
 //! Grabs, drags and releases the end of an election timer.
 
+use std::rc::Rc;
+
 use flotilla_raft::NodeId;
 use flotilla_simulator::scenario::{AddedStep, Verb};
 
-use crate::race::{RaceStrip, TimerLengths};
+use crate::race::{RaceResult, RaceStrip, TimerLengths, fallen_sender};
 use crate::session::live::open_run::OpenRun;
 use crate::session::live::pace::player::PlayState;
-use crate::session::live::parts::timer_grip::{Racing, TimerAct, TimerGrip};
+use crate::session::live::pace::stops::after_last_messages;
+use crate::session::live::parts::timer_grip::{KnownResult, Racing, TimerAct, TimerGrip};
 
 impl OpenRun {
     /// `false` in a task, and wherever a forecast could give an answer away.
@@ -31,13 +34,17 @@ impl OpenRun {
         }
         if let TimerAct::Grab(node) = act {
             self.grab(node);
+        } else if act == TimerAct::LetArrive {
+            self.let_last_messages_arrive();
         }
 
         let grip = self.analyses.racing.grip.as_mut()?;
         let lengths = grip.strip.lengths();
         match act {
-            TimerAct::Grab(_) | TimerAct::Cancel => {}
-            TimerAct::Drag { end, reach } => grip.draft = Some(grip.strip.length_at(end, reach)),
+            TimerAct::Drag { node, end, reach } if node == grip.strip.node() => {
+                grip.draft = Some(grip.strip.length_at(end, reach))
+            }
+            TimerAct::Grab(_) | TimerAct::Drag { .. } | TimerAct::Cancel | TimerAct::LetArrive => {}
             TimerAct::Choose(length) => grip.draft = Some(length.clamp(lengths.min, lengths.max)),
             TimerAct::Release | TimerAct::Keep => {
                 let node = grip.strip.node();
@@ -55,6 +62,8 @@ impl OpenRun {
             return;
         };
         if grip.was_playing && matches!(act, TimerAct::Release | TimerAct::Cancel) {
+            // The view keeps this forecast while the run plays.
+            self.race_result();
             return self.play();
         }
 
@@ -66,6 +75,40 @@ impl OpenRun {
         }
     }
 
+    /// The forecast for the shown moment, with the length that the grabbed timer will get.
+    pub(crate) fn race_result(&mut self) -> Rc<RaceResult> {
+        let grip = self.timer_grip();
+        let moment = self.timeline().moment();
+        let draft = grip.and_then(|grip| grip.draft);
+        if let Some(known) = &self.analyses.racing.result
+            && known.moment == moment
+            && known.draft == draft
+        {
+            return known.result.clone();
+        }
+
+        let drafted = grip.and_then(|grip| grip.strip.result_with(draft?));
+        let result = Rc::new(drafted.unwrap_or_else(|| RaceResult::of(self.run())));
+        self.analyses.racing.result = Some(KnownResult {
+            moment,
+            draft,
+            result: result.clone(),
+        });
+        result
+    }
+
+    fn let_last_messages_arrive(&mut self) {
+        if !self.can_grab_timers() || self.timeline().is_under_way() {
+            return;
+        }
+        self.player.halt();
+        self.teller.start_again();
+        if let Some(stop) = after_last_messages(self.run()) {
+            self.playhead.extend_to(stop.at);
+            self.player.step(self.playhead.run().world().now(), stop);
+        }
+    }
+
     fn grab(&mut self, node: NodeId) {
         let held = self.timer_grip();
         if !self.can_grab_timers()
@@ -73,6 +116,9 @@ impl OpenRun {
             || held.is_some_and(|grip| grip.strip.node() == node)
         {
             return;
+        }
+        if fallen_sender(self.run().world()).is_some() {
+            return self.player.halt();
         }
         let was_playing =
             self.player.state() == PlayState::Playing || held.is_some_and(|grip| grip.was_playing);

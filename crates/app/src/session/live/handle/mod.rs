@@ -393,7 +393,7 @@ impl Session {
 
     /// `true` while the free lab shows *Timers* by itself.
     pub fn is_race_on(&self) -> bool {
-        timers::is_race_on(&self.shown())
+        self.shown().is_race_on()
     }
 
     /// Returns `true` while the run belongs to a lesson's card.

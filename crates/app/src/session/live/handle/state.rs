@@ -139,8 +139,10 @@ impl SessionState {
             }
         }
 
-        if !matches!(act, Act::Timer(_)) {
-            self.shown.analyses.racing = Racing::default();
+        match act {
+            Act::Timer(_) => {}
+            Act::Play => self.shown.analyses.racing.grip = None,
+            _ => self.shown.analyses.racing = Racing::default(),
         }
         self.end_excursion(&act);
         self.dispatch(act)

@@ -1,6 +1,7 @@
 //! Decides how much simulated time passes in a frame while the run plays.
 
 pub(crate) mod player;
+pub(crate) mod race_pace;
 pub(crate) mod search_pace;
 pub(crate) mod speed_meter;
 pub(crate) mod stops;

@@ -7,6 +7,7 @@ use flotilla_simulator::scenario::{Advance, Run};
 use flotilla_simulator::sim::Happening;
 use flotilla_timeline::{Moment, Timeline};
 
+use crate::race::fallen_sender;
 use crate::session::controls::StopSource;
 use crate::session::view::Remark;
 
@@ -113,6 +114,13 @@ fn moment_at(run: &Run, at: Time) -> Moment {
     scout.extend();
     scout.run_to(at);
     Moment::of(&scout)
+}
+
+/// The moment just after the last messages of a fallen leader have arrived. Right at an arrival, the page would tell it.
+pub(crate) fn after_last_messages(run: &Run) -> Option<Moment> {
+    fallen_sender(run.world())?;
+    let arrival = next_moment(run, |run| fallen_sender(run.world()).is_none())?;
+    Some(moment_at(run, arrival.at + Span(1)))
 }
 
 fn next_hop(run: &Run) -> Option<Moment> {

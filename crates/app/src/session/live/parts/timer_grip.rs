@@ -13,8 +13,10 @@ use crate::session::live::playhead::deadline::Deadline;
 pub enum TimerAct {
     /// Pauses, and shows the strip of this server's timer.
     Grab(NodeId),
-    /// The pointer is at the true time `end`. A narrow band draws the handle in from `reach` away.
+    /// The pointer that holds this server's timer is at the true time `end`. A narrow band draws the handle in from
+    /// `reach` away.
     Drag {
+        node: NodeId,
         end: Time,
         reach: Span,
     },
@@ -25,6 +27,8 @@ pub enum TimerAct {
     /// Takes the step, but stays paused, because the focus has gone to another control.
     Keep,
     Cancel,
+    /// Plays until the last messages of a fallen leader have arrived, and pauses there.
+    LetArrive,
 }
 
 pub(crate) struct TimerGrip {
@@ -35,7 +39,7 @@ pub(crate) struct TimerGrip {
     pub(crate) was_playing: bool,
 }
 
-/// Every act but one at a timer resets this, because it may change the script.
+/// Any act may change the script, and so resets this. Only *Play* and the acts at a timer do not.
 #[derive(Default)]
 pub(crate) struct Racing {
     pub(crate) grip: Option<TimerGrip>,

@@ -15,6 +15,7 @@ pub(crate) mod situation;
 pub(crate) mod turning_point;
 
 use flotilla_simulator::explain::narration::Narration;
+use flotilla_timeline::{BranchId, Moment};
 use shown_headline::ShownHeadline;
 use turning_point::PastWaits;
 
@@ -31,6 +32,8 @@ pub(crate) struct Teller {
     pub(crate) waits: PastWaits,
     /// It stays while the user is at its button, so that a press asks about the sentence that they have read.
     pub(crate) held: Option<Narration>,
+    /// The position after the last frame, while an election is being told. An action or a jump leaves it.
+    pub(crate) election_at: Option<(BranchId, Moment)>,
     attention: Vec<ButtonAttention>,
 }
 

@@ -24,7 +24,12 @@ claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
         at.term(server) == term,
     ],
     WinsPreVote(server, term) => [at.term(server) == term, !now!(at, Happening::ElectionTimeout(_)), now!(at, Happening::Rule(_, Rule::StartElection { .. }))],
-    LosesPreVote(server, voters) => [!at.candidates(at.term(server)).contains(server), each(voters.0, |voter| has_refused(at, voter, server))],
+    LosesPreVote(server, voters, outcome, ground) => [
+        !at.candidates(at.term(server)).contains(server),
+        each(voters.0, |voter| has_refused(at, voter, server)),
+        super::pre_vote::is_outcome(at, &outcome.0),
+        super::pre_vote::is_ground(at, server, &ground.0),
+    ],
     OwnDiskDelaysVotes(server, term) => [at.candidates(term).contains(server), !has_timely_majority(at, server), at.server(server).writes_under_way() > 0],
     CampaignsBehind(server, term, ahead) => [
         at.candidates(term).contains(server),
@@ -275,7 +280,10 @@ claims_of!(AddedLine, ADDED_LINES, fn added_line(at) {
         at.is_operation(&write, |record| record.number == request && record.outcome == Outcome::Pending && record.asked_of == Some(server)),
         at.server(server).request_wait(|waiting| World::operation_of(waiting) == request).is_none(),
     ],
-    TimeoutChosen(server, lasts) => [at.server(server).election_timer().is_some_and(|timer| timer.length() == lasts)],
+    TimeoutChosen(server, lasts, left) => [
+        at.server(server).election_timer().is_some_and(|timer| timer.length() == lasts),
+        at.server(server).election_timer().is_some_and(|timer| timer.fires.0.abs_diff((at.world.now() + left).0) <= 500),
+    ],
     FindsDown(client, server, request) => [lab_clients::is_of(at, client, request), lab_clients::found_down(at, server, request)],
     CannotConnect(client, server, request) => [lab_clients::is_of(at, client, request), lab_clients::was_cut_off(at, server, request)],
     LeavesSilent(client, server, request) => [lab_clients::is_of(at, client, request), lab_clients::has_asked(at, server, request)],

@@ -1,0 +1,53 @@
+//! Decides when the free lab shows *Timers* by itself: from the loss of a leader until the next election has been told.
+
+use flotilla_simulator::explain::facts::marks;
+use flotilla_simulator::explain::narration::Situation;
+use flotilla_simulator::sim::{Server, World};
+
+use crate::session::live::open_run::OpenRun;
+
+impl OpenRun {
+    /// Under a load or random faults, the answer would change too often to follow.
+    pub(crate) fn is_race_on(&self) -> bool {
+        let world = self.run().world();
+        if self.timer_grip().is_some() {
+            return true;
+        }
+        if world.is_hectic() {
+            return false;
+        }
+        if !has_able_leader(world) {
+            return !Situation::of_world(world).is_some_and(|situation| situation.is_hopeless());
+        }
+
+        let stands_at_win =
+            !self.player.is_moving() && !self.timeline().is_resting() && self.may_tell_win();
+        stands_at_win || self.teller.election_at == Some(self.position())
+    }
+
+    /// Plays a frame. An election is being told until the lab rests, or a client sends a request.
+    pub(super) fn follow_election(&mut self, play_frame: impl FnOnce(&mut Self)) {
+        let world = self.run().world();
+        let lacks_leader = !has_able_leader(world);
+        let is_told = self.teller.election_at == Some(self.position());
+        let requests = world.operations().len();
+
+        play_frame(self);
+
+        let has_new_request = self.run().world().operations().len() > requests;
+        let goes_on = if lacks_leader {
+            !self.is_hopeless()
+        } else {
+            is_told && !has_new_request && self.stated_situation().is_none()
+        };
+        self.teller.election_at = goes_on.then(|| self.position());
+    }
+}
+
+/// `true` if a leader can commit.
+pub(crate) fn has_able_leader(world: &World) -> bool {
+    let can_commit = |server: &Server| {
+        server.is_leader() && !server.is_paused() && !marks::is_stranded(world, server)
+    };
+    world.servers().iter().any(can_commit)
+}
