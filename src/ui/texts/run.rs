@@ -75,7 +75,7 @@ catalogue! {
         problems_list: "Errors";
         restored: "Your last run is restored where you left it. Press Play to continue.";
         shared: "Somebody shared this run with you, paused at a moment that they chose. Press Play to continue.";
-        race: "This run shows a split vote: two timers end together. Press Play to watch it, or drag a bar under Timers to break the tie.";
+        race: "This run shows a split vote. Press Play, or drag a timer to break the tie.";
         paused: "The run is paused. Press Play to start it.";
         run_too_long: "The browser cannot remember this run, because it is too long for a link. Save it as a scenario.";
         solution_undone: "You undid a part of your solution. Reach the goal again before you hand in.";

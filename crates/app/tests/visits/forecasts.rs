@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use flotilla_app::race::{RaceLine, RaceOutcome, RaceResult};
 use flotilla_app::session::TimerAct;
-use flotilla_raft::{NodeId, NodeSet, Role, Rule, Term, Time};
+use flotilla_raft::{MessageKind, NodeId, NodeSet, Role, Rule, Term, Time};
 use flotilla_simulator::scenario::{AddedStep, Advance, Run};
 use flotilla_simulator::sim::{Happening, Server, World};
 use flotilla_text::i18n::Lang;
@@ -95,11 +95,17 @@ impl ContinuedRun {
         (first == id).then_some(world.now())
     }
 
-    /// The worlds of an election. Voters still decide after a win.
+    /// The worlds of an election. After a win, it lasts until the last request has arrived.
     fn of_term(&self, term: Term) -> impl Iterator<Item = &World> {
         let is_won = self.wins().any(|(_, won, _)| won == term);
-        let worlds = self.worlds.iter();
-        worlds.take_while(move |world| is_won || world.now() <= self.until)
+        let is_asking = move |world: &World| {
+            let mut heads = world.flights().map(|flight| flight.head());
+            is_won && heads.any(|head| (head.kind(), head.term) == (MessageKind::RequestVote, term))
+        };
+        let foreseen = self.foreseen().count();
+        let later = self.worlds[foreseen - 1..].iter();
+        let later = later.take_while(|world| is_asking(world)).count();
+        self.worlds.iter().take(foreseen + later)
     }
 
     fn voters(&self, candidate: NodeId, term: Term) -> NodeSet {

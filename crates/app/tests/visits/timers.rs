@@ -549,7 +549,7 @@ fn play_until(session: &Session, words: &str) {
 fn timers_stay_until_the_lab_rests_or_a_request_comes() {
     let session = after_crash("");
     session.act(Act::Play).unwrap();
-    play_until(&session, "logs agree");
+    play_until(&session, " leads.");
     assert!(!session.is_race_on());
 
     let session = first_visit();

@@ -9,13 +9,11 @@ use yew::prelude::*;
 use super::field::TimerField;
 use super::handle::TimerHandle;
 use super::texts::TimersTexts;
-use super::{TrackScale, field_id, time_text};
+use super::{NUMBER, TrackScale, field_id, time_text};
 use crate::ui::widgets::hooks::{FrameRequest, focus_new, use_act, use_frames_while};
 use crate::ui::widgets::text::{Decimal, use_lang};
 use crate::ui::widgets::theme::term_style;
 
-/// The number needs this width after the end of the bar. Otherwise it stands before that end.
-const NUMBER: f64 = 72.0;
 /// The note about a reset needs this width after the end of the bar, and is whole from the second one on.
 const SHORT_NOTE: f64 = 140.0;
 const LONG_NOTE: f64 = 210.0;
@@ -54,7 +52,7 @@ pub(super) fn TimerBar(props: &TimerBarProps) -> Html {
     let end = timer.end(draft);
     let left = end.since(now);
     let is_pale = timer.will_be_reset(draft);
-    let room = (1.0 - scale.share(left)) * scale.width;
+    let room = scale.room_after(left);
 
     let style = format!(
         "--left: {}; {}",

@@ -27,6 +27,8 @@ use crate::ui::widgets::settings_link::SettingsLink;
 const VOTES: f64 = 76.0;
 const MARGINS: f64 = 20.0;
 const LETTER: f64 = 6.0;
+/// The number of a bar needs this width beside the bar's end.
+const NUMBER: f64 = 80.0;
 
 /// Turns the time that is left into places along a track.
 #[derive(Clone, Copy, PartialEq)]
@@ -40,6 +42,11 @@ impl TrackScale {
     /// From 0 to 1.
     fn share(self, left: Span) -> f64 {
         (left.0 as f64 / self.longest.0.max(1) as f64).min(1.0)
+    }
+
+    /// The width that a bar leaves after its end.
+    fn room_after(self, left: Span) -> f64 {
+        (1.0 - self.share(left)) * self.width
     }
 
     /// A share below 0 counts as 0.
@@ -82,7 +89,7 @@ impl Timers {
                 tab: BesideTab::Timers.id(),
                 least: 250.0,
                 whole: 340.0,
-                most: 560.0,
+                most: 500.0,
             },
             line: Some(self.line(texts)),
             cells: Box::new(move |width| timers.cells(width, texts)),
@@ -149,7 +156,10 @@ impl Timers {
         let view = &self.view;
         let id = row.id;
         let grip = view.grip.as_ref().filter(|grip| grip.node == id);
-        let strip = grip.and_then(|grip| strip::strip(grip, timer.lengths, scale, texts));
+        let strip = grip.and_then(|grip| {
+            let left = timer.end(grip.draft).since(view.now);
+            strip::strip(grip, left, timer.lengths, scale, texts)
+        });
         let request = view.result.as_ref().and_then(|all| all.first_request(id));
         html! {
             <TimerBar {id} term={row.term} {timer} {scale} now={view.now} is_moving={view.is_moving}

@@ -1,5 +1,7 @@
 //! The strip behind the grabbed bar: the outcome for every time that this timer could have left.
 
+use std::ops::Range;
+
 use flotilla_app::race::{RaceOutcome, StripSegment, TimerLengths};
 use flotilla_app::session::view::GripView;
 use flotilla_raft::{NodeId, Span};
@@ -7,16 +9,18 @@ use flotilla_text::i18n::width_in_letters;
 use yew::prelude::*;
 
 use super::texts::TimersTexts;
-use super::{TrackScale, millis};
+use super::{NUMBER, TrackScale, millis};
 use crate::ui::widgets::text::Decimal;
 
 /// The width of a letter and of a label's padding, in pixels.
 const LETTER: f64 = 6.6;
 const PADDING: f64 = 4.0;
+const HALF_HANDLE: f64 = 12.0;
 
-/// `None` until the strip is ready.
+/// `None` until the strip is ready. The grabbed timer has `time_left`.
 pub(super) fn strip(
     grip: &GripView,
+    time_left: Span,
     lengths: TimerLengths,
     scale: TrackScale,
     texts: TimersTexts,
@@ -45,14 +49,41 @@ pub(super) fn strip(
             Decimal(100.0 * left),
             Decimal(100.0 * (1.0 - right))
         );
+        let band = left * scale.width..right * scale.width;
+        let free = beside_handle(&band, time_left, scale);
+        let name_class = classes!(
+            is_above.then_some("is-above"),
+            (fits && free.end - free.start < width).then_some("is-crowded")
+        );
+        let free_middle = (free.start.midpoint(free.end) - band.start) / scale.width;
+        let name_style = format!("--free: {}cqw", Decimal(100.0 * free_middle));
+
         bands.push(html! {
             <li class={class(segment.outcome, grip.node)} {style} title={in_full.clone()}>
                 <span class="visually-hidden">{ in_full }</span>
-                if fits || is_above { <b class={classes!(is_above.then_some("is-above"))} aria-hidden="true">{ name }</b> }
+                if fits || is_above { <b class={name_class} style={name_style} aria-hidden="true">{ name }</b> }
             </li>
         });
     }
     Some(html! { <ol class="timer-strip" aria-label={texts.strip(grip.node)}>{ for bands }</ol> })
+}
+
+/// The widest part of a band that the handle and its field leave free, in pixels. In a low row, the name stands there.
+fn beside_handle(band: &Range<f64>, time_left: Span, scale: TrackScale) -> Range<f64> {
+    let end = scale.share(time_left) * scale.width;
+    let taken = if scale.room_after(time_left) < NUMBER {
+        end - NUMBER..end + HALF_HANDLE
+    } else {
+        end - HALF_HANDLE..end + NUMBER
+    };
+
+    let before = band.start..band.end.min(taken.start);
+    let after = band.start.max(taken.end)..band.end;
+    if before.end - before.start > after.end - after.start {
+        before
+    } else {
+        after
+    }
 }
 
 /// The ends of a band, as shares of the track.
