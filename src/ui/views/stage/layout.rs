@@ -175,6 +175,12 @@ impl Layout {
             .moved(self.radii.0 * angle.sin(), -self.radii.1 * angle.cos())
     }
 
+    /// The angle at which the ring lies in the direction of the point.
+    pub fn angle_of(&self, point: Point) -> f64 {
+        let across = (point.x - self.centre.x) / self.radii.0.max(1.0);
+        across.atan2((self.centre.y - point.y) / self.radii.1.max(1.0))
+    }
+
     /// 0 in the centre, and 1 on the ring.
     pub fn outwardness(&self, point: Point) -> f64 {
         let across = (point.x - self.centre.x) / self.radii.0.max(1.0);
@@ -485,6 +491,24 @@ mod tests {
                 .sizes
                 .has_labels
         );
+    }
+
+    #[test]
+    fn river_keeps_off_the_labels() {
+        for (count, stage) in [(5, (374.0, 215.0)), (7, STAGES[5]), (9, STAGES[5])] {
+            for (first, size) in (0..count).flat_map(|first| [(first, 1), (first, count / 2)]) {
+                let side = NodeSet::from_iter(
+                    (first..first + size).map(|seat| NodeId::from_index(seat % count)),
+                );
+                let groups = [side, NodeSet::first(count).difference(side)];
+                let layout = Layout::largest(count, ClientLook::Sign, stage).parted(&groups, &[]);
+
+                let mut water = layout.rivers.courses.iter().flatten();
+                let is_clear =
+                    |&point| (0..count).all(|seat| layout.label_distance(seat, point) > 0.0);
+                assert!(water.all(is_clear), "{side:?} of {count}");
+            }
+        }
     }
 
     #[test]

@@ -6,6 +6,7 @@ use std::f64::consts::TAU;
 use flotilla_app::session::view::Banks;
 
 use super::layout::{Curve, FEW_SERVERS, Layout, angle};
+use super::stands::Stand;
 use crate::ui::widgets::pen::Pen;
 use crate::ui::widgets::point::Point;
 
@@ -28,9 +29,36 @@ pub(super) struct Rivers {
     pub outlines: Vec<Vec<Point>>,
     /// A river is narrower only where the servers leave it no room.
     pub width: f64,
+    land: Land,
 }
 
 impl Rivers {
+    /// Lets the water make way for a stand that it touches. The stand's land grows from the `seat` of its server, and so
+    /// pushes the water to the far side.
+    pub fn avoid(&mut self, stand: &Stand, seat: Point, unit: f64) {
+        let mut water = self.outlines.iter().flatten();
+        if water.all(|&point| stand.distance(point) > 0.0) {
+            return;
+        }
+
+        for part in [0.4, 0.6, 0.8, 1.0] {
+            let size = (part * stand.size.0, part * stand.size.1);
+            self.land
+                .0
+                .push(around_box(seat.towards(stand.middle, part), size));
+            self.outlines.clear();
+            for course in std::mem::take(&mut self.courses) {
+                self.add(unrounded(&course), unit);
+            }
+        }
+    }
+
+    fn add(&mut self, rough: Vec<Point>, unit: f64) {
+        let course = rounded(&self.land.tightened(rough, self.width / 2.0 + 7.0 * unit));
+        self.outlines.push(self.land.outline(&course, self.width));
+        self.courses.push(course);
+    }
+
     pub fn draw(&self, pen: &Pen) {
         // All banks lie under all water, so that two rivers join.
         for outline in &self.outlines {
@@ -100,17 +128,15 @@ pub(super) fn between(layout: &Layout, banks: &Banks, mouths: &[Mouth]) -> River
         .first()
         .map_or(usual, |mouth| mouth.width / layout.scale);
 
-    let land = Land::of(layout, banks);
     let mut rivers = Rivers {
         width,
+        land: Land::of(layout, banks),
         ..Rivers::default()
     };
     for (river, &exit) in exits.iter().enumerate() {
         let mouth = mouths.get(river).map(|mouth| mouth.y / layout.scale);
         let rough = rough_course(layout, *source, exit, mouth);
-        let course = rounded(&land.tightened(rough, width / 2.0 + 7.0 * layout.sizes.unit));
-        rivers.outlines.push(land.outline(&course, width));
-        rivers.courses.push(course);
+        rivers.add(rough, layout.sizes.unit);
     }
     rivers
 }
@@ -120,11 +146,10 @@ fn rough_course(layout: &Layout, source: f64, exit: f64, mouth: Option<f64>) -> 
     let width = layout.size.0;
     let step = STEP * layout.sizes.unit.max(0.4);
 
-    let mut corners = vec![
-        at_edge(layout, source, 4.0 * step),
-        layout.on_ring(source),
-        layout.on_ring(exit),
-    ];
+    let [entry, outlet] = [source, exit].map(|gap| beyond_labels(layout, gap));
+    let mut corners = vec![entry, layout.on_ring(source), layout.on_ring(exit), outlet];
+    let [source, exit] = [entry, outlet].map(|point| layout.angle_of(point));
+    corners.insert(0, at_edge(layout, source, 4.0 * step));
     match mouth {
         None => corners.push(at_edge(layout, exit, 4.0 * step)),
         Some(y) => {
@@ -132,7 +157,8 @@ fn rough_course(layout: &Layout, source: f64, exit: f64, mouth: Option<f64>) -> 
             let goal = f64::atan2(width - layout.centre.x, layout.centre.y - y);
             let turn = (goal - source).rem_euclid(TAU) - (exit - source).rem_euclid(TAU);
             corners.extend(
-                (0..8).map(|part| at_edge(layout, exit + turn * f64::from(part) / 8.0, -step)),
+                (0..8)
+                    .map(|part| at_edge(layout, exit + turn * f64::from(part) / 8.0, -0.2 * step)),
             );
             corners.push(Point::new(width - 0.5 * step, y));
         }
@@ -146,6 +172,19 @@ fn rough_course(layout: &Layout, source: f64, exit: f64, mouth: Option<f64>) -> 
     let onward = mouth.map_or(layout.centre.direction(last), |_| Point::new(1.0, 0.0));
     let straight = (0..STRAIGHT).map(|point| last.along(onward, point as f64 * step, 0.0));
     reaches.chain(straight).collect()
+}
+
+/// The end of the passage between the labels of the two servers beside a gap. Without such a passage, it is the gap.
+fn beyond_labels(layout: &Layout, gap: f64) -> Point {
+    let half = TAU / 2.0 / layout.seats.len() as f64;
+    let [one, other] = [gap - half, gap + half].map(|angle| layout.on_ring(angle));
+    let side = layout.side(one);
+    if !layout.sizes.has_labels || side != layout.side(other) {
+        return layout.on_ring(gap);
+    }
+
+    let middle = layout.label(one).towards(layout.label(other), 0.5);
+    middle.moved(side * layout.sizes.label().0 / 2.0, 0.0)
 }
 
 /// The point in the direction of `angle` that lies so far `beyond` the stage's edge.
@@ -168,7 +207,27 @@ fn rounded(course: &[Point]) -> Vec<Point> {
         .collect()
 }
 
+/// Reverses [`rounded`].
+fn unrounded(course: &[Point]) -> Vec<Point> {
+    let starts = course.chunks(2).map(|cuts| cuts[0].towards(cuts[1], -0.5));
+    let end = course
+        .rchunks(2)
+        .take(1)
+        .map(|cuts| cuts[0].towards(cuts[1], 1.5));
+    starts.chain(end).collect()
+}
+
+/// A line and a radius that cover a box, except for the tips of its corners.
+fn around_box(middle: Point, (width, height): (f64, f64)) -> ([Point; 2], f64) {
+    let aside = (width / 2.0 - height / 3.0).max(0.0);
+    (
+        [-aside, aside].map(|right| middle.moved(right, 0.0)),
+        height / 2.0,
+    )
+}
+
 /// The things that water keeps off, each as a line and the radius around it.
+#[derive(Clone, Default, Debug)]
 struct Land(Vec<([Point; 2], f64)>);
 
 impl Land {
@@ -178,10 +237,7 @@ impl Land {
         for &seat in &layout.seats {
             land.push(([seat; 2], sizes.radius(0.5)));
             if sizes.has_labels {
-                let end = layout
-                    .label(seat)
-                    .moved(layout.side(seat) * sizes.text, 0.0);
-                land.push(([seat, end], sizes.label().1 / 2.0));
+                land.push(around_box(layout.label(seat), sizes.label()));
             }
         }
 

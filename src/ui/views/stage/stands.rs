@@ -61,6 +61,10 @@ impl Layout {
             let stand = self.best_stand(beside);
             self.stands.extend(stand);
         }
+        for stand in &self.stands {
+            let seat = self.seats[self.position_of(stand.beside)];
+            self.rivers.avoid(stand, seat, self.sizes.unit);
+        }
         self
     }
 
@@ -185,6 +189,23 @@ mod tests {
 
     use super::super::sizes::ClientLook;
     use super::*;
+
+    #[test]
+    fn river_makes_way_for_the_client_of_an_isolated_server() {
+        for stage in [(460.0, 404.0), (660.0, 404.0), (374.0, 215.0)] {
+            let top = NodeId::from_index(0);
+            let alone = NodeSet::from_iter([top]);
+            let layout = Layout::largest(5, ClientLook::Sign, stage)
+                .parted(&[alone, NodeSet::first(5).difference(alone)], &[])
+                .with_stands([top].into_iter());
+
+            let mut water = layout.rivers.courses.iter().flatten();
+            assert!(
+                water.all(|&point| layout.stands[0].distance(point) > 0.0),
+                "{stage:?}"
+            );
+        }
+    }
 
     #[test]
     fn clients_stand_on_their_banks_and_cover_no_server_or_label() {
